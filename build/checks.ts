@@ -4,7 +4,7 @@
  */
 import path from 'node:path';
 import { projectDirectory, runScript, ScriptError } from './project.ts';
-import { runSideBySide, type Job } from './side-by-side.ts';
+import { runInParallel, type Job } from './side-by-side.ts';
 import type { RunName } from './test-runs/steps.ts';
 
 interface Check {
@@ -64,5 +64,5 @@ await runScript(() => {
   const ofRun = checks.filter(({ run }) => process.argv.includes(run));
   const chosen = ofRun.length > 0 ? ofRun : checks.filter(({ kind }) => process.argv.includes(kind));
   if (chosen.length === 0) throw new ScriptError('Usage: node build/checks.ts lint|typecheck|quick|slow|thorough …');
-  return runSideBySide(chosen.map(jobOf), { atOnce, stopAtFirst: true });
+  return runInParallel(chosen.map(jobOf), { atOnce, stopAtFirst: true });
 });

@@ -88,7 +88,7 @@ export function output(
 }
 
 /** Returns every file with this name on the PATH. Always empty on Windows. */
-export function onPath(name: string): string[] {
+export function findAllOnPath(name: string): string[] {
   if (process.platform === 'win32') return [];
   const files = (process.env['PATH'] ?? '').split(':').map((folder) => path.join(folder, name));
   return files.filter((file) => existsSync(file));

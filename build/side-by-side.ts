@@ -26,7 +26,7 @@ interface Outcome {
  * A job that exits with `skippedStatus` has not failed, and reports the reason itself. With `stopAtFirst`, a failure
  * silently stops the other jobs. SIGINT and SIGTERM are forwarded to the jobs.
  */
-export async function runSideBySide(
+export async function runInParallel(
   jobs: readonly Job[],
   { atOnce, stopAtFirst }: { readonly atOnce: number; readonly stopAtFirst: boolean },
 ): Promise<number> {

@@ -17,8 +17,8 @@ import { findBrowser, installOtherBrowsers } from './runtime/browser.ts';
 import { appBundles, buildIfNeeded, servedPages } from './build.ts';
 import { describeRuntime, findElectronRuntime } from './runtime/electron-runtime.ts';
 import { prepareLaunch } from './runtime/launch.ts';
-import { onPath, output, outputDirectory, projectDirectory, run, runScript, ScriptError } from './project.ts';
-import { runSideBySide, type Job } from './side-by-side.ts';
+import { findAllOnPath, output, outputDirectory, projectDirectory, run, runScript, ScriptError } from './project.ts';
+import { runInParallel, type Job } from './side-by-side.ts';
 import { reportSkipped, skippedStatus } from './test-runs/skipped.ts';
 import { allDesktopFiles, editorFiles, otherBrowsersFile } from './test-runs/files.ts';
 import { displayServer, ensureSystemPackages } from './runtime/system-packages.ts';
@@ -80,7 +80,7 @@ await runScript(async () => {
   }
   const allFiles = inBrowser ? editorFiles : allDesktopFiles();
   const jobs = await Promise.all(largestFirst(isListOfFiles ? files : allFiles).map((file) => jobOf([file, ...flags])));
-  return runSideBySide(jobs, { atOnce: filesAtOnce, stopAtFirst: false });
+  return runInParallel(jobs, { atOnce: filesAtOnce, stopAtFirst: false });
 });
 
 interface App {
@@ -97,7 +97,7 @@ async function electronApp(packaged: boolean): Promise<App> {
   const runtime = await findElectronRuntime();
   console.log(describeRuntime(runtime));
   await ensureSystemPackages(runtime.executable, 'tests');
-  if (packaged && process.getuid?.() === 0 && onPath('apt-get').length > 0)
+  if (packaged && process.getuid?.() === 0 && findAllOnPath('apt-get').length > 0)
     await ensureSystemPackages(runtime.executable, displayServer);
   const { executable, args } = packaged ? { executable: packagedExecutable(), args: [] } : await prepareLaunch(runtime);
   // The tests run as root in their namespace, which Chromium only allows without its sandbox. Force X11, because on a

@@ -7,9 +7,9 @@ import path from 'node:path';
 import { compileCacheDirectory, projectDirectory, run, runScript, ScriptError } from './project.ts';
 import { findBrowser } from './runtime/browser.ts';
 import { ensureSystemPackages } from './runtime/system-packages.ts';
-import { powerShell, provideProgram } from './runtime/test-programs.ts';
+import { powerShell, ensureProgram } from './runtime/test-programs.ts';
 import { findRuntimeForTests } from './runtime/test-runtime.ts';
-import { outcomeLine, runSideBySide } from './side-by-side.ts';
+import { outcomeLine, runInParallel } from './side-by-side.ts';
 import { beginReport, readReport } from './test-runs/report.ts';
 import { reportSkipped, skippedStatus } from './test-runs/skipped.ts';
 import { planOf, withoutElectron, type Plan, type RunName, type Step } from './test-runs/steps.ts';
@@ -22,7 +22,7 @@ await runScript(async () => {
   // Check this first, so that a missing package is reported now and not after ten minutes.
   const runtime = await findRuntimeForTests();
   await ensureSystemPackages(runtime?.executable ?? null, 'tests');
-  if (name === 'slow' && process.platform === 'linux') await provideProgram(powerShell);
+  if (name === 'slow' && process.platform === 'linux') await ensureProgram(powerShell);
   if (name !== 'quick') await findBrowser();
   // CI keeps the default seeds, so that the same tree gives the same result.
   if (name === 'thorough') {
@@ -92,7 +92,7 @@ async function runStep(step: Step, earlierFailure: string | null, isLive: boolea
   const environment = { ...process.env, ...step.variables };
   if (!isLive) {
     const job = { title, program, args, environment, hasLowPriority: true };
-    return runSideBySide([job], { atOnce: 1, stopAtFirst: true });
+    return runInParallel([job], { atOnce: 1, stopAtFirst: true });
   }
   const startedMs = Date.now();
   const status = await run(program, args, { env: environment });

@@ -24,7 +24,7 @@ export class InvalidCallError extends Error {
  * @throws UnknownCallError for an unknown method
  * @throws InvalidCallError for parameters that do not match the schema
  */
-export async function answerCall(handlers: ShellHandlers, method: unknown, params: unknown): Promise<unknown> {
+export async function handleShellCall(handlers: ShellHandlers, method: unknown, params: unknown): Promise<unknown> {
   if (!isShellMethod(method)) {
     const name = typeof method === 'string' ? `"${method.slice(0, 60)}"` : `a ${typeof method}`;
     throw new UnknownCallError(`The window called ${name}, which main does not offer. Nothing was changed.`);

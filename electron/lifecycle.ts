@@ -18,7 +18,7 @@ export function claimProfile(): boolean {
 }
 
 /** Shows the window when the user opens the running app, and delays quitting until the page and the members are done. */
-export function followLifecycle(window: MainWindow, groups: Groups): void {
+export function handleAppLifecycle(window: MainWindow, groups: Groups): void {
   app.on('second-instance', (_event, argv, _directory, data) => {
     if (argv.includes(quitOption)) return app.quit();
     if (argv.includes(hiddenOption)) return;

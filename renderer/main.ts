@@ -9,7 +9,7 @@ import '@fontsource-variable/inter/index.css';
 import '@fontsource-variable/inter/wght-italic.css';
 import { mount } from 'svelte';
 import { i18n } from './i18n/i18n.svelte.ts';
-import { loadTexts } from './i18n/needed-languages.ts';
+import { loadTranslations } from './i18n/needed-languages.ts';
 import App from './App.svelte';
 import './app.css';
 import { AppState } from './state/app-state.svelte.ts';
@@ -29,7 +29,7 @@ guardDoubleClicks();
 guardMiddleClicks();
 keepFocus(target);
 // No top-level `await`: the lazily loaded translations import this script, so it would deadlock.
-void loadTexts(i18n.language, 'plain').then(() => start(target));
+void loadTranslations(i18n.language, 'plain').then(() => start(target));
 
 function start(target: HTMLElement): void {
   const app = new AppState(window.raftpad);

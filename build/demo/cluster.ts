@@ -1,5 +1,5 @@
 import { rmSync } from 'node:fs';
-import { languageOfLocale } from '../../src/cli/check/words/report-words.ts';
+import { languageOfLocale } from '../../src/cli/check/words/report-strings.ts';
 import { ScriptError } from '../project.ts';
 import type { AppCommand } from '../runtime/open-app.ts';
 import { createDemoFolder, formGroup, prepareProfiles, waitFor, type SampleNote } from './demo-group.ts';

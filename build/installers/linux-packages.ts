@@ -2,8 +2,8 @@
 import { chmod, mkdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { run, ScriptError } from '../project.ts';
-import { packagesOfLibrary } from '../runtime/system-packages.ts';
-import { createLinuxTree, filled, sharedFiles } from './linux-tree.ts';
+import { packagesByLibrary } from '../runtime/system-packages.ts';
+import { createLinuxTree, fillTemplate, sharedFiles } from './linux-tree.ts';
 
 export interface PackageSource {
   /** The folder that electron-builder created. */
@@ -25,7 +25,7 @@ const redHatArchitectures: Readonly<Record<string, string>> = { x64: 'x86_64', a
 
 /** Returns the `Depends` field. It lists alternatives, because Debian 13 and Ubuntu 24.04 renamed some packages. */
 export function debianDependencies(): string {
-  const libraries = new Set(Object.values(packagesOfLibrary).map((names) => names.join(' | ')));
+  const libraries = new Set(Object.values(packagesByLibrary).map((names) => names.join(' | ')));
   return [...libraries, 'xdg-utils'].sort().join(', ');
 }
 
@@ -82,7 +82,7 @@ export async function buildRpm({ unpacked, version, arch, output, compression = 
     const root = path.join(staging, 'root');
     await createPackageTree(unpacked, root);
     // Library names, unlike package names, are the same in every distribution.
-    const libraries = Object.keys(packagesOfLibrary).map((library) => `${library}()(64bit)`);
+    const libraries = Object.keys(packagesByLibrary).map((library) => `${library}()(64bit)`);
     const specification = [
       'Name: raftpad',
       `Version: ${packageVersion(version)}`,
@@ -131,9 +131,9 @@ export async function buildTarGz({ unpacked, version, arch, output, compression 
     await createLinuxTree(unpacked, root);
     const files = Object.values(sharedFiles);
     const folders = [...new Set(files.map((file) => path.dirname(file)))];
-    const uninstall = await filled('uninstall.sh', { FILES: files.join(' '), FOLDERS: folders.join(' ') });
+    const uninstall = await fillTemplate('uninstall.sh', { FILES: files.join(' '), FOLDERS: folders.join(' ') });
     await writeFile(path.join(root, 'lib/raftpad/uninstall.sh'), uninstall, { mode: 0o755 });
-    await writeFile(path.join(root, 'install.sh'), await filled('install.sh', {}), { mode: 0o755 });
+    await writeFile(path.join(root, 'install.sh'), await fillTemplate('install.sh', {}), { mode: 0o755 });
     const file = path.join(output, `${name}.tar.gz`);
     await execute('tar', ['--owner=0', '--group=0', '-I', `gzip -${compression}`, '-cf', file, '-C', staging, name]);
     return file;

@@ -33,12 +33,12 @@ export async function createLinuxTree(unpacked: string, prefix: string): Promise
   await copyFile(path.join(icons, 'icon.svg'), place('scalableIcon'));
   await copyFile(path.join(projectDirectory, 'LICENSE'), place('licence'));
   const types = [`x-scheme-handler/${inviteScheme}`, ...fileTypes.map(({ mimeType }) => mimeType)];
-  await writeFile(place('menuEntry'), await filled('raftpad.desktop', { MIME_TYPES: `${types.join(';')};` }));
+  await writeFile(place('menuEntry'), await fillTemplate('raftpad.desktop', { MIME_TYPES: `${types.join(';')};` }));
   await writeFile(place('mimeTypes'), mimeDatabase());
 }
 
 /** Reads a template and fills in its `@NAME@` placeholders. */
-export async function filled(template: string, values: Readonly<Record<string, string>>): Promise<string> {
+export async function fillTemplate(template: string, values: Readonly<Record<string, string>>): Promise<string> {
   const text = await readFile(path.join(templates, template), 'utf8');
   return text.replace(/@([A-Z_]+)@/g, (whole, name: string) => values[name] ?? whole);
 }

@@ -3,13 +3,13 @@ import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, rename, rm } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import path from 'node:path';
-import { onPath, output, ScriptError } from '../project.ts';
+import { findAllOnPath, output, ScriptError } from '../project.ts';
 import { withProgress } from './download-progress.ts';
 
 export const condaForgeOnly = ['--override-channels', '--channel', 'conda-forge'];
 
 export function hasMicromamba(): boolean {
-  return onPath('micromamba').length > 0;
+  return findAllOnPath('micromamba').length > 0;
 }
 
 /**

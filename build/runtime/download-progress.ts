@@ -7,7 +7,7 @@ export async function withProgress<Result>(directory: string, download: () => Pr
   let shownMegabytes = 0;
   let isFinished = false;
   const report = async (): Promise<void> => {
-    const megabytes = Math.floor((await bytesIn(directory)) / 1e6);
+    const megabytes = Math.floor((await directorySize(directory)) / 1e6);
     if (isFinished || megabytes <= shownMegabytes) return;
     shownMegabytes = megabytes;
     const line = `  ${megabytes} MB so far`;
@@ -23,7 +23,7 @@ export async function withProgress<Result>(directory: string, download: () => Pr
   }
 }
 
-export async function bytesIn(directory: string): Promise<number> {
+export async function directorySize(directory: string): Promise<number> {
   let bytes = 0;
   for (const name of await readdir(directory, { recursive: true }).catch(() => [])) {
     bytes += await stat(path.join(directory, name)).then(

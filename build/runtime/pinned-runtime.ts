@@ -5,7 +5,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, mkdtemp, readFile, rename, rm, stat, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { cacheDirectory, pinnedElectronVersion, projectDirectory, run } from '../project.ts';
-import { bytesIn, withProgress } from './download-progress.ts';
+import { directorySize, withProgress } from './download-progress.ts';
 import { proxyVariables } from './npm-proxy.ts';
 
 /** The download is aborted after this long without progress. A slow download is allowed to continue. */
@@ -111,7 +111,7 @@ function install(temporary: string, proxy: NodeJS.ProcessEnv): Promise<string | 
       resolve(failure);
     };
     const watch = setInterval(() => {
-      void Promise.all([bytesIn(temporary), bytesIn(distDirectory)]).then(([downloaded, unpacked]) => {
+      void Promise.all([directorySize(temporary), directorySize(distDirectory)]).then(([downloaded, unpacked]) => {
         if (downloaded + unpacked !== lastBytes) lastProgressMs = Date.now();
         lastBytes = downloaded + unpacked;
         if (Date.now() - lastProgressMs < stallLimitMs) return;

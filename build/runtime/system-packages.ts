@@ -9,13 +9,13 @@ import { output, run, ScriptError } from '../project.ts';
  * both, plus a virtual display and sometimes a browser. Release tests also need tools to build packages and run them on
  * other systems. Testing the installed package needs its dependencies and an X11 or Wayland desktop.
  */
-export type Need = 'window' | 'tests' | 'lan' | 'release' | 'browser' | 'other-browsers' | 'x11' | 'wayland';
+export type PackagePurpose = 'window' | 'tests' | 'lan' | 'release' | 'browser' | 'other-browsers' | 'x11' | 'wayland';
 
 /** The desktop on which the installed package is tested. */
 export const displayServer = process.env['RAFTPAD_DISPLAY_SERVER'] === 'wayland' ? 'wayland' : 'x11';
 
 /** Newest name first. Debian 13 and Ubuntu 24.04 renamed some packages. */
-export const packagesOfLibrary: Readonly<Record<string, readonly string[]>> = {
+export const packagesByLibrary: Readonly<Record<string, readonly string[]>> = {
   'libgtk-3.so.0': ['libgtk-3-0t64', 'libgtk-3-0'],
   'libgdk-3.so.0': ['libgtk-3-0t64', 'libgtk-3-0'],
   'libnss3.so': ['libnss3'],
@@ -74,7 +74,7 @@ const packagesOfProgram: Readonly<Record<string, readonly string[]>> = {
 };
 const sessionPrograms = ['dbus-run-session', 'update-desktop-database', 'gio', 'xdg-open'];
 const testPrograms = ['Xvfb', 'xvfb-run', 'xauth', 'ip', 'unshare', 'nsenter', 'nft'];
-const programsFor: Readonly<Record<Need, readonly string[]>> = {
+const programsFor: Readonly<Record<PackagePurpose, readonly string[]>> = {
   window: [],
   tests: testPrograms,
   browser: ['chromium-headless-shell'],
@@ -85,7 +85,7 @@ const programsFor: Readonly<Record<Need, readonly string[]>> = {
   release: [...testPrograms, 'debootstrap', 'rpmbuild', 'wineboot'],
 };
 
-export interface Missing {
+export interface MissingDependencies {
   readonly libraries: readonly string[];
   readonly programs: readonly string[];
 }
@@ -95,7 +95,7 @@ export interface Missing {
  *
  * @param electron the executable whose libraries are checked, or null to check only programs
  */
-export async function ensureSystemPackages(electron: string | null, need: Need): Promise<void> {
+export async function ensureSystemPackages(electron: string | null, need: PackagePurpose): Promise<void> {
   if (process.platform !== 'linux') return;
   const missing = await findMissing(electron, need);
   if (missing.libraries.length + missing.programs.length === 0) return;
@@ -120,10 +120,13 @@ export async function ensureSystemPackages(electron: string | null, need: Need):
 }
 
 /** Returns the packages to install, under the names that this OS release uses. */
-export async function choosePackages(missing: Missing, isKnown: (name: string) => Promise<boolean>): Promise<string[]> {
+export async function choosePackages(
+  missing: MissingDependencies,
+  isKnown: (name: string) => Promise<boolean>,
+): Promise<string[]> {
   const chosen = new Set<string>();
   const choices = [
-    ...missing.libraries.map((library) => packagesOfLibrary[library] ?? []),
+    ...missing.libraries.map((library) => packagesByLibrary[library] ?? []),
     ...missing.programs.map((program) => packagesOfProgram[program] ?? [program]),
   ];
   for (const names of choices) {
@@ -139,10 +142,10 @@ export function missingLibraries(ldd: string): string[] {
   return [...new Set(names.filter((name) => name !== undefined))];
 }
 
-async function findMissing(electron: string | null, need: Need): Promise<Missing> {
+async function findMissing(electron: string | null, need: PackagePurpose): Promise<MissingDependencies> {
   const programs: string[] = [];
   for (const program of programsFor[need]) if (!(await isProgram(program))) programs.push(program);
-  const unlisted = need === 'x11' || need === 'wayland' ? Object.keys(packagesOfLibrary) : loadedLater;
+  const unlisted = need === 'x11' || need === 'wayland' ? Object.keys(packagesByLibrary) : loadedLater;
   return { libraries: electron === null ? [] : await findMissingLibraries(electron, unlisted), programs };
 }
 

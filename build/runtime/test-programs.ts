@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { cacheDirectory, onPath } from '../project.ts';
+import { cacheDirectory, findAllOnPath } from '../project.ts';
 import { condaForgeOnly, hasMicromamba, installInto, micromamba } from './conda-forge.ts';
 
 export interface TestProgram {
@@ -34,7 +34,7 @@ export function findProgram(program: TestProgram): string | null {
   const cached = path.join(folderOf(program), 'bin', program.executable);
   if (existsSync(cached)) return cached;
   const fits = (file: string): boolean => program.substitute.test(String(spawnSync(file, ['--version']).stdout));
-  return onPath(program.executable).find(fits) ?? null;
+  return findAllOnPath(program.executable).find(fits) ?? null;
 }
 
 /**
@@ -42,14 +42,14 @@ export function findProgram(program: TestProgram): string | null {
  *
  * @throws ScriptError if the installation fails
  */
-export async function provideProgram(program: TestProgram): Promise<string | null> {
+export async function ensureProgram(program: TestProgram): Promise<string | null> {
   if (hasMicromamba() && !existsSync(folderOf(program))) await install(program);
   return findProgram(program);
 }
 
 /** Makes all members started by this process or its children run on `electronNode`, if it is available. */
-export async function runMembersOnUsersNode(): Promise<void> {
-  const node = await provideProgram(electronNode);
+export async function useElectronNodeForMembers(): Promise<void> {
+  const node = await ensureProgram(electronNode);
   if (node !== null) process.env['RAFTPAD_NODE'] = node;
 }
 

@@ -102,23 +102,23 @@ export function allDesktopFiles(): string[] {
 
 /** Returns the unit tests that take seeds from `test/support/seeded-random.ts`, directly or through fast-check. */
 export function seededUnitFiles(): string[] {
-  return filesWith(/\b(seeds|oneSeed)\(|'fast-check'/, unitFiles());
+  return filesContaining(/\b(seeds|oneSeed)\(|'fast-check'/, unitFiles());
 }
 
 /** Returns the LAN tests that take a seed, directly or through their random clients. */
 export function seededLanFiles(): string[] {
-  return filesWith(/\b(oneSeed|Clients\.start)\(/, testFiles('test/lan/**'));
+  return filesContaining(/\b(oneSeed|Clients\.start)\(/, testFiles('test/lan/**'));
 }
 
 /** Returns the unit tests of which CI runs only a sample. */
 export function sampledUnitFiles(): string[] {
-  return filesWith(/\/thorough\.ts'/, unitFiles());
+  return filesContaining(/\/thorough\.ts'/, unitFiles());
 }
 
 function unitFiles(): string[] {
   return testFiles('test/**').filter((file) => !/^test\/(desktop|lan|packaging)\//.test(file));
 }
 
-export function filesWith(pattern: RegExp, files: readonly string[]): string[] {
+export function filesContaining(pattern: RegExp, files: readonly string[]): string[] {
   return files.filter((file) => pattern.test(readFileSync(path.join(projectDirectory, file), 'utf8')));
 }

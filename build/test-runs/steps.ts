@@ -5,7 +5,7 @@
 import {
   allDesktopFiles,
   editorFiles,
-  filesWith,
+  filesContaining,
   macFiles,
   quickDesktopFiles,
   quickLanFiles,
@@ -93,7 +93,7 @@ function slowPlan(): Plan {
 function thoroughPlan(): Plan {
   const variables = { RAFTPAD_THOROUGH: 'true', RAFTPAD_RELEASES: 'all' };
   const seed = Number.parseInt(process.env['RAFTPAD_SEED'] ?? '1');
-  const desktopFiles = [...without(allDesktopFiles(), editorFiles), ...filesWith(/\bcheckScreen\(/, editorFiles)];
+  const desktopFiles = [...without(allDesktopFiles(), editorFiles), ...filesContaining(/\bcheckScreen\(/, editorFiles)];
   return {
     steps: [
       build,

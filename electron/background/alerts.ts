@@ -16,7 +16,7 @@ export interface Notifier {
 /** Longer than it takes to switch networks or restart another laptop. */
 export const longWaitMs = 5 * 60_000;
 /** Rate-limits join notifications, because anyone on the network can ask to join. */
-export const joinPauseMs = 10_000;
+export const joinAlertIntervalMs = 10_000;
 
 /** Decides when to notify the user. */
 export class Alerts {
@@ -119,6 +119,6 @@ export class Alerts {
     setTimeout(() => {
       this.#isJoinPaused = false;
       this.#announceJoinRequests();
-    }, joinPauseMs);
+    }, joinAlertIntervalMs);
   }
 }

@@ -4,9 +4,9 @@ import type { Session } from 'electron';
 import { imageAt } from '../../src/api/attachments/attachments.ts';
 import { diagramAt } from '../../src/api/shell/diagram-address.ts';
 import type { Groups } from '../member/groups.ts';
-import { answerRequest, appOrigin, contentSecurityPolicy } from '../window/app-files.ts';
+import { handleAppRequest, appOrigin, contentSecurityPolicy } from '../window/app-files.ts';
 import { quitWithParent } from '../window/demo-app.ts';
-import { isDeveloperTools, isOwn } from '../window/restrictions.ts';
+import { isDeveloperTools, isAppUrl } from '../window/restrictions.ts';
 
 /** Call this after the session is set up, and before the window opens. `build/dev/dev-app.ts` is the other end. */
 export function enterDevelopmentMode(session: Session, groups: Groups): void {
@@ -16,11 +16,11 @@ export function enterDevelopmentMode(session: Session, groups: Groups): void {
     const address = request.url.slice(appOrigin.length + 1);
     const isNoteContent = imageAt(address) !== null || diagramAt(address) !== null;
     return isNoteContent
-      ? answerRequest(request.url, '', groups.folders.pathOf(groups.folders.shown))
+      ? handleAppRequest(request.url, '', groups.folders.pathOf(groups.folders.shown))
       : fetchFromVite(server, address, request);
   });
   session.webRequest.onBeforeRequest(({ url }, decide) =>
-    decide({ cancel: !isOwn(url) && !isDeveloperTools(url) && !url.startsWith(`ws://${server}/`) }),
+    decide({ cancel: !isAppUrl(url) && !isDeveloperTools(url) && !url.startsWith(`ws://${server}/`) }),
   );
 
   process.on('message', (message) => {

@@ -34,7 +34,7 @@ export interface GroupsOptions<Process> {
 /** The other members start this long after the shown one, so that they do not delay its first note. */
 export const headStartMs = 1_500;
 /** The longest that the other members wait if the shown one is slow to start. */
-export const longestHeadStartMs = 10_000;
+export const maxHeadStartMs = 10_000;
 
 /** Keeps every member that has a group running. A member without one only runs while it is shown. */
 export class Groups<Process extends GroupProcess = MemberProcess> {
@@ -74,7 +74,7 @@ export class Groups<Process extends GroupProcess = MemberProcess> {
 
   start(): void {
     this.#startAndStop();
-    setTimeout(() => this.#endHeadStart(), longestHeadStartMs);
+    setTimeout(() => this.#endHeadStart(), maxHeadStartMs);
   }
 
   show(folder: GroupFolder): void {

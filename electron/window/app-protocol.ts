@@ -1,6 +1,6 @@
 /** Registers the scheme `app://raftpad/` with Electron. */
 import { protocol, type Session } from 'electron';
-import { answerRequest, appOrigin } from './app-files.ts';
+import { handleAppRequest, appOrigin } from './app-files.ts';
 
 export { appOrigin };
 export const startPage = `${appOrigin}/index.html`;
@@ -14,5 +14,5 @@ export function registerAppScheme(): void {
 
 /** `dataDirectory` returns the current group's folder. */
 export function serveApp(session: Session, rendererDirectory: string, dataDirectory: () => string): void {
-  session.protocol.handle('app', ({ url }) => answerRequest(url, rendererDirectory, dataDirectory()));
+  session.protocol.handle('app', ({ url }) => handleAppRequest(url, rendererDirectory, dataDirectory()));
 }

@@ -7,7 +7,7 @@ export function restrictPages(): void {
   app.on('web-contents-created', (_event, contents) => {
     contents.on('will-navigate', (event, url) => {
       // Only reloading is allowed.
-      if (url !== contents.getURL() || !isOwn(url)) event.preventDefault();
+      if (url !== contents.getURL() || !isAppUrl(url)) event.preventDefault();
     });
     contents.on('will-redirect', (event) => event.preventDefault());
     contents.on('will-attach-webview', (event) => event.preventDefault());
@@ -27,7 +27,7 @@ export function restrictSession(session: Session): void {
   session.setDevicePermissionHandler(() => false);
   session.on('will-download', (event) => event.preventDefault());
   session.webRequest.onBeforeRequest((details, decide) =>
-    decide({ cancel: !isOwn(details.url) && !isDeveloperTools(details.url) }),
+    decide({ cancel: !isAppUrl(details.url) && !isDeveloperTools(details.url) }),
   );
 }
 
@@ -37,7 +37,7 @@ function disableSpellChecker(session: Session): void {
   session.setSpellCheckerEnabled(false);
 }
 
-export function isOwn(url: string): boolean {
+export function isAppUrl(url: string): boolean {
   return url.startsWith(`${appOrigin}/`);
 }
 

@@ -14,7 +14,7 @@ export interface WindowClosingOptions {
 }
 
 /** A page that does not respond within this time is considered hung. */
-export const pageAnswerLimitMs = 2_000;
+export const pageResponseTimeoutMs = 2_000;
 
 export class WindowClosing {
   readonly #options: WindowClosingOptions;
@@ -35,7 +35,7 @@ export class WindowClosing {
     this.#cancelAnswerTimer();
     if (!this.#pageListens) return this.#stop();
     this.#state = 'asked';
-    this.#answerTimer = setTimeout(() => this.#stop(), pageAnswerLimitMs);
+    this.#answerTimer = setTimeout(() => this.#stop(), pageResponseTimeoutMs);
     this.#options.askPage(scope);
   }
 

@@ -3,7 +3,7 @@ import type { ClusterStatus, MemberLine } from '../../src/api/contract.ts';
 type Voter = Pick<MemberLine, 'vote' | 'self' | 'connected'>;
 
 /** Returns the only voter of a cluster with several members, or null. Its commits exist on one disk only. */
-export function loneVoter<Line extends Voter>(members: readonly Line[]): Line | null {
+export function soleVoter<Line extends Voter>(members: readonly Line[]): Line | null {
   const [voter, ...otherVoters] = members.filter((each) => each.vote);
   return voter === undefined || otherVoters.length > 0 || members.length === 1 ? null : voter;
 }
@@ -33,10 +33,10 @@ export function writeBlockerOf(cluster: {
 
 /** Whether leadership can be transferred to this member right now. */
 export function mayLead({ member, vote, connected }: MemberLine, cluster: ClusterStatus): boolean {
-  return vote && connected && cluster.writable && member !== cluster.leader && !observes(cluster);
+  return vote && connected && cluster.writable && member !== cluster.leader && !isLocalObserver(cluster);
 }
 
 /** Whether this laptop is an observer: a non-voting guest with no say in membership. */
-export function observes({ members }: Pick<ClusterStatus, 'members'>): boolean {
+export function isLocalObserver({ members }: Pick<ClusterStatus, 'members'>): boolean {
   return members.some(({ self, observer }) => self && observer);
 }

@@ -5,20 +5,20 @@
  */
 import type { Extension } from '@codemirror/state';
 import { EditorView, runScopeHandlers } from '@codemirror/view';
-import { commitComposition, readInputNow } from './composed-word.ts';
+import { commitComposition, flushInput } from './composed-word.ts';
 
 const enter = EditorView.domEventHandlers({
   beforeinput({ inputType, cancelable }, view) {
     if (!cancelable || (inputType !== 'insertParagraph' && inputType !== 'insertLineBreak')) return false;
     if (view.compositionStarted) commitComposition(view);
-    readInputNow(view);
+    flushInput(view);
     return runScopeHandlers(view, new KeyboardEvent('keydown', { key: 'Enter' }), 'editor');
   },
 });
 
 const text = EditorView.domEventObservers({
   input(event, view) {
-    if (event instanceof InputEvent && /^insert\w*Text$/.test(event.inputType)) readInputNow(view);
+    if (event instanceof InputEvent && /^insert\w*Text$/.test(event.inputType)) flushInput(view);
   },
 });
 

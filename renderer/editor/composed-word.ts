@@ -44,7 +44,7 @@ const watcher = ViewPlugin.define(
 export const composedWord: Extension = watcher;
 
 /** Whether the DOM has input that CodeMirror will read on the next frame. An update before then would drop it. */
-export function isReadingInput(view: EditorView): boolean {
+export function hasPendingInput(view: EditorView): boolean {
   const { delayedAndroidKey, delayedFlush } = readerOf(view);
   return !document.hidden && (delayedAndroidKey !== null || delayedFlush >= 0);
 }
@@ -53,7 +53,7 @@ export function isReadingInput(view: EditorView): boolean {
  * Flushes DOM changes without waiting for the next frame. A delayed key only takes effect if it has already changed the
  * DOM.
  */
-export function readInputNow(view: EditorView): void {
+export function flushInput(view: EditorView): void {
   readerOf(view).clearDelayedAndroidKey();
   readerOf(view).forceFlush();
 }

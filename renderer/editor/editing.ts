@@ -18,26 +18,26 @@ import type { Command, KeyBinding } from '@codemirror/view';
 import { keepDetails } from '../../src/markdown/typing/details-tags.ts';
 import { pairFences } from '../../src/markdown/typing/fences.ts';
 import { dropHardBreaks } from '../../src/markdown/typing/hard-breaks.ts';
-import { keepKinds } from '../../src/markdown/typing/keep-kinds.ts';
+import { preserveNodeKinds } from '../../src/markdown/typing/preserve-node-kinds.ts';
 import { keepMarks } from '../../src/markdown/typing/keep-marks.ts';
 import { formattingKeys } from './commands/formatting.ts';
-import { deleteFrame, deleteLineMark, enterKeys, enterPairs } from './commands/line-keys.ts';
+import { deleteFrame, deleteLineMark, enterKeys, skipMarksBeforeDelete } from './commands/line-keys.ts';
 import { listKeys } from './commands/list-keys.ts';
 import { moveKeys } from './commands/move-lines.ts';
 import { inputRules } from './commands/input-rules.ts';
 import { afterTags } from './marks/behind-tags.ts';
-import { wholeMarksOnClipboard } from './marks/clipboard.ts';
+import { balancedClipboardMarks } from './marks/clipboard.ts';
 import { inputMethods } from './marks/composition.ts';
 import { cursorInText, edgeKeys } from './marks/cursor.ts';
 import { drops } from './marks/drops.ts';
-import { keepHiddenText } from './marks/hidden-text.ts';
+import { protectHiddenText } from './marks/hidden-text.ts';
 import { tripleClick } from './marks/line-clicks.ts';
-import { backToTable, separateText } from './tables/table-edges.ts';
+import { backspaceIntoTable, separateTextFromTable } from './tables/table-edges.ts';
 import { tableKeys } from './tables/table-keys.ts';
 import { redoOnce, undoOnce } from './undo-once.ts';
 
-const backward = [backToTable, deleteLineMark, deleteFrame(-1), enterPairs(-1)];
-const forward = [deleteFrame(1), enterPairs(1)];
+const backward = [backspaceIntoTable, deleteLineMark, deleteFrame(-1), skipMarksBeforeDelete(-1)];
+const forward = [deleteFrame(1), skipMarksBeforeDelete(1)];
 
 /** Mark-aware commands to try before each of CodeMirror's delete commands. */
 const beforeDeleting = new Map<Command, readonly Command[]>([
@@ -75,10 +75,10 @@ const textFieldKeys: readonly KeyBinding[] = [
 
 /** Transaction filters run in reverse order. */
 export const editing: Extension = [
-  keepHiddenText,
+  protectHiddenText,
   dropHardBreaks,
-  keepKinds,
-  separateText,
+  preserveNodeKinds,
+  separateTextFromTable,
   afterTags,
   pairFences,
   keepDetails,
@@ -88,6 +88,6 @@ export const editing: Extension = [
   inputRules,
   cursorInText,
   tripleClick,
-  wholeMarksOnClipboard,
+  balancedClipboardMarks,
   keymap.of([...tableKeys, ...enterKeys, ...listKeys, ...edgeKeys, ...moveKeys, ...formattingKeys, ...textFieldKeys]),
 ];

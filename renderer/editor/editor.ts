@@ -6,7 +6,7 @@
  * `synchronization.ts` tracks unconfirmed edits and rebases them over remote ones; `state/sync/` does the sending.
  *
  * An editor's state outlives its view, so returning to a note restores its undo history. The options that belong to one
- * view are in `EditorVisit`, and are reconfigured on resuming.
+ * view are in `EditorViewOptions`, and are reconfigured on resuming.
  */
 import { history } from '@codemirror/commands';
 import { highlightSelectionMatches } from '@codemirror/search';
@@ -16,14 +16,14 @@ import { EditorView, placeholder, type EditorViewConfig } from '@codemirror/view
 import type { FailureCode } from '../client/rpc.ts';
 import { androidInput } from './android-input.ts';
 import { comments } from './comments/comments.ts';
-import { persistCommentDrafts, type DraftKeeper } from './comments/kept-drafts.ts';
+import { persistCommentDrafts, type CommentDraftStore } from './comments/kept-drafts.ts';
 import { commentDecorations } from './comments/decorations.ts';
 import { composedWord } from './composed-word.ts';
 import { directTyping } from './direct-typing.ts';
-import { droppedFiles, type DroppedFileWords } from './paste/dropped-files.ts';
-import { foundText } from './found-text.ts';
+import { droppedFiles, type DroppedFileStrings } from './paste/dropped-files.ts';
+import { revealedRangeHighlight } from './revealed-range-highlight.ts';
 import { editing } from './editing.ts';
-import { formatChoice, formatsOf, pictureBar, textBar, type Format, type FormatWords } from './formats.ts';
+import { formatChoice, formatsOf, pictureBar, textBar, type Format, type FormatStrings } from './formats.ts';
 import { formatCompletion, insertMenu } from './insert-menu.ts';
 import { compositionCursor } from './marks/composition-cursor.ts';
 import { onRefusedFormat } from './marks/refusal.ts';
@@ -41,42 +41,42 @@ import { noteLanguage } from './syntax/markdown-language.ts';
 import { mentionCompletion } from './commands/mention-completion.ts';
 import { linkCompletion, tagCompletion } from './commands/note-completion.ts';
 import { openNoteLinks, type LinkTargets } from './preview/note-links.ts';
-import { pastedContent, type PasteWords } from './paste/pasted-content.ts';
+import { pastedContent, type PasteStrings } from './paste/pasted-content.ts';
 import { carriedReferences, type ReferenceHost } from './paste/references/carried-references.ts';
 import { clipboardEvents } from './paste/references/clipboard-events.ts';
-import { rememberedPlace, rememberPlace } from './reading-place.ts';
+import { savedPositionOptions, rememberReadingPosition } from './reading-position.ts';
 import type { BarButton } from './commands/format-bar.ts';
 import { menuStyle } from './commands/menu-style.ts';
 import { hideToolbar, selectionToolbar } from './commands/selection-toolbar.ts';
 import { scrollAnchoring } from './scroll-anchoring.ts';
 import { tableClicks } from './tables/table-clicks.ts';
-import { tableControls, type TableWords } from './tables/table-controls.ts';
+import { tableControls, type TableStrings } from './tables/table-controls.ts';
 import { tagStyle } from './preview/html-tags.ts';
 import { tableScrolling, tableStyle } from './preview/tables.ts';
 import { textLimit } from './text-limit.ts';
 import { theme } from './theme.ts';
 
-export interface EditorWords {
+export interface EditorStrings {
   readonly label: string;
   readonly placeholder: string;
-  readonly formatting: FormatWords;
-  readonly table: TableWords;
-  readonly paste: PasteWords;
-  readonly droppedFiles: DroppedFileWords;
+  readonly formatting: FormatStrings;
+  readonly table: TableStrings;
+  readonly paste: PasteStrings;
+  readonly droppedFiles: DroppedFileStrings;
   readonly failures: Readonly<Record<FailureCode, string>>;
   /** Translations for the find and replace panel, keyed by the English text. */
   readonly search: Readonly<Record<string, string>>;
 }
 
 /** The options that are replaced each time the user returns to a note. */
-export interface EditorVisit {
+export interface EditorViewOptions {
   readonly note: string;
   readonly parent: HTMLElement;
-  readonly words: EditorWords;
+  readonly words: EditorStrings;
   readonly targets: LinkTargets;
   /** The selection toolbar's last buttons, or null for no toolbar, since phones show their own menu there. */
   readonly review: Readonly<Record<'comment' | 'suggest', BarButton>> | null;
-  readonly drafts: DraftKeeper;
+  readonly drafts: CommentDraftStore;
   /** Absent if the user can't suggest. */
   readonly suggester?: Suggester;
   /** Defaults to all formats. */
@@ -90,7 +90,7 @@ export interface EditorVisit {
   notify(message: string): void;
 }
 
-export interface EditorOptions extends EditorVisit {
+export interface EditorOptions extends EditorViewOptions {
   readonly text: string;
   /** Additional extensions, such as the one that synchronises the text. */
   readonly extensions: Extension;
@@ -98,9 +98,9 @@ export interface EditorOptions extends EditorVisit {
   openLink(address: string): void;
 }
 
-export function makeEditor(options: EditorOptions): EditorView {
+export function createEditor(options: EditorOptions): EditorView {
   const doc = Text.of(options.text.split('\n'));
-  const { selection, scrollTo } = rememberedPlace(options.note, doc);
+  const { selection, scrollTo } = savedPositionOptions(options.note, doc);
   const state = EditorState.create({
     doc,
     selection: selection ?? { anchor: startOfBody(doc) },
@@ -112,7 +112,7 @@ export function makeEditor(options: EditorOptions): EditorView {
       openNoteLinks(options.targets),
       mentionMarks(options.targets),
       tableClicks,
-      rememberPlace(options.note),
+      rememberReadingPosition(options.note),
       scrollAnchoring,
       editing,
       comments,
@@ -122,7 +122,7 @@ export function makeEditor(options: EditorOptions): EditorView {
       commentDecorations,
       formattedText((address) => options.openLink(address)),
       highlightSelectionMatches(),
-      foundText,
+      revealedRangeHighlight,
       directTyping,
       compositionCursor,
       composedWord,
@@ -136,7 +136,7 @@ export function makeEditor(options: EditorOptions): EditorView {
   return viewOf(options, state, scrollTo);
 }
 
-function viewOf(visit: EditorVisit, state: EditorState, scrollTo: EditorViewConfig['scrollTo']): EditorView {
+function viewOf(visit: EditorViewOptions, state: EditorState, scrollTo: EditorViewConfig['scrollTo']): EditorView {
   showHeldText({
     state,
     dispatch(transaction) {
@@ -162,7 +162,7 @@ const undoSteps = 10_000;
 const currentVisit = new Compartment();
 const writeProtection = new Compartment();
 
-function extensionsOf(visit: EditorVisit): Extension {
+function extensionsOf(visit: EditorViewOptions): Extension {
   const { words, targets, review } = visit;
   const { formatting } = words;
   const formats = visit.formats ?? formatsOf(formatting);
@@ -230,8 +230,8 @@ export function closeEditor(view: EditorView): void {
 }
 
 /** Creates a view for a closed editor's state, restoring its undo history, cursor and scroll position. */
-export function resumeEditor(visit: EditorVisit, before: EditorState): EditorView {
-  const { scrollTo } = rememberedPlace(visit.note, before.doc);
+export function resumeEditor(visit: EditorViewOptions, before: EditorState): EditorView {
+  const { scrollTo } = savedPositionOptions(visit.note, before.doc);
   const { state } = before.update({ effects: currentVisit.reconfigure(extensionsOf(visit)) });
   return viewOf(visit, state, scrollTo);
 }

@@ -20,7 +20,7 @@ import type { BarButton, BarContents, BarEntry } from './commands/format-bar.ts'
 import type { FormatChoice, FormatSection } from './commands/format-picker.ts';
 import { bulletList, heading, insertBlock, numberedList, quote, task, toggleBlock } from './commands/formatting.ts';
 import { beginNoteLink, beginTagAtCursor } from './commands/note-completion.ts';
-import { askForAddress, chooseFormat } from './commands/selection-toolbar.ts';
+import { promptForUrl, chooseFormat } from './commands/selection-toolbar.ts';
 import * as styles from './commands/styles.ts';
 import { editorKeys } from './marks/editor-keys.ts';
 import { collapseSelection } from './marks/refusal.ts';
@@ -28,9 +28,9 @@ import { chooseFiles, chooseImages } from './paste/dropped-files.ts';
 import { enlargePicture, resetPictureSize, stepPictureSize } from './preview/picture-size.ts';
 import { insertTable } from './tables/table-commands.ts';
 
-export type FormatWords = Messages['formatting'];
-type FormatId = keyof FormatWords['names'];
-type FormatGroup = keyof FormatWords['groups'];
+export type FormatStrings = Messages['formatting'];
+type FormatId = keyof FormatStrings['names'];
+type FormatGroup = keyof FormatStrings['groups'];
 
 export interface Format extends BarEntry {
   readonly id: FormatId;
@@ -40,7 +40,7 @@ export interface Format extends BarEntry {
 }
 
 /** Returns the formats in the order of the menu. */
-export function formatsOf(words: FormatWords): Format[] {
+export function formatsOf(words: FormatStrings): Format[] {
   const keys: Readonly<Partial<Record<string, string>>> = editorKeys;
   const format = (group: FormatGroup, id: FormatId, run: Command, keywords: string): Format => ({
     id,
@@ -84,7 +84,7 @@ export function formatsOf(words: FormatWords): Format[] {
     format('text', 'highlight', styles.highlight, 'highlight mark 高亮 gaoliang gl'),
     format('text', 'underline', styles.underline, 'underline u 下划线 xiahuaxian xhx'),
     format('text', 'code', styles.inlineCode, 'code inline monospace 代码 daima dm'),
-    format('text', 'link', askForAddress(words.address), 'link url address web 链接 网址 lianjie lj'),
+    format('text', 'link', promptForUrl(words.address), 'link url address web 链接 网址 lianjie lj'),
     format('insert', 'noteLink', beginNoteLink, 'link note wiki page 链接 笔记 双链 lianjie lj biji bj'),
     format('insert', 'tag', beginTagAtCursor, 'tag hashtag 标签 biaoqian bq'),
     format('insert', 'footnote', insertFootnote, 'footnote reference 脚注 jiaozhu jz'),
@@ -139,7 +139,7 @@ export const isCommonFormat = ({ id }: Format): boolean => atSlash.includes(id);
  * Whether a format is available at a position. Cells and footnotes can't change block type, and headings can't contain
  * tags.
  */
-export function worksAt({ id, group }: Format, state: EditorState, position: number): boolean {
+export function isAvailableAt({ id, group }: Format, state: EditorState, position: number): boolean {
   const { heading: mark } = lineMarksAt(state, position);
   if (cellAt(state, position) !== null) return group !== 'lines' && id !== 'anchor';
   if (mark.startsWith('[^')) return group !== 'lines';
@@ -178,7 +178,7 @@ const withButton = [
 ] as const;
 
 /** Builds the toolbar for selected text, with `comment` as its last button. */
-export function textBar(words: FormatWords, formats: readonly Format[], comment: BarButton): BarContents {
+export function textBar(words: FormatStrings, formats: readonly Format[], comment: BarButton): BarContents {
   const buttons = withButton.flatMap((icon) =>
     formats.filter(({ id }) => id === icon).map((format) => ({ ...format, icon })),
   );
@@ -190,7 +190,7 @@ export function textBar(words: FormatWords, formats: readonly Format[], comment:
  * With a selection, lists text formats first, omitting those already in the toolbar. At a cursor, lists things to
  * insert first.
  */
-export function formatChoice(words: FormatWords, formats: readonly Format[]): FormatChoice {
+export function formatChoice(words: FormatStrings, formats: readonly Format[]): FormatChoice {
   const grouped = (groups: readonly FormatGroup[], listed: readonly Format[]): FormatSection[] =>
     groups.map((name) => ({ title: words.groups[name], entries: listed.filter(({ group }) => group === name) }));
   const lacksButton = ({ id }: Format): boolean => withButton.every((button) => button !== id);
@@ -205,7 +205,7 @@ export function formatChoice(words: FormatWords, formats: readonly Format[]): Fo
   };
 }
 
-export function pictureBar({ picture }: FormatWords, comment: BarButton): BarContents {
+export function pictureBar({ picture }: FormatStrings, comment: BarButton): BarContents {
   const buttons: readonly BarButton[] = [
     { icon: 'enlarge', label: picture.enlarge, run: enlargePicture, key: editorKeys.enlarge },
     { icon: 'smaller', label: picture.smaller, run: stepPictureSize(-1), key: editorKeys.smaller },

@@ -17,8 +17,8 @@ import type { EditorState, Extension } from '@codemirror/state';
 import { keymap, ViewPlugin, type ViewUpdate } from '@codemirror/view';
 import { lineMarksAt } from '../../src/markdown/typing/line-marks.ts';
 import { shortcutName } from '../ui/input/shortcuts.ts';
-import { asTyped, completionKeys, isOffered } from './commands/note-completion.ts';
-import { formatsFor, isCommonFormat, worksAt, type Format, type FormatWords } from './formats.ts';
+import { asTypedOption, completionKeys, isCompletionAvailable } from './commands/note-completion.ts';
+import { formatsFor, isCommonFormat, isAvailableAt, type Format, type FormatStrings } from './formats.ts';
 import { editorKeys } from './marks/editor-keys.ts';
 
 export function insertMenu(sources: readonly CompletionSource[]): Extension {
@@ -64,7 +64,7 @@ const reopenMenu = ViewPlugin.define((view) => {
   };
 });
 
-export function formatCompletion(words: FormatWords, allFormats: readonly Format[]): CompletionSource {
+export function formatCompletion(words: FormatStrings, allFormats: readonly Format[]): CompletionSource {
   const optionOf = ({ id, label, run }: Format): Completion => ({
     label,
     ...(id === 'task' && { detail: words.ticks(shortcutName(editorKeys.tick)) }),
@@ -91,16 +91,16 @@ export function formatCompletion(words: FormatWords, allFormats: readonly Format
     showsRest &&= context.explicit;
     const line = state.doc.lineAt(pos);
     const typed = /(?<=^|[\s。！？])[/、／][^\s/、／]*$/.exec(line.text.slice(0, pos - line.from))?.[0];
-    if (typed === undefined || !isOffered(context, 'formats')) return null;
+    if (typed === undefined || !isCompletionAvailable(context, 'formats')) return null;
     const from = pos - typed.length;
     const name = typed.slice(1);
-    const formats = allFormats.filter((format) => worksAt(format, state, pos));
+    const formats = allFormats.filter((format) => isAvailableAt(format, state, pos));
     if (name === '' && showsRest)
       return { from, options: formats.filter((format) => !isCommonFormat(format)).map(optionOf), filter: false };
     const found =
       name === '' ? [...formats.filter(isCommonFormat).map(optionOf), more] : formatsFor(name, formats).map(optionOf);
     const isText = mayBeText(textBefore(state, from), name, formats);
-    const first = isText && found.length > 0 ? [{ ...asTyped(typed), displayLabel: words.keepText }] : [];
+    const first = isText && found.length > 0 ? [{ ...asTypedOption(typed), displayLabel: words.keepText }] : [];
     return { from, options: [...first, ...found], filter: false };
   };
 }

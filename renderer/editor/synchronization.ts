@@ -5,11 +5,11 @@
 import { isolateHistory } from '@codemirror/commands';
 import { Annotation, ChangeSet, EditorSelection, StateField, Transaction } from '@codemirror/state';
 import type { AnnotationType, EditorState, Extension } from '@codemirror/state';
-import { OwnText } from '../../src/notes/text/own-text.ts';
+import { RecentInsertions } from '../../src/notes/text/recent-insertions.ts';
 import { rebaseAll } from '../../src/notes/text/rebase.ts';
 import type { Edit } from '../../src/notes/text/rebase.ts';
 import type { EditIntent } from '../../src/notes/text/removed-threads.ts';
-import { inMovedLine } from '../../src/notes/text/selections.ts';
+import { mapIntoMovedLine } from '../../src/notes/text/selections.ts';
 import { tableOf } from '../../src/markdown/typing/table-cells.ts';
 import { intentOf, intentsInHistory } from './edit-intent.ts';
 import { holdOf, sharedChangesOf, sharedTextOf, showIncoming } from './suggesting/mode-state.ts';
@@ -29,20 +29,24 @@ interface Progress {
 
 /** The sync extension for an editor whose document is the member's text at `version` plus the `unconfirmed` edits. */
 export function synchronization(version: number, unconfirmed: readonly Edit[] = []): Extension {
-  return [field.init(() => ({ version, unconfirmed, ownText: OwnText.empty })), remoteInsertions, intentsInHistory];
+  return [
+    field.init(() => ({ version, unconfirmed, ownText: RecentInsertions.empty })),
+    remoteInsertions,
+    intentsInHistory,
+  ];
 }
 
-export function progressOf(state: EditorState): Progress {
+export function syncProgressOf(state: EditorState): Progress {
   return state.field(field);
 }
 
 /** Returns the end of the text last typed in this editor, or null if there is none or the user is suggesting. */
-export function endOfOwnText(state: EditorState): number | null {
+export function lastTypedPosition(state: EditorState): number | null {
   return holdOf(state) === null ? state.field(field).ownText.end : null;
 }
 
 /** Confirms the oldest unconfirmed edit, advancing the version. */
-export function confirmOwn(state: EditorState): Transaction {
+export function confirmLocalEdit(state: EditorState): Transaction {
   const { version, unconfirmed } = state.field(field);
   return state.update({ annotations: progress.of({ version: version + 1, unconfirmed: unconfirmed.slice(1) }) });
 }
@@ -69,7 +73,7 @@ export function receiveAll(state: EditorState, edits: readonly Edit[], origin: O
  * Resynchronises with the member's text at `version`. `difference` transforms the text that `unconfirmed` was based on
  * into that text.
  */
-export function restart(
+export function resync(
   state: EditorState,
   { version, unconfirmed, difference }: Progress & { readonly difference: ChangeSet },
 ): Transaction {
@@ -132,7 +136,7 @@ function selectionAfter(state: EditorState, changes: ChangeSet): EditorSelection
       return mapped.from <= mapped.to ? mapped : EditorSelection.cursor(mapped.from);
     }
     const end = ownText.isContinuedAt(range.head) ? undefined : endOfWriting.get(range.head);
-    const head = inMovedLine(range.head, changes, state.doc) ?? end;
+    const head = mapIntoMovedLine(range.head, changes, state.doc) ?? end;
     return head === undefined ? range.map(changes) : EditorSelection.cursor(head);
   });
   return EditorSelection.create(ranges, selection.mainIndex);
@@ -143,8 +147,8 @@ export const author: AnnotationType<string> = Annotation.define<string>();
 
 const progress = Annotation.define<Progress>();
 
-const field = StateField.define<Progress & { readonly ownText: OwnText }>({
-  create: () => ({ version: 0, unconfirmed: [], ownText: OwnText.empty }),
+const field = StateField.define<Progress & { readonly ownText: RecentInsertions }>({
+  create: () => ({ version: 0, unconfirmed: [], ownText: RecentInsertions.empty }),
   update(value, transaction) {
     const { changes } = transaction;
     const next = transaction.annotation(progress);

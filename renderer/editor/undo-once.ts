@@ -1,7 +1,12 @@
 /** Collaborative undo, which avoids duplicating text that someone else has already restored. */
 import { redo, redoDepth, undo, undoDepth } from '@codemirror/commands';
 import { StateField, Transaction, type StateCommand } from '@codemirror/state';
-import { insertionsIn, isSameRestoredText, mapInsertions, secondCopy } from '../../src/notes/text/restored-text.ts';
+import {
+  insertionsIn,
+  isSameRestoredText,
+  mapInsertions,
+  findDuplicateRange,
+} from '../../src/notes/text/restored-text.ts';
 import type { TrackedInsertion, RestoredRange } from '../../src/notes/text/restored-text.ts';
 import { withoutClosedThreads } from './suggesting/decided-threads.ts';
 import { acrossHistories } from './suggesting/mode-commands.ts';
@@ -39,7 +44,7 @@ function surplusOf(own: TrackedInsertion, { state }: Transaction): RestoredRange
   for (const other of state.field(remoteInsertions, false) ?? []) {
     if (!isSameRestoredText(own.text, other.text)) continue;
     // The members may also delete a duplicate, so we must pick the same copy as they do.
-    const copy = secondCopy(state.doc, own, other);
+    const copy = findDuplicateRange(state.doc, own, other);
     if (copy !== null) return copy;
     // Someone has already edited the other copy. The two may be separated by a line break.
     if (other.from <= own.to + 1 && own.from <= other.to + 1) return { from: own.from, to: own.to };

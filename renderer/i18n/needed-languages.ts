@@ -7,6 +7,6 @@ import { i18n } from './i18n.svelte.ts';
 i18n.learn('en', 'plain', en);
 
 /** Resolves once `i18n` can use this catalogue. */
-export async function loadTexts(language: Language, words: Settings['words']): Promise<void> {
+export async function loadTranslations(language: Language, words: Settings['words']): Promise<void> {
   if (language !== 'en' || words !== 'plain') await import('./all-languages.ts');
 }

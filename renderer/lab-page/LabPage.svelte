@@ -4,7 +4,7 @@
   import type { Settings } from '../../src/api/shell/shell.ts';
   import Segments from '../ui/Segments.svelte';
   import Toast from '../ui/feedback/Toast.svelte';
-  import { practiceAddress } from '../lab/practice/practice-address.ts';
+  import { practiceUrl } from '../lab/practice/practice-url.ts';
   import { PracticeState } from '../lab/practice/practice-state.svelte.ts';
   import Practice from '../lab/practice/Practice.svelte';
   import WordsSwitch from '../lab/WordsSwitch.svelte';
@@ -42,9 +42,7 @@
    */
   function copyLink(moment: string): Promise<void> {
     history.replaceState(null, '', `#${moment}`);
-    return navigator.clipboard.writeText(
-      location.protocol === 'file:' ? `${practiceAddress}#${moment}` : location.href,
-    );
+    return navigator.clipboard.writeText(location.protocol === 'file:' ? `${practiceUrl}#${moment}` : location.href);
   }
 </script>
 

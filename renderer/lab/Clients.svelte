@@ -3,9 +3,9 @@
   import type { ClientRequest } from '../../src/simulation/lab/view/view.ts';
   import Icon from '../ui/Icon.svelte';
   import { i18n } from '../i18n/i18n.svelte.ts';
-  import { nameOf, requestSentence, type Words } from './sentence.ts';
+  import { nameOf, requestSentence, type NarrationStrings } from './sentence.ts';
 
-  let { requests, t }: { requests: readonly ClientRequest[]; t: Words } = $props();
+  let { requests, t }: { requests: readonly ClientRequest[]; t: NarrationStrings } = $props();
   const icons = { waiting: 'wait', answered: 'check', unanswered: 'close' } as const;
 
   /** Prefer a pending request to one that has been answered. */

@@ -1,11 +1,11 @@
 <!-- The headline above the visualisations. Long text shrinks to fit, so that the layout does not shift. -->
 <script lang="ts">
-  import { sizeToFit } from './names.ts';
+  import { fontSizeToFit } from './names.ts';
 
   let { sentence, event }: { sentence: string; event: string | undefined } = $props();
   let width = $state(600);
   /** Fit two lines, allowing for space lost to wrapping. More lines fit at the smallest size. */
-  const size = $derived(Math.floor(sizeToFit(sentence, 1.9 * width, 13, width < 500 ? 16 : 18)));
+  const size = $derived(Math.floor(fontSizeToFit(sentence, 1.9 * width, 13, width < 500 ? 16 : 18)));
 </script>
 
 <p

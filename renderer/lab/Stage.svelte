@@ -18,18 +18,18 @@
   import Inspected from './inspector/Inspected.svelte';
   import type { Box } from './inspector/place-beside.ts';
   import Headline from './Headline.svelte';
-  import { looksIn, tracedLegend, type Legend } from './legend.ts';
+  import { messageStylesIn, tracedLegend, type Legend } from './legend.ts';
   import Logs from './logs/Logs.svelte';
   import './marks.css';
-  import { shapeOf } from './message-looks.ts';
+  import { shapeOf } from './message-styles.ts';
   import Outcome from './inspector/Outcome.svelte';
   import Ring from './ring/Ring.svelte';
   import type { Role, Selection, ViewSource } from './inspector/selection.ts';
-  import { nameOf, type Words } from './sentence.ts';
+  import { nameOf, type NarrationStrings } from './sentence.ts';
 
   interface Props {
     view: LabView;
-    t: Words;
+    t: NarrationStrings;
     /** Indexed by member. */
     roles: readonly Role[];
     sentence: string;
@@ -139,7 +139,7 @@
     </div>
     <section class="pane picture" bind:this={pane}>
       <ul class="legend">
-        {#each looksIn(legend) as look (look)}
+        {#each messageStylesIn(legend) as look (look)}
           <li>
             <svg aria-hidden="true"
               ><path class="message {look}" d={shapeOf(look, { x: 7, y: 6 }, look === 'snapshot' ? 0.7 : 0.9)} /></svg

@@ -1,4 +1,4 @@
-import type { Look } from './message-looks.ts';
+import type { MessageStyle } from './message-styles.ts';
 
 /** What can occur in a run. The legends list only these things. */
 export interface Legend {
@@ -19,9 +19,9 @@ export const tracedLegend: Legend = {
   hasProgress: false,
 };
 
-type ListedLook = Exclude<Look, 'pre-vote' | 'pre-refusal'>;
+type ListedLook = Exclude<MessageStyle, 'pre-vote' | 'pre-refusal'>;
 
-export function looksIn({ hasEntries, hasPreVotes, hasSnapshots }: Legend): ListedLook[] {
+export function messageStylesIn({ hasEntries, hasPreVotes, hasSnapshots }: Legend): ListedLook[] {
   const when = (canOccur: boolean, ...looks: ListedLook[]): ListedLook[] => (canOccur ? looks : []);
   return [
     ...when(hasEntries, 'change', 'stored'),

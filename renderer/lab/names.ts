@@ -14,7 +14,7 @@ function widthOf(character: string): number {
 }
 
 /** Truncates text to a width in pixels. */
-export function fitted(text: string, width: number, fontSize: number): string {
+export function truncateToWidth(text: string, width: number, fontSize: number): string {
   if (textWidth(text, fontSize) <= width) return text;
   let kept = '';
   for (const character of text) {
@@ -25,14 +25,14 @@ export function fitted(text: string, width: number, fontSize: number): string {
 }
 
 /** Returns the largest font size between the limits at which a text fits. */
-export const sizeToFit = (text: string, width: number, smallest: number, largest: number): number =>
+export const fontSizeToFit = (text: string, width: number, smallest: number, largest: number): number =>
   Math.max(smallest, Math.min(largest, width / textWidth(text, 1)));
 
-export const shortened = (name: string): string => fitted(name, longestName, 1);
+export const shortenName = (name: string): string => truncateToWidth(name, longestName, 1);
 
 /** Returns the width of a column with the shortened names, in pixels. */
 export function columnWidth(names: readonly string[], fontSize: number): number {
-  return Math.round(Math.max(32, ...names.map((name) => textWidth(shortened(name), fontSize)))) + 12;
+  return Math.round(Math.max(32, ...names.map((name) => textWidth(shortenName(name), fontSize)))) + 12;
 }
 
 /** Cached, because every animation frame asks for the same names. */

@@ -5,14 +5,14 @@ import type { Selection } from './inspector/selection.ts';
 export type Select = (selection: Selection, event: MouseEvent | KeyboardEvent) => void;
 
 /** Returns a click's position in the coordinates of an element, which may be scaled. */
-export function placeIn(element: HTMLElement, { clientX, clientY }: MouseEvent): Point {
+export function pointerPositionIn(element: HTMLElement, { clientX, clientY }: MouseEvent): Point {
   const { left, top, width } = element.getBoundingClientRect();
   const scale = width / element.offsetWidth;
   return { x: (clientX - left) / scale, y: (clientY - top) / scale };
 }
 
 /** Returns the item nearest to a click, if it is close enough. Touch gets a larger tolerance than a mouse. */
-export function clicked<Item>(items: readonly Item[], distanceOf: (item: Item) => number): Item | undefined {
+export function hitTest<Item>(items: readonly Item[], distanceOf: (item: Item) => number): Item | undefined {
   const reach = matchMedia('(pointer: coarse)').matches ? 22 : 11;
   return items.filter((item) => distanceOf(item) <= reach).sort((a, b) => distanceOf(a) - distanceOf(b))[0];
 }

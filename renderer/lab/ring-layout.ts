@@ -34,7 +34,7 @@ const margin = 8;
 /** Links keep this far from the centre, where the vote count is shown. */
 const freeRadius = 58;
 
-export function ringOf(members: number, width: number, height: number, showsRelays = false): RingLayout {
+export function layOutRing(members: number, width: number, height: number, showsRelays = false): RingLayout {
   if (members > smallClusterSize) return crowdOf(members, width, height);
   return groupOf(members, width, height, labelHeight + (showsRelays ? relayLineHeight : 0));
 }
@@ -113,7 +113,7 @@ function bend(a: Point, b: Point, bulge: number): Point {
 }
 
 /** Returns the point at fraction `part` along the curve from `a` to `b`. Both directions use the same curve. */
-export function along(a: Point, b: Point, part: number, bulge: number): Point {
+export function pointOnCurve(a: Point, b: Point, part: number, bulge: number): Point {
   const control = bend(a, b, bulge);
   const rest = 1 - part;
   const at = (from: number, by: number, to: number): number =>

@@ -1,15 +1,21 @@
 import { leaderIn, votersIn } from '../../src/simulation/lab/view/view.ts';
 import type { LabAction } from '../../src/simulation/lab/actions.ts';
-import type { ClientRequest, Harm, LabEvent, LabView, MemberView } from '../../src/simulation/lab/view/view.ts';
+import type {
+  ClientRequest,
+  SafetyViolation,
+  LabEvent,
+  LabView,
+  MemberView,
+} from '../../src/simulation/lab/view/view.ts';
 import type { Messages } from '../i18n/en/index.ts';
 
 /** The live view replaces `names` with those of the real laptops. */
-export type Words = Messages['lab'];
-export type ShownRole = keyof Words['role'];
+export type NarrationStrings = Messages['lab'];
+export type DisplayRole = keyof NarrationStrings['role'];
 
 /** Returns one sentence about the latest event. */
-export function sentenceFor({ event, members, broken }: LabView, words: Words): string {
-  if (broken !== null) return broken.harm === null ? words.safety.stopped : harmSentence(broken.harm, words);
+export function sentenceFor({ event, members, broken }: LabView, words: NarrationStrings): string {
+  if (broken !== null) return broken.harm === null ? words.safety.stopped : violationSentence(broken.harm, words);
   if (event?.type === 'pre-vote-failed') {
     // No event is emitted when a rejected pre-candidate hears from the leader again.
     const leader = members[event.member]?.leader ?? event.leader;
@@ -19,7 +25,7 @@ export function sentenceFor({ event, members, broken }: LabView, words: Words): 
 }
 
 /** Describes the situation at the start of a task, where the preceding event would be confusing. */
-export function openingSentence(view: LabView, words: Words): string {
+export function openingSentence(view: LabView, words: NarrationStrings): string {
   const leader = leaderIn(view);
   if (leader === null) return view.event === null ? sentenceFor(view, words) : words.nobodyLeads;
   const deposed = view.members.findIndex(({ role }, member) => role === 'leader' && member !== leader);
@@ -28,16 +34,16 @@ export function openingSentence(view: LabView, words: Words): string {
     : words.twoLead(nameOf(leader, words), nameOf(deposed, words));
 }
 
-export function harmSentence(harm: Harm, words: Words): string {
+export function violationSentence(harm: SafetyViolation, words: NarrationStrings): string {
   const names = [...harm.members].sort((a, b) => a - b).map((member) => nameOf(member, words));
   return words.harm[harm.kind](names, harm);
 }
 
-export function requestSentence({ kind, state, text }: ClientRequest, words: Words): string {
+export function requestSentence({ kind, state, text }: ClientRequest, words: NarrationStrings): string {
   return words.request[kind][state](text);
 }
 
-export function eventSentence(event: LabEvent, words: Words): string {
+export function eventSentence(event: LabEvent, words: NarrationStrings): string {
   const say = words.event;
   if (event.type === 'action') return actionSentence(event.action, words);
   const name = nameOf(event.member, words);
@@ -81,7 +87,7 @@ export function eventSentence(event: LabEvent, words: Words): string {
   }
 }
 
-function actionSentence(action: LabAction, words: Words): string {
+function actionSentence(action: LabAction, words: NarrationStrings): string {
   const { did } = words;
   if (action.type === 'write') return did.write(nameOf(action.member, words), action.text);
   if ('member' in action) return did[action.type](nameOf(action.member, words));
@@ -89,12 +95,12 @@ function actionSentence(action: LabAction, words: Words): string {
   return did[action.type];
 }
 
-export function nameOf(member: number, { names }: Words): string {
+export function nameOf(member: number, { names }: NarrationStrings): string {
   return names[member] ?? String(member + 1);
 }
 
 /** Returns the role that the user sees. A member acts on its own configuration, even if the leader has a newer one. */
-export function shownRole(member: number, { power, role, group, absence }: MemberView): ShownRole {
+export function displayRole(member: number, { power, role, group, absence }: MemberView): DisplayRole {
   if (power !== 'on') return absence ?? power;
   if (role !== 'follower' || votersIn(group).includes(member)) return role;
   return group.learners.includes(member) ? 'learner' : 'outside';

@@ -2,7 +2,13 @@ import { privateFolder } from '../../src/api/shell/groups.ts';
 import type { Shell } from '../../src/api/shell/shell.ts';
 import type { EditorView } from '@codemirror/view';
 import { createContext, untrack } from 'svelte';
-import { forgetPlaces, migratePlaces, readingPlaceOf, returnToPlace, savePlace } from '../editor/reading-place.ts';
+import {
+  forgetReadingPositions,
+  migrateReadingPositions,
+  readingPositionOf,
+  restoreReadingPosition,
+  saveReadingPosition,
+} from '../editor/reading-position.ts';
 import { removeEmptyNotes } from './notes/empty-notes.ts';
 import type { NavigationDirection, NavigationEntry } from './notes/navigation-history.svelte.ts';
 import { rememberedNotes, type EditedNote, type Pane, type Panes } from './notes/panes.svelte.ts';
@@ -11,7 +17,7 @@ import { ImagesState } from './files/images-state.ts';
 import { OpenNotes } from './sync/open-notes.ts';
 import { ListFilter } from './notes/list-filter.svelte.ts';
 import { changeEach } from './organizing/note-actions.ts';
-import { ShownList } from './organizing/shown-list.svelte.ts';
+import { SidebarList } from './organizing/sidebar-list.svelte.ts';
 import { TagsState } from './organizing/tags-state.svelte.ts';
 import { PresenceState } from './notes/presence-state.svelte.ts';
 import { BinState } from './notes/bin-state.svelte.ts';
@@ -35,7 +41,7 @@ import { SettingsState } from './settings-state.svelte.ts';
 import { SharesState } from './notes/shares-state.svelte.ts';
 import { SidebarState } from './sidebar-state.svelte.ts';
 import { UnreadNotes } from './notes/unread-notes.svelte.ts';
-import { futureNote, storageAtMember, textOfUnsent, UnsentWords } from './notes/unsent-words.ts';
+import { placeholderNoteId, memberBackedStorage, joinUnsentText, UnsentInput } from './notes/unsent-input.ts';
 import { ToastState } from '../ui/feedback/toast-state.svelte.ts';
 
 /** `missing` is for when too few laptops are online, and `found` lists recovered text. */
@@ -62,7 +68,7 @@ export class AppState {
   readonly groups: GroupsState;
   readonly member: MemberState;
   readonly notes: NoteListState;
-  readonly list: ShownList;
+  readonly list: SidebarList;
   readonly openNotes: OpenNotes;
   readonly search: SearchState;
   readonly presence: PresenceState;
@@ -76,7 +82,7 @@ export class AppState {
   readonly openedFiles: OpenedFilesState;
   readonly listFilter = new ListFilter(this.connection);
   readonly unread: UnreadNotes;
-  readonly unsent: UnsentWords;
+  readonly unsent: UnsentInput;
   readonly seenTexts = new SeenTexts(this.connection);
   /** Editors wait for this, because they are initialised with unsent input and the last viewed text. */
   isUnsentLoaded = $state(false);
@@ -102,13 +108,13 @@ export class AppState {
     this.projector = new ProjectorState(shell, this);
     this.member = new MemberState(this.connection, shell);
     this.unread = new UnreadNotes(this.member);
-    const storage = storageAtMember(this.connection, () => this.member.cluster?.id);
-    this.unsent = new UnsentWords(storage, (note) => this.notes.find(note)?.title);
+    const storage = memberBackedStorage(this.connection, () => this.member.cluster?.id);
+    this.unsent = new UnsentInput(storage, (note) => this.notes.find(note)?.title);
     // If the connection drops, the next one retries.
     this.connection.onConnected(() => void this.#loadUnsent().catch(() => undefined));
     this.notes = new NoteListState(this.connection);
     this.notes.onReplace = (before, after) => this.unread.changing(before, after);
-    this.list = new ShownList(this.notes, this.listFilter);
+    this.list = new SidebarList(this.notes, this.listFilter);
     this.bin = new BinState(this.connection);
     this.search = new SearchState(this.connection, this.notes, this.projector);
     this.notices = new NoticesState(this.connection);
@@ -137,13 +143,13 @@ export class AppState {
     });
     await seen;
     this.isUnsentLoaded = true;
-    if (this.unsent.has(futureNote)) this.isChoosingTemplate = true;
+    if (this.unsent.has(placeholderNoteId)) this.isChoosingTemplate = true;
   }
 
   /** If the texts cannot be read, See changes starts afresh. */
   async #loadSeenTexts(): Promise<void> {
     const hasMovedTexts = await this.seenTexts.load().catch(() => false);
-    if (migratePlaces() || hasMovedTexts) await compactLocalStorage(this.shell).catch(reportError);
+    if (migrateReadingPositions() || hasMovedTexts) await compactLocalStorage(this.shell).catch(reportError);
   }
 
   get screen(): Screen {
@@ -215,7 +221,7 @@ export class AppState {
     if (stop === undefined) return;
     this.#select(stop.note);
     this.whenEdited(stop.note, (_edited, view) => {
-      if (stop.place !== null) returnToPlace(view, stop.place);
+      if (stop.place !== null) restoreReadingPosition(view, stop.place);
       view.focus();
     });
   }
@@ -258,7 +264,7 @@ export class AppState {
     return this.unsent.all.map((unsent) => ({
       note: unsent.note,
       title: unsent.knownTitle,
-      text: textOfUnsent(unsent),
+      text: joinUnsentText(unsent),
     }));
   }
 
@@ -276,9 +282,9 @@ export class AppState {
 
   async tidyUp(): Promise<void> {
     this.unread.save();
-    for (const stop of this.panes.all.map(stopIn)) if (stop?.place) savePlace(stop.note, stop.place);
+    for (const stop of this.panes.all.map(stopIn)) if (stop?.place) saveReadingPosition(stop.note, stop.place);
     if (this.notes.notes !== null || this.member.status?.cluster === null)
-      forgetPlaces((note) => this.notes.find(note) === null);
+      forgetReadingPositions((note) => this.notes.find(note) === null);
     await removeEmptyNotes(this, () => false);
     await Promise.all([this.unsent.save(), this.seenTexts.save()]);
   }
@@ -373,7 +379,7 @@ export class AppState {
 
 function stopIn({ note, edited }: Pane): NavigationEntry | null {
   const view = edited?.note === note ? edited.view : null;
-  return note === null ? null : { note, place: view && readingPlaceOf(view) };
+  return note === null ? null : { note, place: view && readingPositionOf(view) };
 }
 
 export const [useApp, provideApp] = createContext<AppState>();

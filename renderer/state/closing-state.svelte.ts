@@ -3,13 +3,13 @@ import type { Arrival, ClosingScope, Shell, ShellParams } from '../../src/api/sh
 import type { HostedGuests } from './group/groups-state.svelte.ts';
 import type { OpenNotes } from './sync/open-notes.ts';
 
-type UnkeptTexts = ReturnType<OpenNotes['unsettled']>;
+type UnsavedTexts = ReturnType<OpenNotes['unsettled']>;
 type ClosingShell = Pick<Shell, 'onClosing' | 'closing' | 'showGroup'>;
 
 export type ClosingStep =
   | { readonly type: 'open' }
   /** Asking what to do with text that exists only in this window. */
-  | { readonly type: 'unkept'; readonly texts: UnkeptTexts; readonly isSwitch: boolean }
+  | { readonly type: 'unkept'; readonly texts: UnsavedTexts; readonly isSwitch: boolean }
   /** Asking whether to switch groups, which would lose an import's report. */
   | { readonly type: 'importing' }
   /** Asking about one group's guests, who may be gone by the next launch. `later` lists the remaining groups. */
@@ -26,10 +26,10 @@ export interface ClosingWindow {
   /** Whether the user has yet to decide about running in the background. */
   readonly isUndecided: boolean;
   /** Text that the member couldn't apply, and that now exists only in a notice on this page. */
-  readonly returnedTexts: UnkeptTexts;
+  readonly returnedTexts: UnsavedTexts;
   readonly isImporting: boolean;
   /** Saves unsent input from text fields. Returns that input if saving fails. */
-  unsavedWords(): Promise<UnkeptTexts>;
+  unsavedWords(): Promise<UnsavedTexts>;
   /** Resolves once this page has finished copying notes to other groups. */
   copiesFinished(): Promise<void>;
   /** Returns, per group, this laptop's invites whose guests can be removed now. */
@@ -132,7 +132,7 @@ export class ClosingState {
   }
 
   /** A timeout counts as success: a slow member already has the input, and will finish saving without this page. */
-  async #unsavedWords(): Promise<UnkeptTexts> {
+  async #unsavedWords(): Promise<UnsavedTexts> {
     return (await Promise.race([this.#window.unsavedWords(), settleLimit()])) ?? [];
   }
 

@@ -3,7 +3,7 @@ import { isWithin } from '../../src/markdown/tags/tag-names.ts';
 import { i18n } from '../i18n/i18n.svelte.ts';
 import { TypeAheadBuffer } from '../ui/input/type-ahead-buffer.ts';
 import type { AppState } from './app-state.svelte.ts';
-import { textUnderTag } from './organizing/templates.ts';
+import { initialTextForTag } from './organizing/templates.ts';
 
 interface NewNote {
   readonly title: string;
@@ -25,7 +25,7 @@ export async function createNote(app: AppState, wanted: NewNote): Promise<string
   await app.listFilter.active?.query.load();
   app.showNote(note, { isBeside });
   if (cursor === 'title') continueInTitle(app, note, keys.end());
-  else continueInText(app, note, { cursor, keys });
+  else focusEditorWhenReady(app, note, { cursor, keys });
   return note;
 }
 
@@ -36,7 +36,7 @@ export async function createUntitledNote(
 ): Promise<void> {
   const { listFilter, notes, shares } = app;
   const { tag } = listFilter;
-  const given = { title: i18n.messages.notes.untitled, text: textUnderTag(tag) };
+  const given = { title: i18n.messages.notes.untitled, text: initialTextForTag(tag) };
   // Only tag links need confirmation. A link to all notes already warned that it includes new ones.
   const mayShare = tag !== null && shares.all.some(({ scope }) => scope.type === 'tag' && isWithin(tag, scope.tag));
   if (mayShare && !(await shares.allows({ type: 'new-notes', notes: [given] }))) return;
@@ -56,11 +56,11 @@ function continueInTitle(app: AppState, note: string, typed: string): void {
     return;
   }
   if (title.trim() !== '') void app.toasting(() => app.notes.rename(note, title.trim()));
-  continueInText(app, note, { keys: new TypeAheadBuffer(i18n.messages.notes.text, lines.join('\n')) });
+  focusEditorWhenReady(app, note, { keys: new TypeAheadBuffer(i18n.messages.notes.text, lines.join('\n')) });
 }
 
 /** Focuses a note's editor as soon as it opens, and inserts everything typed in the meantime. */
-export function continueInText(
+export function focusEditorWhenReady(
   app: AppState,
   note: string,
   {

@@ -14,15 +14,15 @@ export type WindowNotice =
   /** This laptop started over from whatever was readable in a damaged cluster, whose files remain in `keptIn`. */
   | { readonly type: 'started-anew'; readonly keptIn: string };
 
-export interface ShownNotice {
+export interface VisibleNotice {
   readonly id: number;
   readonly notice: WindowNotice;
 }
 
 export class NoticesState {
-  #shown = $state.raw<readonly ShownNotice[]>([]);
+  #shown = $state.raw<readonly VisibleNotice[]>([]);
   /** Reconnecting can produce a merge notice for every note, so they are shown one at a time to leave room for the text. */
-  #merges = $state.raw<readonly ShownNotice[]>([]);
+  #merges = $state.raw<readonly VisibleNotice[]>([]);
   #nextId = 1;
   readonly #connection: Pick<MemberConnection, 'call' | 'on'>;
   /**
@@ -30,7 +30,7 @@ export class NoticesState {
    * merge warnings.
    */
   readonly #confirmed = new WeakSet<WindowNotice>();
-  readonly #awaitingCheck = new WeakSet<ShownNotice>();
+  readonly #awaitingCheck = new WeakSet<VisibleNotice>();
 
   constructor(connection: Pick<MemberConnection, 'call' | 'on'>) {
     this.#connection = connection;
@@ -62,7 +62,7 @@ export class NoticesState {
   }
 
   /** Throttled, so that typing in the note doesn't trigger a query per keystroke. */
-  #checkPlaceSoon(shown: ShownNotice): void {
+  #checkPlaceSoon(shown: VisibleNotice): void {
     if (this.#awaitingCheck.has(shown)) return;
     this.#awaitingCheck.add(shown);
     setTimeout(() => {
@@ -72,7 +72,7 @@ export class NoticesState {
   }
 
   /** If the query fails, the next change to the note retries it. */
-  async #checkPlace(shown: ShownNotice): Promise<void> {
+  async #checkPlace(shown: VisibleNotice): Promise<void> {
     const { notice } = shown;
     if (notice.type !== 'two-versions' && notice.type !== 'check-merge') return;
     const isOpen = await hasOpenQuestion(this.#connection, notice).catch(() => null);
@@ -80,12 +80,12 @@ export class NoticesState {
   }
 
   /** Dismisses a notice once its cause has been observed and then disappeared. */
-  #follow({ id, notice }: ShownNotice, hasReason: boolean): void {
+  #follow({ id, notice }: VisibleNotice, hasReason: boolean): void {
     if (hasReason) this.#confirmed.add(notice);
     else if (this.#confirmed.has(notice)) this.dismiss(id);
   }
 
-  get shown(): readonly ShownNotice[] {
+  get shown(): readonly VisibleNotice[] {
     return [...this.#merges.slice(0, 1), ...this.#shown];
   }
 
@@ -108,7 +108,7 @@ export class NoticesState {
       kept.splice(Math.max(expendable, 0), 1);
     }
     this.#shown = [...kept, { id, notice }];
-    if (passes(notice)) setTimeout(() => this.dismiss(id), shownForMs);
+    if (isTransient(notice)) setTimeout(() => this.dismiss(id), shownForMs);
   }
 
   dismiss(id: number): void {
@@ -160,7 +160,7 @@ const aboutCluster = new Set<WindowNotice['type']>([
  * Whether a notice is transient. Transient notices never name a note, so they are safe on a projector. The others
  * remain until they are dismissed or their cause is gone.
  */
-export function passes(notice: WindowNotice): boolean {
+export function isTransient(notice: WindowNotice): boolean {
   if (notice.type === 'copy-deleted') return notice.remainsIn === null;
   return ['join-decided', 'failed', 'peer-misbehaves', 'own-notes-reloaded'].includes(notice.type);
 }

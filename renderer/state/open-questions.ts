@@ -1,5 +1,5 @@
 import type { Notice } from '../../src/api/contract.ts';
-import { isVersionHeading } from '../../src/notes/text/second-version.ts';
+import { isConflictHeading } from '../../src/notes/text/second-version.ts';
 import type { Member } from '../client/rpc.ts';
 
 type MergeNotice = Extract<Notice, { type: 'two-versions' | 'check-merge' }>;
@@ -13,5 +13,5 @@ export async function hasOpenQuestion(
   if (at !== undefined && (await member.call('doubts.list', { note, mine: true, limit: 0 })).total > 0) return true;
   if (type === 'check-merge') return false;
   const { text } = await member.call('notes.read', { note, local: true });
-  return text.split('\n').some(isVersionHeading);
+  return text.split('\n').some(isConflictHeading);
 }

@@ -1,6 +1,6 @@
 import type { AvailableUpdate, Settings, Shell, ShellInfo, ShellSettings } from '../../src/api/shell/shell.ts';
 import { i18n } from '../i18n/i18n.svelte.ts';
-import { loadTexts } from '../i18n/needed-languages.ts';
+import { loadTranslations } from '../i18n/needed-languages.ts';
 
 /** The window's settings, and information about the shell. */
 export class SettingsState {
@@ -51,7 +51,7 @@ export class SettingsState {
 
   async #take(settings: ShellSettings): Promise<void> {
     this.#current = settings;
-    await loadTexts(settings.resolvedLanguage, settings.words);
+    await loadTranslations(settings.resolvedLanguage, settings.words);
     if (this.#current === settings) i18n.use(settings.resolvedLanguage, settings.words);
   }
 }

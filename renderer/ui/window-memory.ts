@@ -6,7 +6,7 @@ let groupPrefix = '';
 let replacement: TextStorage | null = null;
 
 /** Makes `remember` use the given storage instead of `localStorage`. */
-export function rememberIn(storage: TextStorage): void {
+export function setStorage(storage: TextStorage): void {
   replacement = storage;
 }
 

@@ -9,7 +9,7 @@
   import { isSecret, linkKeys } from '../../src/visit/link-keys.ts';
   import NameForm from './frame/NameForm.svelte';
   import Obstacle from './frame/Obstacle.svelte';
-  import { followVisibleArea } from './frame/visible-area.ts';
+  import { trackVisualViewport } from './frame/visible-area.ts';
   import { preferences } from './state/preferences.svelte.ts';
   import Visit from './Visit.svelte';
 
@@ -27,7 +27,7 @@
 
 <svelte:window onhashchange={restart} />
 
-<main {@attach followVisibleArea}>
+<main {@attach trackVisualViewport}>
   {#if !isSecret(link.secret)}
     <Obstacle kind="bad-link" />
   {:else if preferences.name === null}

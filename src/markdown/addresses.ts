@@ -3,7 +3,7 @@ const relativeFile =
   /^(?!www\.)(?:[^/:?#]+|[^./:?#]+\/[^?#]+)\.(?:md|txt|csv|pdf|docx?|xlsx?|pptx?|od[tsp]|png|jpe?g|gif|svg|webp)(?:[?#]|$)/i;
 
 /** Adds a missing URL scheme: `example.com` becomes a web link, and `ana@example.com` a mail link. */
-export function completeAddress(text: string): string {
+export function addUrlScheme(text: string): string {
   const address = text.trim();
   if (/^(?:mailto:)?[^\s:/?#]+@[^\s:/?#]+$/i.test(address)) return address.replace(/^(?:mailto:)?/i, 'mailto:');
   // Don't mistake the host in `localhost:3000` for a scheme. Relative URLs point into the same note or folder.
@@ -13,11 +13,11 @@ export function completeAddress(text: string): string {
 }
 
 /** Only web and mail links may be opened, never schemes such as `javascript:` and `file:`. */
-export const isOpenable = (address: string): boolean => /^(?:https?:\/\/|mailto:)/i.test(address);
+export const isOpenableUrl = (address: string): boolean => /^(?:https?:\/\/|mailto:)/i.test(address);
 
 /** Whether the text is unmistakably a URL. */
-export const isAddress = (text: string): boolean => /^(?:https?:\/\/|mailto:|www\.)\S+$/i.test(text);
+export const isUrl = (text: string): boolean => /^(?:https?:\/\/|mailto:|www\.)\S+$/i.test(text);
 
 /** Percent-encodes the characters that would end a Markdown link destination or a table cell. */
-export const escapeAddress = (address: string): string =>
+export const escapeUrl = (address: string): string =>
   address.replace(/[\s<>()|\\]/g, (char) => ({ '(': '%28', ')': '%29' })[char] ?? encodeURI(char));

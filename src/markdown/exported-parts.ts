@@ -7,7 +7,7 @@ import type { ParsedNote, SourceRange } from './parsed-note.ts';
  * Caps the total length of link targets, because thousands of short links can each repeat the long URL of one
  * definition or heading. Links beyond the cap are exported as plain text.
  */
-export const maxTotalAddressLength = 5_000_000;
+export const maxTotalUrlLength = 5_000_000;
 
 /**
  * Exports omit generated block IDs, such as `^x5i5de`. Anything else may be real text: `2 ^10`, `press ^C`, `the

@@ -8,7 +8,7 @@
  */
 import { visit, type Scalar } from 'yaml';
 import type { Splice } from '../notes/text/splices.ts';
-import { frontMatterOf, withoutVariables } from './grammar/front-matter.ts';
+import { frontMatterOf, maskVariables } from './grammar/front-matter.ts';
 import { isTagProperty, parseYaml, propertiesInYaml } from './grammar/properties.ts';
 import { hasBareWords } from './grammar/tag-values.ts';
 import type { SourceRange } from './parsed-note.ts';
@@ -21,7 +21,7 @@ interface PlacedScalar extends SourceRange {
 
 /** `fillings` must be in document order. */
 export function filledText(text: string, fillings: readonly Splice[]): string {
-  const masked = withoutVariables(text);
+  const masked = maskVariables(text);
   const isIn = (range: SourceRange, { from, to }: SourceRange): boolean => range.from <= from && to <= range.to;
   const values = scalarsIn(masked).flatMap((scalar) => {
     const own = fillings.filter((filling) => isIn(scalar, filling));

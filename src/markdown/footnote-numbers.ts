@@ -1,5 +1,5 @@
 import { Tree, type SyntaxNodeRef } from '@lezer/common';
-import { isAmong, type NodeNames } from './node-kinds.ts';
+import { isOneOf, type NodeNames } from './node-kinds.ts';
 import type { ParsedNote } from './parsed-note.ts';
 
 /**
@@ -54,7 +54,7 @@ function footnotesBetween(start: number, end: number, note: ParsedNote): Section
     if (node.from < bodyFrom) return;
     if (node.name === 'FootnoteReference') mentioned.push(labelOf(node, note));
     if (node.name === 'InlineFootnote') mentioned.push(node.from - start);
-    if (isAmong(node.name, outsideOfBody)) bodyFrom = node.to;
+    if (isOneOf(node.name, outsideOfBody)) bodyFrom = node.to;
   };
   if (note.slice(start, end).includes('^')) note.tree.iterate({ from: start, to: end, enter });
   return { mentioned, defined };

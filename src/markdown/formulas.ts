@@ -31,7 +31,7 @@ const commands = {
 };
 
 /** Rewrites a formula for KaTeX. Returns null if rendering it could take too long. */
-export function drawableTex(tex: string): string | null {
+export function prepareTex(tex: string): string | null {
   if (tex.length >= longestFormula || definesMacro.test(tex) || nestsTooDeeply(tex)) return null;
   return withBracedScripts(withNamedReferences(withKnownEnvironments(tex)));
 }

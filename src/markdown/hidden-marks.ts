@@ -2,8 +2,8 @@
 import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common';
 import { decodeHTMLStrict } from 'entities/decode';
 import { showsCalloutType } from './callouts.ts';
-import { imageNodes, isAmong, nameOf, nodeTest } from './node-kinds.ts';
-import { addressNodeOf, isFirstBlock, linkTextOf, type ParsedNote, type SourceRange } from './parsed-note.ts';
+import { imageNodes, isOneOf, nameOf, nodeMatcher } from './node-kinds.ts';
+import { urlNodeOf, isFirstBlock, linkTextOf, type ParsedNote, type SourceRange } from './parsed-note.ts';
 
 export interface HiddenMark extends SourceRange {
   /** The text that readers see instead. Empty for most marks. */
@@ -15,7 +15,7 @@ const none: readonly HiddenMark[] = [];
 
 /** These nodes are either shown verbatim or hidden by their parent. */
 // prettier-ignore
-const hasNoOwnMarks = nodeTest([
+const hasNoOwnMarks = nodeMatcher([
   'Document', 'Section', 'Blockquote', 'BulletList', 'OrderedList', 'ListItem', 'FootnoteDefinition', 'Table',
   'TableHeader', 'TableRow', 'Paragraph', 'TableCell', 'ATXHeading1', 'ATXHeading2', 'ATXHeading3', 'ATXHeading4',
   'ATXHeading5', 'ATXHeading6', 'SetextHeading1', 'SetextHeading2', 'LinkReference', 'CodeBlock', 'FrontMatter',
@@ -133,8 +133,8 @@ export function isInTable(node: SyntaxNode): boolean {
  */
 function linkMarks(link: SyntaxNode, note: ParsedNote): readonly HiddenMark[] {
   const text = linkTextOf(link);
-  const isPicture = isAmong(link.name, imageNodes) && note.destinationOf(link)?.address.startsWith('attachments/');
-  const shown = text.from < text.to || isPicture === true ? text : addressNodeOf(link);
+  const isPicture = isOneOf(link.name, imageNodes) && note.destinationOf(link)?.address.startsWith('attachments/');
+  const shown = text.from < text.to || isPicture === true ? text : urlNodeOf(link);
   return shown === null ? none : [mark(link.from, shown.from), mark(shown.to, link.to)];
 }
 

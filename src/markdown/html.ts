@@ -7,7 +7,7 @@ import {
   codeOf,
   directedTextOf,
   isGeneratedId,
-  maxTotalAddressLength,
+  maxTotalUrlLength,
   showsProperties,
   usedDefinitionsOf,
 } from './exported-parts.ts';
@@ -15,19 +15,19 @@ import { elementOfTag } from './grammar/html-tags.ts';
 import {
   headingNodes,
   imageNodes,
-  isAmong,
+  isOneOf,
   kindOf,
   nameOf,
   nodeKinds,
-  nodeTest,
+  nodeMatcher,
   type NodeName,
   type NodeNames,
 } from './node-kinds.ts';
 import { OpenElements } from './open-elements.ts';
 import { isFirstBlock, isTag, type ParsedNote, type SourceRange } from './parsed-note.ts';
 import { diagramSourceOf } from './diagrams.ts';
-import { placeInAddress, placesOf, type LinkPlace } from './places.ts';
-import { ShownText } from './shown-text.ts';
+import { urlFragmentOf, linkAnchorsOf, type LinkAnchor } from './places.ts';
+import { VisibleText } from './visible-text.ts';
 import { columnsOf, type TableColumn } from './table-columns.ts';
 import { isFileName } from './captions.ts';
 import { footnoteNumberOf } from './footnote-numbers.ts';
@@ -53,7 +53,7 @@ export interface HtmlTarget {
   readonly idPrefix: string;
 }
 
-export function noteHtml(note: ParsedNote, target: HtmlTarget, places = placesOf(note)): string {
+export function noteHtml(note: ParsedNote, target: HtmlTarget, places = linkAnchorsOf(note)): string {
   return new HtmlWriter(note, target, places).write();
 }
 
@@ -88,7 +88,7 @@ const isFixed = (name: NodeName): name is keyof typeof fixedMarkup => name in fi
 
 /** These nodes have no element of their own. */
 // prettier-ignore
-const hasNoElement = nodeTest([
+const hasNoElement = nodeMatcher([
   'Document', 'Section', 'Escape', 'Entity', 'LineBreak', 'HTMLTag', 'HardBreak', 'HeaderMark', 'QuoteMark', 'ListMark',
   'CalloutMark', 'FrontMatterMark', 'CodeMark', 'FormulaMark', 'CommentMark', 'LinkMark', 'EmphasisMark',
   'StrikethroughMark', 'HighlightMark', 'TagMark', 'PassageMark', 'TaskMarker', 'TableDelimiter', 'CodeInfo',
@@ -122,7 +122,7 @@ const withDirection = (tags: string, direction: Direction): string =>
 class HtmlWriter {
   readonly #note: ParsedNote;
   readonly #target: HtmlTarget;
-  readonly #shown: ShownText;
+  readonly #shown: VisibleText;
   /** The anchors of link targets, keyed by range. */
   readonly #anchors = new Map<string, string[]>();
   readonly #usedDefinitions: ReadonlySet<number>;
@@ -134,10 +134,10 @@ class HtmlWriter {
   #linkEnd = 0;
   #addressesLength = 0;
 
-  constructor(note: ParsedNote, target: HtmlTarget, places: readonly LinkPlace[]) {
+  constructor(note: ParsedNote, target: HtmlTarget, places: readonly LinkAnchor[]) {
     this.#note = note;
     this.#target = target;
-    this.#shown = new ShownText(note);
+    this.#shown = new VisibleText(note);
     this.#hasRightToLeft = hasRightToLeft(this.#shown.text);
     for (const { from, to, anchor } of places) {
       const anchors = this.#anchors.get(`${from} ${to}`) ?? [];
@@ -165,15 +165,15 @@ class HtmlWriter {
       enter: ({ name, from, to, node }) => {
         const { place } = kindOf(node);
         if (place === 'mark') return false;
-        writeText(from, isAmong(name, partsOfDetails));
-        isAfterDetails = isAmong(name, partsOfDetails);
+        writeText(from, isOneOf(name, partsOfDetails));
+        isAfterDetails = isOneOf(name, partsOfDetails);
         const markup = this.#markupOf(node);
         if (typeof markup === 'string') {
           html += markup;
           if (written !== null) written = Math.max(written, to);
           return false;
         }
-        const direction = isAmong(name, directedBlocks) && markup !== contentOnly ? this.#directionOf(node) : undefined;
+        const direction = isOneOf(name, directedBlocks) && markup !== contentOnly ? this.#directionOf(node) : undefined;
         html += direction === undefined ? markup[0] : withDirection(markup[0], direction);
         this.#open.push(markup[1], direction);
         // Between blocks, there are only marks and whitespace.
@@ -324,7 +324,7 @@ class HtmlWriter {
   #partOfDetails(node: SyntaxNode): Markup {
     const { parent } = node;
     // Inside a heading, link or emphasis, just show the content.
-    if (parent === null || !isAmong(parent.name, ['Paragraph', 'Task', 'TableCell'])) return contentOnly;
+    if (parent === null || !isOneOf(parent.name, ['Paragraph', 'Task', 'TableCell'])) return contentOnly;
     const isInParagraph = parent.name !== 'TableCell' && hasOwnElement(parent);
     const [leave, resume] = isInParagraph ? ['</p>\n', '<p>'] : ['', ''];
     const levelsUp = parent.name === 'TableCell' ? 0 : 1;
@@ -346,14 +346,14 @@ class HtmlWriter {
     if (destination === null || !this.#hasRoomFor(destination.address + destination.title)) return contentOnly;
     const { address } = destination;
     const title = attribute('title', destination.title);
-    if (isAmong(node.name, imageNodes) && this.#target.showsImage(address)) {
+    if (isOneOf(node.name, imageNodes) && this.#target.showsImage(address)) {
       const description = escapeHtml(this.#shown.textOf(node));
       const width = attribute('width', String(this.#note.widthOf(node) ?? ''));
       const image = `<img${attribute('src', address)} alt="${description}"${width}${title}>`;
       if (isFileName(description)) return `${image}<span class="caption"></span>`;
       return [`${image}<span class="caption">`, '</span>'];
     }
-    const heading = placeInAddress(address);
+    const heading = urlFragmentOf(address);
     if (heading !== null) return this.#link(node, this.#target.linkToNote({ title: '', heading }), title);
     return this.#link(node, this.#target.linkTo(address), `${title} rel="noreferrer"`);
   }
@@ -366,6 +366,6 @@ class HtmlWriter {
 
   #hasRoomFor(address: string): boolean {
     this.#addressesLength += address.length;
-    return this.#addressesLength <= maxTotalAddressLength;
+    return this.#addressesLength <= maxTotalUrlLength;
   }
 }

@@ -1,7 +1,7 @@
 /** Footnotes and reference links, which are tied to their definitions by a label that is valid only within one note. */
 import type { SyntaxNode } from '@lezer/common';
 import { withoutCriticMarks } from '../notes/text/critic-marks.ts';
-import { isAmong } from './node-kinds.ts';
+import { isOneOf } from './node-kinds.ts';
 import { labelKey, labelRangeOf, type ParsedNote, type SourceRange } from './parsed-note.ts';
 
 /** One occurrence of a label. The range includes its brackets. */
@@ -39,11 +39,11 @@ export function labelsOf(note: ParsedNote): Labels {
     const written = note.slice(from, to).replace(/:$/, '');
     return { from, to: from + written.length, name: written.slice(1, -1), key: labelKey(written), node };
   };
-  const isDefinition = (name: string): boolean => isAmong(name, ['FootnoteDefinition', 'LinkReference']);
+  const isDefinition = (name: string): boolean => isOneOf(name, ['FootnoteDefinition', 'LinkReference']);
   note.tree.iterate({
     enter(each) {
       if (isDefinition(each.name)) firstReferences.push(references.length);
-      else if (isAmong(each.name, ['FootnoteReference', 'Reference', 'ImageReference']))
+      else if (isOneOf(each.name, ['FootnoteReference', 'Reference', 'ImageReference']))
         references.push(labelAt(labelRangeOf(each.node), each.node));
     },
     leave(each) {

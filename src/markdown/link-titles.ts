@@ -1,4 +1,4 @@
-import { fullWidth, titleInLink } from '../notes/text/tags-and-links.ts';
+import { toFullWidth, titleInLink } from '../notes/text/tags-and-links.ts';
 import { frontMatterOf } from './grammar/front-matter.ts';
 
 /**
@@ -15,6 +15,6 @@ export function linkTitlesIn(text: string): (title: string, linkFrom: number) =>
     // Unless a quote directly precedes the link, we don't know how the value is quoted, so replace every special
     // character.
     const signs = before === '"' ? /"/g : before === "'" ? /'/g : /["':#{}@*&!%`>]|^-/g;
-    return titleInLink(title).replace(signs, fullWidth);
+    return titleInLink(title).replace(signs, toFullWidth);
   };
 }

@@ -161,12 +161,12 @@ export function isPlacedAt<Place extends NodeKind['place']>(name: NodeName, plac
   return nodeKinds[name].place === place;
 }
 
-export function isAmong<Name extends NodeName>(name: string | undefined, names: readonly Name[]): name is Name {
+export function isOneOf<Name extends NodeName>(name: string | undefined, names: readonly Name[]): name is Name {
   return (names as readonly (string | undefined)[]).includes(name);
 }
 
-/** Like `isAmong`, but uses a set, for long lists that are checked against every node. */
-export function nodeTest<Name extends NodeName>(names: readonly Name[]): (name: NodeName) => name is Name {
+/** Like `isOneOf`, but uses a set, for long lists that are checked against every node. */
+export function nodeMatcher<Name extends NodeName>(names: readonly Name[]): (name: NodeName) => name is Name {
   const set = new Set<NodeName>(names);
   return (name): name is Name => set.has(name);
 }

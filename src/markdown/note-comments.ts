@@ -1,9 +1,9 @@
 /** The comments of a parsed note. */
 import { Tree } from '@lezer/common';
-import type { ThreadPlace } from '../notes/text/comment-threads.ts';
+import type { ThreadOccurrence } from '../notes/text/comment-threads.ts';
 import { criticMarkAt, mayHaveCriticMarks, readComment, type CriticMark } from '../notes/text/critic-marks.ts';
 import { ParsedNote, type SourceRange } from './parsed-note.ts';
-import type { ShownText } from './shown-text.ts';
+import type { VisibleText } from './visible-text.ts';
 
 export const isCriticMark = (name: string): boolean => name === 'PassageMark' || name === 'CriticComment';
 
@@ -38,7 +38,7 @@ export function criticMarksOf(note: ParsedNote): CriticMark[] {
 }
 
 /** Returns a passage's visible text as a single line. */
-export function passageText(shown: ShownText, place: ThreadPlace): string {
+export function passageText(shown: VisibleText, place: ThreadOccurrence): string {
   return shown.textOf(place).replace(/\s+/g, ' ').trim();
 }
 
@@ -67,7 +67,7 @@ export function partsOfComment(text: string): CommentPart[] {
 }
 
 /** Rewrites each comment as visible inline text, for views that have no margin. */
-export function withSpelledOutComments(text: string): string {
+export function inlineCommentsAsText(text: string): string {
   if (!mayHaveCriticMarks(text)) return text;
   let [result, done] = ['', 0];
   for (const { type, from, to, source } of criticMarksOf(ParsedNote.of(text))) {

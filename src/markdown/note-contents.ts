@@ -1,9 +1,9 @@
 /** The tags of a note and its links to other notes. */
-import { finish } from '../notes/text/finish.ts';
+import { runToCompletion } from '../notes/text/run-to-completion.ts';
 import { tagKey, type NoteLink } from '../notes/text/tags-and-links.ts';
 import { SelectiveParser } from './selective-parser.ts';
-import { placedTags } from './tags/lines-of-tags.ts';
-import { mayHaveTags, propertyTags, textTags, type WrittenTag } from './tags/written-tags.ts';
+import { positionedTags } from './tags/lines-of-tags.ts';
+import { mayHaveTags, propertyTags, textTags, type TagOccurrence } from './tags/tag-occurrences.ts';
 
 export interface TagsAndLinks {
   /** The distinct tags, normalised by `tagKey`. Includes those in front matter. */
@@ -20,10 +20,10 @@ const mayHaveAny = (text: string): boolean => text.includes('[[') || mayHaveTags
 const parser = new SelectiveParser(mayHaveAny);
 
 export function tagsAndLinksOf(text: string): TagsAndLinks {
-  return finish(tagsAndLinksInSteps(text));
+  return runToCompletion(findTagsAndLinksIncrementally(text));
 }
 
-export function* tagsAndLinksInSteps(text: string): Generator<void, TagsAndLinks> {
+export function* findTagsAndLinksIncrementally(text: string): Generator<void, TagsAndLinks> {
   const properties = propertyTags(text);
   if (!mayHaveAny(text)) return contents(text, properties, []);
   const note = yield* parser.parse(text);
@@ -37,7 +37,7 @@ export function* tagsAndLinksInSteps(text: string): Generator<void, TagsAndLinks
   return contents(text, [...properties, ...(yield* textTags(note))], links);
 }
 
-function contents(text: string, written: readonly WrittenTag[], links: readonly NoteLink[]): TagsAndLinks {
+function contents(text: string, written: readonly TagOccurrence[], links: readonly NoteLink[]): TagsAndLinks {
   const tagNames = [...new Set(written.map(({ name }) => name))];
   const colours = tagNames.some(looksLikeColour) ? coloursAmong(text, written) : [];
   return { tags: [...new Set(tagNames.map(tagKey))], tagNames, links, ...(colours.length > 0 && { colours }) };
@@ -46,8 +46,8 @@ function contents(text: string, written: readonly WrittenTag[], links: readonly 
 /** Whether a tag looks like a hex colour. It must contain a digit, because `#facade` is a word. */
 const looksLikeColour = (name: string): boolean => /^(?=.*\d)(?:[\da-f]{6}|[\da-f]{8})$/i.test(name);
 
-function coloursAmong(text: string, written: readonly WrittenTag[]): string[] {
-  const tags = placedTags(text, written).filter(({ name }) => looksLikeColour(name));
+function coloursAmong(text: string, written: readonly TagOccurrence[]): string[] {
+  const tags = positionedTags(text, written).filter(({ name }) => looksLikeColour(name));
   const meant = new Set(tags.filter(({ isWord }) => !isWord).map(({ name }) => tagKey(name)));
   return [...new Set(tags.map(({ name }) => tagKey(name)))].filter((key) => !meant.has(key));
 }

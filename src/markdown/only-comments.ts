@@ -3,7 +3,7 @@
  * code is literal text, one before a bullet breaks a task, and one inside a URL changes the link.
  */
 import type { SyntaxNodeRef } from '@lezer/common';
-import { BareText } from '../notes/text/bare-text.ts';
+import { CommentFreeText } from '../notes/text/comment-free-text.ts';
 import { marksOfPlace, threadsOf, type CommentThread } from '../notes/text/comment-threads.ts';
 import { writeComment, type CriticMark, type NoteComment } from '../notes/text/critic-marks.ts';
 import { hiddenMarksOf } from './hidden-marks.ts';
@@ -13,7 +13,7 @@ import { ParsedNote } from './parsed-note.ts';
 
 export interface CommentedNote {
   readonly parsed: ParsedNote;
-  readonly bare: BareText;
+  readonly bare: CommentFreeText;
   readonly marks: readonly CriticMark[];
   readonly threads: readonly CommentThread[];
 }
@@ -21,7 +21,7 @@ export interface CommentedNote {
 export function* commentedNote(text: string): Generator<void, CommentedNote> {
   const parsed = yield* ParsedNote.inSteps(text);
   const marks = criticMarksOf(parsed);
-  return { parsed, marks, bare: new BareText(text, marks), threads: threadsOf(marks).threads };
+  return { parsed, marks, bare: new CommentFreeText(text, marks), threads: threadsOf(marks).threads };
 }
 
 /** Whether the only differences are added or removed comments that pass `mayChange`, and their passage marks. */

@@ -3,14 +3,14 @@ import { threadsOf } from '../notes/text/comment-threads.ts';
 import { mayHaveCriticMarks } from '../notes/text/critic-marks.ts';
 import { suggestionsAmong } from '../notes/text/suggestions.ts';
 import { criticMarksOf } from './note-comments.ts';
-import { openVersionsIn } from './open-versions.ts';
+import { openConflictsIn } from './open-versions.ts';
 import { ParsedNote } from './parsed-note.ts';
 
 /** Counts the open questions stored in the text itself, which excludes merge warnings. Pass `parsed` to avoid reparsing. */
 export function openQuestionsIn(text: string, parsed?: ParsedNote | null): { versions: number; suggestions: number } {
   const marks = mayHaveCriticMarks(text) ? criticMarksOf(parsed ?? ParsedNote.of(text)) : [];
   return {
-    versions: openVersionsIn(Text.of(text.split('\n'))).length,
+    versions: openConflictsIn(Text.of(text.split('\n'))).length,
     suggestions: suggestionsAmong(threadsOf(marks).threads, text).length,
   };
 }

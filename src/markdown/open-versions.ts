@@ -1,7 +1,7 @@
 /** Finds a note's unresolved conflicts, in both its body and its properties. */
 import type { Line, Text } from '@codemirror/state';
-import { isVersionHeading, versionsAt, type TwoVersions } from '../notes/text/second-version.ts';
-import { propertyVersionsAt } from './property-versions.ts';
+import { isConflictHeading, conflictAt, type TwoVersions } from '../notes/text/second-version.ts';
+import { propertyConflictAt } from './property-versions.ts';
 
 /**
  * The maximum number of conflicts reported, because the editor reads them on every keystroke. More appear as the first
@@ -9,14 +9,14 @@ import { propertyVersionsAt } from './property-versions.ts';
  */
 const maxVersions = 200;
 
-export function openVersionsIn(text: Text): TwoVersions[] {
+export function openConflictsIn(text: Text): TwoVersions[] {
   return headingsIn(text)
     .slice(0, maxVersions)
     .flatMap((number) => openVersionsAt(text, text.line(number)) ?? []);
 }
 
 function openVersionsAt(text: Text, heading: Line): TwoVersions | null {
-  return versionsAt(text, heading) ?? propertyVersionsAt(text, heading);
+  return conflictAt(text, heading) ?? propertyConflictAt(text, heading);
 }
 
 /** Cached per node of the `Text` tree, so only the changed branch is rescanned after an edit. */
@@ -27,7 +27,7 @@ function headingsIn(text: Text): readonly number[] {
   const known = knownHeadings.get(text);
   if (known !== undefined) return known;
   const numbers =
-    text.children === null ? text.toJSON().flatMap((line, i) => (isVersionHeading(line) ? i + 1 : [])) : [];
+    text.children === null ? text.toJSON().flatMap((line, i) => (isConflictHeading(line) ? i + 1 : [])) : [];
   let linesAbove = 0;
   for (const child of text.children ?? []) {
     for (const number of headingsIn(child)) numbers.push(linesAbove + number);

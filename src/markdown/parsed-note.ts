@@ -2,7 +2,7 @@ import { Tree, type Parser, type SyntaxNode, type SyntaxNodeRef, type TreeFragme
 import { decodeHTMLStrict } from 'entities/decode';
 import { noteLinkAt, type NoteLink } from '../notes/text/tags-and-links.ts';
 import { noteParser } from './grammar/note-parser.ts';
-import { allows, isAmong, kindOf, type NodeNames } from './node-kinds.ts';
+import { allows, isOneOf, kindOf, type NodeNames } from './node-kinds.ts';
 
 /** Positions in UTF-16 code units. */
 export interface SourceRange {
@@ -146,12 +146,12 @@ export class ParsedNote {
 
   #isBare(url: SyntaxNode): boolean {
     for (let outer = url.parent; outer !== null && !outer.type.is('BlockContext'); outer = outer.parent)
-      if (isAmong(outer.name, withWrittenAddress) || this.destinationOf(outer) !== null) return false;
+      if (isOneOf(outer.name, withWrittenAddress) || this.destinationOf(outer) !== null) return false;
     return true;
   }
 
   #writtenDestination(node: SyntaxNode): Destination {
-    const url = addressNodeOf(node);
+    const url = urlNodeOf(node);
     const title = node.getChild('LinkTitle');
     return {
       address: url === null ? '' : unescaped(this.textOf(url).replace(/^<(.*)>$/, '$1')),
@@ -214,7 +214,7 @@ const unescaped = (text: string): string =>
   text.replace(/\\([!-/:-@[-`{-~])|&#?\w{1,32};/g, (entity, escaped?: string) => escaped ?? decodeHTMLStrict(entity));
 
 /** Returns the address of a `Link`, an `Image` or a `LinkReference`. The text of a link can contain addresses too. */
-export function addressNodeOf(node: SyntaxNode): SyntaxNode | null {
+export function urlNodeOf(node: SyntaxNode): SyntaxNode | null {
   const textEnd = node.getChildren('LinkMark')[1]?.to ?? node.from;
   return node.getChildren('URL').find(({ from }) => from >= textEnd) ?? null;
 }

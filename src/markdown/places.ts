@@ -1,10 +1,10 @@
 /** The link targets within a note: headings, blocks with an `^id`, and footnotes. */
 import type { SyntaxNode } from '@lezer/common';
-import { headingNodes, isAmong } from './node-kinds.ts';
+import { headingNodes, isOneOf } from './node-kinds.ts';
 import type { ParsedNote, SourceRange } from './parsed-note.ts';
-import { ShownText } from './shown-text.ts';
+import { VisibleText } from './visible-text.ts';
 
-export interface LinkPlace extends SourceRange {
+export interface LinkAnchor extends SourceRange {
   /** A heading's text, `^id` or `[^label]`. */
   readonly name: string;
   /** The URL fragment, unique within the note. Headings use the same slugs as GitHub. */
@@ -12,8 +12,8 @@ export interface LinkPlace extends SourceRange {
 }
 
 /** Returns the link targets in document order. Each starts where its node does. */
-export function placesOf(note: ParsedNote): LinkPlace[] {
-  const places: LinkPlace[] = [];
+export function linkAnchorsOf(note: ParsedNote): LinkAnchor[] {
+  const places: LinkAnchor[] = [];
   const uses = new Map<string, number>();
   const add = ({ from, to }: SourceRange, name: string, wanted: string): void => {
     const count = uses.get(wanted) ?? 0;
@@ -22,8 +22,8 @@ export function placesOf(note: ParsedNote): LinkPlace[] {
   };
   note.tree.iterate({
     enter({ name, from, to, node }) {
-      if (isAmong(name, headingNodes)) {
-        const words = new ShownText(note, node, ['Comment', 'BlockId']).text.trim();
+      if (isOneOf(name, headingNodes)) {
+        const words = new VisibleText(note, node, ['Comment', 'BlockId']).text.trim();
         add(node, words, slugOf(words));
       } else if (name === 'BlockId') add(blockOf(node), note.slice(from, to), `block-${note.slice(from + 1, to)}`);
       else if (name === 'FootnoteLabel')
@@ -37,15 +37,15 @@ export function placesOf(note: ParsedNote): LinkPlace[] {
  * Resolves a link's fragment (the part after `#`). Obsidian drops some punctuation from headings and writes
  * `Chapter#Section`, whereas GitHub writes `day-2-boats`.
  */
-export function findPlace(places: readonly LinkPlace[], wanted: string): LinkPlace | undefined {
+export function findLinkAnchor(places: readonly LinkAnchor[], wanted: string): LinkAnchor | undefined {
   const index = indexes.get(places) ?? indexOf(places);
   indexes.set(places, index);
   const key = plainKey(wanted);
   const [exact] = index.get(`name ${key}`) ?? index.get(`anchor ${key}`) ?? [];
   if (exact !== undefined) return exact;
-  const alike = (name: string): readonly LinkPlace[] =>
+  const alike = (name: string): readonly LinkAnchor[] =>
     lettersOf(name) === '' ? [] : (index.get(`letters ${lettersOf(name)}`) ?? []);
-  let found: LinkPlace | undefined;
+  let found: LinkAnchor | undefined;
   for (const name of key.split('#')) {
     const start = found?.from ?? -1;
     found = alike(name).find(({ from }) => from > start);
@@ -54,10 +54,10 @@ export function findPlace(places: readonly LinkPlace[], wanted: string): LinkPla
 }
 
 /** A cached lookup table for each list of targets, because an export resolves every link. */
-const indexes = new WeakMap<readonly LinkPlace[], ReadonlyMap<string, readonly LinkPlace[]>>();
+const indexes = new WeakMap<readonly LinkAnchor[], ReadonlyMap<string, readonly LinkAnchor[]>>();
 
-function indexOf(places: readonly LinkPlace[]): Map<string, LinkPlace[]> {
-  const index = new Map<string, LinkPlace[]>();
+function indexOf(places: readonly LinkAnchor[]): Map<string, LinkAnchor[]> {
+  const index = new Map<string, LinkAnchor[]>();
   for (const place of places) {
     const name = plainKey(place.name);
     for (const key of [`name ${name}`, `anchor ${place.anchor}`, `letters ${lettersOf(name)}`]) {
@@ -70,11 +70,11 @@ function indexOf(places: readonly LinkPlace[]): Map<string, LinkPlace[]> {
 }
 
 /** Returns the decoded fragment of a URL such as `#day-2`, or null if it points outside the note. */
-export function placeInAddress(address: string): string | null {
-  return address.startsWith('#') ? decodedAddress(address.slice(1)) : null;
+export function urlFragmentOf(address: string): string | null {
+  return address.startsWith('#') ? decodeUrl(address.slice(1)) : null;
 }
 
-export function decodedAddress(text: string): string {
+export function decodeUrl(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {

@@ -1,6 +1,6 @@
 import type { SyntaxNode } from '@lezer/common';
 import type { ParsedNote } from './parsed-note.ts';
-import { ShownText } from './shown-text.ts';
+import { VisibleText } from './visible-text.ts';
 
 export type Alignment = 'start' | 'center' | 'end';
 
@@ -25,7 +25,7 @@ export function columnsOf(table: SyntaxNode, note: ParsedNote): TableColumn[] {
   let count = 0;
   for (let row = table.firstChild; row !== null && count < cellsRead; row = row.nextSibling) {
     for (const [column, cell] of row.getChildren('TableCell').entries()) {
-      const text = cell.firstChild === null ? note.textOf(cell) : new ShownText(note, cell).text;
+      const text = cell.firstChild === null ? note.textOf(cell) : new VisibleText(note, cell).text;
       texts[column] = `${texts[column] ?? ''} ${text}`;
       lengths[column] = Math.max(lengths[column] ?? 0, widthOf(text));
       count += 1;

@@ -36,7 +36,7 @@ export class BackupInTheWayError extends ApiError {
   }
 }
 
-/** The disk has interrupted a step, which `DiskWait` or the next startup will finish. */
+/** The disk has interrupted a step, which `DiskRetry` or the next startup will finish. */
 export class PostponedError extends ApiError {
   constructor(cause: unknown) {
     super(

@@ -7,7 +7,7 @@ import { listTwoVersions } from './cluster/catalog/two-versions.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import type { ClusterParts } from './cluster/cluster-parts.ts';
 import { appendingSplice, requireTextHash, textHashOf } from './cluster/editing/script-edits.ts';
-import { ImagePieces } from './cluster/images/image-pieces.ts';
+import { ImageAssembler } from './cluster/images/image-assembler.ts';
 import { ApiError } from './errors.ts';
 import { emptyBootstrap } from './lifecycle/cluster-bootstrap.ts';
 import { setVotes } from './lifecycle/vote-choice.ts';
@@ -16,7 +16,7 @@ import { committedIndex, noEffectError } from './raft/proposals.ts';
 import type { Client, Handlers } from './server/rpc.ts';
 import { suggestionHandlers } from './suggestion-handlers.ts';
 import { tagHandlers } from './tag-handlers.ts';
-import { reportingSharedNotes } from './visitors/newly-shared.ts';
+import { withSharedNoteReporting } from './visitors/newly-shared.ts';
 import { visitHandlers } from './visitors/visit-handlers.ts';
 import { defaultTimeoutMs, type TimeLimit } from './shared/time-limits.ts';
 
@@ -27,7 +27,7 @@ const defaultInviteMs = 3_600_000;
 
 /** Implements the methods of `src/api/methods.ts`. */
 export function handlersFor(member: Member): Handlers {
-  return reportingSharedNotes(plainHandlers(member), member.lifecycle);
+  return withSharedNoteReporting(plainHandlers(member), member.lifecycle);
 }
 
 function plainHandlers(member: Member): Handlers {
@@ -44,7 +44,7 @@ function plainHandlers(member: Member): Handlers {
     if (linearizable === true) await soundParts().consensus.read(limitOf(timeoutMs));
   };
   /** Partial uploads are garbage-collected along with their client. */
-  const imagePieces = new WeakMap<Client, ImagePieces>();
+  const imagePieces = new WeakMap<Client, ImageAssembler>();
   const checkAttachment = async ({ name }: { readonly name: string }): Promise<{ intact: boolean }> => ({
     intact: await lifecycle.requireCluster().parts.attachments.check(name),
   });
@@ -369,7 +369,7 @@ function plainHandlers(member: Member): Handlers {
     },
     'images.addPiece': async (piece, client) => {
       const { images } = lifecycle.requireCluster().parts;
-      const pieces = imagePieces.get(client) ?? new ImagePieces();
+      const pieces = imagePieces.get(client) ?? new ImageAssembler();
       imagePieces.set(client, pieces);
       const content = pieces.add(client, piece);
       return { name: content && (await images.addImage(content)).name };
@@ -419,7 +419,7 @@ function plainHandlers(member: Member): Handlers {
 }
 
 /** Sends a client the events it has subscribed to. Returns a function that unsubscribes it and closes its notes. */
-export function eventsTo(member: Member, client: Client): () => void {
+export function forwardEvents(member: Member, client: Client): () => void {
   const { lifecycle } = member;
   const on = (topic: EventTopic): boolean => client.topics.has(topic);
   const stops = [

@@ -6,14 +6,14 @@ import { allocateAllObjectsYoung } from '../system/young-objects.ts';
 import { parseMemberCommand, usage, type MemberCommand } from './command-line.ts';
 import { ApiError, messageOf } from './errors.ts';
 import { applyGroupOption, GroupOptionError, rejectInviteOfLaterEpoch } from './group-option.ts';
-import { eventsTo, handlersFor } from './handlers.ts';
+import { forwardEvents, handlersFor } from './handlers.ts';
 import { Member } from './member.ts';
 import { ChosenFiles } from './server/chosen-files.ts';
 import { ControlSocketError, serveControlSocket, type ControlSocket } from './server/control-socket.ts';
 import { parentPort, servePort } from './server/message-port.ts';
 import { serveMetrics } from './server/metrics-server.ts';
 import { withoutNetwork } from './server/without-network.ts';
-import { logCondition } from './service-log.ts';
+import { logHealthChanges } from './service-log.ts';
 import { UpdateNeededError } from './shared/update-needed.ts';
 import { diagnosticsOf, reportChanges } from './shell-reports.ts';
 
@@ -88,7 +88,7 @@ async function runMember({ options, metricsPort, group }: Extract<MemberCommand,
       console.log(`raftpad: metrics at ${await serveMetrics(metricsPort, () => started.metrics())}`);
     }
     try {
-      socket = await serveControlSocket(options.dataDirectory, handlers, (client) => eventsTo(started, client));
+      socket = await serveControlSocket(options.dataDirectory, handlers, (client) => forwardEvents(started, client));
     } catch (error) {
       // Only scripts need the socket. The window works without it.
       if (parent === null || !(error instanceof ControlSocketError)) throw error;
@@ -99,7 +99,7 @@ async function runMember({ options, metricsPort, group }: Extract<MemberCommand,
       const type = typeof message === 'object' && message !== null && 'type' in message ? message.type : null;
       const [port] = event.ports;
       if (type === 'client-port' && port !== undefined)
-        servePort(port, handlers, chosen, (client) => eventsTo(started, client));
+        servePort(port, handlers, chosen, (client) => forwardEvents(started, client));
       else if (type === 'chosen-file') chosen.add(message, (answer) => parent.postMessage(answer));
       else if (type === 'siblings') started.takeSiblings(message);
       else if (type === 'diagnose') parent.postMessage({ type: 'diagnostics', diagnostics: diagnosticsOf(started) });
@@ -114,7 +114,7 @@ async function runMember({ options, metricsPort, group }: Extract<MemberCommand,
     parent?.postMessage({ type: 'ready' });
     console.log(`raftpad: member ${member.self} is running; control socket: ${socket?.path ?? 'none'}`);
     if (group !== null) console.log(`raftpad: ${await applyGroupOption(member, group)}`);
-    if (parent === null) logCondition(member);
+    if (parent === null) logHealthChanges(member);
     if (group?.type === 'join') await rejectInviteOfLaterEpoch(member, group.link);
   } catch (error) {
     // Shutting down cancels any attempt to join, which is not a failure.

@@ -9,13 +9,13 @@ import { finishDeletions } from './lifecycle/copies/kept-copy-deletion.ts';
 import { KeptCopies } from './lifecycle/copies/kept-copies.ts';
 import { Backups } from './files/backups.ts';
 import { FoundTexts } from './lifecycle/found/found-texts.ts';
-import { shutdownLimitMs, type ShutdownResult } from './cluster/graceful-shutdown.ts';
+import { shutdownTimeoutMs, type ShutdownResult } from './cluster/graceful-shutdown.ts';
 import { nearbyStatus } from './cluster/nearby-status.ts';
 import { NetworkReports } from './monitoring/network/network-reports.ts';
 import { noteLine } from './cluster/catalog/note-list.ts';
 import type { NoteFilter } from './cluster/catalog/note-list.ts';
 import { ApiError, messageOf } from './errors.ts';
-import { FileWork } from './files/shared/file-work.ts';
+import { FileTaskRunner } from './files/shared/file-task-runner.ts';
 import { MarkdownFolders } from './files/markdown-folders.ts';
 import { Mirror } from './files/mirror/mirror.ts';
 import { AddressFile } from './lifecycle/address-file.ts';
@@ -24,21 +24,21 @@ import { LastSeen } from './lifecycle/last-seen.ts';
 import { Lifecycle } from './lifecycle/lifecycle.ts';
 import { UnsentFile } from './lifecycle/unsent-file.ts';
 import { ViewedFile } from './lifecycle/viewed-file.ts';
-import { chooseVotesOnce } from './lifecycle/vote-choice.ts';
+import { applyDefaultVotePolicy } from './lifecycle/vote-choice.ts';
 import { MemberMetrics } from './monitoring/metrics/member-metrics.ts';
 import { PeerHandler } from './peer-handler.ts';
 import { systemPorts, type MemberPorts } from './ports.ts';
-import { Unplugging } from './cluster/membership/peers/unplugging.ts';
+import { SimulatedOutage } from './cluster/membership/peers/simulated-outage.ts';
 import type { Emitter } from './shared/emitter.ts';
 import { MemberEvents } from './shared/member-events.ts';
 import { fingerprint, requireName } from './shared/names.ts';
-import { newerFile } from './shared/update-needed.ts';
+import { newerFileError } from './shared/update-needed.ts';
 import { appVersion } from './shared/version.ts';
 import { diskAdvice, DiskAccessError } from './disk/disk.ts';
 import type { OpenedMember } from './lifecycle/open-member.ts';
-import { DiskWait } from './disk/disk-wait.ts';
-import { StartCounters } from './disk/start-counters.ts';
-import { TraceWatches } from './monitoring/trace/trace-watches.ts';
+import { DiskRetry } from './disk/disk-retry.ts';
+import { StartupCounters } from './disk/startup-counters.ts';
+import { TraceSubscriptions } from './monitoring/trace/trace-subscriptions.ts';
 import { Visits } from './visitors/visits.ts';
 import { reopenEditorsWithCluster } from './lifecycle/reopen-editors.ts';
 
@@ -83,12 +83,12 @@ export class Member {
   readonly unsentFile: UnsentFile;
   readonly viewedFile: ViewedFile;
   readonly networkReports: NetworkReports;
-  readonly unplugging: Unplugging;
+  readonly unplugging: SimulatedOutage;
   /** The clients that watch the events of all members. */
-  readonly traceWatches: TraceWatches;
+  readonly traceWatches: TraceSubscriptions;
   readonly visits: Visits;
   readonly #parts: MemberParts;
-  readonly #fileWork: FileWork;
+  readonly #fileWork: FileTaskRunner;
   readonly #lastSeen: LastSeen;
   readonly #addressFile: AddressFile;
   readonly #mdns: boolean;
@@ -135,9 +135,9 @@ export class Member {
       peers,
       observer: peers,
     });
-    const starts = new StartCounters(record, privateKey);
+    const starts = new StartupCounters(record, privateKey);
     const metrics = new MemberMetrics();
-    const diskWait = new DiskWait(clock);
+    const diskWait = new DiskRetry(clock);
     const parts = { clock, random, diskWait, directory, record, network, events, starts, foundTextStore, metrics };
     const member = new Member(options, parts, peers, ports, privateKey, addressFile);
     // The cluster replays its log during startup, so it may halt before this returns.
@@ -176,11 +176,11 @@ export class Member {
     const { snapshots, digests, awayMs } = options;
     const lifecycle = new Lifecycle(parts, { snapshots, digests, awayMs });
     peers.connect(lifecycle);
-    if (options.votes !== undefined) chooseVotesOnce(lifecycle.current, events, options.votes);
+    if (options.votes !== undefined) applyDefaultVotePolicy(lifecycle.current, events, options.votes);
     this.lifecycle = lifecycle;
     this.mirror = new Mirror(directory.path, lifecycle, events);
     this.keptCopies = new KeptCopies({ clock, directory, record, events, transitions: lifecycle.current.transitions });
-    this.#fileWork = new FileWork(events);
+    this.#fileWork = new FileTaskRunner(events);
     this.#lastSeen = new LastSeen(clock, directory);
     const files = { directory, record, lifecycle, keptCopies: this.keptCopies, work: this.#fileWork };
     this.folders = new MarkdownFolders(files);
@@ -189,8 +189,8 @@ export class Member {
     this.unsentFile = new UnsentFile(parts);
     this.viewedFile = new ViewedFile(parts, lifecycle);
     this.networkReports = new NetworkReports(network, () => lifecycle.cluster?.status().members ?? []);
-    this.unplugging = new Unplugging(clock, network, events);
-    this.traceWatches = new TraceWatches({ network, cluster: () => lifecycle.cluster });
+    this.unplugging = new SimulatedOutage(clock, network, events);
+    this.traceWatches = new TraceSubscriptions({ network, cluster: () => lifecycle.cluster });
     this.visits = new Visits({
       ...parts,
       lifecycle,
@@ -222,7 +222,7 @@ export class Member {
   }
 
   /** Gives up this laptop's vote before the system sleeps. */
-  async sleep(limitMs = shutdownLimitMs): Promise<ShutdownResult> {
+  async sleep(limitMs = shutdownTimeoutMs): Promise<ShutdownResult> {
     this.#hasAnnouncedSleep = true;
     return (await this.lifecycle.cluster?.parts.shutdown.sleep(limitMs, stillAwakeMs)) ?? 'alone';
   }
@@ -336,7 +336,7 @@ export class Member {
 /** Turns system errors into user-facing explanations. */
 function readableError(error: unknown, path: string): unknown {
   if (error instanceof ApiError) return error;
-  const newer = newerFile(error, path);
+  const newer = newerFileError(error, path);
   if (newer !== null) return newer;
   const advice = diskAdvice(error, path);
   return advice === null ? error : new DiskAccessError(advice, { cause: error });

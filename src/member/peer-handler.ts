@@ -8,7 +8,7 @@ import type {
   NetworkObserver,
   PeerFrame,
   PeerListener,
-  Removed,
+  RemovalRecord,
   RequestHandler,
   SnapshotOffer,
   SnapshotReception,
@@ -139,7 +139,7 @@ export class PeerHandler implements LocalMember, InviteRegistry, RequestHandler,
     return new ImageSender(attachments, (question) => images.release.answer(from, question), images.sending);
   }
 
-  onRemoved(peer: MemberId, removal: Removed): void {
+  onRemoved(peer: MemberId, removal: RemovalRecord): void {
     this.#cluster?.parts.admissions.removalReported(peer, removal);
   }
 

@@ -2,7 +2,7 @@ import { createNetwork } from '../network/libp2p-network.ts';
 import { systemClock, type LaptopClock } from '../system/clock.ts';
 import { systemRandomness, type Randomness } from '../system/randomness.ts';
 import { openMember } from './lifecycle/open-member.ts';
-import type { ReceptionOptions } from './visitors/serving/reception.ts';
+import type { VisitorGatewayOptions } from './visitors/serving/visitor-gateway.ts';
 import type { VisitPort } from './visitors/serving/visit-server.ts';
 
 /**
@@ -15,7 +15,7 @@ export interface MemberPorts {
   /** The returned directory provides the storage ports: files, compression and a clock. */
   readonly openMember: typeof openMember;
   readonly createNetwork: typeof createNetwork;
-  readonly createVisitPort: (options: ReceptionOptions) => Promise<VisitPort>;
+  readonly createVisitPort: (options: VisitorGatewayOptions) => Promise<VisitPort>;
 }
 
 export const systemPorts: MemberPorts = {

@@ -17,7 +17,7 @@ const endings: Readonly<Record<LastingKind, string>> = {
 };
 
 /** Logs a headless member's phase changes, and when each problem starts and ends. */
-export function logCondition(member: Member): void {
+export function logHealthChanges(member: Member): void {
   let lastPhase = JSON.stringify({ type: 'member' });
   let logged = new Map<LastingKind, string>();
   let isWaiting = false;

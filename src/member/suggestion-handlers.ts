@@ -1,15 +1,15 @@
 import type { ReviewResults, SuggestionLine, SuggestionResults } from '../api/contract.ts';
 import { Hasher, hashToHex } from '../notes/encoding/hash128.ts';
 import { commentedNote, differsOnlyInComments } from '../markdown/only-comments.ts';
-import { acceptInSteps, bareNoteOf } from '../markdown/review/acceptance.ts';
+import { acceptIncrementally, commentFreeNoteOf } from '../markdown/review/acceptance.ts';
 import { replySplices, threadSplices } from '../notes/text/comment-threads.ts';
 import { withoutCriticMarks, writeComment, type NoteComment } from '../notes/text/critic-marks.ts';
 import type { Splice } from '../notes/text/splices.ts';
 import {
-  acceptableAmong,
+  compatibleSuggestions,
   readRewording,
   rejectSuggestions,
-  suggestionsInSteps,
+  findSuggestionsIncrementally,
   writeRewording,
   type Suggestion,
 } from '../notes/text/suggestions.ts';
@@ -20,7 +20,7 @@ import type { ClusterParts } from './cluster/cluster-parts.ts';
 import { requireTextHash } from './cluster/editing/script-edits.ts';
 import { ApiError } from './errors.ts';
 import type { Member } from './member.ts';
-import type { Handlers, Validated } from './server/rpc.ts';
+import type { Handlers, ValidatedParams } from './server/rpc.ts';
 import { runInSlices } from './shared/time-slices.ts';
 
 /** Parsing a long note takes several event loop turns, and is retried if someone types in the meantime. */
@@ -41,7 +41,7 @@ export function suggestionHandlers(
   }
 
   async function edit<Result>(
-    { note, committed = false, timeoutMs }: Validated<'suggestions.acceptAll'>,
+    { note, committed = false, timeoutMs }: ValidatedParams<'suggestions.acceptAll'>,
     plan: (source: string) => Generator<void, { readonly splices: readonly Splice[]; readonly result: Result }>,
   ): Promise<Result & { index: number | null }> {
     for (let attempt = 1; attempt <= attempts; attempt += 1) {
@@ -56,7 +56,7 @@ export function suggestionHandlers(
   }
 
   function editOne(
-    params: Validated<'suggestions.accept'>,
+    params: ValidatedParams<'suggestions.accept'>,
     plan: (suggestion: Suggestion) => Splice[],
   ): Promise<{ index: number | null }> {
     return edit(params, function* (source) {
@@ -95,20 +95,20 @@ export function suggestionHandlers(
     'suggestions.accept': (params) =>
       edit(params, function* (source) {
         const { parsed, threads } = yield* commentedNote(source);
-        const suggestion = named(params.suggestion, yield* suggestionsInSteps(threads, source));
+        const suggestion = named(params.suggestion, yield* findSuggestionsIncrementally(threads, source));
         if (suggestion.changes.length === 0) throw changedPassageError();
-        return { splices: yield* acceptInSteps([suggestion], yield* bareNoteOf(parsed)), result: {} };
+        return { splices: yield* acceptIncrementally([suggestion], yield* commentFreeNoteOf(parsed)), result: {} };
       }),
     'suggestions.acceptAll': (params) => {
       // A repeated attempt must not accept suggestions that arrived after the call.
       let seen: ReadonlySet<string> | undefined;
       return edit(params, function* (source) {
         const { parsed, threads } = yield* commentedNote(source);
-        const all = yield* suggestionsInSteps(threads, source);
+        const all = yield* findSuggestionsIncrementally(threads, source);
         const names = (seen ??= new Set(all.map(nameOf)));
         const chosen = all.filter((suggestion) => names.has(nameOf(suggestion)));
-        const accepted = acceptableAmong(chosen).length;
-        const splices = yield* acceptInSteps(chosen, yield* bareNoteOf(parsed));
+        const accepted = compatibleSuggestions(chosen).length;
+        const splices = yield* acceptIncrementally(chosen, yield* commentFreeNoteOf(parsed));
         return { splices, result: { accepted, remaining: all.length - accepted } };
       });
     },
@@ -136,7 +136,7 @@ export function suggestionHandlers(
 }
 
 function* suggestionsIn(source: string): Generator<void, Suggestion[]> {
-  return yield* suggestionsInSteps((yield* commentedNote(source)).threads, source);
+  return yield* findSuggestionsIncrementally((yield* commentedNote(source)).threads, source);
 }
 
 function named(name: string, suggestions: readonly Suggestion[]): Suggestion {

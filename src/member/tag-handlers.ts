@@ -1,5 +1,5 @@
 import type { TagProgress, TagResults } from '../api/contract.ts';
-import type { ColourTest } from './cluster/catalog/note-index.ts';
+import type { ColourTagPredicate } from './cluster/catalog/note-index.ts';
 import type { ClusterParts } from './cluster/cluster-parts.ts';
 import { ApiError } from './errors.ts';
 import type { Client, Handlers } from './server/rpc.ts';
@@ -12,7 +12,7 @@ export function tagHandlers(
   visits: Pick<Visits, 'previewRename'>,
 ): Pick<Handlers, keyof TagResults> {
   /** A colour that a link shares always counts as a tag, so that users can see what visitors get. */
-  const colourTest = (colours = true): ColourTest => {
+  const colourTest = (colours = true): ColourTagPredicate => {
     const shared = new Set(
       parts()
         .sharing.links.forTags()

@@ -1,15 +1,15 @@
 /** Reconstructs the common ancestor of two versions from the earlier lines that drafts keep. */
 import { ChangeSet, Text } from '@codemirror/state';
-import { acrossLines } from '../notes/stamps/across-lines.ts';
+import { refineAcrossLines } from '../notes/stamps/across-lines.ts';
 import { hasSeen, isLogWriter, sameStamp, type Stamp } from '../notes/stamps/version-vector.ts';
 import { changeBetweenTexts } from '../notes/stamps/difference.ts';
 import { orderOf } from '../notes/stamps/draft-versions.ts';
 import type { EarlierLine } from '../notes/stamps/earlier-lines.ts';
-import { sameEdit, type EditName, type LineId, type StampedLine } from '../notes/stamps/lines.ts';
+import { sameEdit, type EditRef, type LineId, type StampedLine } from '../notes/stamps/lines.ts';
 import { isRepeated } from '../notes/stamps/repeated-edits.ts';
 import { linesOf, type StampedNote } from '../notes/stamps/stamped-note.ts';
 import { applyChanges } from '../notes/text/apply-changes.ts';
-import { asSides } from './gate/gate.ts';
+import { orderSides } from './gate/gate.ts';
 
 /** The current and earlier lines of both versions. */
 interface KnownLines {
@@ -24,8 +24,8 @@ interface KnownLines {
  *
  * @param arrived edits that `own` replayed but that `theirs` also received, which makes them part of the common text
  */
-export function commonText(theirs: StampedNote, own: StampedNote, arrived: readonly EditName[]): Text | null {
-  const [first, second] = asSides(theirs, own);
+export function commonText(theirs: StampedNote, own: StampedNote, arrived: readonly EditRef[]): Text | null {
+  const [first, second] = orderSides(theirs, own);
   const [firstLines, secondLines] = [linesOf(first), linesOf(second)];
   const earlier = [...first.earlier, ...second.earlier];
   const known = { present: [...firstLines, ...secondLines], earlier, order: orderOf(firstLines, earlier, secondLines) };
@@ -49,7 +49,7 @@ export function commonText(theirs: StampedNote, own: StampedNote, arrived: reado
     const withKey = linesAfter(known, isCommon, step);
     if (withKey === null) return null;
     for (const { id } of withKey) included.add(id);
-    lateKeys = lateKeys.compose(changeByWord(text, textOf(withKey)).map(lateKeys));
+    lateKeys = lateKeys.compose(wordLevelChange(text, textOf(withKey)).map(lateKeys));
   }
   // A line that both sides have would count as two new ones if the common text lacked it.
   const secondIds = new Set(secondLines.map(({ id }) => id));
@@ -57,8 +57,8 @@ export function commonText(theirs: StampedNote, own: StampedNote, arrived: reado
   return isComplete ? applyChanges(lateKeys, text) : null;
 }
 
-export function changeByWord(before: Text, after: Text): ChangeSet {
-  return acrossLines(changeBetweenTexts(before, after), before);
+export function wordLevelChange(before: Text, after: Text): ChangeSet {
+  return refineAcrossLines(changeBetweenTexts(before, after), before);
 }
 
 /** Returns the lines after the common steps and one `further` step. */
@@ -85,7 +85,7 @@ function isLaterInLog(a: Stamp, b: Stamp): boolean {
   return isLogWriter(first.writer) && first.writer === second.writer && first.step > second.step;
 }
 
-function stepOf(edit: EditName, note: StampedNote): Stamp | undefined {
+function stepOf(edit: EditRef, note: StampedNote): Stamp | undefined {
   return note.earlier.find(({ replacedBy }) => sameEdit(replacedBy, edit))?.until;
 }
 

@@ -4,18 +4,18 @@
  * determines the lines and warnings, and the merge with comments determines which comments survive.
  */
 import { ChangeSet, type Line, type Text } from '@codemirror/state';
-import { aroundComments } from '../markdown/review/around-comments.ts';
+import { mapAroundComments } from '../markdown/review/around-comments.ts';
 import { sameStamp, type Stamp } from '../notes/stamps/version-vector.ts';
 import { linesOf, type StampedNote } from '../notes/stamps/stamped-note.ts';
-import { BareText } from '../notes/text/bare-text.ts';
+import { CommentFreeText } from '../notes/text/comment-free-text.ts';
 import { marksOfPlace, threadsOf } from '../notes/text/comment-threads.ts';
 import { criticMarkAt, criticMarksIn, mayHaveCriticMarks, type CriticMark } from '../notes/text/critic-marks.ts';
 import { reasonOf } from '../notes/text/doubt-reasons.ts';
-import { followDoubts } from '../notes/text/doubts.ts';
+import { mapDoubts } from '../notes/text/doubts.ts';
 import { wordSplices } from '../notes/text/word-diff.ts';
 import { headlessEditor } from '../markdown/typing/headless-editor.ts';
 import type { Review } from './doubts/review.ts';
-import { asSides, needsRules, restampedVersion, type CheckedMerge } from './gate/gate.ts';
+import { orderSides, needsRuleBasedMerge, restampedVersion, type CheckedMerge } from './gate/gate.ts';
 import { PlainMerge } from './gate/plain-merge.ts';
 import { proposedLines } from './gate/proposal.ts';
 import { hasComments, uncommentedVersions } from './places/uncommented-versions.ts';
@@ -28,11 +28,11 @@ export function mergeIgnoringComments(
   nextStamp: () => Stamp,
   merge: Merge,
 ): CheckedMerge {
-  if (!needsRules(theirs, own) || ![theirs, own].some(hasComments)) return merge(theirs, own, nextStamp);
+  if (!needsRuleBasedMerge(theirs, own) || ![theirs, own].some(hasComments)) return merge(theirs, own, nextStamp);
   const stamp = nextStamp();
   const commented = merge(theirs, own, () => stamp);
   const uncommented = merge(...uncommentedVersions([theirs, own]), () => stamp);
-  const plain = new PlainMerge(asSides(theirs, own), stamp);
+  const plain = new PlainMerge(orderSides(theirs, own), stamp);
   const deleted = deletedComments(plain, uncommented.note);
   const correction = changeAroundComments(commented.note.text, uncommented.note.text.toString(), deleted);
   const text = correction.apply(commented.note.text);
@@ -46,8 +46,8 @@ export function mergeIgnoringComments(
   const insertionOfMarks = ChangeSet.of(bareByLine(text).marks, text.length).invert(text);
   const inCode = commentsInCode(commented, stamp);
   const doubts = [
-    ...followDoubts(uncommented.note.doubts, insertionOfMarks, text),
-    ...followDoubts(inCode.doubts, correction, text),
+    ...mapDoubts(uncommented.note.doubts, insertionOfMarks, text),
+    ...mapDoubts(inCode.doubts, correction, text),
   ];
   return {
     note: restampedVersion([theirs, own], proposedLines(lines, stamp), doubts, plain),
@@ -68,14 +68,14 @@ function commentsInCode({ note, findings }: CheckedMerge, stamp: Stamp): Review 
  * Strips comments line by line, as the merge rules do. A comment that another app has spread over several lines
  * therefore counts as text.
  */
-function bareByLine(text: Text): BareText {
+function bareByLine(text: Text): CommentFreeText {
   const marks: CriticMark[] = [];
   let start = 0;
   for (const line of text.iterLines()) {
     for (const { from, source } of criticMarksIn(line)) marks.push(criticMarkAt(start + from, source));
     start += line.length + 1;
   }
-  return new BareText(text.toString(), marks);
+  return new CommentFreeText(text.toString(), marks);
 }
 
 /** Returns the marks that one side saw and deleted along with their line, if the merge deletes that line too. */
@@ -114,7 +114,7 @@ function changeAroundComments(source: Text, wanted: string, deleted: ReadonlySet
       copies.add(copy);
     }
   }
-  return aroundComments(bare, edit, targets);
+  return mapAroundComments(bare, edit, targets);
 }
 
 /** The two merges may order the versions of a conflict differently. Returns how far a line has moved, into or out of the quote. */

@@ -4,24 +4,24 @@
  */
 import type { ChangeSet } from '@codemirror/state';
 import { hasSeen, type Stamp } from '../notes/stamps/version-vector.ts';
-import { isMechanical, type EditName, type StampedLine } from '../notes/stamps/lines.ts';
+import { isMechanical, type EditRef, type StampedLine } from '../notes/stamps/lines.ts';
 import { alignLines } from '../notes/stamps/merge.ts';
 import { pairTexts } from '../notes/stamps/pair-lines.ts';
 import { linesOf, type StampedNote } from '../notes/stamps/stamped-note.ts';
 import { applyStep } from '../notes/stamps/steps.ts';
-import { changeByWord, commonText } from './common-text.ts';
+import { wordLevelChange, commonText } from './common-text.ts';
 import { reviewRepetitions } from './doubts/review.ts';
-import { mayBothApply, needsPositions, repeatsText, splitsLine } from './fit-by-position.ts';
-import { asSides, needsRules } from './gate/gate.ts';
+import { canApplyBoth, needsPositionalMerge, repeatsText, splitsLine } from './can-merge-by-position.ts';
+import { orderSides, needsRuleBasedMerge } from './gate/gate.ts';
 import { proposedLines, type Merger } from './gate/proposal.ts';
-import type { Both } from './words/sides.ts';
+import type { PerSide } from './words/sides.ts';
 
 /** A version, with the change that leads to it from the common text. */
 interface PartedVersion {
   readonly note: StampedNote;
   readonly changes: ChangeSet;
   /** The newest edit that the other version lacks. */
-  readonly lastEdit: EditName | null;
+  readonly lastEdit: EditRef | null;
 }
 
 /**
@@ -29,25 +29,25 @@ interface PartedVersion {
  *
  * @param arrived see `commonText`
  */
-export function positionMerger(theirs: StampedNote, own: StampedNote, arrived: readonly EditName[]): Merger | null {
-  if (!needsRules(theirs, own) || hasRetagged(theirs, own) || hasRetagged(own, theirs)) return null;
+export function positionMerger(theirs: StampedNote, own: StampedNote, arrived: readonly EditRef[]): Merger | null {
+  if (!needsRuleBasedMerge(theirs, own) || hasRetagged(theirs, own) || hasRetagged(own, theirs)) return null;
   const base = commonText(theirs, own, arrived);
   if (base === null) return null;
   const parted = (note: StampedNote, other: StampedNote): PartedVersion => ({
     note,
-    changes: changeByWord(base, note.text),
+    changes: wordLevelChange(base, note.text),
     lastEdit: lastUnseenEdit(note, other),
   });
-  const [a, b] = asSides(theirs, own);
+  const [a, b] = orderSides(theirs, own);
   const [first, second] = [parted(a, b), parted(b, a)];
   // If a side's only new keystrokes have already reached the other side, the merge must not wait for a pause.
   const hasOnlyLateKeys = arrived.length > 0 && (theirs.text.eq(base) || own.text.eq(base));
-  if (!hasOnlyLateKeys && !needsPositions(base, first.changes, second.changes)) return null;
+  if (!hasOnlyLateKeys && !needsPositionalMerge(base, first.changes, second.changes)) return null;
   // Versions don't record whether people took turns. Without a split, `mergeRuleBased` also merges a shared sentence
   // correctly, and warns about it.
   const isSplit = splitsLine(base, first.changes, second.changes);
   const closeness = isSplit ? 'same-note' : 'apart';
-  if (!mayBothApply(base, first.changes, { changes: second.changes, continues: false }, closeness)) return null;
+  if (!canApplyBoth(base, first.changes, { changes: second.changes, continues: false }, closeness)) return null;
   const repeats = repeatsText(base, first.changes, second.changes);
   if (repeats && !isSplit) return null;
   return (notes, stamp) => ({
@@ -67,11 +67,11 @@ function hasRetagged({ runs, earlier }: StampedNote, { clock }: StampedNote): bo
   );
 }
 
-function lastUnseenEdit(note: StampedNote, other: StampedNote): EditName | null {
+function lastUnseenEdit(note: StampedNote, other: StampedNote): EditRef | null {
   return note.runs
     .slice()
     .filter(({ stamp }) => !hasSeen(other.clock, stamp))
-    .reduce<EditName | null>((last, { edit }) => (edit !== null && edit.atMs >= (last?.atMs ?? 0) ? edit : last), null);
+    .reduce<EditRef | null>((last, { edit }) => (edit !== null && edit.atMs >= (last?.atMs ?? 0) ? edit : last), null);
 }
 
 /**
@@ -100,7 +100,7 @@ function mergedLines(first: PartedVersion, second: PartedVersion, stamp: Stamp):
  * A text diff can't tell which of two swapped lines moved, or which of two empty lines is new, but the stamps can.
  * Lines that also appear in the plain merge therefore take their IDs from it.
  */
-function withPlainIds(lines: readonly StampedLine[], [a, b]: Both<StampedNote>, stamp: Stamp): StampedLine[] {
+function withPlainIds(lines: readonly StampedLine[], [a, b]: PerSide<StampedNote>, stamp: Stamp): StampedLine[] {
   const plain = alignLines(a, b, stamp).flatMap((each) =>
     each.type === 'common' || each.type === 'unseen' ? each.line : [],
   );

@@ -8,24 +8,24 @@
  * are both kept as a conflict, and uncertain results get a merge warning. See docs/development/merging.md.
  */
 import type { Stamp } from '../notes/stamps/version-vector.ts';
-import type { EditName } from '../notes/stamps/lines.ts';
-import { joinRepeated } from '../notes/stamps/repeated-edits.ts';
+import type { EditRef } from '../notes/stamps/lines.ts';
+import { mergeRepeatedEdits } from '../notes/stamps/repeated-edits.ts';
 import type { StampedNote } from '../notes/stamps/stamped-note.ts';
-import { mergeChecked, needsRules, type CheckedMerge } from './gate/gate.ts';
+import { mergeChecked, needsRuleBasedMerge, type CheckedMerge } from './gate/gate.ts';
 import { mergeIgnoringComments } from './ignoring-comments.ts';
 import { positionMerger } from './merge-by-position.ts';
 import { ruleBasedMerger } from './merge-rule-based.ts';
-import type { Signer } from './passages/settle-passage.ts';
-import type { DeletionTest } from './places/places.ts';
+import type { ConflictSigner } from './passages/settle-passage.ts';
+import type { DeletionPredicate } from './places/places.ts';
 import { withSupersededEdits } from './superseded-edits.ts';
 
 export interface MergeContext {
   /** Allocates the merge's stamp. Not called for a fast-forward, where one version covers the other. */
   readonly nextStamp: () => Stamp;
-  readonly sign: Signer;
-  readonly wasDeleted: DeletionTest;
+  readonly sign: ConflictSigner;
+  readonly wasDeleted: DeletionPredicate;
   /** See `commonText`. */
-  readonly arrived: readonly EditName[];
+  readonly arrived: readonly EditRef[];
 }
 
 export function mergeNotes(theirs: StampedNote, own: StampedNote, context: MergeContext): CheckedMerge {
@@ -34,9 +34,9 @@ export function mergeNotes(theirs: StampedNote, own: StampedNote, context: Merge
     const merger = positionMerger(a, b, arrived) ?? ruleBasedMerger(sign, wasDeleted, arrived);
     return mergeChecked(a, b, stamp, sign, merger);
   };
-  if (!needsRules(theirs, own)) return merge(theirs, own, nextStamp);
+  if (!needsRuleBasedMerge(theirs, own)) return merge(theirs, own, nextStamp);
   const sides = [withSupersededEdits(theirs, own, arrived), withSupersededEdits(own, theirs, [])] as const;
   const merged = mergeIgnoringComments(...sides, nextStamp, merge);
   // The superseded edits only matter to this merge.
-  return { ...merged, note: { ...merged.note, repeated: joinRepeated(theirs.repeated, own.repeated) } };
+  return { ...merged, note: { ...merged.note, repeated: mergeRepeatedEdits(theirs.repeated, own.repeated) } };
 }

@@ -11,25 +11,25 @@
  *     words/      merges two strings by word and by cell
  */
 import type { Stamp } from '../notes/stamps/version-vector.ts';
-import type { EditName } from '../notes/stamps/lines.ts';
+import type { EditRef } from '../notes/stamps/lines.ts';
 import type { StampedNote } from '../notes/stamps/stamped-note.ts';
 import { review } from './doubts/review.ts';
 import { mergeChecked, type CheckedMerge } from './gate/gate.ts';
 import { proposedLines, type Merger, type ProposedMerge } from './gate/proposal.ts';
 import { mergeIgnoringComments } from './ignoring-comments.ts';
 import { alignColumns } from './lines/columns.ts';
-import { keepOrderOfEachAuthor } from './lines/crossed-edits.ts';
+import { preserveAuthorOrder } from './lines/crossed-edits.ts';
 import { undoEarlyMerges } from './lines/early-merges.ts';
-import { amountTest } from './lines/equal-lines.ts';
+import { keepBothPredicate } from './lines/equal-lines.ts';
 import { followJoins } from './lines/joins.ts';
 import { pairMoves } from './lines/moves.ts';
 import { arrangeGaps, followMoves } from './lines/new-lines.ts';
 import { reopenOppositeChoices } from './lines/opposite-choices.ts';
-import { keepRestoredTextOnce } from './lines/restored-text.ts';
+import { deduplicateRestoredText } from './lines/restored-text.ts';
 import { withoutRepeatedQuotes } from './passages/quotes.ts';
-import { settlePassages, type Signer } from './passages/settle-passage.ts';
+import { resolvePassages, type ConflictSigner } from './passages/settle-passage.ts';
 import { align } from './places/align.ts';
-import { parentsOnSides, type AlignedLines, type DeletionTest } from './places/places.ts';
+import { parentsOnSides, type AlignedLines, type DeletionPredicate } from './places/places.ts';
 import { renumberFootnotes } from './structure/footnotes.ts';
 import { keepChangedProperties, keepPropertiesValid, putPropertiesFirst } from './structure/properties.ts';
 import { pairProperties } from './structure/property-pairs.ts';
@@ -41,14 +41,18 @@ export function mergeRuleBased(
   theirs: StampedNote,
   own: StampedNote,
   nextStamp: () => Stamp,
-  sign: Signer,
-  wasDeleted: DeletionTest = () => false,
+  sign: ConflictSigner,
+  wasDeleted: DeletionPredicate = () => false,
 ): CheckedMerge {
   const merger = ruleBasedMerger(sign, wasDeleted);
   return mergeIgnoringComments(theirs, own, nextStamp, (a, b, stamp) => mergeChecked(a, b, stamp, sign, merger));
 }
 
-export function ruleBasedMerger(sign: Signer, wasDeleted: DeletionTest, arrived: readonly EditName[] = []): Merger {
+export function ruleBasedMerger(
+  sign: ConflictSigner,
+  wasDeleted: DeletionPredicate,
+  arrived: readonly EditRef[] = [],
+): Merger {
   return (notes, stamp) => applyRules(align(notes, stamp, wasDeleted, arrived), sign);
 }
 
@@ -56,9 +60,9 @@ export function ruleBasedMerger(sign: Signer, wasDeleted: DeletionTest, arrived:
  * Each rule updates the alignment for the next. Moves and columns are handled before texts are merged, and line order
  * afterwards.
  */
-function applyRules(alignment: AlignedLines, sign: Signer): ProposedMerge {
+function applyRules(alignment: AlignedLines, sign: ConflictSigner): ProposedMerge {
   const budget = new DiffBudget();
-  keepOrderOfEachAuthor(alignment);
+  preserveAuthorOrder(alignment);
   undoEarlyMerges(alignment, budget);
   const tagChanges = setAsideTagEdits(alignment);
   renumberFootnotes(alignment);
@@ -66,11 +70,11 @@ function applyRules(alignment: AlignedLines, sign: Signer): ProposedMerge {
   const parents = parentsOnSides(alignment);
   alignColumns(alignment);
   const properties = pairProperties(alignment);
-  const passages = settlePassages(alignment, properties.blocks.flat(), sign, budget);
+  const passages = resolvePassages(alignment, properties.blocks.flat(), sign, budget);
   putPropertiesFirst(alignment, properties);
   keepChangedProperties(alignment, properties);
-  const areTwoAmounts = amountTest(alignment, parents, budget);
-  keepRestoredTextOnce(alignment, parents, areTwoAmounts, budget);
+  const areTwoAmounts = keepBothPredicate(alignment, parents, budget);
+  deduplicateRestoredText(alignment, parents, areTwoAmounts, budget);
   followJoins(alignment, passages, sign, budget);
   const unarranged = alignment.places;
   arrangeGaps(alignment, areTwoAmounts);

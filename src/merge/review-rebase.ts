@@ -11,15 +11,15 @@ import { reasonOf } from '../notes/text/doubt-reasons.ts';
 import { doubtLimits, type Doubt } from '../notes/text/doubts.ts';
 import type { Edit } from '../notes/text/rebase.ts';
 import type { EditorId } from '../notes/types.ts';
-import { doubtedSentences } from './doubts/doubted-sentences.ts';
-import { doubtOf } from './doubts/doubts-of-merge.ts';
+import { findDoubtfulSentences } from './doubts/doubtful-sentences.ts';
+import { doubtOf } from './doubts/merge-doubts.ts';
 import type { Review } from './doubts/review.ts';
 import type { TextSpan } from './doubts/statements.ts';
-import { fitByPosition, mergeByRules, type Closeness } from './fit-by-position.ts';
+import { canMergeByPosition, mergeByRules, type Closeness } from './can-merge-by-position.ts';
 import { quotesIn } from './passages/quotes.ts';
 import { groupBy } from './places/group-by.ts';
 import { isBlank } from './words/line-syntax.ts';
-import { forBoth } from './words/sides.ts';
+import { mapSides } from './words/sides.ts';
 
 /** All changes apply to `base`. */
 export interface RebasedEdits {
@@ -56,7 +56,7 @@ export function reviewRebase(
   nextStamp: () => Stamp,
 ): (Review & { readonly stamp: Stamp }) | null {
   const { base, own, theirs, rebased, closeness, self } = edits;
-  if (fitByPosition(base, theirs, own, closeness)) return null;
+  if (canMergeByPosition(base, theirs, own, closeness)) return null;
   // The other author may have warned first, and seen only the beginning of these edits. The log replaces that warning with the new one.
   const flagged = flaggedLines(
     present.text,
@@ -70,12 +70,12 @@ export function reviewRebase(
   const [stamp, lines] = [nextStamp(), linesOf(present)];
   const warnings = passages.map((passage) => {
     const written = [textAfter(theirs, passage, base), textAfter(own.changes, passage, base)] as const;
-    const { start, text, versions } = doubtedSentences(textAfter(rebased, passage, base), written);
+    const { start, text, versions } = findDoubtfulSentences(textAfter(rebased, passage, base), written);
     const from = mapped(passage, rebased).from + start;
     const line = lines[present.text.lineAt(from).number - 1]?.id ?? 0;
     const editors = [nearestAuthor(edits, passage), self] as const;
     const names = editors.map((editor) => (editor === null ? null : { editor, sequence: 0, atMs }));
-    const origin = { line, stamp, edits: forBoth((side) => names[side] ?? null) };
+    const origin = { line, stamp, edits: mapSides((side) => names[side] ?? null) };
     return {
       doubt: doubtOf({ reason: 'merged', from, to: from + text.length, texts: versions }, origin, present),
       finding: { kind: 'doubt', line, editors: editors.filter((editor) => editor !== null) } as const,

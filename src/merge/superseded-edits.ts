@@ -1,4 +1,4 @@
-import { sameEdit, type EditName, type StampedLine } from '../notes/stamps/lines.ts';
+import { sameEdit, type EditRef, type StampedLine } from '../notes/stamps/lines.ts';
 import { isRepeated, repeatedEdit } from '../notes/stamps/repeated-edits.ts';
 import { linesOf, type StampedNote } from '../notes/stamps/stamped-note.ts';
 import { hasSeen } from '../notes/stamps/version-vector.ts';
@@ -9,7 +9,7 @@ import { hasSeen } from '../notes/stamps/version-vector.ts';
  *
  * @param arrived edits that `note` is known to have received, even if it has no trace of them
  */
-export function withSupersededEdits(note: StampedNote, other: StampedNote, arrived: readonly EditName[]): StampedNote {
+export function withSupersededEdits(note: StampedNote, other: StampedNote, arrived: readonly EditRef[]): StampedNote {
   if (other.repeated.length === 0) return note;
   const replayed = linesOf(other).filter(
     (line) => !hasSeen(note.clock, line.stamp) && isRepeated(other.repeated, line),

@@ -10,13 +10,13 @@ import { JoinProtocol } from './join/join-protocol.ts';
 import type { Network } from './network.ts';
 import { PeerLinks } from './peers/peer-links.ts';
 import { RequestProtocol, type RequestService } from './request/request-protocol.ts';
-import { Notices } from './shared/notices.ts';
+import { MisbehaviourReporter } from './shared/misbehaviour-reporter.ts';
 import type { VersionMismatch } from './shared/protocol-versions.ts';
 import { SnapshotProtocol } from './snapshot/snapshot-protocol.ts';
 import { startHost } from './transport/host.ts';
 import type { Host } from './transport/host.ts';
-import { InterfaceWatch } from './transport/interface-watch.ts';
-import type { InterfaceChange } from './transport/interface-watch.ts';
+import { InterfaceWatcher } from './transport/interface-watcher.ts';
+import type { InterfaceChange } from './transport/interface-watcher.ts';
 import type {
   HeldInvitation,
   InviteAnswer,
@@ -49,16 +49,16 @@ class LibP2PNetwork implements Network {
   readonly #echo: EchoProtocol;
   readonly #trace: RequestProtocol;
   readonly #images: RequestProtocol;
-  readonly #interfaces: InterfaceWatch;
+  readonly #interfaces: InterfaceWatcher;
   /** Cached until the interfaces change: every status includes them, and listing adapters blocks for milliseconds on Windows. */
   #addresses: readonly string[];
   #stopped = false;
 
   constructor(host: Host, options: NetworkOptions) {
-    const notices = new Notices(options.observer);
+    const notices = new MisbehaviourReporter(options.observer);
     this.#host = host;
     this.#options = options;
-    this.#interfaces = new InterfaceWatch(
+    this.#interfaces = new InterfaceWatcher(
       (change) => this.#onInterfaceChange(change),
       () => this.#onTick(),
     );

@@ -103,12 +103,12 @@ export interface NearbyPeer extends HelloAnswer {
 /** Membership of one laptop, as another laptop sees it. */
 export type MembershipStatus =
   /** `needsApproval` is set if the laptop is in another epoch of the cluster, and cannot rejoin automatically. */
-  { readonly type: 'stranger'; readonly needsApproval?: true } | { readonly type: 'member' } | Removed;
+  { readonly type: 'stranger'; readonly needsApproval?: true } | { readonly type: 'member' } | RemovalRecord;
 /**
  * The log entry at `index` removed the member. A member that was admitted again later, or that knows a later
  * configuration, ignores this.
  */
-export interface Removed {
+export interface RemovalRecord {
   readonly type: 'removed';
   readonly by: string;
   /** Unix time on the sender's clock, or 0 if unknown. */
@@ -203,9 +203,9 @@ export type PeerFrame =
    * The first frame on every stream: the receiver's latest startup, as far as the sender knows. `isPair` is true if the
    * two are the only voters.
    */
-  | { readonly type: 'start-known'; readonly latest: Start | null; readonly isPair: boolean }
+  | { readonly type: 'start-known'; readonly latest: StartupId | null; readonly isPair: boolean }
   /** The response to `start-known`, with the sender's own latest startup. */
-  | { readonly type: 'started'; readonly start: Start }
+  | { readonly type: 'started'; readonly start: StartupId }
   /**
    * Sent when a raft stream opens and when the disk state changes. `takesDrafts` applies until the stream closes. It
    * piggybacks on this frame because older releases skip unknown fields, but reset the stream on an unknown frame.
@@ -217,7 +217,7 @@ export type PeerFrame =
       /** Omitted if unchanged. Starts out false on each new raft stream. */
       readonly cannotVote?: boolean;
       readonly inviteAges?: readonly InviteAge[];
-      readonly sharing?: SharingNews;
+      readonly sharing?: SharingUpdate;
     }
   /** The next chunk of a draft message. */
   | { readonly type: 'draft-part'; readonly data: Uint8Array; readonly isLast: boolean }
@@ -230,21 +230,21 @@ export type PeerFrame =
 
 export interface PeerPresence {
   /** The note that the sender's window shows, or null. */
-  readonly place: NotePlace | null;
+  readonly place: SharedSelection | null;
   /** Omitted if there are none, and by older releases. */
-  readonly visitors?: readonly VisitorPlace[];
+  readonly visitors?: readonly VisitorPresence[];
   /** The tags that the sender's links share with visitors. Omitted in the same cases as `visitors`. */
   readonly sharedTags?: readonly string[];
 }
 
 /** A visitor hosted by the sender. The name is unverified. */
-export interface VisitorPlace {
+export interface VisitorPresence {
   readonly id: string;
   readonly name: string;
-  readonly place: NotePlace;
+  readonly place: SharedSelection;
 }
 
-/** The maximum list lengths in one `SharingNews`. */
+/** The maximum list lengths in one `SharingUpdate`. */
 export const sharingLimits = {
   links: 100,
   visitors: 100,
@@ -255,7 +255,7 @@ export const sharingLimits = {
 } as const;
 
 /** An update about visitor links. See `src/member/cluster/sharing/`. */
-export interface SharingNews {
+export interface SharingUpdate {
   readonly report?: SharingReport;
   readonly decisions: readonly SharingDecision[];
   /** Whether the update may be stale, because it was sent or forwarded when a stream opened. */
@@ -311,7 +311,7 @@ export interface ImageOffer {
  * A selection in a note's committed text or in a draft. It is unvalidated: the positions may be out of range, and the
  * version may not exist.
  */
-export interface NotePlace {
+export interface SharedSelection {
   /** 32 hexadecimal digits. */
   readonly note: string;
   readonly version: number;
@@ -322,7 +322,7 @@ export interface NotePlace {
 }
 
 /** Identifies one startup of a member. Only that member can verify `proof`. */
-export interface Start {
+export interface StartupId {
   /** Incremented on every startup. */
   readonly session: number;
   readonly proof: string;
@@ -372,7 +372,7 @@ export type JoinAnswer =
   /** This cluster is not in the requested epoch. */
   | { readonly type: 'unavailable'; readonly reason: 'other-epoch' }
   /** For repairs only: the requester is no longer a member. `by` is empty if it is no longer known. */
-  | Removed;
+  | RemovalRecord;
 
 /** The time since an open invite was created. `invite` is its ID, as 32 hexadecimal digits. */
 export interface InviteAge {
@@ -569,7 +569,7 @@ export interface PeerListener {
   /** Called when a peer presents proof of its admission, before its membership is checked. */
   onAdmissions(peer: MemberId, admissions: readonly SignedAdmission[]): void;
   /** Called when a peer's hello reports that this laptop was removed from the cluster. */
-  onRemoved(peer: MemberId, removal: Removed): void;
+  onRemoved(peer: MemberId, removal: RemovalRecord): void;
 }
 
 /** Receives network events for display. */

@@ -386,7 +386,7 @@ export interface NoteSummary extends LatestChange {
 }
 
 /** A title, and the index of the log entry that set it. */
-export interface HeldTitle {
+export interface TitleRecord {
   readonly title: string;
   readonly index: number;
 }

@@ -1,5 +1,5 @@
 import type { Text } from '@codemirror/state';
-import { wholePairsLength } from '../notes/text/unicode.ts';
+import { surrogateSafeLength } from '../notes/text/unicode.ts';
 import { fold, unfoldRange, type TextRange } from '../notes/text/fold.ts';
 
 /** A chunk of this length takes under a millisecond to fold. */
@@ -24,7 +24,7 @@ export class FoldedText {
     const parts: TextRange[] = [];
     for (let from = 0; from < text.length;) {
       const piece = text.sliceString(from, from + partLength + 1);
-      const length = wholePairsLength(piece, Math.min(partLength, piece.length));
+      const length = surrogateSafeLength(piece, Math.min(partLength, piece.length));
       parts.push([from, folded.length]);
       folded += fold(piece.slice(0, length));
       from += length;

@@ -29,7 +29,7 @@ export function plainQuery(text: string): SearchQuery {
  * Parses `tag:trip`, `is:task` and `-word`. A leading hyphen also negates a phrase or an operator. Anything in quotes
  * is literal.
  */
-export function queryWithOperators(text: string): SearchQuery {
+export function parseQuery(text: string): SearchQuery {
   const excludedWords: string[] = [];
   const tags: string[] = [];
   const excludedTags: string[] = [];

@@ -2,7 +2,7 @@ import type { Text } from '@codemirror/state';
 import type { NoteId } from '../notes/types.ts';
 import { FoldedText } from './folded-text.ts';
 import { SearchedText } from './searched-text.ts';
-import { WordSieve } from './word-sieve.ts';
+import { WordPrefilter } from './word-prefilter.ts';
 
 /** The fraction of the cache size allowed for parsed texts. The next keystroke usually matches the same notes. */
 const parsedShare = 1 / 16;
@@ -12,13 +12,13 @@ const parsedShare = 1 / 16;
  * contains non-Latin characters.
  */
 export class SearchCache {
-  readonly sieves: KeptResults<WordSieve>;
+  readonly sieves: KeptResults<WordPrefilter>;
   readonly texts: KeptResults<SearchedText>;
 
   constructor(maxLength: number) {
     // Every search scans the sieves in the same order, so evicting the oldest would evict exactly those needed next.
     this.sieves = new KeptResults(maxLength, 'keep old', function* (text) {
-      return new WordSieve((yield* FoldedText.of(text)).folded);
+      return new WordPrefilter((yield* FoldedText.of(text)).folded);
     });
     this.texts = new KeptResults(maxLength * parsedShare, 'keep new', (text) => SearchedText.of(text));
   }

@@ -4,7 +4,7 @@ import { fold } from '../notes/text/fold.ts';
 import type { SearchQuery } from './query.ts';
 import type { SearchCache } from './search-cache.ts';
 import type { TextMatch } from './searched-text.ts';
-import { sieveParts } from './word-sieve.ts';
+import { prefilterTerms } from './word-prefilter.ts';
 
 export interface SearchableNote {
   readonly note: NoteId;
@@ -12,7 +12,7 @@ export interface SearchableNote {
   readonly text: Text;
 }
 
-export interface FoundNote extends SearchableNote {
+export interface NoteMatch extends SearchableNote {
   /** The match in the body, or null if all the words are in the title. */
   readonly match: TextMatch | null;
 }
@@ -27,7 +27,7 @@ const titlesPerStep = 64;
  * rank first, then matches near the start of the note, then those further down, and finally those found only in
  * the Markdown source, such as in a URL. Ties keep the order of `notes`.
  *
- * There is no inverted index. A cheap `WordSieve` rules out most notes, and only the rest are parsed into a
+ * There is no inverted index. A cheap `WordPrefilter` rules out most notes, and only the rest are parsed into a
  * `SearchedText`; both are cached between searches. The search yields frequently to keep the member responsive, and
  * stops as soon as it has enough results.
  */
@@ -36,7 +36,7 @@ export function* searchNotes(
   { words, excludedWords }: Pick<SearchQuery, 'words' | 'excludedWords'>,
   limit: number,
   cache: SearchCache,
-): Generator<void, readonly FoundNote[]> {
+): Generator<void, readonly NoteMatch[]> {
   const { sieves, texts } = cache;
   const titled: { readonly note: SearchableNote; readonly rank: number }[] = [];
   const others: { readonly note: SearchableNote; readonly missing: readonly string[] }[] = [];
@@ -47,7 +47,7 @@ export function* searchNotes(
     else others.push({ note, missing });
     if ((titled.length + others.length) % titlesPerStep === 0) yield;
   }
-  const found: FoundNote[] = [];
+  const found: NoteMatch[] = [];
   for (const { note } of titled.sort((a, b) => a.rank - b.rank)) {
     if (found.length >= limit) break;
     if (!(yield* showsAny(note, excludedWords, cache))) found.push({ ...note, match: null });
@@ -64,14 +64,14 @@ export function* searchNotes(
     (each.missing.every((word) => beginning.includes(word)) ? first : later).push(each);
     yield;
   }
-  const allParts = sieveParts(words);
-  const inSource: FoundNote[] = [];
+  const allParts = prefilterTerms(words);
+  const inSource: NoteMatch[] = [];
   for (const [rank, { note, missing }] of [...first, ...later].entries()) {
     if (found.length >= limit) break;
     // The first notes would pass the sieve anyway.
     const sieve = rank < first.length ? null : yield* sieves.get(note.note, note.text);
     yield;
-    if (sieve?.mayContain(missing.length === words.length ? allParts : sieveParts(missing)) === false) continue;
+    if (sieve?.mayContain(missing.length === words.length ? allParts : prefilterTerms(missing)) === false) continue;
     if (yield* showsAny(note, excludedWords, cache)) continue;
     const text = yield* texts.get(note.note, note.text);
     const shown = text.find(missing);
@@ -95,7 +95,7 @@ function* showsAny(
   for (const word of words) {
     yield;
     if (fold(title).includes(word)) return true;
-    const mayShow = (yield* sieves.get(note, text)).mayContain(sieveParts([word]));
+    const mayShow = (yield* sieves.get(note, text)).mayContain(prefilterTerms([word]));
     if (mayShow && (yield* texts.get(note, text)).find([word]) !== null) return true;
   }
   return false;

@@ -2,11 +2,11 @@ import { Text } from '@codemirror/state';
 import { parserSkipping } from '../markdown/grammar/note-parser.ts';
 import { criticMarksOf } from '../markdown/note-comments.ts';
 import { ParsedNote } from '../markdown/parsed-note.ts';
-import { ShownText } from '../markdown/shown-text.ts';
+import { VisibleText } from '../markdown/visible-text.ts';
 import { readComment, signaturePattern, type CriticMark } from '../notes/text/critic-marks.ts';
 import type { TextRange } from '../notes/text/fold.ts';
 import { FoldedText } from './folded-text.ts';
-import { excerptAround, wordPlace } from './words.ts';
+import { excerptAround, findBestMatch } from './words.ts';
 
 export interface TextMatch {
   /** The match's range in the Markdown source. */
@@ -29,11 +29,11 @@ const parser = parserSkipping((text) => !markCharacter.test(text));
 export class SearchedText {
   readonly #source: Text;
   /** Null if the source has no marks. */
-  readonly #shown: ShownText | null;
+  readonly #shown: VisibleText | null;
   readonly #folded: FoldedText;
   readonly #comments: readonly CriticMark[];
 
-  private constructor(source: Text, shown: ShownText | null, folded: FoldedText, comments: readonly CriticMark[]) {
+  private constructor(source: Text, shown: VisibleText | null, folded: FoldedText, comments: readonly CriticMark[]) {
     this.#source = source;
     this.#shown = shown;
     this.#folded = folded;
@@ -46,7 +46,7 @@ export class SearchedText {
     const isPlain = !markCharacter.test(text) && !lineMarker.test(text);
     if (isPlain) return new SearchedText(source, null, yield* FoldedText.of(source), []);
     const note = yield* ParsedNote.inSteps(text, parser);
-    const shown = new ShownText(note);
+    const shown = new VisibleText(note);
     const comments = text.includes('{>>') ? criticMarksOf(note).filter(({ type }) => type === 'comment') : [];
     const remarks = comments.map((mark) => readComment(mark.source).text.replaceAll('\n', ' '));
     const lines = Text.of(shown.text.split('\n').concat(remarks));
@@ -78,7 +78,7 @@ export class SearchedText {
 }
 
 function matchIn(text: FoldedText, words: readonly string[], folded = text.folded): TextMatch | null {
-  const found = wordPlace(folded, words);
+  const found = findBestMatch(folded, words);
   const place = found === null ? null : text.unfold(found);
   return place === null ? null : { place, context: excerptAround(text.text, place) };
 }

@@ -1,5 +1,5 @@
 import type { Text } from '@codemirror/state';
-import { wholePairsLength } from '../notes/text/unicode.ts';
+import { surrogateSafeLength } from '../notes/text/unicode.ts';
 import { fold, unfoldRange, type TextRange } from '../notes/text/fold.ts';
 
 /**
@@ -16,7 +16,7 @@ export function searchWords(query: string): readonly string[] {
  * Returns the first occurrence of the words as a phrase, or else of the longest word. Returns null if any word is
  * missing.
  */
-export function wordPlace(folded: string, words: readonly string[]): TextRange | null {
+export function findBestMatch(folded: string, words: readonly string[]): TextRange | null {
   const together = placeOf(folded, words.join(' '));
   if (together !== null || !words.every((word) => placeOf(folded, word) !== null)) return together;
   const longest = words.reduce((best, word) => (word.length > best.length ? word : best), '');
@@ -69,7 +69,7 @@ export function excerptAround(text: Text, [place]: TextRange): string {
   const line = text.lineAt(place);
   const from = Math.max(line.from, place - lengthBefore);
   const part = text.sliceString(from, Math.min(line.to, from + excerptLength + 1));
-  const whole = part.slice(0, wholePairsLength(part, Math.min(excerptLength, part.length)));
+  const whole = part.slice(0, surrogateSafeLength(part, Math.min(excerptLength, part.length)));
   if (from === line.from) return whole;
   // Trim a partial word or a lone surrogate.
   const before = whole.slice(0, place - from).replace(/^(?:\S{0,15}\s+|\p{Surrogate})/u, '');

@@ -24,7 +24,7 @@ type ArchivePaths = Pick<DataDirectory, 'leftPath' | 'damagedPath' | 'files'>;
 export async function archiveCluster(directory: DataDirectory, clusterId: string, now: number): Promise<string> {
   // Validate the ID, because it becomes part of a path.
   if (!/^[0-9A-Za-z-]{1,64}$/.test(clusterId)) throw new Error(`${JSON.stringify(clusterId)} is not a cluster ID`);
-  const destination = await unusedLeftPath(directory, clusterId, now);
+  const destination = await unusedArchivePath(directory, clusterId, now);
   await moveToArchive(directory, clusterPaths(directory), destination);
   return destination;
 }
@@ -57,11 +57,16 @@ async function copiedPath(directory: DataDirectory, clusterId: string, now: numb
 
 /** Returns the paths of the folders that `archiveCopiedMember` has created, oldest first. */
 export async function copiedFolders(directory: ArchivePaths): Promise<string[]> {
-  return (await leftFolders(directory)).filter((path) => describeLeftFolder(basename(path)).copiedAtMs !== null).sort();
+  return (await listArchiveFolders(directory))
+    .filter((path) => parseArchiveFolderName(basename(path)).copiedAtMs !== null)
+    .sort();
 }
 
 /** Parses the name of a folder in `left/`. Up to 0.6, the name of a copied directory had no cluster ID, which is then ''. */
-export function describeLeftFolder(name: string): { readonly clusterId: string; readonly copiedAtMs: number | null } {
+export function parseArchiveFolderName(name: string): {
+  readonly clusterId: string;
+  readonly copiedAtMs: number | null;
+} {
   const [, time, clusterId = ''] = /^copied-(\d{8}T\d{6}Z)(?:-([0-9a-f]{32}))?/.exec(name) ?? [];
   if (time === undefined) return { clusterId: name.replace(/-.*/, ''), copiedAtMs: null };
   return { clusterId, copiedAtMs: Date.parse(time.replace(/(....)(..)(..T..)(..)/, '$1-$2-$3:$4:')) || 0 };
@@ -94,7 +99,7 @@ export function unusedDamagedPath({ damagedPath, files }: ArchivePaths, now: num
 }
 
 /** Returns a new path in `left/`, as `unusedDamagedPath` does for `damaged/`. */
-export function unusedLeftPath({ leftPath, files }: ArchivePaths, clusterId: string, now: number): Promise<string> {
+export function unusedArchivePath({ leftPath, files }: ArchivePaths, clusterId: string, now: number): Promise<string> {
   return unusedPath(join(leftPath, `${clusterId}-${timestamp(now)}`), files);
 }
 
@@ -102,7 +107,7 @@ export function unusedLeftPath({ leftPath, files }: ArchivePaths, clusterId: str
  * Durably moves files or directories into `destination`, without overwriting anything. Missing files are skipped, so
  * the call can be repeated after a crash.
  *
- * @param destination from `unusedDamagedPath` or `unusedLeftPath`; still valid if the data directory has moved since
+ * @param destination from `unusedDamagedPath` or `unusedArchivePath`; still valid if the data directory has moved since
  */
 export async function moveToArchive(
   { leftPath, damagedPath, files }: ArchivePaths,
@@ -179,7 +184,7 @@ export async function unfinishedDeletions({ leftPath, files }: Omit<ArchivePaths
 }
 
 /** Returns the paths of all folders in `left/` that are not being deleted. */
-export async function leftFolders({ leftPath, files }: Omit<ArchivePaths, 'damagedPath'>): Promise<string[]> {
+export async function listArchiveFolders({ leftPath, files }: Omit<ArchivePaths, 'damagedPath'>): Promise<string[]> {
   return (await listIfPresent(leftPath, files)).filter(isFolderName).map((name) => join(leftPath, name));
 }
 

@@ -5,7 +5,7 @@ import { removeTemporaries } from './files/durable-file.ts';
 import { DataDirectoryUnsafeError, errorCode } from './errors.ts';
 import { nodeFiles } from './files/file-layer.ts';
 import type { FileLayer } from './files/file-layer.ts';
-import { takeLock } from './identity/lock.ts';
+import { acquireLock } from './identity/lock.ts';
 import type { LogStoreOptions } from './log/log-store.ts';
 import { threadPoolCompression, type Compression } from './snapshot/compression.ts';
 import type { LockHolder } from './types.ts';
@@ -58,7 +58,7 @@ export async function openDataDirectory(
 ): Promise<DataDirectory> {
   const root = resolve(path);
   await createPrivately(root);
-  const lock = await takeLock(root, { waitMs: lockWaitMs });
+  const lock = await acquireLock(root, { waitMs: lockWaitMs });
   await removeTemporaries(root, 'member.json.');
   return {
     ...pathsIn(root),

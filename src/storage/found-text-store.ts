@@ -4,7 +4,7 @@ import { logger } from '../system/logger.ts';
 import { crc32c } from './files/crc32c.ts';
 import { makeDirectoryDurably, removeTemporaries, writeFileDurably } from './files/durable-file.ts';
 import { errorCode, isIoError } from './errors.ts';
-import { nodeFiles, readWhole, type FileLayer } from './files/file-layer.ts';
+import { nodeFiles, readWholeFile, type FileLayer } from './files/file-layer.ts';
 
 /**
  * Recovered text that exists only on this laptop, outside the cluster's notes. The user decides whether to add or
@@ -113,7 +113,7 @@ export class FoundTextStore {
   }
 
   async #readFile(id: string): Promise<FoundTextRecord> {
-    const text = Buffer.from(await readWhole(this.#pathOf(id), this.#files)).toString('utf8');
+    const text = Buffer.from(await readWholeFile(this.#pathOf(id), this.#files)).toString('utf8');
     const { checksum, body } = z.object({ checksum: z.number(), body: z.string() }).parse(JSON.parse(text));
     if (crc32c(Buffer.from(body)) !== checksum) throw new Error('the checksum is wrong');
     return fileSchema.parse(JSON.parse(body));

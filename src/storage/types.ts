@@ -188,7 +188,7 @@ export interface MemberFile {
   /** The voters among `members`. */
   readonly voters?: readonly string[] | undefined;
   /** The latest startup announced by each other member. */
-  readonly starts?: readonly KnownStart[] | undefined;
+  readonly starts?: readonly KnownStartup[] | undefined;
   /** The machine that this directory belongs to (`hashedMachineId`). */
   readonly machine?: string | undefined;
   /** Set before the files of a copied data directory are archived. */
@@ -244,7 +244,7 @@ export interface MemberAddress {
 }
 
 /** A startup announced by another member. */
-export interface KnownStart {
+export interface KnownStartup {
   readonly member: string;
   /** See `MemberFile.session`. */
   readonly session: number;
@@ -275,7 +275,7 @@ export interface RepairRecord {
 }
 
 /** A laptop's switch to the epoch created by a recovery on another laptop. */
-export interface EpochSwitch extends RejoinTerms {
+export interface EpochSwitch extends RejoinLimits {
   readonly epoch: number;
   /** The laptop that recovered the cluster. */
   readonly by: string;
@@ -286,7 +286,7 @@ export interface EpochSwitch extends RejoinTerms {
 }
 
 /** Limits on what a rejoin carries over. */
-export interface RejoinTerms {
+export interface RejoinLimits {
   /** Changed texts become recovered texts instead of being merged. */
   readonly skipsMerge?: true | undefined;
   /** The other epoch had removed this laptop, or never knew it as a full member. Its revocations do not count there. */

@@ -87,7 +87,7 @@ export class ClockJumpDetector {
   }
 }
 
-export function timeToSave(clock: LaptopClock): SavedTime {
+export function captureTime(clock: LaptopClock): SavedTime {
   return { dateMs: clock.dateMs(), uptimeMs: clock.uptimeMs() };
 }
 

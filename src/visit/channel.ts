@@ -2,7 +2,7 @@
  * The encrypted channel between a member and a visitor. The member and the visitor page both use this module.
  *
  * The page is served over plain HTTP, so the channel does its own encryption: length-prefixed JSON messages over Noise,
- * carried by a WebSocket or by long polling (`request-socket.ts`). Each side derives both key pairs from the link's
+ * carried by a WebSocket or by long polling (`long-poll-client-socket.ts`). Each side derives both key pairs from the link's
  * secret (`link-keys.ts`), so the handshake only succeeds if the other side knows the secret too.
  */
 import { noise } from '@chainsafe/libp2p-noise';
@@ -18,7 +18,7 @@ export const channelPath = '/visit/1/';
 /** The maximum size of a WebSocket message or HTTP body. Longer channel messages are split. */
 export const maxPieceBytes = 64 * 1024;
 
-/** The interface shared by browser WebSockets, `ws` sockets and `PieceSocket`. */
+/** The interface shared by browser WebSockets, `ws` sockets and `LongPollSocket`. */
 export interface VisitSocket {
   binaryType: string;
   readonly readyState: number;
@@ -30,13 +30,13 @@ export interface VisitSocket {
 }
 
 /** `lost` means that the connection dropped with no reason given, so a retry may succeed. */
-export type ChannelEnd = VisitRefusal | 'lost';
+export type ChannelCloseReason = VisitRefusal | 'lost';
 
 export class ChannelEndedError extends Error {
   override readonly name = 'ChannelEndedError';
-  readonly reason: ChannelEnd;
+  readonly reason: ChannelCloseReason;
 
-  constructor(reason: ChannelEnd) {
+  constructor(reason: ChannelCloseReason) {
     super(`The visit has no connection: ${reason}.`);
     this.reason = reason;
   }
@@ -64,13 +64,13 @@ const socketIsConnecting = 0;
 
 export class Channel {
   /** Resolves as soon as either side has closed the channel. */
-  readonly ended: Promise<ChannelEnd>;
+  readonly ended: Promise<ChannelCloseReason>;
   readonly #socket: VisitSocket;
   readonly #side: Side;
   readonly #raw: SocketStream;
   #encrypted: MessageStream | null = null;
-  #end: ChannelEnd | null = null;
-  #reportEnd: (end: ChannelEnd) => void = () => undefined;
+  #end: ChannelCloseReason | null = null;
+  #reportEnd: (end: ChannelCloseReason) => void = () => undefined;
   #take: (message: ChannelMessage) => void = () => undefined;
 
   /** Wraps a socket that is open or still connecting. Call `secure` next. */
@@ -114,13 +114,13 @@ export class Channel {
     this.#encrypted?.send(frame);
   }
 
-  close(reason: ChannelEnd = 'lost'): void {
+  close(reason: ChannelCloseReason = 'lost'): void {
     if (this.#end !== null) return;
     this.#finish(reason);
     this.#socket.close(reason === 'lost' ? normalClosure : visitRefusals[reason]);
   }
 
-  #finish(end: ChannelEnd): void {
+  #finish(end: ChannelCloseReason): void {
     if (this.#end !== null) return;
     this.#end = end;
     this.#raw.abort(new ChannelEndedError(end));
@@ -187,7 +187,7 @@ function lengthIn({ buffer, byteOffset, byteLength }: Uint8Array): number {
   return new DataView(buffer, byteOffset, byteLength).getUint32(0);
 }
 
-function endOf(code: number): ChannelEnd {
+function endOf(code: number): ChannelCloseReason {
   const refusals = Object.keys(visitRefusals) as VisitRefusal[];
   return refusals.find((refusal) => visitRefusals[refusal] === code) ?? 'lost';
 }

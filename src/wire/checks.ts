@@ -9,7 +9,7 @@ export class DecodeError extends Error {
 }
 
 /** Runs a decoder of untrusted bytes, and turns every error into a DecodeError. */
-export function decoding<T>(what: string, decode: () => T): T {
+export function guardDecode<T>(what: string, decode: () => T): T {
   try {
     return decode();
   } catch (error) {
@@ -42,7 +42,7 @@ export function text(value: string | undefined, maxLength: number, field: string
   return string;
 }
 
-export function texts(
+export function checkStrings(
   values: readonly string[],
   maxCount: number,
   maxLength: number,
@@ -54,7 +54,7 @@ export function texts(
 }
 
 /** Looks up an enum value of the schema in `table`. */
-export function known<K extends string, T>(
+export function lookUpEnum<K extends string, T>(
   table: Partial<Readonly<Record<K, T>>>,
   key: K | undefined,
   field: string,

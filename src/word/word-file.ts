@@ -12,7 +12,7 @@ import { ParsedNote } from '../markdown/parsed-note.ts';
 import { fingerprintProperties } from './fingerprints.ts';
 import type { WordFile, WordLossKind, WordNote, WordSource } from './types.ts';
 import { DocumentAnnotations } from './writer/annotations.ts';
-import { blocksOfNote } from './writer/blocks.ts';
+import { noteToBlocks } from './writer/blocks.ts';
 import { DocumentComments } from './writer/comments.ts';
 import { DocumentFootnotes } from './writer/footnotes.ts';
 import { DocumentLinks } from './writer/links.ts';
@@ -24,7 +24,7 @@ import { DocumentSize } from './writer/size.ts';
 import { page, styleIds, styles } from './writer/styles.ts';
 
 /** Each note begins on a new page. Several notes get a list of their titles first. Throws TooLargeForWordError. */
-export async function wordFileOf(source: WordSource): Promise<WordFile> {
+export async function buildWordFile(source: WordSource): Promise<WordFile> {
   const notes = source.notes.map((note) => ({ ...note, parsed: ParsedNote.of(note.text) }));
   const losses = new LossTally();
   const links = new DocumentLinks(notes, source.targets);
@@ -50,7 +50,7 @@ export async function wordFileOf(source: WordSource): Promise<WordFile> {
       size,
       lose,
     };
-    return [titleOf(note, links, contents.length > 0), ...blocksOfNote(scope)];
+    return [titleOf(note, links, contents.length > 0), ...noteToBlocks(scope)];
   });
 
   const document = new Document({

@@ -8,9 +8,9 @@ import { limits } from '../notes/types.ts';
 import { isOriginal, type WordBlock, type WordDocument } from './reader/document.ts';
 import { originalMarkdown } from './reader/original-markdown.ts';
 import { OversizedWordFileError } from './reader/parts.ts';
-import { plainOf } from './review/plain-text.ts';
+import { toPlainText } from './review/plain-text.ts';
 import { planReview } from './review/plan-review.ts';
-import { withSplices } from './review/review-edit.ts';
+import { applySplices } from './review/review-edit.ts';
 
 export interface ConvertedNote {
   /** See `pending-pictures.ts` for the addresses of its pictures. */
@@ -22,7 +22,7 @@ export interface ConvertedNote {
 const placeholder = '…\n\n';
 
 /** Throws OversizedWordFileError. */
-export function noteOfDocument(document: WordDocument, title: string, savedAt: Date): ConvertedNote {
+export function documentToNote(document: WordDocument, title: string, savedAt: Date): ConvertedNote {
   const blocks = document.blocks.filter((block, index) => index > 0 || !repeatsTitle(block, title));
   const original = originalMarkdown({ ...document, blocks });
   if (original.length > limits.noteLength) throw new OversizedWordFileError();
@@ -30,7 +30,7 @@ export function noteOfDocument(document: WordDocument, title: string, savedAt: D
     const plan = planReview({ ...document, exported: new Set() }, source, savedAt);
     if (plan === null) continue;
     const simplified = [...document.simplified, ...(plan.unplaced > 0 ? (['unplaced-changes'] as const) : [])];
-    return { text: withSplices(source, plan.splices), simplified };
+    return { text: applySplices(source, plan.splices), simplified };
   }
   throw new Error('The comments of the document fit nowhere in its text.');
 }
@@ -39,6 +39,7 @@ function repeatsTitle(block: WordBlock, title: string): boolean {
   if (block.type !== 'paragraph' || block.role.type !== 'title') return false;
   const unchanged = block.spans.filter(isOriginal).filter(({ deleted }) => deleted === undefined);
   return (
-    unchanged.length === block.spans.length && safeFileName(unchanged.map(({ run }) => plainOf(run)).join('')) === title
+    unchanged.length === block.spans.length &&
+    safeFileName(unchanged.map(({ run }) => toPlainText(run)).join('')) === title
   );
 }

@@ -1,6 +1,6 @@
 import { fill } from '../member/support/filled-log.ts';
 import { everyoneVotes, joinAt, Laptops, type MemberProcess } from '../member/support/harness.ts';
-import { idOf, noteCount, writtenNotes } from './notes.ts';
+import { idOf, noteCount, generateNoteCommands } from './notes.ts';
 import { sleep, time } from './usage.ts';
 
 const changedCount = 100;
@@ -46,7 +46,7 @@ async function groupWithNotes(laptops: Laptops): Promise<[MemberProcess, MemberP
   await founder.call('create', { clusterName: 'Field team' });
   await founder.until('it has drafts', ({ cluster }) => (cluster?.featureLevel.current ?? 0) >= 2);
   await founder.end('SIGTERM');
-  await fill(founder, writtenNotes());
+  await fill(founder, generateNoteCommands());
   const all = await Promise.all([
     laptops.restart(founder),
     laptops.start({ name: 'Bo' }),

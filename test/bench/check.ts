@@ -3,7 +3,7 @@ import { devNull } from 'node:os';
 import { join } from 'node:path';
 import { buildIfNeeded } from '../../build/build.ts';
 import { outputDirectory } from '../../build/project.ts';
-import { quantile, rounded } from './figures.ts';
+import { quantile, roundResult } from './bench-results.ts';
 import type { BenchOptions, Report } from './types.ts';
 
 const reference = join(import.meta.dirname, '..', 'check', 'support', 'reference.py');
@@ -25,9 +25,9 @@ export async function check({ rounds }: BenchOptions): Promise<Report> {
     );
   return {
     figures: {
-      'check.pass.seconds': rounded(median(passes)),
-      'check.figure8.seconds': rounded(median(failures)),
-      'check.figure8.slowestSeconds': rounded(Math.max(...failures.map(({ seconds }) => seconds))),
+      'check.pass.seconds': roundResult(median(passes)),
+      'check.figure8.seconds': roundResult(median(failures)),
+      'check.figure8.slowestSeconds': roundResult(Math.max(...failures.map(({ seconds }) => seconds))),
       'check.figure8.mostSteps': Math.max(...failures.map(({ failure }) => failure?.damage?.step ?? 0)),
     },
   };

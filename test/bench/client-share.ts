@@ -1,11 +1,11 @@
-import type { Figures } from './figures.ts';
+import type { BenchResults } from './bench-results.ts';
 import { maxInFlight } from './load.ts';
 
 /** Clients share the cores with the servers, so an expensive client lowers the throughput that it measures. */
 const maxClientShare = 0.25;
 
 /** Describes each client of the commit benchmark that used too much of the CPU time at full load. */
-export function expensiveClients(figures: Figures): string[] {
+export function expensiveClients(figures: BenchResults): string[] {
   const atFullLoad = new RegExp(`^(\\w+\\.(\\d+)\\.(?:${maxInFlight}|registers))\\.clientCpuMicros$`);
   return Object.entries(figures).flatMap(([name, client]) => {
     const [, load, members] = atFullLoad.exec(name) ?? [];

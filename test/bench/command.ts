@@ -3,13 +3,13 @@ import type { Command } from '../../src/notes/types.ts';
 import { commandBundle } from '../cli/support/shell.ts';
 import { fill } from '../member/support/filled-log.ts';
 import { Laptops } from '../member/support/harness.ts';
-import { median, rounded } from './figures.ts';
+import { median, roundResult } from './bench-results.ts';
 import type { BenchOptions, Report } from './types.ts';
 
 const noteCount = 5_000;
 
 /** Measures the overhead of `raftpad cat TITLE` over Node's startup time, in a group with 5,000 notes. */
-export async function command({ rounds }: BenchOptions): Promise<Report> {
+export async function benchCli({ rounds }: BenchOptions): Promise<Report> {
   const laptops = new Laptops();
   try {
     const prepared = await laptops.start({ name: 'Shelf' });
@@ -27,9 +27,9 @@ export async function command({ rounds }: BenchOptions): Promise<Report> {
     }
     return {
       figures: {
-        'command.nodeMs': rounded(median(nodeMs)),
-        'command.catMs': rounded(median(catMs)),
-        'command.extraMs': rounded(median(catMs) - median(nodeMs)),
+        'command.nodeMs': roundResult(median(nodeMs)),
+        'command.catMs': roundResult(median(catMs)),
+        'command.extraMs': roundResult(median(catMs) - median(nodeMs)),
       },
     };
   } finally {

@@ -4,7 +4,7 @@ import { ControlClient, Laptops, memberNode, type MemberProcess } from '../membe
 import { ClientProcess } from './client-process.ts';
 import { expensiveClients } from './client-share.ts';
 import { EtcdCluster, etcdVersion } from './etcd.ts';
-import { median, rounded } from './figures.ts';
+import { median, roundResult } from './bench-results.ts';
 import { maxInFlight, type Load, type LoadResult } from './load.ts';
 import { measureSync, RoundTripProbe } from './machine.ts';
 import type { BenchOptions, Report } from './types.ts';
@@ -45,7 +45,7 @@ interface System {
  * Measures commit performance for keystrokes, then for registers. Each figure is the median over all rounds. Every
  * round measures the systems in turn, so that background load affects them equally.
  */
-export async function commit({ against, rounds, seconds, members, parts }: BenchOptions): Promise<Report> {
+export async function benchCommit({ against, rounds, seconds, members, parts }: BenchOptions): Promise<Report> {
   const rivals = rivalsOf(against);
   const laptops = new Laptops();
   const results = new Map<string, number[]>();
@@ -82,13 +82,13 @@ export async function commit({ against, rounds, seconds, members, parts }: Bench
     await probe.stop();
     await laptops.close();
   }
-  const figures = Object.fromEntries([...results].map(([figure, values]) => [figure, rounded(median(values))]));
+  const figures = Object.fromEntries([...results].map(([figure, values]) => [figure, roundResult(median(values))]));
   for (const [figure, values] of results) {
     if (!figure.startsWith('commit.')) continue;
     for (const { name, ratio } of rivals) {
       const others = results.get(figure.replace('commit', name));
       if (others === undefined) continue;
-      figures[`${figure}.${ratio}`] = rounded(median(values.map((value, round) => value / (others[round] ?? NaN))));
+      figures[`${figure}.${ratio}`] = roundResult(median(values.map((value, round) => value / (others[round] ?? NaN))));
     }
   }
   const ratios = rivals.map(({ ratio, checkout }) => `.${ratio}: divided by ${checkout ?? etcdVersion()}`);

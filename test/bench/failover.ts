@@ -1,6 +1,6 @@
 import { Laptops, leaderOf, type MemberOptions, type MemberProcess } from '../member/support/harness.ts';
 import { VirtualNetwork, type Machine } from '../lan/support/virtual-network.ts';
-import { quantile, rounded } from './figures.ts';
+import { quantile, roundResult } from './bench-results.ts';
 import { registerName, registerValue } from './load.ts';
 import type { BenchOptions, Report } from './types.ts';
 
@@ -10,7 +10,7 @@ const allFaults = ['kill', 'cut'] as const;
 const goalMs = 250;
 
 /** Measures how long a cluster of three cannot commit after its leader was killed or disconnected. */
-export async function failover({ rounds, parts }: BenchOptions): Promise<Report> {
+export async function benchFailover({ rounds, parts }: BenchOptions): Promise<Report> {
   const faults = allFaults.filter((fault) => parts?.includes(fault) ?? true);
   if (faults.length < (parts?.length ?? 0)) throw new Error(`The parts of failover are ${allFaults.join(' and ')}.`);
   const network = await VirtualNetwork.open();
@@ -49,8 +49,8 @@ export async function failover({ rounds, parts }: BenchOptions): Promise<Report>
   }
   const figures: Record<string, number> = {};
   for (const fault of faults) {
-    figures[`failover.${fault}.p50Ms`] = rounded(quantile(tookMs[fault], 0.5));
-    figures[`failover.${fault}.p99Ms`] = rounded(quantile(tookMs[fault], 0.99));
+    figures[`failover.${fault}.p50Ms`] = roundResult(quantile(tookMs[fault], 0.5));
+    figures[`failover.${fault}.p99Ms`] = roundResult(quantile(tookMs[fault], 0.99));
   }
   if (faults.includes('kill')) {
     figures['failover.kill.leaders'] = tookMs.kill.length;

@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { ControlClient, Laptops } from '../member/support/harness.ts';
-import { compared, median, quantile, type Figures } from './figures.ts';
-import { inTurns } from './in-turns.ts';
+import { withComparison, median, quantile, type BenchResults } from './bench-results.ts';
+import { measureInterleaved } from './measure-interleaved.ts';
 
 const lettersPerRound = 10;
 
@@ -15,17 +15,17 @@ interface Followers {
 }
 
 /** Measures keystroke latency from one follower to the other, without windows. */
-export async function measureFollowers(against: string | null, rounds: number): Promise<Figures> {
+export async function measureFollowers(against: string | null, rounds: number): Promise<BenchResults> {
   const laptops = new Laptops();
   const sides: Followers[] = [];
   try {
     sides.push(await startFollowers(laptops, {}));
     if (against !== null) sides.push(await startFollowers(laptops, { bundle: resolve(against, 'out/member.cjs') }));
-    const [ours = {}, theirs = {}] = (await inTurns(sides, rounds, measureLetters)).map((tookMs) => ({
+    const [ours = {}, theirs = {}] = (await measureInterleaved(sides, rounds, measureLetters)).map((tookMs) => ({
       'keystroke.followers.p50Ms': median(tookMs),
       'keystroke.followers.p95Ms': quantile(tookMs, 0.95),
     }));
-    return compared(ours, theirs);
+    return withComparison(ours, theirs);
   } finally {
     for (const client of sides.flatMap(({ author, reader }) => [author, reader])) client.close();
     await laptops.close();

@@ -1,5 +1,5 @@
 import { Desktop } from '../desktop/support/desktop.ts';
-import { rounded } from './figures.ts';
+import { roundResult } from './bench-results.ts';
 import { startIdleApps, type IdleApp } from './idle-apps.ts';
 import type { BenchOptions, Report } from './types.ts';
 import { cpuSeconds, pidOf, memoryMb, rssMb, sleep } from './usage.ts';
@@ -11,7 +11,7 @@ import { cpuSeconds, pidOf, memoryMb, rssMb, sleep } from './usage.ts';
 const settlingSeconds = 100;
 
 /** Measures the CPU time and memory of three idle members, and of whole apps with an open and a closed window. */
-export async function idle({ seconds }: BenchOptions): Promise<Report> {
+export async function benchIdle({ seconds }: BenchOptions): Promise<Report> {
   const desktop = new Desktop();
   try {
     const apps = await startIdleApps(desktop);
@@ -27,8 +27,8 @@ export async function idle({ seconds }: BenchOptions): Promise<Report> {
     const megabytes = pids.map(rssMb);
     return {
       figures: {
-        'idle.cpuPercent': rounded(Math.max(...percents)),
-        'idle.rssMb': rounded(Math.max(...megabytes)),
+        'idle.cpuPercent': roundResult(Math.max(...percents)),
+        'idle.rssMb': roundResult(Math.max(...megabytes)),
         ...Object.fromEntries(appFigures.flat()),
       },
       remarks: pids.map(
@@ -43,7 +43,7 @@ export async function idle({ seconds }: BenchOptions): Promise<Report> {
 }
 
 async function measureApp(app: IdleApp, seconds: number): Promise<[string, number][]> {
-  const total = (values: readonly number[]): number => rounded(values.reduce((sum, value) => sum + value, 0));
+  const total = (values: readonly number[]): number => roundResult(values.reduce((sum, value) => sum + value, 0));
   return [
     [`idle.app.${app.window}.cpuPercent`, total(await cpuPercents(app.pids(), seconds))],
     [`idle.app.${app.window}.memoryMb`, total(app.pids().map(memoryMb))],

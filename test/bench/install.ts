@@ -2,7 +2,7 @@ import type { Command } from '../../src/notes/types.ts';
 import { joinAt, Laptops, type MemberProcess } from '../member/support/harness.ts';
 import { seededRandom } from '../support/seeded-random.ts';
 import { fill } from '../member/support/filled-log.ts';
-import { rounded } from './figures.ts';
+import { roundResult } from './bench-results.ts';
 import { registerName, registerValue } from './load.ts';
 import type { BenchOptions, Report } from './types.ts';
 
@@ -14,7 +14,7 @@ const noteLength = 16_400;
 const timeoutMs = 120_000;
 
 /** Measures how long a new member needs to install a large snapshot, and how much that delays the other members. */
-export async function install({ rounds }: BenchOptions): Promise<Report> {
+export async function benchInstall({ rounds }: BenchOptions): Promise<Report> {
   const laptops = new Laptops();
   const results: Installation[] = [];
   try {
@@ -41,8 +41,8 @@ export async function install({ rounds }: BenchOptions): Promise<Report> {
   const worst = (of: (result: Installation) => number): number => Math.max(...results.map(of));
   return {
     figures: {
-      'install.mbPerSecond': rounded(Math.min(...results.map(({ mbPerSecond }) => mbPerSecond))),
-      'install.slowestHeartbeatMs': rounded(worst(({ slowestMs }) => slowestMs)),
+      'install.mbPerSecond': roundResult(Math.min(...results.map(({ mbPerSecond }) => mbPerSecond))),
+      'install.slowestHeartbeatMs': roundResult(worst(({ slowestMs }) => slowestMs)),
       'install.elections': worst(({ elections }) => elections),
     },
     remarks: ['mbPerSecond counts the bytes of the snapshot’s file, from its first byte until its state is in place.'],

@@ -7,15 +7,15 @@ import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
 import { fill } from '../member/support/filled-log.ts';
 import { everyoneVotes, type ControlClient } from '../member/support/harness.ts';
 import { catchUpMs } from './catch-up.ts';
-import { compared, median, quantile, type Figures } from './figures.ts';
+import { withComparison, median, quantile, type BenchResults } from './bench-results.ts';
 import { measureFollowers } from './followers.ts';
-import { inTurns } from './in-turns.ts';
+import { measureInterleaved } from './measure-interleaved.ts';
 import { memberOf } from './member-of.ts';
-import { environmentFor } from './on-display.ts';
+import { environmentFor } from './with-virtual-display.ts';
 import { withBareWindow, withYjsApps } from './rivals/rivals.ts';
 import { recordSpans, type Span } from './spans.ts';
 import type { BenchOptions, Report } from './types.ts';
-import { memoryMb, restWindow } from './usage.ts';
+import { memoryMb, idleWindow } from './usage.ts';
 
 export const keystrokeParts = [
   'followers',
@@ -42,7 +42,7 @@ interface Windows {
 }
 
 /** Two apps of one version of Raftpad. */
-export interface Pair extends Windows {
+export interface AppPair extends Windows {
   readonly bosMember: ControlClient;
   readonly note: string;
 }
@@ -51,10 +51,10 @@ export interface Pair extends Windows {
  * Measures typing in real apps. The cluster and notes are created through the API, and windows open the only note
  * automatically, so the benchmark also works on versions with a different interface.
  */
-export async function keystroke({ against, rounds, parts }: BenchOptions): Promise<Report> {
+export async function benchKeystroke({ against, rounds, parts }: BenchOptions): Promise<Report> {
   const desktops = [new Desktop()];
   if (against !== null) desktops.push(new Desktop(await environmentFor(resolve(against))));
-  const pairs: Pair[] = [];
+  const pairs: AppPair[] = [];
   const turns = rounds ?? 10;
   const has = (part: (typeof keystrokeParts)[number]): boolean => parts?.includes(part) ?? true;
   try {
@@ -67,7 +67,8 @@ export async function keystroke({ against, rounds, parts }: BenchOptions): Promi
     };
     if (!has('other-window') && !has('start') && !has('long-note')) return { figures };
     for (const desktop of desktops) pairs.push(await startPair(desktop));
-    const add = ([ours = {}, theirs = {}]: Figures[]): void => void Object.assign(figures, compared(ours, theirs));
+    const add = ([ours = {}, theirs = {}]: BenchResults[]): void =>
+      void Object.assign(figures, withComparison(ours, theirs));
     if (has('other-window')) add(await otherWindowFigures(pairs, turns));
     if (has('start')) add(await startFigures(pairs, turns));
     if (has('long-note')) add(await longNoteFigures(pairs, turns));
@@ -80,18 +81,18 @@ export async function keystroke({ against, rounds, parts }: BenchOptions): Promi
 
 // The following functions each return one set of figures per pair.
 
-async function otherWindowFigures(pairs: readonly Pair[], rounds: number): Promise<Figures[]> {
+async function otherWindowFigures(pairs: readonly AppPair[], rounds: number): Promise<BenchResults[]> {
   for (const pair of pairs) await measureOtherWindow(pair);
   await wait(settleSeconds * 1000);
-  return (await inTurns(pairs, rounds, measureOtherWindow)).map((shownAfterMs) => ({
+  return (await measureInterleaved(pairs, rounds, measureOtherWindow)).map((shownAfterMs) => ({
     'keystroke.p50Ms': quantile(shownAfterMs, 0.5),
     'keystroke.p99Ms': quantile(shownAfterMs, 0.99),
   }));
 }
 
-async function startFigures(pairs: readonly Pair[], rounds: number): Promise<Figures[]> {
+async function startFigures(pairs: readonly AppPair[], rounds: number): Promise<BenchResults[]> {
   const [bareMs = [], ...starts] = await withBareWindow((bare) =>
-    inTurns([bare, ...pairs.map(({ ana }) => ana)], rounds, async (app) => [await measureStart(app)]),
+    measureInterleaved([bare, ...pairs.map(({ ana }) => ana)], rounds, async (app) => [await measureStartup(app)]),
   );
   return starts.map((tookMs) => ({
     'keystroke.firstLetterMs': median(tookMs),
@@ -99,10 +100,10 @@ async function startFigures(pairs: readonly Pair[], rounds: number): Promise<Fig
   }));
 }
 
-async function longNoteFigures(pairs: readonly Pair[], rounds: number): Promise<Figures[]> {
+async function longNoteFigures(pairs: readonly AppPair[], rounds: number): Promise<BenchResults[]> {
   for (const pair of pairs) await lengthenNote(pair);
   if (process.platform !== 'darwin') await untilSpellingIsChecked(pairs[0]);
-  const spans = await inTurns(pairs, rounds, measureLongNote);
+  const spans = await measureInterleaved(pairs, rounds, measureLongNote);
   const megabytes = await Promise.all(pairs.map(({ ana }) => memoryOfApp(ana)));
   return spans.map((letters, side) => {
     const elapsedMs = letters.map((span) => span.elapsedMs);
@@ -118,15 +119,15 @@ async function longNoteFigures(pairs: readonly Pair[], rounds: number): Promise<
 }
 
 /** Compares two laptops out of five sharing a draft against two that have a majority. Measures only this version. */
-async function measureWithoutMajority(rounds: number): Promise<Figures> {
+async function measureWithoutMajority(rounds: number): Promise<BenchResults> {
   const catchUp = { 'keystroke.catchUpMs': await catchUpMs() };
   const desktops = [new Desktop(), new Desktop()] as const;
-  const pairs: Pair[] = [];
+  const pairs: AppPair[] = [];
   try {
     const twoOfFive = await startPair(desktops[0]);
     pairs.push(twoOfFive, await startPair(desktops[1]));
     await loseThreeOthers(desktops[0], twoOfFive);
-    const [draftMs = [], majorityMs = []] = await inTurns(pairs, rounds, measureOtherWindow);
+    const [draftMs = [], majorityMs = []] = await measureInterleaved(pairs, rounds, measureOtherWindow);
     return {
       'keystroke.twoOfFive.p50Ms': median(draftMs),
       'keystroke.twoOfFive.p99Ms': quantile(draftMs, 0.99),
@@ -140,7 +141,7 @@ async function measureWithoutMajority(rounds: number): Promise<Figures> {
 }
 
 /** Compares window-to-window latency with bare CodeMirror and Yjs, which persist nothing. Measures only this version. */
-async function measureBesideYjs(rounds: number): Promise<Figures> {
+async function measureBesideYjs(rounds: number): Promise<BenchResults> {
   const desktop = new Desktop();
   try {
     const ours = await startPair(desktop);
@@ -148,7 +149,7 @@ async function measureBesideYjs(rounds: number): Promise<Figures> {
     ours.bosMember.close();
     const [oursMs = [], yjsMs = []] = await withYjsApps(async (rival) => {
       await recordLetters(rival);
-      return await inTurns([ours, rival], rounds, measureOtherWindow);
+      return await measureInterleaved([ours, rival], rounds, measureOtherWindow);
     });
     return {
       'keystroke.besideYjs.p50Ms': median(oursMs),
@@ -163,12 +164,12 @@ async function measureBesideYjs(rounds: number): Promise<Figures> {
 }
 
 /** Compares the latency to the other window with the Raft panel open in both, and closed in both. Measures only this version. */
-async function measureWithRaftPanel(rounds: number): Promise<Figures> {
+async function measureWithRaftPanel(rounds: number): Promise<BenchResults> {
   const desktop = new Desktop();
   try {
     const pair = await startPair(desktop);
     pair.bosMember.close();
-    const [openMs = [], closedMs = []] = await inTurns([true, false], rounds, async (showRaftPanel) => {
+    const [openMs = [], closedMs = []] = await measureInterleaved([true, false], rounds, async (showRaftPanel) => {
       for (const app of [pair.ana, pair.bo]) {
         await app.page.evaluate(`window.raftpad.setSettings(${JSON.stringify({ showRaftPanel })})`);
         await app.get('raft-panel').waitFor({ state: showRaftPanel ? 'visible' : 'detached' });
@@ -186,7 +187,7 @@ async function measureWithRaftPanel(rounds: number): Promise<Figures> {
 }
 
 /** Adds a third member to act as leader, because most people type on a follower. */
-async function addLeader({ members }: Desktop, { bosMember }: Pair): Promise<void> {
+async function addLeader({ members }: Desktop, { bosMember }: AppPair): Promise<void> {
   const chen = await members.start({ name: 'Chen' });
   await chen.call('joinByInvite', { link: (await bosMember.call('createInvite', {})).link });
   await everyoneVotes([chen], 3);
@@ -195,15 +196,15 @@ async function addLeader({ members }: Desktop, { bosMember }: Pair): Promise<voi
 }
 
 /** Compares typing among 200 suggestions with typing among 200 comments of the same length. Measures only this version. */
-async function measureAmongSuggestions(rounds: number): Promise<Figures> {
+async function measureAmongSuggestions(rounds: number): Promise<BenchResults> {
   const desktop = new Desktop();
   try {
     const pair = await startPair(desktop);
     await pair.bo.get('nav-settings').click();
     await pair.ana.page.evaluate(recordWork);
     const comments = [writeRewording({ before: 'station', after: 'harbour' }), 'Why not the harbour??'];
-    const spans = await inTurns(comments, rounds, (comment) => measureAmongThreads(pair, comment)).finally(() =>
-      pair.bosMember.close(),
+    const spans = await measureInterleaved(comments, rounds, (comment) => measureAmongThreads(pair, comment)).finally(
+      () => pair.bosMember.close(),
     );
     const [suggestionsMs = NaN, commentsMs = NaN] = spans.map((letters) => median(letters.map(({ cpuMs }) => cpuMs)));
     return {
@@ -217,7 +218,7 @@ async function measureAmongSuggestions(rounds: number): Promise<Figures> {
 }
 
 /** Replaces the note with 200 paragraphs that each have a thread, and types in the middle one, beside the cards. */
-async function measureAmongThreads({ ana, bosMember, note }: Pair, comment: string): Promise<Span[]> {
+async function measureAmongThreads({ ana, bosMember, note }: AppPair, comment: string): Promise<Span[]> {
   const paragraphs = Array.from({ length: 200 }, (_, i) => {
     const mark = writeComment({ name: 'Bo', time: '2026-03-14T09:30:00Z', thread: String(100_000 + i) }, comment);
     return `We meet at the {==station==}${mark} and take the train. ${'The weather changes quickly. '.repeat(8)}\n\n`;
@@ -244,7 +245,7 @@ async function typeLetters({ page }: DesktopApp): Promise<void> {
   }
 }
 
-async function loseThreeOthers({ members }: Desktop, { bosMember }: Pair): Promise<void> {
+async function loseThreeOthers({ members }: Desktop, { bosMember }: AppPair): Promise<void> {
   const others = await Promise.all(['Chen', 'Dee', 'Eli'].map((name) => members.start({ name })));
   for (const other of others)
     await other.call('joinByInvite', { link: (await bosMember.call('createInvite', {})).link });
@@ -254,7 +255,7 @@ async function loseThreeOthers({ members }: Desktop, { bosMember }: Pair): Promi
 }
 
 /** @param otherNotes commands that create additional notes before the shared one */
-export async function startPair(desktop: Desktop, otherNotes?: Iterable<Command>): Promise<Pair> {
+export async function startPair(desktop: Desktop, otherNotes?: Iterable<Command>): Promise<AppPair> {
   // Start Bo first, since Ana's memory is measured. The first app on a display loads the graphics driver that GTK
   // probes, which costs 10 MB.
   const bo = await desktop.start('Bo');
@@ -318,15 +319,15 @@ export async function measureOtherWindow({ ana, bo }: Windows): Promise<number[]
 }
 
 /** Returns the time from launch until a typed character appears in the note. */
-export async function measureStart(app: DesktopApp): Promise<number> {
+export async function measureStartup(app: DesktopApp): Promise<number> {
   await app.close();
   const startedAtMs = performance.now();
   // Locators wait up to half a second between polls.
   await app.startWithoutWaiting();
-  await app.page.evaluate(untilFrameWith(`document.querySelector('[data-testid=editor]')`));
+  await app.page.evaluate(waitForFrameWith(`document.querySelector('[data-testid=editor]')`));
   await focusText(app);
   await app.page.keyboard.type('Y');
-  await app.page.evaluate(untilFrameWith(`document.querySelector('[data-testid=editor]').textContent.includes('Y')`));
+  await app.page.evaluate(waitForFrameWith(`document.querySelector('[data-testid=editor]').textContent.includes('Y')`));
   const tookMs = performance.now() - startedAtMs;
   await app.page.keyboard.press('Backspace');
   await blurText(app);
@@ -334,19 +335,19 @@ export async function measureStart(app: DesktopApp): Promise<number> {
 }
 
 /** Makes the note 1 MB long, and moves the cursor to its middle. */
-async function lengthenNote({ ana, bo, bosMember, note }: Pair): Promise<void> {
+async function lengthenNote({ ana, bo, bosMember, note }: AppPair): Promise<void> {
   // In real use, the other laptop's window would not compete for this CPU.
   await bo.get('nav-settings').click();
   for (let count = 0; count < 9; count += 1)
     await bosMember.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: part }], committed: true });
-  await ana.page.evaluate(untilFrameWith(`${view}.state.doc.length >= ${9 * part.length}`));
+  await ana.page.evaluate(waitForFrameWith(`${view}.state.doc.length >= ${9 * part.length}`));
   await ana.page.evaluate(`${view}.dispatch({ selection: { anchor: ${middle} }, scrollIntoView: true })`);
   await wait(3_000); // let the parser and the snapshot finish
   await ana.page.evaluate(recordWork);
 }
 
 /** The long note has a misspelled word in each section. Older versions have no spelling check. */
-async function untilSpellingIsChecked(ours: Pair | undefined): Promise<void> {
+async function untilSpellingIsChecked(ours: AppPair | undefined): Promise<void> {
   await ours?.ana.page.locator('.cm-misspelled').first().waitFor();
 }
 
@@ -354,7 +355,7 @@ async function untilSpellingIsChecked(ours: Pair | undefined): Promise<void> {
  * Returns the main-thread time for each keystroke, from the key event to layout. Three other people type nearby, at ten
  * characters per second each.
  */
-async function measureLongNote({ ana, bosMember, note }: Pair): Promise<Span[]> {
+async function measureLongNote({ ana, bosMember, note }: AppPair): Promise<Span[]> {
   await focusText(ana);
   const endRecording = await recordSpans(ana.page);
   let isTyping = true;
@@ -396,7 +397,7 @@ const middle = part.length * 4 + part.indexOf('morning');
  * the benchmark's own tracing, and mapped program files.
  */
 async function memoryOfApp(app: DesktopApp): Promise<number> {
-  await restWindow(await app.page.context().newCDPSession(app.page), restSeconds);
+  await idleWindow(await app.page.context().newCDPSession(app.page), restSeconds);
   const processes = await app.electron.evaluate((electron) => electron.app.getAppMetrics());
   const own = processes.filter(({ name }) => name !== 'Tracing Service');
   console.error(own.map(({ name, type, pid }) => `${name ?? type} ${Math.round(memoryMb(pid))} MB`).join(', '));
@@ -415,7 +416,7 @@ async function blurText(app: DesktopApp): Promise<void> {
   await app.page.evaluate(`${view}.contentDOM.blur()`);
 }
 
-export const untilFrameWith = (condition: string): string =>
+export const waitForFrameWith = (condition: string): string =>
   `(async () => { while (!(${condition})) await new Promise(requestAnimationFrame); })()`;
 
 /** An expression for the current time that is comparable between windows. */

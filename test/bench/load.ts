@@ -1,4 +1,4 @@
-import { quantile } from './figures.ts';
+import { quantile } from './bench-results.ts';
 
 /** A closed loop with a constant number of commands in flight. */
 export interface Load {

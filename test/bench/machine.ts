@@ -2,7 +2,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import * as fs from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { quantile } from './figures.ts';
+import { quantile } from './bench-results.ts';
 import { ProcessWatch } from '../support/process-watch.ts';
 
 /** The approximate size of a 100-byte command in the log. */

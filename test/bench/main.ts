@@ -7,62 +7,62 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { run, runScript, ScriptError } from '../../build/project.ts';
 import { findBrowser } from '../../build/runtime/browser.ts';
-import { runMembersOnUsersNode } from '../../build/runtime/test-programs.ts';
-import { inOwnNetwork, requireOwnNetwork } from '../support/namespace.ts';
-import { aged, agedParts } from './aged/aged.ts';
+import { useElectronNodeForMembers } from '../../build/runtime/test-programs.ts';
+import { inNetworkNamespace, requireIsolatedNetwork } from '../support/namespace.ts';
+import { benchAged, agedParts } from './aged/aged.ts';
 import { check } from './check.ts';
-import { carrier } from './class/carrier.ts';
-import { classParts, wholeClass } from './class/class.ts';
-import { command } from './command.ts';
-import { commit, commitParts } from './commit.ts';
+import { benchRelay } from './class/carrier.ts';
+import { classParts, benchClass } from './class/class.ts';
+import { benchCli } from './command.ts';
+import { benchCommit, commitParts } from './commit.ts';
 import { compare } from './compare/compare.ts';
-import { failover } from './failover.ts';
-import { table } from './figures.ts';
-import { groups } from './groups/groups.ts';
-import { idle } from './idle.ts';
-import { install } from './install.ts';
-import { keystroke, keystrokeParts } from './keystroke.ts';
-import { notebook } from './notebook.ts';
+import { benchFailover } from './failover.ts';
+import { formatTable } from './bench-results.ts';
+import { benchGroups } from './groups/groups.ts';
+import { benchIdle } from './idle.ts';
+import { benchInstall } from './install.ts';
+import { benchKeystroke, keystrokeParts } from './keystroke.ts';
+import { benchNotebook } from './notebook.ts';
 import { notes } from './notes.ts';
-import { environmentFor, onDisplay } from './on-display.ts';
-import { organize } from './organize.ts';
+import { environmentFor, withVirtualDisplay } from './with-virtual-display.ts';
+import { benchOrganize } from './organize.ts';
 import { withCheckouts } from './other-version.ts';
-import { practice } from './practice.ts';
-import { recording } from './recording.ts';
-import { reopen } from './reopen.ts';
-import { search } from './search.ts';
+import { benchPractice } from './practice.ts';
+import { benchRecording } from './recording.ts';
+import { benchReopen } from './reopen.ts';
+import { benchSearch } from './search.ts';
 import { checkoutKey, sideBySide } from './side-by-side.ts';
 import { withSlowSyncs } from './slow-disk/slow-disk.ts';
-import { snapshot } from './snapshot.ts';
-import { soak, soakParts } from './soak/soak.ts';
+import { benchSnapshot } from './snapshot.ts';
+import { benchSoak, soakParts } from './soak/soak.ts';
 import { trace } from './trace.ts';
 import type { BenchOptions, Report } from './types.ts';
-import { visitors } from './visitors.ts';
+import { benchVisitors } from './visitors.ts';
 import { exitOnCrash } from '../support/process-watch.ts';
 
 const benches: Readonly<Record<string, (options: BenchOptions) => Promise<Report>>> = {
   compare,
-  commit,
-  failover,
-  class: wholeClass,
-  carrier,
-  reopen,
-  install,
-  keystroke,
-  soak,
-  idle,
-  groups,
-  visitors,
-  practice,
-  recording,
+  commit: benchCommit,
+  failover: benchFailover,
+  class: benchClass,
+  carrier: benchRelay,
+  reopen: benchReopen,
+  install: benchInstall,
+  keystroke: benchKeystroke,
+  soak: benchSoak,
+  idle: benchIdle,
+  groups: benchGroups,
+  visitors: benchVisitors,
+  practice: benchPractice,
+  recording: benchRecording,
   check,
-  search,
-  command,
+  search: benchSearch,
+  command: benchCli,
   notes,
-  organize,
-  notebook,
-  aged,
-  snapshot,
+  organize: benchOrganize,
+  notebook: benchNotebook,
+  aged: benchAged,
+  snapshot: benchSnapshot,
   trace,
 };
 
@@ -142,7 +142,7 @@ const options = {
 
 await runScript(async () => {
   if (process.env[insideKey] === undefined) return await prepareAndRun();
-  requireOwnNetwork();
+  requireIsolatedNetwork();
   exitOnCrash();
   return print(await bench(options));
 });
@@ -159,20 +159,20 @@ async function prepareAndRun(): Promise<number> {
   if (against !== null && !takingTurns.includes(name)) return print(await sideBySide(name, against, options));
   // A missing browser or Node cannot be installed from inside the namespace.
   if (name === 'visitors') await findBrowser();
-  if (name === 'commit' || name === 'compare') await runMembersOnUsersNode();
+  if (name === 'commit' || name === 'compare') await useElectronNodeForMembers();
   // If an option is repeated, the last value wins.
   const given = [...process.argv.slice(2), ...(against === null ? [] : ['--against', against])];
   const plain = [process.execPath, fileURLToPath(import.meta.url), ...given];
   const itself = options.syncMs === null ? plain : await withSlowSyncs(plain, options.syncMs);
   const hasApps = withApps.includes(name);
-  const [program = '', ...args] = inOwnNetwork(hasApps ? await onDisplay(itself) : itself);
+  const [program = '', ...args] = inNetworkNamespace(hasApps ? await withVirtualDisplay(itself) : itself);
   const environment = hasApps ? await environmentFor(process.env[checkoutKey]) : process.env;
   return await run(program, args, { env: { ...environment, [insideKey]: '1' } });
 }
 
 /** Returns the exit status. */
 function print({ figures, remarks = [], hasFailed = false }: Report): number {
-  const text = [table(figures), ...remarks].join('\n');
+  const text = [formatTable(figures), ...remarks].join('\n');
   if (values.json) {
     console.error(text);
     console.log(JSON.stringify({ bench: name, figures }));

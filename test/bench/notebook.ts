@@ -1,24 +1,26 @@
 import { resolve } from 'node:path';
 import { Desktop } from '../desktop/support/desktop.ts';
-import { compared, median, quantile, type Figures } from './figures.ts';
-import { inTurns } from './in-turns.ts';
-import { measureOtherWindow, startPair, type Pair } from './keystroke.ts';
+import { withComparison, median, quantile, type BenchResults } from './bench-results.ts';
+import { measureInterleaved } from './measure-interleaved.ts';
+import { measureOtherWindow, startPair, type AppPair } from './keystroke.ts';
 import { noteCount } from './notes.ts';
-import { environmentFor } from './on-display.ts';
+import { environmentFor } from './with-virtual-display.ts';
 import { teamNotes } from './organize.ts';
 import type { BenchOptions, Report } from './types.ts';
 
 /** Compares keystroke latency in a large notebook with that in a notebook of one note. */
-export async function notebook({ against, rounds, notes }: BenchOptions): Promise<Report> {
-  const measure = (environment: NodeJS.ProcessEnv): Promise<Figures> =>
+export async function benchNotebook({ against, rounds, notes }: BenchOptions): Promise<Report> {
+  const measure = (environment: NodeJS.ProcessEnv): Promise<BenchResults> =>
     measureVersion(environment, notes ?? noteCount, rounds ?? 10);
   const ours = await measure(process.env);
-  return { figures: compared(ours, against === null ? {} : await measure(await environmentFor(resolve(against)))) };
+  return {
+    figures: withComparison(ours, against === null ? {} : await measure(await environmentFor(resolve(against)))),
+  };
 }
 
-async function measureVersion(environment: NodeJS.ProcessEnv, notes: number, rounds: number): Promise<Figures> {
+async function measureVersion(environment: NodeJS.ProcessEnv, notes: number, rounds: number): Promise<BenchResults> {
   const desktops = [new Desktop(environment), new Desktop(environment)] as const;
-  const pairs: Pair[] = [];
+  const pairs: AppPair[] = [];
   try {
     const large = await startPair(desktops[0], teamNotes(notes));
     pairs.push(large);
@@ -26,7 +28,7 @@ async function measureVersion(environment: NodeJS.ProcessEnv, notes: number, rou
     // Each member reads all notes once, for the tag tree.
     for (const { page } of [large.ana, large.bo])
       await page.locator('[data-testid=tag-tree][aria-busy=false]').waitFor();
-    const [largeMs = [], smallMs = []] = await inTurns(pairs, rounds, measureOtherWindow);
+    const [largeMs = [], smallMs = []] = await measureInterleaved(pairs, rounds, measureOtherWindow);
     return {
       'notebook.p50Ms': median(largeMs),
       'notebook.p95Ms': quantile(largeMs, 0.95),

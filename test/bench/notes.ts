@@ -2,7 +2,7 @@ import type { Command } from '../../src/notes/types.ts';
 import { fill } from '../member/support/filled-log.ts';
 import { Laptops, type MemberProcess } from '../member/support/harness.ts';
 import { Random } from '../notes/support/random.ts';
-import { medians, rounded, type Figures } from './figures.ts';
+import { medians, roundResult, type BenchResults } from './bench-results.ts';
 import type { BenchOptions, Report } from './types.ts';
 import { cpuSeconds, pidOf, rssMb, sleep, time } from './usage.ts';
 
@@ -20,12 +20,12 @@ const timeoutMs = 120_000;
 /** Measures a member with 50 MB of notes and a year of history. */
 export async function notes({ rounds }: BenchOptions): Promise<Report> {
   const laptops = new Laptops();
-  const results: Figures[] = [];
+  const results: BenchResults[] = [];
   try {
     const ana = await laptops.start({ name: 'Ana', snapshotEntries });
     await ana.call('create', { clusterName: 'Field team' });
     await ana.end('SIGTERM');
-    await fill(ana, writtenNotes(revisionsPerNote));
+    await fill(ana, generateNoteCommands(revisionsPerNote));
     const first = await laptops.startIn(ana.dataDirectory, ana.options);
     await first.until('the snapshot is written', () => snapshotIndexOf(first) > noteCount, timeoutMs);
     // The log is not compacted until a second snapshot exists.
@@ -38,7 +38,7 @@ export async function notes({ rounds }: BenchOptions): Promise<Report> {
   return { figures: medians(results) };
 }
 
-async function measure(laptops: Laptops, { dataDirectory, options }: MemberProcess): Promise<Figures> {
+async function measure(laptops: Laptops, { dataDirectory, options }: MemberProcess): Promise<BenchResults> {
   const startedAtMs = performance.now();
   const member = await laptops.startIn(dataDirectory, options);
   await member.call('notes.read', { note: idOf(0), linearizable: true, timeoutMs });
@@ -58,7 +58,7 @@ async function measure(laptops: Laptops, { dataDirectory, options }: MemberProce
     'notes.tags.firstMs': await time(() => member.call('tags.list', {})),
     'notes.backlinks.laterMs': await time(() => member.call('notes.backlinks', { note: idOf(0) })),
   };
-  console.error(Object.values(figures).map(rounded).join(', '));
+  console.error(Object.values(figures).map(roundResult).join(', '));
   await member.end('SIGTERM');
   return figures;
 }
@@ -85,7 +85,7 @@ const snapshotIndexOf = ({ status }: MemberProcess): number => status.cluster?.s
 export const idOf = (number: number): string => number.toString(16).padStart(32, '0');
 
 /** Yields commands that create all the notes, then edit each one `revisions` times over a year. */
-export function* writtenNotes(revisions = 0): Generator<Command> {
+export function* generateNoteCommands(revisions = 0): Generator<Command> {
   const random = new Random(1);
   const words = 'The tents boats and a rope for everyone in the harbour at nine we check Große Zelte'.split(' ');
   const line = (): string =>

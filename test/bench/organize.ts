@@ -4,12 +4,12 @@ import { Worker } from 'node:worker_threads';
 import type { Command } from '../../src/notes/types.ts';
 import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
 import type { ControlClient } from '../member/support/harness.ts';
-import { compared, median, medians, quantile, type Figures } from './figures.ts';
-import { inTurns } from './in-turns.ts';
-import { measureOtherWindow, measureStart, startPair, untilFrameWith, type Pair } from './keystroke.ts';
+import { withComparison, median, medians, quantile, type BenchResults } from './bench-results.ts';
+import { measureInterleaved } from './measure-interleaved.ts';
+import { measureOtherWindow, measureStartup, startPair, waitForFrameWith, type AppPair } from './keystroke.ts';
 import { memberOf } from './member-of.ts';
 import { idOf, noteCount } from './notes.ts';
-import { environmentFor } from './on-display.ts';
+import { environmentFor } from './with-virtual-display.ts';
 import type { BenchOptions, Report } from './types.ts';
 import { sleep, time } from './usage.ts';
 
@@ -17,23 +17,23 @@ import { sleep, time } from './usage.ts';
 const renamedTag = 'projects';
 
 /** Measures the tag tree, "For me" and a rename in real apps with 5,000 notes, and their impact on typing and startup. */
-export async function organize({ against, rounds, notes }: BenchOptions): Promise<Report> {
+export async function benchOrganize({ against, rounds, notes }: BenchOptions): Promise<Report> {
   const desktops = [new Desktop()];
   if (against !== null) desktops.push(new Desktop(await environmentFor(resolve(against))));
-  const pairs: Pair[] = [];
+  const pairs: AppPair[] = [];
   const turns = rounds ?? 5;
   try {
     for (const desktop of desktops) pairs.push(await startPair(desktop, teamNotes(notes ?? noteCount)));
-    const shownAfterMs = await inTurns(pairs, turns, measureOtherWindow);
-    const startsMs = await inTurns(pairs, turns, async ({ ana }) => [await measureStartAndRest(ana)]);
-    const steps = await inTurns(pairs, turns, async ({ ana }) => [await measureSteps(ana)]);
+    const shownAfterMs = await measureInterleaved(pairs, turns, measureOtherWindow);
+    const startsMs = await measureInterleaved(pairs, turns, async ({ ana }) => [await measureStartAndRest(ana)]);
+    const steps = await measureInterleaved(pairs, turns, async ({ ana }) => [await measureSteps(ana)]);
     const [ours = {}, theirs = {}] = pairs.map((_, side) => ({
       'organize.keystroke.p50Ms': median(shownAfterMs[side] ?? []),
       'organize.keystroke.p95Ms': quantile(shownAfterMs[side] ?? [], 0.95),
       'organize.firstLetterMs': median(startsMs[side] ?? []),
       ...medians(steps[side] ?? []),
     }));
-    return { figures: compared(ours, theirs) };
+    return { figures: withComparison(ours, theirs) };
   } finally {
     for (const { bosMember } of pairs) bosMember.close();
     for (const desktop of desktops) await desktop.close();
@@ -42,12 +42,12 @@ export async function organize({ against, rounds, notes }: BenchOptions): Promis
 
 /** An app reads every note after startup. Wait, so that this does not compete with the other version for CPU. */
 async function measureStartAndRest(app: DesktopApp): Promise<number> {
-  const tookMs = await measureStart(app);
+  const tookMs = await measureStartup(app);
   await sleep(3);
   return tookMs;
 }
 
-async function measureSteps(app: DesktopApp): Promise<Figures> {
+async function measureSteps(app: DesktopApp): Promise<BenchResults> {
   await app.close();
   await app.start();
   await app.page.evaluate(recordAppearances);
@@ -91,7 +91,7 @@ async function measureSteps(app: DesktopApp): Promise<Figures> {
 
 const elementOf = (testId: string): string => `document.querySelector('[data-testid=${testId}]')`;
 const untilShown = (app: DesktopApp, testId: string): Promise<void> =>
-  app.page.evaluate(untilFrameWith(elementOf(testId)));
+  app.page.evaluate(waitForFrameWith(elementOf(testId)));
 
 /** Awaits `start` and then `end` in the window, and returns the time between their completion. */
 function timeBetween(app: DesktopApp, start: string, end: string): Promise<number> {
@@ -125,15 +125,15 @@ function timeOfTree(app: DesktopApp, part: 'tree' | 'completeTree'): Promise<num
   return app.page.evaluate(`(async () => (await appeared.${part}) - (await appeared.note))()`);
 }
 
-async function timesOfFirstForMe(app: DesktopApp): Promise<Figures> {
+async function timesOfFirstForMe(app: DesktopApp): Promise<BenchResults> {
   const firstMs = await timeOfForMe(app);
-  const restMs = await timeBetween(app, 'null', untilFrameWith(`${elementOf('for-me')}.ariaBusy === 'false'`));
+  const restMs = await timeBetween(app, 'null', waitForFrameWith(`${elementOf('for-me')}.ariaBusy === 'false'`));
   return { 'organize.forMe.firstMs': firstMs, 'organize.forMe.completeMs': firstMs + restMs };
 }
 
 async function timeOfForMe(app: DesktopApp): Promise<number> {
-  const open = `(${elementOf('nav-for-me')}.click(), ${untilFrameWith(elementOf('task'))})`;
-  return timeBetween(app, untilFrameWith(elementOf('nav-for-me')), open);
+  const open = `(${elementOf('nav-for-me')}.click(), ${waitForFrameWith(elementOf('task'))})`;
+  return timeBetween(app, waitForFrameWith(elementOf('nav-for-me')), open);
 }
 
 async function timeOfForMeAgain(app: DesktopApp): Promise<number> {
@@ -143,7 +143,7 @@ async function timeOfForMeAgain(app: DesktopApp): Promise<number> {
   return timeOfForMe(app);
 }
 
-async function timeOfRename(member: ControlClient): Promise<Figures> {
+async function timeOfRename(member: ControlClient): Promise<BenchResults> {
   let change = '';
   const renameMs = await time(async () => {
     const result = await member.call('tags.rename', { tag: renamedTag, to: 'work' });
@@ -156,8 +156,8 @@ async function timeOfRename(member: ControlClient): Promise<Figures> {
 /** The latency seen by `delay-probe.ts` shows how long a heartbeat would be delayed. */
 async function whileProbing(
   probe: Worker,
-  work: () => Promise<Figures>,
-): Promise<{ readonly figures: Figures; readonly longestDelayMs: number }> {
+  work: () => Promise<BenchResults>,
+): Promise<{ readonly figures: BenchResults; readonly longestDelayMs: number }> {
   const takeLongestDelay = async (): Promise<number> => {
     probe.postMessage(null);
     return ((await once(probe, 'message')) as [number])[0];

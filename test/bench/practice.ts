@@ -1,17 +1,17 @@
 import { Raft, limits, recoverFromLostMajority } from '../../src/raft/raft.ts';
 import { Lab } from '../../src/simulation/lab/lab.ts';
 import { encodeMoment } from '../../src/simulation/lab/moment.ts';
-import { slowMotion } from '../../src/simulation/lab/view/view.ts';
+import { slowMotionFactor } from '../../src/simulation/lab/view/view.ts';
 import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
-import { quantile, rounded } from './figures.ts';
+import { quantile, roundResult } from './bench-results.ts';
 import type { Report } from './types.ts';
 
 const messages = 200;
 /** Ten minutes of playback, converted to simulated time. */
-const historyMs = (10 * 60_000) / slowMotion;
+const historyMs = (10 * 60_000) / slowMotionFactor;
 
 /** Measures the practice lab with nine laptops in a real app. */
-export async function practice(): Promise<Report> {
+export async function benchPractice(): Promise<Report> {
   const desktop = new Desktop();
   try {
     const app = await desktop.start('Ana', '--no-mdns');
@@ -36,7 +36,7 @@ export async function practice(): Promise<Report> {
       'practice.frame.p95Ms': quantile(framesMs, 0.95),
       'practice.frame.messages': Number(await app.get('lab-messages').getAttribute('data-count')),
     };
-    return { figures: Object.fromEntries(Object.entries(figures).map(([name, value]) => [name, rounded(value)])) };
+    return { figures: Object.fromEntries(Object.entries(figures).map(([name, value]) => [name, roundResult(value)])) };
   } finally {
     await desktop.close();
   }
@@ -51,7 +51,7 @@ function longHistory(): Lab {
   for (let step = 0; lab.nowMs < historyMs; step += 1) {
     lab.act({ type: 'write', member: step % 9, text: 'rope' });
     if (step % 6 === 0) lab.act({ type: step % 12 === 0 ? 'stop' : 'start', member: Math.floor(step / 12) % 9 });
-    lab.advance(lab.nowMs + 5_000 / slowMotion);
+    lab.advance(lab.nowMs + 5_000 / slowMotionFactor);
   }
   return lab;
 }

@@ -3,7 +3,7 @@ import { encodeRecording } from '../../renderer/screens/live/replay/recording-fi
 import { Recording } from '../../renderer/screens/live/replay/recording.ts';
 import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
 import { exampleTrace, laptops } from '../renderer/screens/live/example-trace.ts';
-import { quantile, rounded } from './figures.ts';
+import { quantile, roundResult } from './bench-results.ts';
 import type { BenchOptions, Report } from './types.ts';
 import { cpuSeconds, rssMb } from './usage.ts';
 
@@ -11,7 +11,7 @@ const members = 9;
 const events = 200_000;
 
 /** Opens a ten-minute recording in a real app, and scrubs through it. */
-export async function recording({ rounds }: BenchOptions): Promise<Report> {
+export async function benchRecording({ rounds }: BenchOptions): Promise<Report> {
   const desktop = new Desktop();
   try {
     const example = new Recording(laptops(members), exampleTrace(members, events));
@@ -38,13 +38,13 @@ export async function recording({ rounds }: BenchOptions): Promise<Report> {
     await app.screenshot('long-recording');
     return {
       figures: {
-        'recording.slider.p50Ms': rounded(quantile(times, 0.5)),
-        'recording.slider.p95Ms': rounded(quantile(times, 0.95)),
-        'recording.slider.cpuMs': rounded(cpuMs),
-        'recording.heapMb': rounded(after.heapMb - before.heapMb),
-        'recording.rssMb': rounded(after.rssMb - before.rssMb),
-        'recording.fileMb': rounded(bytes.byteLength / 1e6),
-        'recording.openMs': rounded(openMs),
+        'recording.slider.p50Ms': roundResult(quantile(times, 0.5)),
+        'recording.slider.p95Ms': roundResult(quantile(times, 0.95)),
+        'recording.slider.cpuMs': roundResult(cpuMs),
+        'recording.heapMb': roundResult(after.heapMb - before.heapMb),
+        'recording.rssMb': roundResult(after.rssMb - before.rssMb),
+        'recording.fileMb': roundResult(bytes.byteLength / 1e6),
+        'recording.openMs': roundResult(openMs),
       },
     };
   } finally {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Command } from '../../src/notes/types.ts';
 import { Laptops } from '../member/support/harness.ts';
 import { fill } from '../member/support/filled-log.ts';
-import { median, rounded } from './figures.ts';
+import { median, roundResult } from './bench-results.ts';
 import { registerName, registerValue } from './load.ts';
 import type { BenchOptions, Report } from './types.ts';
 import { pidOf, rssMb } from './usage.ts';
@@ -15,7 +15,7 @@ const histories: Readonly<Record<string, () => Generator<Command>>> = {
 };
 
 /** Measures how long a single-member cluster takes from launch to its first response, and its memory at that point. */
-export async function reopen({ rounds }: BenchOptions): Promise<Report> {
+export async function benchReopen({ rounds }: BenchOptions): Promise<Report> {
   const figures: Record<string, number> = {};
   const laptops = new Laptops();
   try {
@@ -42,8 +42,8 @@ export async function reopen({ rounds }: BenchOptions): Promise<Report> {
         console.error(`${name} ${round + 1}: ${seconds.at(-1)?.toFixed(2)} s, ${megabytes.at(-1)?.toFixed(0)} MB`);
         await reopened.end('SIGTERM');
       }
-      figures[`reopen.${name}.seconds`] = rounded(median(seconds));
-      figures[`reopen.${name}.rssMb`] = rounded(median(megabytes));
+      figures[`reopen.${name}.seconds`] = roundResult(median(seconds));
+      figures[`reopen.${name}.rssMb`] = roundResult(median(megabytes));
     }
   } finally {
     await laptops.close();

@@ -2,7 +2,7 @@ import type { Command } from '../../src/notes/types.ts';
 import { fill } from '../member/support/filled-log.ts';
 import { Laptops, type MemberProcess } from '../member/support/harness.ts';
 import { seededRandom } from '../support/seeded-random.ts';
-import { median, rounded } from './figures.ts';
+import { median, roundResult } from './bench-results.ts';
 import type { BenchOptions, Report } from './types.ts';
 import { cpuSeconds, pidOf, time } from './usage.ts';
 
@@ -13,7 +13,7 @@ const rareWord = 'umbrella';
 const queries = ['t', 'tents', 'boats harbour', rareWord, 'umbrellas', '雨伞'];
 
 /** Measures searching 5,000 notes of 10,000 characters each, and the worst latency of a concurrent call. */
-export async function search({ rounds }: BenchOptions): Promise<Report> {
+export async function benchSearch({ rounds }: BenchOptions): Promise<Report> {
   const laptops = new Laptops();
   try {
     const prepared = await laptops.start({ name: 'Ana' });
@@ -47,11 +47,11 @@ export async function search({ rounds }: BenchOptions): Promise<Report> {
     const medians = [...later].map(([query, times]) => [query, median(times)] as const);
     return {
       figures: {
-        'search.first.commonMs': rounded(median(firstCommon)),
-        'search.first.rareMs': rounded(median(firstRare)),
-        'search.later.slowestMs': rounded(Math.max(...medians.map(([, ms]) => ms))),
-        'search.later.cpuMs': rounded(cpuMs),
-        'search.longestDelayMs': rounded(Math.max(...delays)),
+        'search.first.commonMs': roundResult(median(firstCommon)),
+        'search.first.rareMs': roundResult(median(firstRare)),
+        'search.later.slowestMs': roundResult(Math.max(...medians.map(([, ms]) => ms))),
+        'search.later.cpuMs': roundResult(cpuMs),
+        'search.longestDelayMs': roundResult(Math.max(...delays)),
       },
       remarks: medians.map(([query, ms]) => `${query}: ${ms.toFixed(1)} ms`),
     };

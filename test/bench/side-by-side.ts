@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { compared, medians, type Figures } from './figures.ts';
+import { withComparison, medians, type BenchResults } from './bench-results.ts';
 import type { BenchOptions, Report } from './types.ts';
 
 const thisCheckout = join(import.meta.dirname, '../..');
@@ -21,7 +21,7 @@ export async function sideBySide(
   { rounds, seconds, file }: Omit<BenchOptions, 'against'>,
 ): Promise<Report> {
   const checkouts = [thisCheckout, resolve(otherCheckout)];
-  const results = checkouts.map((): Figures[] => []);
+  const results = checkouts.map((): BenchResults[] => []);
   const run = async (side: number): Promise<void> => {
     const checkout = checkouts[side] ?? thisCheckout;
     const program = bench === 'idle' ? thisCheckout : checkout;
@@ -33,7 +33,7 @@ export async function sideBySide(
     else for (const side of round % 2 === 0 ? [0, 1] : [1, 0]) await run(side);
   }
   const [here = [], there = []] = results;
-  const figures = compared(medians(here), medians(there));
+  const figures = withComparison(medians(here), medians(there));
   return { figures, remarks: [`.other: ${checkouts[1]}; .ratio: this checkout divided by the other one`] };
 }
 
@@ -42,12 +42,12 @@ async function runOnce(
   memberCheckout: string,
   bench: readonly string[],
   seconds: number | null,
-): Promise<Figures> {
+): Promise<BenchResults> {
   const options = ['--json', '--rounds', '1', ...(seconds === null ? [] : ['--seconds', String(seconds)])];
   const program = join(programCheckout, 'test/bench/main.ts');
   const env = { ...process.env, [checkoutKey]: memberCheckout, RAFTPAD_MEMBER: join(memberCheckout, 'out/member.cjs') };
   const child = spawn(process.execPath, [program, ...bench, ...options], { env, stdio: ['ignore', 'pipe', 'inherit'] });
   const [output, [status]] = await Promise.all([text(child.stdout), once(child, 'close')]);
   if (status !== 0) throw new Error(`the benchmark of ${memberCheckout} ended with ${String(status)}`);
-  return (JSON.parse(output) as { figures: Figures }).figures;
+  return (JSON.parse(output) as { figures: BenchResults }).figures;
 }

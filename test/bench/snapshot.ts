@@ -4,7 +4,7 @@ import type { Command } from '../../src/notes/types.ts';
 import { fill } from '../member/support/filled-log.ts';
 import { Laptops } from '../member/support/harness.ts';
 import { Random } from '../notes/support/random.ts';
-import { compared, type Figures } from './figures.ts';
+import { withComparison, type BenchResults } from './bench-results.ts';
 import type { BenchOptions, Report } from './types.ts';
 
 const linesPerNote = 40;
@@ -18,13 +18,13 @@ const notebooks = {
 };
 
 /** Measures the snapshot files of the same prose, written in three ways. */
-export async function snapshot({ against }: BenchOptions): Promise<Report> {
+export async function benchSnapshot({ against }: BenchOptions): Promise<Report> {
   const here = await sizes({});
   if (against === null) return { figures: here };
-  return { figures: compared(here, await sizes({ bundle: resolve(against, 'out/member.cjs') })) };
+  return { figures: withComparison(here, await sizes({ bundle: resolve(against, 'out/member.cjs') })) };
 }
 
-async function sizes(version: { readonly bundle?: string }): Promise<Figures> {
+async function sizes(version: { readonly bundle?: string }): Promise<BenchResults> {
   const figures: Record<string, number> = {};
   for (const [name, notebook] of Object.entries(notebooks)) {
     const laptops = new Laptops();

@@ -1,7 +1,7 @@
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { fixedSeed } from '../support/seeded-random.ts';
-import { rounded } from './figures.ts';
+import { roundResult } from './bench-results.ts';
 import { readTrace } from './trace/format.ts';
 import { replay } from './trace/replay.ts';
 import type { BenchOptions, Report } from './types.ts';
@@ -19,9 +19,9 @@ export async function trace({ file }: BenchOptions): Promise<Report> {
   const heapMb = (usedHeap() - heapBefore) / 1e6;
   return {
     figures: {
-      'trace.editsPerSecond': rounded(result.edits / result.seconds),
-      'trace.heapMb': rounded(heapMb),
-      'trace.snapshotKb': rounded(result.snapshot.length / 1000),
+      'trace.editsPerSecond': roundResult(result.edits / result.seconds),
+      'trace.heapMb': roundResult(heapMb),
+      'trace.snapshotKb': roundResult(result.snapshot.length / 1000),
     },
     remarks: [
       `${result.edits} edits of ${result.authors.length} people, ${result.entries} log entries: the text is the published one.`,

@@ -1,4 +1,4 @@
-import type { Figures } from './figures.ts';
+import type { BenchResults } from './bench-results.ts';
 
 export interface BenchOptions {
   /** `etcd`, or another built checkout: measured in the same run for comparison. */
@@ -27,7 +27,7 @@ export interface BenchOptions {
 }
 
 export interface Report {
-  readonly figures: Figures;
+  readonly figures: BenchResults;
   /** Lines that explain the figures. */
   readonly remarks?: readonly string[];
   /** Makes the command exit with status 1. */

@@ -25,7 +25,7 @@ export function memoryMb(pid: number): number {
 }
 
 /** Waits and runs the window's garbage collector, as Chromium does when idle. */
-export async function restWindow(page: CDPSession, seconds: number): Promise<void> {
+export async function idleWindow(page: CDPSession, seconds: number): Promise<void> {
   await page.send('HeapProfiler.collectGarbage');
   await sleep(seconds);
   await page.send('HeapProfiler.collectGarbage');

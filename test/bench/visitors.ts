@@ -5,7 +5,7 @@ import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
 import { addLanAddress, editorView, lanAddress, Phone } from '../desktop/support/phone.ts';
 import { everyoneVotes, type MemberProcess } from '../member/support/harness.ts';
 import { VisitorClient, type VisitorEditor } from '../member/support/visitor-client.ts';
-import { quantile, rounded } from './figures.ts';
+import { quantile, roundResult } from './bench-results.ts';
 import type { BenchOptions, Report } from './types.ts';
 
 /** About 36 words a minute, which is usual on a phone. */
@@ -18,7 +18,7 @@ const settlingMs = 60_000;
  * Measures a phone and many scripted visitors typing in one note. Ana serves the link, Bo has a window, and Chen is the
  * third voter.
  */
-export async function visitors({ members, seconds }: BenchOptions): Promise<Report> {
+export async function benchVisitors({ members, seconds }: BenchOptions): Promise<Report> {
   const [count = 30] = members ?? [];
   const letters = Math.ceil((seconds ?? 40) * lettersPerSecond);
   const executablePath = await findBrowser();
@@ -53,9 +53,9 @@ export async function visitors({ members, seconds }: BenchOptions): Promise<Repo
     const tookMs = await timesToWindow(phone, bo, letters);
     const typed = (texts[0] ?? '').length - numberedLines(count).length;
     const figures = {
-      'visitors.pageKb': rounded(bytes / 1000),
-      'visitors.letter.p50Ms': rounded(quantile(tookMs, 0.5)),
-      'visitors.letter.p95Ms': rounded(quantile(tookMs, 0.95)),
+      'visitors.pageKb': roundResult(bytes / 1000),
+      'visitors.letter.p50Ms': roundResult(quantile(tookMs, 0.5)),
+      'visitors.letter.p95Ms': roundResult(quantile(tookMs, 0.95)),
       'visitors.differentTexts': new Set(texts).size - 1,
       'visitors.wrongLetters': Math.abs(typed - count * letters),
       'visitors.elections': (await highestTerm(laptops)) - termBefore,

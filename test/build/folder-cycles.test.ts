@@ -9,7 +9,10 @@ function cyclesOf(...lines: readonly string[]): string[][] {
 describe('the folder cycle check', () => {
   it.each([
     ['two folders whose files form no cycle', ['a/x.ts → b/y.ts', 'b/z.ts → a/w.ts']],
-    ['three deeply nested folders', ['s/t/a/i/x.ts → s/t/b/x.ts', 's/t/b/y.ts → s/t/c/x.ts', 's/t/c/y.ts → s/t/a/j/x.ts']],
+    [
+      'three deeply nested folders',
+      ['s/t/a/i/x.ts → s/t/b/x.ts', 's/t/b/y.ts → s/t/c/x.ts', 's/t/c/y.ts → s/t/a/j/x.ts'],
+    ],
     ['a folder and a sibling file', ['s/main.ts → s/a/x.ts', 's/a/y.ts → s/main.ts']],
   ])('finds a cycle between %s', (_name, cycle) => {
     expect(cyclesOf('start.ts → a/x.ts', ...cycle)).toEqual([cycle]);

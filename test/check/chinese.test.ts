@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { projectDirectory } from '../../build/project.ts';
 import { findingInChinese } from '../../src/api/checked-run/zh-CN/findings.ts';
 import { sentencesZhCN } from '../../src/api/checked-run/zh-CN/sentences.ts';
-import { languageOfLocale } from '../../src/cli/check/words/report-words.ts';
+import { languageOfLocale } from '../../src/cli/check/words/report-strings.ts';
 
 it('every sentence fragment in the checker appears in a translation pattern', () => {
   const sources = [

@@ -55,15 +55,18 @@ it.each([
   [[], 'elections,replication,persistence'],
   [['--up-to', 'clients'], 'elections,replication,persistence,snapshots,clients'],
   [['--stage', 'snapshots'], 'snapshots'],
-])('--each with the options %j prints the columns %s, whichever stages a program announces', async (options, stages) => {
-  const state = { role: 'follower', currentTerm: 0, log: [], commitIndex: 0 };
-  const announces = `readline.createInterface(process.stdin).on('line', (line) =>
+])(
+  '--each with the options %j prints the columns %s, whichever stages a program announces',
+  async (options, stages) => {
+    const state = { role: 'follower', currentTerm: 0, log: [], commitIndex: 0 };
+    const announces = `readline.createInterface(process.stdin).on('line', (line) =>
     console.log(JSON.stringify({ id: JSON.parse(line).id, stages: ['snapshots'], state: ${JSON.stringify(state)} })))`;
-  const { stdout } = await check('--each', '.', ...options, '--', node, '-e', announces);
-  expect(Object.keys(parse<object>(stdout, { columns: true })[0]!).join()).toBe(
-    `folder,${stages},rule,damage,explanation,link`,
-  );
-});
+    const { stdout } = await check('--each', '.', ...options, '--', node, '-e', announces);
+    expect(Object.keys(parse<object>(stdout, { columns: true })[0]!).join()).toBe(
+      `folder,${stages},rule,damage,explanation,link`,
+    );
+  },
+);
 
 it('--each shows the error and the last stderr line of a program that fails to start', async () => {
   const { stdout } = await check('--each', '.', '--', node, '-e', 'vote(');

@@ -4,7 +4,7 @@
  */
 import { checkStages } from '../../src/api/checked-run/checked-run.ts';
 import { playScenes } from '../../src/check/scenes/play-scenes.ts';
-import { playRuns, usualRuns } from '../../src/check/search/play-runs.ts';
+import { playRuns, defaultRuns } from '../../src/check/search/play-runs.ts';
 import { parseChoice, parseCount, readCommandLine } from '../fuzz/command-line.ts';
 import { seededRandom } from '../support/seeded-random.ts';
 import { firstFailure, modelProgram } from './support/model-program.ts';
@@ -39,7 +39,7 @@ async function seekMistakes(): Promise<void> {
     // The scenes are the same with every seed.
     const failedScene = await firstFailure(playScenes(program, stage));
     for (let seed = seeds.first; seed <= seeds.last; seed += 1) {
-      const failed = failedScene ?? (await firstFailure(playRuns(program, { stage, seed, runs: usualRuns[stage] })));
+      const failed = failedScene ?? (await firstFailure(playRuns(program, { stage, seed, runs: defaultRuns[stage] })));
       counts[failed === null ? 'missed' : 'found'] += 1;
       if (failed?.breach?.rule === mistakes[mistake].rule) continue;
       if (failed === null) process.exitCode = 1;

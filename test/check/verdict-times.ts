@@ -8,7 +8,7 @@ import { readFileSync } from 'node:fs';
 import { devNull } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { median } from '../bench/figures.ts';
+import { median } from '../bench/bench-results.ts';
 import { descendantsOf } from '../support/processes.ts';
 import { mistakes, stylesOf, type Mistake } from './support/variations.ts';
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { findingInChinese } from '../../src/api/checked-run/zh-CN/findings.ts';
 import { playScenes } from '../../src/check/scenes/play-scenes.ts';
-import { playRuns, usualRuns } from '../../src/check/search/play-runs.ts';
+import { playRuns, defaultRuns } from '../../src/check/search/play-runs.ts';
 import { fixedSeeds, seededRandom, seeds } from '../support/seeded-random.ts';
 import { englishIn } from './support/english.ts';
 import { checkStyles, firstFailure, modelProgram } from './support/model-program.ts';
@@ -62,7 +62,7 @@ describe.each(fixedSeeds(1))('random runs with seed %i', (seed) => {
   it.each([...withoutScene, ...sample])('identify the rule broken by a program that %s', async (mistake) => {
     const stage = stageOf(mistake);
     const program = modelProgram([mistake, ...stylesOf(mistake)]);
-    const failed = await firstFailure(playRuns(program, { stage, seed, runs: usualRuns[stage] }));
+    const failed = await firstFailure(playRuns(program, { stage, seed, runs: defaultRuns[stage] }));
     expect(failed?.breach?.rule).toBe(mistakes[mistake].rule);
   });
 });

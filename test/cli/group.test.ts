@@ -2,9 +2,9 @@ import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { addressOf, idOf, Laptops, type MemberProcess } from '../member/support/harness.ts';
-import { patiently, writeNote } from '../member/support/notes.ts';
+import { longTimeout, writeNote } from '../member/support/notes.ts';
 import { step } from '../support/story.ts';
-import { ended, Shell } from './support/shell.ts';
+import { waitForExit, Shell } from './support/shell.ts';
 import { ProcessWatch } from '../support/process-watch.ts';
 
 const laptops = new Laptops();
@@ -17,11 +17,11 @@ describe('a headless member', () => {
   it('reports a lost majority and a recovery elsewhere, and rejoins only when told to', async () => {
     const ana = await laptops.start({ name: 'Ana' });
     await ana.call('create', { clusterName: 'Field team', votes: 'keep' });
-    const usedLink = (await ana.call('createInvite', patiently)).link;
+    const usedLink = (await ana.call('createInvite', longTimeout)).link;
     let shelf = await laptops.start({ name: 'Shelf' });
     await shelf.call('joinByInvite', { link: usedLink });
     await ana.until('both vote', ({ cluster }) => cluster?.members.filter(({ vote }) => vote).length === 2);
-    await shelf.call('notes.list', { linearizable: true, ...patiently });
+    await shelf.call('notes.list', { linearizable: true, ...longTimeout });
     const shell = Shell.of(shelf);
     const asService = (link: string) =>
       shell.start('member', '--no-mdns', '--listen', addressOf(shelf).replace(/\/p2p\/.*/, ''), '--join', link);
@@ -36,8 +36,8 @@ describe('a headless member', () => {
       await writeNote(ana, 'Later', 'after the loss');
     });
     await step('starting the service with an unused invite exits with advice on rejoining', async () => {
-      const { link } = await ana.call('createInvite', patiently);
-      expect(await ended(asService(link))).toMatchObject(failure(64, 'raftpad rejoin --merge'));
+      const { link } = await ana.call('createInvite', longTimeout);
+      expect(await waitForExit(asService(link))).toMatchObject(failure(64, 'raftpad rejoin --merge'));
     });
     await step('starting the service with its original, already used invite changes nothing', async () => {
       const service = asService(usedLink);
@@ -66,8 +66,8 @@ describe('a headless member', () => {
   it('mentions open invites when it removes a laptop, and can list and revoke them', async () => {
     const [shelf, bo] = (await laptops.cluster('Shelf', 'Bo')) as [MemberProcess, MemberProcess];
     const shell = Shell.of(shelf);
-    const room = await shelf.call('createInvite', { room: true, ...patiently });
-    const single = await shelf.call('createInvite', patiently);
+    const room = await shelf.call('createInvite', { room: true, ...longTimeout });
+    const single = await shelf.call('createInvite', longTimeout);
     expect(await shell.run('remove', 'Bo')).toMatchObject(failure(77, '2 open invites'));
     expect(await shell.output('invites')).toMatch(
       new RegExp(`^${single.invite}\tone laptop\t.*\tShelf\n${room.invite}\ta room, 0 guests\t`),
@@ -122,20 +122,24 @@ describe('a headless member', () => {
     await expect(shelf.call('backup.save', { path: later, setAside: true })).rejects.toThrow('another group');
   });
 
-  it('asks for confirmation in a terminal before leaving its group to restore a backup', { tags: 'linux' }, async () => {
-    const [shelf] = (await laptops.cluster('Shelf')) as [MemberProcess];
-    const shell = Shell.of(shelf);
-    await writeNote(shelf, 'Saved', 'in time');
-    const file = path.join(await laptops.folder(), 'camp.raftpad');
-    await shell.output('backup', file);
-    await writeNote(shelf, 'Too late');
+  it(
+    'asks for confirmation in a terminal before leaving its group to restore a backup',
+    { tags: 'linux' },
+    async () => {
+      const [shelf] = (await laptops.cluster('Shelf')) as [MemberProcess];
+      const shell = Shell.of(shelf);
+      await writeNote(shelf, 'Saved', 'in time');
+      const file = path.join(await laptops.folder(), 'camp.raftpad');
+      await shell.output('backup', file);
+      await writeNote(shelf, 'Too late');
 
-    expect((await shell.run('restore', `${file}.missing`, '--yes')).status).toBe(66);
-    expect((await shell.onTerminal('n\n', 'restore', file)).status).toBe(77);
-    expect(await shell.output('list')).toContain('Too late');
-    expect((await shell.onTerminal('y\n', 'restore', file, '--name', 'Camp')).stdout).toContain(
-      'is in the group “Camp”',
-    );
-    expect(await shell.output('list')).toMatch(/^[^\n]*\tSaved\n$/);
-  });
+      expect((await shell.run('restore', `${file}.missing`, '--yes')).status).toBe(66);
+      expect((await shell.onTerminal('n\n', 'restore', file)).status).toBe(77);
+      expect(await shell.output('list')).toContain('Too late');
+      expect((await shell.onTerminal('y\n', 'restore', file, '--name', 'Camp')).stdout).toContain(
+        'is in the group “Camp”',
+      );
+      expect(await shell.output('list')).toMatch(/^[^\n]*\tSaved\n$/);
+    },
+  );
 });

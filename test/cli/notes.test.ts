@@ -5,7 +5,7 @@ import { subcommands } from '../../src/cli/subcommands.ts';
 import { writeFolder } from '../member/support/folders.ts';
 import { Laptops, type MemberProcess } from '../member/support/harness.ts';
 import { readText, writeNote } from '../member/support/notes.ts';
-import { ended, Shell } from './support/shell.ts';
+import { waitForExit, Shell } from './support/shell.ts';
 
 const laptops = new Laptops();
 let shelf: MemberProcess;
@@ -55,7 +55,7 @@ describe("the CLI's note commands", () => {
   it('append adds whole lines while its input stays open', async () => {
     const note = await writeNote(shelf, 'Stream');
     const child = shell.start('append', 'Stream');
-    const end = ended(child);
+    const end = waitForExit(child);
     child.stdin.write('one\ntw');
     await expect.poll(() => readText(shelf, note)).toBe('one\n');
     child.stdin.end('o\n');
@@ -88,7 +88,7 @@ describe("the CLI's note commands", () => {
     const note = await writeNote(shelf, 'Long', 'a line\n'.repeat(100_000));
     const child = shell.start('cat', note);
     child.stdout.once('data', () => child.stdout.destroy());
-    expect(await ended(child)).toMatchObject({ status: 0, stderr: '' });
+    expect(await waitForExit(child)).toMatchObject({ status: 0, stderr: '' });
   });
 
   it('backup expands ~, and asks before overwriting a file that is not a backup', async () => {
@@ -107,23 +107,27 @@ describe("the CLI's note commands", () => {
   });
 });
 
-it('the CLI finds either the app or a headless member, and refuses to guess if both are running', { tags: 'linux' }, async () => {
-  const home = await laptops.folder();
-  const own = new Shell({ HOME: home, XDG_CONFIG_HOME: '', XDG_DATA_HOME: '' });
-  const start = async (folder: string, clusterName: string): Promise<void> => {
-    await mkdir(path.join(home, folder), { recursive: true });
-    const member = await laptops.startIn(path.join(home, folder), { name: 'Ana' });
-    await member.call('create', { clusterName });
-    await writeNote(member, 'Plan', `of ${clusterName}`);
-  };
-  await start('.config/Raftpad/member-2', 'Class');
-  expect(await own.output('cat', 'Plan')).toBe('of Class');
-  expect(await own.run('status')).toMatchObject(failure(1, 'No member'));
-  expect(await own.output('status', '--group', 'class')).toContain('is in the group “Class”');
+it(
+  'the CLI finds either the app or a headless member, and refuses to guess if both are running',
+  { tags: 'linux' },
+  async () => {
+    const home = await laptops.folder();
+    const own = new Shell({ HOME: home, XDG_CONFIG_HOME: '', XDG_DATA_HOME: '' });
+    const start = async (folder: string, clusterName: string): Promise<void> => {
+      await mkdir(path.join(home, folder), { recursive: true });
+      const member = await laptops.startIn(path.join(home, folder), { name: 'Ana' });
+      await member.call('create', { clusterName });
+      await writeNote(member, 'Plan', `of ${clusterName}`);
+    };
+    await start('.config/Raftpad/member-2', 'Class');
+    expect(await own.output('cat', 'Plan')).toBe('of Class');
+    expect(await own.run('status')).toMatchObject(failure(1, 'No member'));
+    expect(await own.output('status', '--group', 'class')).toContain('is in the group “Class”');
 
-  await start('.local/share/raftpad/member', 'Home');
-  const { status, stderr } = await own.run('cat', 'Plan');
-  expect([status, stderr]).toEqual([67, expect.stringMatching(/--group[^]*“Home”[^]*“Class”/)]);
-  expect(await own.output('cat', 'Plan', '--group', 'Home')).toBe('of Home');
-  expect(await own.output('status')).toContain('is in the group “Home”');
-});
+    await start('.local/share/raftpad/member', 'Home');
+    const { status, stderr } = await own.run('cat', 'Plan');
+    expect([status, stderr]).toEqual([67, expect.stringMatching(/--group[^]*“Home”[^]*“Class”/)]);
+    expect(await own.output('cat', 'Plan', '--group', 'Home')).toBe('of Home');
+    expect(await own.output('status')).toContain('is in the group “Home”');
+  },
+);

@@ -16,7 +16,7 @@ const loose = /^(network|metrics|trace)\.|\.(addresses|urls|disk|matchIndex|away
 const unordered = /\.(members|people|missing|former|texts|entries)$|^notes\.notes$/;
 
 /** Tracks which values in the replay correspond to those in the recording. */
-export class Matching {
+export class ValueMatcher {
   #live = new Map<string, Json>();
   readonly #folders = new Map<string, string>();
   readonly #skipped: readonly string[];

@@ -12,7 +12,7 @@ import type {
   Params,
   Results,
 } from '../../src/api/contract.ts';
-import { Room, type Json, type Step } from './conversation-steps.ts';
+import { ConversationMembers, type Json, type Step } from './conversation-steps.ts';
 
 /** A replay can only wait for a stable state, so the recorder lets each state settle for this long first. */
 const settleMs = 600;
@@ -21,7 +21,7 @@ const attempts = 300;
 /** Talks to a release's members, and records each step. It uses the current types, so the release may lack some fields. */
 export class Recorder {
   readonly steps: Step[] = [];
-  readonly room: Room;
+  readonly room: ConversationMembers;
   readonly #methods: readonly string[];
   readonly topics: EventTopic[];
 
@@ -31,7 +31,7 @@ export class Recorder {
   }
 
   private constructor(checkout: string, schemas: typeof methods) {
-    this.room = new Room(checkout);
+    this.room = new ConversationMembers(checkout);
     this.#methods = Object.keys(schemas);
     this.topics = schemas.subscribe.shape.topics.element.options;
   }

@@ -3,7 +3,7 @@ import { readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { EventTopic } from '../../src/api/contract.ts';
 import { addressOf, CallError, Laptops, type MemberProcess } from '../member/support/harness.ts';
-import { untilCommitsAreStored } from '../member/support/stored-commits.ts';
+import { waitForStoredCommits } from '../member/support/stored-commits.ts';
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
@@ -11,7 +11,7 @@ export type Step =
   /** Creates the folder for the files that calls read and write. */
   | { readonly type: 'folder'; readonly path: string }
   | { readonly type: 'file'; readonly path: string; readonly base64: string }
-  /** Starts or restarts a member, and subscribes to the topics. `identity` is the result of `Room.start`. */
+  /** Starts or restarts a member, and subscribes to the topics. `identity` is the result of `ConversationMembers.start`. */
   | { readonly type: 'start'; readonly laptop: string; readonly topics: EventTopic[]; readonly identity: string[] }
   | { readonly type: 'kill'; readonly laptop: string }
   /** Corrupts the first entries in a killed member's newest log file. */
@@ -43,7 +43,7 @@ interface Laptop {
 }
 
 /** The members of a conversation, by name. Always call `close`. */
-export class Room {
+export class ConversationMembers {
   readonly #laptops = new Laptops();
   readonly #byName = new Map<string, Laptop>();
   readonly #program: { readonly bundle?: string };
@@ -74,7 +74,7 @@ export class Room {
   /** Waits for commits to be stored first, so that a restart sees them all, in both the recording and each replay. */
   async kill(name: string): Promise<void> {
     const { process } = this.#laptop(name);
-    await untilCommitsAreStored(process);
+    await waitForStoredCommits(process);
     await process.end('SIGKILL');
   }
 

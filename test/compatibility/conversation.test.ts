@@ -2,8 +2,8 @@ import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { invitationLine, readInvitation } from '../../src/member/lifecycle/joining/join-by-invite.ts';
-import { Matching } from './conversation-matching.ts';
-import { readConversation, Room, type Json, type Step } from './conversation-steps.ts';
+import { ValueMatcher } from './conversation-matching.ts';
+import { readConversation, ConversationMembers, type Json, type Step } from './conversation-steps.ts';
 import { fixturePath } from './support/fixtures.ts';
 import { releaseNames } from './support/release-names.ts';
 
@@ -28,8 +28,8 @@ describe.each(releaseNames)('A program written for release %s', (release) => {
 
   it('gets the same responses and events as it did from that release', async () => {
     const { events = [], fields = [] } = gone[release] ?? {};
-    const room = new Room();
-    const matching = new Matching(fields);
+    const room = new ConversationMembers();
+    const matching = new ValueMatcher(fields);
     try {
       for (const [number, step] of (await readConversation(folder)).entries()) {
         if (step.type === 'event' && events.includes(step.topic)) continue;
@@ -55,7 +55,7 @@ describe.each(releaseNames)('A program written for release %s', (release) => {
   });
 });
 
-async function replay(step: Step, room: Room, matching: Matching): Promise<void> {
+async function replay(step: Step, room: ConversationMembers, matching: ValueMatcher): Promise<void> {
   switch (step.type) {
     case 'folder':
       return matching.learnFolder(step.path, await room.folder());

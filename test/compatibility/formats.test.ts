@@ -25,7 +25,7 @@ import { readBackup } from '../../src/storage/snapshot/backup-file.ts';
 import { openSnapshotStore } from '../../src/storage/snapshot/snapshot-store.ts';
 import { systemClock } from '../../src/system/clock.ts';
 import { Laptops } from '../member/support/harness.ts';
-import { copyOf, expectedOf, fixturePath, groupNames } from './support/fixtures.ts';
+import { copyFixture, readExpected, fixturePath, groupNames } from './support/fixtures.ts';
 import { releaseNames } from './support/release-names.ts';
 
 const laptops = new Laptops();
@@ -57,7 +57,7 @@ describe.each(directories)('The $name data directory from release $release', ({ 
     const { sequence, seal, entries } = await readLog(fixturePath(release, name, 'log'), nodeFiles);
     const { last, hardState } = sequence;
     expect(seal.seal).toMatchObject({ lastIndex: last.index, lastTerm: last.term, term: hardState.term });
-    const members = expectedOf(release)[name].members!.map(({ member }) => member);
+    const members = readExpected(release)[name].members!.map(({ member }) => member);
     expect([...members, null]).toContain(hardState.votedFor);
     const configurations = [...entries].filter((entry) => entry.kind === 'configuration');
     if (isPurged) return expect(configurations).toEqual([]);
@@ -66,7 +66,7 @@ describe.each(directories)('The $name data directory from release $release', ({ 
   });
 
   it('has snapshots that re-encode identically', async () => {
-    const { store } = await openSnapshotStore(join(await copyOf(laptops, release, name), 'snapshots'));
+    const { store } = await openSnapshotStore(join(await copyFixture(laptops, release, name), 'snapshots'));
     expect(store.all).not.toEqual([]);
     for (const snapshot of store.all) {
       let stored = '';
@@ -126,13 +126,13 @@ describe('A file with the next format version is reported as newer, not as corru
     { file: 'log/seal', checksumAt: 64, open: openLog },
     { file: 'outbox/journal', checksumAt: 20, open: (folder: string) => openOutbox(join(folder, 'outbox')) },
   ])('$file', async ({ file, checksumAt, open }) => {
-    const folder = await copyOf(laptops, release, 'alone');
+    const folder = await copyFixture(laptops, release, 'alone');
     await setNumber(join(folder, file), 2, checksumAt);
     await expect(open(folder)).rejects.toThrow(NewerFormatError);
   });
 
   it('a snapshot', async () => {
-    const folder = join(await copyOf(laptops, release, 'alone'), 'snapshots');
+    const folder = join(await copyFixture(laptops, release, 'alone'), 'snapshots');
     await setNumber(join(folder, (await nodeFiles.list(folder))[0]!), 2, 32);
     await expect(openSnapshotStore(folder)).rejects.toThrow(NewerFormatError);
   });

@@ -19,7 +19,7 @@ import { buildRelease } from './support/build-release.ts';
 import { fixturePath } from './support/fixtures.ts';
 import { recordImports } from './support/import-samples.ts';
 import { releaseNames } from './support/release-names.ts';
-import { useAlone, useTogether } from './support/scenarios.ts';
+import { runSoloScenario, runGroupScenario } from './support/scenarios.ts';
 
 await runScript(async () => {
   const [release, ...rest] = process.argv.slice(2);
@@ -50,8 +50,8 @@ async function recordFiles(checkout: string, folder: string): Promise<void> {
   const laptops = new Laptops();
   try {
     let recording: object | undefined;
-    const { stopped, backup } = await useAlone(laptops, bundle, folder);
-    const group = await useTogether(laptops, bundle, async (member) => {
+    const { stopped, backup } = await runSoloScenario(laptops, bundle, folder);
+    const group = await runGroupScenario(laptops, bundle, async (member) => {
       recording = await saveRecording(checkout, member, join(folder, 'recording.raftrec'));
     });
     await recordImports(laptops, bundle, folder);

@@ -8,7 +8,7 @@ import { decodeRecording } from '../../renderer/screens/live/replay/recording-fi
 import { addressOf, everyoneVotes, Laptops, type MemberProcess } from '../member/support/harness.ts';
 import { expectSameNotes, notesOf as titlesAndTexts, readText, writeNote } from '../member/support/notes.ts';
 import { contentOf, foundTextsOf, notesOf, registersOf } from './support/content.ts';
-import { copyOf, expectedOf, fixturePath, groupNames, startFrom } from './support/fixtures.ts';
+import { copyFixture, readExpected, fixturePath, groupNames, startFromFixture } from './support/fixtures.ts';
 import { releaseNames } from './support/release-names.ts';
 
 let laptops = new Laptops();
@@ -18,10 +18,10 @@ afterEach(async () => {
 });
 
 describe.each(releaseNames)('Files from release %s', (release) => {
-  const expected = expectedOf(release);
+  const expected = readExpected(release);
 
   it('a standalone laptop has all its data, and can keep writing', async () => {
-    const eli = await startFrom(laptops, release, 'alone');
+    const eli = await startFromFixture(laptops, release, 'alone');
     expect(await contentOf(eli)).toMatchObject(expected.alone);
     expect(eli.output).not.toContain('damaged');
 
@@ -66,8 +66,8 @@ describe.each(releaseNames)('Files from release %s', (release) => {
 
   if (existsSync(fixturePath(release, 'mirror'))) {
     it('the mirror recognises its files', async () => {
-      const eli = await startFrom(laptops, release, 'alone');
-      const path = await copyOf(laptops, release, 'mirror');
+      const eli = await startFromFixture(laptops, release, 'alone');
+      const path = await copyFixture(laptops, release, 'mirror');
       const before = await readdir(path);
       await eli.call('mirror.start', { path });
       const { note } = expected.alone.notes.find(({ title }) => title === 'Long')!;
@@ -81,8 +81,8 @@ describe.each(releaseNames)('Files from release %s', (release) => {
 describe('A group of three', () => {
   /** Checks that each laptop has its notes and pending edits on its own, then connects them. */
   async function startGroup(release: string): Promise<[MemberProcess, MemberProcess, MemberProcess]> {
-    const members = await Promise.all(groupNames.map((name) => startFrom(laptops, release, name)));
-    const expected = expectedOf(release);
+    const members = await Promise.all(groupNames.map((name) => startFromFixture(laptops, release, name)));
+    const expected = readExpected(release);
     expect(await Promise.all(members.map(contentOf))).toMatchObject(groupNames.map((name) => expected[name]));
     const [ana, bo, chen] = members;
     // The members listen on different ports from those in the recording.
@@ -116,7 +116,7 @@ describe('A group of three', () => {
 
   it('from 0.5 can resolve a merge warning that the release stored', async () => {
     const [ana, bo] = await startGroup('0.5');
-    const { note, doubt, sides } = expectedOf('0.5').bo.doubts!.doubts.find(({ title }) => title === 'Hut')!;
+    const { note, doubt, sides } = readExpected('0.5').bo.doubts!.doubts.find(({ title }) => title === 'Hut')!;
     await bo.call('doubts.settle', { note, doubt, take: sides[0].by?.name === 'Chen' ? 0 : 1 });
     await expect.poll(() => readText(ana, note)).toBe('The hut costs 95.');
     await expect.poll(() => ana.call('doubts.list', { note })).toMatchObject({ total: 0 });
@@ -132,7 +132,7 @@ describe('A group of three', () => {
     await ana.call('recover', { clusterName: 'Field team' });
     await ana.until('her edit is committed', ({ waitingEdits }) => waitingEdits === 0);
     // The others have not changed this note, so they must not offer it again.
-    const long = expectedOf('0.1').ana.notes.find(({ title }) => title === 'Long')!;
+    const long = readExpected('0.1').ana.notes.find(({ title }) => title === 'Long')!;
     await ana.call('notes.delete', { note: long.note });
     for (const other of [bo, chen]) {
       const status = await other.until('it sees Ana', (each) => each.cluster?.elsewhere[0]?.type === 'behind');

@@ -3,7 +3,7 @@
  *
  * @param written all words that clients have written, and whether they were acknowledged
  */
-export function wrongWords(text: string, written: ReadonlyMap<string, boolean>): string[] {
+export function findWordErrors(text: string, written: ReadonlyMap<string, boolean>): string[] {
   const counts = new Map<string, number>();
   for (const word of text.split(/\s+/).filter((each) => each !== '')) counts.set(word, (counts.get(word) ?? 0) + 1);
   const wrong: string[] = [];

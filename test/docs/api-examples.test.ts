@@ -7,7 +7,7 @@ import { afterEach, expect, it } from 'vitest';
 import { errorCodes, eventTopics, methods, type MemberStatus } from '../../src/api/contract.ts';
 import {
   addressOf,
-  askAt,
+  requestJoinAt,
   everyoneVotes,
   idOf,
   Laptops,
@@ -18,8 +18,8 @@ import { restartAsCopy } from '../member/support/copied-directory.ts';
 import { writeFolder } from '../member/support/folders.ts';
 import { png } from '../member/support/images.ts';
 import { appendText, notesOf, writeNote } from '../member/support/notes.ts';
-import { untilDraft } from '../member/support/until-draft.ts';
-import { inOwnNetwork } from '../support/namespace.ts';
+import { waitForDraft } from '../member/support/wait-for-draft.ts';
+import { inNetworkNamespace } from '../support/namespace.ts';
 import { callExamples, eventExamples, namesInList, projectDirectory, shellExamples } from './support/api-page.ts';
 import { ExampleRunner } from './support/example-runner.ts';
 import { typeNamesIn } from './support/shown-value.ts';
@@ -59,7 +59,7 @@ it('the shell example creates a group, prints the response and exits', { tags: '
 
   // This member sends mDNS, so it needs its own network. A separate process group lets the test kill it together with
   // npm.
-  const [program, ...args] = inOwnNetwork(['sh', '-c', startMember]);
+  const [program, ...args] = inNetworkNamespace(['sh', '-c', startMember]);
   const env = { ...process.env, XDG_STATE_HOME: `${folder}.state` };
   const member = spawn(program!, args, {
     cwd: projectDirectory,
@@ -280,7 +280,7 @@ async function askToJoin(examples: ExampleRunner, ana: MemberProcess, bo: Member
   await bo.until('it is refused', ({ phase }) => phase.type === 'refused');
   await examples.run(bo, 'dismiss');
 
-  await askAt(ana, bo);
+  await requestJoinAt(ana, bo);
   const { member, code } = ana.status.joinRequests[0]!;
   await examples.run(ana, 'approve', { members: [member], codes: { [member]: code } });
   await untilBothCommit(ana, bo);
@@ -371,11 +371,11 @@ async function settleDoubt(examples: ExampleRunner): Promise<void> {
   await gus.call('registers.set', { name: 'next', value: '' });
   await Promise.all(members.slice(1).map((member) => member.end('SIGTERM')));
   await fay.call('notes.edit', { note, splices: [{ from: 3, to: 4, insert: 'x' }] });
-  await untilDraft(fay, note);
+  await waitForDraft(fay, note);
   await fay.end('SIGTERM');
   gus = await laptops.restart(gus);
   await gus.call('notes.edit', { note, splices: [{ from: 6, to: 10, insert: 'Cancel' }] });
-  await untilDraft(gus, note);
+  await waitForDraft(gus, note);
   fay = await laptops.restart(fay);
   await expect.poll(async () => (await fay.call('doubts.list', {})).total, { timeout: 60_000 }).toBe(1);
   const exported = await fay.call('notes.export', { path: await laptops.folder() });

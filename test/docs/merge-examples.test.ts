@@ -1,14 +1,14 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import { planTagEdit, type TagEdit } from '../../src/markdown/tags/tag-edits.ts';
-import { changeByWord } from '../../src/merge/common-text.ts';
+import { wordLevelChange } from '../../src/merge/common-text.ts';
 import { mergeNotes } from '../../src/merge/merge-notes.ts';
 import { nextStamp } from '../../src/notes/stamps/version-vector.ts';
-import { mechanicalSequence, type EditName } from '../../src/notes/stamps/lines.ts';
+import { mechanicalSequence, type EditRef } from '../../src/notes/stamps/lines.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../src/notes/stamps/steps.ts';
-import { finish } from '../../src/notes/text/finish.ts';
-import { isVersionHeading } from '../../src/notes/text/second-version.ts';
+import { runToCompletion } from '../../src/notes/text/run-to-completion.ts';
+import { isConflictHeading } from '../../src/notes/text/second-version.ts';
 import { boHeading, committed, log, sign } from '../merge/apart.ts';
 import { examplesInBlocks, examplesInTables } from './support/merge-page.ts';
 
@@ -38,12 +38,12 @@ describe.each([
 function changed(note: StampedNote, textOrDeed: string, editor: string, writer: string): StampedNote {
   const tagEdit = tagEditIn(textOrDeed);
   if (tagEdit !== null) return retagged(note, tagEdit, editor, writer);
-  const changes = changeByWord(note.text, Text.of(`${textOrDeed}\n`.split('\n')));
+  const changes = wordLevelChange(note.text, Text.of(`${textOrDeed}\n`.split('\n')));
   return applyStep(note, changes, nextStamp(note.clock, writer), editBy(editor));
 }
 
 /** Bo writes a minute after Ana. */
-function editBy(editor: string): EditName {
+function editBy(editor: string): EditRef {
   return { editor, sequence: 1, atMs: editor === 'Bo' ? 120_000 : 60_000 };
 }
 
@@ -55,7 +55,7 @@ function tagEditIn(deed: string): TagEdit | null {
 
 function retagged(note: StampedNote, tagEdit: TagEdit, editor: string, writer: string): StampedNote {
   const edit = { ...editBy(editor), sequence: mechanicalSequence };
-  const { steps } = finish(planTagEdit(note.text, tagEdit))!;
+  const { steps } = runToCompletion(planTagEdit(note.text, tagEdit))!;
   return steps.reduce(
     (each, splices) => applyStep(each, ChangeSet.of(splices, each.text.length), nextStamp(each.clock, writer), edit),
     note,
@@ -63,6 +63,6 @@ function retagged(note: StampedNote, tagEdit: TagEdit, editor: string, writer: s
 }
 
 function markOf({ text, doubts }: StampedNote): string {
-  if (text.toJSON().some(isVersionHeading)) return 'conflict';
+  if (text.toJSON().some(isConflictHeading)) return 'conflict';
   return doubts.length > 0 ? 'review' : 'none';
 }

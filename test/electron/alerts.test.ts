@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { Alerts, joinPauseMs, longWaitMs, type AlertFacts } from '../../electron/background/alerts.ts';
+import { Alerts, joinAlertIntervalMs, longWaitMs, type AlertFacts } from '../../electron/background/alerts.ts';
 import { messagesFor } from '../../electron/messages.ts';
 
 let titles: string[];
@@ -39,7 +39,7 @@ it('an expiring link triggers one notification, and another after it is extended
 it('a burst of join requests causes two notifications', () => {
   const requests = ['Bo', 'Chen', 'Dara'].map((name) => ({ member: name, name }));
   for (const count of [1, 2, 3]) lasts(100, { joinRequests: requests.slice(0, count) });
-  lasts(10 * joinPauseMs, { joinRequests: requests });
+  lasts(10 * joinAlertIntervalMs, { joinRequests: requests });
   expect(titles).toEqual(['Bo wants to join', 'Chen and 2 more want to join']);
 });
 

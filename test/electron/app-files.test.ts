@@ -1,6 +1,6 @@
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { answerRequest, fileFor } from '../../electron/window/app-files.ts';
+import { handleAppRequest, fileFor } from '../../electron/window/app-files.ts';
 import { diagramAddress } from '../../src/api/shell/diagram-address.ts';
 
 const folder = path.resolve('/app/out/renderer');
@@ -25,12 +25,12 @@ it.each([
 
 it('the app scheme serves a diagram as an image that cannot run scripts', async () => {
   const svg = '<svg><text>港口 100% #1</text></svg>';
-  const response = await answerRequest(`app://raftpad/${diagramAddress(encodeURIComponent(svg))}`, folder, folder);
+  const response = await handleAppRequest(`app://raftpad/${diagramAddress(encodeURIComponent(svg))}`, folder, folder);
   expect(await response.text()).toBe(svg);
   expect(Object.fromEntries(response.headers)).toMatchObject({
     'content-type': 'image/svg+xml',
     'content-security-policy': "default-src 'none'; sandbox",
     'x-content-type-options': 'nosniff',
   });
-  expect((await answerRequest(`app://raftpad/${diagramAddress('%E0%A4%A')}`, folder, folder)).status).toBe(404);
+  expect((await handleAppRequest(`app://raftpad/${diagramAddress('%E0%A4%A')}`, folder, folder)).status).toBe(404);
 });

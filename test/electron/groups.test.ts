@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { GroupFolders } from '../../electron/member/group-folders.ts';
-import { Groups, headStartMs, longestHeadStartMs, type GroupProcess } from '../../electron/member/groups.ts';
+import { Groups, headStartMs, maxHeadStartMs, type GroupProcess } from '../../electron/member/groups.ts';
 import { networkArguments } from '../../electron/member/member-arguments.ts';
 import type { MemberProcessListener } from '../../electron/member/member-process.ts';
 import { sharedFolders, type GroupFolder } from '../../src/api/shell/groups.ts';
@@ -108,7 +108,7 @@ describe("the app's group manager", () => {
     appWith(profile, 'Team', 'Class');
     writeFileSync(path.join(profile, 'groups.json'), '{');
     const groups = startApp(profile);
-    vi.advanceTimersByTime(longestHeadStartMs);
+    vi.advanceTimersByTime(maxHeadStartMs);
     expect(running(groups)).toEqual(['member', 'member-2']);
     expect(groups.list.free).toBe('member-3');
   });
@@ -121,7 +121,7 @@ describe("the app's group manager", () => {
     first.shownMember.reports('Private');
     const runningAfterStart = (): GroupFolder[] => {
       const groups = startApp(profile);
-      vi.advanceTimersByTime(longestHeadStartMs);
+      vi.advanceTimersByTime(maxHeadStartMs);
       return running(groups);
     };
     expect(runningAfterStart()).toEqual(['member-private']);

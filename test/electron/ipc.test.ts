@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { answerCall, InvalidCallError, UnknownCallError, type ShellHandlers } from '../../electron/ipc.ts';
+import { handleShellCall, InvalidCallError, UnknownCallError, type ShellHandlers } from '../../electron/ipc.ts';
 import { defaultSettings, type ShellSettings } from '../../src/api/shell/shell.ts';
 
 const settings: ShellSettings = { ...defaultSettings, resolvedLanguage: 'en' };
@@ -64,8 +64,8 @@ function recorder(): { calls: unknown[]; handlers: ShellHandlers } {
 describe("the window's calls to the main process", () => {
   it('reach their handler if method and parameters are valid', async () => {
     const { calls, handlers } = recorder();
-    await expect(answerCall(handlers, 'getSettings', undefined)).resolves.toEqual(settings);
-    await answerCall(handlers, 'setSettings', { language: 'zh-CN' });
+    await expect(handleShellCall(handlers, 'getSettings', undefined)).resolves.toEqual(settings);
+    await handleShellCall(handlers, 'setSettings', { language: 'zh-CN' });
     expect(calls).toEqual([
       ['getSettings', undefined],
       ['setSettings', { language: 'zh-CN' }],
@@ -76,7 +76,7 @@ describe("the window's calls to the main process", () => {
     'are rejected if the method is unknown: %j',
     async (method) => {
       const { calls, handlers } = recorder();
-      await expect(answerCall(handlers, method, undefined)).rejects.toThrow(UnknownCallError);
+      await expect(handleShellCall(handlers, method, undefined)).rejects.toThrow(UnknownCallError);
       expect(calls).toEqual([]);
     },
   );
@@ -97,12 +97,14 @@ describe("the window's calls to the main process", () => {
     ['chooseFile', { purpose: 'save-backup', name: 'x', path: '/etc/passwd' }],
   ])('are rejected if the parameters of %s are invalid', async (method, params) => {
     const { calls, handlers } = recorder();
-    await expect(answerCall(handlers, method, params)).rejects.toThrow(InvalidCallError);
+    await expect(handleShellCall(handlers, method, params)).rejects.toThrow(InvalidCallError);
     expect(calls).toEqual([]);
   });
 
   it('are rejected with an error that contains the shortened method name', async () => {
     const { handlers } = recorder();
-    await expect(answerCall(handlers, 'x'.repeat(10_000), undefined)).rejects.toThrow(/^The window called "x{60}"/);
+    await expect(handleShellCall(handlers, 'x'.repeat(10_000), undefined)).rejects.toThrow(
+      /^The window called "x{60}"/,
+    );
   });
 });

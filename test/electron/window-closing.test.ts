@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { pageAnswerLimitMs, WindowClosing } from '../../electron/window/window-closing.ts';
+import { pageResponseTimeoutMs, WindowClosing } from '../../electron/window/window-closing.ts';
 
 /** Records the steps of closing. The member stops when the test calls `stopped`. */
 function opened(keepsRunning = false): { closing: WindowClosing; done: string[]; stopped: () => void } {
@@ -78,7 +78,7 @@ describe('closing the window', () => {
   it('does not wait for a page that hangs or has crashed', async () => {
     const silent = opened();
     silent.closing.begin('window');
-    await vi.advanceTimersByTimeAsync(pageAnswerLimitMs);
+    await vi.advanceTimersByTimeAsync(pageResponseTimeoutMs);
     expect(silent.done).toEqual(['ask', 'stop']);
     const crashing = opened();
     crashing.closing.begin('window');

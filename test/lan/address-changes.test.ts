@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
 import type { MemberStatus } from '../../src/api/contract.ts';
 import { everyoneVotes } from '../member/support/harness.ts';
-import { discovers, Lan, type Laptop, leaderAmong, membersOf } from './support/lan.ts';
+import { waitForDiscovery, Lan, type Laptop, leaderAmong, membersOf } from './support/lan.ts';
 
 let lan: Lan;
 afterEach(() => lan.close());
@@ -71,8 +71,8 @@ test('a member reconnects within 5 s of its interface coming back, and discovers
   await expectHealed(`${moving.name} with its restored interface`, sinceMs, laptops);
   const dora = await lan.add('Dora');
   await Promise.all([
-    discovers(dora, 'the cluster', ({ clusters }) => clusters.some(({ laptops }) => laptops.length === 3)),
-    discovers(moving, 'the new laptop', ({ alone }) => alone.length === 1),
+    waitForDiscovery(dora, 'the cluster', ({ clusters }) => clusters.some(({ laptops }) => laptops.length === 3)),
+    waitForDiscovery(moving, 'the new laptop', ({ alone }) => alone.length === 1),
   ]);
 });
 
@@ -83,13 +83,15 @@ function hasLost(laptop: Laptop): (status: MemberStatus) => boolean {
 test('members use a recreated interface with the same addresses within 5 s', async () => {
   lan = await Lan.open();
   const [ana, bo] = (await lan.addAll('Ana', 'Bo')) as [Laptop, Laptop];
-  await Promise.all([ana, bo].map((laptop) => discovers(laptop, 'the other', ({ alone }) => alone.length === 1)));
+  await Promise.all(
+    [ana, bo].map((laptop) => waitForDiscovery(laptop, 'the other', ({ alone }) => alone.length === 1)),
+  );
   await ana.machine.removeInterface();
   await ana.machine.restoreInterface();
   const sinceMs = performance.now();
   const chen = await lan.add('Chen');
-  await discovers(chen, 'both', ({ alone }) => alone.length === 2);
-  await discovers(ana, 'both', ({ alone }) => alone.length === 2);
+  await waitForDiscovery(chen, 'both', ({ alone }) => alone.length === 2);
+  await waitForDiscovery(ana, 'both', ({ alone }) => alone.length === 2);
   const tookMs = performance.now() - sinceMs;
   console.log(`Ana and a new laptop found each other ${Math.round(tookMs)} ms after her interface was recreated`);
   expect(tookMs).toBeLessThan(lan.allowedMs(5_000, sinceMs));
@@ -103,9 +105,9 @@ test('a member with two interfaces discovers the laptops on both networks, and t
     lan.addTo(['cellar'], 'Chen'),
   ]);
   await Promise.all([
-    discovers(ana, 'both', ({ alone }) => alone.length === 2),
-    discovers(bo, 'Ana', ({ alone }) => alone.length === 1),
-    discovers(chen, 'Ana', ({ alone }) => alone.length === 1),
+    waitForDiscovery(ana, 'both', ({ alone }) => alone.length === 2),
+    waitForDiscovery(bo, 'Ana', ({ alone }) => alone.length === 1),
+    waitForDiscovery(chen, 'Ana', ({ alone }) => alone.length === 1),
   ]);
 });
 
@@ -115,5 +117,7 @@ test('laptops find each other on their common LAN even if the system routes mult
     lan.addTo(["Ana's VPN", 'office'], 'Ana'),
     lan.addTo(["Bo's VPN", 'office'], 'Bo'),
   ]);
-  await Promise.all([ana, bo].map((laptop) => discovers(laptop, 'the other', ({ alone }) => alone.length === 1)));
+  await Promise.all(
+    [ana, bo].map((laptop) => waitForDiscovery(laptop, 'the other', ({ alone }) => alone.length === 1)),
+  );
 });

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterEach, expect, test } from 'vitest';
-import { discovers, joinNearby, Lan, type Laptop } from './support/lan.ts';
+import { waitForDiscovery, joinNearby, Lan, type Laptop } from './support/lan.ts';
 
 let lan: Lan;
 afterEach(() => lan.close());
@@ -12,7 +12,7 @@ test('five members find each other within 3 s of starting', async () => {
   lan = await Lan.open();
   const laptops = await lan.addAll('Ana', 'Bo', 'Chen', 'Dora', 'Eva');
   const runningMs = performance.now();
-  await Promise.all(laptops.map((laptop) => discovers(laptop, 'all others', ({ alone }) => alone.length === 4)));
+  await Promise.all(laptops.map((laptop) => waitForDiscovery(laptop, 'all others', ({ alone }) => alone.length === 4)));
   const tookMs = performance.now() - runningMs;
   console.log(`five members found each other in ${Math.round(tookMs)} ms`);
   expect(tookMs).toBeLessThan(lan.allowedMs(3_000, runningMs));
@@ -67,7 +67,9 @@ test('a manually disconnected laptop cannot be discovered until it reconnects au
     expect(peers).toEqual([]);
     await delay(500);
   }
-  await Promise.all([ana, bo].map((laptop) => discovers(laptop, 'the other', ({ alone }) => alone.length === 1)));
+  await Promise.all(
+    [ana, bo].map((laptop) => waitForDiscovery(laptop, 'the other', ({ alone }) => alone.length === 1)),
+  );
 });
 
 test.each([

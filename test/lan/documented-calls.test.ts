@@ -4,10 +4,10 @@ import { parse } from 'csv-parse/sync';
 import { afterEach, expect, test } from 'vitest';
 import { markdownIn, writeFolder } from '../member/support/folders.ts';
 import { everyoneVotes } from '../member/support/harness.ts';
-import { notesOf, patiently, writeNote } from '../member/support/notes.ts';
+import { notesOf, longTimeout, writeNote } from '../member/support/notes.ts';
 import { step, story } from '../support/story.ts';
-import { Computer, type Setting } from './support/computer.ts';
-import { untypedCalls } from './support/documented-calls.ts';
+import { Computer, type ShellSetup } from './support/computer.ts';
+import { untestedCalls } from './support/documented-calls.ts';
 import { Lan, type Laptop } from './support/lan.ts';
 
 const files = '/var/lib/raftpad-files';
@@ -19,7 +19,7 @@ afterEach(async () => {
   await lan.close();
 });
 
-async function open(setting: Setting): Promise<void> {
+async function open(setting: ShellSetup): Promise<void> {
   lan = await Lan.open();
   shelf = await Computer.open(setting, await lan.network.addMachine());
 }
@@ -69,7 +69,7 @@ test('every example in own-raft.md works in PowerShell', { tags: ['powershell', 
     { folder: 'submissions/ana', rule: 'Candidates 1' },
     { folder: 'submissions/bo', explanation: expect.stringContaining('ended with status 0') },
   ]);
-  expect(untypedCalls('own-raft.md', shelf.typed)).toEqual([]);
+  expect(untestedCalls('own-raft.md', shelf.typed)).toEqual([]);
 });
 
 async function typeCommandPage(): Promise<void> {
@@ -87,10 +87,10 @@ async function typeCommandPage(): Promise<void> {
   await step('rejoining after another laptop recovers the group', () => rejoin(ana, link));
   await step('recovering the group on this computer', () => recover(ana));
   await step('starting over on a new computer', startAnew);
-  expect(untypedCalls('command.md', shelf.typed)).toEqual([]);
+  expect(untestedCalls('command.md', shelf.typed)).toEqual([]);
 }
 
-const inviteOf = async ({ member }: Laptop): Promise<string> => (await member.call('createInvite', patiently)).link;
+const inviteOf = async ({ member }: Laptop): Promise<string> => (await member.call('createInvite', longTimeout)).link;
 
 async function callWithoutMember(): Promise<void> {
   expect(await shelf.run('raftpad')).toMatchObject(wantsWindow);
@@ -155,7 +155,7 @@ async function removeAndJoin(ana: Laptop): Promise<void> {
   const [invite] = (await shelf.output('raftpad invites')).split('\t');
   expect(await shelf.output(`raftpad invites --end ${invite}`)).toBe('Ended 1 invite.');
   const others = ana.member.status.cluster!.members.filter(({ name }) => name === 'Shelf');
-  await ana.member.call('remove', { members: others.map(({ member }) => member), ...patiently });
+  await ana.member.call('remove', { members: others.map(({ member }) => member), ...longTimeout });
   await expect.poll(() => shelf.log).toContain('was removed from the group “Field team” by Ana');
   expect(await shelf.run('raftpad status --check')).toMatchObject(unhealthy('raftpad join LINK'));
   expect(await shelf.output('raftpad status --data-dir /var/lib/raftpad')).toContain('was removed');

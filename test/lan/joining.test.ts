@@ -1,15 +1,15 @@
 import { afterEach, expect, test } from 'vitest';
 import type { MemberStatus } from '../../src/api/contract.ts';
-import { askAt, everyoneVotes } from '../member/support/harness.ts';
+import { requestJoinAt, everyoneVotes } from '../member/support/harness.ts';
 import { notesOf, writeNote } from '../member/support/notes.ts';
 import {
-  discovers,
+  waitForDiscovery,
   joinNearby,
   Lan,
   type Laptop,
   membersOf,
   requestJoinNearby,
-  requestsArrive,
+  waitForJoinRequests,
 } from './support/lan.ts';
 
 let lan: Lan;
@@ -24,7 +24,7 @@ test('a laptop without multicast joins by address, and only with the six digits 
   const machine = await lan.network.addMachine();
   await machine.dropMulticast();
   const chen = await lan.add('Chen', machine);
-  await askAt(bo.member, chen.member);
+  await requestJoinAt(bo.member, chen.member);
   const { phase } = await chen.member.until('the digits are shown', (status) => codeOf(status) !== null);
   const code = codeOf({ phase });
   const wrong = code === '000000' ? '111111' : '000000';
@@ -43,13 +43,15 @@ test('two clusters on one LAN stay separate, and a new laptop joins the cluster 
   lan = await Lan.open();
   const [first, second] = await Promise.all([lan.cluster('Ana', 'Bo'), lan.cluster('Chen', 'Dora')]);
   const all = [...first, ...second];
-  await Promise.all(all.map((laptop) => discovers(laptop, 'both clusters', ({ clusters }) => clusters.length === 2)));
+  await Promise.all(
+    all.map((laptop) => waitForDiscovery(laptop, 'both clusters', ({ clusters }) => clusters.length === 2)),
+  );
   const eva = await lan.add('Eva');
-  await discovers(eva, 'both clusters', ({ clusters }) => clusters.length === 2);
+  await waitForDiscovery(eva, 'both clusters', ({ clusters }) => clusters.length === 2);
   const [, selected] = second as [Laptop, Laptop];
   await requestJoinNearby(selected, eva);
   const approver = second.find(({ member }) => member.status.joinRequests.length > 0) ?? selected;
-  await requestsArrive(approver, eva);
+  await waitForJoinRequests(approver, eva);
   await approver.member.call('approve', { members: [eva.id] });
   await everyoneVotes(membersOf([...second, eva]), 3, 30_000);
   // After a restart, members connect only to their own cluster.

@@ -2,9 +2,14 @@ import { afterEach, expect, test } from 'vitest';
 import { writeNote } from '../member/support/notes.ts';
 import { memberOfRelease } from '../compatibility/updates/updating-group.ts';
 import { step } from '../support/story.ts';
-import { expectAllConnected, expectEverythingWorks, expectTextPasses, shortLog } from './support/everything-works.ts';
-import { Lan, type Laptop, letLead } from './support/lan.ts';
-import { arrange, reaches, shapes } from './support/shapes.ts';
+import {
+  expectAllConnected,
+  expectEverythingWorks,
+  expectTextReplicates,
+  shortLog,
+} from './support/everything-works.ts';
+import { Lan, type Laptop, makeLeader } from './support/lan.ts';
+import { applyTopology, waitForRoute, topologies } from './support/topologies.ts';
 
 let lan: Lan;
 afterEach(() => lan.close());
@@ -33,20 +38,28 @@ test('a 0.4 laptop works alongside announced addresses and relayed connections, 
   });
 
   await step('the old laptop leads laptops that can reach nobody else, but does not relay for them', async () => {
-    await letLead(old);
-    await arrange([old, shelf, ana, bo], shapes.star);
+    await makeLeader(old);
+    await applyTopology([old, shelf, ana, bo], topologies.star);
     await Promise.all([loses(ana, bo), loses(bo, shelf), loses(shelf, ana)]);
-    await expectTextPasses([old, shelf, ana, bo], await writeNote(ana.member, 'Around Old'));
+    await expectTextReplicates([old, shelf, ana, bo], await writeNote(ana.member, 'Around Old'));
   });
 
-  await step('the old laptop keeps writing while Shelf relays for the others, who cannot reach it through Shelf', async () => {
-    await arrange([shelf, old, ana, bo], shapes.star);
-    await Promise.all([reaches(ana, bo, shelf), loses(ana, old), loses(bo, old), reaches(old, shelf, null)]);
-    await letLead(shelf);
-    await expectTextPasses([old, shelf, ana, bo], await writeNote(old.member, 'Around Shelf'));
-  });
+  await step(
+    'the old laptop keeps writing while Shelf relays for the others, who cannot reach it through Shelf',
+    async () => {
+      await applyTopology([shelf, old, ana, bo], topologies.star);
+      await Promise.all([
+        waitForRoute(ana, bo, shelf),
+        loses(ana, old),
+        loses(bo, old),
+        waitForRoute(old, shelf, null),
+      ]);
+      await makeLeader(shelf);
+      await expectTextReplicates([old, shelf, ana, bo], await writeNote(old.member, 'Around Shelf'));
+    },
+  );
 
-  await arrange(lan.laptops, shapes.whole);
+  await applyTopology(lan.laptops, topologies.whole);
   await expectAllConnected(lan.laptops);
   expect(
     lan.laptops.flatMap(({ member }) => member.notices).filter(({ type }) => /frame|stranger|differ/.test(type)),

@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import { expectAllConnected, expectEverythingWorks, shortLog } from './support/everything-works.ts';
-import { Lan, type Laptop, letLead } from './support/lan.ts';
+import { Lan, type Laptop, makeLeader } from './support/lan.ts';
 import { MeshVpn } from './support/mesh-vpn.ts';
 import type { Machine } from './support/virtual-network.ts';
 
@@ -78,7 +78,7 @@ test('a group works across two subnets without multicast, after all laptops but 
   await place(chen.machine, 'wired', '10.1.0.23');
   await Promise.all([ana.restart(), bo.restart()]);
   // The log cannot help Chen, because he does not know where its leader is.
-  await letLead(bo);
+  await makeLeader(bo);
   await chen.restart();
 
   await expectEverythingWorks([ana, bo, chen], { inviter: chen, newcomer: await add('Dee', 'wifi', '10.2.0.14') });

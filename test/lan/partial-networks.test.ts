@@ -1,10 +1,15 @@
 import { afterEach, expect, test } from 'vitest';
 import { lanTiming } from '../../src/raft/types.ts';
-import { appendText, notesHere, writeNote } from '../member/support/notes.ts';
+import { appendText, localNotesOf, writeNote } from '../member/support/notes.ts';
 import { step } from '../support/story.ts';
-import { expectAllConnected, expectEverythingWorks, expectTextPasses, shortLog } from './support/everything-works.ts';
-import { joinNearby, Lan, type Laptop, leaderAmong, letLead } from './support/lan.ts';
-import { allCommit, arrange, reaches, shapes } from './support/shapes.ts';
+import {
+  expectAllConnected,
+  expectEverythingWorks,
+  expectTextReplicates,
+  shortLog,
+} from './support/everything-works.ts';
+import { joinNearby, Lan, type Laptop, leaderAmong, makeLeader } from './support/lan.ts';
+import { commitOnAll, applyTopology, waitForRoute, topologies } from './support/topologies.ts';
 
 let lan: Lan;
 afterEach(() => lan.close());
@@ -31,10 +36,10 @@ async function expectStableLeader({ member }: Laptop, work: () => Promise<unknow
   expect((await term()) - before).toBeLessThanOrEqual(lan.allowedMs(0, startMs) / lateHeartbeatMs);
 }
 
-async function expectCommitsSoon(laptops: readonly Laptop[], shape: keyof typeof shapes): Promise<void> {
-  await arrange(laptops, shapes[shape]);
+async function expectCommitsSoon(laptops: readonly Laptop[], shape: keyof typeof topologies): Promise<void> {
+  await applyTopology(laptops, topologies[shape]);
   const cutAtMs = performance.now();
-  await allCommit(laptops);
+  await commitOnAll(laptops);
   const tookMs = performance.now() - cutAtMs;
   console.log(`${shape}: each laptop had a commit after ${Math.round(tookMs)} ms`);
   expect(tookMs).toBeLessThan(lan.allowedMs(10_000, cutAtMs));
@@ -57,16 +62,16 @@ test('on Wi-Fi with client isolation, everything works through a wired member, a
   ]);
   await shelf.member.call('create', { clusterName: 'Hotel' });
   await joinNearby(shelf, ana, bo);
-  await Promise.all([reaches(ana, bo, shelf), reaches(bo, ana, shelf)]);
-  await letLead(bo);
+  await Promise.all([waitForRoute(ana, bo, shelf), waitForRoute(bo, ana, shelf)]);
+  await makeLeader(bo);
   await expectEverythingWorks([shelf, ana, bo], { inviter: ana, newcomer: chen });
 
   await joinNearby(shelf, desk);
   await expectAllConnected([shelf, desk, ana, bo, chen]);
   // Sleeping closes no connections, so the others get no signal.
   await shelf.sleep();
-  await Promise.all([reaches(ana, bo, desk), reaches(bo, chen, desk), reaches(chen, ana, desk)]);
-  await expectTextPasses([ana, bo, chen], await writeNote(ana.member, 'Without Shelf'));
+  await Promise.all([waitForRoute(ana, bo, desk), waitForRoute(bo, chen, desk), waitForRoute(chen, ana, desk)]);
+  await expectTextReplicates([ana, bo, chen], await writeNote(ana.member, 'Without Shelf'));
 });
 
 test('five members keep committing with one link cut and in a star topology, then return to direct connections', async () => {
@@ -77,37 +82,41 @@ test('five members keep committing with one link cut and in a star topology, the
   await step('a laptop loses its link to the leader, but remains part of the group', async () => {
     await expectStableLeader(leader, () => expectCommitsSoon(laptops, 'one link cut'));
     await leader.member.call('notes.delete', { note: old });
-    await expect.poll(() => notesHere(home.member)).toEqual([]);
+    await expect.poll(() => localNotesOf(home.member)).toEqual([]);
     expect((await home.member.now()).cluster).toMatchObject({ lostMajority: null, writable: true });
   });
 
   await step('the network degrades to a star', async () => {
     await expectCommitsSoon([hub, leader, home, ...others], 'star');
     await expectStableLeader(hub, async () => {
-      await Promise.all([home, ...others].map((laptop) => reaches(leader, laptop, hub)));
-      await allCommit(laptops);
+      await Promise.all([home, ...others].map((laptop) => waitForRoute(leader, laptop, hub)));
+      await commitOnAll(laptops);
     });
   });
 
   await step('the network heals, and relaying stops', async () => {
-    await arrange(laptops, shapes.whole);
+    await applyTopology(laptops, topologies.whole);
     const pairs = laptops.flatMap((laptop) => laptops.map((other) => [laptop, other] as const));
-    await Promise.all(pairs.map(([laptop, other]) => reaches(laptop, other, null)));
+    await Promise.all(pairs.map(([laptop, other]) => waitForRoute(laptop, other, null)));
   });
 });
 
 test('in a chain topology, a laptop three hops from the leader shares its edits, and may not start a recovery', async () => {
   const [leader, second, third, fourth, fifth] = await fiveVoters();
   const note = await writeNote(leader.member, 'Minutes', 'Monday\n');
-  await expect.poll(() => notesHere(fifth.member)).toEqual([['Minutes', 'Monday\n']]);
-  await arrange([second, leader, third, fourth, fifth], shapes.chain);
-  await Promise.all([reaches(fifth, third, fourth), reaches(fourth, leader, third), reaches(second, third, leader)]);
+  await expect.poll(() => localNotesOf(fifth.member)).toEqual([['Minutes', 'Monday\n']]);
+  await applyTopology([second, leader, third, fourth, fifth], topologies.chain);
+  await Promise.all([
+    waitForRoute(fifth, third, fourth),
+    waitForRoute(fourth, leader, third),
+    waitForRoute(second, third, leader),
+  ]);
   // Any laptop may have won an election meanwhile.
-  await letLead(leader);
+  await makeLeader(leader);
   await fifth.member.until('it has no leader', ({ cluster }) => cluster?.leader === null);
 
   await fifth.member.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'Far away\n' }] });
-  await expect.poll(() => notesHere(second.member)).toEqual([['Minutes', 'Far away\nMonday\n']]);
+  await expect.poll(() => localNotesOf(second.member)).toEqual([['Minutes', 'Far away\nMonday\n']]);
   await appendText(second.member, note, 'Tuesday\n');
   const shownText = async (): Promise<string> => (await fifth.member.call('notes.read', { note, local: true })).text;
   await expect.poll(shownText).toBe('Far away\nMonday\nTuesday\n');

@@ -1,8 +1,8 @@
 import { afterEach, expect, test } from 'vitest';
 import type { MemberStatus } from '../../src/api/contract.ts';
-import { askAt, CallError, everyoneVotes } from '../member/support/harness.ts';
+import { requestJoinAt, CallError, everyoneVotes } from '../member/support/harness.ts';
 import { Clients } from './support/clients.ts';
-import { Lan, type Laptop, leaderAmong, membersOf, requestsArrive } from './support/lan.ts';
+import { Lan, type Laptop, leaderAmong, membersOf, waitForJoinRequests } from './support/lan.ts';
 
 let lan: Lan;
 afterEach(() => lan.close());
@@ -45,7 +45,7 @@ test('after a partition during a join, all members agree on whether the laptop j
   const laptops = await lan.cluster('Ana', 'Bo', 'Chen');
   const dora = await lan.add('Dora');
   const first = await leaderAmong(laptops);
-  await askAt(first.member, dora.member);
+  await requestJoinAt(first.member, dora.member);
   // The old leader has lost its majority, but does not know that yet.
   await lan.network.split([first.machine, dora.machine]);
   const approved = await outcomeOf(first.member.call('approve', { members: [dora.id], timeoutMs: 3_000 }));
@@ -62,8 +62,8 @@ test('after a partition during a join, all members agree on whether the laptop j
     return;
   }
   expect(['asking', 'join-failed']).toContain(dora.member.status.phase.type);
-  if (dora.member.status.phase.type !== 'asking') await askAt(first.member, dora.member);
-  await requestsArrive(first, dora);
+  if (dora.member.status.phase.type !== 'asking') await requestJoinAt(first.member, dora.member);
+  await waitForJoinRequests(first, dora);
   await first.member.call('approve', { members: [dora.id] });
   expect(await agreedMembers([...laptops, dora])).toContain(dora.id);
 });

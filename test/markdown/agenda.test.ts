@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { dueDateOf } from '../../src/markdown/agenda/due-date.ts';
 import { GroupNames, suggestMentions } from '../../src/markdown/agenda/mentions.ts';
-import { agendaInSteps, type NoteAgenda } from '../../src/markdown/agenda/note-agenda.ts';
+import { buildAgendaIncrementally, type NoteAgenda } from '../../src/markdown/agenda/note-agenda.ts';
 
 const names = ['Ana', 'Ana Lee', 'Bo Berg', '陈明', "Dee's Mac"];
 const group = new GroupNames(names.map((name) => ({ name })));
 
 function agendaOf(text: string, name = 'Ana'): NoteAgenda {
-  const steps = agendaInSteps(text, { name, group });
+  const steps = buildAgendaIncrementally(text, { name, group });
   for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value;
 }
 

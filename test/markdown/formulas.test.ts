@@ -1,11 +1,11 @@
 import katex from 'katex';
 import { describe, expect, it } from 'vitest';
-import { drawableTex, katexOptions } from '../../src/markdown/formulas.ts';
+import { prepareTex, katexOptions } from '../../src/markdown/formulas.ts';
 
 const tex = String.raw;
 
 function drawnText(formula: string): string {
-  const html = katex.renderToString(drawableTex(formula)!, { ...katexOptions(true), output: 'html' });
+  const html = katex.renderToString(prepareTex(formula)!, { ...katexOptions(true), output: 'html' });
   return html.replace(/<[^>]*>|[\s\u200b]/g, '');
 }
 
@@ -28,7 +28,7 @@ describe('a formula', () => {
   it.each([tex`\def\a{\a\a}\a`, tex`\bra@ket{}{||}{}{}{|}`, '{'.repeat(51)])(
     'is not rendered if rendering might not terminate: %s',
     (formula) => {
-      expect(drawableTex(formula)).toBeNull();
+      expect(prepareTex(formula)).toBeNull();
     },
   );
 });

@@ -3,7 +3,7 @@ import { markdownToHtml, standaloneHtml } from '../../renderer/screens/files/exp
 import { tableLimits } from '../../src/markdown/grammar/tables.ts';
 import { noteHtml } from '../../src/markdown/html.ts';
 import { ParsedNote } from '../../src/markdown/parsed-note.ts';
-import { findPlace, placesOf } from '../../src/markdown/places.ts';
+import { findLinkAnchor, linkAnchorsOf } from '../../src/markdown/places.ts';
 
 function depthOf(text: string): number {
   let [depth, deepest] = [0, 0];
@@ -44,8 +44,8 @@ it.each([
   ['a heading', `# a${'-'.repeat(50_000)}\n\n`, '[[#a]]\n\n'],
 ])('the exported HTML stays bounded when thousands of links refer to %s with a very long URL', (_, target, link) => {
   const note = ParsedNote.of(target + link.repeat(2_000));
-  const places = placesOf(note);
-  const html = noteHtml(note, { ...standaloneHtml, linkToNote: () => findPlace(places, 'a')?.anchor ?? null });
+  const places = linkAnchorsOf(note);
+  const html = noteHtml(note, { ...standaloneHtml, linkToNote: () => findLinkAnchor(places, 'a')?.anchor ?? null });
   expect(html.includes('<p><a href=')).toBe(true);
   expect(html.length).toBeLessThan(6_000_000);
 });

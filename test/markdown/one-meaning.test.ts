@@ -3,20 +3,20 @@ import { describe, expect, it } from 'vitest';
 import { markdownToHtml } from '../../renderer/screens/files/export/note-markdown.ts';
 import { tagsAndLinksOf } from '../../src/markdown/note-contents.ts';
 import { ParsedNote } from '../../src/markdown/parsed-note.ts';
-import { findPlace, placesOf } from '../../src/markdown/places.ts';
-import { ShownText } from '../../src/markdown/shown-text.ts';
+import { findLinkAnchor, linkAnchorsOf } from '../../src/markdown/places.ts';
+import { VisibleText } from '../../src/markdown/visible-text.ts';
 import { columnsOf } from '../../src/markdown/table-columns.ts';
 import { randomNote } from './support/random-notes.ts';
-import { comparable, editorText, exportedText } from './support/seen-text.ts';
+import { normalizeText, editorText, exportedText } from './support/seen-text.ts';
 import { oneSeed } from '../support/seeded-random.ts';
 
 it('the editor, export, search and member all interpret a random note as intended', () => {
   const seed = oneSeed();
   fc.assert(
     fc.property(randomNote, ({ source, shown, exported, tags, links }) => {
-      expect(comparable(editorText(source))).toBe(comparable(shown));
-      expect(comparable(exportedText(source))).toBe(comparable(exported));
-      expect(comparable(new ShownText(ParsedNote.of(source)).text)).toBe(comparable(shown));
+      expect(normalizeText(editorText(source))).toBe(normalizeText(shown));
+      expect(normalizeText(exportedText(source))).toBe(normalizeText(exported));
+      expect(normalizeText(new VisibleText(ParsedNote.of(source)).text)).toBe(normalizeText(shown));
       const found = tagsAndLinksOf(source);
       expect(found.tags).toEqual([...new Set(tags)]);
       expect(found.links.map(({ title }) => title)).toEqual(links);
@@ -34,7 +34,7 @@ describe('The editor and the export', () => {
     '%%\nnever closed\n\ntext',
     '$$\nnever closed\n\ntext',
   ])('show %j unchanged', (text) => {
-    expect([editorText(text), exportedText(text)].map(comparable)).toEqual([text, text].map(comparable));
+    expect([editorText(text), exportedText(text)].map(normalizeText)).toEqual([text, text].map(normalizeText));
   });
 
   it.each([
@@ -64,8 +64,8 @@ describe('The editor and the export', () => {
     ['[](https://example.org) [a][] [b [c]][a]\n\n> [a]: /x', 'https://example.org a b [c]'],
     ['[b *c [d][a]*][a]\n\n[a]: /x', '[b c d][a]'],
   ])('show %j as %j', (text, shown) => {
-    expect(comparable(editorText(text).replace('[a]: /x', ''))).toBe(comparable(shown));
-    expect(comparable(exportedText(text))).toBe(comparable(shown));
+    expect(normalizeText(editorText(text).replace('[a]: /x', ''))).toBe(normalizeText(shown));
+    expect(normalizeText(exportedText(text))).toBe(normalizeText(shown));
   });
 
   it("keep the indentation of code in a list, but hide the list's own", () => {
@@ -103,7 +103,7 @@ it.each([
 ])('the link to #%s leads to %j', (wanted, target) => {
   const text =
     '```\n# Code\n```\n## **Costs**\n# C\n# C++\nDay 2: Boats\n---\n> ### Costs ###\n\n- A line ^abc\n\n| a |\n|-|\n\n^table\n\n[^1]: Ibid.';
-  const place = findPlace(placesOf(ParsedNote.of(text)), wanted);
+  const place = findLinkAnchor(linkAnchorsOf(ParsedNote.of(text)), wanted);
   expect(place && text.slice(place.from, place.to)).toBe(target);
 });
 

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { clipboardHtml } from '../../renderer/screens/files/export/clipboard-html.ts';
 import { markdownToHtml } from '../../renderer/screens/files/export/note-markdown.ts';
 import { ParsedNote } from '../../src/markdown/parsed-note.ts';
-import { ShownText } from '../../src/markdown/shown-text.ts';
-import { sieveParts, WordSieve } from '../../src/search/word-sieve.ts';
+import { VisibleText } from '../../src/markdown/visible-text.ts';
+import { prefilterTerms, WordPrefilter } from '../../src/search/word-prefilter.ts';
 import { editorText } from './support/seen-text.ts';
 
 const htmlOf = (text: string): string => markdownToHtml(text).replace(/(?<=>)\n/g, '');
@@ -47,8 +47,8 @@ describe('HTML in a note', () => {
 
   it('does not hide a word from the search', () => {
     const text = '<kbd>ctrl</kbd><mark class="a">over</mark><u>load</u>';
-    expect(new ShownText(ParsedNote.of(text)).text).toBe('ctrloverload');
-    expect(new WordSieve(text).mayContain(sieveParts(['ctrloverload']))).toBe(true);
+    expect(new VisibleText(ParsedNote.of(text)).text).toBe('ctrloverload');
+    expect(new WordPrefilter(text).mayContain(prefilterTerms(['ctrloverload']))).toBe(true);
   });
 
   it.each([

@@ -3,8 +3,8 @@ import { markdownToHtml } from '../../renderer/screens/files/export/note-markdow
 import { frontMatterOf } from '../../src/markdown/grammar/front-matter.ts';
 import { linkTitlesIn } from '../../src/markdown/link-titles.ts';
 import { tagsAndLinksOf } from '../../src/markdown/note-contents.ts';
-import { hadTagBefore } from '../../src/markdown/tags/earlier-reading.ts';
-import { finish } from '../../src/notes/text/finish.ts';
+import { hasLegacyTag } from '../../src/markdown/tags/legacy-reading.ts';
+import { runToCompletion } from '../../src/notes/text/run-to-completion.ts';
 import { titleKey } from '../../src/notes/text/tags-and-links.ts';
 
 const note = (yaml: string, text = 'Text'): string => `---\n${yaml}\n---\n${text}`;
@@ -110,7 +110,7 @@ it.each([
   [note('tags: a、work'), false],
   [note('title: a: b\n```', '#work'), false],
 ])('release 0.4 found #work in %j: %s', (text, wasFound) => {
-  expect([tagsOf(text).some((tag) => tag.startsWith('work')), finish(hadTagBefore(text, 'work'))]).toEqual([
+  expect([tagsOf(text).some((tag) => tag.startsWith('work')), runToCompletion(hasLegacyTag(text, 'work'))]).toEqual([
     true,
     wasFound,
   ]);
@@ -122,5 +122,5 @@ it.each([
   ['tags: work/a plan', true],
   ['tags: work', true],
 ])('a #work link created by 0.4 shares a note with the unquoted tags %j: %s', (yaml, isShown) => {
-  expect(finish(hadTagBefore(note(yaml), 'work'))).toBe(isShown);
+  expect(runToCompletion(hasLegacyTag(note(yaml), 'work'))).toBe(isShown);
 });

@@ -3,10 +3,10 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { tagsAndLinksOf } from '../../src/markdown/note-contents.ts';
 import { ParsedNote } from '../../src/markdown/parsed-note.ts';
-import { ShownText } from '../../src/markdown/shown-text.ts';
+import { VisibleText } from '../../src/markdown/visible-text.ts';
 import { tagChanges, type TagEdit } from '../../src/markdown/tags/tag-edits.ts';
 import { hasTag } from '../../src/markdown/tags/tag-names.ts';
-import { finish } from '../../src/notes/text/finish.ts';
+import { runToCompletion } from '../../src/notes/text/run-to-completion.ts';
 import { oneSeed } from '../support/seeded-random.ts';
 import { randomLine } from './support/random-notes.ts';
 
@@ -47,7 +47,7 @@ const edit: fc.Arbitrary<TagEdit> = fc.oneof(
 /** Returns the visible words, ignoring the properties, tag-only lines and each tag's `#`. */
 function wordsOf(text: string): string[] {
   const body = text.replace(/^---\n[^]*?\n---(?:\n|$)/, '').replace(/^#[^\s,.]+(?:,? #[^\s,.]+)*$(?!\n===)/gm, '');
-  return new ShownText(ParsedNote.of(body)).text.replaceAll('#', '').match(/\S+/g) ?? [];
+  return new VisibleText(ParsedNote.of(body)).text.replaceAll('#', '').match(/\S+/g) ?? [];
 }
 
 it('adding, moving, renaming and removing tags leaves all other visible words unchanged', () => {
@@ -56,7 +56,7 @@ it('adding, moving, renaming and removing tags leaves all other visible words un
       for (const each of edits) {
         if (each.type === 'move' && !hasTag(tagsAndLinksOf(source).tags, each.tag)) continue;
         const text = Text.of(source.split('\n'));
-        const after = finish(tagChanges(text, each))!.apply(text).toString();
+        const after = runToCompletion(tagChanges(text, each))!.apply(text).toString();
         const tags = tagsAndLinksOf(after).tags.map((tag) => `${tag}/`);
         if (each.type === 'remove') expect(tags.filter((tag) => tag.startsWith(`${each.tag}/`))).toEqual([]);
         if (each.type === 'move') expect(tags.some((tag) => tag.startsWith(`${each.to}/`))).toBe(true);

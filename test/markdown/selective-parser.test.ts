@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { isFirstBlock, ParsedNote } from '../../src/markdown/parsed-note.ts';
 import { SelectiveParser } from '../../src/markdown/selective-parser.ts';
-import { finish } from '../../src/notes/text/finish.ts';
+import { runToCompletion } from '../../src/notes/text/run-to-completion.ts';
 import { randomNote } from './support/random-notes.ts';
 
 const parser = new SelectiveParser((text) => /#[^\s#]|\[\[|\[[ xX]\]/.test(text));
@@ -38,13 +38,13 @@ it.each([
   ['notes with unbalanced marks', jumbledNote, 5_000],
 ])('finds the same nodes as the full parser in %s', (_kind, notes, numRuns) => {
   const agrees = (text: string): void => {
-    expect(nodesIn(finish(parser.parse(text)))).toEqual(nodesIn(ParsedNote.of(text)));
+    expect(nodesIn(runToCompletion(parser.parse(text)))).toEqual(nodesIn(ParsedNote.of(text)));
   };
   fc.assert(fc.property(notes, agrees), { numRuns });
 });
 
 it('does not parse blocks that cannot match', () => {
-  const note = finish(parser.parse('## Plan\n\n- tents\n- pegs\n\n#camp\n\na | b\n-|-\n'));
+  const note = runToCompletion(parser.parse('## Plan\n\n- tents\n- pegs\n\n#camp\n\na | b\n-|-\n'));
   expect(nodesIn(note, ['ATXHeading2', 'ListItem', 'Table'])).toEqual([]);
   expect(nodesIn(note)).toHaveLength(1);
 });

@@ -2,13 +2,13 @@ import { ChangeSet, Text } from '@codemirror/state';
 import { expect, it } from 'vitest';
 import { tagChanges, type TagEdit } from '../../src/markdown/tags/tag-edits.ts';
 import { isTemplate, isWritableTag } from '../../src/markdown/tags/tag-names.ts';
-import { finish } from '../../src/notes/text/finish.ts';
+import { runToCompletion } from '../../src/notes/text/run-to-completion.ts';
 import { lateSplices } from '../../src/notes/text/late-changes.ts';
 
 const textOf = (source: string): Text => Text.of(source.split('\n'));
 
 function edited(source: string, edit: TagEdit): string | undefined {
-  return finish(tagChanges(textOf(source), edit))
+  return runToCompletion(tagChanges(textOf(source), edit))
     ?.apply(textOf(source))
     .toString();
 }
@@ -146,7 +146,7 @@ it.each([
   ['#trip', remove, 'Call Bo', '#trip\nCall Bo'],
   ['#trip is near', remove, 'Our trip is near', 'Our #trip is near'],
 ])('after editing %j with %j, undo turns %j into %j', (before, edit, present, after) => {
-  const changes = finish(tagChanges(textOf(before), edit))!;
+  const changes = runToCompletion(tagChanges(textOf(before), edit))!;
   const splices = lateSplices(changes.invert(textOf(before)), changes.apply(textOf(before)), textOf(present));
   expect(ChangeSet.of(splices, present.length).apply(textOf(present)).toString()).toBe(after);
 });

@@ -7,10 +7,10 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { controlSocketPath } from '../../src/system/control-socket-path.ts';
 import { startApp, stopAllApps } from '../network/support/apps.ts';
 import { oneSeed, seededRandom } from '../support/seeded-random.ts';
-import { talkUntilCut } from './support/cutting-relay.ts';
+import { proxyUntilCut } from './support/cutting-relay.ts';
 import { addressOf, ControlClient, everyoneVotes, Laptops, type MemberProcess } from './support/harness.ts';
 import { transports, VisitorClient } from './support/visitor-client.ts';
-import { endLinks, ownAddress, share } from './visitors/support.ts';
+import { revokeLinks, ownAddress, share } from './visitors/support.ts';
 
 const laptops = new Laptops();
 let ana: MemberProcess;
@@ -30,7 +30,7 @@ async function cutAtEachPacket(target: NetConnectOpts, talk: (port: number) => P
   const random = seededRandom(oneSeed());
   for (const how of ['close', 'reset'] as const) {
     let at = 0;
-    while (await talkUntilCut(target, { at, how, share: Math.min(1, 2 * random()) }, talk)) at += 1;
+    while (await proxyUntilCut(target, { at, how, share: Math.min(1, 2 * random()) }, talk)) at += 1;
     expect(at).toBeGreaterThan(1);
   }
 }
@@ -45,13 +45,16 @@ it('a member survives a disconnect at any packet of the handshake', async () => 
   });
 });
 
-it.each(transports)("a member survives a disconnect at any packet of a visitor's session over %s", async (transport) => {
-  const link = new URL((await share(ana, { type: 'all' })).url);
-  await cutAtEachPacket(placeOf(link), (relay) =>
-    VisitorClient.enter(`http://127.0.0.1:${relay}/${link.hash}`, { transport }),
-  );
-  await endLinks(ana);
-});
+it.each(transports)(
+  "a member survives a disconnect at any packet of a visitor's session over %s",
+  async (transport) => {
+    const link = new URL((await share(ana, { type: 'all' })).url);
+    await cutAtEachPacket(placeOf(link), (relay) =>
+      VisitorClient.enter(`http://127.0.0.1:${relay}/${link.hash}`, { transport }),
+    );
+    await revokeLinks(ana);
+  },
+);
 
 it('a member survives a disconnect at any packet on the control socket', async () => {
   await cutAtEachPacket({ path: controlSocketPath(ana.dataDirectory) }, async (relay) => {

@@ -2,9 +2,9 @@ import { ChangeSet, Text } from '@codemirror/state';
 import { expect } from 'vitest';
 import type { CheckedMerge } from '../../src/merge/gate/gate.ts';
 import { mergeRuleBased } from '../../src/merge/merge-rule-based.ts';
-import type { Signer } from '../../src/merge/passages/settle-passage.ts';
+import type { ConflictSigner } from '../../src/merge/passages/settle-passage.ts';
 import { logWriter, nextStamp } from '../../src/notes/stamps/version-vector.ts';
-import type { EditName } from '../../src/notes/stamps/lines.ts';
+import type { EditRef } from '../../src/notes/stamps/lines.ts';
 import { linesOf, stampWhole, type StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../src/notes/stamps/steps.ts';
 
@@ -13,7 +13,7 @@ export type Change = string;
 
 export const log = logWriter(1);
 export const boHeading = '> **Bo · 2026-03-14 09:30**';
-export const sign: Signer = ({ editor }) => ({ name: editor, time: '2026-03-14 09:30' });
+export const sign: ConflictSigner = ({ editor }) => ({ name: editor, time: '2026-03-14 09:30' });
 let sequence = 0;
 
 export function committed(text: string): StampedNote {
@@ -21,7 +21,7 @@ export function committed(text: string): StampedNote {
 }
 
 /** Bo's edits are later than Ana's, so his version is the quoted one. */
-export function editBy(editor: string): EditName {
+export function editBy(editor: string): EditRef {
   sequence += 1;
   return { editor, sequence, atMs: (editor === 'Bo' ? 2e9 : 1e9) + sequence * 5_000 };
 }

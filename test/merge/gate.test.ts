@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { withoutRemoved } from '../../src/sync/drafts/without-removed.ts';
+import { stripRemovedWriters } from '../../src/sync/drafts/strip-removed-writers.ts';
 import { mergeChecked, type CheckedMerge } from '../../src/merge/gate/gate.ts';
 import { mergeNotes } from '../../src/merge/merge-notes.ts';
 import { nextStamp } from '../../src/notes/stamps/version-vector.ts';
@@ -88,7 +88,7 @@ it("the gate does not restore a removed laptop's line, even if it contains a wor
   const draft = edited(edited(start, 'Bo', ['Bo{> today}']), 'Ed', ['Top{>\nPay Ed}'], 'Bo');
   const ana = edited(start, 'Ana', ['{Top>Trip}'], log);
   const suspicion = { isRemoved: (editor: string) => editor === 'Ed', isEarlier: () => false };
-  const { version } = withoutRemoved(draft, ana, suspicion, () => nextStamp(draft.clock, 'Bo'))!;
+  const { version } = stripRemovedWriters(draft, ana, suspicion, () => nextStamp(draft.clock, 'Bo'))!;
   const { note } = mergeChecked(ana, version, () => stamp, sign, brokenMerger(drops('Pay')));
   expect(note.text.toString()).toBe(`Trip\n\n${quote('Bo', 'Pay Bo today')}`);
 });
@@ -127,7 +127,13 @@ it.each<[string, Change[], Change[], string]>([
 describe('if each side is missing a different copy of some words', () => {
   it.each<[string, string, Change, Change, string]>([
     ['one copy of a list item is kept', '- milk\n- tea\n- milk', '{- milk\n>}', '{\n- milk>}', 'milk'],
-    ['one copy of a sentence is kept', 'Pack up. Pay Bo.\n\nGo on. Pay Bo.', 'up.{ Pay Bo.>}', 'on.{ Pay Bo.>}', 'Pay Bo.'],
+    [
+      'one copy of a sentence is kept',
+      'Pack up. Pay Bo.\n\nGo on. Pay Bo.',
+      'up.{ Pay Bo.>}',
+      'on.{ Pay Bo.>}',
+      'Pay Bo.',
+    ],
   ])('%s', (_name, base, ana, bo, kept) => {
     const start = byEva(base);
     const { note, findings } = mergeAs('Bo', edited(start, 'Ana', [ana], log), edited(start, 'Bo', [bo]));

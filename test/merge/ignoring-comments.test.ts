@@ -4,11 +4,11 @@ import { criticMarksOf } from '../../src/markdown/note-comments.ts';
 import { ParsedNote } from '../../src/markdown/parsed-note.ts';
 import { mergeIgnoringComments } from '../../src/merge/ignoring-comments.ts';
 import { mergeNotes } from '../../src/merge/merge-notes.ts';
-import { aroundComments, separateSplices } from '../../src/markdown/review/around-comments.ts';
+import { mapAroundComments, separateSplices } from '../../src/markdown/review/around-comments.ts';
 import { nextStamp } from '../../src/notes/stamps/version-vector.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../src/notes/stamps/steps.ts';
-import { BareText } from '../../src/notes/text/bare-text.ts';
+import { CommentFreeText } from '../../src/notes/text/comment-free-text.ts';
 import { threadSplices } from '../../src/notes/text/comment-threads.ts';
 import { withoutCriticMarks } from '../../src/notes/text/critic-marks.ts';
 import type { Splice } from '../../src/notes/text/splices.ts';
@@ -126,10 +126,10 @@ function withRandomThread(random: Random, { plain, reviewed }: Twins, writer: st
 function withComments(random: Random, { plain, reviewed }: Twins, splices: readonly Splice[]): Splice[] {
   const lineAt = (position: number) => reviewed.text.line(plain.text.lineAt(position).number);
   const cut = splices.find(({ insert }) => insert === '');
-  const bare = new BareText(reviewed.text.toString());
+  const bare = new CommentFreeText(reviewed.text.toString());
   if (cut === undefined) return splices.flatMap((splice) => bare.splicesFor(splice));
   if (splices.length === 1 && random.chance(0.7))
-    return separateSplices(aroundComments(bare, headlessEditor(bare.text).update({ changes: cut })));
+    return separateSplices(mapAroundComments(bare, headlessEditor(bare.text).update({ changes: cut })));
   return splices.map(({ from, to, insert }) => ({
     from: lineAt(from).to,
     to: lineAt(to).to,

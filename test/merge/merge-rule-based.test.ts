@@ -6,7 +6,7 @@ import { mergeVersions } from '../../src/notes/stamps/merge.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { applyStep, repeatEdit } from '../../src/notes/stamps/steps.ts';
 import { linkStep } from '../../src/notes/state/link-update.ts';
-import { keepVersion, versionsAt } from '../../src/notes/text/second-version.ts';
+import { keepVersion, conflictAt } from '../../src/notes/text/second-version.ts';
 import { Random, seeds } from '../notes/support/random.ts';
 import { boHeading, changesOf, committed, editBy, edited, log, merge, mergeBothWays } from './apart.ts';
 import { sampleSize } from '../support/thorough.ts';
@@ -34,7 +34,7 @@ it('a line with no merge base becomes a conflict, and either version can be kept
   const bo = { ...edited(base, 'Bo', ['{cooks>drives}']), earlier: [] };
   const { text } = merge(edited(base, 'Ana', ['{nine>ten}'], log), bo).note;
   const kept = (['first', 'second'] as const).map((choice) =>
-    ChangeSet.of(keepVersion(versionsAt(text, text.line(3))!, choice), text.length)
+    ChangeSet.of(keepVersion(conflictAt(text, text.line(3))!, choice), text.length)
       .apply(text)
       .toString(),
   );
@@ -85,13 +85,16 @@ it('a line that is retyped after being deleted is kept', () => {
   expect(mergedText(ana, bo)).toBe('- coffee\n- milk');
 });
 
-it.each([log, 'Chen'])('a cut-and-pasted line survives if the cut had already reached %s and is replayed in a draft', (writer) => {
-  const base = committed('- milk\n- tea');
-  const [cut, edit] = [changesOf(base, '{- milk\n>}'), editBy('Bo')];
-  const arrived = applyStep(base, cut, nextStamp(base.clock, writer), edit);
-  const bo = edited(repeatEdit(base, cut, nextStamp(base.clock, 'Bo'), edit, true), 'Bo', ['tea{>\n- milk}']);
-  expect(mergedText(arrived, bo)).toBe('- tea\n- milk');
-});
+it.each([log, 'Chen'])(
+  'a cut-and-pasted line survives if the cut had already reached %s and is replayed in a draft',
+  (writer) => {
+    const base = committed('- milk\n- tea');
+    const [cut, edit] = [changesOf(base, '{- milk\n>}'), editBy('Bo')];
+    const arrived = applyStep(base, cut, nextStamp(base.clock, writer), edit);
+    const bo = edited(repeatEdit(base, cut, nextStamp(base.clock, 'Bo'), edit, true), 'Bo', ['tea{>\n- milk}']);
+    expect(mergedText(arrived, bo)).toBe('- tea\n- milk');
+  },
+);
 
 it('a line split that is both committed and replayed loses no words, even if each copy keeps the line ID on a different half', () => {
   const [base, edit] = [committed('Tent Rope'), editBy('Bo')];

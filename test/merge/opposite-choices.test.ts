@@ -1,7 +1,7 @@
 import { ChangeSet, type Text } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import { openVersionsIn } from '../../src/markdown/open-versions.ts';
-import { keepPropertyVersion } from '../../src/markdown/property-versions.ts';
+import { openConflictsIn } from '../../src/markdown/open-versions.ts';
+import { resolvePropertyConflict } from '../../src/markdown/property-versions.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../src/notes/stamps/steps.ts';
 import { nextStamp } from '../../src/notes/stamps/version-vector.ts';
@@ -21,8 +21,8 @@ const conflicts = {
 
 function chosen(text: string, editor: string, choice: VersionChoice, writer = editor): StampedNote {
   const note = committed(text);
-  const versions = [...openVersionsIn(note.text)][0]!;
-  const keep = quotedProperty(versions.heading.text) === null ? keepVersion : keepPropertyVersion;
+  const versions = [...openConflictsIn(note.text)][0]!;
+  const keep = quotedProperty(versions.heading.text) === null ? keepVersion : resolvePropertyConflict;
   return applyStep(
     note,
     ChangeSet.of(keep(versions, choice), text.length),
@@ -32,7 +32,7 @@ function chosen(text: string, editor: string, choice: VersionChoice, writer = ed
 }
 
 const versionsIn = (text: Text): string[] =>
-  [...openVersionsIn(text)]
+  [...openConflictsIn(text)]
     .flatMap(({ from, firstTo, second }) => [text.sliceString(from, firstTo), second.join('\n')])
     .sort();
 
@@ -57,18 +57,21 @@ it.each<[VersionChoice, string[], VersionChoice, string[]]>([
   ['both', [], 'first', []],
   ['first', ['ten.{> Bring tea.}'], 'second', []],
   ['first', [], 'second', ['eight.{> Bring tea.}']],
-])('neither choice is lost if Ana keeps %s and edits %j, while Bo keeps %s and edits %j', (ana, anaEdits, bo, boEdits) => {
-  const sides = [
-    edited(chosen(sentence, 'Ana', ana), 'Ana', anaEdits),
-    edited(chosen(sentence, 'Bo', bo), 'Bo', boEdits),
-  ] as const;
-  expect(
-    merge(...sides)
-      .note.text.toString()
-      .match(/ten|eight/g)
-      ?.sort(),
-  ).toEqual(['eight', 'ten']);
-});
+])(
+  'neither choice is lost if Ana keeps %s and edits %j, while Bo keeps %s and edits %j',
+  (ana, anaEdits, bo, boEdits) => {
+    const sides = [
+      edited(chosen(sentence, 'Ana', ana), 'Ana', anaEdits),
+      edited(chosen(sentence, 'Bo', bo), 'Bo', boEdits),
+    ] as const;
+    expect(
+      merge(...sides)
+        .note.text.toString()
+        .match(/ten|eight/g)
+        ?.sort(),
+    ).toEqual(['eight', 'ten']);
+  },
+);
 
 it('editing the version that both people chose is not a conflict', () => {
   const ana = edited(chosen(sentence, 'Ana', 'first'), 'Ana', ['ten{> sharp}']);

@@ -1,7 +1,7 @@
 import { ChangeSet } from '@codemirror/state';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { keepPropertyVersion, propertyVersionsAt } from '../../src/markdown/property-versions.ts';
+import { resolvePropertyConflict, propertyConflictAt } from '../../src/markdown/property-versions.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { boHeading, committed, edited, log, merge, type Change } from './apart.ts';
 import { keystrokes, typed } from './typing.ts';
@@ -66,6 +66,6 @@ it.each([
   ['both', '---\nstatus: final\nday: 1\n---\nstatus: review\nText'],
 ] as const)('a property conflict can be resolved by keeping the %s version', (choice, result) => {
   const { text } = merged('status: draft\nday: 1', ['{draft>final}'], ['{draft>review}']);
-  const splices = keepPropertyVersion(propertyVersionsAt(text, text.line(5))!, choice);
+  const splices = resolvePropertyConflict(propertyConflictAt(text, text.line(5))!, choice);
   expect(ChangeSet.of(splices, text.length).apply(text).toString()).toBe(result);
 });

@@ -4,13 +4,13 @@ import { commonText } from '../../src/merge/common-text.ts';
 import { clockAfter, nextStamp } from '../../src/notes/stamps/version-vector.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { applyStep, repeatEdit } from '../../src/notes/stamps/steps.ts';
-import { keepVersion, versionsAt } from '../../src/notes/text/second-version.ts';
+import { keepVersion, conflictAt } from '../../src/notes/text/second-version.ts';
 import { boHeading, changesOf, committed, editBy, edited, log, merge } from './apart.ts';
-import { keystrokes, shown, typed, type Action } from './typing.ts';
+import { keystrokes, formatConflicts, typed, type Action } from './typing.ts';
 
 const writers = [log, 'Ana'];
 const merged = (a: StampedNote, b: StampedNote): StampedNote => merge(a, b).note;
-const sortedLines = (note: StampedNote): string[] => shown(note).split('\n').sort();
+const sortedLines = (note: StampedNote): string[] => formatConflicts(note).split('\n').sort();
 
 describe('merging while words are half-typed gives the same result as merging once at the end', () => {
   // prettier-ignore
@@ -37,7 +37,8 @@ describe('merging while words are half-typed gives the same result as merging on
         const states = keystrokes(committed(base), 'Ana', first, writer);
         const [last, bo] = [states.at(-1)!, typed(committed(base), 'Bo', second)];
         const calm = sortedLines(merged(last, bo));
-        for (const half of states) expect(sortedLines(merged(last, merged(half, bo))), shown(half)).toEqual(calm);
+        for (const half of states)
+          expect(sortedLines(merged(last, merged(half, bo))), formatConflicts(half)).toEqual(calm);
         expect(sortedLines(states.reduce((draft, state) => merged(state, draft), bo))).toEqual(calm);
       }
   });
@@ -46,7 +47,7 @@ describe('merging while words are half-typed gives the same result as merging on
     const base = committed('Chen writes it. We meet on Monday.');
     const states = keystrokes(base, 'Ana', ['Chen {>or Dee }'], log);
     const early = merged(states[3]!, typed(base, 'Bo', ['{Monday>Friday}']));
-    expect(shown(merged(states.at(-1)!, typed(early, 'Bo', ['{meet>print}'])))).toBe(
+    expect(formatConflicts(merged(states.at(-1)!, typed(early, 'Bo', ['{meet>print}'])))).toBe(
       'Chen or Dee writes it. We print on Friday.',
     );
   });
@@ -55,7 +56,7 @@ describe('merging while words are half-typed gives the same result as merging on
     const base = committed('Meet on Monday');
     const states = keystrokes(base, 'Ana', ['{Monday>Thursday}'], log);
     const early = merged(states.at(-2)!, typed(base, 'Bo', ['{Monday>Friday}']));
-    expect(shown(merged(states.at(-1)!, choose(early, 2, 'first')))).toBe('Meet on Thursday');
+    expect(formatConflicts(merged(states.at(-1)!, choose(early, 2, 'first')))).toBe('Meet on Thursday');
   });
 });
 
@@ -63,7 +64,14 @@ describe('a word that is half-typed when the connection drops ends up intact, ex
   it.each([
     ['alone', 'Bring the mi', 'mi{>l}', 'mil{>k}', [], 'Bring the milk'],
     ['with another change in the line', 'Bring the mi', 'mi{>l}', 'mil{>k}', ['{Bring>Buy}'], 'Buy the milk'],
-    ['with words added after it', 'Bring tea', 'tea{> and mi}', 'mi{>lk}', ['mi{> please}'], 'Bring tea and milk please'],
+    [
+      'with words added after it',
+      'Bring tea',
+      'tea{> and mi}',
+      'mi{>lk}',
+      ['mi{> please}'],
+      'Bring tea and milk please',
+    ],
     ['in an empty item', '- ', '- {>e}', 'e{>gg}', ['{->*}'], '* egg'],
     ['in a new line', 'Top', 'Top{>\nmi}', 'mi{>lk}', ['{>oat }mi'], 'Top\noat milk'],
   ])('%s', (_name, text, sent, rest, ofAna, result) => {
@@ -76,14 +84,14 @@ describe('a word that is half-typed when the connection drops ends up intact, ex
         ...editBy('Bo'),
         atMs: edit.atMs + 150,
       });
-      expect(shown(merged(typed(arrived, 'Ana', ofAna, writer), bo))).toBe(result);
+      expect(formatConflicts(merged(typed(arrived, 'Ana', ofAna, writer), bo))).toBe(result);
     }
   });
 
   it("even if a neighbour received a draft's first keystrokes", () => {
     const states = keystrokes(committed('Go. Bring tea'), 'Bo', ['tea{> and milk}']);
     for (const writer of writers)
-      expect(shown(merged(typed(states.at(-3)!, 'Ana', ['{Go>Run}'], writer), states.at(-1)!))).toBe(
+      expect(formatConflicts(merged(typed(states.at(-3)!, 'Ana', ['{Go>Run}'], writer), states.at(-1)!))).toBe(
         'Run. Bring tea and milk',
       );
   });
@@ -91,7 +99,7 @@ describe('a word that is half-typed when the connection drops ends up intact, ex
   it('but a separately typed word by the same author is not mistaken for a half-typed one', () => {
     const base = committed('- ');
     const [short, long] = [typed(base, 'Bo', ['- {>egg}'], log), typed(base, 'Bo', ['- {>eggplant}'])];
-    expect(shown(merged(short, long))).toBe('- egg\n- eggplant');
+    expect(formatConflicts(merged(short, long))).toBe('- egg\n- eggplant');
   });
 });
 
@@ -101,31 +109,35 @@ describe.each(writers)('conflict versions are never nested (edits ordered by %s)
   const withThird = (change: string): StampedNote => merged(two, typed(base, 'Ana', [change], writer));
 
   it('a third version is added as a second quote', () => {
-    expect(shown(withThird('{nine>noon}'))).toBe('Top\nWe meet at eight. ‖ We meet at noon. ‖ We meet at ten.\nEnd');
+    expect(formatConflicts(withThird('{nine>noon}'))).toBe(
+      'Top\nWe meet at eight. ‖ We meet at noon. ‖ We meet at ten.\nEnd',
+    );
   });
 
   it.each(['eight', 'ten'])('a third person who also chose %s adds no version', (time) => {
-    expect(shown(withThird(`{nine>${time}}`))).toBe(shown(two));
+    expect(formatConflicts(withThird(`{nine>${time}}`))).toBe(formatConflicts(two));
   });
 
   it('a compatible change is applied to every version', () => {
-    expect(shown(withThird('{We>All}'))).toBe('Top\nAll meet at eight. ‖ All meet at ten.\nEnd');
+    expect(formatConflicts(withThird('{We>All}'))).toBe('Top\nAll meet at eight. ‖ All meet at ten.\nEnd');
   });
 
   it('a new line does not come between the versions', () => {
-    expect(shown(withThird('nine.{>\n- Be early}'))).toBe(shown(two).replace('End', '- Be early\nEnd'));
+    expect(formatConflicts(withThird('nine.{>\n- Be early}'))).toBe(
+      formatConflicts(two).replace('End', '- Be early\nEnd'),
+    );
   });
 
   it('conflicting changes to a quoted version produce two separate quotes', () => {
     const note = merged(typed(two, 'Ana', ['{eight>six}'], writer), typed(two, 'Bo', ['{eight>seven}']));
-    expect(shown(note)).toBe('Top\nWe meet at seven. ‖ We meet at six. ‖ We meet at ten.\nEnd');
+    expect(formatConflicts(note)).toBe('Top\nWe meet at seven. ‖ We meet at six. ‖ We meet at ten.\nEnd');
   });
 
   it('resolving the last quote against the first version leaves the other quote alone', () => {
     const three = withThird('{nine>noon}');
     const [first, middle, last] = three.text.toString().match(/We meet.*/g)!;
     const pair = (a: string): string => [a, middle].sort().join(' ‖ ');
-    expect((['first', 'second', 'both'] as const).map((choice) => shown(choose(three, 6, choice)))).toEqual([
+    expect((['first', 'second', 'both'] as const).map((choice) => formatConflicts(choose(three, 6, choice)))).toEqual([
       `Top\n${pair(first)}\nEnd`,
       `Top\n${pair(last!)}\nEnd`,
       `Top\n${first}\n${pair(last!)}\nEnd`,
@@ -178,25 +190,29 @@ describe('a merge that another partition also performed is not a new change', ()
     }
   });
 
-  it.each(['first', 'second', 'both'] as const)('a three-version conflict stays resolved after someone chooses %s', (choice) => {
-    const [ana, bo, chen] = ['ten', 'eight', 'noon'].map((time) => typed(base, time, [`{nine>${time}}`]));
-    const inRoom = (room: string): StampedNote => merge(merge(ana!, bo!, room).note, chen!, room).note;
-    const settled = choose(inRoom('Room1'), 3, choice);
-    for (const here of [settled, inLog(settled)]) expect(shown(merged(here, inRoom('Room2')))).toBe(shown(settled));
-  });
+  it.each(['first', 'second', 'both'] as const)(
+    'a three-version conflict stays resolved after someone chooses %s',
+    (choice) => {
+      const [ana, bo, chen] = ['ten', 'eight', 'noon'].map((time) => typed(base, time, [`{nine>${time}}`]));
+      const inRoom = (room: string): StampedNote => merge(merge(ana!, bo!, room).note, chen!, room).note;
+      const settled = choose(inRoom('Room1'), 3, choice);
+      for (const here of [settled, inLog(settled)])
+        expect(formatConflicts(merged(here, inRoom('Room2')))).toBe(formatConflicts(settled));
+    },
+  );
 
   it('even if the other partition merged a new edit on the next line, and deleted a line', () => {
     const [ana, bo] = [typed(base, 'Ana', ['{nine>ten}', '[{ >x}]']), typed(base, 'Bo', ['{nine>eight}'])];
     const settled = inLog(choose(merge(ana, bo, 'Room1').note, 3, 'first'));
     const second = merge(ana, typed(bo, 'Dee', ['Pay{> now}', '{- tea\n>}']), 'Room2').note;
-    expect(shown(merged(settled, second))).toBe('Top\nWe meet at ten. The tent is red.\n- [x] Pay now\nEnd');
+    expect(formatConflicts(merged(settled, second))).toBe('Top\nWe meet at ten. The tent is red.\n- [x] Pay now\nEnd');
   });
 
   it('but a later edit to the merged text is a new change', () => {
     const [ana, bo] = [typed(base, 'Ana', ['{nine>ten}']), typed(base, 'Bo', ['{red>blue}'])];
     const deleted = inLog(replaceAll(merge(ana, bo, 'Room1').note, ''));
     const changed = typed(merge(ana, bo, 'Room2').note, 'Dee', ['{tent>boat}']);
-    expect(shown(merged(deleted, changed))).toContain('We meet at ten. The boat is blue.');
+    expect(formatConflicts(merged(deleted, changed))).toContain('We meet at ten. The boat is blue.');
   });
 });
 
@@ -216,9 +232,9 @@ describe('after two laptops have merged the same changes', () => {
     const there = merge(split, changed, 'Bo').note;
 
     const { note, findings } = merge(here, there);
-    expect(shown(note)).toMatch(/big tent and leave\.\s+Hurry/);
+    expect(formatConflicts(note)).toMatch(/big tent and leave\.\s+Hurry/);
     expect(findings).not.toEqual([]);
-    expect(shown(merge(note, edited(here, 'Ana', ['{Trip>Tour}']), 'Chen').note)).toContain('Hurry');
+    expect(formatConflicts(merge(note, edited(here, 'Ana', ['{Trip>Tour}']), 'Chen').note)).toContain('Hurry');
   });
 
   it('a quote stays whole and does not nest if a copy of its first version is quoted elsewhere', () => {
@@ -255,7 +271,7 @@ describe('after two laptops have merged the same changes', () => {
 
 function choose(note: StampedNote, headingLine: number, choice: 'first' | 'second' | 'both'): StampedNote {
   const { text, clock } = note;
-  const changes = ChangeSet.of(keepVersion(versionsAt(text, text.line(headingLine))!, choice), text.length);
+  const changes = ChangeSet.of(keepVersion(conflictAt(text, text.line(headingLine))!, choice), text.length);
   return applyStep(note, changes, nextStamp(clock, 'Bo'), editBy('Bo'));
 }
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { mergeNotes } from '../../src/merge/merge-notes.ts';
 import { committed, sign } from './apart.ts';
-import { shown, stories, typed } from './typing.ts';
+import { formatConflicts, stories, typed } from './typing.ts';
 
 // prettier-ignore
 stories('new lines do not come between the parts of a split line', [
@@ -35,7 +35,7 @@ it('a new row stays in its table if the words of a cell move below it', () => {
   const ana = typed(base, 'Ana', ['{ Everyone pays in cash.>}', 'Booked. |{>\n\nEveryone pays in cash.}']);
   const bo = typed(base, 'Bo', ['cash. |{>\n| hut | Open. |}']);
 
-  const merged = shown(mergeNotes(ana, bo, context).note);
+  const merged = formatConflicts(mergeNotes(ana, bo, context).note);
   expect(merged).toBe(`${head}| bus | Booked. |\n| hut | Open. |\n\nEveryone pays in cash.\n\nEnd`);
 });
 
@@ -44,7 +44,7 @@ it('two people who continue typing inside the first words of adjacent lines keep
   const ana = typed(base, 'Ana', ['T{>ents.\nChen brings the big one and a map.\nAlso }Our']);
   const bo = typed(base, 'Bo', ['neve{>r swim.\nAsk first.\nOh, }Food']);
 
-  expect(shown(mergeNotes(ana, bo, context).note).split('\n')).toEqual([
+  expect(formatConflicts(mergeNotes(ana, bo, context).note).split('\n')).toEqual([
     'Tents.',
     'Chen brings the big one and a map.',
     'Also Our camp is by a lake.',

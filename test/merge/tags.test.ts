@@ -6,9 +6,9 @@ import { nextStamp } from '../../src/notes/stamps/version-vector.ts';
 import { mechanicalSequence } from '../../src/notes/stamps/lines.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../src/notes/stamps/steps.ts';
-import { finish } from '../../src/notes/text/finish.ts';
+import { runToCompletion } from '../../src/notes/text/run-to-completion.ts';
 import { committed, editBy, log, merge } from './apart.ts';
-import { noticeOf, paste, shown, stories, typed, type Action, type Notice } from './typing.ts';
+import { noticeOf, paste, formatConflicts, stories, typed, type Action, type Notice } from './typing.ts';
 
 const rename = (tag: string, to: string): TagEdit => ({ type: 'rename', tag, to });
 const remove = (tag: string): TagEdit => ({ type: 'remove', tag });
@@ -18,7 +18,7 @@ function after(base: string, editor: string, actions: readonly (Action | TagEdit
   return actions.reduce((note, action) => {
     if (typeof action === 'string' || 'paste' in action) return typed(note, editor, [action], writer);
     const edit = { ...editBy(editor), sequence: mechanicalSequence };
-    return finish(planTagEdit(note.text, action))!.steps.reduce(
+    return runToCompletion(planTagEdit(note.text, action))!.steps.reduce(
       (each, splices) => applyStep(each, ChangeSet.of(splices, each.text.length), nextStamp(each.clock, writer), edit),
       note,
     );
@@ -81,13 +81,15 @@ describe('renaming or removing a tag neither revives nor duplicates text', () =>
   it.each(list.map((each) => [each[0], each] as const))('%s', (_name, [, base, ana, bo, result, notice = 'silent']) => {
     for (const [anasWriter, bosWriter] of writers) {
       const merged = merge(after(base, 'Ana', ana, anasWriter), after(base, 'Bo', bo, bosWriter));
-      expect([shown(merged.note), noticeOf(merged)]).toEqual([result, notice]);
+      expect([formatConflicts(merged.note), noticeOf(merged)]).toEqual([result, notice]);
     }
   });
 
   it('an edited line still wins over a deletion after an earlier merge renamed its tag', () => {
     const both = merge(after(ideas, 'Ana', [toOffice], 'Ana'), after(ideas, 'Bo', ['{an>my}'], 'Bo')).note;
-    expect(shown(merge(both, after(ideas, 'Chen', [dropIdea], log), 'Chen').note)).toContain('- my idea #office');
+    expect(formatConflicts(merge(both, after(ideas, 'Chen', [dropIdea], log), 'Chen').note)).toContain(
+      '- my idea #office',
+    );
   });
 });
 
@@ -136,7 +138,7 @@ describe.each([
     for (const [anasWriter, bosWriter] of writers) {
       const [first, second] = [after(base, 'Ana', ana, anasWriter), after(base, 'Bo', bo, bosWriter)];
       const { note } = merge(first, second);
-      expect(tagsOf(note), [anasWriter, bosWriter, shown(note)].join('\n')).toMatch(tags);
+      expect(tagsOf(note), [anasWriter, bosWriter, formatConflicts(note)].join('\n')).toMatch(tags);
     }
   });
 

@@ -5,7 +5,7 @@ import type { CheckedMerge } from '../../src/merge/gate/gate.ts';
 import { nextStamp } from '../../src/notes/stamps/version-vector.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../src/notes/stamps/steps.ts';
-import { isVersionHeading } from '../../src/notes/text/second-version.ts';
+import { isConflictHeading } from '../../src/notes/text/second-version.ts';
 import { changesOf, committed, log, merge, type Change } from './apart.ts';
 
 /**
@@ -60,8 +60,8 @@ export function noticeOf({ findings }: CheckedMerge): Notice {
 }
 
 /** Formats a line and its conflict quotes as `a ‖ b`, sorted alphabetically because their order is unspecified. */
-export function shown({ text }: StampedNote): string {
-  const lines = text.toJSON().map((line) => (isVersionHeading(line) ? '‖' : line));
+export function formatConflicts({ text }: StampedNote): string {
+  const lines = text.toJSON().map((line) => (isConflictHeading(line) ? '‖' : line));
   return lines.join('\n').replace(/^.*(?:\n‖\n> .*\n)+/gm, (all) =>
     all
       .slice(0, -1)
@@ -99,7 +99,7 @@ export function stories(topic: string, list: readonly Story[], lost = ''): void 
           for (const writer of [log, 'Ana', 'Zoe']) {
             const [ana, bo] = [typed(committed(base), 'Ana', first, writer), typed(committed(base), 'Bo', second)];
             const merged = merge(ana, bo, 'merger', lost);
-            const text = shown(merged.note);
+            const text = formatConflicts(merged.note);
             const expected = [results].flat();
             expect([text, noticeOf(merged)]).toEqual([expected.includes(text) ? text : expected[0], notice]);
           }

@@ -12,7 +12,7 @@ import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { applyStep, repeatEdit } from '../../src/notes/stamps/steps.ts';
 import { changesOf, committed, editBy, log, merge, sign, type Change } from './apart.ts';
 import { brokenMerger } from './broken-merger.ts';
-import { shown, typed } from './typing.ts';
+import { formatConflicts, typed } from './typing.ts';
 
 const stampOfMerge = () => ({ writer: 'merger', step: 1 });
 
@@ -32,7 +32,7 @@ describe('an unacknowledged edit by Bo', () => {
     const bo = repeatEdit(base, changes, nextStamp(base.clock, 'Bo'), edit, true);
     // `mergeNotes` would merge such short stories by position, without the rules.
     const rules = ruleBasedMerger(sign, () => false, hasArrived ? [edit] : []);
-    return shown(mergeChecked(typed(inLog, 'Ana', [ofAna], log), bo, stampOfMerge, sign, rules).note);
+    return formatConflicts(mergeChecked(typed(inLog, 'Ana', [ofAna], log), bo, stampOfMerge, sign, rules).note);
   }
 
   it.each([
@@ -57,7 +57,7 @@ describe('an unacknowledged edit by Bo', () => {
 
     const merger = positionMerger(ana, bo, [edit]);
     expect(merger).not.toBeNull();
-    expect(shown(mergeChecked(ana, bo, stampOfMerge, sign, merger!).note)).toBe('Buy tea and milk.');
+    expect(formatConflicts(mergeChecked(ana, bo, stampOfMerge, sign, merger!).note)).toBe('Buy tea and milk.');
   });
 });
 
@@ -67,7 +67,7 @@ it('a suggestion is applied once if both sides accept it and keep typing', () =>
   const base = committed(suggested);
   const ana = rewritten(base, 'Ana', 'We meet at nine sharp today in the hall.', log);
   const bo = rewritten(base, 'Bo', 'We meet at nine o’clock sharp in the hall.');
-  expect(shown(merge(ana, bo).note)).toBe('We meet at nine o’clock sharp today in the hall.');
+  expect(formatConflicts(merge(ana, bo).note)).toBe('We meet at nine o’clock sharp today in the hall.');
 });
 
 describe('a suggestion by Bo that reached the log without being acknowledged', () => {
@@ -77,7 +77,7 @@ describe('a suggestion by Bo that reached the log without being acknowledged', (
     const [changes, edit] = [rewriting(base, suggested), editBy('Bo')];
     const inLog = applyStep(base, changes, nextStamp(base.clock, log), edit);
     const draft = repeatEdit(base, changes, nextStamp(base.clock, 'Bo'), edit, true);
-    return shown(merge(rewritten(inLog, 'Ana', ofAna, log), rewritten(draft, 'Bo', ofBo)).note);
+    return formatConflicts(merge(rewritten(inLog, 'Ana', ofAna, log), rewritten(draft, 'Bo', ofBo)).note);
   }
 
   it('does not reappear after he withdraws it while Ana edits the same line', () => {
@@ -97,12 +97,12 @@ describe('a suggestion that Ana accepts and Bo rejects', () => {
 
   it.each([', or leave a note', ', not Bo'])('is applied even if Bo adds %j', (words) => {
     const { note } = merge(ana, rewritten(base, 'Bo', `It is safe. Call me${words}.`));
-    expect(shown(note)).toBe(`It is not safe. Call me${words}.`);
+    expect(formatConflicts(note)).toBe(`It is not safe. Call me${words}.`);
   });
 
   it('is kept by the gate if a rule drops it', () => {
     const merger = brokenMerger((lines) => lines.map((line) => ({ ...line, text: line.text.replace(' not', '') })));
     const { note } = mergeChecked(ana, rewritten(base, 'Bo', 'It is safe. Call Bo.'), stampOfMerge, sign, merger);
-    expect(shown(note)).toContain('is not safe');
+    expect(formatConflicts(note)).toContain('is not safe');
   });
 });

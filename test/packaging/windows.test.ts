@@ -9,7 +9,7 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { commandBundle, Shell } from '../cli/support/shell.ts';
 import { everyoneVotes, joinAt, Laptops, type MemberProcess } from '../member/support/harness.ts';
-import { appendText, notesOf, patiently, readText, writeNote } from '../member/support/notes.ts';
+import { appendText, notesOf, longTimeout, readText, writeNote } from '../member/support/notes.ts';
 import { step, story } from '../support/story.ts';
 import { wineEnvironment } from './support/windows-node.ts';
 
@@ -158,10 +158,10 @@ it('the CLI manages group membership on Windows', story, async ({ onTestFinished
 
   await step('joins a group with an invite', async () => {
     await writeNote(ana, 'Early', 'before the loss');
-    const { link } = await ana.call('createInvite', patiently);
+    const { link } = await ana.call('createInvite', longTimeout);
     expect(await raftpad('join', link)).toContain('Shelf is in the group “Field team”');
     await everyoneVotes([ana, shelf]);
-    await shelf.call('notes.list', { linearizable: true, ...patiently });
+    await shelf.call('notes.list', { linearizable: true, ...longTimeout });
     backup = (await raftpad('backup', files)).trim();
   });
   await step('rejoins after another laptop recovers the group', async () => {

@@ -144,7 +144,10 @@ describe('An invalid message is ignored and reported, without throwing', () => {
     ['a term that is not a safe integer', { ...voteRequest(2 ** 53, 1, 1) }],
     ['a fractional index', appendRequest({ term: 2, previous: [0.5, 1] })],
     ['entries with a gap', appendRequest({ term: 2, previous: [1, 1], entries: [entry(3, 1)] })],
-    ['entries with decreasing terms', appendRequest({ term: 2, previous: [1, 1], entries: [entry(2, 2), entry(3, 1)] })],
+    [
+      'entries with decreasing terms',
+      appendRequest({ term: 2, previous: [1, 1], entries: [entry(2, 2), entry(3, 1)] }),
+    ],
     ['an entry from a future term', appendRequest({ term: 2, previous: [1, 1], entries: [entry(2, 3)] })],
     ['a conflict with a committed entry', appendRequest({ term: 2, previous: [1, 1], entries: [entry(2, 2)] })],
     ['a committed index with a different term', appendRequest({ term: 2, previous: [2, 2] })],

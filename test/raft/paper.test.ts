@@ -171,19 +171,22 @@ describe('§5.2 Leader election', () => {
     expect(member.status).toMatchObject({ role: 'follower', term, leader: B });
   });
 
-  it.each(['follower', 'candidate'])("a %s's election timeout is randomised between one and two times the base timeout", (role) => {
-    const waits = Array.from({ length: 400 }, (_, seed) => {
-      const member = new TestMember({ random: seededRandom(seed) });
-      if (role === 'candidate') member.campaign();
-      else member.receive(B, appendRequest({ term: 1, previous: [1, 1] }));
-      return member.wakeAt! - member.now;
-    });
-    expect(Math.min(...waits)).toBeGreaterThanOrEqual(electionTimeoutMs);
-    expect(Math.max(...waits)).toBeLessThan(2 * electionTimeoutMs);
-    const quarters = [0, 0, 0, 0];
-    for (const wait of waits) quarters[Math.floor((wait / electionTimeoutMs - 1) * 4)]! += 1;
-    for (const count of quarters) expect(count).toBeGreaterThan(50);
-  });
+  it.each(['follower', 'candidate'])(
+    "a %s's election timeout is randomised between one and two times the base timeout",
+    (role) => {
+      const waits = Array.from({ length: 400 }, (_, seed) => {
+        const member = new TestMember({ random: seededRandom(seed) });
+        if (role === 'candidate') member.campaign();
+        else member.receive(B, appendRequest({ term: 1, previous: [1, 1] }));
+        return member.wakeAt! - member.now;
+      });
+      expect(Math.min(...waits)).toBeGreaterThanOrEqual(electionTimeoutMs);
+      expect(Math.max(...waits)).toBeLessThan(2 * electionTimeoutMs);
+      const quarters = [0, 0, 0, 0];
+      for (const wait of waits) quarters[Math.floor((wait / electionTimeoutMs - 1) * 4)]! += 1;
+      for (const count of quarters) expect(count).toBeGreaterThan(50);
+    },
+  );
 
   it.each(['followers', 'candidates'])('%s rarely time out simultaneously', (role) => {
     let conflicts = 0;
@@ -285,21 +288,24 @@ describe('§5.3 Log replication', () => {
     { previous: [2, 4], rejected: 2, hint: [2, 2] },
     { previous: [3, 3], rejected: 3, hint: [2, 2] },
     { previous: [9, 1], rejected: 9, hint: [1, 1] },
-  ] as const)('a follower with log terms [1, 2] runs the consistency check on an append whose previous entry is $previous', (expected) => {
-    const member = new TestMember({ log: [1, 2], commitIndex: 1 });
-    member.receive(B, appendRequest({ term: 4, previous: expected.previous, round: 8 }));
-    expect(member.sent(B)).toMatchObject([
-      'accepted' in expected
-        ? { type: 'append-accepted', matchIndex: expected.accepted, round: 8 }
-        : {
-            type: 'append-rejected',
-            rejectedIndex: expected.rejected,
-            conflictIndex: expected.hint[0],
-            conflictTerm: expected.hint[1],
-            round: 8,
-          },
-    ]);
-  });
+  ] as const)(
+    'a follower with log terms [1, 2] runs the consistency check on an append whose previous entry is $previous',
+    (expected) => {
+      const member = new TestMember({ log: [1, 2], commitIndex: 1 });
+      member.receive(B, appendRequest({ term: 4, previous: expected.previous, round: 8 }));
+      expect(member.sent(B)).toMatchObject([
+        'accepted' in expected
+          ? { type: 'append-accepted', matchIndex: expected.accepted, round: 8 }
+          : {
+              type: 'append-rejected',
+              rejectedIndex: expected.rejected,
+              conflictIndex: expected.hint[0],
+              conflictTerm: expected.hint[1],
+              round: 8,
+            },
+      ]);
+    },
+  );
 
   it.each([
     { previous: [3, 2], entries: [entry(4, 3)], result: [1, 1, 2, 3], written: [4] },
@@ -363,11 +369,14 @@ describe('§5.4 Safety', () => {
     { log: [2], last: [1, 1], granted: false },
     { log: [2], last: [2, 1], granted: false },
     { log: [1, 2], last: [3, 1], granted: false },
-  ] as const)('a voter with log terms $log replies granted=$granted to a candidate whose last entry is $last', ({ log, last, granted }) => {
-    const member = new TestMember({ log });
-    member.receive(B, voteRequest(5, last[0], last[1]));
-    expect(member.sent(B)).toMatchObject([{ type: 'vote-response', term: 5, granted }]);
-  });
+  ] as const)(
+    'a voter with log terms $log replies granted=$granted to a candidate whose last entry is $last',
+    ({ log, last, granted }) => {
+      const member = new TestMember({ log });
+      member.receive(B, voteRequest(5, last[0], last[1]));
+      expect(member.sent(B)).toMatchObject([{ type: 'vote-response', term: 5, granted }]);
+    },
+  );
 
   it.each([
     { matchIndex: 1, committed: 0 },

@@ -99,7 +99,12 @@ describe('A leadership transfer', () => {
     ['a learner', { learners: [D] }, D, { type: 'refused', reason: 'not-a-voter' }],
     ['a stranger', {}, D, { type: 'refused', reason: 'not-a-voter' }],
     ['the leader itself', {}, A, { type: 'already' }],
-    ['an unspecified target in a single-voter cluster', { voters: [A] }, null, { type: 'refused', reason: 'no-voter-present' }],
+    [
+      'an unspecified target in a single-voter cluster',
+      { voters: [A] },
+      null,
+      { type: 'refused', reason: 'no-voter-present' },
+    ],
   ] as const)('to %s does not start', (_, options, to, outcome) => {
     const leader = TestMember.settledLeader(options);
     leader.transfer(to);

@@ -2,15 +2,15 @@ import { Text } from '@codemirror/state';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ParsedNote } from '../../src/markdown/parsed-note.ts';
-import { ShownText } from '../../src/markdown/shown-text.ts';
+import { VisibleText } from '../../src/markdown/visible-text.ts';
 import { fold } from '../../src/notes/text/fold.ts';
-import { queryWithOperators } from '../../src/search/query.ts';
+import { parseQuery } from '../../src/search/query.ts';
 import { SearchCache } from '../../src/search/search-cache.ts';
-import { sieveParts, WordSieve } from '../../src/search/word-sieve.ts';
+import { prefilterTerms, WordPrefilter } from '../../src/search/word-prefilter.ts';
 import { searchNotes } from '../../src/search/search-notes.ts';
 import { SearchedText } from '../../src/search/searched-text.ts';
 import { excerptAround, searchWords, wordRanges } from '../../src/search/words.ts';
-import { finish } from '../../src/notes/text/finish.ts';
+import { runToCompletion } from '../../src/notes/text/run-to-completion.ts';
 import { randomLine } from '../markdown/support/random-notes.ts';
 
 const filler = 'Nothing of interest here. '.repeat(20);
@@ -22,7 +22,7 @@ function search(query: string, notes: Readonly<Record<string, string>>, limit = 
     title,
     text: Text.of(text.split('\n')),
   }));
-  const found = finish(searchNotes(searchable, queryWithOperators(query), limit, new SearchCache(1_000_000)));
+  const found = runToCompletion(searchNotes(searchable, parseQuery(query), limit, new SearchCache(1_000_000)));
   return found.map(({ title, text, match }) =>
     match === null ? title : `${title}: ${text.sliceString(...match.place)}`,
   );
@@ -107,16 +107,16 @@ it.each([
   ['"tag:a is:task" “-b”', { tags: [], hasOpenTask: null, excludedWords: [], words: ['tag:a is:task', '-b'] }],
   ['e-mail --force - -> 5" is:good', { excludedWords: [], words: ['e-mail', '--force', '-', '->', '5"', 'is:good'] }],
 ])('the query %s means %j', (text, meaning) => {
-  expect(queryWithOperators(text)).toMatchObject(meaning);
+  expect(parseQuery(text)).toMatchObject(meaning);
 });
 
 it('the search prefilter accepts every visible word, even one with markup inside it', () => {
   fc.assert(
     fc.property(randomLine, ({ source }) => {
       const text = `${source.replaceAll(' ', '')}\n\n[site]: /a\n[picture]: /b\n[^1]: c`;
-      const shown = fold(new ShownText(ParsedNote.of(text)).text);
-      const sieve = new WordSieve(fold(text));
-      expect(sieveParts([shown]).filter((word) => !sieve.mayContain([word]))).toEqual([]);
+      const shown = fold(new VisibleText(ParsedNote.of(text)).text);
+      const sieve = new WordPrefilter(fold(text));
+      expect(prefilterTerms([shown]).filter((word) => !sieve.mayContain([word]))).toEqual([]);
     }),
     { numRuns: 200 },
   );
@@ -125,11 +125,11 @@ it('the search prefilter accepts every visible word, even one with markup inside
 it('the plain-text fast path finds everything that the parser does', () => {
   fc.assert(
     fc.property(randomLine, ({ source }) => {
-      const shown = fold(new ShownText(ParsedNote.of(source)).text)
+      const shown = fold(new VisibleText(ParsedNote.of(source)).text)
         .split(/\s+/)
         .join(' ')
         .trim();
-      const searched = finish(SearchedText.of(Text.of(source.split('\n'))));
+      const searched = runToCompletion(SearchedText.of(Text.of(source.split('\n'))));
       expect(searched.find([shown])).not.toBeNull();
     }),
     { numRuns: 200 },

@@ -1,6 +1,6 @@
 import { Raft, limits, recoverFromLostMajority } from '../../src/raft/raft.ts';
 import { Random } from '../../src/simulation/shared/random.ts';
-import { calmSettings } from '../../src/simulation/shared/settings.ts';
+import { faultFreeSettings } from '../../src/simulation/shared/settings.ts';
 import { Trace } from '../../src/simulation/shared/trace.ts';
 import { World } from './world.ts';
 import type { TimedAction } from '../../src/simulation/faults/actions.ts';
@@ -16,7 +16,7 @@ const actions: readonly TimedAction[] = [
 export function runExample(seed: number): { readonly trace: string; readonly commitIndexes: readonly number[] } {
   const trace = new Trace();
   const core = { Raft, limits, recoverFromLostMajority };
-  const world = new World({ core, settings: calmSettings, random: new Random(seed), trace });
+  const world = new World({ core, settings: faultFreeSettings, random: new Random(seed), trace });
   world.start();
   world.run(actions, { untilMs: 8000 });
   world.cluster.checkHistories();

@@ -1,7 +1,7 @@
 /** `npm run mutate`: plants one bug at a time, and runs seeds until it is found: by the simulation in the core, or by the swarm elsewhere. */
 import { allMutations } from '../../src/simulation/mutations/all.ts';
 import { parseCount, readCommandLine } from '../fuzz/command-line.ts';
-import { huntInMember, type Catch } from '../virtual/swarm/mutations/hunt.ts';
+import { detectMemberMutation, type MutationDetection } from '../virtual/swarm/mutations/hunt.ts';
 import { memberMutations, type MemberMutation } from '../virtual/swarm/mutations/member-mutations.ts';
 import { mutatedCore } from './mutated-core.ts';
 import { runSeeds } from './pool.ts';
@@ -35,7 +35,7 @@ async function work(): Promise<void> {
 
 async function test(mutation: Mutation | MemberMutation): Promise<void> {
   const startedMs = performance.now();
-  const failure = await ('foundBy' in mutation ? huntInMember(mutation, from, last) : huntInCore(mutation));
+  const failure = await ('foundBy' in mutation ? detectMemberMutation(mutation, from, last) : huntInCore(mutation));
   const seconds = `${((performance.now() - startedMs) / 1000).toFixed(1)} s`;
   if (failure !== undefined) foundCount += 1;
   const seeds = failure === undefined ? `> ${count}` : String(failure.seed - from + 1);
@@ -43,7 +43,7 @@ async function test(mutation: Mutation | MemberMutation): Promise<void> {
   process.stdout.write(`${seeds.padStart(7)} ${seconds.padStart(10)}  ${invariant.padEnd(27)}  ${mutation.name}\n`);
 }
 
-async function huntInCore(mutation: Mutation): Promise<Catch | undefined> {
+async function huntInCore(mutation: Mutation): Promise<MutationDetection | undefined> {
   await using core = await mutatedCore(mutation);
   const { failures } = await runSeeds({
     from,

@@ -11,7 +11,7 @@ export const pathWithSystemPrograms = `${process.env['PATH'] ?? ''}:/usr/sbin:/s
  *
  * @throws on systems other than Linux, and if this account may not create namespaces
  */
-export function inOwnNetwork(command: readonly string[]): string[] {
+export function inNetworkNamespace(command: readonly string[]): string[] {
   // Multicast between the processes needs a route, and loopback is the only interface.
   const setUp = 'ip link set lo up && ip link set lo multicast on && ip route add 224.0.0.0/4 dev lo';
   const script = `PATH="${pathWithSystemPrograms}"; ${setUp} && exec "$@"`;
@@ -19,7 +19,7 @@ export function inOwnNetwork(command: readonly string[]): string[] {
 }
 
 /** Throws if this process can reach a real network, where tests could disrupt the machine. */
-export function requireOwnNetwork(): void {
+export function requireIsolatedNetwork(): void {
   const others = Object.keys(networkInterfaces()).filter((name) => name !== 'lo');
   if (others.length === 0) return;
   throw new Error(

@@ -3,13 +3,13 @@ import { accessSync, constants, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { TestUserConfig } from 'vitest/config';
 import type { Reporter, TestModule } from 'vitest/node';
-import { compileCacheDirectory, onPath } from '../../build/project.ts';
+import { compileCacheDirectory, findAllOnPath } from '../../build/project.ts';
 import { findProgram, powerShell, electronNode } from '../../build/runtime/test-programs.ts';
 import { addToReport } from '../../build/test-runs/report.ts';
 import { reportSkipped } from '../../build/test-runs/skipped.ts';
 
 const isLinux = process.platform === 'linux';
-const isOnPath = (program: string): boolean => onPath(program).length > 0;
+const isOnPath = (program: string): boolean => findAllOnPath(program).length > 0;
 /** An unprivileged user also appears as root inside the LAN tests' user namespace, but has only one UID mapped there. */
 const isRoot = isLinux && process.getuid?.() === 0 && !/ 1\n$/.test(readFileSync('/proc/self/uid_map', 'utf8'));
 
@@ -46,12 +46,12 @@ const needs = [
   { name: 'tun', isMet: mayUseTun() && isOnPath('perl'), what: 'access to /dev/net/tun, and perl on the PATH' },
   { name: 'users-node', isMet: findProgram(electronNode) !== null, what: 'Node 24 or micromamba on the PATH' },
 ];
-export const unmetNeeds = needs.filter(({ isMet }) => !isMet);
+export const unmetRequirements = needs.filter(({ isMet }) => !isMet);
 
 const skippedTests: Reporter = {
   onTestRunEnd(modules: readonly TestModule[]): void {
     for (const test of modules.flatMap(({ children }) => [...children.allTests('skipped')])) {
-      const need = unmetNeeds.find(({ name }) => test.tags.includes(name));
+      const need = unmetRequirements.find(({ name }) => test.tags.includes(name));
       if (need !== undefined)
         reportSkipped(`${test.module.relativeModuleId} > ${test.fullName}`, `it needs ${need.what}`);
     }

@@ -1,5 +1,5 @@
 import { reportSkipped } from '../../build/test-runs/skipped.ts';
-import { unmetNeeds } from './shared-options.ts';
+import { unmetRequirements } from './shared-options.ts';
 
 /** Options for a test that is a multi-step story. The timeout is only there to catch hangs. */
 export const story = { timeout: 900_000 };
@@ -16,7 +16,7 @@ export async function step(name: string, run: () => Promise<void> | void): Promi
 
 /** Runs a step that needs a certain system, like a test with this tag. Other systems report the step as skipped. */
 export async function stepWith(tag: 'posix' | 'linux', name: string, run: () => Promise<void>): Promise<void> {
-  const need = unmetNeeds.find((each) => each.name === tag);
+  const need = unmetRequirements.find((each) => each.name === tag);
   if (need === undefined) await step(name, run);
   else reportSkipped(`The step "${name}"`, `it needs ${need.what}`);
 }

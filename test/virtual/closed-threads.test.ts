@@ -5,7 +5,7 @@ import { writeComment } from '../../src/notes/text/critic-marks.ts';
 import { foldersWith } from './support/decoded-files.ts';
 import type { Laptop } from './support/laptop.ts';
 import { Reader } from './visitors/reader.ts';
-import { sharedWork } from './visitors/scene.ts';
+import { setUpSharedTag } from './visitors/scene.ts';
 
 const comment = (name: string, text: string): string =>
   writeComment({ name, time: '2026-03-14T09:30:00Z', thread: 'k3f9x2' }, text);
@@ -15,7 +15,7 @@ const onChairs = (...comments: string[]): string => `{==chairs==}${comments.join
 type Flags = Pick<Params<'notes.push'>['updates'][number], 'intent' | 'retracts'>;
 
 async function report(passage: string, access: VisitAccess = 'suggest') {
-  const scene = await sharedWork(access);
+  const scene = await setUpSharedTag(access);
   const { office, time } = scene;
   const note = await office.createNote(`We need ${passage} soon.\n\n#work`);
   await time.pass(3_000);
@@ -168,20 +168,23 @@ it.each([
   ['accepted', '**red** chairs', '**red** chairs', '[seats](https://example.org)'],
   ['accepted', 'these:\n\n- chairs\n- desks', 'chairs', ''],
   ['accepted', 'these:\n\n| a | b |\n| - | - |\n| chairs | desks |\n\n', 'chairs | desks', '椅子'],
-] as const)('the closed threads and the history both show a suggestion as %s in %j', async (outcome, text, words, insert) => {
-  const { time, ana, bo, note, call, replace, closedFor } = await report(text);
-  // A rejection alone does not start a version.
-  await replace(bo, 'soon', 'now');
-  await replace(ana, 'now', 'today');
-  const from = `We need ${text}`.indexOf(words);
-  const { suggestion } = await call(bo, 'suggestions.add', { note, from, to: from + words.length, insert });
-  await time.pass(500);
-  await call(ana, outcome === 'accepted' ? 'suggestions.accept' : 'suggestions.reject', { note, suggestion });
-  await time.pass(500);
-  expect(await closedFor(bo)).toEqual([[`${outcome} by Ana`, `"${words}" → "${insert}"`]]);
-  const { versions } = await call(bo, 'history.list', { note });
-  expect(versions[0]!.what).toMatchObject({ closed: [{ outcome, author: 'Bo', count: 1 }] });
-});
+] as const)(
+  'the closed threads and the history both show a suggestion as %s in %j',
+  async (outcome, text, words, insert) => {
+    const { time, ana, bo, note, call, replace, closedFor } = await report(text);
+    // A rejection alone does not start a version.
+    await replace(bo, 'soon', 'now');
+    await replace(ana, 'now', 'today');
+    const from = `We need ${text}`.indexOf(words);
+    const { suggestion } = await call(bo, 'suggestions.add', { note, from, to: from + words.length, insert });
+    await time.pass(500);
+    await call(ana, outcome === 'accepted' ? 'suggestions.accept' : 'suggestions.reject', { note, suggestion });
+    await time.pass(500);
+    expect(await closedFor(bo)).toEqual([[`${outcome} by Ana`, `"${words}" → "${insert}"`]]);
+    const { versions } = await call(bo, 'history.list', { note });
+    expect(versions[0]!.what).toMatchObject({ closed: [{ outcome, author: 'Bo', count: 1 }] });
+  },
+);
 
 it('a review counts as one entry towards the inbox limit only if groupsReviews is set', async () => {
   const { bo, call } = await report(onChairs(question, answer, comment('Chen', 'Thirty.')));

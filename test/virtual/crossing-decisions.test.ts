@@ -1,7 +1,7 @@
 import { Text } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import { withoutCriticMarks, writeComment } from '../../src/notes/text/critic-marks.ts';
-import { keepVersion, versionsAt } from '../../src/notes/text/second-version.ts';
+import { keepVersion, conflictAt } from '../../src/notes/text/second-version.ts';
 import { SplitGroup } from './rejoin/split-group.ts';
 
 const comment = (name: string, text: string): string =>
@@ -53,7 +53,7 @@ it.each([
   const { office } = group;
   const [ana, bo] = group.laptops;
   const text = Text.of(['We meet at ten.', '> **Bo · 2026-03-14 09:30**', '> We meet at eight.', '', 'Bring tea.']);
-  const versions = versionsAt(text, text.line(2))!;
+  const versions = conflictAt(text, text.line(2))!;
   const note = await office.createNote(text.toString());
   await group.arrange(room);
   const choices = [

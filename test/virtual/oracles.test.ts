@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { Ledger, unmarkedWords } from './days/ledger.ts';
 import { judge } from './stories/judge.ts';
-import { calmOrder } from './stories/orders.ts';
+import { defaultOrder } from './stories/orders.ts';
 import type { Story } from './stories/story.ts';
 
 const heading = '> **Bo · 2026-03-14 09:00**';
@@ -38,13 +38,13 @@ describe('the story judge', () => {
     ['lines that differ from the calm order', ending(twoLines, true, ['Meet at ten']), 'other text'],
     ['incorrect text with only a notice', ending(twoLines), 'wrong'],
   ])('gives the right verdict for %s', (_, result, verdict) => {
-    expect(judge(story, calmOrder, result, ending(both)).type).toBe(verdict);
+    expect(judge(story, defaultOrder, result, ending(both)).type).toBe(verdict);
   });
 
   it('accepts a merge warning on wrong text, but not on correct text', () => {
     const doubted = ending(twoLines, true, ['Meet at ten']);
-    expect(judge(story, calmOrder, doubted, doubted).type).toBe('marked');
-    expect(judge({ ...story, right: [twoLines] }, calmOrder, doubted, doubted).type).toBe('needless mark');
+    expect(judge(story, defaultOrder, doubted, doubted).type).toBe('marked');
+    expect(judge({ ...story, right: [twoLines] }, defaultOrder, doubted, doubted).type).toBe('needless mark');
   });
 });
 

@@ -127,30 +127,36 @@ describe('emptying the bin', () => {
     expect(await purgeOf(ana)).toBeUndefined();
   });
 
-  it.each([0, 1])('leaves a sole member with two snapshots, so that it survives damage to file %i', async (position) => {
-    const [ana] = await groupWithDeletedNote(1);
-    await call(ana, 'bin.empty', {});
-    await office.time.pass(purgeMs);
-    const path = ana.disk.paths().filter((each) => each.endsWith('.snapshot'))[position]!;
-    ana.disk.setContent(path, ana.disk.contentOf(path).slice(0, -1));
-    await restart(ana);
-    expect((await call(ana, 'notes.list', {})).notes).toMatchObject([{ title: 'Plan', preview: 'Keep this.' }]);
-  });
+  it.each([0, 1])(
+    'leaves a sole member with two snapshots, so that it survives damage to file %i',
+    async (position) => {
+      const [ana] = await groupWithDeletedNote(1);
+      await call(ana, 'bin.empty', {});
+      await office.time.pass(purgeMs);
+      const path = ana.disk.paths().filter((each) => each.endsWith('.snapshot'))[position]!;
+      ana.disk.setContent(path, ana.disk.contentOf(path).slice(0, -1));
+      await restart(ana);
+      expect((await call(ana, 'notes.list', {})).notes).toMatchObject([{ title: 'Plan', preview: 'Keep this.' }]);
+    },
+  );
 
   it.each([
     ['snapshot', 0],
     ['second copy', 1_000],
-  ])('keeps the old files, reports the failure and retries if the %s does not fit on the disk', async (_step, afterMs) => {
-    const [ana] = await groupWithDeletedNote(1);
-    await call(ana, 'bin.empty', {});
-    await office.time.pass(afterMs);
-    ana.disk.spaceBytes = 0;
-    await office.time.pass(purgeMs);
-    expect([await purgeOf(ana), await remainsOn(ana)]).toEqual(['disk-full', everywhere]);
-    ana.disk.spaceBytes = Infinity;
-    await office.time.pass(purgeMs);
-    await expectPurged();
-  });
+  ])(
+    'keeps the old files, reports the failure and retries if the %s does not fit on the disk',
+    async (_step, afterMs) => {
+      const [ana] = await groupWithDeletedNote(1);
+      await call(ana, 'bin.empty', {});
+      await office.time.pass(afterMs);
+      ana.disk.spaceBytes = 0;
+      await office.time.pass(purgeMs);
+      expect([await purgeOf(ana), await remainsOn(ana)]).toEqual(['disk-full', everywhere]);
+      ana.disk.spaceBytes = Infinity;
+      await office.time.pass(purgeMs);
+      await expectPurged();
+    },
+  );
 });
 
 it('an edit committed through a sequencer does not revive a purged note if its author missed the acknowledgement', async () => {
@@ -178,44 +184,47 @@ it('an edit committed through a sequencer does not revive a purged note if its a
   await expectPurged();
 });
 
-describe.each(['stays on', 'loses power'])('an author who misses an acknowledgement, %s, and catches up from a snapshot', (how) => {
-  /** Ana is cut off as soon as Bo has her change. Bo then deletes the note permanently. */
-  async function purgeUnconfirmed(kind: ChangeKind, meanwhile?: (ana: Laptop, note: string) => Promise<unknown>) {
-    office = await Office.open({ laptops: 3 });
-    const [ana, bo] = office.laptops as [Laptop, Laptop];
-    await office.createNote('Keep this.');
-    const note = await office.createNote('Exam');
-    await commitUnconfirmed(office, 'BC', { author: ana, witness: bo, note, text: secret, kind });
-    await meanwhile?.(ana, note);
-    await office.time.pass(100);
-    if (how === 'loses power') ana.cutPower();
-    await office.time.pass(15_000);
-    expect(JSON.stringify(await call(bo, 'notes.read', { note }))).toContain(secret);
-    await call(bo, 'notes.rename', { note, title: 'Obsolete' });
-    await call(bo, 'notes.delete', { note });
-    await call(bo, 'bin.empty', {});
-    await office.time.pass(purgeMs);
-    if (how === 'loses power') await office.time.finish(ana.start());
-    await office.gather();
-    await office.time.pass(purgeMs);
-  }
+describe.each(['stays on', 'loses power'])(
+  'an author who misses an acknowledgement, %s, and catches up from a snapshot',
+  (how) => {
+    /** Ana is cut off as soon as Bo has her change. Bo then deletes the note permanently. */
+    async function purgeUnconfirmed(kind: ChangeKind, meanwhile?: (ana: Laptop, note: string) => Promise<unknown>) {
+      office = await Office.open({ laptops: 3 });
+      const [ana, bo] = office.laptops as [Laptop, Laptop];
+      await office.createNote('Keep this.');
+      const note = await office.createNote('Exam');
+      await commitUnconfirmed(office, 'BC', { author: ana, witness: bo, note, text: secret, kind });
+      await meanwhile?.(ana, note);
+      await office.time.pass(100);
+      if (how === 'loses power') ana.cutPower();
+      await office.time.pass(15_000);
+      expect(JSON.stringify(await call(bo, 'notes.read', { note }))).toContain(secret);
+      await call(bo, 'notes.rename', { note, title: 'Obsolete' });
+      await call(bo, 'notes.delete', { note });
+      await call(bo, 'bin.empty', {});
+      await office.time.pass(purgeMs);
+      if (how === 'loses power') await office.time.finish(ana.start());
+      await office.gather();
+      await office.time.pass(purgeMs);
+    }
 
-  it.each(changeKinds)('does not bring back the committed %s', async (kind) => {
-    await purgeUnconfirmed(kind);
-    await expectPurged();
-  });
+    it.each(changeKinds)('does not bring back the committed %s', async (kind) => {
+      await purgeUnconfirmed(kind);
+      await expectPurged();
+    });
 
-  it('keeps a second title that she never sent', async () => {
-    await purgeUnconfirmed('rename', (ana, note) => call(ana, 'notes.rename', { note, title: 'Unsent' }));
-    const { notes } = await call(office.laptops[1]!, 'notes.list', {});
-    expect(notes.map(({ title }) => title)).toContain('Unsent');
-  });
+    it('keeps a second title that she never sent', async () => {
+      await purgeUnconfirmed('rename', (ana, note) => call(ana, 'notes.rename', { note, title: 'Unsent' }));
+      const { notes } = await call(office.laptops[1]!, 'notes.list', {});
+      expect(notes.map(({ title }) => title)).toContain('Unsent');
+    });
 
-  it.each(['edit', 'draft'] as const)('keeps the text that she typed after the %s', async (kind) => {
-    await purgeUnconfirmed(kind, (ana, note) => call(ana, 'notes.append', { note, text: 'Unsent' }));
-    expect((await office.gather()).map(({ text }) => text)).toContain(`Exam\n${secret}\nUnsent\n`);
-  });
-});
+    it.each(['edit', 'draft'] as const)('keeps the text that she typed after the %s', async (kind) => {
+      await purgeUnconfirmed(kind, (ana, note) => call(ana, 'notes.append', { note, text: 'Unsent' }));
+      expect((await office.gather()).map(({ text }) => text)).toContain(`Exam\n${secret}\nUnsent\n`);
+    });
+  },
+);
 
 describe.each([
   ['the whole log', 1_000],

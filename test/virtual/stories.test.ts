@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { fixedSeed } from '../support/seeded-random.ts';
-import { failuresIn, returnsOf, stories } from './stories/all-returns.ts';
+import { failuresIn, playReconnections, stories } from './stories/all-returns.ts';
 import { delays } from './stories/delays.ts';
-import { calmOrder, orders } from './stories/orders.ts';
+import { defaultOrder, orders } from './stories/orders.ts';
 import { playStory } from './stories/play-story.ts';
 
 const seed = fixedSeed(1);
-const otherOrders = orders.filter((order) => order !== calmOrder);
+const otherOrders = orders.filter((order) => order !== defaultOrder);
 
 // `npm run fuzz -- stories` plays every story in every order and with other seeds, which takes some minutes.
 describe(`each story ends correct or flagged, with the same lines as in the calm order (seed ${seed})`, () => {
@@ -14,14 +14,14 @@ describe(`each story ends correct or flagged, with the same lines as in the calm
     const order = otherOrders.at((position + seed) % otherOrders.length)!;
     const delay = delays.at((position + seed) % delays.length)!;
     it(`${story.name}: calm, ${order.name}, and ${delay.name}`, async () => {
-      expect(failuresIn(await returnsOf(story, seed, [calmOrder, order, delay]))).toEqual([]);
+      expect(failuresIn(await playReconnections(story, seed, [defaultOrder, order, delay]))).toEqual([]);
     });
   }
 });
 
 it(`five words added to a line whose day was changed are merged in every order (seed ${seed})`, async () => {
   const story = stories.find(({ name }) => name.includes('five words'))!;
-  expect(failuresIn(await returnsOf(story, seed))).toEqual([]);
+  expect(failuresIn(await playReconnections(story, seed))).toEqual([]);
 });
 
 it.each(orders.filter(({ snapshots }) => snapshots !== undefined))(

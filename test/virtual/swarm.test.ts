@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { mutate } from '../../src/simulation/mutations/mutation.ts';
 import { oneSeed } from '../support/seeded-random.ts';
-import { huntInMember } from './swarm/mutations/hunt.ts';
+import { detectMemberMutation } from './swarm/mutations/hunt.ts';
 import { memberMutations, sourceUrlOf } from './swarm/mutations/member-mutations.ts';
 import { planOf } from './swarm/plan.ts';
 import { play } from './swarm/play.ts';
@@ -34,5 +34,5 @@ it('every planted bug matches the source code in exactly one place', () => {
 // `npm run mutate` plants all of them, which takes minutes.
 it('the swarm finds a planted bug', async () => {
   const mutation = memberMutations.find(({ name }) => name === 'A purge keeps the old log')!;
-  expect(await huntInMember(mutation, 1, 20)).toMatchObject({ invariant: 'purged word on disk' });
+  expect(await detectMemberMutation(mutation, 1, 20)).toMatchObject({ invariant: 'purged word on disk' });
 });

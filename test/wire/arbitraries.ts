@@ -11,7 +11,7 @@ import type {
   KnownMember,
   AnnouncedLink,
   PeerFrame,
-  SharingNews,
+  SharingUpdate,
   SignedAdmission,
   SnapshotOffer,
   MembershipStatus,
@@ -229,7 +229,7 @@ const announcedLink: fc.Arbitrary<AnnouncedLink> = fc.record({
   expiresInMs: wholeNumber,
   visitors: few(fc.record({ visitor: text(32), name, note: fc.option(note) })),
 });
-const sharingNews: fc.Arbitrary<SharingNews> = fc.record(
+const sharingNews: fc.Arbitrary<SharingUpdate> = fc.record(
   {
     report: fc.record({
       member,

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { withoutCriticMarks } from '../../src/notes/text/critic-marks.ts';
 import { numeralOf } from '../../src/word/reader/numerals.ts';
 import { afterAcceptingAll } from './support/threads.ts';
-import { byBo, converted, paragraph, row, run, setting, styled, table } from './support/word-xml.ts';
+import { byBo, importBody, paragraph, row, run, setting, styled, table } from './support/word-xml.ts';
 
 type Level = readonly [format: string, pattern: string, more?: string];
 
@@ -49,12 +49,12 @@ describe('a list label', () => {
       '[See](#1-fees)\n\n# 1. Fees',
     ],
   ])('%s', async (_name, body, text) => {
-    expect(await converted(body, clauses)).toEqual({ text, simplified: [] });
+    expect(await importBody(body, clauses)).toEqual({ text, simplified: [] });
   });
 
   it('keeps its number where lists alternate around a blank line', async () => {
     const parts = lists([['decimal', '%1.']], [['decimal', '%1.']]);
-    const { text } = await converted(
+    const { text } = await importBody(
       item(0, 'A') + item(0, 'B', 2) + item(0, 'C', 2) + paragraph() + item(0, 'D'),
       parts,
     );
@@ -64,7 +64,7 @@ describe('a list label', () => {
   it('counts figures and tables separately within a chapter', async () => {
     const caption = (pattern: string): Level => ['decimal', pattern, setting('lvlRestart', 1)];
     const parts = lists([['chineseCounting', '第%1章'], caption('图%2'), caption('表%3')]);
-    const { text } = await converted(item(0, 'A') + item(2, 'B') + item(1, 'C') + item(2, 'D'), parts);
+    const { text } = await importBody(item(0, 'A') + item(2, 'B') + item(1, 'C') + item(2, 'D'), parts);
     expect(text.match(/第.章|[图表]\d/g)).toEqual(['第一章', '表1', '图1', '表2']);
   });
 
@@ -73,19 +73,19 @@ describe('a list label', () => {
       ['upperRoman', 'Article %1'],
       ['decimalZero', '%1.%2', `<w:isLgl/>${setting('lvlRestart', 0)}`],
     ]);
-    const { text } = await converted((item(0, 'A') + item(1, 'B')).repeat(2), parts);
+    const { text } = await importBody((item(0, 'A') + item(1, 'B')).repeat(2), parts);
     expect(text).toBe('Article I A\n\n- 1.01 B\n\nArticle II A\n\n- 2.02 B');
   });
 
   it('keeps boxes, ticks and crosses that are used as bullets', async () => {
     const font = '<w:rPr><w:rFonts w:ascii="Wingdings"/></w:rPr>';
     const parts = lists(...['\uf0fe', '\uf0a8', '\uf0fb', '\uf0a7'].map((sign): Level[] => [['bullet', sign, font]]));
-    const { text } = await converted([1, 2, 3, 4].map((list) => item(0, 'A', list)).join(''), parts);
+    const { text } = await importBody([1, 2, 3, 4].map((list) => item(0, 'A', list)).join(''), parts);
     expect(text).toBe('- [x] A\n- [ ] A\n- ✗ A\n- A');
   });
 
   it('is reported if its format is unsupported', async () => {
-    expect(await converted(item(0, 'A'), lists([['thaiCounting', '%1.']]))).toEqual({
+    expect(await importBody(item(0, 'A'), lists([['thaiCounting', '%1.']]))).toEqual({
       text: '1. A',
       simplified: ['numbering'],
     });
@@ -94,7 +94,7 @@ describe('a list label', () => {
   it('is included in a tracked insertion or deletion of its clause', async () => {
     const tracked = (type: string, text: string): string =>
       styled(`${numbered(1)}<w:rPr>${byBo(type, '')}</w:rPr>`, byBo(type, run(text)));
-    const { text, simplified } = await converted(
+    const { text, simplified } = await importBody(
       item(1, 'Join') + tracked('del', 'Pay') + item(1, 'Vote') + tracked('ins', 'Leave'),
       clauses,
     );
@@ -136,6 +136,6 @@ describe('a paragraph with an outline level', () => {
       '# Facts\n\n# The protest is dismissed.',
     ],
   ])('%s', async (_name, body, text) => {
-    expect((await converted(body)).text).toBe(text);
+    expect((await importBody(body)).text).toBe(text);
   });
 });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { withoutCriticMarks } from '../../src/notes/text/critic-marks.ts';
-import { finish } from '../../src/notes/text/finish.ts';
+import { runToCompletion } from '../../src/notes/text/run-to-completion.ts';
 import { planReview } from '../../src/word/review/plan-review.ts';
-import { rebaseReview, withSplices } from '../../src/word/review/review-edit.ts';
+import { rebaseReview, applySplices } from '../../src/word/review/review-edit.ts';
 import { comment, exported } from './support/exported.ts';
 import { documentOf, reviewed, withoutFingerprints } from './support/reviewed.ts';
 import { afterAcceptingAll, threadsIn } from './support/threads.ts';
@@ -15,7 +15,7 @@ import type { WordParts } from './support/word-parts.ts';
 async function imported(file: string | WordParts, note: string) {
   const document = await documentOf(typeof file === 'string' ? await reviewed(file) : file);
   const plan = planReview(document, note, new Date())!;
-  const text = withSplices(note, plan.splices);
+  const text = applySplices(note, plan.splices);
   expect(withoutCriticMarks(text)).toBe(withoutCriticMarks(note));
   expect(planReview(document, text, new Date())!.splices).toEqual([]);
   return { ...plan, text, threads: threadsIn(text) };
@@ -186,7 +186,7 @@ describe('a comment', () => {
 it('rebases a review over edits made while the file was being read, unless they would turn its marks into text', async () => {
   const note = 'We meet at nine.';
   const { splices, text } = await imported('We meet at ⟪nine⟫⟦ten⟧.', note);
-  const rebased = (current: string) => finish(rebaseReview(note, current, splices));
-  expect(withSplices(`Hi. ${note}`, rebased(`Hi. ${note}`)!)).toBe(`Hi. ${text}`);
+  const rebased = (current: string) => runToCompletion(rebaseReview(note, current, splices));
+  expect(applySplices(`Hi. ${note}`, rebased(`Hi. ${note}`)!)).toBe(`Hi. ${text}`);
   expect([rebased(`\`${note}\``), rebased(text)]).toEqual([null, null]);
 });

@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import type { ClosedThreadLine } from '../../src/api/contract.ts';
 import { commentedNote } from '../../src/markdown/only-comments.ts';
 import { withoutCriticMarks } from '../../src/notes/text/critic-marks.ts';
-import { finish } from '../../src/notes/text/finish.ts';
+import { runToCompletion } from '../../src/notes/text/run-to-completion.ts';
 import { planReview } from '../../src/word/review/plan-review.ts';
-import { withSplices } from '../../src/word/review/review-edit.ts';
+import { applySplices } from '../../src/word/review/review-edit.ts';
 import { comment } from './support/exported.ts';
 import { documentOf, reviewed, withoutFingerprints } from './support/reviewed.ts';
 import { afterAcceptingAll, threadsIn } from './support/threads.ts';
@@ -19,12 +19,12 @@ class ReviewedNote {
     const parts = withoutFingerprints(await reviewed(`We meet at ${marked} by the old gate.`));
     const document = await documentOf({ ...parts, 'word/document.xml': editXml(parts['word/document.xml']!) });
     const plan = planReview(document, this.text, new Date(), this.#closed)!;
-    this.text = withSplices(this.text, plan.splices);
+    this.text = applySplices(this.text, plan.splices);
     return plan;
   }
 
   closeAll(outcome: ClosedThreadLine['outcome']): void {
-    const { threads, bare } = finish(commentedNote(this.text));
+    const { threads, bare } = runToCompletion(commentedNote(this.text));
     for (const { key, places, comments } of threads) {
       const [from, to] = [bare.positionOf(places[0].from), bare.positionOf(places[0].to)];
       this.#closed.push({

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { UnreadableWordFileError } from '../../src/word/reader/parts.ts';
 import { comment } from './support/exported.ts';
 import { reviewed } from './support/reviewed.ts';
-import { converted, field, instruction, paragraph, row, run, setting, styled, table } from './support/word-xml.ts';
+import { importBody, field, instruction, paragraph, row, run, setting, styled, table } from './support/word-xml.ts';
 
 const symbol = (font: string, code: string): string => `<w:r><w:sym w:font="${font}" w:char="${code}"/></w:r>`;
 const computed = (code: string, data = ''): string => field('begin', data) + instruction(code) + field('end');
@@ -34,12 +34,12 @@ it.each([
   ['white text', run('900', setting('color', 'FFFFFF')), '900', ['faint-text']],
   ['white text on a dark background', run('900', `${setting('color', 'FFFFFF')}<w:shd w:fill="333333"/>`), '900', []],
 ])('an import either preserves or reports %s', async (_name, content, text, simplified) => {
-  expect(await converted(paragraph(run('A:'), content))).toEqual({ text: `A:${text}`, simplified });
+  expect(await importBody(paragraph(run('A:'), content))).toEqual({ text: `A:${text}`, simplified });
 });
 
 it('rejects a file with only unreadable content, but not a blank one', async () => {
-  await expect(converted(`<w:altChunk/>${paragraph()}`)).rejects.toThrow(UnreadableWordFileError);
-  expect(await converted(paragraph())).toEqual({ text: '', simplified: [] });
+  await expect(importBody(`<w:altChunk/>${paragraph()}`)).rejects.toThrow(UnreadableWordFileError);
+  expect(await importBody(paragraph())).toEqual({ text: '', simplified: [] });
 });
 
 describe('hidden content', () => {
@@ -57,7 +57,7 @@ describe('hidden content', () => {
     ['a picture', paragraph(picture('hidden="1"'))],
     ['a merged cell', table(row(`<w:tcPr><w:vMerge/></w:tcPr>${paragraph(run('900'))}`))],
   ])('in %s is left out and reported', async (_name, body) => {
-    expect(await converted(paragraph(run('A')) + body, { 'word/styles.xml': styles })).toEqual({
+    expect(await importBody(paragraph(run('A')) + body, { 'word/styles.xml': styles })).toEqual({
       text: 'A',
       simplified: expect.arrayContaining(['hidden-text']),
     });
@@ -66,7 +66,7 @@ describe('hidden content', () => {
   it('in a comment is left out', async () => {
     const parts = await reviewed(`{==A==}${comment('Bo', 'Offer')}`);
     const comments = parts['word/comments.xml']!.replace('</w:p>', `${run('900', '<w:vanish/>')}$&`);
-    const { text } = await converted('', { ...parts, 'word/comments.xml': comments });
+    const { text } = await importBody('', { ...parts, 'word/comments.xml': comments });
     expect(text).toContain(': Offer<<}');
   });
 });
@@ -88,12 +88,12 @@ describe('an equation', () => {
     [structure('acc', setting('chr', '\u20db'), 'x'), '\\dddot{x}'],
     [structure('borderBox', '<m:strikeBLTR/>', 'x'), '\\cancel{x}'],
   ])('keeps its meaning as valid TeX (%#)', async (content, tex) => {
-    expect((await converted(paragraph(`<m:oMath>${content}</m:oMath>`))).text).toBe(`$$\n${tex}\n$$`);
+    expect((await importBody(paragraph(`<m:oMath>${content}</m:oMath>`))).text).toBe(`$$\n${tex}\n$$`);
     expect(() => katex.renderToString(tex, { strict: false })).not.toThrow();
   });
 
   it('is put on its own line when it follows another in the same block', async () => {
     const lines = ['a=1', 'b=6'].map((text) => `<m:oMath>${run(text)}</m:oMath>`);
-    expect((await converted(paragraph(`<m:oMathPara>${lines.join('')}</m:oMathPara>`))).text).toBe('$a=1$\n$b=6$');
+    expect((await importBody(paragraph(`<m:oMathPara>${lines.join('')}</m:oMathPara>`))).text).toBe('$a=1$\n$b=6$');
   });
 });

@@ -234,7 +234,10 @@ describe('comments in a Word file', () => {
     ['a passage in a nested footnote', `a^[b^[{==c==}${comment('Ana', 'x')}]]`],
     ['a passage in a link', `[a {==b==}${comment('Ana', 'x')}](example.org)`],
     ['a passage in code', `\`a {==b==}${comment('Ana', 'x')}\``],
-    ['another comment in an adjacent remark', `{==a==}${comment('Ana', 'x')} %%b${comment('Bo', 'secret', 'aaaaaa')}%%`],
+    [
+      'another comment in an adjacent remark',
+      `{==a==}${comment('Ana', 'x')} %%b${comment('Bo', 'secret', 'aaaaaa')}%%`,
+    ],
   ])('start and end in the document body, even with %s', async (_name, text) => {
     const { body, parts } = await exported(text, { hasComments: true });
     expect(body.match(/(?<=<w:comment)\w+/g)).toEqual(['RangeStart', 'RangeEnd', 'Reference']);

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { withoutCriticMarks } from '../../src/notes/text/critic-marks.ts';
-import { noteOfDocument } from '../../src/word/word-note.ts';
+import { documentToNote } from '../../src/word/word-note.ts';
 import { comment } from './support/exported.ts';
 import { documentOf, reviewed, withBody } from './support/reviewed.ts';
 import { afterAcceptingAll, threadsIn } from './support/threads.ts';
 import type { WordParts } from './support/word-parts.ts';
 import { byBo, field, paragraph, run } from './support/word-xml.ts';
 
-const noteOf = async (parts: Promise<WordParts>) => noteOfDocument(await documentOf(await parts), 'Plan', new Date());
+const noteOf = async (parts: Promise<WordParts>) => documentToNote(await documentOf(await parts), 'Plan', new Date());
 
 it.each([
   '# Camp\n\n## Day 1\n\nSee [the day](#day-1) and [the map](https://example.com/a).',

@@ -6,15 +6,15 @@ import type { CalloutTone } from '../../../src/markdown/callouts.ts';
 import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
 import { newThreadId } from '../../../src/notes/text/critic-marks.ts';
 import { contentOf, frameAt, type Frame } from '../../../src/markdown/typing/frames.ts';
-import { withWholeUnits } from '../../../src/markdown/typing/inline-text.ts';
+import { expandToAtomicSpans } from '../../../src/markdown/typing/inline-text.ts';
 import { asIndentation, isBlank, lineMarksAt, linesBetween } from '../../../src/markdown/typing/line-marks.ts';
 import { isInCode, nodeAround } from '../../../src/markdown/typing/nodes.ts';
-import { outsideOfPairs, pairsAround } from '../../../src/markdown/typing/pairs.ts';
+import { moveOutsidePairs, pairsAround } from '../../../src/markdown/typing/pairs.ts';
 import { passageIn } from '../../../src/markdown/typing/passages.ts';
 import { runsInLines } from '../../../src/markdown/typing/runs.ts';
-import { foldHiding } from '../marks/folds.ts';
+import { foldContaining } from '../marks/folds.ts';
 import { refuseFormat } from '../marks/refusal.ts';
-import { wholeTree } from '../syntax/whole-tree.ts';
+import { fullSyntaxTree } from '../syntax/full-syntax-tree.ts';
 import { insertBlock, selectedBlockLines } from './formatting.ts';
 
 /** Wraps the selected lines in a callout. Inside a callout, changes its type, or removes it if it already has this type. */
@@ -153,7 +153,7 @@ export const insertFootnote: Command = (view) => {
   const used = new Set(doc.toString().match(/(?<=\[\^)\d+(?=\])/g));
   let number = 1;
   while (used.has(String(number))) number += 1;
-  const at = outsideOfPairs(state, withWholeUnits({ from: end, to: end }, pairsAround(state, end)).to);
+  const at = moveOutsidePairs(state, expandToAtomicSpans({ from: end, to: end }, pairsAround(state, end)).to);
   // The slash menu needs a preceding space, but the number should be attached to the word.
   const isAfterSpace =
     selection.main.empty && /^\S $/.test(state.sliceDoc(Math.max(lineMarksAt(state, at).textFrom, at - 2), at));
@@ -174,12 +174,12 @@ export const insertFootnote: Command = (view) => {
  * null if there is none outside quotes, lists and folds.
  */
 function nextFootnoteFrom(state: EditorState, position: number): number | null {
-  const note = new ParsedNote(wholeTree(state), state.doc);
+  const note = new ParsedNote(fullSyntaxTree(state), state.doc);
   const earlier = new Set<number>();
   for (const cursor = note.tree.cursor(); cursor.next();) {
     const from = cursor.name === 'FootnoteReference' ? note.definitionOf(cursor.node)?.from : undefined;
     if (from === undefined || earlier.has(from)) continue;
-    const isFree = from === state.doc.lineAt(from).from && foldHiding(state, from) === null;
+    const isFree = from === state.doc.lineAt(from).from && foldContaining(state, from) === null;
     if (cursor.from >= position && from > position && isFree) return from;
     earlier.add(from);
   }

@@ -11,10 +11,10 @@ import {
   linesBetween,
   type LineMarks,
 } from '../../../src/markdown/typing/line-marks.ts';
-import { outsideOfPairs, pairsAround } from '../../../src/markdown/typing/pairs.ts';
+import { moveOutsidePairs, pairsAround } from '../../../src/markdown/typing/pairs.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 import { refuseFormat } from '../marks/refusal.ts';
-import { bold, inlineCode, italic, strikethrough, underline, type FormatSwitch } from './styles.ts';
+import { bold, inlineCode, italic, strikethrough, underline, type FormatToggle } from './styles.ts';
 
 /**
  * Inserts a block between blank lines. Without them, a rule would turn the text above into a heading, and a table would
@@ -25,7 +25,7 @@ export const insertBlock =
   (view) => {
     const { state } = view;
     const { doc, selection } = state;
-    const head = frameAt(state, selection.main.head)?.last.to ?? outsideOfPairs(state, selection.main.head);
+    const head = frameAt(state, selection.main.head)?.last.to ?? moveOutsidePairs(state, selection.main.head);
     const own = lineMarksAt(state, head);
     const { line, textFrom } = own;
     const at = pairsAround(state, head)[0]?.to ?? Math.max(head, textFrom);
@@ -50,7 +50,7 @@ export const insertBlock =
   };
 
 /** Prefixes the selected lines with `mark`, replacing any list or heading marker. Removes it if they all have it. */
-export function toggleBlock(mark: string): FormatSwitch {
+export function toggleBlock(mark: string): FormatToggle {
   const isQuote = mark === '> ';
   const rangeOf = (state: EditorState, { from }: Line): SourceRange =>
     (isQuote ? quoteOf : markOf)(lineMarksAt(state, from));

@@ -2,12 +2,12 @@
 import { ChangeSet, EditorState, StateEffect, StateField, Transaction } from '@codemirror/state';
 import type { ChangeSpec, Extension, TransactionSpec } from '@codemirror/state';
 import { frameAt } from '../../../src/markdown/typing/frames.ts';
-import { inlineTexts, nestedParts, withWholeUnits } from '../../../src/markdown/typing/inline-text.ts';
+import { inlineTexts, nestedParts, expandToAtomicSpans } from '../../../src/markdown/typing/inline-text.ts';
 import { editOf, type KeyEdit } from '../../../src/markdown/typing/key-edit.ts';
 import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
 import { contains, isInCode, nodeAround } from '../../../src/markdown/typing/nodes.ts';
 import { addressOf, pairsAt, textOf } from '../../../src/markdown/typing/pairs.ts';
-import { apart, plainParts, trimmed } from './styles.ts';
+import { apart, splitAtMarks, trimRange } from './styles.ts';
 
 /** The typing rules ignore this event, while autocompletion treats it as typing. */
 const typedEvent = 'input.type.signs';
@@ -81,10 +81,10 @@ function wrapping(state: EditorState, edit: KeyEdit): TransactionSpec | null {
   const { from, to } = edit;
   const texts = inlineTexts(state, edit).flatMap((part) => {
     const pairs = pairsAt(state, part);
-    const whole = withWholeUnits(part, pairs);
+    const whole = expandToAtomicSpans(part, pairs);
     const others = pairs.filter(({ open }) => !open.startsWith(edit.text));
-    const parts = sign.isSource === true ? plainParts(whole, others) : nestedParts(whole, pairs);
-    return parts.map((text) => trimmed(state.doc, text.from, text.to));
+    const parts = sign.isSource === true ? splitAtMarks(whole, others) : nestedParts(whole, pairs);
+    return parts.map((text) => trimRange(state.doc, text.from, text.to));
   });
   const marks = apart(texts).flatMap((text) => [
     { from: text.from, insert: edit.text },

@@ -15,7 +15,7 @@ import {
   type LineMarks,
 } from '../../../src/markdown/typing/line-marks.ts';
 import { isInCode, nodeAround } from '../../../src/markdown/typing/nodes.ts';
-import { isSummary, outsideOfPairs, pairsAround, pairsAt, textOf } from '../../../src/markdown/typing/pairs.ts';
+import { isSummary, moveOutsidePairs, pairsAround, pairsAt, textOf } from '../../../src/markdown/typing/pairs.ts';
 import { isJustTyped } from '../../../src/markdown/typing/typing-state.ts';
 
 /**
@@ -50,7 +50,7 @@ const newLine =
  *     '<details>⏎<summary>a‸ b</summary>⏎</details>' Enter → '<details>⏎<summary>a b</summary>⏎‸⏎</details>'
  */
 const placeOfBreak = (state: EditorState, cursor: number): number =>
-  pairsAround(state, cursor).find(isSummary)?.to ?? outsideOfPairs(state, cursor);
+  pairsAround(state, cursor).find(isSummary)?.to ?? moveOutsidePairs(state, cursor);
 
 /**
  * In the properties, Enter at the end of an item continues its list, and an empty item ends it. Returns null in other places.
@@ -239,7 +239,7 @@ function enterFrame(view: EditorView, content: SourceRange, direction: 1 | -1): 
  * Moves the cursor past adjacent marks to the character that the user means to delete. Returns false so that the next
  * key handler runs.
  */
-export const enterPairs =
+export const skipMarksBeforeDelete =
   (direction: 1 | -1): Command =>
   (view) => {
     const { state } = view;

@@ -3,17 +3,17 @@ import type { EditorState, TransactionSpec } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { attachmentAt } from '../../../src/api/attachments/attachments.ts';
-import { escapeAddress, isAddress } from '../../../src/markdown/addresses.ts';
+import { escapeUrl, isUrl } from '../../../src/markdown/addresses.ts';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
-import { inlineTexts, nestedParts, withWholeUnits } from '../../../src/markdown/typing/inline-text.ts';
+import { inlineTexts, nestedParts, expandToAtomicSpans } from '../../../src/markdown/typing/inline-text.ts';
 import { isInCode } from '../../../src/markdown/typing/nodes.ts';
 import { pairsAt } from '../../../src/markdown/typing/pairs.ts';
 
 /** Returns the selected link's URL, or the selection itself if it is a URL. */
-export function addressToEdit(state: EditorState): string {
+export function selectedUrl(state: EditorState): string {
   const { from, to } = selectedAddress(state) ?? state.selection.main;
   const text = state.sliceDoc(from, to);
-  return isAddress(text) || selectedAddress(state) !== null ? text : '';
+  return isUrl(text) || selectedAddress(state) !== null ? text : '';
 }
 
 /** Returns false in code, for a selection without text, and on an attachment, whose URL the user could never retype. */
@@ -29,7 +29,7 @@ export function canLink(state: EditorState): boolean {
  * link text is selected afterwards. Otherwise the cursor goes after the link.
  */
 export function linkTo(view: EditorView, address: string, selects = !view.state.selection.main.empty): void {
-  const change = changeFor(view.state, escapeAddress(address), selects);
+  const change = changeFor(view.state, escapeUrl(address), selects);
   view.dispatch({ ...change, userEvent: 'input.format', scrollIntoView: true });
 }
 
@@ -52,7 +52,7 @@ function linkable(state: EditorState, selection: SourceRange): SourceRange | und
   const [text] = inlineTexts(state, selection);
   if (text === undefined) return undefined;
   const pairs = pairsAt(state, text);
-  return nestedParts(withWholeUnits(text, pairs), pairs)[0];
+  return nestedParts(expandToAtomicSpans(text, pairs), pairs)[0];
 }
 
 /** Returns the URL node of the link that contains the selection. */

@@ -5,7 +5,7 @@
 import type { ChangeSpec, EditorState, Line } from '@codemirror/state';
 import type { Command, KeyBinding } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import { isAmong, underlinedHeadings, type NodeNames } from '../../../src/markdown/node-kinds.ts';
+import { isOneOf, underlinedHeadings, type NodeNames } from '../../../src/markdown/node-kinds.ts';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { frameAt, type Frame } from '../../../src/markdown/typing/frames.ts';
 import { endsWithHardBreak } from '../../../src/markdown/typing/hard-breaks.ts';
@@ -20,7 +20,7 @@ import {
 import { contains, nodeAround } from '../../../src/markdown/typing/nodes.ts';
 import { pairsAround } from '../../../src/markdown/typing/pairs.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
-import { withFolds } from '../marks/folds.ts';
+import { expandToFolds } from '../marks/folds.ts';
 
 type Direction = 1 | -1;
 
@@ -134,14 +134,14 @@ function exchangeOfItems(
  */
 function exchangeOfBlocks(state: EditorState, first: Line, last: Line, direction: Direction): Exchange | null {
   const quotes = quotesOf(state, first);
-  const own = withFolds(state, { from: blockOf(state, first, quotes).from, to: blockOf(state, last, quotes).to });
+  const own = expandToFolds(state, { from: blockOf(state, first, quotes).from, to: blockOf(state, last, quotes).to });
   const other = lineToPass(state, own, direction);
   if (other === null || !quotesOf(state, other).startsWith(quotes)) return null;
   // Front matter must stay first in its note, and the title of a callout in its quote.
   if (frameAt(state, other.from)?.name === 'FrontMatter') return null;
   const isTitle = (line: Line): boolean => quotes !== '' && lineMarksAt(state, line.from).heading.startsWith('[');
   if (isTitle(first) || isTitle(other)) return null;
-  const block = withFolds(state, blockOf(state, other, quotes));
+  const block = expandToFolds(state, blockOf(state, other, quotes));
   const overlaps = block.from <= own.to && block.to >= own.from;
   return overlaps ? null : [own, block];
 }
@@ -185,7 +185,7 @@ function blockOf(state: EditorState, line: Line, quotes: string): SourceRange {
   ];
   const blocks: SyntaxNode[] = [];
   let node = nodeAround(state, line.from + line.text.trimEnd().length, -1, names);
-  for (; node !== null; node = node.parent) if (isAmong(node.name, names)) blocks.unshift(node);
+  for (; node !== null; node = node.parent) if (isOneOf(node.name, names)) blocks.unshift(node);
   const ownQuote = blocks.filter(({ name }) => name === 'Blockquote')[quotes.length - 1];
   const block = blocks[ownQuote === undefined ? 0 : blocks.indexOf(ownQuote) + 1];
   return block === undefined ? withWholePairs(state, line) : wholeLines(state, block);

@@ -17,8 +17,8 @@ import { tagAt } from '../../../src/markdown/grammar/tag-spelling.ts';
 import { linkTitlesIn } from '../../../src/markdown/link-titles.ts';
 import { allows, type TextUse } from '../../../src/markdown/node-kinds.ts';
 import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
-import { findPlace, placesOf, type LinkPlace } from '../../../src/markdown/places.ts';
-import { propertyTags } from '../../../src/markdown/tags/written-tags.ts';
+import { findLinkAnchor, linkAnchorsOf, type LinkAnchor } from '../../../src/markdown/places.ts';
+import { propertyTags } from '../../../src/markdown/tags/tag-occurrences.ts';
 import { tagKey } from '../../../src/notes/text/tags-and-links.ts';
 import { frameAt } from '../../../src/markdown/typing/frames.ts';
 import { passageIn } from '../../../src/markdown/typing/passages.ts';
@@ -33,7 +33,7 @@ const maxHeadings = 100;
  * The first option when the typed text may already be complete. While it is selected, Enter inserts a line break as
  * usual.
  */
-export const asTyped = (label: string): Completion => ({ label, type: 'typed' });
+export const asTypedOption = (label: string): Completion => ({ label, type: 'typed' });
 
 const keepsText = ({ state }: EditorView): boolean => selectedCompletion(state)?.type === 'typed';
 
@@ -57,7 +57,7 @@ const openLink = /\[\[[^[\]|]*/;
 export function linkCompletion(targets: LinkTargets): CompletionSource {
   return async (context) => {
     const match = context.matchBefore(openLink);
-    if (match === null || !isOffered(context, 'links')) return null;
+    if (match === null || !isCompletionAvailable(context, 'links')) return null;
     const [from, typed] = [match.from + '[['.length, match.text.slice('[['.length)];
     const [title = '', heading] = typed.split(/#(.*)/);
     // If no note has that title, the `#` is part of the title, as in `[[C# basics]]`.
@@ -72,9 +72,10 @@ export function linkCompletion(targets: LinkTargets): CompletionSource {
 
 /** Parses the note once, then filters its headings on each keystroke. */
 function headingsIn(text: string, from: number, context: CompletionContext): CompletionResult | null {
-  const places = placesOf(ParsedNote.of(text)).filter(({ name }) => name !== '' && !name.startsWith('[^'));
+  const places = linkAnchorsOf(ParsedNote.of(text)).filter(({ name }) => name !== '' && !name.startsWith('[^'));
   // A duplicate heading can only be linked to by its anchor.
-  const nameOf = (place: LinkPlace): string => (findPlace(places, place.name) === place ? place.name : place.anchor);
+  const nameOf = (place: LinkAnchor): string =>
+    findLinkAnchor(places, place.name) === place ? place.name : place.anchor;
   const names = places.map(nameOf);
   const resultAt = (start: number, { state, pos }: CompletionContext): CompletionResult | null => {
     const typed = state.sliceDoc(start, pos);
@@ -97,7 +98,8 @@ export function tagCompletion(targets: LinkTargets): CompletionSource {
   return (context) => {
     const match = context.matchBefore(/#[^\s#]*/);
     // A single `#` usually begins a heading.
-    if (match === null || (match.text === '#' && !context.explicit) || !isOffered(context, 'tags')) return null;
+    if (match === null || (match.text === '#' && !context.explicit) || !isCompletionAvailable(context, 'tags'))
+      return null;
     if (context.matchBefore(openLink) !== null || isInOtherProperty(context)) return null;
     const line = context.state.doc.lineAt(match.from);
     if (match.text !== '#' && tagAt(line.text, match.from - line.from) !== match.text) return null;
@@ -105,7 +107,7 @@ export function tagCompletion(targets: LinkTargets): CompletionSource {
     return targets.tags().then((tags) => {
       const found = tags.filter((tag) => tag.startsWith(typed) && tag !== typed).slice(0, limit);
       // Any word could be a new tag, and half-typed tags soon show up in the tag list too.
-      const first = typed !== '' && found.length > 0 ? [asTyped(match.text)] : [];
+      const first = typed !== '' && found.length > 0 ? [asTypedOption(match.text)] : [];
       return { from: match.from, options: [...first, ...found.map((tag) => ({ label: `#${tag}` }))], filter: false };
     });
   };
@@ -168,7 +170,7 @@ const inserting =
   };
 
 /** Whether a completion of this kind would be recognised at the cursor. */
-export function isOffered({ state, pos }: CompletionContext, use: TextUse): boolean {
+export function isCompletionAvailable({ state, pos }: CompletionContext, use: TextUse): boolean {
   const node = syntaxTree(state).resolveInner(pos, -1);
   // On an empty line, a new tag's `#` parses as a heading mark until the first letter is typed.
   return allows(node.name === 'HeaderMark' ? (node.parent?.parent ?? node) : node, use);

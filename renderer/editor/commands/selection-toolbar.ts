@@ -3,13 +3,13 @@ import { StateEffect, StateField } from '@codemirror/state';
 import type { EditorState, Extension, Transaction } from '@codemirror/state';
 import { Decoration, EditorView, keymap, showTooltip } from '@codemirror/view';
 import type { Command, Tooltip, TooltipView } from '@codemirror/view';
-import { completeAddress } from '../../../src/markdown/addresses.ts';
+import { addUrlScheme } from '../../../src/markdown/addresses.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 import { refuseFormat } from '../marks/refusal.ts';
 import { isPictureSelected } from '../preview/picture-size.ts';
 import { formatBar, type BarContents } from './format-bar.ts';
 import { FormatPicker, type FormatChoice } from './format-picker.ts';
-import { addressToEdit, canLink, linkTo } from './link-commands.ts';
+import { selectedUrl, canLink, linkTo } from './link-commands.ts';
 
 const show = StateEffect.define<Tooltip | null>();
 const showPicker = StateEffect.define();
@@ -80,13 +80,13 @@ export function selectionToolbar(bars: Bars | null, addressLabel: string): Exten
       blur: (_event, view) => hideWithoutFocus(view),
     }),
     keymap.of([
-      { key: editorKeys.link, run: askForAddress(addressLabel) },
+      { key: editorKeys.link, run: promptForUrl(addressLabel) },
       { key: editorKeys.toolbar, run: focusBar },
     ]),
   ];
 }
 
-export const askForAddress =
+export const promptForUrl =
   (label: string): Command =>
   (view) => {
     const { selection, readOnly } = view.state;
@@ -129,12 +129,12 @@ function addressField(view: EditorView, label: string): TooltipView {
   field.spellcheck = false;
   field.placeholder = label;
   field.setAttribute('aria-label', label);
-  field.value = addressToEdit(view.state);
+  field.value = selectedUrl(view.state);
   field.addEventListener('keydown', (event) => {
     if (event.isComposing || (event.key !== 'Enter' && event.key !== 'Escape')) return;
     event.preventDefault();
     event.stopPropagation();
-    const address = event.key === 'Enter' ? completeAddress(field.value) : '';
+    const address = event.key === 'Enter' ? addUrlScheme(field.value) : '';
     hideToolbar(view);
     view.focus();
     if (address !== '') linkTo(view, address);

@@ -2,12 +2,12 @@
 import type { EditorState, Text, TransactionSpec } from '@codemirror/state';
 import type { Command } from '@codemirror/view';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
-import { inlineTexts, nestedParts, withWholeUnits } from '../../../src/markdown/typing/inline-text.ts';
-import { contains, isInCode, without } from '../../../src/markdown/typing/nodes.ts';
+import { inlineTexts, nestedParts, expandToAtomicSpans } from '../../../src/markdown/typing/inline-text.ts';
+import { contains, isInCode, subtractRanges } from '../../../src/markdown/typing/nodes.ts';
 import {
   adjoiningPairsAt,
   marksOf,
-  outsideOfPairs,
+  moveOutsidePairs,
   pairsAround,
   pairsAt,
   styleOf,
@@ -16,11 +16,11 @@ import {
 import type { Pair } from '../../../src/markdown/typing/pairs.ts';
 import { Rewrite } from '../../../src/markdown/typing/rewrite.ts';
 import { setStyles, typingState } from '../../../src/markdown/typing/typing-state.ts';
-import { ignoringComments } from '../comments/bare-copy.ts';
+import { ignoringComments } from '../comments/comment-free-copy.ts';
 import { refuseFormat } from '../marks/refusal.ts';
 
 /** A command that toggles a format. */
-export type FormatSwitch = Command & { readonly isOn: (state: EditorState) => boolean };
+export type FormatToggle = Command & { readonly isOn: (state: EditorState) => boolean };
 
 type PairMarks = Pick<Pair, 'kind' | 'open' | 'close'>;
 
@@ -28,7 +28,7 @@ type PairMarks = Pick<Pair, 'kind' | 'open' | 'close'>;
 const justMarked = new WeakSet<Text>();
 
 /** Toggles a format for the selection, the word at the cursor, or the text that is typed next. */
-function toggleStyle(marksFor: (state: EditorState) => PairMarks): FormatSwitch {
+function toggleStyle(marksFor: (state: EditorState) => PairMarks): FormatToggle {
   const run: Command = (view) => {
     const { state } = view;
     if (state.readOnly) return false;
@@ -75,7 +75,7 @@ function highlightMarks(state: EditorState): PairMarks {
 function codeMarks(state: EditorState): PairMarks {
   const { main } = state.selection;
   const code = pairsAt(state, main).filter(({ kind }) => kind === 'code');
-  const runs = without(main, code).flatMap(({ from, to }) => state.sliceDoc(from, to).match(/`+/g) ?? []);
+  const runs = subtractRanges(main, code).flatMap(({ from, to }) => state.sliceDoc(from, to).match(/`+/g) ?? []);
   if (runs.length === 0) return { kind: 'code', open: '`', close: '`' };
   const ticks = `${runs.reduce((longest, run) => (run.length > longest.length ? run : longest))}\``;
   return { kind: 'code', open: `${ticks} `, close: ` ${ticks}` };
@@ -107,7 +107,7 @@ function toggleAtCursor(state: EditorState, head: number, marks: PairMarks): Tra
   const pair = around.find((each) => isOf(each, marks));
   if (pair !== undefined) {
     const inner = around.filter((each) => contains(pair, each) && each !== pair);
-    const isAtEnd = outsideOfPairs(state, head) >= pair.to && inner.every((each) => head >= textOf(each).to);
+    const isAtEnd = moveOutsidePairs(state, head) >= pair.to && inner.every((each) => head >= textOf(each).to);
     if (!isAtEnd || justMarked.has(state.doc)) return toggleIn(state, pair, marks);
     return { selection: { anchor: pair.to }, effects: setStyles.of(inner.flatMap((each) => styleOf(each) ?? [])) };
   }
@@ -135,7 +135,7 @@ function togglePairAtCursor(state: EditorState, head: number, marks: PairMarks):
   // At the end of a word, start a new subscript or superscript instead of formatting the word.
   const word = wordToFormat(state, head);
   if (word !== null && !(head === word.to && /^<su[bp]>$/.test(marks.open))) return toggleIn(state, word, marks);
-  const from = withWholeUnits({ from: head, to: head }, pairsAround(state, head)).to;
+  const from = expandToAtomicSpans({ from: head, to: head }, pairsAround(state, head)).to;
   const anchor = from + marks.open.length;
   return {
     changes: { from, insert: marks.open + sample + marks.close },
@@ -152,7 +152,7 @@ function wordToFormat(state: EditorState, head: number): SourceRange | null {
 /** Applies the format to each line and cell in a range, or removes it if they all have it. */
 function toggleIn(state: EditorState, range: SourceRange, marks: PairMarks): TransactionSpec {
   const texts = inlineTexts(state, range).map((part) => {
-    const text = withWholeUnits(part, pairsAt(state, part));
+    const text = expandToAtomicSpans(part, pairsAt(state, part));
     const styled = pairsAt(state, text).filter((pair) => isOf(pair, marks));
     const all = {
       from: Math.min(text.from, styled[0]?.from ?? Infinity),
@@ -161,7 +161,7 @@ function toggleIn(state: EditorState, range: SourceRange, marks: PairMarks): Tra
     return { text, styled, all, pairs: adjoiningPairsAt(state, all) };
   });
   const isRemoved = texts.every(({ text, styled, pairs }) =>
-    without(text, [...styled, ...pairs.flatMap(marksOf)]).every(
+    subtractRanges(text, [...styled, ...pairs.flatMap(marksOf)]).every(
       ({ from, to }) => state.sliceDoc(from, to).trim() === '',
     ),
   );
@@ -172,11 +172,11 @@ function toggleIn(state: EditorState, range: SourceRange, marks: PairMarks): Tra
   const unwrapped = rewrite.unwrap(pairs.filter(({ from }) => starts.has(from)));
   const parts = texts.flatMap(({ text, styled, all, pairs: near }) => {
     const others = near.filter((pair) => !isOf(pair, marks));
-    const wanted = isRemoved ? styled.flatMap((pair) => without(pair, [text])) : [all];
+    const wanted = isRemoved ? styled.flatMap((pair) => subtractRanges(pair, [text])) : [all];
     const containsPairs = marks.kind === 'style' || marks.kind === 'wrapper';
-    return wanted.flatMap((part) => (containsPairs ? nestedParts(part, others) : plainParts(part, others)));
+    return wanted.flatMap((part) => (containsPairs ? nestedParts(part, others) : splitAtMarks(part, others)));
   });
-  const moved = parts.map(({ from, to }) => trimmed(rewrite.doc, unwrapped.mapPos(from), unwrapped.mapPos(to)));
+  const moved = parts.map(({ from, to }) => trimRange(rewrite.doc, unwrapped.mapPos(from), unwrapped.mapPos(to)));
   rewrite.wrap(apart(moved), marks);
   rewrite.tidy();
   rewrite.repair('shrink');
@@ -184,7 +184,7 @@ function toggleIn(state: EditorState, range: SourceRange, marks: PairMarks): Tra
   const { changes } = rewrite;
   const { main } = state.selection;
   if (main.empty) return { changes, selection: { anchor: rewrite.cursor } };
-  const selected = trimmed(state.doc, texts[0]?.text.from ?? main.from, texts.at(-1)?.text.to ?? main.to);
+  const selected = trimRange(state.doc, texts[0]?.text.from ?? main.from, texts.at(-1)?.text.to ?? main.to);
   const [from, to] = [changes.mapPos(selected.from, 1), changes.mapPos(selected.to, -1)];
   return { changes, selection: main.anchor > main.head ? { anchor: to, head: from } : { anchor: from, head: to } };
 }
@@ -194,16 +194,16 @@ function toggleIn(state: EditorState, range: SourceRange, marks: PairMarks): Tra
  *
  *     '‸a **b** $c$‸' Mod-e → '`‸a` **`b`** $c$‸'
  */
-export function plainParts(range: SourceRange, pairs: readonly Pair[]): SourceRange[] {
+export function splitAtMarks(range: SourceRange, pairs: readonly Pair[]): SourceRange[] {
   const hasText = ({ kind, close }: Pair): boolean =>
     (kind === 'style' || kind === 'wrapper') && !close.includes('](attachments/');
-  return without(
+  return subtractRanges(
     range,
     pairs.flatMap((pair): SourceRange[] => (hasText(pair) ? marksOf(pair) : [pair])),
   );
 }
 
-export function trimmed(doc: Text, from: number, to: number): SourceRange {
+export function trimRange(doc: Text, from: number, to: number): SourceRange {
   const text = doc.sliceString(from, to);
   const start = from + text.length - text.trimStart().length;
   return { from: start, to: start + text.trim().length };

@@ -7,14 +7,14 @@ import type { ChangeSpec, Extension, Transaction, TransactionSpec } from '@codem
 import { EditorView } from '@codemirror/view';
 import { criticMarksBetween } from '../../../src/markdown/note-comments.ts';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
-import { marksOfPlace, type ThreadPlace } from '../../../src/notes/text/comment-threads.ts';
+import { marksOfPlace, type ThreadOccurrence } from '../../../src/notes/text/comment-threads.ts';
 import { withoutCriticMarks, type CriticMark } from '../../../src/notes/text/critic-marks.ts';
 import { inlineTexts } from '../../../src/markdown/typing/inline-text.ts';
-import { isInCode, without } from '../../../src/markdown/typing/nodes.ts';
+import { isInCode, subtractRanges } from '../../../src/markdown/typing/nodes.ts';
 import { runsInLines } from '../../../src/markdown/typing/runs.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { holdOf } from '../suggesting/mode-state.ts';
-import { isBareCopy } from './bare-copy.ts';
+import { isCommentFreeCopy } from './comment-free-copy.ts';
 import { threadsField, threadsIn } from './threads.ts';
 
 /** Locates a position in the cut text by content, because pasting may change indentation and line marks. */
@@ -71,7 +71,7 @@ function pastesCopy(transaction: Transaction): boolean {
 }
 
 const moveThreads = EditorState.transactionFilter.of((transaction) => {
-  if (!transaction.docChanged || isBareCopy(transaction.startState)) return transaction;
+  if (!transaction.docChanged || isCommentFreeCopy(transaction.startState)) return transaction;
   // A suggestion to move text leaves its threads where they are.
   if (holdOf(transaction.startState) !== null) return transaction;
   const isDrag = transaction.isUserEvent('move.drop');
@@ -102,17 +102,17 @@ function cut({ startState: state, changes }: Transaction): ChangeSpec {
   const places = threadsIn(state)
     .flatMap((thread) => thread.places)
     .filter((place) => {
-      const texts = inlineTexts(state, place).flatMap((text) => without(text, marksIn(text)));
-      return texts.length > 0 && texts.every((text) => without(text, removed).length === 0);
+      const texts = inlineTexts(state, place).flatMap((text) => subtractRanges(text, marksIn(text)));
+      return texts.length > 0 && texts.every((text) => subtractRanges(text, removed).length === 0);
     });
   cutThreads = places.map((place) => cutThread(state, place, removed[0]?.from ?? 0));
   return places
     .flatMap(marksOfPlace)
-    .flatMap((mark) => without(mark, removed))
+    .flatMap((mark) => subtractRanges(mark, removed))
     .map(({ from, to }) => ({ from: changes.mapPos(from, 1), to: changes.mapPos(to, -1) }));
 }
 
-function cutThread(state: EditorState, place: ThreadPlace, cutFrom: number): CutThread {
+function cutThread(state: EditorState, place: ThreadOccurrence, cutFrom: number): CutThread {
   const textOf = (from: number, to: number): string => withoutCriticMarks(state.sliceDoc(Math.min(from, to), to));
   const anchorOf = ({ from, to }: SourceRange = place): Anchor => {
     const words = textOf(from, to).trim();

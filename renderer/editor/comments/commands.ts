@@ -14,13 +14,13 @@ import {
   type NoteComment,
 } from '../../../src/notes/text/critic-marks.ts';
 import { readRewording, writeRewording } from '../../../src/notes/text/suggestions.ts';
-import { passageIn, placeNear } from '../../../src/markdown/typing/passages.ts';
-import { outsideOfMarks } from '../../../src/markdown/typing/runs.ts';
+import { passageIn, nearestTextPosition } from '../../../src/markdown/typing/passages.ts';
+import { moveOutsideMarks } from '../../../src/markdown/typing/runs.ts';
 import { collapseSelection } from '../marks/refusal.ts';
-import { onSharedText } from '../suggesting/mode-commands.ts';
+import { runOnSharedText } from '../suggesting/mode-commands.ts';
 import { suggestedPassageIn, wordsAt } from '../suggesting/suggested-passages.ts';
 import {
-  activate,
+  setActiveThread,
   activeField,
   draftsField,
   dropDraft,
@@ -45,7 +45,7 @@ export function beginComment(view: EditorView, random = Math.random): boolean {
   if (state.readOnly) return false;
   const thread = main.empty ? threadAt(state, main.head) : undefined;
   if (thread !== undefined) {
-    view.dispatch({ effects: activate.of({ key: thread.key, wantsFocus: true }) });
+    view.dispatch({ effects: setActiveThread.of({ key: thread.key, wantsFocus: true }) });
     return true;
   }
   return beginDraft(view, newThreadId(random), passageIn(state, chosenRange(state)));
@@ -59,7 +59,11 @@ function chosenRange(state: EditorState): SourceRange {
 function beginDraft(view: EditorView, key: string, passage: SourceRange | null): boolean {
   if (passage === null) return collapseSelection(view);
   const draft = { ...passage, key, text: '', replaces: '', earlier: [], edit: null };
-  const effects = [setDraft.of(draft), activate.of({ key, wantsFocus: true }), EditorView.scrollIntoView(passage.to)];
+  const effects = [
+    setDraft.of(draft),
+    setActiveThread.of({ key, wantsFocus: true }),
+    EditorView.scrollIntoView(passage.to),
+  ];
   view.dispatch({ effects, selection: { anchor: passage.to } });
   return true;
 }
@@ -80,8 +84,11 @@ export function nextCard(view: EditorView, cards: readonly MarginCard[]): boolea
 }
 
 export function activateCard(view: EditorView, card: MarginCard, wantsFocus: boolean): true {
-  const anchor = outsideOfMarks(view.state, card.to);
-  const effects = [activate.of({ key: card.key, wantsFocus }), EditorView.scrollIntoView(anchor, { y: 'center' })];
+  const anchor = moveOutsideMarks(view.state, card.to);
+  const effects = [
+    setActiveThread.of({ key: card.key, wantsFocus }),
+    EditorView.scrollIntoView(anchor, { y: 'center' }),
+  ];
   view.dispatch({ selection: { anchor }, effects });
   return true;
 }
@@ -101,12 +108,13 @@ export function editDraft(card: CommentCard, words: Partial<Pick<CommentCard, 'd
 export function sendDraft(state: EditorState, key: string, author: Omit<CommentSignature, 'thread'>): TransactionSpec {
   const draft = state.field(draftsField).find((each) => each.key === key);
   if (draft === undefined) return {};
-  if (draft.replaces !== '') return commentStep(state, savedSuggestion(state, draft, { ...author, thread: key }));
+  if (draft.replaces !== '')
+    return commentTransaction(state, savedSuggestion(state, draft, { ...author, thread: key }));
   if (draft.text.trim() === '') return {};
   const id = isForeign(draft) ? newThreadId(Math.random) : key;
   const comment = writeComment({ ...author, thread: id }, draft.text.trim());
   const thread = threadsIn(state).find((each) => each.key === key);
-  return commentStep(
+  return commentTransaction(
     state,
     thread ? replySplices(thread, comment) : newThread(state, draft, [...sourcesOf(stillOpen(state, draft)), comment]),
   );
@@ -126,12 +134,15 @@ export function saveEdit(state: EditorState, key: string): TransactionSpec {
   const thread = threadsIn(state).find((each) => each.key === key);
   if (thread === undefined) {
     const earlier = sourcesOf(draft.earlier).map((source) => (source === comment.source ? insert : source));
-    return commentStep(state, newThread(state, draft, [...new Set([...earlier, insert])]));
+    return commentTransaction(state, newThread(state, draft, [...new Set([...earlier, insert])]));
   }
   const marks = thread.places.flatMap(({ tail }) => tail).filter(({ source }) => source === comment.source);
   // Someone edited or deleted the comment while the user was typing.
-  if (marks.length === 0) return commentStep(state, replySplices(thread, insert));
-  return commentStep(state, insert === comment.source ? [] : marks.map(({ from, to }) => ({ from, to, insert })));
+  if (marks.length === 0) return commentTransaction(state, replySplices(thread, insert));
+  return commentTransaction(
+    state,
+    insert === comment.source ? [] : marks.map(({ from, to }) => ({ from, to, insert })),
+  );
 }
 
 /** Deletes one comment, keeping the replies. Deleting the last one also removes the passage's marks. */
@@ -142,14 +153,14 @@ export function deleteComment(state: EditorState, key: string, comment: NoteComm
     return hasOthers ? place.tail.filter(({ source }) => source === comment.source) : marksOfPlace(place);
   });
   const ranges = marks.map(({ from, to }) => ({ from, to }));
-  return { ...commentStep(state, ranges), userEvent: 'comment.delete' };
+  return { ...commentTransaction(state, ranges), userEvent: 'comment.delete' };
 }
 
 /** The card remains if it has an unsent reply. */
 export function resolveThread(state: EditorState, key: string): TransactionSpec {
   const places = threadsIn(state).find((thread) => thread.key === key)?.places ?? [];
   const marks = places.flatMap(marksOfPlace).map(({ from, to }) => ({ from, to }));
-  return commentStep(state, marks);
+  return commentTransaction(state, marks);
 }
 
 /** Returns the comments that a late reply reopens, except for a suggestion that has since been accepted. */
@@ -175,7 +186,7 @@ export function newThread(
 ): ChangeSpec {
   const comments = sources.join('');
   if (passage === null) {
-    const from = placeNear(state, draft.to);
+    const from = nearestTextPosition(state, draft.to);
     return from === null ? { from: state.doc.length, insert: `\n\n${comments}` } : { from, insert: comments };
   }
   const id = isForeign(draft) ? null : draft.key;
@@ -189,7 +200,7 @@ const sourcesOf = (comments: readonly NoteComment[]): string[] => comments.map((
 
 /** Applies a step to the note itself, even while suggesting. Returns false if nothing changed, as when the note is full. */
 export function applyStep(view: EditorView, step: (state: EditorState) => TransactionSpec): boolean {
-  return onSharedText(view, () => {
+  return runOnSharedText(view, () => {
     const { state } = view;
     view.dispatch(step(state));
     return view.state.doc !== state.doc;
@@ -197,7 +208,7 @@ export function applyStep(view: EditorView, step: (state: EditorState) => Transa
 }
 
 /** Wraps changes in a separate undo step that the typing rules ignore. */
-export function commentStep(state: EditorState, spec: ChangeSpec): TransactionSpec {
+export function commentTransaction(state: EditorState, spec: ChangeSpec): TransactionSpec {
   const changes = state.changes(state.readOnly ? [] : spec);
   const selection = state.selection.map(changes, 1);
   return { changes, selection, userEvent: 'comment', annotations: isolateHistory.of('full') };

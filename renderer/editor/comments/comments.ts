@@ -3,7 +3,7 @@ import { commentsOnClipboard } from './clipboard.ts';
 import { doubtsField } from './doubts.ts';
 import { keepComments } from './keep-comments.ts';
 import { activeField, draftsField, threadsField } from './threads.ts';
-import { versionsField } from './two-versions.ts';
+import { conflictsField } from './two-versions.ts';
 
 /**
  * Comment state and behaviour. The decorations are in `decorations.ts`.
@@ -15,7 +15,7 @@ export const comments: Extension = [
   threadsField,
   draftsField,
   doubtsField,
-  versionsField,
+  conflictsField,
   activeField,
   keepComments,
   commentsOnClipboard,

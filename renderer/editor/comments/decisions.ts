@@ -6,14 +6,14 @@ import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
 import { acceptSuggestions } from '../../../src/markdown/review/acceptance.ts';
 import { threadsOf } from '../../../src/notes/text/comment-threads.ts';
 import {
-  acceptableAmong,
+  compatibleSuggestions,
   rejectSuggestions,
   suggestionsAmong,
   type Suggestion,
 } from '../../../src/notes/text/suggestions.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { heldTextOf } from '../suggesting/mode-state.ts';
-import { applyStep, commentStep, isReviewer, activateCard } from './commands.ts';
+import { applyStep, commentTransaction, isReviewer, activateCard } from './commands.ts';
 import { readableComment } from './readable-text.ts';
 import { activeField, cardsOf, isSuggestion, threadsIn, type CommentCard } from './threads.ts';
 
@@ -32,13 +32,13 @@ export const suggestionWithKey = (state: EditorState, key: string | null): Sugge
   sharedSuggestions(state, (each) => each === key)[0] ?? null;
 
 /** Returns false if nothing has changed, for example because the suggestion is outdated. */
-export function decide(view: EditorView, key: string, decision: Decision): boolean {
+export function decideSuggestionByKey(view: EditorView, key: string, decision: Decision): boolean {
   return applyStep(view, (state) => {
     const suggestion = suggestionWithKey(state, key);
     if (suggestion === null || !mayDecide(state)) return {};
     const splices =
       decision === 'accepted' ? acceptSuggestions([suggestion], parsedNoteOf(state)) : rejectSuggestions([suggestion]);
-    return commentStep(state, splices);
+    return commentTransaction(state, splices);
   });
 }
 
@@ -48,15 +48,15 @@ export function acceptAll(view: EditorView): { readonly accepted: number; readon
   const hasChanged = applyStep(view, (state) => {
     const note = ParsedNote.of(state.doc.toString());
     all = suggestionsAmong(threadsOf(criticMarksOf(note)).threads, note);
-    return mayDecide(state) ? commentStep(state, acceptSuggestions(all, note)) : {};
+    return mayDecide(state) ? commentTransaction(state, acceptSuggestions(all, note)) : {};
   });
-  const accepted = hasChanged ? acceptableAmong(all).length : 0;
+  const accepted = hasChanged ? compatibleSuggestions(all).length : 0;
   return { accepted, remaining: all.length - accepted };
 }
 
 /** Returns the threads that `acceptAll` would close, among those that have a card. */
 export function acceptableKeys(state: EditorState): string[] {
-  return acceptableAmong(sharedSuggestions(state, () => true)).map(({ thread }) => thread.key);
+  return compatibleSuggestions(sharedSuggestions(state, () => true)).map(({ thread }) => thread.key);
 }
 
 export const isOpenSuggestion = (card: CommentCard): boolean => card.status === 'open' && isSuggestion(card);

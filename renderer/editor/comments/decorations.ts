@@ -6,16 +6,16 @@ import type { CommentThread } from '../../../src/notes/text/comment-threads.ts';
 import { suggestionOf } from '../../../src/notes/text/suggestions.ts';
 import { inlineTexts } from '../../../src/markdown/typing/inline-text.ts';
 import { linesBetween } from '../../../src/markdown/typing/line-marks.ts';
-import { within } from '../../../src/markdown/typing/nodes.ts';
+import { intersectRanges } from '../../../src/markdown/typing/nodes.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { shiftedNumbers } from '../preview/preview.ts';
 import { heldTextOf } from '../suggesting/mode-state.ts';
 import { doubtsField } from './doubts.ts';
 import { questionsOf } from './questions.ts';
 import { SuggestedNumbers } from './suggested-numbers.ts';
-import { heldChanges, spansLines, suggestedChanges } from './suggestion-look.ts';
-import { activate, activeField, draftsField, isSuggestion, threadsField, threadsIn } from './threads.ts';
-import { versionsField } from './two-versions.ts';
+import { decorateHeldChanges, spansLines, decorateSuggestion } from './suggestion-look.ts';
+import { setActiveThread, activeField, draftsField, isSuggestion, threadsField, threadsIn } from './threads.ts';
+import { conflictsField } from './two-versions.ts';
 
 const highlight = Decoration.mark({ class: 'cm-highlight' });
 const [passage, suggested] = [looksOf('passage'), looksOf('suggested')];
@@ -35,7 +35,7 @@ function looksOf(name: string): Readonly<Record<'resting' | 'active', Decoration
 
 /** A mark that spans a table's pipes would break its grid, so each line and cell gets its own. */
 function visibleTexts({ state, viewport }: EditorView, ranges: readonly SourceRange[]): SourceRange[] {
-  return within(viewport, ranges).flatMap((range) => inlineTexts(state, range));
+  return intersectRanges(viewport, ranges).flatMap((range) => inlineTexts(state, range));
 }
 
 const markAll = (look: Decoration, texts: readonly SourceRange[]): Range<Decoration>[] =>
@@ -66,7 +66,7 @@ const passages = EditorView.decorations.of((view) => {
   return Decoration.set(marks.flat(), true);
 });
 
-/** While suggesting, the user's own suggestions are part of the text, and `heldChanges` draws them. */
+/** While suggesting, the user's own suggestions are part of the text, and `decorateHeldChanges` draws them. */
 const isHeld = (state: EditorState, { key }: CommentThread): boolean =>
   heldTextOf(state)?.own.some(({ thread }) => thread.key === key) === true;
 
@@ -77,7 +77,7 @@ const suggestions = EditorView.decorations.of((view) => {
     const suggestion = suggestionOf(thread, parsedNoteOf(state));
     if (suggestion === null) return [];
     const underlines = markAll(suggested[activityOf(state, thread.key)], visibleTexts(view, thread.places));
-    return spansLines(suggestion) ? underlines : [...underlines, ...suggestedChanges(state, suggestion)];
+    return spansLines(suggestion) ? underlines : [...underlines, ...decorateSuggestion(state, suggestion)];
   });
   return Decoration.set(marks, true);
 });
@@ -103,10 +103,10 @@ function suggestedLinesOf(state: EditorState): SuggestedLines {
   const marks = threadsIn(state).flatMap((thread) => {
     if (thread.comments[0]?.text.includes('\n') !== true || isHeld(state, thread)) return [];
     const suggestion = suggestionOf(thread, parsedNoteOf(state));
-    return suggestion !== null && spansLines(suggestion) ? suggestedChanges(state, suggestion, numbers) : [];
+    return suggestion !== null && spansLines(suggestion) ? decorateSuggestion(state, suggestion, numbers) : [];
   });
   const held = heldTextOf(state);
-  const decorations = Decoration.set(held === null ? marks : [...marks, ...heldChanges(state, held)], true);
+  const decorations = Decoration.set(held === null ? marks : [...marks, ...decorateHeldChanges(state, held)], true);
   return { decorations, numbers: numbers.shifted };
 }
 
@@ -115,18 +115,18 @@ const suggestedLineClicks = EditorView.domEventHandlers({
   mousedown({ target }, view) {
     const key =
       target instanceof Element ? target.closest<HTMLElement>('.cm-absent-lines')?.dataset['thread'] : undefined;
-    if (key !== undefined) view.dispatch({ effects: activate.of({ key, wantsFocus: false }) });
+    if (key !== undefined) view.dispatch({ effects: setActiveThread.of({ key, wantsFocus: false }) });
     return key !== undefined;
   },
 });
 
 const twoVersions = EditorView.decorations.of(({ state, viewport }) => {
   const marked = (look: Decoration, from: number, to: number): Range<Decoration>[] =>
-    within(viewport, [{ from, to }]).flatMap((range) =>
+    intersectRanges(viewport, [{ from, to }]).flatMap((range) =>
       linesBetween(state, range.from, range.to).map((line) => look.range(line.from)),
     );
   const lines = state
-    .field(versionsField)
+    .field(conflictsField)
     .flatMap(({ from, to, versions: { firstTo, heading } }) => [
       ...marked(firstVersion, from, firstTo),
       ...marked(secondVersion, heading.from, to),
@@ -136,7 +136,7 @@ const twoVersions = EditorView.decorations.of(({ state, viewport }) => {
 
 /** A merge warning can also be in a code block, which has no inline text. */
 const doubts = EditorView.decorations.of(({ state, viewport }) => {
-  const ranges = within(viewport, state.field(doubtsField)).flatMap((range) => {
+  const ranges = intersectRanges(viewport, state.field(doubtsField)).flatMap((range) => {
     const texts = inlineTexts(state, range);
     return texts.length > 0 ? texts : [range];
   });

@@ -1,15 +1,15 @@
 /** Makes editing and cursor movement behave as if comment marks weren't there. */
 import { EditorSelection, EditorState, Prec, Transaction, type Extension } from '@codemirror/state';
 import { Direction, keymap, type EditorView } from '@codemirror/view';
-import { outsideOfMarks, runAt, runsInLines } from '../../../src/markdown/typing/runs.ts';
-import { BareCopy, editsOf, isBareCopy } from './bare-copy.ts';
+import { moveOutsideMarks, runAt, runsInLines } from '../../../src/markdown/typing/runs.ts';
+import { CommentFreeCopy, editsOf, isCommentFreeCopy } from './comment-free-copy.ts';
 import { threadsField } from './threads.ts';
 
 const textEvents = /^(?:input(?:\.type|\.paste|\.drop|\.replace(?:\.all)?)?|delete(?:\.\w+)?|move\.drop)$/;
 
 const aroundMarks = EditorState.transactionFilter.of((transaction) => {
   const { startState: state, docChanged } = transaction;
-  if (!docChanged || state.field(threadsField) === null || isBareCopy(state)) return transaction;
+  if (!docChanged || state.field(threadsField) === null || isCommentFreeCopy(state)) return transaction;
   const event = transaction.annotation(Transaction.userEvent) ?? '';
   const edits = textEvents.test(event) ? editsOf(transaction.changes) : [];
   const [first, last] = [edits[0], edits.at(-1)];
@@ -20,7 +20,7 @@ const aroundMarks = EditorState.transactionFilter.of((transaction) => {
       ({ from, to, text }) => from < run.to && run.from < to && text.includes(state.sliceDoc(run.from, run.to)),
     ),
   );
-  return runs.length === 0 || isRewrite ? transaction : new BareCopy(state, runs).repeat(transaction, event);
+  return runs.length === 0 || isRewrite ? transaction : new CommentFreeCopy(state, runs).repeat(transaction, event);
 });
 
 /**
@@ -34,7 +34,7 @@ const cursorOutside = EditorState.transactionFilter.of((transaction) => {
   const isPlaced = main.empty && transaction.isUserEvent('select');
   const [anchor = 0, head = 0] = [main.anchor, main.head].map((at) => {
     const isInMark = runAt(state, at)?.marks.some(({ from, to }) => from < at && at < to) === true;
-    return isPlaced || isInMark ? outsideOfMarks(state, at) : at;
+    return isPlaced || isInMark ? moveOutsideMarks(state, at) : at;
   });
   if (anchor === main.anchor && head === main.head) return transaction;
   const range = main.empty

@@ -7,7 +7,7 @@ import { criticMarksIn, newThreadId, readComment, withoutCriticMarks } from '../
 import { readRewording } from '../../../src/notes/text/suggestions.ts';
 import { draftsField, threadsIn, type CommentDraft } from './threads.ts';
 
-export interface DraftKeeper {
+export interface CommentDraftStore {
   read(): readonly UnsentComment[];
   write(comments: UnsentComment[]): void;
 }
@@ -18,7 +18,7 @@ export const contextLength = 48;
 const leastMatch = 8;
 
 /** Initialises the editor's drafts from `keeper`, and saves every change back to it. */
-export function persistCommentDrafts(keeper: DraftKeeper): Extension {
+export function persistCommentDrafts(keeper: CommentDraftStore): Extension {
   return [
     draftsField.init((state) =>
       keeper

@@ -2,26 +2,26 @@
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import type { ReadableLine, ReadableText, StyledRun } from './readable-text.ts';
 
-export interface AbsentLine extends Pick<ReadableLine, 'marker' | 'column' | 'depth' | 'heading'> {
+export interface RemovedLine extends Pick<ReadableLine, 'marker' | 'column' | 'depth' | 'heading'> {
   readonly runs: readonly StyledRun[];
   readonly cells: readonly (readonly StyledRun[])[];
 }
 
-export type AbsentText =
+export type RemovedText =
   | { readonly type: 'words'; readonly runs: readonly StyledRun[] }
   /** Whole lines above (-1) or below (1) a line of the editor. */
-  | { readonly type: 'lines'; readonly lines: readonly AbsentLine[]; readonly side: -1 | 1 };
+  | { readonly type: 'lines'; readonly lines: readonly RemovedLine[]; readonly side: -1 | 1 };
 
 /** `other` consists of whole lines, and the range is the part of it that the editor lacks. */
-export function absentTexts(other: ReadableText, { from: start, to: end }: SourceRange): AbsentText[] {
+export function findRemovedTexts(other: ReadableText, { from: start, to: end }: SourceRange): RemovedText[] {
   const touched = other.lines.filter(({ from, to }) => from <= end && start <= to);
   const [first, last] = [touched[0], touched.at(-1)];
   if (first === undefined || last === undefined || start === end) return [];
-  const words = (range: SourceRange): AbsentText[] => {
+  const words = (range: SourceRange): RemovedText[] => {
     const runs = other.runsOf(range);
     return runs.length === 0 ? [] : [{ type: 'words', runs }];
   };
-  const lines = (whole: readonly ReadableLine[], side: -1 | 1): AbsentText => ({
+  const lines = (whole: readonly ReadableLine[], side: -1 | 1): RemovedText => ({
     type: 'lines',
     side,
     lines: whole.flatMap((line) => absentLine(other, line) ?? []),
@@ -37,7 +37,7 @@ export function absentTexts(other: ReadableText, { from: start, to: end }: Sourc
 }
 
 /** Returns null for a line that has only syntax, such as a code fence. */
-function absentLine(text: ReadableText, line: ReadableLine): AbsentLine | null {
+function absentLine(text: ReadableText, line: ReadableLine): RemovedLine | null {
   const { marker, column, depth, heading, textFrom, to } = line;
   const runs = text.runsOf({ from: textFrom, to });
   if (runs.length === 0 && textFrom < to && line.cells.length === 0) return null;

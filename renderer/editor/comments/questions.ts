@@ -2,12 +2,12 @@
 import type { EditorState } from '@codemirror/state';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { doubtsField, type DoubtCard } from './doubts.ts';
-import { versionsField, type VersionsCard } from './two-versions.ts';
+import { conflictsField, type ConflictCard } from './two-versions.ts';
 
-export type QuestionCard = DoubtCard | VersionsCard;
+export type QuestionCard = DoubtCard | ConflictCard;
 
 export function questionsOf(state: EditorState): QuestionCard[] {
-  return [...state.field(doubtsField), ...state.field(versionsField)].sort((a, b) => a.from - b.from);
+  return [...state.field(doubtsField), ...state.field(conflictsField)].sort((a, b) => a.from - b.from);
 }
 
 /** Returns the first question whose text touches a range. */

@@ -1,7 +1,7 @@
 /** Presents a fragment of Markdown without its syntax. A suggestion's wording may start and end in the middle of a list or a table. */
 import { nameOf, type NodeName } from '../../../src/markdown/node-kinds.ts';
 import { ParsedNote, type SourceRange } from '../../../src/markdown/parsed-note.ts';
-import { ShownText } from '../../../src/markdown/shown-text.ts';
+import { VisibleText } from '../../../src/markdown/visible-text.ts';
 import { readRewording, type SuggestedWording } from '../../../src/notes/text/suggestions.ts';
 
 export interface StyledRun {
@@ -121,7 +121,7 @@ export class ReadableText {
 
   #readInline(text: string, offset: number, showsAddresses: boolean): void {
     const note = ParsedNote.of(text);
-    for (const { from, to, shown } of new ShownText(note).marks) this.#show(offset + from, offset + to, shown);
+    for (const { from, to, shown } of new VisibleText(note).marks) this.#show(offset + from, offset + to, shown);
     note.tree.iterate({
       enter: (node) => {
         const range = { from: offset + node.from, to: offset + node.to };

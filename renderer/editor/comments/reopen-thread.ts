@@ -4,7 +4,7 @@ import type { ClosedThreadLine } from '../../../src/api/contract.ts';
 import type { PassageEdge } from '../../../src/api/notes/unsent.ts';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { readComment } from '../../../src/notes/text/critic-marks.ts';
-import { commentStep, newThread, resolveThread, activateCard } from './commands.ts';
+import { commentTransaction, newThread, resolveThread, activateCard } from './commands.ts';
 import { contextLength, findAmongMarks } from './kept-drafts.ts';
 import { cardsOf, threadsIn } from './threads.ts';
 
@@ -22,7 +22,7 @@ export function reopenThread(view: EditorView, closed: ClosedThreadLine): void {
     replaces: '',
     edit: null,
   };
-  view.dispatch(commentStep(view.state, removal.compose(state.changes(newThread(state, draft, sources)))));
+  view.dispatch(commentTransaction(view.state, removal.compose(state.changes(newThread(state, draft, sources)))));
   const card = cardsOf(view.state).find(({ comments }) => comments.some(({ source }) => source === sources[0]));
   if (card !== undefined) activateCard(view, card, false);
 }

@@ -3,7 +3,7 @@ import type { EditorState } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
 import { closest, nodeAround } from '../../../src/markdown/typing/nodes.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
-import type { AbsentLine, AbsentText } from './line-comparison.ts';
+import type { RemovedLine, RemovedText } from './line-comparison.ts';
 
 export class SuggestedNumbers {
   /** The new numbers of the existing items that follow a suggested one, keyed by the item's position. */
@@ -17,7 +17,7 @@ export class SuggestedNumbers {
   }
 
   /** Renumbers the items in a suggested text, which is drawn at `at`. Call this in document order. */
-  add(at: number, text: AbsentText): AbsentText {
+  add(at: number, text: RemovedText): RemovedText {
     if (text.type === 'lines') {
       const { from, to } = this.#state.doc.lineAt(at);
       return { ...text, lines: this.#addLines(text.side < 0 ? from - 1 : to, text.lines) };
@@ -30,7 +30,7 @@ export class SuggestedNumbers {
   }
 
   /** `at` is the end of the line above, or -1 at the top of the note. */
-  #addLines(at: number, lines: readonly AbsentLine[]): AbsentLine[] {
+  #addLines(at: number, lines: readonly RemovedLine[]): RemovedLine[] {
     let lists = [at, at + 1].flatMap((position) => this.#listsAround(position));
     return lines.map((line) => {
       const isNumbered = /^\d/.test(line.marker);

@@ -2,17 +2,17 @@
 import type { EditorState, Range } from '@codemirror/state';
 import { Decoration } from '@codemirror/view';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
-import { BareText } from '../../../src/notes/text/bare-text.ts';
+import { CommentFreeText } from '../../../src/notes/text/comment-free-text.ts';
 import { commonTokenEnds } from '../../../src/notes/text/common-ends.ts';
 import type { Suggestion } from '../../../src/notes/text/suggestions.ts';
 import { wordDifferences, type Difference } from '../../../src/notes/text/word-diff.ts';
 import { tokensOf } from '../../../src/notes/text/tokens.ts';
 import { inlineTexts } from '../../../src/markdown/typing/inline-text.ts';
-import { within } from '../../../src/markdown/typing/nodes.ts';
+import { intersectRanges } from '../../../src/markdown/typing/nodes.ts';
 import { tableOf } from '../../../src/markdown/typing/table-cells.ts';
 import type { HeldText } from '../suggesting/held-text.ts';
-import { drawAbsent } from './absent-text.ts';
-import { absentTexts, type AbsentText } from './line-comparison.ts';
+import { drawRemovedText } from './removed-text.ts';
+import { findRemovedTexts, type RemovedText } from './line-comparison.ts';
 import { ReadableText } from './readable-text.ts';
 import { SuggestedNumbers } from './suggested-numbers.ts';
 
@@ -23,7 +23,7 @@ const inserted = Decoration.mark({ tagName: 'ins', class: 'cm-held' });
 export const spansLines = ({ after }: Pick<Suggestion, 'after'>): boolean => after.includes('\n');
 
 /** Decorates a suggestion whose old words are in the document. */
-export function suggestedChanges(
+export function decorateSuggestion(
   state: EditorState,
   suggestion: Suggestion,
   numbers = new SuggestedNumbers(state),
@@ -31,7 +31,7 @@ export function suggestedChanges(
   return suggestion.changes.flatMap(({ passage }) => {
     const isInTable = tableOf(state, state.doc.lineAt(passage.from)) !== null;
     const { from: start, to: end } = spansLines(suggestion) ? linesAround(state, passage) : passage;
-    const bare = new BareText(state.sliceDoc(start, end));
+    const bare = new CommentFreeText(state.sliceDoc(start, end));
     const [left, right] = [bare.positionOf(passage.from - start), bare.positionOf(passage.to - start)];
     const after = bare.text.slice(0, left) + suggestion.after + bare.text.slice(right);
     const differences = cached(knownDifferences, [bare.text, after, isInTable], () => {
@@ -39,20 +39,22 @@ export function suggestedChanges(
       return wordDifferences(bare.text, after).map(({ fromA, toA, fromB, toB }) => ({
         fromA,
         toA,
-        absent: absentTexts(readable, { from: fromB, to: toB }),
+        absent: findRemovedTexts(readable, { from: fromB, to: toB }),
       }));
     });
     return differences.flatMap(({ fromA, toA, absent }) => {
       const from = start + bare.sourceOf(fromA);
       const to = toA === 0 ? from : start + bare.sourceOf(toA - 1) + 1;
-      const drawn = absent.map((text) => drawAbsent(state, to, numbers.add(to, text), 'ins', suggestion.thread.key));
+      const drawn = absent.map((text) =>
+        drawRemovedText(state, to, numbers.add(to, text), 'ins', suggestion.thread.key),
+      );
       return [...marked(state, struck, { from, to }), ...drawn];
     });
   });
 }
 
 /** Decorates the user's own changes while suggesting, whose new words are in the document. */
-export function heldChanges(state: EditorState, { shared: { base }, changes }: HeldText): Range<Decoration>[] {
+export function decorateHeldChanges(state: EditorState, { shared: { base }, changes }: HeldText): Range<Decoration>[] {
   const decorations: Range<Decoration>[] = [];
   changes.iterChanges((oldFrom, oldTo, newFrom, newTo, typed) => {
     // Words that were deleted and then restored are not a change.
@@ -68,9 +70,9 @@ export function heldChanges(state: EditorState, { shared: { base }, changes }: H
     const range = { from: deleted.from - lines.from, to: deleted.to - lines.from };
     const isInTable = tableOf(base, base.doc.lineAt(lines.from)) !== null;
     const absent = cached(knownDeletions, [source, range, isInTable], () =>
-      absentTexts(new ReadableText(source, { isInTable }), range),
+      findRemovedTexts(new ReadableText(source, { isInTable }), range),
     );
-    decorations.push(...absent.map((text) => drawAbsent(state, added.from, text, 'del')));
+    decorations.push(...absent.map((text) => drawRemovedText(state, added.from, text, 'del')));
   });
   return decorations;
 }
@@ -78,7 +80,9 @@ export function heldChanges(state: EditorState, { shared: { base }, changes }: H
 /** A mark around the pipes of a table would break its grid, so each line and cell gets its own. */
 function marked(state: EditorState, mark: Decoration, range: SourceRange): Range<Decoration>[] {
   if (range.from >= range.to) return [];
-  return within(range, inlineTexts(state, linesAround(state, range))).map(({ from, to }) => mark.range(from, to));
+  return intersectRanges(range, inlineTexts(state, linesAround(state, range))).map(({ from, to }) =>
+    mark.range(from, to),
+  );
 }
 
 const linesAround = ({ doc }: EditorState, { from, to }: SourceRange): SourceRange => ({
@@ -86,10 +90,10 @@ const linesAround = ({ doc }: EditorState, { from, to }: SourceRange): SourceRan
   to: doc.lineAt(to).to,
 });
 
-type ShownDifference = Pick<Difference, 'fromA' | 'toA'> & { readonly absent: readonly AbsentText[] };
+type ShownDifference = Pick<Difference, 'fromA' | 'toA'> & { readonly absent: readonly RemovedText[] };
 
 const knownDifferences = new Map<string, readonly ShownDifference[]>();
-const knownDeletions = new Map<string, readonly AbsentText[]>();
+const knownDeletions = new Map<string, readonly RemovedText[]>();
 const maxKnown = 2_000;
 
 /** Each keystroke redraws the suggestions, and must not compare and parse them again. */

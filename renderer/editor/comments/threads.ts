@@ -100,7 +100,7 @@ export const draftsField = StateField.define<readonly CommentDraft[]>({
 });
 
 /** Sets the active thread, or clears it if `key` is null. With `wantsFocus`, also focuses the thread's text field. */
-export const activate = StateEffect.define<{
+export const setActiveThread = StateEffect.define<{
   readonly key: string | null;
   readonly wantsFocus: boolean;
 }>();
@@ -109,7 +109,7 @@ export const activate = StateEffect.define<{
 export const activeField = StateField.define<string | null>({
   create: () => null,
   update(key, transaction) {
-    const chosen = transaction.effects.find((effect) => effect.is(activate));
+    const chosen = transaction.effects.find((effect) => effect.is(setActiveThread));
     if (chosen !== undefined) return chosen.value.key;
     const isTypingOn = key !== null && (transaction.isUserEvent('input') || transaction.isUserEvent('delete'));
     if (!transaction.isUserEvent('select') && !isTypingOn) return key;

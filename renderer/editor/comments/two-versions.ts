@@ -5,19 +5,19 @@
 import { isolateHistory } from '@codemirror/commands';
 import { StateField, type Text } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
-import { openVersionsIn } from '../../../src/markdown/open-versions.ts';
+import { openConflictsIn } from '../../../src/markdown/open-versions.ts';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
-import { keepPropertyVersion, propertyVersionsAt } from '../../../src/markdown/property-versions.ts';
-import { numbering } from '../../../src/notes/text/comment-threads.ts';
+import { resolvePropertyConflict, propertyConflictAt } from '../../../src/markdown/property-versions.ts';
+import { createUniqueNamer } from '../../../src/notes/text/comment-threads.ts';
 import {
   keepVersion,
-  versionsAt,
+  conflictAt,
   type TwoVersions,
   type VersionChoice,
 } from '../../../src/notes/text/second-version.ts';
 
 /** The range covers both versions. */
-export interface VersionsCard extends SourceRange {
+export interface ConflictCard extends SourceRange {
   /** Unique among all cards. */
   readonly key: string;
   readonly versions: TwoVersions;
@@ -25,26 +25,26 @@ export interface VersionsCard extends SourceRange {
   readonly first: string;
 }
 
-export const versionsField = StateField.define<readonly VersionsCard[]>({
+export const conflictsField = StateField.define<readonly ConflictCard[]>({
   create: ({ doc }) => versionsCardsIn(doc),
   update: (cards, transaction) => (transaction.docChanged ? versionsCardsIn(transaction.newDoc) : cards),
 });
 
-function versionsCardsIn(doc: Text): VersionsCard[] {
-  const numbered = numbering();
-  return openVersionsIn(doc).map((versions) => {
+function versionsCardsIn(doc: Text): ConflictCard[] {
+  const numbered = createUniqueNamer();
+  return openConflictsIn(doc).map((versions) => {
     const { from, firstTo, heading, second } = versions;
     const { to } = doc.line(heading.number + second.length);
     return { key: numbered(heading.text), from, to, versions, first: doc.sliceString(from, firstTo) };
   });
 }
 
-export function keepVersionAt(view: EditorView, position: number, choice: VersionChoice): void {
+export function resolveConflictAt(view: EditorView, position: number, choice: VersionChoice): void {
   const { doc, readOnly } = view.state;
-  const ofProperty = propertyVersionsAt(doc, doc.lineAt(position));
-  const versions = ofProperty ?? versionsAt(doc, doc.lineAt(position));
+  const ofProperty = propertyConflictAt(doc, doc.lineAt(position));
+  const versions = ofProperty ?? conflictAt(doc, doc.lineAt(position));
   if (versions === null || readOnly) return;
-  const changes = view.state.changes((ofProperty === null ? keepVersion : keepPropertyVersion)(versions, choice));
+  const changes = view.state.changes((ofProperty === null ? keepVersion : resolvePropertyConflict)(versions, choice));
   const selection = { anchor: changes.mapPos(versions.to, 1) };
   view.dispatch({ changes, selection, annotations: isolateHistory.of('full') });
   view.focus();

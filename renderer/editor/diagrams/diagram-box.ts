@@ -1,4 +1,4 @@
-import { descriptionOf, problemSentence, type DiagramWords } from './diagram-words.ts';
+import { descriptionOf, describeDiagramProblem, type DiagramStrings } from './diagram-strings.ts';
 import type { DiagramPicture, DiagramRequest, Drawing } from './drawing.ts';
 import { painter } from './window-painter.ts';
 
@@ -8,7 +8,7 @@ const typingPauseMs = 300;
 const smallestScale = 0.55;
 
 export interface DiagramHost {
-  words(): DiagramWords;
+  words(): DiagramStrings;
   /** Returns an image URL for the SVG of a `DiagramPicture`. */
   addressOf(encodedSvg: string): string;
   /** Enlarges a diagram to fill the window. */
@@ -82,7 +82,7 @@ export class DiagramBox {
       const hasButton = this.#isEditable && !this.#isBelowSource;
       return this.dom.replaceChildren(this.#picture, hasButton ? this.#editButton() : '');
     }
-    const message = element('span', 'cm-diagram-problem', problemSentence(drawing, this.#host.words()));
+    const message = element('span', 'cm-diagram-problem', describeDiagramProblem(drawing, this.#host.words()));
     // Fall back to showing the source, unless it is already visible.
     const rest = this.#isBelowSource ? this.#picture : element('span', 'cm-diagram-source', this.#source);
     this.dom.replaceChildren(message, rest ?? '');

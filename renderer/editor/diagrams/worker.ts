@@ -2,7 +2,7 @@
 import type { Mermaid } from 'mermaid';
 // Defined by Mermaid's prebuilt bundle, which our build copies unchanged.
 import library from 'mermaid/dist/mermaid.min.js?url';
-import { drawWith, type DiagramRequest } from './drawing.ts';
+import { renderDiagram, type DiagramRequest } from './drawing.ts';
 
 declare const mermaid: Mermaid;
 declare function importScripts(address: string): void;
@@ -10,5 +10,5 @@ declare function importScripts(address: string): void;
 // The development server runs workers as modules, which have no `importScripts`.
 const loaded = import.meta.env.DEV ? import(/* @vite-ignore */ library) : Promise.resolve(importScripts(library));
 addEventListener('message', ({ data }: MessageEvent<DiagramRequest>) => {
-  void loaded.then(() => drawWith(mermaid, data)).then((drawing) => self.postMessage(drawing));
+  void loaded.then(() => renderDiagram(mermaid, data)).then((drawing) => self.postMessage(drawing));
 });

@@ -16,12 +16,12 @@
     replaceNext,
     setQuery,
   } from './find-commands.ts';
-  import { countHits, type HitCount } from './hits.ts';
+  import { countMatches, type MatchCount } from './matches.ts';
 
   let { view }: { view: EditorView } = $props();
   const t = $derived({ ...i18n.messages.editor.search, ...i18n.messages.findBar });
   let query = $derived(queryOf(view.state));
-  let count = $state.raw<HitCount | null>(null);
+  let count = $state.raw<MatchCount | null>(null);
   let isReplacing = $state(false);
   let hasLeftHits = $state(false);
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -36,7 +36,7 @@
   export function refresh(): void {
     query = queryOf(view.state);
     clearTimeout(timer);
-    timer = setTimeout(() => (count = query.valid ? countHits(view.state, query) : null), pauseMs());
+    timer = setTimeout(() => (count = query.valid ? countMatches(view.state, query) : null), pauseMs());
   }
 
   const pauseMs = (): number => (view.state.doc.length < 100_000 ? 0 : 250);

@@ -2,10 +2,10 @@ import type { Extension } from '@codemirror/state';
 import { Decoration, EditorView, keymap, showPanel } from '@codemirror/view';
 import type { Panel } from '@codemirror/view';
 import { mount, unmount } from 'svelte';
-import { within } from '../../../src/markdown/typing/nodes.ts';
+import { intersectRanges } from '../../../src/markdown/typing/nodes.ts';
 import FindBar from './FindBar.svelte';
 import { findField, findKeys, queryOf, setOpen } from './find-commands.ts';
-import { hitsNear } from './hits.ts';
+import { findMatchesNear } from './matches.ts';
 
 function createPanel(view: EditorView): Panel {
   const dom = document.createElement('div');
@@ -37,9 +37,9 @@ const markedHits = EditorView.decorations.of(({ state, visibleRanges }) => {
   if (!isOpen) return Decoration.none;
   const { main } = state.selection;
   const marks = visibleRanges.flatMap((range) =>
-    hitsNear(state, query, range).flatMap((hit) => {
+    findMatchesNear(state, query, range).flatMap((hit) => {
       const mark = hit.from === main.from && hit.to === main.to ? selectedHitMark : hitMark;
-      return within(range, hit.piecesOf()).map(({ from, to }) => mark.range(from, to));
+      return intersectRanges(range, hit.piecesOf()).map(({ from, to }) => mark.range(from, to));
     }),
   );
   return Decoration.set(marks, true);

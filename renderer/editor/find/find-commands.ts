@@ -7,8 +7,8 @@ import { SearchQuery } from '@codemirror/search';
 import { StateEffect, StateField } from '@codemirror/state';
 import type { ChangeSet, EditorState, StateEffectType } from '@codemirror/state';
 import { EditorView, type Command, type KeyBinding } from '@codemirror/view';
-import { hiddenTextAt, isChosen, replacementEvent } from '../marks/hidden-text.ts';
-import { hitsOf, shownTextIn, fullyParsed, type FindHit } from './hits.ts';
+import { hiddenTextAt, isHiddenTextSelected, replacementEvent } from '../marks/hidden-text.ts';
+import { findMatches, visibleTextIn, ensureFullyParsed, type FindMatch } from './matches.ts';
 import { replacementOf } from './replacement.ts';
 
 export const setQuery: StateEffectType<SearchQuery> = StateEffect.define();
@@ -34,7 +34,7 @@ export const openFind: Command = (view) => {
   const { main } = state.selection;
   const { replace, caseSensitive, wholeWord, regexp, literal } = queryOf(state);
   const isInLine = !main.empty && main.to <= state.doc.lineAt(main.from).to;
-  const selected = isInLine && view.hasFocus ? shownTextIn(state, main) : '';
+  const selected = isInLine && view.hasFocus ? visibleTextIn(state, main) : '';
   const search = regexp ? selected.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&') : selected;
   const query = new SearchQuery({ search, replace, caseSensitive, wholeWord, regexp, literal });
   view.dispatch({
@@ -66,8 +66,8 @@ export const findPrevious: Command = (view) => {
   const { state } = view;
   if (!queryOf(state).valid) return openFind(view);
   const { from } = state.selection.main;
-  let previous: FindHit | undefined;
-  for (const hit of hitsOf(state, queryOf(state))) {
+  let previous: FindMatch | undefined;
+  for (const hit of findMatches(state, queryOf(state))) {
     if (hit.from >= from && previous !== undefined && previous.from < from) break;
     previous = hit;
   }
@@ -105,11 +105,11 @@ export const replaceNext: Command = (view) => {
  *     '‸2 [a 2](x.org/2) $2x$' Find:"2" ReplaceAll:"3" → '‸3 [a 3](x.org/2) $2x$'
  */
 export function replaceAll(view: EditorView): { readonly left: number } {
-  const state = fullyParsed(view.state);
+  const state = ensureFullyParsed(view.state);
   const query = queryOf(state);
-  const hits = state.readOnly ? [] : [...hitsOf(state, query)].filter(({ isExact }) => isExact);
+  const hits = state.readOnly ? [] : [...findMatches(state, query)].filter(({ isExact }) => isExact);
   const isShown = (position: number): boolean =>
-    hiddenTextAt(state, position).every((hidden) => isChosen(state, hidden));
+    hiddenTextAt(state, position).every((hidden) => isHiddenTextSelected(state, hidden));
   const shown = hits.filter((hit) => hit.piecesOf().every(({ from, to }) => isShown(from) && isShown(to)));
   if (shown.length > 0)
     replace(view, replacementOf(state, query, shown), `${state.phrase('replaced $ matches', shown.length)}.`);
@@ -122,14 +122,14 @@ function replace(view: EditorView, changes: ChangeSet, announcement: string): vo
 }
 
 /** Returns the next match at or after `position`, wrapping around. */
-function hitFrom(state: EditorState, position: number): FindHit | undefined {
-  const [next] = position > state.doc.length ? [] : hitsOf(state, queryOf(state), position);
+function hitFrom(state: EditorState, position: number): FindMatch | undefined {
+  const [next] = position > state.doc.length ? [] : findMatches(state, queryOf(state), position);
   if (next !== undefined) return next;
-  const [first] = hitsOf(state, queryOf(state));
+  const [first] = findMatches(state, queryOf(state));
   return first;
 }
 
-function select(view: EditorView, hit: FindHit | undefined): boolean {
+function select(view: EditorView, hit: FindMatch | undefined): boolean {
   if (hit === undefined) return false;
   const { state } = view;
   const line = state.doc.lineAt(hit.from).number;

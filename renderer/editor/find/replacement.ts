@@ -7,7 +7,7 @@ import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
 import { contains } from '../../../src/markdown/typing/nodes.ts';
 import { addressOf, pairsAt, textOf } from '../../../src/markdown/typing/pairs.ts';
 import { tableOf } from '../../../src/markdown/typing/table-cells.ts';
-import { fullyParsed, type FindHit } from './hits.ts';
+import { ensureFullyParsed, type FindMatch } from './matches.ts';
 
 interface Substitution extends SourceRange {
   readonly insert: string;
@@ -20,8 +20,8 @@ interface Substitution extends SourceRange {
  *     '‸**a** b' Find:"a" ReplaceAll:"" → '‸ b'
  *     '‸|a|⏎|-|' Find:"a" ReplaceAll:"b|c" → '‸|b\|c|⏎|-|'
  */
-export function replacementOf(start: EditorState, query: SearchQuery, hits: readonly FindHit[]): ChangeSet {
-  const note = fullyParsed(start);
+export function replacementOf(start: EditorState, query: SearchQuery, hits: readonly FindMatch[]): ChangeSet {
+  const note = ensureFullyParsed(start);
   const substitutions = hits.flatMap((hit) => substitutionsOf(note, hit, newTextOf(query, hit)));
   const harmless = new Set(substitutions.filter((each) => isHarmless(note, each)));
   let changes = note.changes([...harmless]);
@@ -29,7 +29,7 @@ export function replacementOf(start: EditorState, query: SearchQuery, hits: read
   for (const { from, to, insert } of substitutions.filter((each) => !harmless.has(each)).reverse()) {
     const anchor = changes.mapPos(from, from < to ? 1 : -1);
     const head = Math.max(anchor, changes.mapPos(to, -1));
-    const selected = fullyParsed(copy).update({ selection: { anchor, head }, filter: false }).state;
+    const selected = ensureFullyParsed(copy).update({ selection: { anchor, head }, filter: false }).state;
     const typed = selected.update(selected.replaceSelection(insert), { userEvent: 'input' });
     changes = changes.compose(typed.changes);
     copy = typed.state;
@@ -38,7 +38,7 @@ export function replacementOf(start: EditorState, query: SearchQuery, hits: read
 }
 
 /** Expands the replacement. In regular expression mode, `$1` is a group, `$&` the match, and `\n` a line break. */
-function newTextOf({ regexp, replace }: SearchQuery, { match }: FindHit): string {
+function newTextOf({ regexp, replace }: SearchQuery, { match }: FindMatch): string {
   if (!regexp) return replace;
   const constants: Readonly<Partial<Record<string, string>>> = { '\\n': '\n', '\\t': '\t', '\\\\': '\\', $$: '$' };
   return replace.replace(/\\[nt\\]|\$[$&\d]/g, (code) => {
@@ -53,7 +53,7 @@ function newTextOf({ regexp, replace }: SearchQuery, { match }: FindHit): string
  *     '‸会议**纪要**' Find:"会议纪要" ReplaceAll:"会议记录" → '‸会议**记录**'
  *     '‸a **b** c' Find:"a b c" ReplaceAll:"d e f" → '‸d **e** f'
  */
-function substitutionsOf(state: EditorState, hit: FindHit, text: string): Substitution[] {
+function substitutionsOf(state: EditorState, hit: FindMatch, text: string): Substitution[] {
   const [found] = hit.match;
   if (found === text) return [];
   if (hit.piecesOf().length === 1) return intoPieces(state, hit.piecesOf(), text);

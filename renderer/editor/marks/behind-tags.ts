@@ -10,7 +10,7 @@
  */
 import { EditorState, StateEffect, StateField, Transaction, type Extension } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
-import { isLineOfTags } from '../../../src/markdown/tags/lines-of-tags.ts';
+import { isTagLine } from '../../../src/markdown/tags/lines-of-tags.ts';
 import { isInCode, isTextKey } from '../../../src/markdown/typing/nodes.ts';
 
 const jump = StateEffect.define<'key' | 'click'>();
@@ -41,7 +41,7 @@ const newLine = EditorState.transactionFilter.of((transaction) => {
   if (state.field(arrival) !== 'jumped' || !isTextKey(transaction) || state.selection.main.from < end)
     return transaction;
   const isGlued = newDoc.sliceString(from, end) === text && /\S/.test(newDoc.sliceString(end, end + 1));
-  if (!isGlued || !/\S$/.test(text) || !isLineOfTags(text) || isInCode(state, end)) return transaction;
+  if (!isGlued || !/\S$/.test(text) || !isTagLine(text) || isInCode(state, end)) return transaction;
   return [transaction, { changes: { from: end, insert: '\n' }, sequential: true }];
 });
 

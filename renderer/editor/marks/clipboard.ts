@@ -4,7 +4,7 @@ import { EditorView } from '@codemirror/view';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { frameAt } from '../../../src/markdown/typing/frames.ts';
 import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
-import { clamp, contains, without } from '../../../src/markdown/typing/nodes.ts';
+import { clamp, contains, subtractRanges } from '../../../src/markdown/typing/nodes.ts';
 import { marksOf, pairsAround, textOf, type Pair } from '../../../src/markdown/typing/pairs.ts';
 import { Rewrite } from '../../../src/markdown/typing/rewrite.ts';
 
@@ -31,14 +31,14 @@ export function copiedText(state: EditorState): string {
   const rewrite = new Rewrite(state, [...opened, ...closed]);
   const marks = (pairs: Pair[], side: 0 | 1): SourceRange[] => pairs.map((pair) => marksOf(pair)[side]);
   rewrite.change([
-    without({ from: 0, to: from }, marks(opened, 0)),
-    without({ from: to, to: state.doc.length }, marks(closed, 1)),
+    subtractRanges({ from: 0, to: from }, marks(opened, 0)),
+    subtractRanges({ from: to, to: state.doc.length }, marks(closed, 1)),
   ]);
   rewrite.tidy();
   return rewrite.doc.toString();
 }
 
-export const wholeMarksOnClipboard: Extension = EditorView.clipboardOutputFilter.of((text, state) => {
+export const balancedClipboardMarks: Extension = EditorView.clipboardOutputFilter.of((text, state) => {
   const { from, to, empty } = state.selection.main;
   return empty || text !== state.sliceDoc(from, to) ? text : copiedText(state);
 });

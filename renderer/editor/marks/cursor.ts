@@ -5,13 +5,13 @@ import type { Extension, Line, SelectionRange } from '@codemirror/state';
 import { Direction } from '@codemirror/view';
 import type { Command, EditorView, KeyBinding } from '@codemirror/view';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
-import { ShownText } from '../../../src/markdown/shown-text.ts';
+import { VisibleText } from '../../../src/markdown/visible-text.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
-import { frameAt, textsOfLine } from '../../../src/markdown/typing/frames.ts';
+import { frameAt, editableRangesOf } from '../../../src/markdown/typing/frames.ts';
 import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
 import { clamp } from '../../../src/markdown/typing/nodes.ts';
 import { cellsOf } from '../../../src/markdown/typing/table-cells.ts';
-import { foldAfter, foldHiding, shownPosition } from './folds.ts';
+import { foldAfter, foldContaining, visiblePosition } from './folds.ts';
 
 /**
  * Returns the valid cursor ranges in a line. They include a heading's `#` marks, which are visible and editable at the
@@ -19,7 +19,7 @@ import { foldAfter, foldHiding, shownPosition } from './folds.ts';
  */
 function placesIn(state: EditorState, line: Line): SourceRange[] {
   const frame = frameAt(state, line.from);
-  if (frame?.name === 'Table') return textsOfLine(state, frame, line);
+  if (frame?.name === 'Table') return editableRangesOf(state, frame, line);
   const { textFrom, heading } = lineMarksAt(state, line.from);
   return [{ from: textFrom - heading.length, to: line.to }];
 }
@@ -75,7 +75,7 @@ const outsideOfFolds = EditorState.transactionFilter.of((transaction) => {
 /** An arrow from the start of a fold crosses the fold. Any other move into a fold stops at its start. */
 function headOutsideOfFolds(state: EditorState, { anchor, head, empty }: SelectionRange, isClick: boolean): number {
   const { doc } = state;
-  const fold = foldHiding(state, head);
+  const fold = foldContaining(state, head);
   if (fold === null) return head;
   const isStep = !isClick && state.selection.main.head === fold.from;
   if (fold.to < doc.length) {
@@ -88,7 +88,7 @@ function headOutsideOfFolds(state: EditorState, { anchor, head, empty }: Selecti
 }
 
 function anchorOutsideOfFolds(state: EditorState, { anchor, head }: SelectionRange): number {
-  const fold = foldHiding(state, anchor);
+  const fold = foldContaining(state, anchor);
   if (fold === null) return anchor;
   return head > fold.to ? fold.to + 1 : fold.from;
 }
@@ -179,7 +179,7 @@ function endOfText(view: EditorView): SelectionRange | null {
   const fold = foldAfter(state, state.doc.lineAt(main.head));
   const edge = edgeBeyondMarks(view, true);
   if (fold === null) return edge;
-  const wrap = shownPosition(state, (edge ?? view.moveToLineBoundary(main, true)).head);
+  const wrap = visiblePosition(state, (edge ?? view.moveToLineBoundary(main, true)).head);
   return EditorSelection.cursor(wrap > main.head ? wrap : fold.from, -1);
 }
 
@@ -195,7 +195,7 @@ function edgeBeyondMarks(view: EditorView, isForward: boolean): SelectionRange |
   let edge = stop;
   for (let node = note.tree.resolveInner(stop); node.parent !== null && !node.type.is('Block'); node = node.parent) {
     const rest = isForward ? { from: stop, to: node.to } : { from: node.from, to: stop };
-    if (new ShownText(note, node).textOf(rest) === '') edge = clamp(isForward ? node.to : node.from, line);
+    if (new VisibleText(note, node).textOf(rest) === '') edge = clamp(isForward ? node.to : node.from, line);
   }
   return edge === stop ? null : EditorSelection.cursor(edge, isForward ? -1 : 1);
 }

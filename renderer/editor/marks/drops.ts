@@ -3,7 +3,7 @@ import { EditorState, Prec } from '@codemirror/state';
 import type { ChangeSpec, Extension, Transaction } from '@codemirror/state';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { isEvent } from '../../../src/markdown/typing/key-edit.ts';
-import { shownPosition } from './folds.ts';
+import { visiblePosition } from './folds.ts';
 
 interface Drop {
   readonly at: number;
@@ -33,7 +33,7 @@ const inTwoSteps = EditorState.transactionFilter.of((transaction) => {
 /** Redirects a drop after a fold's `…` to the end of its heading. */
 const beforeFolds = EditorState.transactionFilter.of((transaction) => {
   const drop = isEvent(transaction, /^(?:move|input)\.drop$/) ? dropOf(transaction) : null;
-  const at = drop === null ? null : shownPosition(transaction.startState, drop.at);
+  const at = drop === null ? null : visiblePosition(transaction.startState, drop.at);
   if (drop === null || at === null || at === drop.at) return transaction;
   const specs: ChangeSpec = [drop.source ?? [], { from: at, insert: drop.text }];
   const changes = transaction.startState.changes(specs);

@@ -16,16 +16,16 @@ export function foldAfter(state: EditorState, { to }: Line): SourceRange | null 
 }
 
 /** Returns the outermost fold that hides a position. The position after a fold's `…` is the end of its last hidden line. */
-export function foldHiding(state: EditorState, position: number): SourceRange | null {
+export function foldContaining(state: EditorState, position: number): SourceRange | null {
   return foldsTouching(state, { from: position, to: position }).find(({ from }) => from < position) ?? null;
 }
 
 /** Maps a position inside a fold to the fold's visible start. */
-export const shownPosition = (state: EditorState, position: number): number =>
-  foldHiding(state, position)?.from ?? position;
+export const visiblePosition = (state: EditorState, position: number): number =>
+  foldContaining(state, position)?.from ?? position;
 
 /** Extends a range of lines back to the heading of any fold that it starts in, and over any fold at its end. */
-export function withFolds(state: EditorState, lines: SourceRange): SourceRange {
+export function expandToFolds(state: EditorState, lines: SourceRange): SourceRange {
   const [last] = foldsTouching(state, { from: lines.to, to: lines.to });
-  return { from: state.doc.lineAt(shownPosition(state, lines.from)).from, to: last?.to ?? lines.to };
+  return { from: state.doc.lineAt(visiblePosition(state, lines.from)).from, to: last?.to ?? lines.to };
 }

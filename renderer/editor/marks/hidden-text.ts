@@ -9,7 +9,7 @@
  * | `file`    | the URL of an image or attachment   | nothing: it can only be deleted or moved whole |
  * | `comment` | a comment mark                      | nothing: it can only be deleted or moved whole |
  *
- * Keys, commands, drops, replacements and IMEs all produce transactions, and `keepHiddenText` filters them last, so no
+ * Keys, commands, drops, replacements and IMEs all produce transactions, and `protectHiddenText` filters them last, so no
  * command needs to know the rule. Find uses `hiddenTextAt` to skip matches. Marks such as `**` are handled by
  * `keep-marks.ts`.
  */
@@ -20,7 +20,7 @@ import type { SyntaxNode } from '@lezer/common';
 import { attachmentAt } from '../../../src/api/attachments/attachments.ts';
 import { diagramSourceOf } from '../../../src/markdown/diagrams.ts';
 import { hiddenMarksOf } from '../../../src/markdown/hidden-marks.ts';
-import { addressNodeOf, linkTextOf } from '../../../src/markdown/parsed-note.ts';
+import { urlNodeOf, linkTextOf } from '../../../src/markdown/parsed-note.ts';
 import type { ParsedNote, SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
 import { contains } from '../../../src/markdown/typing/nodes.ts';
@@ -50,7 +50,7 @@ export function hiddenTextAt(state: EditorState, position: number): HiddenText[]
  *
  *     '$a‸$' " + b" → '$a + b‸$'
  */
-export function isChosen(state: EditorState, { kind, owner }: HiddenText): boolean {
+export function isHiddenTextSelected(state: EditorState, { kind, owner }: HiddenText): boolean {
   const { main } = state.selection;
   if (kind === 'fold') return contains(main, owner);
   const isWritingOn = state.field(typingState, false)?.styles.includes('$') === true;
@@ -78,7 +78,7 @@ const reviewedEvents = ['comment', restoreEvent];
  *     '# a‸⏎b' Fold Delete Delete → '# a‸b'
  *     '# a‸⏎b⏎# c' Fold Shift-ArrowRight Delete → '# a‸c'
  */
-export const keepHiddenText: Extension = Prec.highest(
+export const protectHiddenText: Extension = Prec.highest(
   EditorState.transactionFilter.of((transaction) => {
     if (!transaction.docChanged || transaction.annotation(Transaction.remote) === true) return transaction;
     if (reviewedEvents.some((event) => transaction.isUserEvent(event))) return transaction;
@@ -120,7 +120,7 @@ function harmedTexts(transaction: Transaction): HiddenText[] {
     const folds = foldsTouching(state, edit)
       .filter((fold) => removesFromFold(transaction, edit, fold))
       .map((fold): HiddenText => ({ ...fold, kind: 'fold', owner: fold }));
-    return [...cut, ...folds].filter((hidden) => !isChosen(state, hidden) && !isLayout(state, edit));
+    return [...cut, ...folds].filter((hidden) => !isHiddenTextSelected(state, hidden) && !isLayout(state, edit));
   });
 }
 
@@ -161,7 +161,7 @@ function hiddenTextOf(node: SyntaxNode, note: ParsedNote): HiddenText | null {
     case 'Link':
     case 'Image':
     case 'LinkReference': {
-      const address = addressNodeOf(node);
+      const address = urlNodeOf(node);
       const kind = kindOfAddress(node, note);
       return address === null || kind === null ? null : hidden(kind, address);
     }

@@ -2,7 +2,7 @@ import { EditorSelection } from '@codemirror/state';
 import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
-import { foldAfter, shownPosition } from './folds.ts';
+import { foldAfter, visiblePosition } from './folds.ts';
 
 /**
  * Triple-clicking a heading or folded item selects only its text. CodeMirror would include the marks, folded text and
@@ -11,7 +11,7 @@ import { foldAfter, shownPosition } from './folds.ts';
 export const tripleClick: Extension = EditorView.mouseSelectionStyle.of((view, start) => {
   if (start.button !== 0 || start.detail < 3) return null;
   const positionOf = (point: { x: number; y: number }): number =>
-    shownPosition(view.state, view.posAtCoords(point, false));
+    visiblePosition(view.state, view.posAtCoords(point, false));
   let clicked = positionOf(start);
   const { line, heading } = lineMarksAt(view.state, clicked);
   if (heading === '' && foldAfter(view.state, line) === null) return null;

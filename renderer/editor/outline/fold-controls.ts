@@ -2,10 +2,10 @@ import { codeFolding, foldedRanges, syntaxTree } from '@codemirror/language';
 import { Transaction, type Extension, type Line } from '@codemirror/state';
 import { EditorView, ViewPlugin, type ViewUpdate } from '@codemirror/view';
 import { contains } from '../../../src/markdown/typing/nodes.ts';
-import { isMainClick } from '../../ui/input/shortcuts.ts';
+import { isPrimaryClick } from '../../ui/input/shortcuts.ts';
 import { foldAfter } from '../marks/folds.ts';
 import { toggleFoldOfLine } from './folding.ts';
-import { rangeBelow } from './sections.ts';
+import { foldableRangeBelow } from './sections.ts';
 
 interface FoldWords {
   readonly fold: string;
@@ -40,7 +40,7 @@ export function foldControls(words: () => FoldWords): Extension {
       if (pointed.from === line?.from) return;
       line = pointed;
       const isFolded = foldAfter(state, line) !== null;
-      const canFold = isFolded || rangeBelow(syntaxTree(state), state.doc, line) !== null;
+      const canFold = isFolded || foldableRangeBelow(syntaxTree(state), state.doc, line) !== null;
       const letters = canFold ? view.coordsAtPos(line.from) : null;
       handle.hidden = letters === null;
       if (letters === null) return;
@@ -97,7 +97,7 @@ export function foldControls(words: () => FoldWords): Extension {
 const summaryTriangle = EditorView.domEventHandlers({
   mousedown(event, view) {
     const { target, clientX } = event;
-    if (!isMainClick(event) || !(target instanceof Element) || !target.matches('.cm-summary')) return false;
+    if (!isPrimaryClick(event) || !(target instanceof Element) || !target.matches('.cm-summary')) return false;
     const { left = 0, right = 0 } = target.getClientRects()[0] ?? {};
     const distance = getComputedStyle(target).direction === 'rtl' ? right - clientX : clientX - left;
     if (Math.abs(distance) > size / 2) return false;

@@ -8,9 +8,9 @@ import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
 import { contains } from '../../../src/markdown/typing/nodes.ts';
 import { foldAfter, foldsTouching } from '../marks/folds.ts';
 import { movedFoldStart, revealFold } from '../marks/hidden-text.ts';
-import { wholeTree } from '../syntax/whole-tree.ts';
+import { fullSyntaxTree } from '../syntax/full-syntax-tree.ts';
 import { sectionKeys } from './move-sections.ts';
-import { headingsOf, rangeAround, rangeBelow } from './sections.ts';
+import { headingsOf, foldableRangeAround, foldableRangeBelow } from './sections.ts';
 
 export const folding: Extension = [
   codeFolding(),
@@ -22,7 +22,7 @@ export const folding: Extension = [
 export const toggleFold: StateCommand = ({ state, dispatch }) => {
   const { head } = state.selection.main;
   const folded = foldAfter(state, state.doc.lineAt(head));
-  const range = folded ?? rangeAround(wholeTree(state), state.doc, head);
+  const range = folded ?? foldableRangeAround(fullSyntaxTree(state), state.doc, head);
   if (range === null) return false;
   const change = folded === null ? fold(state, [range]) : { effects: unfoldEffect.of(range) };
   dispatch(state.update(change, { scrollIntoView: true }));
@@ -32,7 +32,7 @@ export const toggleFold: StateCommand = ({ state, dispatch }) => {
 export function toggleFoldOfLine(view: EditorView, line: Line): void {
   const { state } = view;
   const folded = foldAfter(state, line);
-  const range = folded ?? rangeBelow(wholeTree(state), state.doc, line);
+  const range = folded ?? foldableRangeBelow(fullSyntaxTree(state), state.doc, line);
   if (range !== null) view.dispatch(folded === null ? fold(state, [range]) : { effects: unfoldEffect.of(range) });
 }
 
@@ -41,7 +41,7 @@ export function toggleAllFolds(view: EditorView): void {
   if (unfoldAll(view)) return;
   const { state } = view;
   const { doc } = state;
-  const headings = [...headingsOf(wholeTree(state))];
+  const headings = [...headingsOf(fullSyntaxTree(state))];
   const ranges = headings.map(({ to }, index) => {
     const next = headings[index + 1];
     return { from: doc.lineAt(to).to, to: next === undefined ? doc.length : doc.lineAt(next.from).from - 1 };

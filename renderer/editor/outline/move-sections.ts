@@ -1,12 +1,12 @@
 /** Alt+Up and Alt+Down on a folded heading swap its section with the adjacent one at the same level. */
 import type { EditorState } from '@codemirror/state';
 import type { Command, KeyBinding } from '@codemirror/view';
-import { isAmong, underlinedHeadings } from '../../../src/markdown/node-kinds.ts';
+import { isOneOf, underlinedHeadings } from '../../../src/markdown/node-kinds.ts';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { clamp } from '../../../src/markdown/typing/nodes.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 import { foldAfter } from '../marks/folds.ts';
-import { wholeTree } from '../syntax/whole-tree.ts';
+import { fullSyntaxTree } from '../syntax/full-syntax-tree.ts';
 import { headingsOf, type Heading } from './sections.ts';
 
 /**
@@ -25,7 +25,7 @@ const moveSection =
     const fold = foldAfter(state, line);
     // A selection across the `…` ends at the start of the next line.
     if (fold === null || main.to > fold.to + 1) return false;
-    const all = [...headingsOf(wholeTree(state))];
+    const all = [...headingsOf(fullSyntaxTree(state))];
     const heading = all.find(({ from, to }) => from <= line.to && line.from <= to);
     if (heading === undefined) return false;
     const peers = all.filter(({ level }) => level <= heading.level);
@@ -35,7 +35,7 @@ const moveSection =
     const [own, other] = [sectionOf(state, heading, peers), sectionOf(state, neighbour, peers)];
     const between = direction === 1 ? state.sliceDoc(own.to, other.from) : state.sliceDoc(other.to, own.from);
     // A Setext heading would absorb the line above it.
-    const isUnderlined = [heading, neighbour].some(({ node }) => isAmong(node.name, underlinedHeadings));
+    const isUnderlined = [heading, neighbour].some(({ node }) => isOneOf(node.name, underlinedHeadings));
     const gap = isUnderlined && between === '\n' ? '\n\n' : between;
     const text = state.sliceDoc(own.from, own.to);
     const changes = state.changes(

@@ -23,21 +23,21 @@ export function* headingsOf(tree: Tree, start = 0): Generator<Heading> {
 }
 
 /** Returns the foldable range under the heading, summary or item that starts on this line, or null if there is none. */
-export function rangeBelow(tree: Tree, doc: Text, line: Line): SourceRange | null {
+export function foldableRangeBelow(tree: Tree, doc: Text, line: Line): SourceRange | null {
   const range = sectionBelow(tree, doc, line) ??
     detailsBelow(tree, doc, line) ?? { from: line.to, to: itemAt(tree, line)?.to ?? line.to };
   return /\S/.test(doc.sliceString(range.from, Math.min(range.to, range.from + 1_000))) ? range : null;
 }
 
 /** Returns the innermost foldable range that contains a position or starts on its line. */
-export function rangeAround(tree: Tree, doc: Text, position: number): SourceRange | null {
+export function foldableRangeAround(tree: Tree, doc: Text, position: number): SourceRange | null {
   const line = doc.lineAt(position);
   const items = [];
   for (let node: SyntaxNode | null = tree.resolveInner(line.to, -1); node !== null; node = node.parent)
     if (node.name === 'ListItem') items.push(node);
   const headings = [...headingsOf(tree)].filter(({ from }) => from <= line.to).reverse();
   for (const { from } of [line, ...items, ...headings]) {
-    const range = rangeBelow(tree, doc, doc.lineAt(from));
+    const range = foldableRangeBelow(tree, doc, doc.lineAt(from));
     if (range !== null && range.to >= position) return range;
   }
   return null;

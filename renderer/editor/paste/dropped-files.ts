@@ -10,7 +10,7 @@ import {
   isImageName,
   savedFileName,
 } from '../../../src/api/attachments/attachments.ts';
-import { isAddress } from '../../../src/markdown/addresses.ts';
+import { isUrl } from '../../../src/markdown/addresses.ts';
 import { cellAt } from '../../../src/markdown/typing/table-cells.ts';
 import { failureCode } from '../../client/failure.ts';
 import type { FailureCode } from '../../client/rpc.ts';
@@ -23,7 +23,7 @@ import { insertText } from './insertion.ts';
 import { PendingInsertion, pendingInsertions } from './pending-insertions.ts';
 import { problems, setProblems } from './problems.ts';
 
-export interface DroppedFileWords {
+export interface DroppedFileStrings {
   readonly adding: (file: string, number: number, count: number) => string;
   readonly unreadable: (file: string) => string;
   readonly notInserted: (file: string) => string;
@@ -31,7 +31,7 @@ export interface DroppedFileWords {
   readonly close: string;
 }
 
-interface FileWords extends DroppedFileWords {
+interface FileWords extends DroppedFileStrings {
   readonly failures: Readonly<Record<FailureCode, string>>;
   /** Shows a message after the editor has closed. */
   notify(message: string): void;
@@ -57,7 +57,7 @@ export function droppedFiles(words: FileWords): Extension {
       if (data === null || data.files.length === 0) return false;
       // Office apps add an image to copied text, while browsers may add the URL to a copied image.
       const text = data.getData('text/plain').trim();
-      if (data.types.includes('text/html') && text !== '' && !isAddress(text)) return false;
+      if (data.types.includes('text/html') && text !== '' && !isUrl(text)) return false;
       void insertFiles(view, Array.from(data.files), true);
       return true;
     },

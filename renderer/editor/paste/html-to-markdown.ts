@@ -1,10 +1,10 @@
 /** Converts clipboard HTML to Markdown. */
 import type { Block, Content, Loss, Picture } from '../../../src/markdown/writing/content.ts';
-import { openableAddress } from '../../../src/markdown/writing/content.ts';
+import { toOpenableUrl } from '../../../src/markdown/writing/content.ts';
 import { writeCell, writeMarkdown } from '../../../src/markdown/writing/write-markdown.ts';
 import { readHtml } from './html/read-html.ts';
 
-export interface Pasted {
+export interface ClipboardContent {
   readonly markdown: string;
   /** True if the Markdown needs lines of its own. */
   readonly isBlock: boolean;
@@ -41,12 +41,12 @@ function isFormatted(blocks: readonly Block[], html: string): boolean {
 }
 
 /** `stored` maps each image that was saved as an attachment to its URL. */
-export function toMarkdown(content: Content, stored: ReadonlyMap<Picture, string> = new Map()): Pasted {
+export function toMarkdown(content: Content, stored: ReadonlyMap<Picture, string> = new Map()): ClipboardContent {
   const { blocks, pictures } = content;
   const addresses = new Map(stored);
   const losses = new Set(content.losses);
   for (const picture of pictures.filter((each) => !stored.has(each))) {
-    const address = openableAddress(picture.source);
+    const address = toOpenableUrl(picture.source);
     if (address !== null) addresses.set(picture, address);
     losses.add(address === null ? 'pictures' : 'webPictures');
   }

@@ -2,11 +2,11 @@
 import type { EditorState } from '@codemirror/state';
 import { itemStart, lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
 import { cellAt } from '../../../src/markdown/typing/table-cells.ts';
-import type { Pasted } from './html-to-markdown.ts';
+import type { ClipboardContent } from './html-to-markdown.ts';
 import type { InsertionTarget } from './insertion-target.ts';
 import { pasteCells } from './pasted-cells.ts';
 
-export function insertPasted(target: InsertionTarget, { markdown, isBlock, cells, inCell }: Pasted): void {
+export function insertPasted(target: InsertionTarget, { markdown, isBlock, cells, inCell }: ClipboardContent): void {
   const { state } = target;
   if (pasteCells(target, () => cells)) return;
   const isInTable = cellAt(state, state.selection.main.from) !== null;

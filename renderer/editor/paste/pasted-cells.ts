@@ -2,13 +2,13 @@
 import type { ChangeSpec, EditorState, TransactionSpec } from '@codemirror/state';
 import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
 import { continuationOf, lineMarksAt, linesBetween } from '../../../src/markdown/typing/line-marks.ts';
-import { cellAt, cellsOf, type Place } from '../../../src/markdown/typing/table-cells.ts';
+import { cellAt, cellsOf, type CellLocation } from '../../../src/markdown/typing/table-cells.ts';
 import type { InsertionTarget } from './insertion-target.ts';
 
 type Cells = readonly (readonly string[])[];
 
 /** Parses a Markdown table or tab-separated values. Returns null for any other text. */
-export function cellsInText(text: string): Cells | null {
+export function parseCells(text: string): Cells | null {
   const lines = text.replace(/\r?\n$/, '').split(/\r?\n/);
   if (lines.every((line) => line.includes('\t')) && /\S\t/.test(text))
     return lines.map((line) => line.split('\t').map((value) => value.trim().replaceAll('|', '\\|')));
@@ -28,7 +28,11 @@ export function pasteCells(target: InsertionTarget, read: () => Cells | null): b
   return cells !== null;
 }
 
-function fillCells(state: EditorState, { table, rows, row, column, cell }: Place, cells: Cells): TransactionSpec {
+function fillCells(
+  state: EditorState,
+  { table, rows, row, column, cell }: CellLocation,
+  cells: Cells,
+): TransactionSpec {
   const columns = cells.reduce((most, { length }) => Math.max(most, column + length), rows[0]?.length ?? 0);
   const valueAt = (rowAt: number, columnAt: number): string | undefined => cells[rowAt - row]?.[columnAt - column];
   const written = (from: number, value: (columnAt: number) => string | undefined): string =>

@@ -1,7 +1,7 @@
 import type { EditorState, Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { attachmentAddress } from '../../../src/api/attachments/attachments.ts';
-import { completeAddress, isAddress } from '../../../src/markdown/addresses.ts';
+import { addUrlScheme, isUrl } from '../../../src/markdown/addresses.ts';
 import { isLiteralAt } from '../../../src/markdown/typing/nodes.ts';
 import { canLink, linkTo } from '../commands/link-commands.ts';
 import { collapseSelection } from '../marks/refusal.ts';
@@ -11,12 +11,12 @@ import type { Content, Loss, Picture } from '../../../src/markdown/writing/conte
 import { pictureFiles } from './html/picture-files.ts';
 import { insertPasted, insertText } from './insertion.ts';
 import { PendingInsertion, pendingInsertions } from './pending-insertions.ts';
-import { cellsInText, pasteCells } from './pasted-cells.ts';
+import { parseCells, pasteCells } from './pasted-cells.ts';
 import { setProblems } from './problems.ts';
 import { readPassage } from './references/copied-passage.ts';
-import { withLiteralPaths } from './windows-paths.ts';
+import { escapeWindowsPaths } from './windows-paths.ts';
 
-export interface PasteWords extends Readonly<Record<Loss | 'noteLeft', string>> {
+export interface PasteStrings extends Readonly<Record<Loss | 'noteLeft', string>> {
   readonly addingPictures: (number: number, count: number) => string;
 }
 
@@ -24,7 +24,7 @@ export interface PasteWords extends Readonly<Record<Loss | 'noteLeft', string>> 
  * Pastes rich text as Markdown, and turns the selection into a link when a URL is pasted over it. Ctrl+Shift+V pastes
  * plain text, because the event then carries no HTML. `notify` shows a message after the editor has closed.
  */
-export function pastedContent(words: PasteWords, notify: (message: string) => void): Extension {
+export function pastedContent(words: PasteStrings, notify: (message: string) => void): Extension {
   const report = (view: EditorView, losses: Iterable<Loss>): void =>
     view.dispatch({ effects: setProblems.of(Array.from(losses, (loss) => words[loss])) });
 
@@ -50,8 +50,8 @@ export function pastedContent(words: PasteWords, notify: (message: string) => vo
     paste({ clipboardData: data }, view) {
       if (data === null || view.state.readOnly || isLiteralAt(view.state, view.state.selection.main.from)) return false;
       const text = data.getData('text/plain');
-      if (isAddress(text.trim()) && canBecomeLink(view.state)) {
-        linkTo(view, completeAddress(text.trim()), false);
+      if (isUrl(text.trim()) && canBecomeLink(view.state)) {
+        linkTo(view, addUrlScheme(text.trim()), false);
         return true;
       }
       // Markdown that was copied in Raftpad stays as it is.
@@ -59,7 +59,7 @@ export function pastedContent(words: PasteWords, notify: (message: string) => vo
       const content = html === '' ? 'unformatted' : readClipboardHtml(html);
       if (content === 'unformatted') return pastePlainText(view, text, readPassage(data) !== null);
       if (content === 'too-large') {
-        insertText(view, withLiteralPaths(text), 'input.paste');
+        insertText(view, escapeWindowsPaths(text), 'input.paste');
         report(view, ['formatting']);
       } else void pasteContent(view, content, data.getData('text/rtf'));
       return true;
@@ -70,8 +70,8 @@ export function pastedContent(words: PasteWords, notify: (message: string) => vo
 
 /** Returns false to leave the paste to CodeMirror. */
 function pastePlainText(view: EditorView, text: string, isFromNote: boolean): boolean {
-  const markdown = isFromNote ? text : withLiteralPaths(text);
-  if (pasteCells(view, () => cellsInText(markdown))) return true;
+  const markdown = isFromNote ? text : escapeWindowsPaths(text);
+  if (pasteCells(view, () => parseCells(markdown))) return true;
   if (markdown !== text) insertText(view, markdown, 'input.paste');
   return markdown !== text;
 }
@@ -88,5 +88,5 @@ async function stored(state: EditorState, bytes: Uint8Array<ArrayBuffer>): Promi
 function canBecomeLink(state: EditorState): boolean {
   const { from, to } = state.selection.main;
   const text = state.sliceDoc(from, to);
-  return text.trim() !== '' && !text.includes('\n') && !isAddress(text) && canLink(state);
+  return text.trim() !== '' && !text.includes('\n') && !isUrl(text) && canLink(state);
 }

@@ -1,7 +1,7 @@
 /** Markdown reads the backslashes in `\\nas\team\_archive` as escapes. As inline code, a path is shown, found and copied unchanged. */
 import { allows } from '../../../src/markdown/node-kinds.ts';
 import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
-import { ShownText } from '../../../src/markdown/shown-text.ts';
+import { VisibleText } from '../../../src/markdown/visible-text.ts';
 
 const letter = String.raw`[^\s\\/:*?"<>|\x60，。；：“”]`;
 const word = String.raw`[\p{L}\p{N}_.$-]{1,255}`;
@@ -22,14 +22,14 @@ const path = new RegExp(
 );
 
 /** Wraps each Windows path in backticks if Markdown would otherwise change it. */
-export function withLiteralPaths(text: string): string {
+export function escapeWindowsPaths(text: string): string {
   if (!text.includes('\\')) return text;
   const { tree } = ParsedNote.of(text);
   return text.replace(path, (found: string, from: number) => {
     // A match stops at a doubled backslash, which shows that the path is escaped already.
     const isEscaped = text.charAt(from + found.length) === '\\';
     if (isEscaped || !allows(tree.resolveInner(from), 'formats')) return found;
-    const isIntact = !found.endsWith('\\') && new ShownText(ParsedNote.of(found)).text === found;
+    const isIntact = !found.endsWith('\\') && new VisibleText(ParsedNote.of(found)).text === found;
     return isIntact ? found : `\`${found}\``;
   });
 }

@@ -2,7 +2,7 @@
 import { StateEffect, StateField } from '@codemirror/state';
 import type { EditorState, Extension, StateEffectType } from '@codemirror/state';
 import { EditorView, layer, ViewPlugin } from '@codemirror/view';
-import { nameAndMark } from '../../ui/people/visitor-mark.ts';
+import { splitVisitorLabel } from '../../ui/people/visitor-mark.ts';
 import type { LayerMarker } from '@codemirror/view';
 
 /** A run of whole lines by one author. */
@@ -83,7 +83,7 @@ class AuthorBar implements LayerMarker {
     element.classList.toggle('cm-author-visitor', isVisitor);
     element.style.setProperty('--person', color === null ? 'var(--ink-3)' : `var(--p${color + 1})`);
     element.title = name;
-    const [textContent, label] = nameAndMark(name);
+    const [textContent, label] = splitVisitorLabel(name);
     element
       .appendChild(document.createElement('span'))
       .append(Object.assign(document.createElement('bdi'), { textContent }), label);

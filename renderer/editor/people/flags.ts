@@ -22,7 +22,7 @@ export const shortWidth = 22;
 const maxNames = 4;
 
 /** Returns a flag for each caret, in an editor of this width. */
-export function flagsOf(carets: readonly Caret[], width: number): Flag[] {
+export function layOutFlags(carets: readonly Caret[], width: number): Flag[] {
   const places = carets.map(({ name, left, top }) => {
     const isLeft = left + nameWidth > width;
     const from = isLeft ? left - widthOf(name) : left;

@@ -4,9 +4,9 @@ import type { Extension } from '@codemirror/state';
 import { EditorView, layer, RectangleMarker, ViewPlugin } from '@codemirror/view';
 import type { LayerMarker, ViewUpdate } from '@codemirror/view';
 import { initialOf } from '../../ui/people/initials.ts';
-import { nameAndMark } from '../../ui/people/visitor-mark.ts';
-import { flagsOf, nameHeight, nameWidth, shortWidth, type Flag } from './flags.ts';
-import { people, peopleOf, type ShownCursor } from './people.ts';
+import { splitVisitorLabel } from '../../ui/people/visitor-mark.ts';
+import { layOutFlags, nameHeight, nameWidth, shortWidth, type Flag } from './flags.ts';
+import { people, remoteCursorsOf, type RemoteCursor } from './people.ts';
 
 const drawPeople = StateEffect.define();
 
@@ -20,8 +20,8 @@ function whenToDraw({
   state,
   transactions,
 }: ViewUpdate): 'never' | 'now' | 'after-text' | 'after-pause' {
-  const shown = peopleOf(state);
-  if (shown === peopleOf(startState) || shown.length + peopleOf(startState).length === 0) return 'never';
+  const shown = remoteCursorsOf(state);
+  if (shown === remoteCursorsOf(startState) || shown.length + remoteCursorsOf(startState).length === 0) return 'never';
   if (shown.length >= manyCursors.from) return 'after-pause';
   return docChanged && transactions.some((each) => each.annotation(Transaction.remote)) ? 'after-text' : 'now';
 }
@@ -58,7 +58,7 @@ const selections = layer({
   above: false,
   class: 'cm-people-selections',
   markers: (view) =>
-    peopleOf(view.state)
+    remoteCursorsOf(view.state)
       .filter(({ anchor, head }) => anchor !== head)
       .flatMap(({ anchor, head, color }) =>
         RectangleMarker.forRange(view, `cm-person-selection cm-person-${color}`, EditorSelection.range(anchor, head)),
@@ -76,12 +76,12 @@ const cursors = layer({
 });
 
 class CursorMarker implements LayerMarker {
-  readonly #cursor: ShownCursor;
+  readonly #cursor: RemoteCursor;
   readonly #caret: RectangleMarker;
   /** `isAmbiguous` means that some people share a colour, so initials remain after the name disappears. */
   readonly #flag: Flag & { readonly isAmbiguous: boolean };
 
-  private constructor(cursor: ShownCursor, caret: RectangleMarker, flag: Flag & { readonly isAmbiguous: boolean }) {
+  private constructor(cursor: RemoteCursor, caret: RectangleMarker, flag: Flag & { readonly isAmbiguous: boolean }) {
     this.#cursor = cursor;
     this.#caret = caret;
     this.#flag = flag;
@@ -89,14 +89,14 @@ class CursorMarker implements LayerMarker {
 
   /** Skips cursors outside the viewport. */
   static allOf(view: EditorView): CursorMarker[] {
-    const all = peopleOf(view.state);
+    const all = remoteCursorsOf(view.state);
     const shown = all.flatMap((cursor) => {
       // At a line wrap, keep the cursor after the last typed character.
       const [caret] = RectangleMarker.forRange(view, '', EditorSelection.cursor(cursor.head, -1));
       return caret === undefined ? [] : { cursor, caret, name: cursor.name, left: caret.left, top: caret.top };
     });
     const isAmbiguous = all.some(({ initials }) => initials !== undefined);
-    const flags = flagsOf(shown, view.scrollDOM.clientWidth);
+    const flags = layOutFlags(shown, view.scrollDOM.clientWidth);
     return shown.flatMap(({ cursor, caret }, position) => {
       const flag = flags[position];
       return flag === undefined ? [] : new CursorMarker(cursor, caret, { ...flag, isAmbiguous });
@@ -118,7 +118,7 @@ class CursorMarker implements LayerMarker {
     element.dataset['testid'] = 'person-cursor';
     element.dataset['initials'] = initials;
     const flag = element.appendChild(document.createElement('span'));
-    const [textContent, mark] = nameAndMark(name);
+    const [textContent, mark] = splitVisitorLabel(name);
     flag.append(Object.assign(document.createElement('bdi'), { textContent }), mark);
     element.className = `cm-person cm-person-${color}`;
     element.classList.toggle('cm-person-visitor', mark !== '');
@@ -169,7 +169,7 @@ function showName(element: HTMLElement): void {
 /** Shows the name of a cursor near the pointer. The cursor itself must not catch clicks, which belong to the text. */
 const nameOnHover = EditorView.domEventHandlers({
   mousemove({ clientX, clientY }, view) {
-    if (peopleOf(view.state).length === 0) return;
+    if (remoteCursorsOf(view.state).length === 0) return;
     for (const element of view.scrollDOM.querySelectorAll('.cm-person')) {
       const { left, top, bottom } = element.getBoundingClientRect();
       const isNear = Math.abs(clientX - left) < 8 && clientY > top - 2 && clientY < bottom + 2;
@@ -232,4 +232,4 @@ const theme = EditorView.theme({
   '.cm-person-below > span': { top: '100%', bottom: 'auto', borderRadius: '0 5px 5px 5px' },
 });
 
-export const otherPeople: Extension = [people, drawAfterText, selections, cursors, nameOnHover, theme];
+export const remoteCursorLayer: Extension = [people, drawAfterText, selections, cursors, nameOnHover, theme];

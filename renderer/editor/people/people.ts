@@ -16,31 +16,31 @@ export interface PersonCursor {
 }
 
 /** `moves` counts how often the person moved their cursor, excluding shifts caused by other people's edits. */
-export type ShownCursor = PersonCursor & { readonly moves: number };
+export type RemoteCursor = PersonCursor & { readonly moves: number };
 
 /** Replaces the cursors of all other people. */
-export const showPeople: StateEffectType<readonly PersonCursor[]> = StateEffect.define<readonly PersonCursor[]>();
+export const setRemoteCursors: StateEffectType<readonly PersonCursor[]> = StateEffect.define<readonly PersonCursor[]>();
 
-export function peopleOf(state: EditorState): readonly ShownCursor[] {
+export function remoteCursorsOf(state: EditorState): readonly RemoteCursor[] {
   return state.field(people);
 }
 
-export const people: StateField<readonly ShownCursor[]> = StateField.define<readonly ShownCursor[]>({
+export const people: StateField<readonly RemoteCursor[]> = StateField.define<readonly RemoteCursor[]>({
   create: () => [],
   update(shown, transaction) {
-    const next = transaction.effects.find((effect) => effect.is(showPeople));
+    const next = transaction.effects.find((effect) => effect.is(setRemoteCursors));
     const moved = transaction.docChanged ? shown.map((each) => moveWithText(each, transaction)) : shown;
     return next === undefined ? moved : next.value.map((each) => replaceCursor(moved, each));
   },
 });
 
-function moveWithText(cursor: ShownCursor, transaction: Transaction): ShownCursor {
+function moveWithText(cursor: RemoteCursor, transaction: Transaction): RemoteCursor {
   const isWriting = transaction.annotation(author) === cursor.member;
   const { anchor, head } = mapSelection(cursor, transaction.changes, isWriting);
   return { ...cursor, anchor, head, moves: cursor.moves + (isWriting ? 1 : 0) };
 }
 
-function replaceCursor(shown: readonly ShownCursor[], cursor: PersonCursor): ShownCursor {
+function replaceCursor(shown: readonly RemoteCursor[], cursor: PersonCursor): RemoteCursor {
   const before = shown.find(({ member }) => member === cursor.member);
   const isMoved = before?.head !== cursor.head || before.anchor !== cursor.anchor;
   return { ...cursor, moves: (before?.moves ?? 0) + (isMoved ? 1 : 0) };

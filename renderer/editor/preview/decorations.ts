@@ -1,7 +1,7 @@
 /** The decorations for each kind of Markdown node. */
 import { Decoration } from '@codemirror/view';
 import type { SyntaxNodeRef } from '@lezer/common';
-import { nameOf, nodeTest, type NodeName } from '../../../src/markdown/node-kinds.ts';
+import { nameOf, nodeMatcher, type NodeName } from '../../../src/markdown/node-kinds.ts';
 import { isFirstBlock } from '../../../src/markdown/parsed-note.ts';
 import { highlightCode } from './code-highlighting.ts';
 import { decorateDiagram } from './diagrams.ts';
@@ -49,7 +49,7 @@ const textStyles: Readonly<Partial<Record<NodeName, Decoration>>> = {
 
 /** These nodes only need the styles above, and to have their marks hidden. */
 // prettier-ignore
-const isPlain = nodeTest([
+const isPlain = nodeMatcher([
   'BulletList', 'OrderedList', 'FootnoteDefinition', 'TableHeader', 'TableRow', 'Paragraph', 'TableCell', 'ATXHeading1',
   'ATXHeading2', 'ATXHeading3', 'ATXHeading4', 'ATXHeading5', 'ATXHeading6', 'LinkReference', 'Emphasis',
   'StrongEmphasis', 'Strikethrough', 'Highlight', 'Subscript', 'Superscript', 'Summary', 'Comment', 'InlineCode',

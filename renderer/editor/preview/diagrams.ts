@@ -5,11 +5,11 @@ import type { SyntaxNodeRef } from '@lezer/common';
 import { diagramAddress } from '../../../src/api/shell/diagram-address.ts';
 import { diagramSourceOf } from '../../../src/markdown/diagrams.ts';
 import { nodeAround } from '../../../src/markdown/typing/nodes.ts';
-import { isMainClick } from '../../ui/input/shortcuts.ts';
+import { isPrimaryClick } from '../../ui/input/shortcuts.ts';
 import { DiagramBox, type DiagramHost } from '../diagrams/diagram-box.ts';
 import { isTooLarge } from '../diagrams/drawing.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
-import { drawInsteadOf } from './drawn-lines.ts';
+import { replaceWithWidget } from './drawn-lines.ts';
 import type { Preview } from './preview.ts';
 
 const diagramHost = Facet.define<DiagramHost>();
@@ -37,7 +37,7 @@ export function decorateDiagram({ from, to, node }: SyntaxNodeRef, preview: Prev
     preview.add(Decoration.widget({ widget: new Diagram(source, true), side: 1 }), place);
     return false;
   }
-  drawInsteadOf(node, new Diagram(source, false), preview);
+  replaceWithWidget(node, new Diagram(source, false), preview);
   return true;
 }
 
@@ -64,7 +64,7 @@ class Diagram extends WidgetType {
     box.show(this.#source, this.#isBelowSource);
     box.dom.addEventListener('mousedown', (event) => {
       const isAtScrollbar = event.target === box.dom && event.offsetY >= box.dom.clientHeight;
-      if (!isMainClick(event) || isAtScrollbar) return;
+      if (!isPrimaryClick(event) || isAtScrollbar) return;
       event.preventDefault();
       if (!(event.target instanceof HTMLImageElement)) enterSource(view, view.posAtDOM(box.dom));
     });

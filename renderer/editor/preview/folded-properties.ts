@@ -5,8 +5,8 @@ import type { SyntaxNodeRef } from '@lezer/common';
 import { frontMatterOf, maxFrontMatterLength } from '../../../src/markdown/grammar/front-matter.ts';
 import { quotedProperty } from '../../../src/notes/text/second-version.ts';
 import { frameAt } from '../../../src/markdown/typing/frames.ts';
-import { isMainClick } from '../../ui/input/shortcuts.ts';
-import { drawInsteadOf } from './drawn-lines.ts';
+import { isPrimaryClick } from '../../ui/input/shortcuts.ts';
+import { replaceWithWidget } from './drawn-lines.ts';
 import type { Preview } from './preview.ts';
 
 /**
@@ -16,7 +16,7 @@ import type { Preview } from './preview.ts';
 export function foldProperties({ from, to, node }: SyntaxNodeRef, preview: Preview): boolean {
   if (preview.isReadOnly || preview.isTouched(from, to) || hasSecondVersion(preview.doc, to)) return false;
   const names = frontMatterOf(preview.note.textOf(node))?.properties.map(({ name }) => name) ?? [];
-  drawInsteadOf(node, new PropertyNames(names.join(', ')), preview);
+  replaceWithWidget(node, new PropertyNames(names.join(', ')), preview);
   return true;
 }
 
@@ -48,7 +48,7 @@ class PropertyNames extends WidgetType {
     line.append(Object.assign(document.createElement('b'), { textContent: view.state.phrase('Properties') }));
     line.append(` ${this.#names}`);
     line.addEventListener('mousedown', (event) => {
-      if (!isMainClick(event)) return;
+      if (!isPrimaryClick(event)) return;
       event.preventDefault();
       view.dispatch({ selection: { anchor: Math.max(0, (frameAt(view.state, 0)?.last.from ?? 0) - 1) } });
       view.focus();

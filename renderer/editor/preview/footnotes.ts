@@ -4,7 +4,7 @@ import type { SyntaxNodeRef } from '@lezer/common';
 import { footnoteNumberOf } from '../../../src/markdown/footnote-numbers.ts';
 import { hiddenMarksOf } from '../../../src/markdown/hidden-marks.ts';
 import type { Preview } from './preview.ts';
-import { textInPlace } from './text-in-place.ts';
+import { replacementText } from './replacement-text.ts';
 
 const reference = Decoration.mark({ class: 'cm-footnote cm-note-link' });
 const label = Decoration.mark({ class: 'cm-footnote' });
@@ -16,7 +16,7 @@ export function decorateFootnote(node: SyntaxNodeRef, preview: Preview): undefin
   preview.add(node.name === 'FootnoteLabel' ? label : reference, node.from, node.to);
   if (preview.isTouched(node.from, node.to)) return;
   preview.hideMarks(node);
-  preview.hide(open.to, close.from, textInPlace(String(footnoteNumberOf(node, preview.note) ?? '')));
+  preview.hide(open.to, close.from, replacementText(String(footnoteNumberOf(node, preview.note) ?? '')));
 }
 
 export function decorateAside(node: SyntaxNodeRef, preview: Preview): undefined {

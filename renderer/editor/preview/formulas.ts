@@ -2,14 +2,14 @@ import type { EditorView } from '@codemirror/view';
 import { WidgetType } from '@codemirror/view';
 import type { SyntaxNodeRef } from '@lezer/common';
 import type { KatexOptions } from 'katex';
-import { drawableTex, katexOptions } from '../../../src/markdown/formulas.ts';
-import { drawInsteadOf } from './drawn-lines.ts';
+import { prepareTex, katexOptions } from '../../../src/markdown/formulas.ts';
+import { replaceWithWidget } from './drawn-lines.ts';
 import type { Preview } from './preview.ts';
 
 /** Draws formulas that the cursor does not touch. */
 export function decorateFormula({ name, from, to, node }: SyntaxNodeRef, preview: Preview): false {
   if (preview.isTouched(from, to)) return false;
-  drawInsteadOf(node, new Formula(preview.note.formulaOf(node), name === 'BlockFormula'), preview);
+  replaceWithWidget(node, new Formula(preview.note.formulaOf(node), name === 'BlockFormula'), preview);
   return false;
 }
 
@@ -55,7 +55,7 @@ class Formula extends WidgetType {
 
   #draw(element: HTMLElement, draw: Render): void {
     try {
-      const tex = drawableTex(this.text);
+      const tex = prepareTex(this.text);
       if (tex !== null) return draw(tex, element, katexOptions(this.#isBlock));
     } catch {
       // Deep nesting without braces overflows the stack.

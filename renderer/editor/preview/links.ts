@@ -1,11 +1,11 @@
 import type { EditorState, Extension } from '@codemirror/state';
 import { Decoration, EditorView, keymap } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import { completeAddress, isOpenable } from '../../../src/markdown/addresses.ts';
-import { imageNodes, isAmong } from '../../../src/markdown/node-kinds.ts';
+import { addUrlScheme, isOpenableUrl } from '../../../src/markdown/addresses.ts';
+import { imageNodes, isOneOf } from '../../../src/markdown/node-kinds.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { isMiddleClick } from '../../ui/input/middle-clicks.ts';
-import { hasModKey, isMainClick } from '../../ui/input/shortcuts.ts';
+import { hasModKey, isPrimaryClick } from '../../ui/input/shortcuts.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 import { decorateFile } from './file-chips.ts';
 import type { Preview } from './preview.ts';
@@ -17,7 +17,7 @@ import type { Preview } from './preview.ts';
 export function decorateLink(node: SyntaxNode, preview: Preview): undefined {
   const destination = preview.note.destinationOf(node);
   if (destination === null || decorateFile(node, preview)) return;
-  const address = completeAddress(destination.address);
+  const address = addUrlScheme(destination.address);
   const title = [destination.title, address].join('\n').trim();
   const link = Decoration.mark({
     class: address.startsWith('#') ? 'cm-link cm-note-link' : 'cm-link',
@@ -42,10 +42,10 @@ export function nodesAt(state: EditorState, position: number): SyntaxNode[] {
 export function linkAt(state: EditorState, position: number): string | null {
   // A link around an image takes priority over the image's own URL.
   const nodes = nodesAt(state, position).sort(
-    (a, b) => Number(isAmong(a.name, imageNodes)) - Number(isAmong(b.name, imageNodes)),
+    (a, b) => Number(isOneOf(a.name, imageNodes)) - Number(isOneOf(b.name, imageNodes)),
   );
   const addresses = nodes.map((node) => parsedNoteOf(state).destinationOf(node)?.address ?? '');
-  return addresses.map(completeAddress).find(isOpenable) ?? null;
+  return addresses.map(addUrlScheme).find(isOpenableUrl) ?? null;
 }
 
 const clickableText = '.cm-link, .cm-note-link, .cm-tag, .cm-file';
@@ -64,7 +64,7 @@ export function openLinks(open: (address: string) => void): Extension {
         // Marking a middle click as handled stops it from pasting.
         if (isMiddleClick(event))
           return event.target instanceof Element && event.target.closest(clickableText) !== null;
-        return isMainClick(event) && hasModKey(event) && openAt(view.state, view.posAtCoords(event));
+        return isPrimaryClick(event) && hasModKey(event) && openAt(view.state, view.posAtCoords(event));
       },
     }),
   ];

@@ -4,11 +4,11 @@ import type { SyntaxNode } from '@lezer/common';
 import { hiddenMarksOf } from '../../../src/markdown/hidden-marks.ts';
 import type { Nesting } from './nesting.ts';
 import type { Preview } from './preview.ts';
-import { textInPlace } from './text-in-place.ts';
+import { replacementText } from './replacement-text.ts';
 
 const done = Decoration.line({ class: 'cm-done' });
 const marker = Decoration.mark({ class: 'cm-marker' });
-const bullet = textInPlace('•', 'cm-marker');
+const bullet = replacementText('•', 'cm-marker');
 
 /** Renders an item's bullet, number or checkbox with a hanging indent. */
 export function decorateListItem(item: SyntaxNode, preview: Preview, nesting: Nesting): undefined {
@@ -33,7 +33,7 @@ export function decorateListItem(item: SyntaxNode, preview: Preview, nesting: Ne
   const shown = mark.shown.replace(/^\d+/, (number) => String(preview.shiftedNumbers.get(item.from) ?? number));
   if (preview.isTouched(listMark.from, listMark.to) || shown === note.textOf(mark))
     preview.add(marker, mark.from, mark.to);
-  else preview.hide(mark.from, mark.to, isNumbered ? textInPlace(shown, 'cm-marker') : bullet);
+  else preview.hide(mark.from, mark.to, isNumbered ? replacementText(shown, 'cm-marker') : bullet);
 }
 
 class TaskBox extends WidgetType {

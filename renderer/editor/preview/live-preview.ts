@@ -11,7 +11,7 @@ import type { Extension } from '@codemirror/state';
 import { Decoration, EditorView, logException, ViewPlugin } from '@codemirror/view';
 import type { BlockWrapper, DecorationSet, ViewUpdate } from '@codemirror/view';
 import type { SyntaxNodeRef, Tree } from '@lezer/common';
-import { isAmong, referenceNodes } from '../../../src/markdown/node-kinds.ts';
+import { isOneOf, referenceNodes } from '../../../src/markdown/node-kinds.ts';
 import { hiddenTextAt } from '../marks/hidden-text.ts';
 import { decorate } from './decorations.ts';
 import { Nesting } from './nesting.ts';
@@ -143,7 +143,7 @@ function decorateBlock({ node, tree, from, to }: SyntaxNodeRef, preview: Preview
   const look = preview.record(from, () => {
     const nesting = new Nesting(preview);
     node.cursor().iterate((inner) => {
-      if (isAmong(inner.name, referenceNodes)) key = null;
+      if (isOneOf(inner.name, referenceNodes)) key = null;
       return decorate(inner, preview, nesting);
     });
     nesting.finish();

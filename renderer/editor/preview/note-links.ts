@@ -4,10 +4,10 @@ import { Decoration, EditorView, keymap } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import type { GroupNames } from '../../../src/markdown/agenda/mentions.ts';
 import { isTag } from '../../../src/markdown/parsed-note.ts';
-import { placeInAddress } from '../../../src/markdown/places.ts';
+import { urlFragmentOf } from '../../../src/markdown/places.ts';
 import { tagKey, type NoteLink } from '../../../src/notes/text/tags-and-links.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
-import { opensToSide, hasModKey, isMainClick } from '../../ui/input/shortcuts.ts';
+import { opensToSide, hasModKey, isPrimaryClick } from '../../ui/input/shortcuts.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 import { nodesAt } from './links.ts';
 import type { Preview } from './preview.ts';
@@ -59,7 +59,7 @@ export function openNoteLinks(targets: LinkTargets): Extension {
         const { target, shiftKey } = event;
         const element = target instanceof Element ? target.closest('.cm-tag, .cm-note-link') : null;
         const isBeside = opensToSide(event);
-        if (element === null || !isMainClick(event) || (shiftKey && !isBeside)) return false;
+        if (element === null || !isPrimaryClick(event) || (shiftKey && !isBeside)) return false;
         const node = nodeAt(view.state, view.posAtDOM(element));
         const isEdited = view.hasFocus && nodeAt(view.state, view.state.selection.main.head)?.from === node?.from;
         return (hasModKey(event) || isBeside || !isEdited) && open(view.state, node, isBeside);
@@ -78,6 +78,6 @@ function linkOf(state: EditorState, node: SyntaxNode): Pick<NoteLink, 'title' | 
   const note = parsedNoteOf(state);
   if (node.name === 'NoteLink') return note.noteLinkOf(node);
   const isFootnote = node.name === 'FootnoteReference' && note.definitionOf(node) !== null;
-  const heading = isFootnote ? note.textOf(node) : placeInAddress(note.destinationOf(node)?.address ?? '');
+  const heading = isFootnote ? note.textOf(node) : urlFragmentOf(note.destinationOf(node)?.address ?? '');
   return heading === null ? null : { title: '', heading };
 }

@@ -8,7 +8,7 @@ import { isInTable } from '../../../src/markdown/hidden-marks.ts';
 import { imageNodes } from '../../../src/markdown/node-kinds.ts';
 import { nodeAround } from '../../../src/markdown/typing/nodes.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
-import { isMainClick } from '../../ui/input/shortcuts.ts';
+import { isPrimaryClick } from '../../ui/input/shortcuts.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
 import { attachmentOf, type AttachmentRange } from './attachments.ts';
 
@@ -109,7 +109,7 @@ const pointerEvents = EditorView.domEventHandlers({
   },
   pointerdown(event, view) {
     const widget = widgetOf(event, '.cm-picture-handle');
-    if (widget === null || !isMainClick(event) || !(event.target instanceof HTMLElement)) return false;
+    if (widget === null || !isPrimaryClick(event) || !(event.target instanceof HTMLElement)) return false;
     dragHandle(view, widget, event.target, event);
     return true;
   },

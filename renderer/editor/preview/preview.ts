@@ -7,7 +7,7 @@ import { hasRightToLeft } from '../../../src/markdown/direction.ts';
 import { hiddenMarksOf } from '../../../src/markdown/hidden-marks.ts';
 import type { ParsedNote } from '../../../src/markdown/parsed-note.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
-import { textInPlace } from './text-in-place.ts';
+import { replacementText } from './replacement-text.ts';
 
 const hidden = Decoration.replace({});
 const directionOfText = Decoration.line({ class: 'cm-own-direction', attributes: { dir: 'auto' } });
@@ -96,7 +96,7 @@ export class Preview {
   hideMarks(node: SyntaxNodeRef, range: Pick<Line, 'from' | 'to'> = node): void {
     if (this.isTouched(range.from, range.to)) return;
     for (const { from, to, shown } of hiddenMarksOf(node, this.note))
-      this.hide(from, to, shown === '' ? hidden : textInPlace(shown));
+      this.hide(from, to, shown === '' ? hidden : replacementText(shown));
   }
 
   /** Makes a range atomic for the cursor, even though it spans several decorations. */

@@ -1,7 +1,7 @@
 /** Shows an unobtrusive hint on the property line that is not valid YAML, unless the cursor is on that line. */
 import type { EditorState, Extension } from '@codemirror/state';
 import { Decoration, EditorView, type DecorationSet } from '@codemirror/view';
-import { frontMatterOf, withoutVariables, type FrontMatter } from '../../../src/markdown/grammar/front-matter.ts';
+import { frontMatterOf, maskVariables, type FrontMatter } from '../../../src/markdown/grammar/front-matter.ts';
 import { parseYaml, propertiesInYaml } from '../../../src/markdown/grammar/properties.ts';
 import { frameAt } from '../../../src/markdown/typing/frames.ts';
 
@@ -27,7 +27,7 @@ export function propertyHint(hint: string): Extension {
 /** Returns a position in the first invalid property. If each is valid on its own, the error must be above them. */
 function flawIn({ source, properties }: FrontMatter): number {
   for (const { from, to } of properties.slice(0, maxProperties)) {
-    const yaml = withoutVariables(source.slice(from, to));
+    const yaml = maskVariables(source.slice(from, to));
     if (propertiesInYaml(yaml) === null) return Math.min(to, from + (parseYaml(yaml).errors[0]?.pos[0] ?? 0));
   }
   return source.search(/\n\s*\S/) + 1;

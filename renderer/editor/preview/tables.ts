@@ -6,7 +6,7 @@ import { Prec, type Extension } from '@codemirror/state';
 import { BlockWrapper, Decoration, EditorView } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
 import { directionOf, type Direction } from '../../../src/markdown/direction.ts';
-import { ShownText } from '../../../src/markdown/shown-text.ts';
+import { VisibleText } from '../../../src/markdown/visible-text.ts';
 import { columnsOf, type Alignment } from '../../../src/markdown/table-columns.ts';
 import { gridColumnsOf } from '../syntax/table-grid.ts';
 import type { Preview } from './preview.ts';
@@ -32,7 +32,7 @@ export function decorateTable(table: SyntaxNode, preview: Preview): undefined {
   const attributes = { role: 'row', style: `--columns: ${gridColumnsOf(columns)}` };
   const row = Decoration.line({ class: 'cm-row', attributes });
   const headRow = Decoration.line({ class: 'cm-row cm-row-head', attributes });
-  const direction = directionOf(new ShownText(preview.note, table.firstChild ?? table).text) ?? 'ltr';
+  const direction = directionOf(new VisibleText(preview.note, table.firstChild ?? table).text) ?? 'ltr';
   const wrappers = preview.isEditable ? editableWrappers : focusableWrappers;
   preview.wrap(wrappers[direction], preview.doc.lineAt(table.from).from, table.to);
   preview.eachLine(table.from, table.to, (line) => {

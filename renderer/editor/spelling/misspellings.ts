@@ -3,9 +3,9 @@ import type { SyntaxNode, SyntaxNodeRef } from '@lezer/common';
 import { attachmentAt } from '../../../src/api/attachments/attachments.ts';
 import { kindOf, permits } from '../../../src/markdown/node-kinds.ts';
 import type { ParsedNote, SourceRange } from '../../../src/markdown/parsed-note.ts';
-import { ShownText } from '../../../src/markdown/shown-text.ts';
+import { VisibleText } from '../../../src/markdown/visible-text.ts';
 
-export interface WrittenWord extends SourceRange {
+export interface WordOccurrence extends SourceRange {
   readonly text: string;
 }
 
@@ -23,8 +23,12 @@ const longestWord = 40;
 const wordsToJudgeLanguage = 8;
 
 /** Returns the unknown words within `range`, in the order of the text. */
-export function misspellingsIn(note: ParsedNote, range: SourceRange, knows: (word: string) => boolean): WrittenWord[] {
-  const found: WrittenWord[] = [];
+export function misspellingsIn(
+  note: ParsedNote,
+  range: SourceRange,
+  knows: (word: string) => boolean,
+): WordOccurrence[] {
+  const found: WordOccurrence[] = [];
   const enter = ({ node }: SyntaxNodeRef): boolean => {
     if (kindOf(node).place !== 'text') return true;
     const words = wordsIn(node, note, range);
@@ -50,14 +54,14 @@ export function uncheckedParts(note: ParsedNote, { from, to }: SourceRange): Sou
   return parts;
 }
 
-function wordsIn(block: SyntaxNode, note: ParsedNote, range: SourceRange): WrittenWord[] {
+function wordsIn(block: SyntaxNode, note: ParsedNote, range: SourceRange): WordOccurrence[] {
   // Pad the range, so that the words at its ends are complete.
   const from = Math.max(block.from, range.from - longestRun);
   const to = Math.min(block.to, range.to + longestRun);
-  const shown = new ShownText(note, block);
+  const shown = new VisibleText(note, block);
   const start = shown.positionOf(from);
   const unchecked = uncheckedParts(note, { from, to });
-  const words: WrittenWord[] = [];
+  const words: WordOccurrence[] = [];
   for (const { 0: letters, index: runAt } of shown.text.slice(start, shown.positionOf(to)).matchAll(run)) {
     if (letters.length > longestRun || technicalRun.test(letters)) continue;
     for (const { 0: text, index } of letters.matchAll(latinWord)) {

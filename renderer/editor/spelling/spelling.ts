@@ -13,7 +13,7 @@ import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { isMac } from '../../ui/input/shortcuts.ts';
 import { hasNewNames } from '../preview/mentions.ts';
 import type { Dictionary } from './dictionary.ts';
-import { misspellingsIn, uncheckedParts, type WrittenWord } from './misspellings.ts';
+import { misspellingsIn, uncheckedParts, type WordOccurrence } from './misspellings.ts';
 
 export interface SpellingHost {
   isOn(): boolean;
@@ -23,10 +23,10 @@ export interface SpellingHost {
   isName(word: string): boolean;
   addWord(word: string): Promise<void>;
   /** Shows the context menu of a misspelled word. */
-  showMenu(offer: SpellingOffer): void;
+  showMenu(offer: SpellingSuggestions): void;
 }
 
-export interface SpellingOffer {
+export interface SpellingSuggestions {
   readonly suggestions: readonly string[];
   correct(suggestion: string): void;
   addToDictionary(): Promise<void>;
@@ -136,7 +136,7 @@ class SpellChecker {
   }
 
   #underlines(): Range<Decoration>[] {
-    const isUnfinished = ({ to }: WrittenWord): boolean => to === this.#typingAt;
+    const isUnfinished = ({ to }: WordOccurrence): boolean => to === this.#typingAt;
     return this.#misspellings().flatMap((word) => (isUnfinished(word) ? [] : misspelled.range(word.from, word.to)));
   }
 
@@ -147,7 +147,7 @@ class SpellChecker {
     return [...uncheckedParts(note, viewport), ...names].map(({ from, to }) => skippedBySystem.range(from, to));
   }
 
-  #misspellings(): WrittenWord[] {
+  #misspellings(): WordOccurrence[] {
     const ownWords = new Set(this.#host.ownWords().map(stemOf));
     const knows = (word: string): boolean =>
       (dictionary?.knows(word) ?? true) || ownWords.has(stemOf(word)) || this.#host.isName(word);
@@ -155,7 +155,7 @@ class SpellChecker {
     return this.#view.visibleRanges.flatMap((range) => misspellingsIn(note, range, knows));
   }
 
-  #misspellingAt(position: number): WrittenWord | undefined {
+  #misspellingAt(position: number): WordOccurrence | undefined {
     return this.#misspellings().find(({ from, to }) => from <= position && position <= to);
   }
 

@@ -5,11 +5,11 @@ import type { CommentThread } from '../../../src/notes/text/comment-threads.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
 import { wordsOf } from '../../../src/notes/text/tokens.ts';
 import { wordSplices } from '../../../src/notes/text/word-diff.ts';
-import type { PlacedSuggestion, SharedNote } from './shared-note.ts';
+import type { PositionedSuggestion, SharedNote } from './shared-note.ts';
 import { mapInwards, mapOutwards, overlap, spanOf, withoutBlanks } from './text-changes.ts';
 
 /** A wording that the user has since replaced. Someone who hasn't received its successors yet may still accept it. */
-export interface EarlierWording extends Splice {
+export interface SupersededWording extends Splice {
   /** Covers its passage and those of its successors. */
   readonly span: SourceRange;
 }
@@ -18,16 +18,19 @@ export interface OwnSuggestions {
   /** The member's text with this editor's unconfirmed edits. */
   readonly shared: SharedNote;
   /** The user's suggestions that appear as editable text, in document order. */
-  readonly own: readonly PlacedSuggestion[];
-  readonly earlier: readonly EarlierWording[];
+  readonly own: readonly PositionedSuggestion[];
+  readonly earlier: readonly SupersededWording[];
 }
 
 /** A replacement in the new base text that takes the place of some suggestions. */
 interface Retyping extends Splice {
-  readonly supersedes: readonly PlacedSuggestion[];
+  readonly supersedes: readonly PositionedSuggestion[];
 }
 
-export function earlierAfterPublishing({ own, earlier }: OwnSuggestions, next: readonly Splice[]): EarlierWording[] {
+export function supersededAfterPublishing(
+  { own, earlier }: OwnSuggestions,
+  next: readonly Splice[],
+): SupersededWording[] {
   const missingFrom = (others: readonly Splice[]) => (a: Splice) =>
     !others.some((b) => a.from === b.from && a.to === b.to && a.insert === b.insert);
   const replaced = own.filter(missingFrom(next));
@@ -41,7 +44,10 @@ export function earlierAfterPublishing({ own, earlier }: OwnSuggestions, next: r
 }
 
 /** Keeps the wordings that could still be accepted, and that still have a successor. */
-export function earlierAfterIncoming({ shared, own, earlier }: OwnSuggestions, next: SharedNote): EarlierWording[] {
+export function supersededAfterIncoming(
+  { shared, own, earlier }: OwnSuggestions,
+  next: SharedNote,
+): SupersededWording[] {
   return earlier.flatMap((wording) => {
     const { from, to } = mapInwards(wording, next.baseChanges);
     const isIntact = next.base.sliceDoc(from, to) === shared.base.sliceDoc(wording.from, wording.to);
@@ -78,7 +84,7 @@ function afterLateAcceptance({ shared: { base }, own, earlier }: OwnSuggestions,
 }
 
 /** Any edit of its passage makes a suggestion outdated, even if it only corrects the word that a new paragraph is attached to. */
-function afterEditOfPassage(suggestion: PlacedSuggestion, { base }: SharedNote, next: SharedNote): Retyping | null {
+function afterEditOfPassage(suggestion: PositionedSuggestion, { base }: SharedNote, next: SharedNote): Retyping | null {
   if (next.baseChanges.touchesRange(suggestion.from, suggestion.to) === false) return null;
   const isSame = ({ key }: CommentThread): boolean => key === suggestion.thread.key;
   const thread = next.comments.threads.find(isSame);

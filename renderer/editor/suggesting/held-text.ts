@@ -7,7 +7,12 @@
 import { ChangeSet, type Text } from '@codemirror/state';
 import type { CommentThread } from '../../../src/notes/text/comment-threads.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
-import { earlierAfterIncoming, earlierAfterPublishing, retypingsFor, type OwnSuggestions } from './concurrent-edits.ts';
+import {
+  supersededAfterIncoming,
+  supersededAfterPublishing,
+  retypingsFor,
+  type OwnSuggestions,
+} from './concurrent-edits.ts';
 import { acceptanceOf } from './passage-choice.ts';
 import { SharedNote } from './shared-note.ts';
 import { changedWords, diffWords, mapOutwards } from './text-changes.ts';
@@ -56,11 +61,11 @@ export const changesFromShared = ({ shared, changes }: HeldText): ChangeSet => s
 const applying = ({ base }: SharedNote, suggestions: readonly Splice[]): ChangeSet =>
   base.changes(changedWords(base.doc, suggestions));
 
-export function afterTyping(held: HeldText, changes: ChangeSet): HeldText {
+export function applyTyping(held: HeldText, changes: ChangeSet): HeldText {
   return { ...held, typed: held.typed.compose(changes), changes: held.changes.compose(changes), isPublished: false };
 }
 
-export function afterPublishing(held: HeldText, { marks, threads }: Publication, doc: Text): HeldText {
+export function applyPublication(held: HeldText, { marks, threads }: Publication, doc: Text): HeldText {
   const shared = held.shared.after(marks);
   const keys = new Set([...held.own.map(({ thread }) => thread.key), ...threads]);
   const own = shared.suggestions(({ key }) => keys.has(key));
@@ -72,7 +77,7 @@ export function afterPublishing(held: HeldText, { marks, threads }: Publication,
     typed: diffWords(applied.apply(shared.base.doc), doc),
     changes: held.changes,
     isPublished: true,
-    earlier: earlierAfterPublishing(held, own),
+    earlier: supersededAfterPublishing(held, own),
     threads: new Set([...held.threads, ...threads]),
     superseded: [],
   };
@@ -89,7 +94,7 @@ interface RebasedHeldText {
 }
 
 /** Rebuilds the published text from the suggestions that remain, so an accepted one can never appear twice. */
-export function afterIncoming(held: HeldText, incoming: ChangeSet): RebasedHeldText {
+export function applyIncoming(held: HeldText, incoming: ChangeSet): RebasedHeldText {
   const shared = held.shared.after(incoming);
   const retypings = retypingsFor(held, shared);
   const superseded = [
@@ -116,7 +121,7 @@ export function afterIncoming(held: HeldText, incoming: ChangeSet): RebasedHeldT
       ...held,
       shared,
       own,
-      earlier: earlierAfterIncoming(held, shared),
+      earlier: supersededAfterIncoming(held, shared),
       applied,
       typed,
       changes,

@@ -1,5 +1,5 @@
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
-import type { CommentThread, CommentThreads, ThreadPlace } from '../../../src/notes/text/comment-threads.ts';
+import type { CommentThread, CommentThreads, ThreadOccurrence } from '../../../src/notes/text/comment-threads.ts';
 import type { HeldText } from './held-text.ts';
 import { mapInwards, mapOutwards } from './text-changes.ts';
 
@@ -8,7 +8,7 @@ export function heldThreads({ shared: { bare, comments }, own, changes }: HeldTe
   const ownThreads = new Set(own.map(({ thread }) => thread));
   const inBase = ({ from, to }: SourceRange): SourceRange => ({ from: bare.positionOf(from), to: bare.positionOf(to) });
   const threads = comments.threads.map((thread): CommentThread => {
-    const move = (place: ThreadPlace): ThreadPlace => {
+    const move = (place: ThreadOccurrence): ThreadOccurrence => {
       const { from, to } = ownThreads.has(thread)
         ? mapOutwards(inBase(place), changes)
         : mapInwards(inBase(place), changes);

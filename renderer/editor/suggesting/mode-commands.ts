@@ -3,7 +3,7 @@ import { redo, undoDepth } from '@codemirror/commands';
 import { ChangeSet, EditorSelection, Transaction, type EditorState, type StateCommand } from '@codemirror/state';
 import { newThreadId } from '../../../src/notes/text/critic-marks.ts';
 import { exceededLimit } from '../text-limit.ts';
-import { afterPublishing, changesFromShared, holdText, type HeldText, type Publication } from './held-text.ts';
+import { applyPublication, changesFromShared, holdText, type HeldText, type Publication } from './held-text.ts';
 import {
   heldTextOf,
   holdOf,
@@ -13,12 +13,12 @@ import {
   notice,
   setMode,
   suggester,
-  type Hold,
+  type HoldState,
 } from './mode-state.ts';
 import { publicationOf } from './publication.ts';
 import {
   replaceHistory,
-  setHistoryAside,
+  stashHistory,
   withoutPublicationSteps,
   withPublication,
   withRedoStep,
@@ -30,14 +30,14 @@ export type LiveEditor = Parameters<StateCommand>[0];
 
 const untracked = Transaction.addToHistory.of(false);
 
-export function switchSuggesting(editor: LiveEditor, isOn: boolean): void {
+export function setSuggesting(editor: LiveEditor, isOn: boolean): void {
   editor.dispatch(editor.state.update({ effects: setMode.of(isOn) }));
   if (isOn) showHeldText(editor);
   else showSharedText(editor);
 }
 
 /** Runs an action that must change the note itself even while suggesting, such as commenting or accepting. */
-export function onSharedText<Result>(editor: LiveEditor, action: () => Result): Result {
+export function runOnSharedText<Result>(editor: LiveEditor, action: () => Result): Result {
   if (holdOf(editor.state) === null) return action();
   showSharedText(editor);
   try {
@@ -59,7 +59,7 @@ export function showHeldText(editor: LiveEditor): void {
       changes,
       selection: mapSelection(state, changes),
       effects: replaceHistory(),
-      annotations: [holdUpdate.of({ hold: { text, history: setHistoryAside(state), canUndoKeys: true } }), untracked],
+      annotations: [holdUpdate.of({ hold: { text, history: stashHistory(state), canUndoKeys: true } }), untracked],
       filter: false,
     }),
   );
@@ -85,7 +85,7 @@ function mapSelection({ selection }: EditorState, changes: ChangeSet): EditorSel
   return EditorSelection.single(anchor, head);
 }
 
-function historyAfter(state: EditorState, { history, canUndoKeys }: Hold): EditorState {
+function historyAfter(state: EditorState, { history, canUndoKeys }: HoldState): EditorState {
   if (!canUndoKeys || undoDepth(state) > 0) return history.steps;
   // All the typing has been undone. It can still be redone, as a single step.
   let redone = state;
@@ -104,7 +104,7 @@ export function publish(editor: LiveEditor): void {
   if (publication === null) return editor.dispatch(typedTextAsComment(state, before));
   const hold = {
     ...before,
-    text: afterPublishing(before.text, publication, state.doc),
+    text: applyPublication(before.text, publication, state.doc),
     history: withPublication(before.history, publication),
   };
   editor.dispatch(state.update({ annotations: holdUpdate.of({ hold, sharedChanges: publication.marks }) }));
@@ -125,7 +125,7 @@ function publicationIn(state: EditorState): Publication | null {
 }
 
 /** The last resort for changes that couldn't be refused as they were typed, such as IME input. */
-function typedTextAsComment(state: EditorState, hold: Hold): Transaction {
+function typedTextAsComment(state: EditorState, hold: HoldState): Transaction {
   const { applied, typed, shared } = hold.text;
   const changes = typed.invert(applied.apply(shared.base.doc));
   const insertions: { from: number; to: number }[] = [];
@@ -160,12 +160,12 @@ export function acrossHistories(command: StateCommand, depthOf: typeof undoDepth
     const hold = holdOf(editor.state);
     if (hold === null || (hold.canUndoKeys && depthOf(editor.state) > 0)) return command(editor);
     publish(editor);
-    return canStep(editor.state, depthOf) && onSharedText(editor, () => command(editor));
+    return canUndoOrRedo(editor.state, depthOf) && runOnSharedText(editor, () => command(editor));
   };
 }
 
 /** Whether there is anything to undo or redo, in either history. */
-export function canStep(state: EditorState, depthOf: typeof undoDepth): boolean {
+export function canUndoOrRedo(state: EditorState, depthOf: typeof undoDepth): boolean {
   const hold = holdOf(state);
   if (hold === null) return depthOf(state) > 0;
   if (!hold.canUndoKeys) return depthOf(hold.history.steps) > 0;

@@ -11,7 +11,7 @@ import {
 } from '@codemirror/state';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import type { CommentSignature } from '../../../src/notes/text/critic-marks.ts';
-import { afterIncoming, afterTyping, type HeldText } from './held-text.ts';
+import { applyIncoming, applyTyping, type HeldText } from './held-text.ts';
 import { withIncoming, type SharedHistory } from './shared-history.ts';
 
 /**
@@ -46,7 +46,7 @@ export const modeField = StateField.define<boolean>({
 
 export const isSuggesting = (state: EditorState): boolean => state.field(modeField, false) === true;
 
-export interface Hold {
+export interface HoldState {
   readonly text: HeldText;
   readonly history: SharedHistory;
   /**
@@ -57,20 +57,20 @@ export interface Hold {
 }
 
 /** Marks every transaction that changes the hold other than by typing. `sharedChanges` applies to the shared text. */
-export const holdUpdate = Annotation.define<{ readonly hold: Hold | null; readonly sharedChanges?: ChangeSet }>();
+export const holdUpdate = Annotation.define<{ readonly hold: HoldState | null; readonly sharedChanges?: ChangeSet }>();
 
-export const holdField = StateField.define<Hold | null>({
+export const holdField = StateField.define<HoldState | null>({
   create: () => null,
   update(hold, transaction) {
     const update = transaction.annotation(holdUpdate);
     if (update !== undefined) return update.hold;
     return hold === null || !transaction.docChanged
       ? hold
-      : { ...hold, text: afterTyping(hold.text, transaction.changes) };
+      : { ...hold, text: applyTyping(hold.text, transaction.changes) };
   },
 });
 
-export const holdOf = (state: EditorState): Hold | null => state.field(holdField, false) ?? null;
+export const holdOf = (state: EditorState): HoldState | null => state.field(holdField, false) ?? null;
 
 export const heldTextOf = (state: EditorState): HeldText | null => holdOf(state)?.text ?? null;
 
@@ -114,7 +114,7 @@ interface IncomingSpec {
 export function showIncoming(state: EditorState, sharedChanges: ChangeSet, isUndoable: boolean): IncomingSpec {
   const before = holdOf(state);
   if (before === null) return { changes: sharedChanges, annotations: [], effects: [] };
-  const { held, shown, affectsOwn, dropsWords } = afterIncoming(before.text, sharedChanges);
+  const { held, shown, affectsOwn, dropsWords } = applyIncoming(before.text, sharedChanges);
   const hold = {
     text: held,
     history: withIncoming(before.history, sharedChanges, isUndoable),

@@ -1,13 +1,13 @@
 /** Chooses the passages for a typed change. Each difference gets its own if possible, so that it can be decided separately. */
 import type { EditorState, Text } from '@codemirror/state';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
-import { typeChanges, widened } from '../../../src/markdown/review/typed-changes.ts';
-import { finish } from '../../../src/notes/text/finish.ts';
+import { typeChanges, widenChange } from '../../../src/markdown/review/typed-changes.ts';
+import { runToCompletion } from '../../../src/notes/text/run-to-completion.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
 import { changeAt, type SuggestedChange } from '../../../src/notes/text/suggestions.ts';
 import { hasWords, tokensOf, wordsOf } from '../../../src/notes/text/tokens.ts';
 import { contains, isInCode } from '../../../src/markdown/typing/nodes.ts';
-import { passageIn, placeNear } from '../../../src/markdown/typing/passages.ts';
+import { passageIn, nearestTextPosition } from '../../../src/markdown/typing/passages.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { emptyCellsAt, suggestedPassageIn, wordsAt } from './suggested-passages.ts';
 import { blocksAround, changedLines, changedWords, spanOf, withoutBlanks } from './text-changes.ts';
@@ -48,7 +48,7 @@ export function acceptanceOf(state: EditorState, parts: readonly Splice[]): 'exa
   const changes = parts.flatMap((part) => changeOf(state, part) ?? []);
   if (changes.length < parts.length) return 'different';
   const orders = changes.length > 1 ? [changes, changes.toReversed()] : [changes];
-  const results = orders.map((order) => finish(typeChanges(state, order)).state.doc);
+  const results = orders.map((order) => runToCompletion(typeChanges(state, order)).state.doc);
   if (results.every((result) => result.eq(verbatim))) return 'exact';
   return results.every((result) => differOnlyInBlanks(result, verbatim)) ? 'tidied' : 'different';
 }
@@ -98,9 +98,9 @@ function attachBackwards(state: EditorState, changes: readonly Splice[], start: 
   });
 }
 
-/** Like `placeNear`, except that a row may end with an empty cell. */
+/** Like `nearestTextPosition`, except that a row may end with an empty cell. */
 function endOfPassageNear(state: EditorState, position: number): number | null {
-  const end = placeNear(state, position);
+  const end = nearestTextPosition(state, position);
   const cell = emptyCellsAt(state, state.doc.lineAt(position)).at(-1);
   return cell === undefined ? end : Math.max(cell.to, end ?? 0);
 }
@@ -147,7 +147,7 @@ function passageAround(
   for (;;) {
     const passage = hasWords(state.sliceDoc(from, to)) ? suggestedPassageIn(state, { from, to }) : null;
     const fits = passage !== null && contains(passage, { from, to });
-    if (fits && changeOf(state, widened(state, change, passage)) !== null) return passage;
+    if (fits && changeOf(state, widenChange(state, change, passage)) !== null) return passage;
     if (contains({ from, to }, selection)) return selection;
     let prefersLeft = passage === null ? /\S/.test(state.sliceDoc(from - 1, from)) : from < passage.from;
     // An insertion that repeats its neighbour looks accepted already, unless the passage has that neighbour.

@@ -4,12 +4,12 @@ import { differsOnlyInComments } from '../../../src/markdown/only-comments.ts';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { marksOfPlace, threadSplices, type CommentThread } from '../../../src/notes/text/comment-threads.ts';
 import { mayHaveCriticMarks, writeComment, type CommentSignature } from '../../../src/notes/text/critic-marks.ts';
-import { finish } from '../../../src/notes/text/finish.ts';
+import { runToCompletion } from '../../../src/notes/text/run-to-completion.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
 import { writeRewording } from '../../../src/notes/text/suggestions.ts';
 import type { HeldText, Publication } from './held-text.ts';
 import { acceptanceOf, passageChoices } from './passage-choice.ts';
-import type { PlacedSuggestion, SharedNote } from './shared-note.ts';
+import type { PositionedSuggestion, SharedNote } from './shared-note.ts';
 import { blocksAround, mapOutwards, overlap, spanOf } from './text-changes.ts';
 
 export interface SuggestionAuthor {
@@ -20,7 +20,7 @@ export interface SuggestionAuthor {
 
 /** Replaces some of the user's suggestions with new ones. */
 interface Redraft {
-  readonly replaced: readonly PlacedSuggestion[];
+  readonly replaced: readonly PositionedSuggestion[];
   readonly parts: readonly Splice[];
 }
 
@@ -44,7 +44,11 @@ function withEndingOf({ bare }: SharedNote, doc: Text): Text {
 }
 
 /** Yields the ways to suggest `doc`, best first. Suggestions other than `replaced` are rewritten only if they are in the way. */
-function* redrafts(held: HeldText, doc: Text, replaced: readonly PlacedSuggestion[]): Generator<Redraft, void, void> {
+function* redrafts(
+  held: HeldText,
+  doc: Text,
+  replaced: readonly PositionedSuggestion[],
+): Generator<Redraft, void, void> {
   const { shared, own } = held;
   const { base } = shared;
   const kept = own.filter((suggestion) => !replaced.includes(suggestion));
@@ -79,7 +83,7 @@ function publishedRange(suggestion: Splice, all: readonly Splice[]): SourceRange
   return { from: start, to: start + suggestion.insert.length };
 }
 
-const hasReplies = ({ thread }: PlacedSuggestion): boolean => thread.comments.length > 1;
+const hasReplies = ({ thread }: PositionedSuggestion): boolean => thread.comments.length > 1;
 
 /** Returns one candidate per passage, in which that passage absorbs the whole change. */
 function inPlace({ base }: SharedNote, passages: readonly SourceRange[], wanted: Text): Splice[][] {
@@ -116,14 +120,14 @@ function written(held: HeldText, { replaced, parts }: Redraft, author: Suggestio
     after,
     ({ signature }) => signature !== null && author.isOwn(signature),
   );
-  return finish(check) ? { marks, threads } : null;
+  return runToCompletion(check) ? { marks, threads } : null;
 }
 
 function marksOf(
   shared: SharedNote,
   part: Splice,
   signature: CommentSignature,
-  earlier: PlacedSuggestion | undefined,
+  earlier: PositionedSuggestion | undefined,
 ): Splice[] {
   const wording = { before: shared.base.sliceDoc(part.from, part.to), after: part.insert };
   const comment = writeComment(signature, writeRewording(wording));

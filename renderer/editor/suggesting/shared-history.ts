@@ -32,7 +32,7 @@ function historyOf(state: EditorState): Extension {
   return historyField.init(() => value);
 }
 
-export function setHistoryAside(state: EditorState): SharedHistory {
+export function stashHistory(state: EditorState): SharedHistory {
   const extensions = [historyOf(state), history({ minDepth: undoDepth(state) + 1_000 })];
   const steps = EditorState.create({ doc: state.doc, extensions });
   return { steps, earlierSteps: steps, withdrawal: steps.changes(), threads: [] };

@@ -1,7 +1,7 @@
 import { ChangeSet, type EditorState, type Text } from '@codemirror/state';
 import { criticMarksOf } from '../../../src/markdown/note-comments.ts';
 import type { ParsedNote, SourceRange } from '../../../src/markdown/parsed-note.ts';
-import { BareText } from '../../../src/notes/text/bare-text.ts';
+import { CommentFreeText } from '../../../src/notes/text/comment-free-text.ts';
 import { threadsOf, type CommentThread, type CommentThreads } from '../../../src/notes/text/comment-threads.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
 import { suggestionsAmong } from '../../../src/notes/text/suggestions.ts';
@@ -9,7 +9,7 @@ import { headlessEditor } from '../../../src/markdown/typing/headless-editor.ts'
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 
 /** A suggestion as a replacement of its passage in `SharedNote.base`. */
-export interface PlacedSuggestion extends Splice {
+export interface PositionedSuggestion extends Splice {
   readonly thread: CommentThread;
 }
 
@@ -21,7 +21,7 @@ export class SharedNote {
   readonly baseChanges: ChangeSet;
   /** The changes from `doc` to `base`. */
   readonly markRemoval: ChangeSet;
-  readonly bare: BareText;
+  readonly bare: CommentFreeText;
   readonly comments: CommentThreads;
   readonly #source: EditorState;
 
@@ -32,7 +32,7 @@ export class SharedNote {
   private constructor(source: EditorState, previous: { note: SharedNote; changes: ChangeSet } | null) {
     const marks = criticMarksOf(parsedNoteOf(source));
     this.#source = source;
-    this.bare = new BareText(source.doc.toString(), marks);
+    this.bare = new CommentFreeText(source.doc.toString(), marks);
     this.comments = threadsOf(marks);
     this.markRemoval = source.changes(marks);
     if (previous === null) {
@@ -58,8 +58,8 @@ export class SharedNote {
   }
 
   /** Returns the suggestions among the chosen threads that still apply. Of two that overlap, only the first is included. */
-  suggestions(isChosen: (thread: CommentThread) => boolean): PlacedSuggestion[] {
-    const placed: PlacedSuggestion[] = [];
+  suggestions(isChosen: (thread: CommentThread) => boolean): PositionedSuggestion[] {
+    const placed: PositionedSuggestion[] = [];
     for (const { thread, changes, after } of suggestionsAmong(this.comments.threads.filter(isChosen), this.parsed)) {
       const [change, ...copies] = changes;
       if (change === undefined || copies.length > 0) continue;

@@ -3,13 +3,13 @@
  *
  * Keystrokes edit a local version of the note (`held-text.ts`). After a pause (`publisher.ts`), the difference is
  * converted to suggestion threads (`publication.ts`), and only those are sent. Code that needs the note itself must use
- * `sharedTextOf` or `onSharedText` rather than `state.doc`.
+ * `sharedTextOf` or `runOnSharedText` rather than `state.doc`.
  */
 import { EditorState, Prec, type Extension, type Transaction } from '@codemirror/state';
 import { newThreadId } from '../../../src/notes/text/critic-marks.ts';
 import { exceededLimit, refuse } from '../text-limit.ts';
 import { closedByOthers } from './decided-threads.ts';
-import { afterTyping, type HeldText, type Publication } from './held-text.ts';
+import { applyTyping, type HeldText, type Publication } from './held-text.ts';
 import { heldTextOf, holdField, modeField, notice, suggester } from './mode-state.ts';
 import { publicationOf } from './publication.ts';
 import { replaceableHistory } from './shared-history.ts';
@@ -40,7 +40,7 @@ function continuesWord({ typed }: HeldText, { changes, startState }: Transaction
 
 function trialPublication(held: HeldText, { changes, newDoc, startState }: Transaction): Publication | null {
   const trial = { name: '', time: '2000-01-01T00:00:00Z' };
-  return publicationOf(afterTyping(held, changes), newDoc, {
+  return publicationOf(applyTyping(held, changes), newDoc, {
     sign: () => ({ ...trial, thread: newThreadId(Math.random) }),
     isOwn: (signature) =>
       signature.time === trial.time || startState.facet(suggester)?.author.isOwn(signature) === true,

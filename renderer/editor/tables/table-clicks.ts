@@ -1,14 +1,14 @@
 import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { cellAt, tableOf } from '../../../src/markdown/typing/table-cells.ts';
-import { isMainClick, isMenuClick } from '../../ui/input/shortcuts.ts';
-import { moveTo, writeBelow } from './table-edges.ts';
+import { isPrimaryClick, isContextMenuClick } from '../../ui/input/shortcuts.ts';
+import { moveTo, insertParagraphBelow } from './table-edges.ts';
 
 /** A click beside the text of a cell goes to the nearest end of that text. CodeMirror could choose another cell. */
 const besideText = EditorView.domEventHandlers({
   mousedown(event, view) {
     const element = event.target instanceof Element ? event.target.closest('.cm-cell') : null;
-    if (element === null || !isMainClick(event) || event.shiftKey || event.detail > 1) return false;
+    if (element === null || !isPrimaryClick(event) || event.shiftKey || event.detail > 1) return false;
     const place = cellAt(view.state, view.posAtDOM(element, element.childNodes.length));
     const text = document.createRange();
     text.selectNodeContents(element);
@@ -26,11 +26,11 @@ const belowTable = EditorView.domEventHandlers({
     const { length } = view.state.doc;
     const table = event.target === view.contentDOM ? tableOf(view.state, view.state.doc.lineAt(length)) : null;
     const end = view.coordsAtPos(length);
-    if (table === null || end === null || event.clientY < end.bottom || !isMainClick(event) || event.shiftKey)
+    if (table === null || end === null || event.clientY < end.bottom || !isPrimaryClick(event) || event.shiftKey)
       return false;
     event.preventDefault();
     view.focus();
-    return writeBelow(view, table);
+    return insertParagraphBelow(view, table);
   },
 });
 
@@ -38,7 +38,7 @@ const belowTable = EditorView.domEventHandlers({
 const beforeMenu = EditorView.domEventHandlers({
   mousedown(event, view) {
     const element = event.target instanceof Element ? event.target.closest('.cm-cell') : null;
-    if (element === null || !isMenuClick(event)) return false;
+    if (element === null || !isContextMenuClick(event)) return false;
     const cell = cellAt(view.state, view.posAtDOM(element, element.childNodes.length))?.cell;
     const { from, to } = view.state.selection.main;
     event.preventDefault();

@@ -2,14 +2,14 @@
 import type { ChangeSpec, EditorState } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
 import { continuationOf, lineMarksAt, linesBetween } from '../../../src/markdown/typing/line-marks.ts';
-import { cellAt, cellsOf, tableOf, type Place } from '../../../src/markdown/typing/table-cells.ts';
+import { cellAt, cellsOf, tableOf, type CellLocation } from '../../../src/markdown/typing/table-cells.ts';
 import { insertBlock } from '../commands/formatting.ts';
 import { hasLostCell } from './lost-cell.ts';
 
 export const insertTable = insertBlock('|  |  |\n| --- | --- |\n|  |  |', 2);
 
 /** Adds a row below the cell, and moves the cursor to `column` in that row. */
-export function addRow(view: EditorView, place: Place, column = 0): boolean {
+export function addRow(view: EditorView, place: CellLocation, column = 0): boolean {
   const { state } = view;
   const { number } = state.doc.lineAt(place.cell.from);
   const { to } = state.doc.line(place.row === 0 ? number + 1 : number); // skip the header's delimiter row
@@ -18,12 +18,12 @@ export function addRow(view: EditorView, place: Place, column = 0): boolean {
   return change(view, { from: to, insert }, to + start.length + 1 + 3 * column);
 }
 
-function addRowAbove(view: EditorView, place: Place): boolean {
+function addRowAbove(view: EditorView, place: CellLocation): boolean {
   const row = place.row - 1;
   return addRow(view, { ...place, row, cell: place.rows[row]?.[0] ?? place.cell });
 }
 
-function removeRow(view: EditorView, { rows, row, column, cell }: Place): boolean {
+function removeRow(view: EditorView, { rows, row, column, cell }: CellLocation): boolean {
   const { from, to } = view.state.doc.lineAt(cell.from);
   const changes = view.state.changes({ from: from - 1, to });
   const next = rows[row + 1] ?? rows[row - 1];
@@ -31,7 +31,7 @@ function removeRow(view: EditorView, { rows, row, column, cell }: Place): boolea
 }
 
 /** Adds a column after the first `count` columns, and moves the cursor to its header. */
-function insertColumn(view: EditorView, { table }: Place, count: number): boolean {
+function insertColumn(view: EditorView, { table }: CellLocation, count: number): boolean {
   const { state } = view;
   const changes = linesBetween(state, table.from, table.to).flatMap((line, index) => {
     const cells = cellsOf(state, line);
@@ -46,7 +46,7 @@ function insertColumn(view: EditorView, { table }: Place, count: number): boolea
   return head !== undefined && change(view, changes, head.from + head.insert.indexOf('  ') + 1);
 }
 
-function removeColumn(view: EditorView, { table, column, cell, rows, row }: Place): boolean {
+function removeColumn(view: EditorView, { table, column, cell, rows, row }: CellLocation): boolean {
   const { state } = view;
   const changes = state.changes(
     linesBetween(state, table.from, table.to).map((line) => {
@@ -63,7 +63,7 @@ function removeColumn(view: EditorView, { table, column, cell, rows, row }: Plac
   return change(view, changes, changes.mapPos(next.to, -1));
 }
 
-function removeTable(view: EditorView, { table: { from, to } }: Place): boolean {
+function removeTable(view: EditorView, { table: { from, to } }: CellLocation): boolean {
   return change(view, { from, to: view.state.doc.lineAt(to).to }, from);
 }
 
@@ -75,7 +75,7 @@ const commands = {
   removeRow,
   removeColumn,
   removeTable,
-} satisfies Record<string, (view: EditorView, place: Place) => boolean>;
+} satisfies Record<string, (view: EditorView, place: CellLocation) => boolean>;
 
 export type TableCommand = keyof typeof commands;
 

@@ -10,9 +10,9 @@ import { runTableCommand, tableCommandsAt, type TableCommand } from './table-com
 /** The remaining commands are in the context menu. */
 const mainTableCommands = ['addRow', 'addColumn', 'removeRow', 'removeColumn'] as const;
 
-export type TableWords = Readonly<Record<TableCommand | 'controls', string>>;
+export type TableStrings = Readonly<Record<TableCommand | 'controls', string>>;
 
-export function tableControls(words: TableWords): Extension {
+export function tableControls(words: TableStrings): Extension {
   // CodeMirror reuses a tooltip's DOM as long as this function is the same.
   const create = (view: EditorView): TooltipView => controls(view, words);
   const tooltip = showTooltip.compute(['doc', 'selection'], (state) => {
@@ -23,7 +23,7 @@ export function tableControls(words: TableWords): Extension {
   return [hasLostCell, tooltip, style];
 }
 
-function controls(view: EditorView, words: TableWords): TooltipView {
+function controls(view: EditorView, words: TableStrings): TooltipView {
   const dom = document.createElement('div');
   dom.className = 'cm-toolbar cm-table-controls';
   dom.setAttribute('role', 'toolbar');

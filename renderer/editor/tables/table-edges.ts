@@ -15,7 +15,7 @@ export function moveTo(view: EditorView, position: number): boolean {
 }
 
 /** Starts a paragraph below a table. `from` is the end of the last row to keep. */
-export function writeBelow(view: EditorView, table: SyntaxNode, from?: number): boolean {
+export function insertParagraphBelow(view: EditorView, table: SyntaxNode, from?: number): boolean {
   if (view.state.readOnly) return false;
   const { to } = view.state.doc.lineAt(table.to);
   const start = from ?? to;
@@ -29,7 +29,7 @@ export function writeBelow(view: EditorView, table: SyntaxNode, from?: number): 
 }
 
 /** Begins a paragraph above a table at the start of the text. */
-export function writeAbove(view: EditorView): boolean {
+export function insertParagraphAbove(view: EditorView): boolean {
   if (view.state.readOnly) return false;
   view.dispatch({
     changes: { from: 0, insert: '\n\n' },
@@ -41,7 +41,7 @@ export function writeAbove(view: EditorView): boolean {
 }
 
 /** Backspace must not join the text below to the table. */
-export const backToTable: Command = (view) => {
+export const backspaceIntoTable: Command = (view) => {
   const { state } = view;
   const { doc, selection, readOnly } = state;
   const { line, textFrom, marker, heading } = lineMarksAt(state, selection.main.head);
@@ -57,7 +57,7 @@ export const backToTable: Command = (view) => {
 };
 
 /** Adds the blank line between a table and text that is written directly after it. */
-export const separateText: Extension = EditorState.transactionFilter.of((transaction) => {
+export const separateTextFromTable: Extension = EditorState.transactionFilter.of((transaction) => {
   const { startState: state, changes, docChanged } = transaction;
   if (!docChanged || !transaction.isUserEvent('input')) return transaction;
   const blankLines: ChangeSpec[] = [];

@@ -1,11 +1,11 @@
 /** The keys that move between the cells of a table. */
 import type { Command, EditorView, KeyBinding } from '@codemirror/view';
-import { cellAt, type Cell, type Place } from '../../../src/markdown/typing/table-cells.ts';
+import { cellAt, type Cell, type CellLocation } from '../../../src/markdown/typing/table-cells.ts';
 import { addRow } from './table-commands.ts';
-import { moveTo, writeAbove, writeBelow } from './table-edges.ts';
+import { moveTo, insertParagraphAbove, insertParagraphBelow } from './table-edges.ts';
 
 const inCell =
-  (run: (view: EditorView, place: Place, cursor: number) => boolean): Command =>
+  (run: (view: EditorView, place: CellLocation, cursor: number) => boolean): Command =>
   (view) => {
     const { main } = view.state.selection;
     const place = cellAt(view.state, main.head);
@@ -20,9 +20,9 @@ const vertical = (direction: 1 | -1): Command =>
     const next = rows[row + direction]?.[column];
     if (next !== undefined) return moveTo(view, Math.min(next.from + Math.max(0, cursor - cell.from), next.to));
     const { to } = doc.lineAt(table.to);
-    if (direction === 1) return to === doc.length ? writeBelow(view, table) : moveTo(view, to + 1);
+    if (direction === 1) return to === doc.length ? insertParagraphBelow(view, table) : moveTo(view, to + 1);
     const { from } = doc.lineAt(table.from);
-    return from === 0 ? writeAbove(view) : moveTo(view, from - 1);
+    return from === 0 ? insertParagraphAbove(view) : moveTo(view, from - 1);
   });
 
 /** True if a long cell is wrapped and the next visual line belongs to it. */
@@ -55,7 +55,7 @@ const nextRow = inCell((view, place) => {
   const columns = rows[0]?.length ?? 1;
   if (row > 0 && row === rows.length - 1 && rows[row]?.every(({ from, to }) => from === to)) {
     // Keep the row if it is the only one below the header.
-    return writeBelow(view, table, row === 1 ? undefined : view.state.doc.lineAt(table.to).from - 1);
+    return insertParagraphBelow(view, table, row === 1 ? undefined : view.state.doc.lineAt(table.to).from - 1);
   }
   const target = column < columns - 1 ? column : 0;
   const next = rows[row + 1]?.[target];
@@ -72,5 +72,5 @@ export const tableKeys: readonly KeyBinding[] = [
   { key: 'ArrowUp', run: vertical(-1) },
   { key: 'Tab', run: nextCell, shift: previousCell },
   { key: 'Enter', run: nextRow, shift: lineBreak },
-  { key: 'Mod-Enter', run: inCell((view, { table }) => writeBelow(view, table)) },
+  { key: 'Mod-Enter', run: inCell((view, { table }) => insertParagraphBelow(view, table)) },
 ];

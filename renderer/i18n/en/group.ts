@@ -1,7 +1,7 @@
 /** The members of a group, its log, and problems that keep it from working as usual. */
 import type { Damage } from '../../../src/api/contract.ts';
 import type { WriteBlocker } from '../../client/quorum.ts';
-import type { ShownChange, ShownDeparture } from '../../client/shown-change.ts';
+import type { MembershipChangeView, DepartureView } from '../../client/membership-change-view.ts';
 import { count, list, number, verb } from './grammar.ts';
 
 export const groupEn = {
@@ -102,7 +102,7 @@ export const groupEn = {
 
   log: {
     noOp: (term: number): string => `A new leader begins term ${number(term)}`,
-    configuration: (change: ShownChange, names: readonly string[]): string => {
+    configuration: (change: MembershipChangeView, names: readonly string[]): string => {
       switch (change) {
         case 'create':
           return verb(names, 'starts the group', 'start the group');
@@ -137,7 +137,7 @@ export const groupEn = {
       }
     },
     /** Uses the future tense, because a departing voter keeps its vote until the joint configuration ends. */
-    intended: (change: ShownDeparture, names: readonly string[]): string => {
+    intended: (change: DepartureView, names: readonly string[]): string => {
       switch (change) {
         case 'demote':
           return verb(names, 'will lose its vote', 'will lose their votes');

@@ -17,7 +17,7 @@ interface TaskWords<StatementName extends string = string> {
 }
 
 /** The wording of each lesson, task and statement, by `id`. */
-export type AllLessonWords = {
+export type AllLessonStrings = {
   readonly [Lesson in NamedLesson as Lesson['id']]: LessonWords<{
     readonly [Task in Lesson['tasks'][number] as Task['id']]: TaskWords<Task['statements'][number]['id']> &
       (Task extends { prediction: string } ? { readonly question: string } : unknown);
@@ -426,4 +426,4 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
       },
     },
   },
-} satisfies AllLessonWords;
+} satisfies AllLessonStrings;

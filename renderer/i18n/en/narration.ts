@@ -1,4 +1,4 @@
-import type { Harm, MessageOutcome, StepDownReason } from '../../../src/simulation/lab/view/view.ts';
+import type { SafetyViolation, MessageOutcome, StepDownReason } from '../../../src/simulation/lab/view/view.ts';
 import { count, fullList, list, number } from './grammar.ts';
 
 const quoted = (texts: readonly string[]): string => fullList(texts.map((text) => `“${text}”`));
@@ -28,7 +28,7 @@ interface EventWords {
   readonly snapshotInstalled: (name: string, index: number) => string;
 }
 
-type HarmWords = Readonly<Record<Harm['kind'], (names: readonly string[], harm: Harm) => string>>;
+type HarmWords = Readonly<Record<SafetyViolation['kind'], (names: readonly string[], harm: SafetyViolation) => string>>;
 
 /** The sentences and labels about what happens in a cluster, simulated or real. */
 export const narrationEn = {

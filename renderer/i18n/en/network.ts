@@ -18,7 +18,7 @@ const ago = (ms: number): string => {
 const smallerPackets = 'Try a phone’s hotspot, or lower the MTU of the VPN or Wi-Fi, for example to 1200.';
 
 /** A diagnostic finding: what was found, what it means, and what to do. */
-export interface FindingWords {
+export interface FindingStrings {
   readonly title: string;
   readonly text: string;
 }
@@ -38,7 +38,7 @@ export const networkEn = {
   network: 'Network',
   others: 'The others',
   findings: 'Also found',
-  finding: (finding: NetworkFinding, isMac: boolean): FindingWords => {
+  finding: (finding: NetworkFinding, isMac: boolean): FindingStrings => {
     switch (finding.type) {
       case 'no-network':
         return {

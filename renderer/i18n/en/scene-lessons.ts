@@ -1,7 +1,7 @@
 import type { SceneName } from '../../../src/api/checked-run/scenes.ts';
 import type { Answer } from '../../../src/simulation/lab/lessons/lesson.ts';
 
-export interface SceneWords {
+export interface SceneStrings {
   readonly situation: string;
   /** Must apply to any correct Raft, because implementations differ in their steps. */
   readonly question: string;
@@ -9,7 +9,7 @@ export interface SceneWords {
 }
 
 /** Only loaded by the `raftpad check --play` page. The answers are shared by all languages. */
-export const sceneLessonsEn: Readonly<Record<SceneName, SceneWords & { readonly answer: Answer }>> = {
+export const sceneLessonsEn: Readonly<Record<SceneName, SceneStrings & { readonly answer: Answer }>> = {
   'two candidates of one term': {
     situation:
       'Chen and Ana both campaigned in term 1, and Ana won with Bo’s vote. Chen’s request is about to reach Bo.',

@@ -1,4 +1,4 @@
-import type { ShownChange } from '../../client/shown-change.ts';
+import type { MembershipChangeView } from '../../client/membership-change-view.ts';
 import type { groupEn } from '../en/group.ts';
 import { list, number } from './grammar.ts';
 
@@ -79,7 +79,7 @@ export const groupZhCN: typeof groupEn = {
 
   log: {
     noOp: (term) => `新的领导者开始任期 ${number(term)}`,
-    configuration: (change: ShownChange, names) => {
+    configuration: (change: MembershipChangeView, names) => {
       switch (change) {
         case 'create':
           return `${list(names)}新建了小组`;

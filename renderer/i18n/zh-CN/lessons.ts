@@ -1,6 +1,6 @@
-import type { AllLessonWords } from '../en/lessons.ts';
+import type { AllLessonStrings } from '../en/lessons.ts';
 
-export const lessonsZhCN: AllLessonWords = {
+export const lessonsZhCN: AllLessonStrings = {
   'first-election': {
     title: '选出领导者',
     tasks: {

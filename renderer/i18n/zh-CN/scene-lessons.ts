@@ -1,7 +1,7 @@
 import type { SceneName } from '../../../src/api/checked-run/scenes.ts';
-import type { SceneWords } from '../en/scene-lessons.ts';
+import type { SceneStrings } from '../en/scene-lessons.ts';
 
-export const sceneLessonsZhCN: Readonly<Record<SceneName, SceneWords>> = {
+export const sceneLessonsZhCN: Readonly<Record<SceneName, SceneStrings>> = {
   'two candidates of one term': {
     situation: 'Chen 和 Ana 都在任期 1 参选，Ana 凭 Bo 的选票当选。Bo 即将收到 Chen 的请求。',
     question: 'Bo 可以再投给 Chen 吗？',

@@ -11,7 +11,7 @@
   import RunCalls from './RunCalls.svelte';
   import type { RunPlayer } from './run-player.svelte.ts';
   import { stepAt, stepMs } from './run-replay.ts';
-  import { causeOf, effectOf, faultsAfter, findingsOf } from './step-sentences.ts';
+  import { describeCause, describeEffect, describeFaultsAfter, findingsOf } from './step-sentences.ts';
 
   interface Props {
     player: RunPlayer;
@@ -39,10 +39,12 @@
   const hint = $derived(isPlayed ? i18n.messages.lab.played.hint : words.hint);
   const sentence = $derived.by(() => {
     const latest = number === player.lastStep ? replay.steps.at(-1) : undefined;
-    const fault = latest && faultsAfter(latest, words).at(-1);
+    const fault = latest && describeFaultsAfter(latest, words).at(-1);
     if (fault !== undefined) return fault;
     const step = replay.steps.find((each) => each.number === number && (number > 0 || each.state === null));
-    return step === undefined ? words.started : words.sentences(causeOf(step, words), effectOf(step, words));
+    return step === undefined
+      ? words.started
+      : words.sentences(describeCause(step, words), describeEffect(step, words));
   });
   let historyMs = $state(0);
 </script>

@@ -3,7 +3,7 @@
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import type { RunPlayer } from './run-player.svelte.ts';
-  import { causeOf, effectOf, faultsAfter, findingsOf } from './step-sentences.ts';
+  import { describeCause, describeEffect, describeFaultsAfter, findingsOf } from './step-sentences.ts';
 
   interface Props {
     player: RunPlayer;
@@ -54,7 +54,7 @@
         <button type="button" aria-current={number === shown ? 'step' : undefined} onclick={() => player.show(number)}>
           <span class="number">{number}</span>
           <span>
-            {t.sentences(causeOf(step, t), effectOf(step, t))}
+            {t.sentences(describeCause(step, t), describeEffect(step, t))}
             {#if received !== null && received.step < number - 1}<small>{t.sentIn(received.step)}</small>{/if}
           </span>
         </button>
@@ -67,7 +67,7 @@
           </div>
         {/each}
         {#if step.faults.length > 0}<p class="note" data-testid="run-faults">
-            {faultsAfter(step, t).reduce(t.sentences)}
+            {describeFaultsAfter(step, t).reduce(t.sentences)}
           </p>{/if}
         {#if isLastOfNumber && run.calm?.afterStep === number}
           <p class="note">{t.calm(run.calm.servers.map(t.name))}</p>

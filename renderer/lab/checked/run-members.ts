@@ -1,5 +1,5 @@
 import type { CheckedState } from '../../../src/api/checked-run/checked-run.ts';
-import { shownEntries, type MemberView, type PeerView } from '../../../src/simulation/lab/view/view.ts';
+import { maxVisibleEntries, type MemberView, type PeerView } from '../../../src/simulation/lab/view/view.ts';
 import { entryViews } from './run-messages.ts';
 import type { ReplayedStep } from './run-steps.ts';
 
@@ -45,7 +45,7 @@ export function memberAfter(member: MemberView, step: ReplayedStep): MemberView 
   if (state === null) return member;
   const before = event.type === 'start' ? unstartedMember(member.group.voters.length) : member;
   const { role, currentTerm: term, votedFor, commitIndex, log, snapshot } = state;
-  const shownLog = log.slice(-shownEntries);
+  const shownLog = log.slice(-maxVisibleEntries);
   return {
     ...before,
     power: 'on',
@@ -63,7 +63,7 @@ export function memberAfter(member: MemberView, step: ReplayedStep): MemberView 
       : null,
     log: entryViews(shownLog, log.length - shownLog.length + 1),
     appliedIndex: applied.at(-1)?.index ?? before.appliedIndex ?? 0,
-    applied: appliedAfter(before, step, state).slice(-shownEntries),
+    applied: appliedAfter(before, step, state).slice(-maxVisibleEntries),
     reported: {
       values: store?.values?.map(([key, value]) => `${key}=${value}`),
       clients: store?.clients?.map(([client, call]) => `${client}: ${call}`),

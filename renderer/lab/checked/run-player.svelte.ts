@@ -1,7 +1,7 @@
 import { prefersReducedMotion } from 'svelte/motion';
 import { breachesOf, type CheckedRun } from '../../../src/api/checked-run/checked-run.ts';
 import type { Player } from '../time/player.ts';
-import { RunReplay, shownMsOf, stepAt, stepMs } from './run-replay.ts';
+import { RunReplay, displayTimeMs, stepAt, stepMs } from './run-replay.ts';
 
 const speeds = [0.25, 0.5, 1, 2, 5, 10] as const;
 /** How long a step lasts at normal speed: long enough to read its description. */
@@ -10,7 +10,7 @@ const readingMs = 2_000;
 const longestFrameMs = 100;
 
 /** Extends an interactive run beyond its last step. */
-export interface RunFuture {
+export interface RunExtender {
   /** Loads the run with one more step into the player. Returns false if there is none. */
   addStep(): Promise<boolean>;
 }
@@ -19,14 +19,14 @@ export interface RunFuture {
 export class RunPlayer implements Player {
   /** An extra step at which playback pauses. */
   breakpoint = Infinity;
-  readonly #future: RunFuture | null;
+  readonly #future: RunExtender | null;
   #replay: RunReplay;
-  #atMs = $state(shownMsOf(0));
+  #atMs = $state(displayTimeMs(0));
   #isPlaying = $state(false);
   #speed = $state<number>(speeds.indexOf(1));
   #animation = 0;
 
-  constructor(run: CheckedRun, future: RunFuture | null = null) {
+  constructor(run: CheckedRun, future: RunExtender | null = null) {
     this.#replay = $state.raw(new RunReplay(run));
     this.#future = future;
   }
@@ -57,7 +57,7 @@ export class RunPlayer implements Player {
   /** Keeps the playback position if the new run is long enough. */
   load(run: CheckedRun): void {
     this.#replay = new RunReplay(run);
-    this.#atMs = Math.min(this.#atMs, shownMsOf(this.lastStep));
+    this.#atMs = Math.min(this.#atMs, displayTimeMs(this.lastStep));
   }
 
   toggle(): void {
@@ -74,7 +74,7 @@ export class RunPlayer implements Player {
 
   show(step: number): void {
     this.pause();
-    this.#atMs = shownMsOf(Math.max(0, Math.min(this.lastStep, step)));
+    this.#atMs = displayTimeMs(Math.max(0, Math.min(this.lastStep, step)));
   }
 
   step(isBack = false): void {
@@ -97,15 +97,15 @@ export class RunPlayer implements Player {
       const passedMs = Math.max(0, Math.min(longestFrameMs, nowMs - lastFrameMs));
       const toMs = this.#atMs + (passedMs * this.speed * stepMs) / readingMs;
       const stop = this.#nextStop();
-      if (toMs >= shownMsOf(stop)) return this.show(stop);
-      if (toMs >= shownMsOf(this.lastStep)) return void this.#passEnd();
+      if (toMs >= displayTimeMs(stop)) return this.show(stop);
+      if (toMs >= displayTimeMs(this.lastStep)) return void this.#passEnd();
       this.#atMs = toMs;
       this.#playFrom(nowMs);
     });
   }
 
   async #passEnd(): Promise<void> {
-    this.#atMs = shownMsOf(this.lastStep);
+    this.#atMs = displayTimeMs(this.lastStep);
     const hasFaults = this.#replay.steps.at(-1)?.faults.length !== 0;
     if (this.#future === null || !(await this.#future.addStep())) return this.pause();
     if (!this.#isPlaying) return;
@@ -118,6 +118,6 @@ export class RunPlayer implements Player {
   #nextStop(): number {
     const { run } = this.replay;
     const stops = [...breachesOf(run).map(({ step }) => step), run.damage?.step ?? 0, this.breakpoint];
-    return Math.min(...stops.filter((step) => shownMsOf(step) > this.#atMs));
+    return Math.min(...stops.filter((step) => displayTimeMs(step) > this.#atMs));
   }
 }

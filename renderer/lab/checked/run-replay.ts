@@ -52,7 +52,7 @@ export class RunReplay {
       this.#members.setMember(0, server, unstarted);
     this.#flights = flightsOf(run, this.steps);
     const commitsMs = this.steps.filter(isCommitOfLeader).map(({ number }) => number * stepMs);
-    this.timeline = { ...this.#members.timeline(shownMsOf(run.steps.length)), commitsMs };
+    this.timeline = { ...this.#members.timeline(displayTimeMs(run.steps.length)), commitsMs };
   }
 
   /** The `elections` stage sends no commands, but logs can still contain no-ops and commands from the user. */
@@ -108,7 +108,7 @@ export class RunReplay {
 export const stepAt = (atMs: number): number => Math.floor(atMs / stepMs);
 
 /** A step is shown a little after its event, when its messages have left. */
-export const shownMsOf = (step: number): number => (step + 0.4) * stepMs;
+export const displayTimeMs = (step: number): number => (step + 0.4) * stepMs;
 
 /** When faults take effect, in steps. Only the last step is shown with the faults that follow it. */
 const timeOfFaults = (afterStep: number, { steps }: CheckedRun): number =>

@@ -46,7 +46,7 @@ export function findingsOf(run: CheckedRun, t: RunWords): RunFinding[] {
   return [...findings, { kind: 'damage', step, isRepeated: false, ...heading, text: t.finding(text) }];
 }
 
-export function causeOf({ me, event, received, number, wasDown }: ReplayedStep, t: RunWords): string {
+export function describeCause({ me, event, received, number, wasDown }: ReplayedStep, t: RunWords): string {
   const name = t.name(me);
   if (event.type === 'command') return t.cause.command(name, event.command);
   if (event.type === 'compact') return t.cause.compact(name, event.index);
@@ -81,7 +81,7 @@ export function causeOf({ me, event, received, number, wasDown }: ReplayedStep, 
 }
 
 /** Describes the faults after a step, with one sentence for consecutive faults of the same type. */
-export function faultsAfter({ faults }: ReplayedStep, t: RunWords): string[] {
+export function describeFaultsAfter({ faults }: ReplayedStep, t: RunWords): string[] {
   const rows: [RunFault, ...RunFault[]][] = [];
   for (const fault of faults) {
     const row = rows.at(-1);
@@ -97,7 +97,7 @@ function objectOf(fault: RunFault, t: RunWords): string {
 }
 
 /** Describes the server's state changes in one sentence. Empty if there are none. */
-export function effectOf(step: ReplayedStep, t: RunWords): string {
+export function describeEffect(step: ReplayedStep, t: RunWords): string {
   const { before, state, responses = [] } = step;
   if (state === null) return t.effect.noAnswer;
   if (before === null) return '';

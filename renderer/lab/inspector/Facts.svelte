@@ -3,10 +3,10 @@
   import type { MemberView } from '../../../src/simulation/lab/view/view.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import type { Fact } from './facts.ts';
-  import { nameOf, type Words } from '../sentence.ts';
+  import { nameOf, type NarrationStrings } from '../sentence.ts';
   import { termColor } from '../terms.ts';
 
-  let { facts, peers = [], t }: { facts: readonly Fact[]; peers?: MemberView['peers']; t: Words } = $props();
+  let { facts, peers = [], t }: { facts: readonly Fact[]; peers?: MemberView['peers']; t: NarrationStrings } = $props();
   const words = $derived(i18n.messages.stage);
   const shownEntries = 6;
 </script>

@@ -9,11 +9,11 @@
   import Outcome from './Outcome.svelte';
   import type { Box } from './place-beside.ts';
   import type { Role, Selection, ViewSource } from './selection.ts';
-  import { nameOf, type Words } from '../sentence.ts';
+  import { nameOf, type NarrationStrings } from '../sentence.ts';
 
   interface Props {
     view: LabView;
-    t: Words;
+    t: NarrationStrings;
     roles: readonly Role[];
     target: Selection;
     /** The selected message. */

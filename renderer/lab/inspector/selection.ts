@@ -1,6 +1,6 @@
 import type { MemberView } from '../../../src/simulation/lab/view/view.ts';
 import type { FaultTarget } from './fault-items.ts';
-import { shownRole, type Words } from '../sentence.ts';
+import { displayRole, type NarrationStrings } from '../sentence.ts';
 
 /** The object whose inspector is open. */
 export type Selection = FaultTarget;
@@ -19,9 +19,9 @@ export interface Role {
   readonly way?: string;
 }
 
-export function rolesOf(members: readonly MemberView[], t: Words): Role[] {
+export function rolesOf(members: readonly MemberView[], t: NarrationStrings): Role[] {
   return members.map((member, number) => {
-    const id = shownRole(number, member);
+    const id = displayRole(number, member);
     return { id, name: t.role[id] };
   });
 }

@@ -23,7 +23,7 @@ export function playerCommands(player: Player, t: Messages['lab']): readonly Lab
 }
 
 /** Runs the command bound to a key, unless a dialog, a menu or the focused element handles that key. */
-export function runKey(event: KeyboardEvent, commands: readonly LabCommand[], showKeys: () => void): void {
+export function handleKey(event: KeyboardEvent, commands: readonly LabCommand[], showKeys: () => void): void {
   const { target, key } = event;
   const isElsewhere = document.querySelector('dialog[open], :popover-open') !== null;
   const isForField =

@@ -1,7 +1,7 @@
 <!-- One entry of a log, in the colour of its term. The origin is its upper left corner. -->
 <script lang="ts">
   import type { EntryView } from '../../../src/simulation/lab/view/view.ts';
-  import { fitted, sizeToFit } from '../names.ts';
+  import { truncateToWidth, fontSizeToFit } from '../names.ts';
   import { termColor } from '../terms.ts';
 
   interface Props {
@@ -22,7 +22,7 @@
 
   /** A hexagon is narrower at the height of the word. */
   const padding = $derived(entry.kind === 'configuration' ? 10 : 3);
-  const wordSize = $derived(sizeToFit(word, width - padding, 8.5, Math.min(12, width / 2.7, height / 2.8)));
+  const wordSize = $derived(fontSizeToFit(word, width - padding, 8.5, Math.min(12, width / 2.7, height / 2.8)));
   const hasWord = $derived(word !== '' && height >= 22);
   const termSize = $derived(Math.min(hasWord ? 14 : 15, height * (hasWord ? 0.44 : 0.7)));
   const cut = $derived(Math.min(7, height / 4));
@@ -46,7 +46,7 @@
     >{String(entry.term).slice(-3)}</text
   >
   {#if hasWord}
-    <text x={width / 2} y={height / 2 + wordSize} font-size={wordSize}>{fitted(word, width, wordSize)}</text>
+    <text x={width / 2} y={height / 2 + wordSize} font-size={wordSize}>{truncateToWidth(word, width, wordSize)}</text>
   {/if}
 </g>
 

@@ -3,13 +3,13 @@
   import type { EntryView, GroupView, MemberView } from '../../../src/simulation/lab/view/view.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import Entry from './Entry.svelte';
-  import { groupInWords } from '../inspector/facts.ts';
-  import { fitted, initialsOf, textWidth } from '../names.ts';
-  import type { Words } from '../sentence.ts';
+  import { describeGroup } from '../inspector/facts.ts';
+  import { truncateToWidth, initialsOf, textWidth } from '../names.ts';
+  import type { NarrationStrings } from '../sentence.ts';
   import { termColor } from '../terms.ts';
 
   interface Props {
-    t: Words;
+    t: NarrationStrings;
     member: MemberView;
     /** The leader's knowledge of this log. */
     progress: { readonly nextIndex: number; readonly matchIndex: number } | undefined;
@@ -44,7 +44,7 @@
   }
 
   function titleOf({ index, term, kind, text, group }: EntryView): string {
-    const content = kind === 'command' ? text : group === undefined ? words[kind] : groupInWords(group, t, facts);
+    const content = kind === 'command' ? text : group === undefined ? words[kind] : describeGroup(group, t, facts);
     return words.entry(index, term, content);
   }
 </script>
@@ -58,10 +58,10 @@
     {#if snapshot}<rect class="edge" x={width - 5} width="5" {height} rx="2" />{/if}
     {#if height >= 22}
       <text class="strong" x={width / 2} y={height / 2 - 2}
-        >{fitted(`${words.snapshotName} ${members}`, width - 8, 10.5)}</text
+        >{truncateToWidth(`${words.snapshotName} ${members}`, width - 8, 10.5)}</text
       >
     {/if}
-    <text x={width / 2} y={height / 2 + (height >= 22 ? 10 : 4)}>{fitted(position, width - 8, 10.5)}</text>
+    <text x={width / 2} y={height / 2 + (height >= 22 ? 10 : 4)}>{truncateToWidth(position, width - 8, 10.5)}</text>
   </g>
 {:else if lastIndex > 0 && lastIndex < origin}
   <text class="behind" y={height / 2 + 4}>{words.behind(lastIndex)}</text>

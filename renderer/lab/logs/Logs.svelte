@@ -5,14 +5,14 @@
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import type { Legend } from '../legend.ts';
   import Log from './Log.svelte';
-  import { cellWidthFor, contradictions, logRows, type LogRow } from './log-rows.ts';
+  import { cellWidthFor, conflictingIndexes, logRows, type LogRow } from './log-rows.ts';
   import LogsLegend from './LogsLegend.svelte';
-  import { columnWidth, fitted, shortened, sizeToFit } from '../names.ts';
-  import { nameOf, type Words } from '../sentence.ts';
+  import { columnWidth, truncateToWidth, shortenName, fontSizeToFit } from '../names.ts';
+  import { nameOf, type NarrationStrings } from '../sentence.ts';
 
   interface Props {
     members: readonly MemberView[];
-    t: Words;
+    t: NarrationStrings;
     /** The member being inspected. If it is a leader, its progress markers are shown. */
     selected: number | null;
     legend: Legend;
@@ -39,7 +39,7 @@
     if (members.some(({ reported }) => reported?.values !== undefined)) return 'store';
     return members.some(({ reported }) => reported !== undefined) ? 'lastCommand' : 'value';
   });
-  const contradicted = $derived(contradictions(rows.map(({ shown }) => shown)));
+  const contradicted = $derived(conflictingIndexes(rows.map(({ shown }) => shown)));
   const peers = $derived.by(() => {
     const inspected = members[selected ?? -1];
     return (inspected?.role === 'leader' ? inspected : members[leaderIn({ members }) ?? -1])?.peers ?? [];
@@ -143,7 +143,7 @@
           data-texts={log.flatMap(({ text }) => (text === '' ? [] : [text])).join(' · ')}
         >
           <text class="name" y={middle - (names.length > 1 ? 7 : 0)}
-            >{fitted(shortened(names[0] ?? ''), nameWidth - 4, 13)}</text
+            >{truncateToWidth(shortenName(names[0] ?? ''), nameWidth - 4, 13)}</text
           >
           {#if names.length > 1}<text class="others" y={middle + 8}>{words.others(names.length - 1)}</text>{/if}
           <g transform="translate({nameWidth})">
@@ -160,12 +160,12 @@
             />
           </g>
           {#if applied !== undefined}
-            {@const size = sizeToFit(value ?? '–', valueWidth - 14, 9, 12.5)}
+            {@const size = fontSizeToFit(value ?? '–', valueWidth - 14, 9, 12.5)}
             {@const pill = Math.min(24, boxHeight)}
             <g class="value" class:empty={value === undefined} transform="translate({width - valueWidth + 6})">
               {#key value}<rect y={(boxHeight - pill) / 2} width={valueWidth - 6} height={pill} rx={pill / 2} />{/key}
               <text x={(valueWidth - 6) / 2} y={middle - 0.5} style:font-size="{size}px" data-testid="lab-value"
-                >{fitted(value ?? '–', valueWidth - 9, size)}</text
+                >{truncateToWidth(value ?? '–', valueWidth - 9, size)}</text
               >
             </g>
           {/if}

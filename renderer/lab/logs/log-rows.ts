@@ -24,7 +24,7 @@ export function logRows(members: readonly MemberView[]): LogRow[] {
 }
 
 /** Returns the indexes at which members have committed different entries. Only a bug causes them. */
-export function contradictions(members: readonly MemberView[]): Set<number> {
+export function conflictingIndexes(members: readonly MemberView[]): Set<number> {
   const first = new Map<number, EntryView>();
   const indexes = new Set<number>();
   for (const { log, commitIndex } of members) {

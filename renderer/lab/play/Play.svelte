@@ -14,10 +14,10 @@
   import RunStage from '../checked/RunStage.svelte';
   import RunSteps from '../checked/RunSteps.svelte';
   import type { FaultTarget } from '../inspector/fault-items.ts';
-  import { command, playerCommands, runKey } from '../keys/commands.ts';
+  import { command, playerCommands, handleKey } from '../keys/commands.ts';
   import Keys from '../keys/Keys.svelte';
   import OpenMoment from '../practice/OpenMoment.svelte';
-  import { practiceAddress } from '../practice/practice-address.ts';
+  import { practiceUrl } from '../practice/practice-url.ts';
   import Scaled from '../Scaled.svelte';
   import NewRun from './NewRun.svelte';
   import { playCommands } from './play-commands.ts';
@@ -88,7 +88,7 @@
   /** Avoids this page's own URL, which contains the secret. */
   async function copyLink(): Promise<void> {
     try {
-      await navigator.clipboard.writeText(`${practiceAddress}#${await encodeRunLink(run)}`);
+      await navigator.clipboard.writeText(`${practiceUrl}#${await encodeRunLink(run)}`);
       toast.show(t.checked.copied);
     } catch {
       toast.show(words.notCopied);
@@ -103,7 +103,7 @@
 </script>
 
 <svelte:window
-  onkeydown={(event: KeyboardEvent) => runKey(event, commands, () => (dialog = 'keys'))}
+  onkeydown={(event: KeyboardEvent) => handleKey(event, commands, () => (dialog = 'keys'))}
   onfocus={() => void findFailedRun()}
 />
 

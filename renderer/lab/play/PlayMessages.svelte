@@ -3,7 +3,7 @@
   import type { PostedMessage } from '../../../src/api/checked-run/run-network.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
-  import { oneTabStop } from '../../ui/input/list-keys.ts';
+  import { rovingTabIndex } from '../../ui/input/list-keys.ts';
   import Segments from '../../ui/Segments.svelte';
   import { describeCheckedMessage } from '../checked/run-messages.ts';
   import { actOnWaiting } from './play-commands.ts';
@@ -56,7 +56,7 @@
     {/each}
   </header>
   <div>
-    <ul {@attach oneTabStop}>
+    <ul {@attach rovingTabIndex}>
       {#each shown as posted (posted.message.id)}
         {@const { id } = posted.message}
         {@const { route, content } = describe(posted)}

@@ -4,7 +4,7 @@ import { playPaths, type PlayAnswer, type PlayRequest, type ScenesAnswer } from 
 
 export const sendPlayRequest = (request: PlayRequest): Promise<PlayAnswer | null> => post(playPaths.request, request);
 
-export const askForScenes = (stage: CheckStage, signal: AbortSignal): Promise<ScenesAnswer | null> =>
+export const fetchScenes = (stage: CheckStage, signal: AbortSignal): Promise<ScenesAnswer | null> =>
   post(playPaths.scenes, { stage }, signal);
 
 /** Returns a version string that changes with the student's code, or null if the CLI has exited. */

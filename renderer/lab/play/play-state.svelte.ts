@@ -11,7 +11,7 @@ import { i18n } from '../../i18n/i18n.svelte.ts';
 import type { ToastState } from '../../ui/feedback/toast-state.svelte.ts';
 import { readRun, type OpenedRun } from '../checked/read-run.ts';
 import { callsUntil, type RunCall } from '../checked/run-calls.ts';
-import { RunPlayer, type RunFuture } from '../checked/run-player.svelte.ts';
+import { RunPlayer, type RunExtender } from '../checked/run-player.svelte.ts';
 import { sendPlayRequest } from './play-connection.ts';
 
 /** A run as the page shows it. */
@@ -29,7 +29,7 @@ interface Version {
 const maxUndos = 100;
 
 /** An interactive run of a student's program, with its undo history. */
-export class PlayState implements RunFuture {
+export class PlayState implements RunExtender {
   readonly command: string;
   readonly player: RunPlayer;
   readonly #toast: ToastState;

@@ -2,7 +2,7 @@ import { failingStep, type CheckStage } from '../../../src/api/checked-run/check
 import type { LessonSteps, PlayAnswer, PlayedScene } from '../../../src/api/checked-run/play.ts';
 import type { Answer } from '../../../src/simulation/lab/lessons/lesson.ts';
 import { RunPlayer } from '../checked/run-player.svelte.ts';
-import { askForScenes, fetchCodeVersion } from './play-connection.ts';
+import { fetchScenes, fetchCodeVersion } from './play-connection.ts';
 
 export interface SceneLesson extends PlayedScene {
   readonly stage: CheckStage;
@@ -145,7 +145,7 @@ export class SceneCourse {
     const outdated = this.#stages.filter((each) => this.isPlaying(each));
     const stage = outdated.find((each) => each === this.#opened?.stage) ?? outdated[0];
     if (stage === undefined) return false;
-    const answer = await askForScenes(stage, signal);
+    const answer = await fetchScenes(stage, signal);
     if (answer === null || signal.aborted) return false;
     this.#stages = answer.stages ?? this.#stages;
     this.#scenes = { ...this.#scenes, [stage]: answer.scenes };

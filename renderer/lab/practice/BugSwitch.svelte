@@ -7,7 +7,7 @@
   import Segments from '../../ui/Segments.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import type { BugExample, PracticeState } from './practice-state.svelte.ts';
-  import { harmSentence } from '../sentence.ts';
+  import { violationSentence } from '../sentence.ts';
 
   let { practice, example, oncopy }: { practice: PracticeState; example: BugExample; oncopy: () => void } = $props();
   const t = $derived(i18n.messages.lab.bugs);
@@ -26,15 +26,18 @@
   </select>
   {#if example.mode === 'challenge'}
     <p><b>{words.mistake}</b> {t.goal}</p>
-    {#if harm !== undefined && practice.isHarmBorrowed}
+    {#if harm !== undefined && practice.isExampleViolation}
       <p class="result broken" role="status" data-testid="challenge-borrowed">{t.borrowed}</p>
     {:else if harm !== undefined}
-      <p class="result" role="status" data-testid="challenge-won">{t.won} {harmSentence(harm, i18n.messages.lab)}</p>
+      <p class="result" role="status" data-testid="challenge-won">
+        {t.won}
+        {violationSentence(harm, i18n.messages.lab)}
+      </p>
       <button type="button" class="button primary" data-testid="challenge-copy" onclick={oncopy}>{t.handIn}</button>
     {/if}
   {:else if example.mode === 'changed'}
     <p data-testid="bug-changed"><b>{words.mistake}</b> {t.changed}</p>
-    {#if harm !== undefined}<p class="result broken" role="status">{harmSentence(harm, i18n.messages.lab)}</p>{/if}
+    {#if harm !== undefined}<p class="result broken" role="status">{violationSentence(harm, i18n.messages.lab)}</p>{/if}
     <button type="button" class="button soft" onclick={() => practice.beginAgain()}>{t.backToExample}</button>
   {:else}
     <Segments

@@ -3,7 +3,7 @@
   import { untrack, type Snippet } from 'svelte';
   import { encodeRunLink } from '../../../src/api/checked-run/run-link.ts';
   import { lessons } from '../../../src/simulation/lab/lessons/lessons.ts';
-  import { slowMotion } from '../../../src/simulation/lab/view/view.ts';
+  import { slowMotionFactor } from '../../../src/simulation/lab/view/view.ts';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import type { ToastState } from '../../ui/feedback/toast-state.svelte.ts';
@@ -15,7 +15,7 @@
   import Course from './Course.svelte';
   import { faultPage, type FaultTarget } from '../inspector/fault-items.ts';
   import Keys from '../keys/Keys.svelte';
-  import { playerCommands, runKey } from '../keys/commands.ts';
+  import { playerCommands, handleKey } from '../keys/commands.ts';
   import { tracedLegend } from '../legend.ts';
   import { isRequested, labCommands } from './lab-commands.ts';
   import OpenMoment from './OpenMoment.svelte';
@@ -46,7 +46,7 @@
     const { periods, endMs } = practice.timeline;
     return periods.map((period) => (period.toMs < endMs ? period : { ...period, toMs: Infinity }));
   });
-  const seconds = (ms: number): string => i18n.number(Math.round((ms * slowMotion) / 1000));
+  const seconds = (ms: number): string => i18n.number(Math.round((ms * slowMotionFactor) / 1000));
 
   /** On a phone, the lesson list is collapsed. */
   let showsLessons = $state(false);
@@ -105,7 +105,7 @@
   }
 </script>
 
-<svelte:window onkeydown={(event: KeyboardEvent) => runKey(event, commands, () => (dialog = 'keys'))} />
+<svelte:window onkeydown={(event: KeyboardEvent) => handleKey(event, commands, () => (dialog = 'keys'))} />
 
 {#snippet openAndKeys()}
   <button type="button" role="menuitem" data-testid="open-moment" onclick={() => (dialog = 'open-moment')}

@@ -3,7 +3,7 @@
   import { brokenGuarantees, safetyProperties, type LabView } from '../../../src/simulation/lab/view/view.ts';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
-  import { harmSentence } from '../sentence.ts';
+  import { violationSentence } from '../sentence.ts';
 
   let { view }: { view: LabView } = $props();
   const guarantees = [...new Set([...safetyProperties, ...Object.values(brokenGuarantees)])];
@@ -42,7 +42,7 @@
       <li class:broken={harm !== undefined}>
         <Icon name={harm === undefined ? 'check' : 'close'} size={16} />
         <span
-          >{t[guarantee]}{#if harm !== undefined}<br />{harmSentence(harm, i18n.messages.lab)}{/if}</span
+          >{t[guarantee]}{#if harm !== undefined}<br />{violationSentence(harm, i18n.messages.lab)}{/if}</span
         >
       </li>
     {/each}

@@ -2,7 +2,7 @@ import { leaderIn, type LabView } from '../../../src/simulation/lab/view/view.ts
 import type { LabAction } from '../../../src/simulation/lab/actions.ts';
 
 /** Returns the actions that clear all laptop and link faults. */
-export function repairs({ members, links }: LabView): readonly LabAction[] {
+export function repairActions({ members, links }: LabView): readonly LabAction[] {
   return [
     ...members.flatMap(({ power, disk }, member): LabAction[] => [
       ...(power === 'off' ? [{ type: 'start', member } as const] : []),

@@ -10,11 +10,11 @@ import {
   isInExample,
   type Extensions,
   type LabMoment,
-  type LabSetUp,
+  type LabSetup,
 } from '../../../src/simulation/lab/moment.ts';
 import {
   leaderIn,
-  slowMotion,
+  slowMotionFactor,
   type LabTimeline,
   type LabView,
   type PastMessage,
@@ -22,11 +22,11 @@ import {
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import { remember, remembered } from '../../ui/window-memory.ts';
 import type { OpenedRun } from '../checked/read-run.ts';
-import { repairs, restartLeaderActions } from './composed-actions.ts';
+import { repairActions, restartLeaderActions } from './composed-actions.ts';
 import { LabWorker } from './lab-worker.ts';
-import { openingSentence, sentenceFor, type Words } from '../sentence.ts';
-import { updatedView, type LabFrame, type LabRequest, type TaskState } from './session.ts';
-import { translated } from './translated.ts';
+import { openingSentence, sentenceFor, type NarrationStrings } from '../sentence.ts';
+import { applyFrame, type LabFrame, type LabRequest, type TaskState } from './session.ts';
+import { translateView } from './translate-view.ts';
 import type { LabAction } from '../../../src/simulation/lab/actions.ts';
 
 /** Duplicated here, because the link decoder is loaded lazily with the screen. */
@@ -52,16 +52,16 @@ export class PracticeState {
   readonly #Thread: new () => Worker;
   #worker: LabWorker | null = null;
   #view = $state.raw<LabView | null>(null);
-  readonly #shownView = $derived(translated(this.#view, i18n.messages.lab.examples));
-  #setUp = $state.raw<LabSetUp | null>(null);
+  readonly #shownView = $derived(translateView(this.#view, i18n.messages.lab.examples));
+  #setUp = $state.raw<LabSetup | null>(null);
   #timeline = $state.raw<LabTimeline>({ endMs: 0, periods: [], commitsMs: [] });
   #history = $state.raw<readonly PastMessage[]>([]);
-  readonly #shownHistory = $derived(translated(this.#history, i18n.messages.lab.examples));
+  readonly #shownHistory = $derived(translateView(this.#history, i18n.messages.lab.examples));
   #historyMs = 0;
   #endMs = $state(0);
   #task = $state.raw<TaskState | null>(null);
   #example = $state.raw<BugExample | null>(null);
-  #isHarmBorrowed = $state(false);
+  #isExampleViolation = $state(false);
   #passed = $state.raw<readonly string[]>([]);
   #isPlaying = $state(false);
   #speed = $state<number>(speeds.indexOf(1));
@@ -131,8 +131,8 @@ export class PracticeState {
     return this.#example;
   }
   /** Whether the example's own actions are enough to cause this run's failure. */
-  get isHarmBorrowed(): boolean {
-    return this.#isHarmBorrowed;
+  get isExampleViolation(): boolean {
+    return this.#isExampleViolation;
   }
   get extensions(): Extensions {
     return this.#setUp?.extensions ?? allExtensions;
@@ -169,7 +169,7 @@ export class PracticeState {
   }
 
   /** Returns the sentence about the shown moment. */
-  sentence(words: Words): string {
+  sentence(words: NarrationStrings): string {
     const { view } = this;
     if (view === null) return '';
     if (this.isWaiting) return words.timeWaits;
@@ -302,7 +302,7 @@ export class PracticeState {
   }
 
   repairAll(): void {
-    if (this.#view !== null) this.act(...repairs(this.#view));
+    if (this.#view !== null) this.act(...repairActions(this.#view));
   }
 
   addLaptop(): void {
@@ -371,17 +371,17 @@ export class PracticeState {
       const withTimeline = nowMs - this.#lastTimelineMs >= timelineEveryMs;
       if (withTimeline) this.#lastTimelineMs = nowMs;
       this.#lastFrameMs = nowMs;
-      this.#request({ type: 'show', atMs: this.#view.atMs + (passedMs * this.speed) / slowMotion, withTimeline });
+      this.#request({ type: 'show', atMs: this.#view.atMs + (passedMs * this.speed) / slowMotionFactor, withTimeline });
     }
     this.#animation = requestAnimationFrame((now) => this.#advance(now));
   }
 
   #take(frame: LabFrame): void {
     const wasHarmless = this.#view?.harms?.length === 0;
-    this.#view = updatedView(this.#view, frame);
+    this.#view = applyFrame(this.#view, frame);
     if (JSON.stringify(frame.setUp) !== JSON.stringify(this.#setUp)) this.#setUp = frame.setUp;
     this.#endMs = frame.endMs;
-    this.#isHarmBorrowed = frame.isHarmBorrowed;
+    this.#isExampleViolation = frame.isExampleViolation;
     if (frame.history !== null) this.#history = frame.history;
     if (frame.timeline !== null) this.#timeline = frame.timeline;
     if (frame.moment !== null) this.#moment = frame.moment;

@@ -1,5 +1,5 @@
 import { Lab } from '../../../src/simulation/lab/lab.ts';
-import { isHarmOfExample } from '../../../src/simulation/lab/challenge.ts';
+import { isViolationFromExample } from '../../../src/simulation/lab/challenge.ts';
 import { hasSameFaults, labForTask, patienceMs, TaskProgress } from '../../../src/simulation/lab/lessons/lesson.ts';
 import { lessons } from '../../../src/simulation/lab/lessons/lessons.ts';
 import { encodeMoment } from '../../../src/simulation/lab/moment.ts';
@@ -7,7 +7,7 @@ import type { LabAction } from '../../../src/simulation/lab/actions.ts';
 import type { LabCores } from '../../../src/simulation/lab/bugs.ts';
 import type { Answer, Lesson } from '../../../src/simulation/lab/lessons/lesson.ts';
 import type { LinkedTask } from '../../../src/simulation/lab/link.ts';
-import type { LabMoment, LabSetUp } from '../../../src/simulation/lab/moment.ts';
+import type { LabMoment, LabSetup } from '../../../src/simulation/lab/moment.ts';
 import type { LabTimeline, LabView, MemberView, PastMessage } from '../../../src/simulation/lab/view/view.ts';
 
 /** Each request gets one `LabFrame`, in the same order. */
@@ -45,13 +45,13 @@ export interface LabFrame {
   /** The end of the recording. */
   readonly endMs: number;
   readonly timeline: LabTimeline | null;
-  readonly setUp: LabSetUp;
+  readonly setUp: LabSetup;
   /** Null outside of lessons. */
   readonly task: TaskState | null;
   /** The encoded current moment, or null if the frame has no timeline. */
   readonly moment: string | null;
   /** Whether the example's own actions are enough to cause this run's failure. */
-  readonly isHarmBorrowed: boolean;
+  readonly isExampleViolation: boolean;
   /** True if an action was impossible. */
   readonly isRefused: boolean;
   /** True if the request discarded a part of the recording. */
@@ -110,7 +110,7 @@ export class LabSession {
       setUp: this.lab.setUp,
       task: this.taskState(),
       moment: isRunning ? null : encodeMoment(this.lab.moment(this.shownMs)),
-      isHarmBorrowed: this.isHarmBorrowed(),
+      isExampleViolation: this.isExampleViolation(),
       isRefused: !isPossible,
       hasForked,
     };
@@ -287,10 +287,10 @@ export class LabSession {
   }
 
   /** Cached per run, because it requires a replay. */
-  private isHarmBorrowed(): boolean {
+  private isExampleViolation(): boolean {
     const { lab, cores } = this;
     if (!lab.hasHarm) return false;
-    const isBorrowed = this.borrowedHarms.get(lab) ?? isHarmOfExample(cores, lab.moment());
+    const isBorrowed = this.borrowedHarms.get(lab) ?? isViolationFromExample(cores, lab.moment());
     this.borrowedHarms.set(lab, isBorrowed);
     return isBorrowed;
   }
@@ -338,7 +338,7 @@ export class LabSession {
 }
 
 /** Applies a frame to the previous view. Unchanged parts keep their identity, so they are not re-rendered. */
-export function updatedView(previous: LabView | null, { view, members }: LabFrame): LabView {
+export function applyFrame(previous: LabView | null, { view, members }: LabFrame): LabView {
   const before = previous?.members ?? [];
   const isSame = members.length === before.length && members.every((member) => Object.keys(member).length === 0);
   const next = isSame ? before : members.map((member, number) => ({ ...before[number], ...member }) as MemberView);

@@ -1,20 +1,20 @@
 <!-- The dial in the centre of the ring. It counts a candidate's votes, or the voters that have the leader's latest entry. -->
 <script lang="ts">
   import { i18n } from '../../i18n/i18n.svelte.ts';
-  import { fitted } from '../names.ts';
-  import { nameOf, type Words } from '../sentence.ts';
-  import type { Share, Tally } from './tally.ts';
+  import { truncateToWidth } from '../names.ts';
+  import { nameOf, type NarrationStrings } from '../sentence.ts';
+  import type { VoterCount, Tally } from './tally.ts';
 
-  let { tally, t }: { tally: Tally; t: Words } = $props();
+  let { tally, t }: { tally: Tally; t: NarrationStrings } = $props();
   const words = $derived(i18n.messages.stage.dial);
   const { share, old } = $derived(tally);
 
   const label = $derived(
     'index' in tally
       ? words[tally.type](tally.index < 10_000 ? String(tally.index) : `…${String(tally.index).slice(-3)}`)
-      : words[tally.type](tally.candidate === null ? null : fitted(nameOf(tally.candidate, t), 52, 10.5)),
+      : words[tally.type](tally.candidate === null ? null : truncateToWidth(nameOf(tally.candidate, t), 52, 10.5)),
   );
-  const hasMajority = ({ count, voters }: Share): boolean => 2 * count > voters;
+  const hasMajority = ({ count, voters }: VoterCount): boolean => 2 * count > voters;
 
   function arc(position: number, count: number, radius: number): string {
     const at = (angle: number): string => `${radius * Math.cos(angle)} ${radius * Math.sin(angle)}`;
@@ -25,7 +25,7 @@
   }
 </script>
 
-{#snippet arcs({ count, voters }: Share, radius: number)}
+{#snippet arcs({ count, voters }: VoterCount, radius: number)}
   {#each { length: voters }, position}
     <path class:counted={position < count} class:thin={old !== null || voters > 20} d={arc(position, voters, radius)} />
   {/each}

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { ClientRequest, MemberView } from '../../../src/simulation/lab/view/view.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
-  import { fitted } from '../names.ts';
+  import { truncateToWidth } from '../names.ts';
   import type { Seat } from '../ring-layout.ts';
   import { isCampaigning } from './tally.ts';
 
@@ -90,15 +90,16 @@
       class:left={label.isLeft}
       transform="rotate({label.turn})"
       x={(label.isLeft ? -1 : 1) * (radius + 6)}
-      y="4.5">{fitted(name, label.width, 12.5)}</text
+      y="4.5">{truncateToWidth(name, label.width, 12.5)}</text
     >
     {#if role === 'leader'}<path class="star" d={star} transform="scale({radius / 10})" />{/if}
   {:else}
     <text aria-hidden="true" y={member.term === 0 ? 5.5 : -0.5}>{initials}</text>
-    <text class="name" x={label.x} y={label.y + 12}>{`${fitted(name, label.width, 13)} `}</text>
+    <text class="name" x={label.x} y={label.y + 12}>{`${truncateToWidth(name, label.width, 13)} `}</text>
     <text class="role" x={label.x} y={label.y + 26}>{roleName}</text>
     {#if way !== undefined}
-      <text class="role" x={label.x} y={label.y + 39} data-testid="lab-way">{` ${fitted(way, label.width, 11.5)}`}</text
+      <text class="role" x={label.x} y={label.y + 39} data-testid="lab-way"
+        >{` ${truncateToWidth(way, label.width, 11.5)}`}</text
       >
     {/if}
     {#if member.term > 0}

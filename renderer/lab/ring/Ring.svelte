@@ -5,16 +5,16 @@
   import Dial from './Dial.svelte';
   import { initialsOf } from '../names.ts';
   import Member from './Member.svelte';
-  import { joined, lookOf, shapeOf } from '../message-looks.ts';
-  import { clicked, placeIn, type Select } from '../pointer.ts';
-  import { along, centreOf, curve, ringOf, type Point } from '../ring-layout.ts';
+  import { joinPaths, messageStyleOf, shapeOf } from '../message-styles.ts';
+  import { hitTest, pointerPositionIn, type Select } from '../pointer.ts';
+  import { pointOnCurve, centreOf, curve, layOutRing, type Point } from '../ring-layout.ts';
   import type { Role, Selection } from '../inspector/selection.ts';
-  import { nameOf, type Words } from '../sentence.ts';
+  import { nameOf, type NarrationStrings } from '../sentence.ts';
   import { ballotOf, tallyOf } from './tally.ts';
 
   interface Props {
     view: LabView;
-    t: Words;
+    t: NarrationStrings;
     /** Indexed by member. */
     roles: readonly Role[];
     /** True if links have a menu. */
@@ -30,7 +30,7 @@
   const count = $derived(members.length);
   const isCrowd = $derived(count > smallClusterSize);
   const showsRelays = $derived(roles.some(({ way }) => way !== undefined));
-  const ring = $derived(ringOf(count, width, height, showsRelays));
+  const ring = $derived(layOutRing(count, width, height, showsRelays));
   const centre = $derived({ x: width / 2, y: centreOf(ring, height) });
   const viewBox = $derived(`${-centre.x} ${-centre.y} ${width} ${height}`);
   const leader = $derived(leaderIn(view));
@@ -65,8 +65,8 @@
 
   const dots = $derived(view.messages.map((message) => dotOf(message, view.atMs)));
   const paths = $derived(
-    joined(dots, (dot) => {
-      const look = lookOf(dot.message.kind);
+    joinPaths(dots, (dot) => {
+      const look = messageStyleOf(dot.message.kind);
       return [dot.message.fate === 'held' ? `${look} held` : look, shapeOf(look, dot, dot.scale)];
     }),
   );
@@ -81,14 +81,18 @@
     const scale = Math.min(1, isLost ? 2 * (1 - part) : 0.7 + 3 * Math.min(part, 1 - part)) * (isCrowd ? 0.75 : 1);
     const [a, b] = [placeOf(from), placeOf(to)];
     const end = Math.min(0.35, (ring.radius + 9) / Math.hypot(a.x - b.x, a.y - b.y));
-    return { message, scale, ...along(a, b, Math.min(end + (1 - 2 * end) * eased, isLost ? 0.45 : 1), ring.bulge) };
+    return {
+      message,
+      scale,
+      ...pointOnCurve(a, b, Math.min(end + (1 - 2 * end) * eased, isLost ? 0.45 : 1), ring.bulge),
+    };
   }
 
   /** A click near a message selects it, rather than the link beneath it. */
   function selectMessage(event: MouseEvent & { currentTarget: HTMLElement }): void {
     if (event.target instanceof Element && event.target.closest('[data-testid=lab-member]') !== null) return;
-    const click = placeIn(event.currentTarget, event);
-    const dot = clicked(dots, ({ x, y }) => Math.hypot(centre.x + x - click.x, centre.y + y - click.y));
+    const click = pointerPositionIn(event.currentTarget, event);
+    const dot = hitTest(dots, ({ x, y }) => Math.hypot(centre.x + x - click.x, centre.y + y - click.y));
     if (dot === undefined) return;
     event.stopPropagation();
     onselect({ type: 'message', message: dot.message.id }, event);
@@ -124,7 +128,7 @@
         <path class="wire" d={path} />
         {#each isCrowd ? [] : cuts as { from, to } (from)}
           <!-- A one-way cut is drawn near the sender. -->
-          {@const { x, y } = along(placeOf(from), placeOf(to), cuts.length === 2 ? 0.5 : 0.3, ring.bulge)}
+          {@const { x, y } = pointOnCurve(placeOf(from), placeOf(to), cuts.length === 2 ? 0.5 : 0.3, ring.bulge)}
           <path class="cross" d="M{x - 4.5} {y - 4.5}l9 9m0 -9l-9 9" />
         {/each}
       </g>

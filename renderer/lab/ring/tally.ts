@@ -1,13 +1,13 @@
 import { leaderIn, type GroupView, type MemberView } from '../../../src/simulation/lab/view/view.ts';
 
 /** A count out of one configuration's voters. */
-export interface Share {
+export interface VoterCount {
   readonly count: number;
   readonly voters: number;
 }
 
 /** A count towards a majority. During a joint configuration, `old` needs a majority too. */
-export type Tally = { readonly share: Share; readonly old: Share | null } & (
+export type Tally = { readonly share: VoterCount; readonly old: VoterCount | null } & (
   | { readonly type: 'votes' | 'pre-votes'; readonly candidate: number | null }
   | { readonly type: 'stored' | 'committed'; readonly index: number }
 );
@@ -48,7 +48,10 @@ export function tallyOf(members: readonly MemberView[]): Tally | null {
 const rank = ({ role }: MemberView): number => (role === 'candidate' ? 1 : 0);
 
 function sharesOf({ voters, votersOutgoing }: GroupView, counts: (voter: number) => boolean) {
-  const shareOf = (group: readonly number[]): Share => ({ count: group.filter(counts).length, voters: group.length });
+  const shareOf = (group: readonly number[]): VoterCount => ({
+    count: group.filter(counts).length,
+    voters: group.length,
+  });
   return { share: shareOf(voters), old: votersOutgoing.length === 0 ? null : shareOf(votersOutgoing) };
 }
 

@@ -4,15 +4,15 @@
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { arrowOf, distanceTo, headOf, lanesOf, lineOf, type Arrow } from './diagram-layout.ts';
   import { namedMembers } from './lanes.ts';
-  import { joined, lookOf, shapeOf, short } from '../message-looks.ts';
-  import { columnWidth, fitted } from '../names.ts';
-  import { clicked, placeIn, type Select } from '../pointer.ts';
+  import { joinPaths, messageStyleOf, shapeOf, roundCoordinate } from '../message-styles.ts';
+  import { columnWidth, truncateToWidth } from '../names.ts';
+  import { hitTest, pointerPositionIn, type Select } from '../pointer.ts';
   import type { Role, Selection } from '../inspector/selection.ts';
-  import { nameOf, type Words } from '../sentence.ts';
+  import { nameOf, type NarrationStrings } from '../sentence.ts';
 
   interface Props {
     view: LabView;
-    t: Words;
+    t: NarrationStrings;
     roles: readonly Role[];
     history: readonly PastMessage[];
     /** Uses the same clock and member numbers as `view`. */
@@ -43,28 +43,28 @@
   const right = $derived(width - 12);
   /** The diagram fills up before it starts to scroll. */
   const fromMs = $derived(Math.max(0, atMs - spanMs));
-  const xOf = (ms: number): number => short(left + ((ms - fromMs) / spanMs) * (right - left));
+  const xOf = (ms: number): number => roundCoordinate(left + ((ms - fromMs) / spanMs) * (right - left));
   const shownX = (ms: number): number => xOf(Math.max(fromMs, Math.min(atMs, ms)));
   const scale = $derived(stepMs === undefined ? words.ms(i18n.number(spanMs / 5)) : words.steps(spanMs / 5 / stepMs));
 
   const arrows = $derived(history.map((each) => arrowOf(each, atMs, xOf, lanes)).filter(({ to }) => to.x >= left));
-  const lines = $derived(joined(arrows, (arrow) => [lookOf(arrow.message.kind), lineOf(arrow)]));
-  const tips = $derived(joined(arrows, tipOf));
+  const lines = $derived(joinPaths(arrows, (arrow) => [messageStyleOf(arrow.message.kind), lineOf(arrow)]));
+  const tips = $derived(joinPaths(arrows, tipOf));
   const markedId = $derived(selected?.type === 'message' ? selected.message : focusedId);
   const marked = $derived(arrows.find(({ message }) => message.id === markedId));
   const bars = $derived(periods.filter((period) => period.toMs > fromMs && period.fromMs <= atMs));
 
   function tipOf(arrow: Arrow): [string, string] {
     const { message, to, state } = arrow;
-    const look = lookOf(message.kind);
-    if (state === 'lost') return ['lost', `M${short(to.x - 3)} ${short(to.y - 3)}l6 6m0 -6l-6 6`];
+    const look = messageStyleOf(message.kind);
+    if (state === 'lost') return ['lost', `M${roundCoordinate(to.x - 3)} ${roundCoordinate(to.y - 3)}l6 6m0 -6l-6 6`];
     if (state === 'arrived') return [`message head ${look}`, headOf(arrow, isCrowd || look === 'beat' ? 5 : 8)];
     return [`message ${look} ${message.fate}`, shapeOf(look, to, 0.85)];
   }
 
   function selectClicked(event: MouseEvent & { currentTarget: HTMLElement }): void {
-    const click = placeIn(event.currentTarget, event);
-    const arrow = click.x < left ? undefined : clicked(arrows, (each) => distanceTo(each, click));
+    const click = pointerPositionIn(event.currentTarget, event);
+    const arrow = click.x < left ? undefined : hitTest(arrows, (each) => distanceTo(each, click));
     if (arrow !== undefined) onselect({ type: 'message', message: arrow.message.id }, event);
   }
 
@@ -153,7 +153,7 @@
         }}
       >
         <rect y={y - 14} width={left - 4} height="28" rx="6" />
-        <text class="name" x="2" y={y + 4.5}>{fitted(nameOf(member, t), left - 6, 13)}</text>
+        <text class="name" x="2" y={y + 4.5}>{truncateToWidth(nameOf(member, t), left - 6, 13)}</text>
       </g>
     {/each}
   </svg>

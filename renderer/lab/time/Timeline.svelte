@@ -3,7 +3,7 @@
   import type { LabTimeline } from '../../../src/simulation/lab/view/view.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { namedMembers } from './lanes.ts';
-  import { columnWidth, shortened } from '../names.ts';
+  import { columnWidth, shortenName } from '../names.ts';
   import { termColor, termStarts } from '../terms.ts';
 
   interface Props {
@@ -79,7 +79,7 @@
       {/if}
     {/each}
     {#each labels as name, member (member)}
-      <text y={yOf(member) + 4} class:small={members > 6}>{shortened(name)}</text>
+      <text y={yOf(member) + 4} class:small={members > 6}>{shortenName(name)}</text>
       <path class="follower" d="M{left + 2} {yOf(member)}H{Math.max(left + 2, endX - 2)}" />
     {/each}
     {#each bars as { member, state, fromMs, toMs }, position (position)}

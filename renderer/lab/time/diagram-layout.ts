@@ -1,6 +1,6 @@
 /** Positions in the time-space diagram, in pixels. */
 import type { PastMessage } from '../../../src/simulation/lab/view/view.ts';
-import { answers, short } from '../message-looks.ts';
+import { answers, roundCoordinate } from '../message-styles.ts';
 import type { Point } from '../ring-layout.ts';
 
 export interface Lane {
@@ -75,7 +75,7 @@ const controlOf = ({ from, to, bow = 0 }: Line): Point => ({
 export function lineOf(line: Line): string {
   const { from, to } = line;
   const { x, y } = controlOf(line);
-  return `M${short(from.x)} ${short(from.y)}Q${short(x)} ${short(y)} ${short(to.x)} ${short(to.y)}`;
+  return `M${roundCoordinate(from.x)} ${roundCoordinate(from.y)}Q${roundCoordinate(x)} ${roundCoordinate(y)} ${roundCoordinate(to.x)} ${roundCoordinate(to.y)}`;
 }
 
 export function headOf(line: Line, size: number): string {
@@ -83,8 +83,8 @@ export function headOf(line: Line, size: number): string {
   const control = controlOf(line);
   const angle = Math.atan2(to.y - control.y, to.x - control.x);
   const corner = (turn: number): string =>
-    `L${short(to.x - size * Math.cos(angle + turn))} ${short(to.y - size * Math.sin(angle + turn))}`;
-  return `M${short(to.x)} ${short(to.y)}${corner(0.42)}${corner(-0.42)}z`;
+    `L${roundCoordinate(to.x - size * Math.cos(angle + turn))} ${roundCoordinate(to.y - size * Math.sin(angle + turn))}`;
+  return `M${roundCoordinate(to.x)} ${roundCoordinate(to.y)}${corner(0.42)}${corner(-0.42)}z`;
 }
 
 export function distanceTo({ from, to, bow }: Arrow, { x, y }: Point): number {

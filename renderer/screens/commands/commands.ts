@@ -23,11 +23,11 @@ import { isUnhandledEscape } from '../../ui/input/unhandled-escape.ts';
 import type { IconName } from '../../ui/icons.ts';
 import { isMac, isShortcut, shortcutName } from '../../ui/input/shortcuts.ts';
 import { changeEach, duplicateOf } from '../../state/organizing/note-actions.ts';
-import { authorsSwitch } from '../../state/notes/authors-switch.svelte.ts';
+import { authorsToggle } from '../../state/notes/authors-toggle.svelte.ts';
 import { seenComments } from '../../state/notes/seen-comments.svelte.ts';
 import { startSuggesting } from './start-suggesting.ts';
 import { decideSuggestion, goToSuggestion } from './suggestion-keys.ts';
-import { focusNextPart, toggleSidebar } from './window-parts.ts';
+import { focusNextRegion, toggleSidebar } from './window-parts.ts';
 
 /** `notes` are the notes that a menu was opened for, or else the one being edited. */
 interface CommandAction {
@@ -91,8 +91,8 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
     },
   },
   sidebar: { icon: 'sidebar', isOn: (app) => app.sidebar.isShown, run: toggleSidebar },
-  'next-part': { icon: 'forward', run: (app) => focusNextPart(app, 1) },
-  'previous-part': { icon: 'back', run: (app) => focusNextPart(app, -1) },
+  'next-part': { icon: 'forward', run: (app) => focusNextRegion(app, 1) },
+  'previous-part': { icon: 'back', run: (app) => focusNextRegion(app, -1) },
   bin: { icon: 'trash', run: (app) => app.show('bin') },
   settings: { icon: 'settings', run: (app) => app.show('settings') },
   history: {
@@ -153,7 +153,7 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
     }),
   },
   tag: { icon: 'tag', run: inText(beginTag) },
-  authors: { icon: 'follow', isOn: () => authorsSwitch.isOn, run: () => (authorsSwitch.isOn = !authorsSwitch.isOn) },
+  authors: { icon: 'follow', isOn: () => authorsToggle.isOn, run: () => (authorsToggle.isOn = !authorsToggle.isOn) },
   copy: {
     icon: 'copy',
     run: onNote(async (note, app) => {
@@ -186,7 +186,7 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
 };
 
 /** A command as currently displayed. */
-export interface ShownCommand {
+export interface CommandView {
   readonly id: AppCommandId;
   readonly icon: IconName;
   readonly label: string;
@@ -206,7 +206,7 @@ interface CommandOptions {
   readonly isShownOn?: boolean;
 }
 
-export function command(app: AppState, id: AppCommandId, options: CommandOptions = {}): ShownCommand {
+export function command(app: AppState, id: AppCommandId, options: CommandOptions = {}): CommandView {
   const { notes = editedNotes(app), isShownOn = isOn(app, id, notes) } = options;
   const { icon, run } = actions[id];
   const [key] = keysOf(id);
@@ -242,7 +242,7 @@ export function keysOf(id: AppCommandId): readonly string[] {
 /** The group commands allowed in projector mode. The others would show notes in a dialog, or change hidden notes. */
 const besideProjector: readonly AppCommandId[] = ['people', 'laptops', 'settings', 'bin', 'for-me', 'another-group'];
 
-export function applies(app: AppState, id: AppCommandId): boolean {
+export function isApplicable(app: AppState, id: AppCommandId): boolean {
   const { needs } = appCommands[id];
   if (needs === undefined) return true;
   if (app.projector.isOn && !besideProjector.includes(id)) return false;
@@ -256,7 +256,7 @@ export function applies(app: AppState, id: AppCommandId): boolean {
   return hasGroup && holds[needs];
 }
 
-export function commandOfKey(event: KeyboardEvent): AppCommandId | undefined {
+export function commandForKey(event: KeyboardEvent): AppCommandId | undefined {
   return appCommandIds.find((id) => keysOf(id).some((key) => isShortcut(event, key)));
 }
 
@@ -264,12 +264,12 @@ export function runKeyCommand(app: AppState, event: KeyboardEvent): void {
   const { sidebar } = app;
   if (isUnhandledEscape(event) && sidebar.isNarrow && sidebar.isShown) return void toggleSidebar(app);
   if (isUnhandledEscape(event) && !event.repeat && app.back()) return event.preventDefault();
-  const id = commandOfKey(event);
+  const id = commandForKey(event);
   // The editor takes precedence: on a German keyboard, its Ctrl+Shift+7 is also Ctrl+/.
   if (id === undefined || event.defaultPrevented) return;
   // Otherwise the application menu would run the command again.
   event.preventDefault();
-  if (applies(app, id)) void runOverDialogs(app, id);
+  if (isApplicable(app, id)) void runOverDialogs(app, id);
 }
 
 /** The side buttons of a mouse go back and forward. */
@@ -281,7 +281,7 @@ export function runMouseCommand(app: AppState, event: MouseEvent): void {
 
 export function runMenuCommand(app: AppState, id: MenuCommand): void {
   if (id === 'undo' || id === 'redo') undoAtFocus(id);
-  else if (applies(app, id)) void runOverDialogs(app, id);
+  else if (isApplicable(app, id)) void runOverDialogs(app, id);
   else app.toast.show(app.projector.isOn ? i18n.messages.live.textsHidden : i18n.messages.help.needsGroup);
 }
 

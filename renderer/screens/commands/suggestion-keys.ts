@@ -1,5 +1,10 @@
-import { decide, nextSuggestion, suggestionWithKey, type Decision } from '../../editor/comments/decisions.ts';
-import { sendReasons } from '../../editor/comments/send-reasons.ts';
+import {
+  decideSuggestionByKey,
+  nextSuggestion,
+  suggestionWithKey,
+  type Decision,
+} from '../../editor/comments/decisions.ts';
+import { sendPendingReplies } from '../../editor/comments/send-pending-replies.ts';
 import { activeField, cardsOf } from '../../editor/comments/threads.ts';
 import { editorKeys } from '../../editor/marks/editor-keys.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
@@ -28,7 +33,7 @@ export function decideSuggestion(app: AppState, decision: Decision): void {
   if (card !== undefined) view.dispatch({ selection: { anchor: card.from } });
   view.focus();
   const name = app.member.nameOf(app.member.self ?? '');
-  sendReasons(view, [suggestion.thread.key], { sign: (time) => ({ name, time }) });
-  if (decide(view, suggestion.thread.key, decision) && !nextSuggestion(view))
+  sendPendingReplies(view, [suggestion.thread.key], { sign: (time) => ({ name, time }) });
+  if (decideSuggestionByKey(view, suggestion.thread.key, decision) && !nextSuggestion(view))
     app.toast.showStep(undoes(t[decision], shortcutName(editorKeys.undo)));
 }

@@ -9,7 +9,7 @@ const controls = ':is(button, a[href], input, select, textarea, summary):not(:di
 const find = (selector: string): HTMLElement | null => document.querySelector<HTMLElement>(selector);
 
 /** Skips regions with nothing to focus, such as an empty list. Reveals the sidebar if it is hidden. */
-export async function focusNextPart(app: AppState, step: 1 | -1): Promise<void> {
+export async function focusNextRegion(app: AppState, step: 1 | -1): Promise<void> {
   const { panes } = app;
   const shownPanes = app.screen === 'notes' ? panes.all : [];
   const nextPane = focusedPart() === 'page' ? shownPanes[shownPanes.indexOf(panes.focused) + step] : undefined;

@@ -7,7 +7,7 @@
   import { command } from '../commands/commands.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
-  import { Steady } from '../../ui/steady.svelte.ts';
+  import { DelayedFlag } from '../../ui/delayed-flag.svelte.ts';
   import FileList from './FileList.svelte';
 
   const app = useApp();
@@ -15,7 +15,7 @@
   const hasNotes = $derived((app.notes.notes?.length ?? 0) > 0);
   const checking = new Action();
   const switching = new Action();
-  const slow = new Steady(() => checking.busy, 400);
+  const slow = new DelayedFlag(() => checking.busy, 400);
   const failure = $derived(switching.failure ?? checking.failure);
   let mirrorSwitch = $state<HTMLButtonElement>();
   let mirror = $state.raw<MirrorLine | null>(null);

@@ -2,11 +2,11 @@
 <script lang="ts">
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
-  import { futureNote, textOfUnsent } from '../../state/notes/unsent-words.ts';
-  import { passes } from '../../state/notices-state.svelte.ts';
+  import { placeholderNoteId, joinUnsentText } from '../../state/notes/unsent-input.ts';
+  import { isTransient } from '../../state/notices-state.svelte.ts';
   import CopyButton from '../shared/CopyButton.svelte';
   import Icon from '../../ui/Icon.svelte';
-  import { sentences } from './notice-sentences.ts';
+  import { describeNotice } from './notice-sentences.ts';
 
   const app = useApp();
   const t = $derived(i18n.messages);
@@ -18,10 +18,10 @@
     if (!isInSight || app.projector.isOn || app.openedFiles.recording !== null) return [];
     const isDeleted = (note: string): boolean =>
       notes.order !== null && !notes.panes.shows(note) && notes.find(note) === null;
-    return app.unsent.all.filter(({ note }) => note !== futureNote && (hasLeft || isDeleted(note)));
+    return app.unsent.all.filter(({ note }) => note !== placeholderNoteId && (hasLeft || isDeleted(note)));
   });
 
-  const shown = $derived(app.notices.shown.filter(({ notice }) => !app.projector.isOn || passes(notice)));
+  const shown = $derived(app.notices.shown.filter(({ notice }) => !app.projector.isOn || isTransient(notice)));
 
   async function showLine(id: number, note: string, at: number): Promise<void> {
     app.notices.dismiss(id);
@@ -48,7 +48,7 @@
 <div class="notices" role="region" aria-label={t.notices.region} aria-live="polite">
   <!-- One at a time, like the other messages. -->
   {#each stranded.slice(0, 1) as unsent (unsent.note)}
-    {@const text = textOfUnsent(unsent)}
+    {@const text = joinUnsentText(unsent)}
     <section class="notice" data-testid="notice" data-type="unsent-words">
       <div class="words">
         <h2>{t.notes.strandedWords(unsent.knownTitle || t.notes.untitled)}</h2>
@@ -67,7 +67,7 @@
     </section>
   {/each}
   {#each shown as { id, notice } (id)}
-    {@const { title, text, serious } = sentences(t, notice, (member) => app.member.nameOf(member))}
+    {@const { title, text, serious } = describeNotice(t, notice, (member) => app.member.nameOf(member))}
     {@const waiting = app.notices.waitingBehind(id)}
     <section class="notice" class:serious data-testid="notice" data-type={notice.type}>
       <div class="words">

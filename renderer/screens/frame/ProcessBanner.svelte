@@ -2,7 +2,7 @@
 <script lang="ts">
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
-  import { Steady } from '../../ui/steady.svelte.ts';
+  import { DelayedFlag } from '../../ui/delayed-flag.svelte.ts';
   import Banner from '../../ui/feedback/Banner.svelte';
   import ReportButton from './ReportButton.svelte';
 
@@ -10,7 +10,7 @@
   const t = $derived(i18n.messages);
   const process = $derived(app.member.process);
   // The initial startup has its own screen, and most restarts finish before anyone could read a banner.
-  const slowStart = new Steady(() => process.type === 'starting' && app.member.status !== null, 1_000);
+  const slowStart = new DelayedFlag(() => process.type === 'starting' && app.member.status !== null, 1_000);
   const outdated = $derived(process.type === 'outdated' && app.member.status !== null ? process.newer.type : null);
 </script>
 

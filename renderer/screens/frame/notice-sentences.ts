@@ -9,7 +9,7 @@ export interface NoticeSentences {
 }
 
 /** Returns the text of a notice. `nameOf` turns a member's id into its name. */
-export function sentences(t: Messages, notice: WindowNotice, nameOf: (member: string) => string): NoticeSentences {
+export function describeNotice(t: Messages, notice: WindowNotice, nameOf: (member: string) => string): NoticeSentences {
   switch (notice.type) {
     case 'edit-lost':
       return { title: t.notices.editLost(notice.title), text: t.notices.editLostText(notice.reason), serious: true };

@@ -1,7 +1,7 @@
 <!-- Lists the group's people and what they are viewing, with a button to invite more. -->
 <script lang="ts">
   import type { ClusterStatus, MemberStatus } from '../../../src/api/contract.ts';
-  import { observes } from '../../client/quorum.ts';
+  import { isLocalObserver } from '../../client/quorum.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import Face from '../../ui/people/Face.svelte';
@@ -27,12 +27,12 @@
     <div>
       <header>
         <h1 class="title">{cluster.name}</h1>
-        {#if !observes(cluster)}
+        {#if !isLocalObserver(cluster)}
           <button type="button" class="button primary" data-testid="invite-button" onclick={() => (isInviting = true)}
             ><Icon name="invite" />{t.invite.action}</button
           >{/if}
       </header>
-      <p class="lead">{observes(cluster) ? t.observers.self : t.people.lead}</p>
+      <p class="lead">{isLocalObserver(cluster) ? t.observers.self : t.people.lead}</p>
       <ul class:columns={isLargeGroup(cluster.members)}>
         {#each app.member.people as person (person.member)}
           <li data-testid="person">

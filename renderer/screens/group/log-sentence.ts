@@ -1,6 +1,6 @@
 import type { LogLine } from '../../../src/api/contract.ts';
 import type { Messages } from '../../i18n/en/index.ts';
-import type { ShownChange, ShownDeparture } from '../../client/shown-change.ts';
+import type { MembershipChangeView, DepartureView } from '../../client/membership-change-view.ts';
 import { readableSides } from '../../editor/comments/readable-text.ts';
 
 /** Describes a log entry in a sentence. */
@@ -78,7 +78,7 @@ function configurationSentence(
   t: Messages,
   { changes, joint }: Extract<LogLine['what'], { type: 'configuration' }>,
 ): string {
-  const names = new Map<ShownChange, string[]>();
+  const names = new Map<MembershipChangeView, string[]>();
   for (const { change, because, memberName } of changes) {
     const shown = because ?? change;
     names.set(shown, [...(names.get(shown) ?? []), memberName]);
@@ -94,7 +94,7 @@ function configurationSentence(
 /** Only scripts write other registers. */
 const isOwnRegister = (name: string): boolean => name.startsWith('raftpad/');
 
-function isDeparture(change: ShownChange): change is ShownDeparture {
+function isDeparture(change: MembershipChangeView): change is DepartureView {
   return change === 'demote' || change === 'remove' || change === 'resting' || change === 'silent';
 }
 

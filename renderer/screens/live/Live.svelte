@@ -5,7 +5,7 @@
   import InviteDialog from '../group/invites/InviteDialog.svelte';
   import LeaveDialog from '../group/members/LeaveDialog.svelte';
   import Members from '../group/members/Members.svelte';
-  import { mayLead, observes } from '../../client/quorum.ts';
+  import { mayLead, isLocalObserver } from '../../client/quorum.ts';
   import Icon from '../../ui/Icon.svelte';
   import Spinner from '../../ui/feedback/Spinner.svelte';
   import type { FaultItem } from '../../lab/inspector/fault-items.ts';
@@ -13,11 +13,11 @@
   import { useApp } from '../../state/app-state.svelte.ts';
   import { backupName } from '../files/backups/backup-name.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
-  import { Steady } from '../../ui/steady.svelte.ts';
+  import { DelayedFlag } from '../../ui/delayed-flag.svelte.ts';
   import Page from './Page.svelte';
   import type { EntryPosition } from './replay/live-view.ts';
   import UnplugButton from './UnplugButton.svelte';
-  import { Watch } from './watch.svelte.ts';
+  import { LiveRecorder } from './live-recorder.svelte.ts';
   import Watched from './Watched.svelte';
 
   let { status, cluster }: { status: MemberStatus; cluster: ClusterStatus } = $props();
@@ -25,7 +25,7 @@
   const t = $derived(i18n.messages);
   // The screen is replaced when the laptop leaves its cluster.
   // svelte-ignore state_referenced_locally
-  const watch = Watch.of(cluster.id, app.connection, app.member);
+  const watch = LiveRecorder.of(cluster.id, app.connection, app.member);
   const { playback } = watch;
 
   const isPresenting = $derived(app.projector.isChosen);
@@ -35,7 +35,7 @@
 
   // Stop tracing while the window is hidden.
   const isWatching = $derived(visibility === 'visible' && app.member.connected);
-  const silence = new Steady(() => isWatching && !watch.hasStarted, 10_000);
+  const silence = new DelayedFlag(() => isWatching && !watch.hasStarted, 10_000);
   $effect(() => (isWatching ? watch.start() : watch.stop()));
   onDestroy(() => watch.linger());
   $effect(() => {
@@ -56,7 +56,7 @@
 
   function itemsOf(member: string): FaultItem[] {
     const line = cluster.members.find((each) => each.member === member);
-    if (line === undefined || (observes(cluster) && !line.self)) return [];
+    if (line === undefined || (isLocalObserver(cluster) && !line.self)) return [];
     const label = line.self ? t.cluster.takeOver : t.cluster.handOver;
     const transfer: FaultItem = {
       id: 'transfer',
@@ -95,7 +95,7 @@
         data-testid="check-network"
         onclick={() => app.show('network')}><Icon name="network" /></button
       >
-      {#if !observes(cluster)}
+      {#if !isLocalObserver(cluster)}
         <button type="button" class="button primary" data-testid="invite-button" onclick={() => (dialog = 'invite')}
           ><Icon name="invite" />{t.invite.action}</button
         >{/if}

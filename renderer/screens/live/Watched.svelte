@@ -9,7 +9,7 @@
   import Controls from '../../lab/time/Controls.svelte';
   import type { FaultItem, FaultPage, FaultTarget } from '../../lab/inspector/fault-items.ts';
   import Keys from '../../lab/keys/Keys.svelte';
-  import { playerCommands, runKey } from '../../lab/keys/commands.ts';
+  import { playerCommands, handleKey } from '../../lab/keys/commands.ts';
   import Stage from '../../lab/Stage.svelte';
   import Timeline from '../../lab/time/Timeline.svelte';
   import { command } from '../commands/commands.ts';
@@ -100,7 +100,7 @@
   }
 </script>
 
-<svelte:window onkeydown={(key: KeyboardEvent) => runKey(key, commands, () => (showsKeys = true))} />
+<svelte:window onkeydown={(key: KeyboardEvent) => handleKey(key, commands, () => (showsKeys = true))} />
 
 <Stage
   {view}

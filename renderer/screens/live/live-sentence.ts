@@ -2,7 +2,7 @@ import { leaderIn, type LabView, type MemberView } from '../../../src/simulation
 import { rolesOf, type Role } from '../../lab/inspector/selection.ts';
 import { eventSentence } from '../../lab/sentence.ts';
 import type { Messages } from '../../i18n/en/index.ts';
-import type { LiveEvent } from './replay/story.ts';
+import type { LiveEvent } from './replay/event-timeline.ts';
 
 /** `names` lists every laptop in the recording. */
 export function liveEventSentence(event: LiveEvent, names: string[], { live, lab }: Messages): string {

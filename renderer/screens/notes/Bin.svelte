@@ -2,7 +2,7 @@
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import type { BinLine } from '../../../src/api/contract.ts';
-  import { observes } from '../../client/quorum.ts';
+  import { isLocalObserver } from '../../client/quorum.ts';
   import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import Face from '../../ui/people/Face.svelte';
   import Spinner from '../../ui/feedback/Spinner.svelte';
@@ -11,7 +11,7 @@
   import { VirtualList } from '../../ui/virtual-list.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
-  import { FileSpace } from '../../state/files/file-space.ts';
+  import { StorageUsage } from '../../state/files/storage-usage.ts';
   import AwaitedLaptops from '../shared/AwaitedLaptops.svelte';
   import { previewBelowTitle } from './plain-preview.ts';
 
@@ -24,7 +24,7 @@
   /** The list's log index when the confirmation opened. Notes deleted after that stay in the bin. */
   let askedAt = $state<number | null>(null);
 
-  const space = new FileSpace(app.connection);
+  const space = new StorageUsage(app.connection);
   onDestroy(() => space.stop());
 
   $effect(() => void app.bin.load());
@@ -104,7 +104,7 @@
             </li>
           {/each}
         </ul>
-        {#if app.member.cluster !== null && observes(app.member.cluster)}
+        {#if app.member.cluster !== null && isLocalObserver(app.member.cluster)}
           <p class="hint" data-testid="guest-bin">{t.observers.bin}</p>
         {:else}
           <button type="button" class="button quiet" data-testid="empty-bin" onclick={() => void ask()}

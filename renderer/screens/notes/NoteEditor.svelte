@@ -9,11 +9,11 @@
   import { failureCode } from '../../client/failure.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { isFocusFree } from '../../ui/input/keep-focus.ts';
-  import { Steady } from '../../ui/steady.svelte.ts';
+  import { DelayedFlag } from '../../ui/delayed-flag.svelte.ts';
   import type { DocumentSession } from '../../state/sync/document-session.ts';
   import { editorOnScreen } from '../../state/sync/editor-on-screen.ts';
   import type { SessionState } from '../../state/sync/session-view.ts';
-  import { closeEditor, makeEditor, resumeEditor, setReadOnly, type EditorVisit } from '../../editor/editor.ts';
+  import { closeEditor, createEditor, resumeEditor, setReadOnly, type EditorViewOptions } from '../../editor/editor.ts';
   import { findBar } from '../../editor/find/find-bar.ts';
   import { formattedCopy } from '../../editor/formatted-copy.ts';
   import { foldControls } from '../../editor/outline/fold-controls.ts';
@@ -25,7 +25,7 @@
   import Comments from './comments/Comments.svelte';
   import DoubtSides from './doubts/DoubtSides.svelte';
   import { OpenDoubts } from './doubts/open-doubts.ts';
-  import { editorWords } from './editor-words.ts';
+  import { editorStrings } from './editor-strings.ts';
   import { lastSeenText } from './history/last-seen.svelte.ts';
   import SinceSeenLink from './history/SinceSeenLink.svelte';
   import { diagramHost } from './images/enlarge.ts';
@@ -33,7 +33,7 @@
   import { referenceHost } from './images/reference-host.ts';
   import Backlinks from './organizing/Backlinks.svelte';
   import { linkTargets } from './organizing/link-targets.ts';
-  import { authorsSwitch } from '../../state/notes/authors-switch.svelte.ts';
+  import { authorsToggle } from '../../state/notes/authors-toggle.svelte.ts';
   import Following from './presence/Following.svelte';
   import LineAuthors from './presence/LineAuthors.svelte';
   import { notePresence } from './presence/note-presence.ts';
@@ -74,7 +74,7 @@
   /** Whether to focus the editor once it exists: after startup, or if the title was finished before it was ready. */
   let textIsNext = app.notes.takeResumed(note);
   let pendingCount = $state(0);
-  const pending = new Steady(() => pendingCount > 0, 2_000);
+  const pending = new DelayedFlag(() => pendingCount > 0, 2_000);
 
   /** Whether the last change was rejected because the note would be too long. */
   let isTooLong = $state(false);
@@ -110,10 +110,10 @@
   onMount(() => {
     // The padding of the text depends on the heading. An editor without padding cannot scroll to its last lines.
     measureHeading();
-    const visit: EditorVisit = {
+    const visit: EditorViewOptions = {
       note,
       parent,
-      words: editorWords(),
+      words: editorStrings(),
       targets: linkTargets(app, note),
       review: { comment: reviewButton(app, 'comment'), suggest: reviewButton(app, 'suggest') },
       drafts: app.unsent.commentsOf(note),
@@ -133,7 +133,7 @@
     };
     const opened = app.openNotes.enter(note, {
       makeEditor(text, synchronization) {
-        const made = makeEditor({
+        const made = createEditor({
           ...visit,
           text,
           // The editor may outlive this component: see OpenNotes.
@@ -310,7 +310,7 @@
 
   {#if !isCovered}<WaitingShare {note} ondone={() => view?.focus()} />{/if}
   {#if isFocused}<Following />{/if}
-  {#if authorsSwitch.isOn && view !== null && session !== null && phase.type !== 'deleted'}
+  {#if authorsToggle.isOn && view !== null && session !== null && phase.type !== 'deleted'}
     <LineAuthors {note} {view} {session} />
   {/if}
 

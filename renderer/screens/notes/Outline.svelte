@@ -2,10 +2,10 @@
 <script lang="ts">
   import { EditorView } from '@codemirror/view';
   import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
-  import { ShownText } from '../../../src/markdown/shown-text.ts';
+  import { VisibleText } from '../../../src/markdown/visible-text.ts';
   import { headingsOf } from '../../editor/outline/sections.ts';
-  import { wholeTree } from '../../editor/syntax/whole-tree.ts';
-  import { describePlace, firstVisiblePosition, positionOf, type Place } from '../../editor/reading-place.ts';
+  import { fullSyntaxTree } from '../../editor/syntax/full-syntax-tree.ts';
+  import { anchorAt, firstVisiblePosition, resolveAnchor, type TextAnchor } from '../../editor/reading-position.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import Menu from '../../ui/menus/Menu.svelte';
@@ -29,19 +29,19 @@
     menu.toggle();
   }
 
-  function read(): { level: number; words: string; place: Place }[] {
+  function read(): { level: number; words: string; place: TextAnchor }[] {
     const { doc } = view.state;
-    const note = new ParsedNote(wholeTree(view.state), doc);
+    const note = new ParsedNote(fullSyntaxTree(view.state), doc);
     return Array.from(headingsOf(note.tree), ({ level, node, from }) => ({
       level,
-      words: new ShownText(note, node, ['Comment', 'BlockId']).text.trim(),
-      place: describePlace(doc, doc.lineAt(from).to),
+      words: new VisibleText(note, node, ['Comment', 'BlockId']).text.trim(),
+      place: anchorAt(doc, doc.lineAt(from).to),
     })).filter(({ words }) => words !== '');
   }
 
-  function goTo(place: Place): void {
+  function goTo(place: TextAnchor): void {
     // Other people may have changed the text since the menu opened.
-    const anchor = positionOf(view.state.doc, place);
+    const anchor = resolveAnchor(view.state.doc, place);
     app.markPlace();
     view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: 'start', yMargin: 24 }) });
     view.focus();

@@ -1,7 +1,7 @@
 <!-- The open note's save status. Only committed text gets a tick, and only text that is not on any disk gets a warning. -->
 <script lang="ts">
   import type { ClusterStatus, NoteLine } from '../../../src/api/contract.ts';
-  import { writeBlockerOf, loneVoter } from '../../client/quorum.ts';
+  import { writeBlockerOf, soleVoter } from '../../client/quorum.ts';
   import Icon from '../../ui/Icon.svelte';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { countExpected, countHolders, DraftDelivery } from '../../state/group/delivery.ts';
@@ -58,7 +58,7 @@
     }
     // After a restart, this laptop does not know what the absent ones have.
     const knowsOthers = members.every(({ matchIndex }) => (matchIndex ?? 0) > 0);
-    return loneVoter(members)?.self === true && knowsOthers ? t.savedOnlyHere : t.savedHere;
+    return soleVoter(members)?.self === true && knowsOthers ? t.savedOnlyHere : t.savedHere;
   }
 </script>
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
-  import { Steady } from '../../ui/steady.svelte.ts';
+  import { DelayedFlag } from '../../ui/delayed-flag.svelte.ts';
   import Audience from '../shared/Audience.svelte';
 
   /** `title` is set if the note is not visible. */
@@ -13,7 +13,7 @@
   const tags = $derived([...new Set(links.flatMap(({ scope }) => (scope.type === 'tag' ? scope.tag : [])))]);
   const isHeld = $derived(links.every(({ held }) => held?.includes(note)));
   // Debounced, because while typing `#workshop`, the note briefly has the tag `#work`.
-  const waits = new Steady(() => links.length > 0, 600);
+  const waits = new DelayedFlag(() => links.length > 0, 600);
 
   function shareNow(): void {
     void app.toasting(() => app.connection.call('visits.shareNow', { notes: [note] }));

@@ -1,6 +1,6 @@
 import type { NodeNames } from '../../../src/markdown/node-kinds.ts';
 import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
-import { ShownText } from '../../../src/markdown/shown-text.ts';
+import { VisibleText } from '../../../src/markdown/visible-text.ts';
 
 // prettier-ignore
 const uncounted: NodeNames = [
@@ -17,7 +17,7 @@ const continuation = /\u200d.|\p{M}|\p{Emoji_Modifier}/gu;
  */
 export function lengthOf(markdown: string): { readonly words: number; readonly characters: number } {
   const note = ParsedNote.of(markdown);
-  const { text } = new ShownText(note, note.tree.topNode, uncounted);
+  const { text } = new VisibleText(note, note.tree.topNode, uncounted);
   const pieces = text.replace(ideograph, ' $& ').split(/[\s—，。、；：！？]+/);
   const lines = text.split('\n').map((line) => line.trim().replace(/\s+/g, ' '));
   return {

@@ -1,6 +1,6 @@
 import type { Extension } from '@codemirror/state';
 import { maxOwnWords } from '../../../src/api/shell/shell.ts';
-import { spelling, type SpellingOffer } from '../../editor/spelling/spelling.ts';
+import { spelling, type SpellingSuggestions } from '../../editor/spelling/spelling.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
 import { command } from '../commands/commands.ts';
@@ -17,7 +17,7 @@ export function noteSpelling(app: AppState): Extension {
   });
 }
 
-async function showMenu(app: AppState, offer: SpellingOffer): Promise<void> {
+async function showMenu(app: AppState, offer: SpellingSuggestions): Promise<void> {
   const t = i18n.messages.spelling;
   const add = (): void => void offer.addToDictionary().catch(() => app.toast.show(t.notAdded));
   const items = [

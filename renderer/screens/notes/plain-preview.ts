@@ -2,7 +2,7 @@ import { directionControls } from '../../../src/markdown/direction.ts';
 import { hiddenTagPattern } from '../../../src/markdown/grammar/html-tags.ts';
 import type { NodeNames } from '../../../src/markdown/node-kinds.ts';
 import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
-import { ShownText } from '../../../src/markdown/shown-text.ts';
+import { VisibleText } from '../../../src/markdown/visible-text.ts';
 
 const omitted: NodeNames = ['FrontMatter', 'Comment', 'CodeInfo', 'ListMark', 'BlockId', 'FootnoteReference'];
 
@@ -10,7 +10,7 @@ const omitted: NodeNames = ['FrontMatter', 'Comment', 'CodeInfo', 'ListMark', 'B
 export function plainPreview(preview: string): string {
   const source = withEnding(preview);
   const note = ParsedNote.of(source);
-  const shown = new ShownText(note, undefined, omitted);
+  const shown = new VisibleText(note, undefined, omitted);
   const items: number[] = [];
   note.tree.iterate({ enter: ({ name, from }) => void (name === 'ListMark' && items.push(from)) });
   let text = '';

@@ -4,7 +4,7 @@ import { on } from 'svelte/events';
 import { runTableCommand, tableCommandsAt, type TableCommand } from '../../editor/tables/table-commands.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
-import { isMenuClick } from '../../ui/input/shortcuts.ts';
+import { isContextMenuClick } from '../../ui/input/shortcuts.ts';
 import { command } from '../commands/commands.ts';
 
 /** Returns a function that removes the menu from the editor. */
@@ -15,7 +15,8 @@ export function tableMenu(app: AppState, view: EditorView): () => void {
 async function showMenu(app: AppState, view: EditorView, event: MouseEvent): Promise<void> {
   const commands = tableCommandsAt(view.state);
   // The menu key opens the menu at the cursor.
-  const isAtTable = !isMenuClick(event) || (event.target instanceof Element && event.target.closest('.cm-table'));
+  const isAtTable =
+    !isContextMenuClick(event) || (event.target instanceof Element && event.target.closest('.cm-table'));
   // A misspelled word in a cell has its own menu.
   if (commands.length === 0 || !isAtTable || event.defaultPrevented) return;
   event.preventDefault();

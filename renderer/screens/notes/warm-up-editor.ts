@@ -1,7 +1,7 @@
-import { closeEditor, makeEditor } from '../../editor/editor.ts';
+import { closeEditor, createEditor } from '../../editor/editor.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
 import { reviewButton } from './comments/app-comments.ts';
-import { editorWords } from './editor-words.ts';
+import { editorStrings } from './editor-strings.ts';
 import { linkTargets } from './organizing/link-targets.ts';
 import { referenceHost } from './images/reference-host.ts';
 
@@ -15,11 +15,11 @@ const ignore = (): void => undefined;
  * Together with the hidden sidebar, this saves 16 % of the CPU time that the page needs between a ready member and the first keystroke.
  */
 export function warmUpEditor(app: AppState): void {
-  const view = makeEditor({
+  const view = createEditor({
     note: '',
     text: sample,
     parent: document.body,
-    words: editorWords(),
+    words: editorStrings(),
     targets: linkTargets(app, ''),
     review: { comment: reviewButton(app, 'comment'), suggest: reviewButton(app, 'suggest') },
     drafts: { read: () => [], write: ignore },

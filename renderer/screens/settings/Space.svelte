@@ -4,12 +4,12 @@
   import { typeOfAttachment } from '../../../src/api/attachments/attachments.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
-  import { FileSpace } from '../../state/files/file-space.ts';
+  import { StorageUsage } from '../../state/files/storage-usage.ts';
   import AwaitedLaptops from '../shared/AwaitedLaptops.svelte';
 
   const app = useApp();
   const t = $derived(i18n.messages);
-  const space = new FileSpace(app.connection);
+  const space = new StorageUsage(app.connection);
   onDestroy(() => space.stop());
 </script>
 

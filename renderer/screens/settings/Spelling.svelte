@@ -2,7 +2,7 @@
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { Action } from '../../ui/action.svelte.ts';
-  import { oneTabStop } from '../../ui/input/list-keys.ts';
+  import { rovingTabIndex } from '../../ui/input/list-keys.ts';
   import Icon from '../../ui/Icon.svelte';
   import { isMac } from '../../ui/input/shortcuts.ts';
   import Choice from './Choice.svelte';
@@ -30,7 +30,7 @@
   </div>
   {#if words.length > 0}
     <p class="hint" id="own-words">{t.ownWords}</p>
-    <ul aria-labelledby="own-words" data-testid="own-words" {@attach oneTabStop}>
+    <ul aria-labelledby="own-words" data-testid="own-words" {@attach rovingTabIndex}>
       {#each words as word (word)}
         <li>
           <button type="button" class="button" aria-label={t.remove(word)} onclick={() => void remove(word)}

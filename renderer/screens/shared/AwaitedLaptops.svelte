@@ -3,11 +3,11 @@
   import type { AwaitedLaptop } from '../../../src/api/attachments/files.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
-  import type { FileSpace } from '../../state/files/file-space.ts';
+  import type { StorageUsage } from '../../state/files/storage-usage.ts';
   import { Action } from '../../ui/action.svelte.ts';
   import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
 
-  let { space }: { space: FileSpace } = $props();
+  let { space }: { space: StorageUsage } = $props();
   const app = useApp();
   const t = $derived(i18n.messages.space);
   const freeing = $derived(space.answer?.freeing ?? null);

@@ -12,7 +12,7 @@
   import ExtendShare from './ExtendShare.svelte';
   import ProjectedCode from './ProjectedCode.svelte';
   import Visitors from './Visitors.svelte';
-  import { termsOf } from './share-words.ts';
+  import { describeShareTerms } from './share-words.ts';
 
   let { link }: { link: VisitLine } = $props();
   const app = useApp();
@@ -44,7 +44,7 @@
 <details class="fold" data-testid="share-details">
   <summary><Icon name="info" />{t.sharing.details}<Icon name="turn" size={16} /></summary>
   <div class="inside">
-    <p>{termsOf(link)}</p>
+    <p>{describeShareTerms(link)}</p>
     <div class="buttons">
       <ExtendShare {link} /><ExtendShare {link} duration="day" />
       {#if link.scope.type !== 'lab'}

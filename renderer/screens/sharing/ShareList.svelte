@@ -6,7 +6,7 @@
   import { Action } from '../../ui/action.svelte.ts';
   import { closeDialog } from '../../ui/dialogs/close-dialog.ts';
   import OutdatedLaptops from './OutdatedLaptops.svelte';
-  import { subjectOf, termsOf } from './share-words.ts';
+  import { subjectOf, describeShareTerms } from './share-words.ts';
 
   const app = useApp();
   const { shares } = app;
@@ -24,7 +24,7 @@
       <li data-testid="share-row">
         <div>
           <b class="one-line" dir="auto">{subject}</b>
-          <span class="hint">{termsOf(link)}</span>
+          <span class="hint">{describeShareTerms(link)}</span>
           {#if link.scope.type !== 'lab'}<span class="hint">{audienceOf(link)}</span>{/if}
         </div>
         {#if isOwnLink(link)}

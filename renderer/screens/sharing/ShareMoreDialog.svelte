@@ -5,12 +5,12 @@
 <script lang="ts">
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
-  import type { SharingQuestion } from '../../state/notes/shares-state.svelte.ts';
+  import type { SharingPrompt } from '../../state/notes/shares-state.svelte.ts';
   import { Action } from '../../ui/action.svelte.ts';
   import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import Audience from '../shared/Audience.svelte';
 
-  let { question }: { question: SharingQuestion } = $props();
+  let { question }: { question: SharingPrompt } = $props();
   const { projector } = useApp();
   const t = $derived(i18n.messages);
   const titles = $derived(question.titles.map((title) => title || t.notes.untitled));

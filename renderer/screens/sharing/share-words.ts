@@ -13,7 +13,7 @@ export function subjectOf(scope: SharedScope, notes: Pick<NoteListState, 'find'>
 }
 
 /** Returns, for example, `Read · 3 notes · until 14 March, 09:30`. */
-export function termsOf({ scope, access, notes, expiresAtMs }: AnyLink): string {
+export function describeShareTerms({ scope, access, notes, expiresAtMs }: AnyLink): string {
   const t = i18n.messages.sharing;
   return [
     ...(scope.type === 'lab' || access === null ? [] : [t.accesses[access].name]),

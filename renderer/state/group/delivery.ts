@@ -79,7 +79,7 @@ export class DraftDelivery {
 }
 
 /** Derives `Delivery` from successive cluster statuses. */
-export class DeliveryWatch {
+export class DeliveryTracker {
   readonly #report: (delivery: Delivery) => void;
   #paces = new Map<string, Pace>();
   /** The commit index at which local changes are pending, and the deadline for it to advance. */

@@ -1,11 +1,11 @@
 import type { ClusterStatus, InviteLine, MemberStatus } from '../../../src/api/contract.ts';
-import { observes } from '../../client/quorum.ts';
+import { isLocalObserver } from '../../client/quorum.ts';
 import type { Member } from '../../client/rpc.ts';
 
 /** Returns the invites whose guests this laptop can remove. Guests can't remove other guests. */
 export function invitesWithGuests({ self, invites, cluster }: MemberStatus): readonly InviteLine[] {
   const isGuest = invites.some(({ guests }) => guests?.some(({ member }) => member === self.member));
-  if (isGuest || (cluster !== null && observes(cluster))) return [];
+  if (isGuest || (cluster !== null && isLocalObserver(cluster))) return [];
   return invites.filter(({ guests }) => guests !== null && guests.length > 0);
 }
 
@@ -22,8 +22,8 @@ export interface BlockingGuests {
 }
 
 /** Returns null if there are none, or if this laptop cannot remove them now. */
-export function guestsInTheWay(cluster: ClusterStatus): BlockingGuests | null {
-  if (!cluster.writable || observes(cluster)) return null;
+export function findBlockingGuests(cluster: ClusterStatus): BlockingGuests | null {
+  if (!cluster.writable || isLocalObserver(cluster)) return null;
   const absent = cluster.members.filter(({ guest, connected }) => guest && !connected).map(({ member }) => member);
   if (cluster.full && absent.length > 0) return { reason: 'full', members: absent };
   const outdated = absent.filter((guest) => cluster.featureLevel.heldBackBy.some(({ member }) => member === guest));
@@ -60,7 +60,7 @@ export type Audience = (typeof audiences)[number];
 export const audienceOf = ({ guests }: InviteLine): Audience => (guests === null ? 'single' : 'room');
 
 /** Revokes the invites for the chosen audiences. */
-export async function endInvites(
+export async function revokeInvites(
   member: Member,
   invites: readonly InviteLine[],
   chosen: readonly Audience[],

@@ -2,13 +2,13 @@ import type { InvitationLine } from '../../../src/api/contract.ts';
 import { wasLeftBehind } from '../../../src/api/cluster/left-behind.ts';
 import type { GroupFolder } from '../../../src/api/shell/groups.ts';
 import type { Arrival, Shell } from '../../../src/api/shell/shell.ts';
-import { practiceAddress } from '../../lab/practice/practice-address.ts';
+import { practiceUrl } from '../../lab/practice/practice-url.ts';
 import { failureCode } from '../../client/failure.ts';
 import type { FailureCode, MemberConnection } from '../../client/rpc.ts';
 import type { GroupsState } from './groups-state.svelte.ts';
 
 /** An opened invite that awaits the user's decision. The link is a secret, and is discarded afterwards. */
-export type Opened =
+export type OpenedInvite =
   | { readonly type: 'invitation'; readonly link: string; readonly says: InvitationLine; readonly laptopName: string }
   | { readonly type: 'unreadable'; readonly why: FailureCode };
 
@@ -33,7 +33,7 @@ export class InvitationsState {
   #waiting: string | null = null;
   /** An invite to the current group, kept in case the group turns out to have recovered without this laptop. */
   #unneeded: { readonly link: string; readonly laptopName: string } | null = null;
-  #opened = $state.raw<Opened | null>(null);
+  #opened = $state.raw<OpenedInvite | null>(null);
 
   /** `openMoment` receives practice lab links, which the operating system delivers in the same way. */
   constructor(window: InvitationsWindow, openMoment: (link: string) => void) {
@@ -48,7 +48,7 @@ export class InvitationsState {
     });
   }
 
-  get opened(): Opened | null {
+  get opened(): OpenedInvite | null {
     return this.#opened;
   }
 
@@ -92,7 +92,7 @@ export class InvitationsState {
     const link = (await this.#window.shell.takeInviteLink()) ?? this.#waiting;
     this.#waiting = null;
     if (link === null) return;
-    if (link.startsWith(practiceAddress)) return this.#openMoment(link);
+    if (link.startsWith(practiceUrl)) return this.#openMoment(link);
     await this.open(link, '').catch((error: unknown) => {
       const why = failureCode(error);
       if (why === 'disconnected') this.#waiting = link;

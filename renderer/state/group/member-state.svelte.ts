@@ -1,9 +1,9 @@
 import type { ClusterStatus, MemberStatus, NearbyStatus, NewcomerLine } from '../../../src/api/contract.ts';
 import type { MemberProcessState, Shell } from '../../../src/api/shell/shell.ts';
 import { GroupNames } from '../../../src/markdown/agenda/mentions.ts';
-import { DeliveryWatch, noDelivery, type Delivery } from './delivery.ts';
+import { DeliveryTracker, noDelivery, type Delivery } from './delivery.ts';
 import { distinctInitials } from '../../ui/people/initials.ts';
-import { inOrder, type Person } from '../../ui/people/person.ts';
+import { sortPeople, type Person } from '../../ui/people/person.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 
 /** The latest state of this laptop's member and its cluster. */
@@ -19,7 +19,7 @@ export class MemberState {
   /** The cache key for `#initials` and `#names`. */
   #peopleKey = '';
   #delivery = $state.raw(noDelivery);
-  readonly #deliveryWatch = new DeliveryWatch((delivery) => (this.#delivery = delivery));
+  readonly #deliveryWatch = new DeliveryTracker((delivery) => (this.#delivery = delivery));
 
   /** `shell` is null on the visitor page, which does not run the member. */
   constructor(connection: MemberConnection, shell: Shell | null) {
@@ -144,7 +144,7 @@ export class MemberState {
   #takeStatus(status: MemberStatus): void {
     this.#connected = true;
     const { cluster } = status;
-    const members = inOrder(cluster?.members ?? []);
+    const members = sortPeople(cluster?.members ?? []);
     this.#status = { ...status, cluster: cluster && { ...cluster, members } };
     const laptops = laptopsOf(this.#status.cluster);
     const key = JSON.stringify(

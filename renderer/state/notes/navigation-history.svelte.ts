@@ -1,9 +1,9 @@
-import type { ReadingPlace } from '../../editor/reading-place.ts';
+import type { ReadingPosition } from '../../editor/reading-position.ts';
 
 export interface NavigationEntry {
   readonly note: string;
   /** Null if the note was not on screen. */
-  readonly place: ReadingPlace | null;
+  readonly place: ReadingPosition | null;
 }
 
 export type NavigationDirection = 'back' | 'forward';

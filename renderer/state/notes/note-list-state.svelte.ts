@@ -1,7 +1,7 @@
 import type { NoteLine } from '../../../src/api/contract.ts';
 import { Action } from '../../ui/action.svelte.ts';
 import { failureCode } from '../../client/failure.ts';
-import { asWritten, isBulk, lastChangedFirst, type ListChange } from './note-list.ts';
+import { ignoreTagRename, isBulkChange, sortByLastChanged, type ListChange } from './note-list.ts';
 import type { FailureCode, MemberConnection } from '../../client/rpc.ts';
 import { Panes } from './panes.svelte.ts';
 import { SortedNotes } from './sorted-notes.ts';
@@ -109,7 +109,7 @@ export class NoteListState {
   async load(): Promise<void> {
     try {
       const { notes } = await this.#connection.call('notes.list', {});
-      this.#take(SortedNotes.of(lastChangedFirst(notes.map(asWritten))));
+      this.#take(SortedNotes.of(sortByLastChanged(notes.map(ignoreTagRename))));
     } catch (error) {
       // A laptop without a cluster has no notes, and shows the welcome screen instead.
       if (['not-a-member', 'damaged'].includes(failureCode(error))) this.#sorted = null;
@@ -140,15 +140,15 @@ export class NoteListState {
 
   #changed(event: ListChange): void {
     if (this.#sorted === null) return;
-    const change = { ...event, notes: event.notes.map(asWritten) };
+    const change = { ...event, notes: event.notes.map(ignoreTagRename) };
     for (const after of change.notes) {
       const before = this.find(after.note);
       if (before !== null) this.onReplace(before, after);
     }
     this.#heldBack.push(change);
-    const isUrgent = !isBulk(change) || change.notes.some(({ note }) => this.panes.shows(note));
+    const isUrgent = !isBulkChange(change) || change.notes.some(({ note }) => this.panes.shows(note));
     if (isUrgent || this.#holding === null) this.#showHeldBack();
-    if (!isBulk(change)) return;
+    if (!isBulkChange(change)) return;
     this.#holding ??= setTimeout(() => this.#hold(), bulkIntervalMs);
   }
 

@@ -5,7 +5,7 @@ import { titleKey } from '../../../src/notes/text/tags-and-links.ts';
 export type ListChange = Extract<Events['notes'], { type: 'changed' }>;
 
 /** Whether a change affects too many notes to come from typing. More usually follow, as in an import. */
-export function isBulk(event: Events['notes']): boolean {
+export function isBulkChange(event: Events['notes']): boolean {
   return event.type === 'changed' && event.notes.length >= 8;
 }
 
@@ -13,7 +13,7 @@ export function isBulk(event: Events['notes']): boolean {
  * Hides the effect of a tag rename, so that the affected notes keep their position, date and author, and don't become
  * unread.
  */
-export function asWritten(line: NoteLine): NoteLine {
+export function ignoreTagRename(line: NoteLine): NoteLine {
   return line.beforeRetag === undefined
     ? line
     : { ...line, changedByVisitor: undefined, isClockAhead: undefined, ...line.beforeRetag };
@@ -27,7 +27,7 @@ export function linesByNote(lines: readonly NoteLine[]): ReadonlyMap<string, Not
 export function updateNoteList(lines: readonly NoteLine[], ...changes: readonly ListChange[]): readonly NoteLine[] {
   const mentioned = new Set(changes.flatMap(notesIn));
   const others = lines.filter(({ note }) => !mentioned.has(note));
-  return lastChangedFirst([...changes.reduce(withChange, []), ...others]);
+  return sortByLastChanged([...changes.reduce(withChange, []), ...others]);
 }
 
 function withChange(lines: readonly NoteLine[], change: ListChange): readonly NoteLine[] {
@@ -39,7 +39,7 @@ function notesIn({ notes, deleted }: ListChange): string[] {
   return [...deleted, ...notes.map(({ note }) => note)];
 }
 
-export function lastChangedFirst(lines: readonly NoteLine[]): readonly NoteLine[] {
+export function sortByLastChanged(lines: readonly NoteLine[]): readonly NoteLine[] {
   return inListOrder([...lines].sort((a, b) => b.changedIndex - a.changedIndex));
 }
 

@@ -1,6 +1,6 @@
 import type { Events } from '../../../src/api/contract.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
-import { isBulk } from './note-list.ts';
+import { isBulkChange } from './note-list.ts';
 import { Query } from '../query.svelte.ts';
 
 /** Queries wait for a pause in typing, because the member rereads every changed note to answer one. */
@@ -23,7 +23,7 @@ export class NoteQuery<Answer> extends Query<Answer> {
       connection.onConnected(() => void this.load()),
       connection.on('notes', (event) => {
         // Keep postponing the query until an import finishes.
-        if (isBulk(event)) this.#cancel();
+        if (isBulkChange(event)) this.#cancel();
         if (matters(event)) this.#loadSoon();
       }),
     ];

@@ -21,7 +21,7 @@ export type SharePage =
 export type AnyLink = VisitLine | GroupVisitLine;
 
 /** An action that needs the user's consent, because it would share more notes through these links. */
-export interface SharingQuestion {
+export interface SharingPrompt {
   readonly step: SharingStep['type'];
   readonly titles: readonly string[];
   readonly links: readonly AnyLink[];
@@ -34,7 +34,7 @@ type Consent = 'not-needed' | 'given' | 'refused';
 export class SharesState {
   /** Null while the dialog is closed. */
   page = $state.raw<SharePage | null>(null);
-  question = $state.raw<SharingQuestion | null>(null);
+  question = $state.raw<SharingPrompt | null>(null);
   readonly #connection: MemberConnection;
   #list = $state.raw<VisitList>({ visits: [], port: null });
   /** Cached as sets, because every row of the note list looks up its note. */
@@ -88,7 +88,7 @@ export class SharesState {
     const links = allLinks(await member.call('visits.list', {})).filter(({ visit }) => visits.includes(visit));
     this.question?.answer(false);
     return new Promise((resolve) => {
-      const question: SharingQuestion = {
+      const question: SharingPrompt = {
         step: step.type,
         titles: notes.map(({ title }) => title),
         links,

@@ -12,11 +12,11 @@ import type { ListFilter } from '../notes/list-filter.svelte.ts';
 import { NoteQuery } from '../notes/note-query.svelte.ts';
 import type { SharesState } from '../notes/shares-state.svelte.ts';
 import { saveLastTagChange, loadLastTagChange, type UndoableChange } from './last-change.ts';
-import { lastTree, rememberTree } from './last-tree.ts';
+import { cachedTagTree, cacheTagTree } from './cached-tag-tree.ts';
 import { allBranches } from './tag-rows.ts';
 
 /** A dialog that asks for the name of a tag. */
-export type TagQuestion =
+export type TagPrompt =
   | { readonly type: 'add' | 'remove'; readonly notes: readonly string[] }
   | { readonly type: 'move'; readonly notes: readonly string[]; readonly tag: string }
   | { readonly type: 'rename' | 'nest'; readonly branch: TagBranch };
@@ -25,7 +25,7 @@ const firstTreeMs = 600;
 
 /** The tag tree, and bulk tag operations. */
 export class TagsState {
-  question = $state.raw<TagQuestion | null>(null);
+  question = $state.raw<TagPrompt | null>(null);
   /** The keys of the last renamed tag, until the tree shows the new one. */
   renamed = $state.raw<{ readonly from: string; readonly to: string } | null>(null);
   readonly #connection: MemberConnection;
@@ -82,7 +82,7 @@ export class TagsState {
     const unfolded = remembered(groupKey('unfolded-tags'));
     for (const tag of Array.isArray(unfolded) ? unfolded : []) this.#unfolded.add(String(tag));
     this.#isFolded = remembered(groupKey('tree-folded')) === true;
-    this.#lastTree = lastTree();
+    this.#lastTree = cachedTagTree();
     this.#last = loadLastTagChange();
     this.#tree = new NoteQuery(this.#connection, () => this.#askForTree());
   }
@@ -94,7 +94,7 @@ export class TagsState {
   async #askForTree(): Promise<Results['tags.tree']> {
     const limit = this.tree === null ? { withinMs: firstTreeMs } : {};
     const tree = await this.#connection.call('tags.tree', { ...limit, colours: false });
-    if (tree.isComplete) rememberTree(tree);
+    if (tree.isComplete) cacheTagTree(tree);
     else setTimeout(() => void this.#tree?.load());
     return tree;
   }

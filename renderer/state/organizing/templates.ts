@@ -2,7 +2,7 @@
 import { Text } from '@codemirror/state';
 import { filledText } from '../../../src/markdown/filled-text.ts';
 import { tagsAndLinksOf } from '../../../src/markdown/note-contents.ts';
-import { isLineOfTags } from '../../../src/markdown/tags/lines-of-tags.ts';
+import { isTagLine } from '../../../src/markdown/tags/lines-of-tags.ts';
 import { tagChanges, type TagEdit } from '../../../src/markdown/tags/tag-edits.ts';
 import { isWritableTag } from '../../../src/markdown/tags/tag-names.ts';
 import { formatDate } from './date-format.ts';
@@ -43,18 +43,18 @@ export function textFromTemplate(template: string, values: TemplateValues, tag: 
     untagged = edited(untagged, { type: 'remove', tag: own });
   const text = withVariables(untagged, values);
   const tagged = tag === null || templateTagsAmong([tag]).length > 0 ? text : edited(text, { type: 'add', tag });
-  return isLineOfTags(tagged.slice(tagged.lastIndexOf('\n') + 1)) ? `${tagged}\n` : tagged;
+  return isTagLine(tagged.slice(tagged.lastIndexOf('\n') + 1)) ? `${tagged}\n` : tagged;
 }
 
 /** Returns the first blank to fill in: the end of an empty item, or of a line such as `**Present:** `. */
-export function firstGapIn(text: string): number | undefined {
+export function firstBlankIn(text: string): number | undefined {
   const bodyFrom = /^---\n[^]*?\n---\n/.exec(text)?.[0].length ?? 0;
   const gap = /(?:^[ \t]*(?:[-+*]|\d+\.)(?: \[ \])?|[:：]\**) $/m.exec(text.slice(bodyFrom));
   return gap === null ? undefined : bodyFrom + gap.index + gap[0].length;
 }
 
 /** Returns the initial text of a note created under a tag, leaving the first and last lines blank for typing. */
-export function textUnderTag(tag: string | null): string {
+export function initialTextForTag(tag: string | null): string {
   if (tag === null) return '';
   // Only front matter can hold a tag such as `2024`.
   return isWritableTag(tag) ? `\n\n#${tag}\n` : `---\ntags: [${tag}]\n---\n`;

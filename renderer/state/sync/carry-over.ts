@@ -4,7 +4,7 @@
  */
 import { ChangeSet } from '@codemirror/state';
 import type { Text } from '@codemirror/state';
-import { acrossLines } from '../../../src/notes/stamps/across-lines.ts';
+import { refineAcrossLines } from '../../../src/notes/stamps/across-lines.ts';
 import type { Edit } from '../../../src/notes/text/rebase.ts';
 import { insertionsOf } from '../../../src/notes/text/rebase.ts';
 import { diffText } from '../../../src/notes/text/text-diff.ts';
@@ -31,7 +31,7 @@ export interface CarryOver {
 
 /** @param end the position in `current` after the last of this editor's insertions that the member has */
 export function carryOver(local: LocalEdits, current: Text, end: number): CarryOver {
-  const { text, unconfirmed } = notHeld(local);
+  const { text, unconfirmed } = unreceivedEdits(local);
   // The rest of a half-typed word must rejoin its beginning, even if someone else typed the same characters next to it.
   const place = placeOfNext(unconfirmed, local.endOfOwnText);
   const plain = diffAcrossLines(text, current);
@@ -42,7 +42,7 @@ export function carryOver(local: LocalEdits, current: Text, end: number): CarryO
 
 /** Edits must follow their words into another line if someone has split or joined a paragraph. */
 function diffAcrossLines(before: Text, after: Text): ChangeSet {
-  return acrossLines(diffText(before, after), before);
+  return refineAcrossLines(diffText(before, after), before);
 }
 
 /** Returns the number of deleted and inserted characters. */
@@ -59,7 +59,7 @@ function placeOfNext([next]: readonly Edit[], endOfOwnText: number | null): numb
 }
 
 /** Returns the edits that the member does not hold, and the text that they were made on. */
-export function notHeld({ synced, unconfirmed, reversals, held }: Omit<LocalEdits, 'endOfOwnText'>): {
+export function unreceivedEdits({ synced, unconfirmed, reversals, held }: Omit<LocalEdits, 'endOfOwnText'>): {
   text: Text;
   unconfirmed: readonly Edit[];
 } {

@@ -13,18 +13,18 @@ import type { FailureCode, Member } from '../../client/rpc.ts';
 import { publish, type LiveEditor } from '../../editor/suggesting/mode-commands.ts';
 import { sharedTextOf } from '../../editor/suggesting/mode-state.ts';
 import {
-  confirmOwn,
-  endOfOwnText,
-  progressOf,
+  confirmLocalEdit,
+  lastTypedPosition,
+  syncProgressOf,
   receiveAll,
-  restart,
+  resync,
   type EditorEdit,
 } from '../../editor/synchronization.ts';
 import { undoOnce } from '../../editor/undo-once.ts';
 import { BatchInFlight } from './batch-in-flight.ts';
 import { nextBatch, toChange } from './batches.ts';
 import { carryOver } from './carry-over.ts';
-import { pendingInEditor, selectionAtMember, selectionInEditor, type Range } from './editor-positions.ts';
+import { pendingInEditor, toMemberSelection, toEditorSelection, type Range } from './editor-positions.ts';
 import { EditorSlot } from './editor-slot.ts';
 import { editorSteps } from './editor-steps.ts';
 import { IncomingEvents, type QueuedEvent, type QueuedUpdates } from './incoming-events.ts';
@@ -97,12 +97,14 @@ export class DocumentSession {
 
   /** True if the member has confirmed that all typed text is on this disk. */
   get isSettled(): boolean {
-    return this.#editor === null || (this.#unanswered === 0 && progressOf(this.#editor.state).unconfirmed.length === 0);
+    return (
+      this.#editor === null || (this.#unanswered === 0 && syncProgressOf(this.#editor.state).unconfirmed.length === 0)
+    );
   }
 
   get unsent(): UnsentEdits | null {
     if (this.#editor === null) return null;
-    return unsentEdits(this.#options.clientId, this.#synced, progressOf(this.#editor.state).unconfirmed);
+    return unsentEdits(this.#options.clientId, this.#synced, syncProgressOf(this.#editor.state).unconfirmed);
   }
 
   /** True if the editor has sent a change, and so has an undo history. */
@@ -122,7 +124,7 @@ export class DocumentSession {
   /** The editor's selection mapped to the member's text, or null if the member doesn't have the note open. */
   get selection(): NoteSelection | null {
     if (this.#editor === null || this.#phase.type !== 'open') return null;
-    return { note: this.#options.note, epoch: this.#synced.epoch, ...selectionAtMember(this.#editor.state) };
+    return { note: this.#options.note, epoch: this.#synced.epoch, ...toMemberSelection(this.#editor.state) };
   }
 
   /** The ranges of the editor's text that are not yet committed. */
@@ -134,7 +136,7 @@ export class DocumentSession {
   /** Maps a selection from the member's text to the editor's. Returns null if the editor shows a different version. */
   toEditor(selection: Omit<NoteSelection, 'note'>): TextSelection | null {
     if (this.#editor === null || selection.epoch !== this.#synced.epoch) return null;
-    return selectionInEditor(this.#editor.state, selection);
+    return toEditorSelection(this.#editor.state, selection);
   }
 
   /** Resumes an earlier session with the same `clientId`. Call this first, before `open`. */
@@ -250,7 +252,7 @@ export class DocumentSession {
   send(state = this.#editor?.state): void {
     const [phase, step] = [this.#phase, this.#askedStep];
     if (state === undefined || phase.type !== 'open' || phase.batch.exists) return;
-    const { version, unconfirmed } = progressOf(state);
+    const { version, unconfirmed } = syncProgressOf(state);
     const [edits, original] = [nextBatch(unconfirmed), this.#original];
     if (edits.length === unconfirmed.length) this.#original = null;
     if (edits.length === 0) return;
@@ -283,11 +285,11 @@ export class DocumentSession {
       if (this.isSettled) this.#enter({ type: 'deleted' });
     } else if (event.epoch !== this.#synced.epoch) void this.open();
     else if (event.type === 'updates') this.#applyUpdates(editor, phase.batch, event);
-    else if (event.version === progressOf(editor.state).version) this.#showPending(event.pending);
+    else if (event.version === syncProgressOf(editor.state).version) this.#showPending(event.pending);
   }
 
   #applyUpdates(editor: Editor, batch: BatchInFlight, event: QueuedUpdates): void {
-    const known = progressOf(editor.state).version - event.fromVersion;
+    const known = syncProgressOf(editor.state).version - event.fromVersion;
     if (known < 0) return void this.open();
     const awaited = this.#askedStep.type === 'awaited' ? this.#askedStep : null;
     const standsAlone = (clientId: string): boolean => clientId === this.#options.clientId || awaited !== null;
@@ -296,7 +298,7 @@ export class DocumentSession {
       const state = transactions.at(-1)?.state ?? editor.state;
       const isOwn = clientId === this.#options.clientId;
       const isUndoable = awaited !== null && clientId === memberClientId;
-      const transaction = isOwn ? confirmOwn(state) : receiveAll(state, edits, { by, isUndoable });
+      const transaction = isOwn ? confirmLocalEdit(state) : receiveAll(state, edits, { by, isUndoable });
       transactions.push(transaction);
       this.#keepOriginal(transaction);
       if (isOwn) batch.confirmed();
@@ -372,14 +374,14 @@ export class DocumentSession {
     if (editor === null) this.#slot.fill(text, version);
     else if (doubtful === null) {
       // The response to these edits was lost, and it may have been a rejection.
-      const unanswered = progressOf(editor.state).unconfirmed.slice(0, Math.max(0, count - this.#synced.confirmed));
+      const unanswered = syncProgressOf(editor.state).unconfirmed.slice(0, Math.max(0, count - this.#synced.confirmed));
       for (const edit of unanswered) if (edit.comments !== undefined) this.#returnMissing([edit], current);
-      const transaction = restart(editor.state, { version, ...this.#carryOver(editor.state, current, count, end) });
+      const transaction = resync(editor.state, { version, ...this.#carryOver(editor.state, current, count, end) });
       this.#keepOriginal(transaction);
       editor.update([transaction]);
     } else {
       editor.update([
-        restart(editor.state, { version, unconfirmed: [], difference: diffText(sharedTextOf(editor.state), current) }),
+        resync(editor.state, { version, unconfirmed: [], difference: diffText(sharedTextOf(editor.state), current) }),
       ]);
       this.#options.onDoubt?.(doubtful);
     }
@@ -396,10 +398,10 @@ export class DocumentSession {
   #carryOver(state: EditorState, current: Text, count: number, end: number): ReturnType<typeof carryOver> {
     const local = {
       synced: this.#synced.text,
-      unconfirmed: progressOf(state).unconfirmed,
+      unconfirmed: syncProgressOf(state).unconfirmed,
       reversals: this.#synced.reversals(),
       held: count - this.#synced.confirmed,
-      endOfOwnText: endOfOwnText(state),
+      endOfOwnText: lastTypedPosition(state),
     };
     return carryOver(local, current, end);
   }

@@ -1,5 +1,5 @@
 import type { EditorView } from '@codemirror/view';
-import { isReadingInput, updatePreservingComposition } from '../../editor/composed-word.ts';
+import { hasPendingInput, updatePreservingComposition } from '../../editor/composed-word.ts';
 import type { Editor } from './session-view.ts';
 
 /** Returns the editor for a session whose note is on the screen. Its updates do not disturb an input method. */
@@ -9,7 +9,7 @@ export function editorOnScreen(view: EditorView): Editor {
       return view.state;
     },
     get isReadingInput() {
-      return isReadingInput(view);
+      return hasPendingInput(view);
     },
     update: (transactions) => updatePreservingComposition(view, transactions),
     focus: () => view.focus(),

@@ -2,22 +2,22 @@
 import { ChangeSet, type EditorState, type Transaction } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { mapSelection, type TextSelection } from '../../../src/notes/text/selections.ts';
-import { showFoundText } from '../../editor/found-text.ts';
+import { setRevealedRange } from '../../editor/revealed-range-highlight.ts';
 import { changesFromShared } from '../../editor/suggesting/held-text.ts';
 import { heldTextOf, sharedTextOf } from '../../editor/suggesting/mode-state.ts';
-import { progressOf } from '../../editor/synchronization.ts';
+import { syncProgressOf } from '../../editor/synchronization.ts';
 
 export type Range = readonly [from: number, to: number];
 
 /** Returns the changes from the member's text to the editor's. */
 function localEdits(state: EditorState): readonly { readonly changes: ChangeSet }[] {
-  const [{ unconfirmed }, held] = [progressOf(state), heldTextOf(state)];
+  const [{ unconfirmed }, held] = [syncProgressOf(state), heldTextOf(state)];
   return held === null ? unconfirmed : [...unconfirmed, { changes: changesFromShared(held) }];
 }
 
 /** Returns the selection of the editor in the member's text, with the version of that text. */
-export function selectionAtMember(state: EditorState): TextSelection & { readonly version: number } {
-  const { version } = progressOf(state);
+export function toMemberSelection(state: EditorState): TextSelection & { readonly version: number } {
+  const { version } = syncProgressOf(state);
   const { anchor, head } = localEdits(state).reduceRight<TextSelection>(
     (selection, { changes }) => mapSelection(selection, changes.invertedDesc, true),
     state.selection.main,
@@ -26,11 +26,11 @@ export function selectionAtMember(state: EditorState): TextSelection & { readonl
 }
 
 /** Converts another person's selection in the member's text. Returns null if the editor shows another version. */
-export function selectionInEditor(
+export function toEditorSelection(
   state: EditorState,
   { version, anchor, head }: TextSelection & { readonly version: number },
 ): TextSelection | null {
-  const progress = progressOf(state);
+  const progress = syncProgressOf(state);
   if (version !== progress.version) return null;
   return localEdits(state).reduce<TextSelection>((moved, { changes }) => mapSelection(moved, changes, false), {
     anchor,
@@ -40,7 +40,7 @@ export function selectionInEditor(
 
 /** Returns the editor's uncommitted ranges. `pending` lists those in the member's text, whose length is `syncedLength`. */
 export function pendingInEditor(state: EditorState, pending: readonly Range[], syncedLength: number): Range[] {
-  const unconfirmed = progressOf(state).unconfirmed.reduce(
+  const unconfirmed = syncProgressOf(state).unconfirmed.reduce(
     (all, { changes }) => all.composeDesc(changes.desc),
     ChangeSet.empty(syncedLength).desc,
   );
@@ -58,7 +58,7 @@ export function revealRange(state: EditorState, range: Range): Transaction {
   // Other people may have shortened the text since the search.
   const { length } = sharedTextOf(state);
   const [from, to] = inHeldText(state, [Math.min(range[0], length), Math.min(range[1], length)]);
-  const effects = [EditorView.scrollIntoView(from, { y: 'center' }), showFoundText.of({ from, to })];
+  const effects = [EditorView.scrollIntoView(from, { y: 'center' }), setRevealedRange.of({ from, to })];
   return state.update({ selection: { anchor: to }, effects });
 }
 

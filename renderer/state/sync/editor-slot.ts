@@ -1,9 +1,9 @@
 import { EditorState } from '@codemirror/state';
 import { packEditor, unpackEditor, type PackedEditor } from '../../editor/packed-editor.ts';
-import { progressOf, synchronization } from '../../editor/synchronization.ts';
+import { syncProgressOf, synchronization } from '../../editor/synchronization.ts';
 import { textAfter } from './carry-over.ts';
 import { revealRange, type Range } from './editor-positions.ts';
-import type { EventPace } from './incoming-events.ts';
+import type { EventPacer } from './incoming-events.ts';
 import { noView, type Editor, type SessionView } from './session-view.ts';
 import type { UnsentEdits } from './unsent-edits.ts';
 
@@ -15,7 +15,7 @@ type SlotContent =
   | { readonly type: 'complete'; readonly editor: Editor };
 
 /** Holds the editor of a session while its views come and go. */
-export class EditorSlot implements EventPace {
+export class EditorSlot implements EventPacer {
   #view: SessionView;
   #content: SlotContent = { type: 'empty', editor: null };
   /** The range to reveal as soon as the note is open. */
@@ -63,7 +63,7 @@ export class EditorSlot implements EventPace {
       this.#content = { type: 'complete', editor: view.resumeEditor(state) };
       return;
     }
-    const { version, unconfirmed } = progressOf(state);
+    const { version, unconfirmed } = syncProgressOf(state);
     const extensions = [synchronization(version, unconfirmed), content.packed ? unpackEditor(content.packed) : []];
     this.#content = { type: 'complete', editor: view.makeEditor(state.doc.toString(), extensions) };
   }
@@ -78,7 +78,7 @@ export class EditorSlot implements EventPace {
   pack(): number {
     if (this.#content.type === 'complete') {
       const { state } = this.#content.editor;
-      const bare = EditorState.create({ doc: state.doc, extensions: synchronization(progressOf(state).version) });
+      const bare = EditorState.create({ doc: state.doc, extensions: synchronization(syncProgressOf(state).version) });
       this.#content = { type: 'bare', editor: noView.resumeEditor(bare), packed: packEditor(state) };
     }
     return this.#content.type === 'bare' ? (this.#content.packed?.history?.length ?? 0) : 0;

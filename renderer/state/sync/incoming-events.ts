@@ -8,7 +8,7 @@ export type QueuedUpdates = Omit<UpdatesEvent, 'updates' | 'by'> & { readonly up
 export type QueuedEvent = Exclude<Events['document'], UpdatesEvent> | QueuedUpdates;
 
 /** Tells the queue when an editor is ready for events. */
-export interface EventPace {
+export interface EventPacer {
   /** See `Editor.isReadingInput`. */
   readonly isReadingInput: boolean;
   /** See `SessionView.whenIdle`. Returns false if the view never defers updates. */
@@ -22,7 +22,7 @@ const frameMs = 16;
  * pending ranges.
  */
 export class IncomingEvents {
-  readonly #pace: EventPace;
+  readonly #pace: EventPacer;
   readonly #apply: (event: QueuedEvent) => void;
   #events: QueuedEvent[] = [];
   /**
@@ -32,7 +32,7 @@ export class IncomingEvents {
   #window: 'idle' | 'drawing' = 'idle';
   #afterInput: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(pace: EventPace, apply: (event: QueuedEvent) => void) {
+  constructor(pace: EventPacer, apply: (event: QueuedEvent) => void) {
     this.#pace = pace;
     this.#apply = apply;
   }

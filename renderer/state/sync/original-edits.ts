@@ -1,8 +1,8 @@
 import type { ChangeSet, EditorState, Text, Transaction } from '@codemirror/state';
 import type { Params } from '../../../src/api/contract.ts';
-import { OneSide } from '../../../src/notes/text/one-side.ts';
+import { SideChangeExtractor } from '../../../src/notes/text/side-change-extractor.ts';
 import { sharedChangesOf } from '../../editor/suggesting/mode-state.ts';
-import { progressOf } from '../../editor/synchronization.ts';
+import { syncProgressOf } from '../../editor/synchronization.ts';
 import { batchSize, sizeInBatch, toChange } from './batches.ts';
 
 /** Small enough to fit in a visitor's call alongside a full batch. */
@@ -19,7 +19,7 @@ export class OriginalEdits {
   /** `base` is the member's text as of `state`. */
   constructor(base: Text, state: EditorState) {
     this.#base = base;
-    this.#version = progressOf(state).version;
+    this.#version = syncProgressOf(state).version;
   }
 
   /** Call this for each transaction that comes from the member. */
@@ -27,13 +27,13 @@ export class OriginalEdits {
     const { startState, state } = transaction;
     this.#addTyped(startState);
     this.#steps.push({ changes: sharedChangesOf(transaction), isOwn: false });
-    this.#known = progressOf(state).unconfirmed.length;
+    this.#known = syncProgressOf(state).unconfirmed.length;
   }
 
   /** Returns nothing if the edits are too large to send twice. */
   toPush(state: EditorState): Pick<Params<'notes.push'>, 'original'> {
     this.#addTyped(state);
-    const own = new OneSide(this.#base);
+    const own = new SideChangeExtractor(this.#base);
     for (const { changes, isOwn } of this.#steps) {
       if (isOwn) own.include(changes);
       else own.exclude(changes);
@@ -43,7 +43,7 @@ export class OriginalEdits {
   }
 
   #addTyped(state: EditorState): void {
-    const { unconfirmed } = progressOf(state);
+    const { unconfirmed } = syncProgressOf(state);
     for (const { changes } of unconfirmed.slice(this.#known)) this.#steps.push({ changes, isOwn: true });
     this.#known = unconfirmed.length;
   }

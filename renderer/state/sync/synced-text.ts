@@ -1,7 +1,7 @@
 import type { ChangeSet, EditorState, Text } from '@codemirror/state';
 import type { Edit } from '../../../src/notes/text/rebase.ts';
 import { sharedTextOf } from '../../editor/suggesting/mode-state.ts';
-import { progressOf } from '../../editor/synchronization.ts';
+import { syncProgressOf } from '../../editor/synchronization.ts';
 import type { Range } from './editor-positions.ts';
 
 interface Received extends Edit {
@@ -43,7 +43,7 @@ export class SyncedText {
 
   /** `after` is the editor's state with the edits applied. */
   received(edits: readonly Edit[], isOwn: boolean, after: EditorState): void {
-    const isShown = progressOf(after).unconfirmed.length === 0;
+    const isShown = syncProgressOf(after).unconfirmed.length === 0;
     for (const edit of edits) {
       const number = isOwn ? ++this.#confirmed : null;
       if (this.#confirmed > this.#persisted) this.#recent.push({ ...edit, before: this.#text, number });

@@ -6,7 +6,7 @@ import type { Edit } from '../../../src/notes/text/rebase.ts';
 import type { EditIntent } from '../../../src/notes/text/removed-threads.ts';
 import type { EditorEdit } from '../../editor/synchronization.ts';
 import { toChange } from './batches.ts';
-import { notHeld } from './carry-over.ts';
+import { unreceivedEdits } from './carry-over.ts';
 import type { SyncedText } from './synced-text.ts';
 
 export interface UnsentEdits {
@@ -34,7 +34,7 @@ type StoredIntent = EditIntent | 'changed' | 'retracted';
 /** Includes confirmed edits that aren't persisted yet, because the member would lose them in a crash. */
 export function unsentEdits(clientId: string, synced: SyncedText, unconfirmed: readonly Edit[]): UnsentEdits | null {
   const reversals = synced.reversals();
-  const { text, unconfirmed: edits } = notHeld({
+  const { text, unconfirmed: edits } = unreceivedEdits({
     synced: synced.text,
     unconfirmed,
     reversals,

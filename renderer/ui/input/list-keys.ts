@@ -16,7 +16,7 @@ export function rowAfterKey<Row>({ key, altKey }: KeyboardEvent, rows: readonly 
 }
 
 /** An attachment for a list with one button in each row. Tab stops only at the last focused one, and the arrow keys reach the others. */
-export function oneTabStop(list: HTMLElement): () => void {
+export function rovingTabIndex(list: HTMLElement): () => void {
   const buttons = (): HTMLElement[] => [...list.querySelectorAll('button')];
   const update = (): void => {
     const all = buttons();

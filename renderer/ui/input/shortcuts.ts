@@ -19,12 +19,12 @@ interface Click {
 }
 
 /** Whether a click opens the context menu: a right-click, or Ctrl+click on macOS. */
-export function isMenuClick({ button, ctrlKey }: Click): boolean {
+export function isContextMenuClick({ button, ctrlKey }: Click): boolean {
   return button === 2 || (isMac && button === 0 && ctrlKey);
 }
 
-export function isMainClick(click: Click): boolean {
-  return click.button === 0 && !isMenuClick(click);
+export function isPrimaryClick(click: Click): boolean {
+  return click.button === 0 && !isContextMenuClick(click);
 }
 
 /** Whether a click or Enter should open a note to the side. Some desktops reserve Alt+click, so Ctrl+Shift works too. */

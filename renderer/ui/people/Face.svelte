@@ -1,7 +1,7 @@
 <!-- An avatar: a coloured circle with the laptop's initial. It is dashed when offline, and a grey square for a visitor. -->
 <script lang="ts">
   import { initialOf } from './initials.ts';
-  import { hasVisitorMark } from './visitor-mark.ts';
+  import { hasVisitorLabel } from './visitor-mark.ts';
 
   interface Props {
     name: string;
@@ -15,7 +15,7 @@
     /** Visitors ignore `color` and `initials`, which are for members. */
     isVisitor?: boolean;
   }
-  let { name, color, initials, size = 24, offline = false, isVisitor = hasVisitorMark(name) }: Props = $props();
+  let { name, color, initials, size = 24, offline = false, isVisitor = hasVisitorLabel(name) }: Props = $props();
   const letters = $derived(isVisitor ? undefined : initials);
 </script>
 

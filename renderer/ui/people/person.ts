@@ -32,7 +32,7 @@ export const byName = (a: { readonly name: string }, b: { readonly name: string 
   alphabet.compare(a.name, b.name);
 
 /** Sorts people consistently for every screen. A large group is sorted by name, to make people easier to find. */
-export function inOrder<Of extends Pick<MemberLine, 'name' | 'color' | 'self'>>(people: readonly Of[]): Of[] {
+export function sortPeople<Of extends Pick<MemberLine, 'name' | 'color' | 'self'>>(people: readonly Of[]): Of[] {
   if (!isLargeGroup(people)) return [...people].sort(byColor);
   return [...people].sort((a, b) => Number(b.self) - Number(a.self) || byName(a, b));
 }

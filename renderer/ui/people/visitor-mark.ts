@@ -4,9 +4,9 @@ import { visitorMarks } from '../../../src/api/visits/visitor.ts';
  * Splits `Mia (visitor)` into the name, which may be truncated, and the label, which must not be. Members have no
  * label.
  */
-export function nameAndMark(shown: string): readonly [name: string, mark: string] {
+export function splitVisitorLabel(shown: string): readonly [name: string, mark: string] {
   const mark = visitorMarks.find((each) => shown.endsWith(each)) ?? '';
   return [shown.slice(0, shown.length - mark.length), mark];
 }
 
-export const hasVisitorMark = (shown: string): boolean => nameAndMark(shown)[1] !== '';
+export const hasVisitorLabel = (shown: string): boolean => splitVisitorLabel(shown)[1] !== '';

@@ -4,7 +4,7 @@
 -->
 <script lang="ts">
   import { i18n } from '../../i18n/i18n.svelte.ts';
-  import type { TextToCopy } from '../state/kept-text.svelte.ts';
+  import type { TextToCopy } from '../state/visitor-notes.svelte.ts';
 
   let { texts, hint }: { texts: readonly TextToCopy[]; hint: string } = $props();
   const t = $derived(i18n.messages);

@@ -6,7 +6,7 @@
   import Dialog from '../../ui/dialogs/Dialog.svelte';
   import Banner from '../../ui/feedback/Banner.svelte';
   import Icon from '../../ui/Icon.svelte';
-  import { Steady } from '../../ui/steady.svelte.ts';
+  import { DelayedFlag } from '../../ui/delayed-flag.svelte.ts';
   import type { VisitState } from '../state/visit-state.svelte.ts';
   import NameFields from './NameFields.svelte';
   import TextsToCopy from './TextsToCopy.svelte';
@@ -17,7 +17,7 @@
   const t = $derived(i18n.messages.visitorPage);
   const { link, text, unsent } = $derived(visit);
   /** Delay the warning, because a phone reconnects shortly after waking. */
-  const away = new Steady(() => link.standing !== 'connected', 2_000);
+  const away = new DelayedFlag(() => link.standing !== 'connected', 2_000);
   const whereabouts = $derived(unsent.isStored ? t.unsent.kept : t.unsent.notKept);
   const hasUnsent = $derived(text.isLate || unsent.comments.all.length > 0);
   let dialog = $state<'name' | 'waiting' | 'returned' | null>(null);

@@ -5,7 +5,7 @@ const sideways = { height: 320, width: 560 };
  * Sets `--visible-top` and `--visible-height` to the area above the keyboard, and `data-sideways` if that area is short
  * and wide. A media query wouldn't work, because the iPhone keyboard covers the page instead of resizing it.
  */
-export function followVisibleArea(page: HTMLElement): () => void {
+export function trackVisualViewport(page: HTMLElement): () => void {
   const listening = new AbortController();
   const area = window.visualViewport;
   const measure = (): void => {

@@ -6,7 +6,7 @@
   import { indentLines, outdentLines } from '../../editor/commands/list-keys.ts';
   import type { ToolbarIcon } from '../../editor/commands/toolbar-button.ts';
   import { beginComment } from '../../editor/comments/commands.ts';
-  import { canStep } from '../../editor/suggesting/mode-commands.ts';
+  import { canUndoOrRedo } from '../../editor/suggesting/mode-commands.ts';
   import { redoOnce, undoOnce } from '../../editor/undo-once.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { startSuggesting } from '../../screens/commands/start-suggesting.ts';
@@ -74,8 +74,8 @@
   onmousedown={(event) => event.preventDefault()}
 >
   <div class="buttons">
-    {@render button('undo', t.undo, () => undoOnce(view), { 'aria-disabled': !canStep(editor, undoDepth) })}
-    {@render button('redo', t.redo, () => redoOnce(view), { 'aria-disabled': !canStep(editor, redoDepth) })}
+    {@render button('undo', t.undo, () => undoOnce(view), { 'aria-disabled': !canUndoOrRedo(editor, undoDepth) })}
+    {@render button('redo', t.redo, () => redoOnce(view), { 'aria-disabled': !canUndoOrRedo(editor, redoDepth) })}
     {#each buttons as entry (entry.icon)}
       {@render button(entry.icon, entry.label, () => format(entry), { 'aria-pressed': entry.run.isOn?.(editor) })}
     {/each}

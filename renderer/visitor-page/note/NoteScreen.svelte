@@ -18,7 +18,7 @@
   import ReviewBar from './ReviewBar.svelte';
   import SaveCopy from './SaveCopy.svelte';
   import SavedLine from './SavedLine.svelte';
-  import { commentHost, editorVisit, makeVisitorEditor } from './visitor-editor.ts';
+  import { commentHost, editorViewOptions, createVisitorEditor } from './visitor-editor.ts';
 
   let props: { visit: VisitState; note: string } = $props();
   /** The component is recreated for each note, so these never change. */
@@ -40,9 +40,9 @@
 
   onMount(() => {
     const { openNotes } = visit.text;
-    const settings = editorVisit(visit, note, parent);
+    const settings = editorViewOptions(visit, note, parent);
     const opened = openNotes.enter(note, {
-      makeEditor: (text, synchronization) => show(makeVisitorEditor(visit, settings, text, synchronization)),
+      makeEditor: (text, synchronization) => show(createVisitorEditor(visit, settings, text, synchronization)),
       resumeEditor: (state) => show(resumeEditor(settings, state)),
       showPending: () => undefined,
       onState(next) {

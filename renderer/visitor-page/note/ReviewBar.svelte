@@ -3,7 +3,7 @@
   import { redoDepth, undoDepth } from '@codemirror/commands';
   import type { EditorView } from '@codemirror/view';
   import { beginComment } from '../../editor/comments/commands.ts';
-  import { canStep } from '../../editor/suggesting/mode-commands.ts';
+  import { canUndoOrRedo } from '../../editor/suggesting/mode-commands.ts';
   import { redoOnce, undoOnce } from '../../editor/undo-once.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { startSuggesting } from '../../screens/commands/start-suggesting.ts';
@@ -29,13 +29,13 @@
   <BarIcon
     icon="undo"
     label={visitorPage.bar.undo}
-    aria-disabled={!canStep(editor, undoDepth)}
+    aria-disabled={!canUndoOrRedo(editor, undoDepth)}
     onclick={() => undoOnce(view)}
   />
   <BarIcon
     icon="redo"
     label={visitorPage.bar.redo}
-    aria-disabled={!canStep(editor, redoDepth)}
+    aria-disabled={!canUndoOrRedo(editor, redoDepth)}
     onclick={() => redoOnce(view)}
   />
   <button type="button" class="button soft" data-testid="bar-comment" onclick={comment}

@@ -1,6 +1,6 @@
 import type { Extension } from '@codemirror/state';
 import { ViewPlugin } from '@codemirror/view';
-import { otherPeople } from '../../editor/people/people-layer.ts';
+import { remoteCursorLayer } from '../../editor/people/people-layer.ts';
 import { showCursors } from '../../screens/notes/presence/show-cursors.ts';
 import type { VisitState } from '../state/visit-state.svelte.ts';
 
@@ -51,5 +51,5 @@ export function cursors(visit: VisitState, note: string): Extension {
       },
     };
   });
-  return [otherPeople, plugin];
+  return [remoteCursorLayer, plugin];
 }

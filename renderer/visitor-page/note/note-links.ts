@@ -1,11 +1,11 @@
 /** Opens links on tap. Links to other notes only work if those are shared too. */
 import { EditorView } from '@codemirror/view';
 import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
-import { findPlace, placesOf } from '../../../src/markdown/places.ts';
+import { findLinkAnchor, linkAnchorsOf } from '../../../src/markdown/places.ts';
 import { titleKey } from '../../../src/notes/text/tags-and-links.ts';
 import { linkAt } from '../../editor/preview/links.ts';
 import type { LinkTargets } from '../../editor/preview/note-links.ts';
-import { isOpenable } from '../../../src/markdown/addresses.ts';
+import { isOpenableUrl } from '../../../src/markdown/addresses.ts';
 import { sharedTextOf } from '../../editor/suggesting/mode-state.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import { revealRange, type Range } from '../../state/sync/editor-positions.ts';
@@ -39,12 +39,12 @@ export function revealPlace(view: EditorView, place: Range | string): void {
 }
 
 function rangeOfHeading(heading: string, text: string): Range | null {
-  const found = findPlace(placesOf(ParsedNote.of(text)), heading);
+  const found = findLinkAnchor(linkAnchorsOf(ParsedNote.of(text)), heading);
   return found === undefined ? null : [found.from, found.to];
 }
 
 export function openWebLink(address: string): void {
-  if (isOpenable(address)) window.open(address, '_blank', 'noopener,noreferrer');
+  if (isOpenableUrl(address)) window.open(address, '_blank', 'noopener,noreferrer');
 }
 
 /** A tap opens a link, unless the cursor is already inside it for editing. Note links follow the same rule. */

@@ -2,7 +2,7 @@
 import { EditorState, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { isReviewer } from '../../editor/comments/commands.ts';
-import { makeEditor, type EditorVisit } from '../../editor/editor.ts';
+import { createEditor, type EditorViewOptions } from '../../editor/editor.ts';
 import { formatsOf, type Format } from '../../editor/formats.ts';
 import { foldControls } from '../../editor/outline/fold-controls.ts';
 import { folding } from '../../editor/outline/folding.ts';
@@ -24,7 +24,7 @@ export function visitorFormats(): Format[] {
   return formatsOf(i18n.messages.formatting).filter(({ id }) => id !== 'image' && id !== 'file');
 }
 
-export function editorVisit(visit: VisitState, note: string, parent: HTMLElement): EditorVisit {
+export function editorViewOptions(visit: VisitState, note: string, parent: HTMLElement): EditorViewOptions {
   const t = i18n.messages;
   const { openNotes } = visit.text;
   return {
@@ -56,13 +56,13 @@ export function editorVisit(visit: VisitState, note: string, parent: HTMLElement
 }
 
 /** The editor's state, including these extensions, outlives its screen. See `OpenNotes`. */
-export function makeVisitorEditor(
+export function createVisitorEditor(
   visit: VisitState,
-  settings: EditorVisit,
+  settings: EditorViewOptions,
   text: string,
   synchronization: Extension,
 ): EditorView {
-  return makeEditor({
+  return createEditor({
     ...settings,
     text,
     extensions: [

@@ -1,12 +1,12 @@
 import type { VisitorWelcome } from '../../../src/api/visits/visitor.ts';
-import { ChannelEndedError, type ChannelEnd } from '../../../src/visit/channel.ts';
-import type { EnteredVisit } from '../../../src/visit/enter-visit.ts';
+import { ChannelEndedError, type ChannelCloseReason } from '../../../src/visit/channel.ts';
+import type { VisitSession } from '../../../src/visit/open-visit-session.ts';
 import type { LinkKeys } from '../../../src/visit/link-keys.ts';
 import { randomId } from '../../client/random-id.ts';
 import type { MemberConnection, Port } from '../../client/rpc.ts';
-import { LinkEnd } from './link-end.svelte.ts';
+import { LinkExpiry } from './link-expiry.svelte.ts';
 import type { LinkStorage } from './link-storage.ts';
-import { reachHost } from './reach-host.ts';
+import { connectToHost } from './connect-to-host.ts';
 
 /**
  * The page keeps reconnecting unless the link has `ended` or another tab has `replaced` this one. `overdue` means that
@@ -20,7 +20,7 @@ const retryMs = 1_500;
 
 /** Keeps the page connected to the laptop that serves the link. */
 export class HostLink {
-  readonly end: LinkEnd;
+  readonly end: LinkExpiry;
   readonly #keys: LinkKeys;
   readonly #storage: LinkStorage;
   readonly #connection: MemberConnection;
@@ -32,7 +32,7 @@ export class HostLink {
   #retry: ReturnType<typeof setTimeout> | undefined;
 
   constructor(keys: LinkKeys, storage: LinkStorage, connection: MemberConnection) {
-    this.end = new LinkEnd(storage);
+    this.end = new LinkExpiry(storage);
     this.#keys = keys;
     this.#storage = storage;
     this.#connection = connection;
@@ -81,8 +81,8 @@ export class HostLink {
   }
 
   /** Resolves when the connection ends. */
-  async #visit(name: string, attempt: number): Promise<ChannelEnd> {
-    const visit = await reachHost(this.#keys, { name, device: this.#device });
+  async #visit(name: string, attempt: number): Promise<ChannelCloseReason> {
+    const visit = await connectToHost(this.#keys, { name, device: this.#device });
     if (attempt === this.#attempt) {
       this.end.announced(visit.welcome.expiresInMs);
       this.#welcome = visit.welcome;
@@ -93,7 +93,7 @@ export class HostLink {
   }
 
   /** Intercepts `extended` messages, which aren't API events. */
-  #portOf(visit: EnteredVisit): Port {
+  #portOf(visit: VisitSession): Port {
     return {
       ...visit,
       listen: (take) =>

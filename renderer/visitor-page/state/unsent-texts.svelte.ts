@@ -1,7 +1,7 @@
 import type { UnsentInNote } from '../../../src/api/notes/unsent.ts';
 import type { NoteListState } from '../../state/notes/note-list-state.svelte.ts';
-import { textOfUnsent, UnsentWords } from '../../state/notes/unsent-words.ts';
-import type { KeptText, TextToCopy } from './kept-text.svelte.ts';
+import { joinUnsentText, UnsentInput } from '../../state/notes/unsent-input.ts';
+import type { VisitorNotes, TextToCopy } from './visitor-notes.svelte.ts';
 import { HostStorage, type LinkStorage } from './link-storage.ts';
 
 /**
@@ -9,16 +9,16 @@ import { HostStorage, type LinkStorage } from './link-storage.ts';
  * host's earlier links.
  */
 export class UnsentTexts {
-  readonly comments: UnsentWords;
+  readonly comments: UnsentInput;
   readonly #storage: LinkStorage;
-  readonly #edits: KeptText;
+  readonly #edits: VisitorNotes;
   readonly #notes: NoteListState;
   /** Null until the host has sent its key. */
   #ofHost = $state.raw<HostStorage | null>(null);
   #ofOtherLinks = $state.raw<readonly TextToCopy[]>([]);
   #areCommentsStored = $state(true);
 
-  constructor(storage: LinkStorage, edits: KeptText, notes: NoteListState) {
+  constructor(storage: LinkStorage, edits: VisitorNotes, notes: NoteListState) {
     this.#storage = storage;
     this.#edits = edits;
     this.#notes = notes;
@@ -30,7 +30,7 @@ export class UnsentTexts {
         return Promise.resolve();
       },
     };
-    this.comments = new UnsentWords(inBrowser, (note) => notes.find(note)?.title);
+    this.comments = new UnsentInput(inBrowser, (note) => notes.find(note)?.title);
     void this.comments.load();
   }
 
@@ -86,4 +86,4 @@ export class UnsentTexts {
   }
 }
 
-const toCopy = (words: UnsentInNote): TextToCopy => ({ title: words.knownTitle, lines: textOfUnsent(words) });
+const toCopy = (words: UnsentInNote): TextToCopy => ({ title: words.knownTitle, lines: joinUnsentText(words) });

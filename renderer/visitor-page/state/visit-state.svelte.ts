@@ -7,9 +7,9 @@ import { PresenceState } from '../../state/notes/presence-state.svelte.ts';
 import { SearchState } from '../../state/notes/search-state.svelte.ts';
 import type { Range } from '../../state/sync/editor-positions.ts';
 import { ToastState } from '../../ui/feedback/toast-state.svelte.ts';
-import { rememberIn } from '../../ui/window-memory.ts';
+import { setStorage } from '../../ui/window-memory.ts';
 import { HostLink } from './host-link.svelte.ts';
-import { KeptText } from './kept-text.svelte.ts';
+import { VisitorNotes } from './visitor-notes.svelte.ts';
 import { LinkStorage } from './link-storage.ts';
 import { OwnComments } from './own-comments.ts';
 import { PageUpdates } from './page-updates.ts';
@@ -29,7 +29,7 @@ export class VisitState {
   readonly files = new VisitFiles(this.connection);
   readonly toast = new ToastState();
   readonly link: HostLink;
-  readonly text: KeptText;
+  readonly text: VisitorNotes;
   readonly unsent: UnsentTexts;
   readonly ownComments: OwnComments;
   readonly #updates = new PageUpdates(this.connection, () => this.#hasUnsafeWork);
@@ -46,9 +46,9 @@ export class VisitState {
   constructor(keys: LinkKeys) {
     const storage = new LinkStorage(keys);
     // Reading positions are derived from note text, so they go in the encrypted storage too.
-    rememberIn(storage);
+    setStorage(storage);
     this.link = new HostLink(keys, storage, this.connection);
-    this.text = new KeptText(this.connection, storage, (note) => this.notes.find(note)?.title);
+    this.text = new VisitorNotes(this.connection, storage, (note) => this.notes.find(note)?.title);
     this.unsent = new UnsentTexts(storage, this.text, this.notes);
     this.ownComments = new OwnComments(storage);
     this.connection.onConnected(() => this.unsent.welcomed(this.link.welcome?.hostKey));

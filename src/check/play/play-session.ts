@@ -12,8 +12,8 @@ import {
 import type { PlayAction, PlayAnswer, PlayRemark, PlayRequest } from '../../api/checked-run/play.ts';
 import { faultsUntil } from '../../api/checked-run/run-network.ts';
 import type { RaftProgram } from '../protocol/protocol.ts';
-import { Trial, type TrialSetUp } from '../runs/trial.ts';
-import { PlayedTrial } from './played-trial.ts';
+import { Trial, type TrialSetup } from '../runs/trial.ts';
+import { InteractiveTrial } from './interactive-trial.ts';
 import { repeatSteps, replayRun } from './repeat-run.ts';
 
 export interface PlayOptions {
@@ -26,7 +26,7 @@ export interface PlayOptions {
 }
 
 interface PlayOutcome {
-  readonly played: PlayedTrial;
+  readonly played: InteractiveTrial;
   readonly remark: PlayRemark | null;
 }
 
@@ -37,7 +37,7 @@ export class PlaySession {
   readonly #options: PlayOptions;
   #program: RaftProgram;
   /** The trial whose final state the program's servers are currently in. */
-  #latest: PlayedTrial | null = null;
+  #latest: InteractiveTrial | null = null;
   #queue: Promise<unknown> = Promise.resolve();
 
   /** `launch` starts the program in a new process. */
@@ -81,15 +81,15 @@ export class PlaySession {
     this.#latest = null;
   }
 
-  async #begin(setUp: TrialSetUp): Promise<PlayedTrial> {
-    return new PlayedTrial(await Trial.begin(this.#program, setUp), this.#options.seed, []);
+  async #begin(setUp: TrialSetup): Promise<InteractiveTrial> {
+    return new InteractiveTrial(await Trial.begin(this.#program, setUp), this.#options.seed, []);
   }
 
   /**
    * Probes for a suitable stage, so that a student who has not implemented persistence yet does not break its rule on
    * every first step.
    */
-  async #beginFirstRun(): Promise<PlayedTrial> {
+  async #beginFirstRun(): Promise<InteractiveTrial> {
     const { stage } = this.#options;
     if (stage !== null) return await this.#begin({ stage, servers: usualServers });
     const probe = await this.#begin({ stage: 'persistence', servers: usualServers });
@@ -114,11 +114,11 @@ export class PlaySession {
   }
 
   /** Returns the latest trial if the program is already at this step of this run, otherwise null. */
-  #latestAt(run: CheckedRun, step: number): PlayedTrial | null {
+  #latestAt(run: CheckedRun, step: number): InteractiveTrial | null {
     const latest = this.#latest;
     if (latest === null || latest.trial.calm !== null || latest.trial.steps.length !== step) return null;
     if (latest.run.stage !== run.stage || firstDifference(run, step, latest.run) !== null) return null;
-    return new PlayedTrial(latest.trial, run.seed, faultsUntil(run, step));
+    return new InteractiveTrial(latest.trial, run.seed, faultsUntil(run, step));
   }
 }
 

@@ -11,8 +11,8 @@ import type { CheckedRule, DamageKind } from '../../api/checked-run/rules.ts';
 import { faultsUntil, type TimedFault } from '../../api/checked-run/run-network.ts';
 import type { RaftProgram } from '../protocol/protocol.ts';
 import { LivenessPhase } from '../runs/liveness-phase.ts';
-import { Trial, type Letter, type TrialMove } from '../runs/trial.ts';
-import { PlayedTrial } from './played-trial.ts';
+import { Trial, type InFlightMessage, type TrialMove } from '../runs/trial.ts';
+import { InteractiveTrial } from './interactive-trial.ts';
 
 /**
  * Replays recorded steps, skipping any that are no longer possible. These count as changed, as do steps that deliver a
@@ -22,7 +22,7 @@ export async function repeatSteps(
   program: RaftProgram,
   run: CheckedRun,
   lastStep: number,
-): Promise<{ played: PlayedTrial; changedSteps: number }> {
+): Promise<{ played: InteractiveTrial; changedSteps: number }> {
   const trial = await Trial.begin(program, { stage: run.stage, servers: run.servers });
   const counterparts = new Counterparts(trial);
   const recordedFaults = faultsUntil(run, lastStep);
@@ -45,7 +45,7 @@ export async function repeatSteps(
     counterparts.pair(step, performed?.letters ?? []);
     repeatFaults(position + 1);
   }
-  return { played: new PlayedTrial(trial, run.seed, faults), changedSteps };
+  return { played: new InteractiveTrial(trial, run.seed, faults), changedSteps };
 }
 
 /**
@@ -55,7 +55,7 @@ export async function repeatSteps(
 export async function replayRun(
   program: RaftProgram,
   run: CheckedRun,
-): Promise<{ played: PlayedTrial; verdict: ReplayVerdict; changedSteps: number }> {
+): Promise<{ played: InteractiveTrial; verdict: ReplayVerdict; changedSteps: number }> {
   const { calm, damage, omittedSteps } = run;
   if (damage?.kind !== 'progress' || calm?.seed === undefined) {
     const repeated = await repeatSteps(program, run, run.steps.length);
@@ -64,7 +64,7 @@ export async function replayRun(
   }
   const { played: faultPhase, changedSteps } = await repeatSteps(program, { ...run, calm: null }, calm.afterStep);
   if (faultPhase.trial.damage === null) await new LivenessPhase(faultPhase.trial, calm.seed).run();
-  const played = new PlayedTrial(faultPhase.trial, run.seed, []);
+  const played = new InteractiveTrial(faultPhase.trial, run.seed, []);
   return { played, changedSteps, verdict: verdictOf(run, played.run, true) };
 }
 
@@ -92,7 +92,7 @@ function failuresIn(run: CheckedRun): (CheckedRule | DamageKind)[] {
 class Counterparts {
   readonly #trial: Trial;
   /** Keyed by recorded ID. `letter` is undefined if the step no longer sends such a message. */
-  readonly #messages = new Map<number, { from: number; kind: string; letter: Letter | undefined }>();
+  readonly #messages = new Map<number, { from: number; kind: string; letter: InFlightMessage | undefined }>();
   /** Keyed by client and recorded call number. */
   readonly #requests = new Map<string, CheckedRequest>();
 
@@ -101,7 +101,7 @@ class Counterparts {
   }
 
   /** Pairs a step's recorded messages, in order, with the replayed messages that have the same kind and recipient. */
-  pair({ me, sent }: CheckedStep, letters: readonly Letter[]): void {
+  pair({ me, sent }: CheckedStep, letters: readonly InFlightMessage[]): void {
     const unpaired = new Set(letters);
     for (const { id, to, kind } of sent) {
       const letter = [...unpaired].find((each) => each.to === to && each.message.event === kind);

@@ -82,7 +82,7 @@ export type AppliedItem =
   | { readonly index: number; readonly command: string | null; readonly isSnapshot?: never }
   | { readonly index: number; readonly command: null; readonly isSnapshot: true; readonly data: string };
 
-export interface ProgramAnswer {
+export interface ProgramResponse {
   /** The log has only the entries after the snapshot. */
   readonly state: CheckedState;
   readonly save: SavedState | null;
@@ -118,7 +118,7 @@ export function hasSnapshots(stage: CheckStage): boolean {
 }
 
 /** Returns true if a reply grants the vote, or confirms the entries or the snapshot of its request. */
-export function saysYes(message: Extract<RpcMessage, { reply: unknown }>): boolean {
+export function isPositiveReply(message: Extract<RpcMessage, { reply: unknown }>): boolean {
   switch (message.event) {
     case 'RequestVoteReply':
       return message.reply.voteGranted;

@@ -4,7 +4,7 @@ import { applyRules, commitRules } from './commit-rules.ts';
 import { candidateRules, voterRules } from './election-rules.ts';
 import { followerRules, leaderRules } from './log-rules.ts';
 import { snapshotRules } from './snapshot-rules.ts';
-import { savingRules, startRules, termRules } from './term-rules.ts';
+import { persistenceRules, startRules, termRules } from './term-rules.ts';
 
 /** Causes come before their effects, because the report leads with the first broken rule. */
 const rulesOfEvents = [
@@ -16,7 +16,7 @@ const rulesOfEvents = [
   leaderRules,
   commitRules,
   applyRules,
-  savingRules,
+  persistenceRules,
   clientRules,
 ];
 const rulesOfStarts = [startRules, applyRules];

@@ -1,6 +1,6 @@
 /** The client calls in a run. Each client has at most one call outstanding. */
 import type { CheckedRequest } from '../../api/checked-run/checked-run.ts';
-import type { ProgramAnswer } from '../protocol/protocol.ts';
+import type { ProgramResponse } from '../protocol/protocol.ts';
 import { nthCommand } from './logs.ts';
 
 export interface ClientCall {
@@ -81,7 +81,7 @@ export class ClientCalls {
    */
   deliver(
     server: number,
-    { responded, applied }: Pick<ProgramAnswer, 'responded' | 'applied'>,
+    { responded, applied }: Pick<ProgramResponse, 'responded' | 'applied'>,
     step: number,
   ): CallResponse[] {
     const delivered: CallResponse[] = [];

@@ -5,7 +5,7 @@
 import type { CheckedEntry } from '../../api/checked-run/checked-run.ts';
 import { nameOf } from '../protocol/protocol.ts';
 import { wordsIn, type ClientCall } from './client-calls.ts';
-import type { RuleWithSentence, BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
+import type { RuleViolation, BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
 import { contradictionOf } from './contradictions.ts';
 import { describeData, termAt } from './logs.ts';
 
@@ -60,7 +60,7 @@ function isEmptyPromise(call: ClientCall, step: Transition, facts: ClusterFacts)
   return call.responses.length > 0 && isLoggedWrite(call) && committedCopies(call, step, facts) === 0;
 }
 
-function causeOfWrongResponse(call: ClientCall, step: Transition, facts: ClusterFacts): RuleWithSentence {
+function causeOfWrongResponse(call: ClientCall, step: Transition, facts: ClusterFacts): RuleViolation {
   const { op, client, number } = call.request;
   const name = nameOf(step.me);
   const value = call.responses.at(-1)?.value ?? '';

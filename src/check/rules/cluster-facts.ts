@@ -1,13 +1,19 @@
 /** Global knowledge about a run that no single server has. The rules check each step against it. */
 import type { CheckedEntry, CheckedState, CheckStage } from '../../api/checked-run/checked-run.ts';
 import type { CheckedRule } from '../../api/checked-run/rules.ts';
-import { hasSnapshots, saysYes, type ProgramAnswer, type ProgramEvent, type SavedState } from '../protocol/protocol.ts';
+import {
+  hasSnapshots,
+  isPositiveReply,
+  type ProgramResponse,
+  type ProgramEvent,
+  type SavedState,
+} from '../protocol/protocol.ts';
 import { ClientCalls, type CallResponse } from './client-calls.ts';
 import { commonLength, snapshotIndex } from './logs.ts';
 import { mergeWitnesses, noWitnesses, type ReadWitnesses } from './read-witnesses.ts';
 
 /** One event at one server, with the program's answer. Both logs start at index 1, so most rules can ignore snapshots. */
-export interface Transition extends Omit<ProgramAnswer, 'state'> {
+export interface Transition extends Omit<ProgramResponse, 'state'> {
   readonly me: number;
   readonly event: ProgramEvent;
   readonly before: CheckedState;
@@ -21,8 +27,8 @@ export interface Transition extends Omit<ProgramAnswer, 'state'> {
 }
 
 /** A rule's name and a sentence about the step. A mistake marked `only delays` cannot violate any property in figure 3. */
-export type RuleWithSentence = readonly [CheckedRule, string, 'only delays'?];
-export type BrokenRules = Generator<RuleWithSentence>;
+export type RuleViolation = readonly [CheckedRule, string, 'only delays'?];
+export type BrokenRules = Generator<RuleViolation>;
 
 interface ServerFacts {
   state: CheckedState;
@@ -129,7 +135,7 @@ export class ClusterFacts {
   }
 
   /** Records an answer and returns the transition for the rules to check. */
-  record(event: ProgramEvent, { state, ...answer }: ProgramAnswer, step: number): Transition {
+  record(event: ProgramEvent, { state, ...answer }: ProgramResponse, step: number): Transition {
     const { me } = event;
     const server = this.server(me);
     const before = server.state;
@@ -180,7 +186,7 @@ export class ClusterFacts {
     if (after.role === 'leader') facts.ledLog = after.log;
     if (!('args' in event) || event.args.term !== after.currentTerm) return;
     if (event.event === 'RequestVote' && reply?.isYes) facts.vote ??= event.from;
-    if ('reply' in event && saysYes(event))
+    if ('reply' in event && isPositiveReply(event))
       (event.event === 'RequestVoteReply' ? facts.voters : facts.confirmers).add(event.from);
     if (event.event === 'InstallSnapshot' && (reply?.isYes || snapshotIndex(after) >= event.args.lastIncludedIndex))
       facts.acceptedIndex = Math.max(facts.acceptedIndex, event.args.lastIncludedIndex);
@@ -189,7 +195,7 @@ export class ClusterFacts {
   }
 }
 
-function replyIn([first]: ProgramAnswer['sent']): Transition['reply'] {
+function replyIn([first]: ProgramResponse['sent']): Transition['reply'] {
   if (first === undefined || !('reply' in first.message)) return null;
-  return { term: first.message.reply.term, isYes: saysYes(first.message) };
+  return { term: first.message.reply.term, isYes: isPositiveReply(first.message) };
 }

@@ -63,7 +63,7 @@ export function* applyRules(step: Transition, facts: ClusterFacts): BrokenRules 
   const committedIndex = Math.max(after.commitIndex, facts.server(me).highestCommitIndex);
   for (const item of applied) {
     const { index, command } = item;
-    const rule = item.isSnapshot ? 'install-snapshot-8' : ruleOfApplying(step, index);
+    const rule = item.isSnapshot ? 'install-snapshot-8' : applyRuleFor(step, index);
     const applies = item.isSnapshot
       ? `${nameOf(me)} restores a snapshot up to index ${index}`
       : `${nameOf(me)} applies ${describeCommand(command)} at index ${index}`;
@@ -91,12 +91,12 @@ export function* brokenStateMachine(step: Transition, facts: ClusterFacts): Brok
       if (facts.isWrongData(item.data, after.log, index))
         yield ['install-snapshot-8', `${restores}, but with the data ${describeData(item.data)}.`];
     } else {
-      if (index <= lastApplied) yield [ruleOfApplying(step, index), `${name} applies index ${index}, ${already}.`];
+      if (index <= lastApplied) yield [applyRuleFor(step, index), `${name} applies index ${index}, ${already}.`];
       const between = after.log.slice(lastApplied, index - 1);
       const skipped = between.find(({ command }) => facts.commands.has(command));
       if (skipped !== undefined)
         yield [
-          ruleOfApplying(step, lastApplied + between.indexOf(skipped) + 1),
+          applyRuleFor(step, lastApplied + between.indexOf(skipped) + 1),
           `${name} applies index ${index}, but skips ${describeCommand(skipped.command)}.`,
         ];
     }
@@ -105,6 +105,6 @@ export function* brokenStateMachine(step: Transition, facts: ClusterFacts): Brok
 }
 
 /** An entry covered by the snapshot can only reach the state machine through that snapshot. */
-export function ruleOfApplying({ after }: Transition, index: number): CheckedRule {
+export function applyRuleFor({ after }: Transition, index: number): CheckedRule {
   return index <= snapshotIndex(after) ? 'install-snapshot-8' : 'all-servers-1';
 }

@@ -3,8 +3,8 @@
  * is not an error in itself. It is only used to explain a lack of progress, or to give advice.
  */
 import { nameOf, type AppendArgs } from '../protocol/protocol.ts';
-import type { RuleWithSentence, BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
-import { ruleOfApplying } from './commit-rules.ts';
+import type { RuleViolation, BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
+import { applyRuleFor } from './commit-rules.ts';
 import { isUpToDate, snapshotIndex, termAt } from './logs.ts';
 import { isIgnored, resultRules } from './term-rules.ts';
 
@@ -20,7 +20,7 @@ export function* omissions(step: Transition, facts: ClusterFacts): BrokenRules {
   const { lastApplied } = facts.server(me);
   if (after.log.slice(lastApplied, after.commitIndex).some(({ command }) => facts.commands.has(command)))
     yield [
-      ruleOfApplying(step, lastApplied + 1),
+      applyRuleFor(step, lastApplied + 1),
       `${name} has commitIndex ${after.commitIndex}, but has not applied all entries up to there.`,
     ];
 }
@@ -139,14 +139,14 @@ function needsSnapshot({ after }: Transition, follower: number, facts: ClusterFa
   return termAt(facts.server(follower).state.log, index) !== termAt(after.log, index);
 }
 
-function missingSnapshot(leader: number, follower: number): RuleWithSentence {
+function missingSnapshot(leader: number, follower: number): RuleViolation {
   return [
     'snapshot-sending',
     `${nameOf(follower)} needs entries that ${nameOf(leader)} has discarded, but gets no snapshot.`,
   ];
 }
 
-function unresetTimer(follower: number): RuleWithSentence {
+function unresetTimer(follower: number): RuleViolation {
   return ['followers', `${nameOf(follower)} hears from the leader, but does not reset the election timer.`];
 }
 

@@ -3,12 +3,12 @@
  * incorrect.
  */
 import { nameOf, ProtocolLimitError, type InstallArgs } from '../protocol/protocol.ts';
-import type { ClusterFacts, RuleWithSentence, Transition } from './cluster-facts.ts';
+import type { ClusterFacts, RuleViolation, Transition } from './cluster-facts.ts';
 
 const fieldsOfChunks = /offset|done|chunk|part|piece|more|final|total/i;
 
 /** Throws a `ProtocolLimitError` if a chunk explains a broken rule. A program whose chunks break none can still pass. */
-export function refuseChunks(step: Transition, broken: readonly RuleWithSentence[], facts: ClusterFacts): void {
+export function refuseChunks(step: Transition, broken: readonly RuleViolation[], facts: ClusterFacts): void {
   if (!broken.some(([rule]) => rule.startsWith('install-snapshot'))) return;
   const messages = [step.event, ...step.sent.map(({ message }) => ({ ...message, from: step.me }))];
   for (const message of messages)

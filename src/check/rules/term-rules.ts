@@ -1,6 +1,6 @@
 /** The rules about terms and persistence. */
 import { nameOf } from '../protocol/protocol.ts';
-import { voteOf } from '../protocol/read-answer.ts';
+import { voteOf } from '../protocol/parse-response.ts';
 import type { BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
 import { commonLength, isSameLog, snapshotIndex } from './logs.ts';
 
@@ -64,7 +64,7 @@ export function isIgnored({ event, before, after, reply, sent }: Transition): bo
  * Checks that state is persisted in time. A leader may send entries before persisting them (section 10.2.1 of Ongaro's
  * thesis), but must not count its own copy until it has.
  */
-export function* savingRules({ me, event, after, reply, sent }: Transition, facts: ClusterFacts): BrokenRules {
+export function* persistenceRules({ me, event, after, reply, sent }: Transition, facts: ClusterFacts): BrokenRules {
   const asksForVotes = sent.some(({ message }) => message.event === 'RequestVote');
   if (!facts.hasCrashes || (reply === null && !asksForVotes)) return;
   const { currentTerm = 0, votedFor } = facts.server(me).saved ?? {};

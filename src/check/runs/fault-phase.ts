@@ -2,7 +2,7 @@
 import type { Random } from '../../simulation/shared/random.ts';
 import type { Transition } from '../rules/cluster-facts.ts';
 import { containsAfter } from '../rules/logs.ts';
-import type { Letter, Trial, TrialMove } from './trial.ts';
+import type { InFlightMessage, Trial, TrialMove } from './trial.ts';
 
 /** Longer logs would only slow down the program's responses. */
 const maxCommands = 16;
@@ -52,7 +52,7 @@ export class FaultPhase {
 
   #partition(): void {
     const { ids, majority } = this.#trial.facts;
-    this.#side = someOf(ids, this.#random.chance(0.8) ? majority : ids.length, this.#random);
+    this.#side = pickServers(ids, this.#random.chance(0.8) ? majority : ids.length, this.#random);
     this.#firstFreshLetter = this.#random.chance(0.7) ? this.#trial.letters.length : 0;
   }
 
@@ -95,8 +95,8 @@ export class FaultPhase {
     return { type: 'request', me, request: calls.next(client, op, random.chance(0.8) ? 'x' : 'y') };
   }
 
-  #freshLetters(): Letter[] {
-    const isInside = ({ from, to }: Letter) => this.#side.includes(from) && this.#side.includes(to);
+  #freshLetters(): InFlightMessage[] {
+    const isInside = ({ from, to }: InFlightMessage) => this.#side.includes(from) && this.#side.includes(to);
     const recent = this.#trial.letters.slice(this.#firstFreshLetter);
     return recent.filter((letter) => !letter.isDelivered && isInside(letter)).slice(-8);
   }
@@ -132,7 +132,7 @@ export class FaultPhase {
   }
 
   /** Hands a server a reply from one of its earlier terms. */
-  *#oldReply(me: number, kind: Letter['message']['event'], chance: number): Generator<TrialMove> {
+  *#oldReply(me: number, kind: InFlightMessage['message']['event'], chance: number): Generator<TrialMove> {
     if (!this.#random.chance(chance)) return;
     const replies = this.#trial.letters.filter(({ to, message }) => to === me && message.event === kind);
     if (replies.length > 0) yield { type: 'deliver', letter: this.#random.pick(replies) };
@@ -141,7 +141,7 @@ export class FaultPhase {
   #cutOff(leader: number): void {
     const { ids, majority } = this.#trial.facts;
     const others = ids.filter((id) => id !== leader);
-    this.#side = someOf(others, majority, this.#random);
+    this.#side = pickServers(others, majority, this.#random);
     this.#firstFreshLetter = this.#trial.letters.length;
   }
 
@@ -151,7 +151,7 @@ export class FaultPhase {
   }
 }
 
-export function someOf(servers: readonly number[], count: number, random: Random): number[] {
+export function pickServers(servers: readonly number[], count: number, random: Random): number[] {
   const chosen = [...servers];
   while (chosen.length > count) chosen.splice(random.below(chosen.length), 1);
   return chosen;

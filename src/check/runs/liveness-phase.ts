@@ -9,7 +9,7 @@ import type { ClusterFacts, Transition } from '../rules/cluster-facts.ts';
 import { lastTerm } from '../rules/logs.ts';
 import { omissions } from '../rules/omissions.ts';
 import { workloadFor, type LeaderWorkload } from './leader-workload.ts';
-import { someOf } from './fault-phase.ts';
+import { pickServers } from './fault-phase.ts';
 import type { Trial, TrialMove } from './trial.ts';
 
 const latencyMs = 15;
@@ -170,10 +170,10 @@ export class LivenessPhase {
 
 function drawSide(facts: ClusterFacts, random: Random): number[] {
   const { ids, majority } = facts;
-  const included = rivals(facts);
+  const included = findRivalCandidates(facts);
   const size = included.length > 0 ? majority : random.pick([majority, ids.length]);
   const candidates = ids.filter((id) => !included.includes(id));
-  const others = someOf(candidates, size - included.length, random);
+  const others = pickServers(candidates, size - included.length, random);
   return ids.filter((id) => included.includes(id) || others.includes(id));
 }
 
@@ -197,7 +197,7 @@ function largestGroup(items: readonly CheckedBreach[], keyOf: (item: CheckedBrea
  * Returns two non-leaders, one with the newer log and one with the longer log, if such a pair exists. This is the
  * hardest election.
  */
-export function rivals(facts: ClusterFacts): number[] {
+export function findRivalCandidates(facts: ClusterFacts): number[] {
   const logs = facts.ids.filter((id) => !facts.leads(id)).map((id) => ({ id, log: facts.server(id).state.log }));
   for (const newer of logs) {
     const longer = logs.find(({ log }) => log.length > newer.log.length && lastTerm(log) < lastTerm(newer.log));

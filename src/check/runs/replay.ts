@@ -1,5 +1,5 @@
 import type { CheckedRequest } from '../../api/checked-run/checked-run.ts';
-import type { Letter, Trial, TrialStep } from './trial.ts';
+import type { InFlightMessage, Trial, TrialStep } from './trial.ts';
 
 export interface ReplayOptions {
   readonly until: 'breach' | 'damage';
@@ -33,6 +33,6 @@ export async function replay(trial: Trial, steps: readonly TrialStep[], options:
   return standIns;
 }
 
-function isSimilar(a: Letter, b: Letter): boolean {
+function isSimilar(a: InFlightMessage, b: InFlightMessage): boolean {
   return a.from === b.from && a.to === b.to && a.message.event === b.message.event;
 }

@@ -9,7 +9,7 @@ import {
   type RaftProgram,
   type RpcMessage,
 } from '../protocol/protocol.ts';
-import { readAnswer } from '../protocol/read-answer.ts';
+import { parseResponse } from '../protocol/parse-response.ts';
 import { ClusterFacts, type Transition } from '../rules/cluster-facts.ts';
 import { brokenRules } from '../rules/broken-rules.ts';
 import { Guarantees } from '../rules/guarantees.ts';
@@ -18,13 +18,13 @@ import { adviceFor } from '../rules/omissions.ts';
 import type { ReadWitnesses } from '../rules/read-witnesses.ts';
 import { refuseChunks } from '../rules/snapshot-chunks.ts';
 
-export interface TrialSetUp {
+export interface TrialSetup {
   readonly stage: CheckStage;
   readonly servers: number;
 }
 
 /** A message on the network. It is kept after delivery so that it can be duplicated. */
-export interface Letter {
+export interface InFlightMessage {
   /** The position in `Trial.letters`. */
   readonly id: number;
   /** The label of the move that sent it. */
@@ -46,9 +46,9 @@ export type TrialMove =
    */
   | { readonly type: 'compact'; readonly me: number; readonly index: number }
   | { readonly type: 'request'; readonly me: number; readonly request: CheckedRequest }
-  | { readonly type: 'deliver'; readonly letter: Letter };
+  | { readonly type: 'deliver'; readonly letter: InFlightMessage };
 
-export interface TrialBreach extends CheckedBreach {
+export interface TrialViolation extends CheckedBreach {
   readonly onlyDelays?: boolean;
 }
 
@@ -59,7 +59,7 @@ export interface TrialStep {
   readonly event: ProgramEvent;
   /** Null if the program gave no valid answer. */
   readonly transition: Transition | null;
-  readonly letters: readonly Letter[];
+  readonly letters: readonly InFlightMessage[];
   readonly prints: string;
 }
 
@@ -67,13 +67,13 @@ export interface TrialStep {
 const maxBreachesOfRule = 10;
 
 export class Trial {
-  readonly setUp: TrialSetUp;
+  readonly setUp: TrialSetup;
   readonly facts: ClusterFacts;
   readonly starts: TrialStep[] = [];
   readonly steps: TrialStep[] = [];
-  readonly letters: Letter[] = [];
+  readonly letters: InFlightMessage[] = [];
   readonly advice = new Set<string>();
-  readonly breaches: TrialBreach[] = [];
+  readonly breaches: TrialViolation[] = [];
   /** The rule among `breaches` that explains a lack of progress. */
   omission: CheckedRule | null = null;
   damage: CheckedRun['damage'] = null;
@@ -84,7 +84,7 @@ export class Trial {
   readonly #guarantees: Guarantees;
   #nextLabel = 0;
 
-  private constructor(program: RaftProgram, setUp: TrialSetUp) {
+  private constructor(program: RaftProgram, setUp: TrialSetup) {
     this.#program = program;
     this.setUp = setUp;
     this.facts = new ClusterFacts(setUp.servers, setUp.stage);
@@ -92,7 +92,7 @@ export class Trial {
   }
 
   /** Starts all servers with empty disks. */
-  static async begin(program: RaftProgram, setUp: TrialSetUp): Promise<Trial> {
+  static async begin(program: RaftProgram, setUp: TrialSetup): Promise<Trial> {
     const trial = new Trial(program, setUp);
     for (const me of trial.facts.ids)
       if (trial.damage === null) trial.starts.push(await trial.#handle({ type: 'start', me }, -1 - me, 0));
@@ -160,7 +160,7 @@ export class Trial {
     }
     let transition: Transition | null = null;
     try {
-      const answer = readAnswer(await this.#program.ask(event), event, this.facts);
+      const answer = parseResponse(await this.#program.ask(event), event, this.facts);
       transition = this.facts.record(event, answer, position);
       this.#judge(transition, position);
     } catch (error) {
@@ -212,8 +212,8 @@ export class Trial {
     if (advice !== null) this.advice.add(advice);
   }
 
-  #post({ me, sent }: Transition, cause: number): Letter[] {
-    const letters: Letter[] = [];
+  #post({ me, sent }: Transition, cause: number): InFlightMessage[] {
+    const letters: InFlightMessage[] = [];
     for (const { to, message } of sent) {
       const rank = letters.filter((earlier) => earlier.to === to).length;
       letters.push({

@@ -7,7 +7,7 @@ import type { CheckedRequest } from '../../api/checked-run/checked-run.ts';
 import type { SceneName } from '../../api/checked-run/scenes.ts';
 import type { RpcMessage } from '../protocol/protocol.ts';
 import { LivenessPhase, steadySeed } from '../runs/liveness-phase.ts';
-import type { Letter, Trial } from '../runs/trial.ts';
+import type { InFlightMessage, Trial } from '../runs/trial.ts';
 import { LessonMarks } from './lesson-marks.ts';
 
 export const [ana, bo, chen, dee, eli] = [0, 1, 2, 3, 4] as const;
@@ -15,11 +15,11 @@ export const [ana, bo, chen, dee, eli] = [0, 1, 2, 3, 4] as const;
 export interface PreparedScene {
   readonly name: SceneName;
   readonly servers: number;
-  play(director: SceneDirector, habits: ProgramHabits): Promise<void>;
+  play(director: SceneDirector, habits: ProgramTraits): Promise<void>;
 }
 
 /** What earlier scenes have learned about the program, for use in later ones. */
-export interface ProgramHabits {
+export interface ProgramTraits {
   /** A log of this length does not fit into one request, if the program limits its requests. */
   longLog: number;
 }
@@ -52,11 +52,11 @@ export class SceneDirector {
   }
 
   /** Returns all messages of one kind from one server to another, oldest first. */
-  letters(kind: RpcMessage['event'], from: number, to: number): Letter[] {
+  letters(kind: RpcMessage['event'], from: number, to: number): InFlightMessage[] {
     return this.trial.letters.filter((each) => each.message.event === kind && each.from === from && each.to === to);
   }
 
-  async deliver(letters: readonly Letter[]): Promise<void> {
+  async deliver(letters: readonly InFlightMessage[]): Promise<void> {
     for (const letter of letters) await this.trial.perform({ type: 'deliver', letter });
   }
 
@@ -120,7 +120,7 @@ export class SceneDirector {
    */
   async exchange(leader: number, followers: readonly number[], { until, holds }: ExchangeOptions = {}): Promise<void> {
     const group = [leader, ...followers];
-    const travels = ({ from, to, message, isDelivered }: Letter) =>
+    const travels = ({ from, to, message, isDelivered }: InFlightMessage) =>
       !isDelivered && group.includes(from) && group.includes(to) && message.event !== holds;
     const firstLetter = this.trial.letters.length;
     const maxIdleMoves = 2 * (1 + 2 * followers.length);
@@ -169,7 +169,7 @@ export class SceneDirector {
    * Triggers a request and a heartbeat on a leader, and delivers the resulting messages to some followers. Returns
    * their undelivered replies.
    */
-  async beginRound(leader: number, followers: readonly number[], request: CheckedRequest): Promise<Letter[]> {
+  async beginRound(leader: number, followers: readonly number[], request: CheckedRequest): Promise<InFlightMessage[]> {
     const { letters } = this.trial;
     const first = letters.length;
     await this.request(leader, request);
@@ -180,7 +180,7 @@ export class SceneDirector {
   }
 
   /** Returns all replies that were ever sent to a server, the oldest first. */
-  repliesTo(server: number): Letter[] {
+  repliesTo(server: number): InFlightMessage[] {
     return this.trial.letters.filter(({ to, message }) => to === server && 'reply' in message);
   }
 

@@ -4,7 +4,7 @@ import type { SceneName } from '../../api/checked-run/scenes.ts';
 import type { RaftProgram } from '../protocol/protocol.ts';
 import { Trial } from '../runs/trial.ts';
 import { clientScenes } from './client-scenes.ts';
-import { SceneDirector, type PreparedScene, type ProgramHabits } from './director.ts';
+import { SceneDirector, type PreparedScene, type ProgramTraits } from './director.ts';
 import { electionScenes } from './election-scenes.ts';
 import type { LessonMarks } from './lesson-marks.ts';
 import { logScenes } from './log-scenes.ts';
@@ -28,7 +28,7 @@ export async function* playScenes(
   program: RaftProgram,
   stage: CheckStage,
 ): AsyncGenerator<{ scene: SceneName; trial: Trial; marks: LessonMarks }> {
-  const habits: ProgramHabits = { longLog: 3 };
+  const habits: ProgramTraits = { longLog: 3 };
   for (const scene of scenes[stage]) {
     const trial = await Trial.begin(program, { stage, servers: scene.servers });
     const director = new SceneDirector(trial);

@@ -3,7 +3,7 @@
  * entry of its term, a majority has answered requests that it sent after the read arrived, and its store has exactly the
  * committed writes. An invariant checks the majority in every run. These scenes set up cases that random runs can miss.
  */
-import type { Letter } from '../runs/trial.ts';
+import type { InFlightMessage } from '../runs/trial.ts';
 import { ana, bo, chen, dee, eli, type PreparedScene, type SceneDirector } from './director.ts';
 import { receives, responds } from './lesson-marks.ts';
 
@@ -204,7 +204,7 @@ async function readWithOneFollower(director: SceneDirector): Promise<void> {
 }
 
 /** The deposed Ana gets a read, and then replies to earlier requests: before her next heartbeat, and again after it. */
-async function readWithOldReplies(director: SceneDirector, replies: readonly Letter[]): Promise<void> {
+async function readWithOldReplies(director: SceneDirector, replies: readonly InFlightMessage[]): Promise<void> {
   await director.request(ana, director.call(laterReader, 'get'));
   director.mark.question();
   await director.deliver(replies);

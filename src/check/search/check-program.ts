@@ -15,7 +15,7 @@ import type { Trial } from '../runs/trial.ts';
 import { playScenes } from '../scenes/play-scenes.ts';
 import { explain } from './explain.ts';
 import { examineState, withProgram } from './own-state.ts';
-import { playRuns, usualRuns } from './play-runs.ts';
+import { playRuns, defaultRuns } from './play-runs.ts';
 import { recordOf } from './record.ts';
 
 export interface CheckPlan {
@@ -139,7 +139,7 @@ class ProgramCheck {
 
   async #playRuns(program: RaftProgram): Promise<FailedTrial | null> {
     for (const stage of this.#passedScenes) {
-      const runs = this.#plan.runs ?? usualRuns[stage];
+      const runs = this.#plan.runs ?? defaultRuns[stage];
       for await (const { run, trial } of playRuns(program, { stage, seed: this.#plan.seed, runs })) {
         this.#observer.running?.(stage, run, runs);
         for (const advice of trial.advice) this.#advice.add(advice);

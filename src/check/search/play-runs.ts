@@ -1,11 +1,11 @@
 import { basicStages, checkStages, type CheckStage } from '../../api/checked-run/checked-run.ts';
 import { Random } from '../../simulation/shared/random.ts';
 import type { RaftProgram } from '../protocol/protocol.ts';
-import { LivenessPhase, rivals } from '../runs/liveness-phase.ts';
+import { LivenessPhase, findRivalCandidates } from '../runs/liveness-phase.ts';
 import { FaultPhase } from '../runs/fault-phase.ts';
 import { Trial } from '../runs/trial.ts';
 
-export const usualRuns: Readonly<Record<CheckStage, number>> = {
+export const defaultRuns: Readonly<Record<CheckStage, number>> = {
   elections: 60,
   replication: 300,
   persistence: 300,
@@ -34,7 +34,7 @@ async function playRun(program: RaftProgram, stage: CheckStage, number: number, 
   const checksLiveness = number % 3 === 0;
   const trial = await Trial.begin(program, { stage, servers });
   const awaitsRivals = checksLiveness && trial.hasCommands && random.chance(0.5);
-  const isOver = () => trial.hasFailed || (awaitsRivals && rivals(trial.facts).length > 0);
+  const isOver = () => trial.hasFailed || (awaitsRivals && findRivalCandidates(trial.facts).length > 0);
   await new FaultPhase(trial, random).run(checksLiveness && !awaitsRivals ? random.below(moves) : moves, isOver);
   if (checksLiveness && !trial.hasFailed) await new LivenessPhase(trial, random.below(2 ** 32)).run();
   return trial;

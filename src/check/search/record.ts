@@ -7,7 +7,7 @@ import {
   type CheckedStep,
 } from '../../api/checked-run/checked-run.ts';
 import type { CheckedRule } from '../../api/checked-run/rules.ts';
-import type { Trial, TrialBreach, TrialStep } from '../runs/trial.ts';
+import type { Trial, TrialViolation, TrialStep } from '../runs/trial.ts';
 
 /** A stuck liveness phase repeats itself for a thousand steps. This many are enough to show the pattern. */
 const shownLivenessSteps = 20;
@@ -54,9 +54,9 @@ export function recordOf(trial: Trial, seed: number): CheckedRun {
 }
 
 /** Rules that cannot have caused the violation are listed last, even if they were broken first. */
-function causesFirst({ breaches, damage }: Trial): TrialBreach[] {
+function causesFirst({ breaches, damage }: Trial): TrialViolation[] {
   if (damage === null || damage.kind === 'progress' || damage.kind === 'program') return breaches;
-  const canCause = ({ rule, onlyDelays }: TrialBreach) =>
+  const canCause = ({ rule, onlyDelays }: TrialViolation) =>
     !onlyDelays && (damage.kind !== 'election-safety' || rulesOfElections.includes(rule));
   return [...breaches.filter(canCause), ...breaches.filter((each) => !canCause(each))];
 }

@@ -5,12 +5,12 @@ import { encodeRunFile } from '../../api/checked-run/run-link.ts';
 import type { RaftProgram } from '../../check/protocol/protocol.ts';
 import { checkProgram, type CheckPlan, type FailedRun } from '../../check/search/check-program.ts';
 import type { Terminal } from '../shared/terminal.ts';
-import { adviceLines, failureLines, linkTo, reportJson, reportLines, stageLine, type RunPlaces } from './report.ts';
-import type { ReportWords } from './words/en.ts';
+import { adviceLines, failureLines, linkTo, reportJson, reportLines, stageLine, type RunLocations } from './report.ts';
+import type { ReportStrings } from './words/en.ts';
 
 interface ReportOutput {
   readonly terminal: Pick<Terminal, 'isJson' | 'result' | 'remark' | 'progress'>;
-  readonly t: ReportWords;
+  readonly t: ReportStrings;
   /** Interactive users see a failed scene's report immediately. Scripts get the stages in order, and a single report. */
   readonly isForPerson: boolean;
   /** Where to save the failed run. */
@@ -49,7 +49,7 @@ export async function checkOne(launch: () => RaftProgram, plan: CheckPlan, outpu
 }
 
 /** The report is useful without the file, so failing to write it only prints a warning. */
-async function keep(run: CheckedRun | undefined, { file, terminal, t }: ReportOutput): Promise<RunPlaces> {
+async function keep(run: CheckedRun | undefined, { file, terminal, t }: ReportOutput): Promise<RunLocations> {
   // A program that did not even start has no run to look at.
   if (run === undefined || run.steps.length === 0) return { link: null, file: null };
   const link = await linkTo(run);

@@ -19,8 +19,8 @@ import { launchProgram } from './program-process.ts';
 import { csvHeader, csvRow, linkTo, reportJson } from './report.ts';
 import { starterLanguages, writeStarter } from './starters/starters.ts';
 import { looksLikeSubmission, submissionFolders } from './submissions.ts';
-import type { ReportWords } from './words/en.ts';
-import { languageOf, languageOfLocale, namedLanguage, reportWords } from './words/report-words.ts';
+import type { ReportStrings } from './words/en.ts';
+import { languageOf, languageOfLocale, parseLanguage, reportStrings } from './words/report-strings.ts';
 
 const defaultFile = `failed.${runFileExtension}`;
 /** With `--each`, a submission's total time limit is this multiple of the per-answer timeout. */
@@ -31,7 +31,7 @@ interface Job {
   readonly plan: CheckPlan;
   readonly patienceMs: number;
   readonly terminal: Terminal;
-  readonly t: ReportWords;
+  readonly t: ReportStrings;
 }
 
 const optionTable = {
@@ -119,8 +119,8 @@ async function runCheck(
   const isForPerson = process.stdout.isTTY && !terminal.isJson && !options.each;
   // Only use the locale interactively, so that grading scripts get the same output everywhere.
   const usualLanguage = isForPerson ? languageOfLocale(process.env) : null;
-  const language = options.lang === undefined ? usualLanguage : namedLanguage(options.lang);
-  const t = reportWords[language ?? 'en'];
+  const language = options.lang === undefined ? usualLanguage : parseLanguage(options.lang);
+  const t = reportStrings[language ?? 'en'];
   if (options.start !== undefined) {
     if (folders.length + command.length > 0)
       throw mistake('--start takes only a language, and writes into the current folder.');

@@ -5,13 +5,13 @@ import { encodeRunLink } from '../../api/checked-run/run-link.ts';
 import { nameOf } from '../../check/protocol/protocol.ts';
 import type { CheckVerdict, FailedRun, StageOutcome } from '../../check/search/check-program.ts';
 import { runTable } from './run-table.ts';
-import { reportEn, type ReportWords } from './words/en.ts';
+import { reportEn, type ReportStrings } from './words/en.ts';
 
 /** The longest link that operating systems will pass to an app. */
 const maxLinkLength = 4_000;
 const maxErrorLength = 300;
 
-export interface RunPlaces {
+export interface RunLocations {
   readonly link: string | null;
   readonly file: string | null;
 }
@@ -32,16 +32,16 @@ export function stageLine({ stage, result, runs, scene }: StageOutcome, t = repo
   return `${stage.padEnd(12)} ${result === 'failed' ? failed : t.passed(runs)}`;
 }
 
-export function reportLines(verdict: CheckVerdict, places: RunPlaces, t = reportEn): string[] {
+export function reportLines(verdict: CheckVerdict, places: RunLocations, t = reportEn): string[] {
   const { seed, failure } = verdict;
   return [...adviceLines(verdict, t), ...(failure === null ? [t.noFault(seed)] : failureLines(failure, places, t))];
 }
 
-export function adviceLines({ advice }: CheckVerdict, t: ReportWords): string[] {
+export function adviceLines({ advice }: CheckVerdict, t: ReportStrings): string[] {
   return advice.map((each) => t.advice(t.finding(each)));
 }
 
-export function failureLines(failure: FailedRun, { link, file }: RunPlaces, t: ReportWords): string[] {
+export function failureLines(failure: FailedRun, { link, file }: RunLocations, t: ReportStrings): string[] {
   const { run } = failure;
   return [
     '',
@@ -54,13 +54,13 @@ export function failureLines(failure: FailedRun, { link, file }: RunPlaces, t: R
   ];
 }
 
-function runLines(run: CheckedRun, t: ReportWords): string[] {
+function runLines(run: CheckedRun, t: ReportStrings): string[] {
   if (run.steps.length === 0 && run.starts.every(({ state, prints }) => state === null && prints === '')) return [];
   const names = Array.from({ length: run.servers }, (_, id) => nameOf(id));
   return [t.servers(names), '', ...runTable(run, t.table), ''];
 }
 
-function findingLines({ run, differsAtStep }: FailedRun, t: ReportWords): string[] {
+function findingLines({ run, differsAtStep }: FailedRun, t: ReportStrings): string[] {
   const broken = firstBreachOfEachRule(run);
   const lines = broken.flatMap(({ rule, step, text }) => [
     t.brokenRule(rule, step),
@@ -73,7 +73,7 @@ function findingLines({ run, differsAtStep }: FailedRun, t: ReportWords): string
   return lines;
 }
 
-function damageLines({ damage, omittedSteps }: CheckedRun, t: ReportWords): string[] {
+function damageLines({ damage, omittedSteps }: CheckedRun, t: ReportStrings): string[] {
   if (damage === null) return [t.noDamage];
   const step = damage.step + omittedSteps;
   const details = t
@@ -84,7 +84,7 @@ function damageLines({ damage, omittedSteps }: CheckedRun, t: ReportWords): stri
   return [damage.isLimit ? t.limit(step) : t.programError(step), ...details];
 }
 
-export function reportJson({ seed, stages, advice, failure }: CheckVerdict, places: RunPlaces): object {
+export function reportJson({ seed, stages, advice, failure }: CheckVerdict, places: RunLocations): object {
   const summary = { passed: failure === null, seed, stages, advice };
   if (failure === null) return { ...summary, failure };
   const { run, differsAtStep } = failure;
@@ -112,7 +112,7 @@ export function csvRow(folder: string, { stages, failure }: CheckVerdict, link: 
   ]);
 }
 
-function explanationOf(run: CheckedRun, t: ReportWords): string {
+function explanationOf(run: CheckedRun, t: ReportStrings): string {
   const [first, ...later] = firstBreachOfEachRule(run);
   const errors = lastErrors(run);
   const sentences = [

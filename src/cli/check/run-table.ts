@@ -8,9 +8,9 @@ import {
   type CheckedStep,
 } from '../../api/checked-run/checked-run.ts';
 import { nameOf } from '../../check/protocol/protocol.ts';
-import type { ReportWords } from './words/en.ts';
+import type { ReportStrings } from './words/en.ts';
 
-type TableWords = ReportWords['table'];
+type TableWords = ReportStrings['table'];
 
 /** Long runs are abridged to this many steps at each end. */
 const shownAtEachEnd = 35;

@@ -1,11 +1,11 @@
 /** `raftpad recover` and `raftpad restore`, for continuing without the other laptops. */
 import path from 'node:path';
-import { isName } from '../../notes/text/names.ts';
+import { isValidName } from '../../notes/text/names.ts';
 import { findMember, groupNameOf, memberOptions, requireGroup } from '../members/find-member.ts';
 import { callWithFile } from '../members/file-calls.ts';
 import { CommandFailure } from '../shared/failure.ts';
 import { subcommand, yesOption } from '../shared/subcommand.ts';
-import { counted } from '../shared/terminal.ts';
+import { pluralize } from '../shared/terminal.ts';
 import { printMembership } from './joining.ts';
 
 export const recover = subcommand({
@@ -61,14 +61,14 @@ export const restore = subcommand({
     const { member, status } = await findMember(options);
     const source = { path: path.resolve(file) };
     const clusterName = options.name?.trim();
-    if (clusterName !== undefined && !isName(clusterName))
+    if (clusterName !== undefined && !isValidName(clusterName))
       throw new CommandFailure('usage', 'A name must be a single line of at most 80 characters.');
     const backup = await callWithFile(member, terminal, 'backup.inspect', source);
     const hasGroup = ['member', 'read-only', 'repairing', 'rejoining'].includes(status.phase.type);
     if (hasGroup) {
       await terminal.confirm(
         `This member will leave the group “${groupNameOf(status) ?? ''}” and keep only an archived copy. It will start a new ` +
-          `group with the ${counted(backup.notes, 'note')} saved on ${new Date(backup.savedAtMs).toLocaleString()}.`,
+          `group with the ${pluralize(backup.notes, 'note')} saved on ${new Date(backup.savedAtMs).toLocaleString()}.`,
         options.yes,
       );
     }

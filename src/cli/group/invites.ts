@@ -4,7 +4,7 @@ import { findMember, memberOptions, requireGroup } from '../members/find-member.
 import type { RunningMember } from '../members/running-member.ts';
 import { CommandFailure } from '../shared/failure.ts';
 import { subcommand } from '../shared/subcommand.ts';
-import { counted, localTime, oneLine } from '../shared/terminal.ts';
+import { pluralize, localTime, oneLine } from '../shared/terminal.ts';
 
 export const invites = subcommand({
   operands: '',
@@ -25,8 +25,8 @@ export const invites = subcommand({
     const chosen = open.filter(({ invite }) => options.end === 'all' || options.end === invite);
     if (chosen.length === 0 && options.end !== 'all')
       throw new CommandFailure('notFound', `No open invite has the ID “${options.end}”. “raftpad invites” lists them.`);
-    const ended = await endInvites(member, chosen);
-    terminal.result({ ended }, [`Ended ${counted(ended.length, 'invite')}.`]);
+    const ended = await revokeInvites(member, chosen);
+    terminal.result({ ended }, [`Ended ${pluralize(ended.length, 'invite')}.`]);
     return 'done';
   },
 });
@@ -36,12 +36,12 @@ export function openInvites({ invites: all }: MemberStatus): InviteLine[] {
 }
 
 /** Revokes the invites and returns their IDs. Throws CommandFailure. */
-export async function endInvites(member: RunningMember, chosen: readonly InviteLine[]): Promise<string[]> {
+export async function revokeInvites(member: RunningMember, chosen: readonly InviteLine[]): Promise<string[]> {
   for (const { invite } of chosen) await member.call('revokeInvite', { invite });
   return chosen.map(({ invite }) => invite);
 }
 
 function rowOf({ invite, guests, expiresAtMs, inviterName }: InviteLine): string {
-  const audience = guests === null ? 'one laptop' : `a room, ${counted(guests.length, 'guest')}`;
+  const audience = guests === null ? 'one laptop' : `a room, ${pluralize(guests.length, 'guest')}`;
   return [invite, audience, expiresAtMs === null ? '-' : localTime(expiresAtMs), oneLine(inviterName)].join('\t');
 }

@@ -3,8 +3,8 @@ import { findMember, memberOptions, requireGroup } from '../members/find-member.
 import { CommandFailure } from '../shared/failure.ts';
 import { isSameName } from '../shared/names.ts';
 import { subcommand, yesOption } from '../shared/subcommand.ts';
-import { counted } from '../shared/terminal.ts';
-import { endInvites, openInvites } from './invites.ts';
+import { pluralize } from '../shared/terminal.ts';
+import { revokeInvites, openInvites } from './invites.ts';
 
 type NamedLaptop = Pick<MemberLine, 'member' | 'fingerprint' | 'name'>;
 
@@ -26,7 +26,7 @@ export const remove = subcommand({
       `This removes ${names} from “${cluster.name}”. Changes that exist only there will be left out of the notes, ` +
       'and a removed laptop needs a new invite to rejoin.';
     const offer = options['end-invites']
-      ? `It also revokes ${counted(open.length, 'open invite')}.`
+      ? `It also revokes ${pluralize(open.length, 'open invite')}.`
       : `${riskOf(open)} Add --end-invites to prevent that.`;
     await terminal.confirm(open.length === 0 ? consequence : `${consequence}\n${offer}`, options.yes);
     terminal.progress('Waiting for the other laptops…');
@@ -34,8 +34,8 @@ export const remove = subcommand({
     await member.call('remove', { members: removed });
     // Removing a laptop also revokes its invites.
     const remaining = openInvites(await member.status());
-    const ended = options['end-invites'] ? await endInvites(member, remaining) : [];
-    const endedLines = ended.length === 0 ? [] : [`Ended ${counted(ended.length, 'invite')}.`];
+    const ended = options['end-invites'] ? await revokeInvites(member, remaining) : [];
+    const endedLines = ended.length === 0 ? [] : [`Ended ${pluralize(ended.length, 'invite')}.`];
     terminal.result({ removed, ended }, [`Removed ${names}.`, ...endedLines]);
     if (remaining.length > ended.length)
       terminal.remark(`${riskOf(remaining)} “raftpad invites --end all” prevents that.`);
@@ -44,7 +44,7 @@ export const remove = subcommand({
 });
 
 function riskOf(open: readonly InviteLine[]): string {
-  return `The group has ${counted(open.length, 'open invite')}. A removed person could use one to join from another laptop or profile.`;
+  return `The group has ${pluralize(open.length, 'open invite')}. A removed person could use one to join from another laptop or profile.`;
 }
 
 function findLaptop(known: readonly NamedLaptop[], wanted: string): NamedLaptop {

@@ -33,7 +33,7 @@ export function headlessDataDirectory(): string {
 }
 
 /** Returns the folders in which a member may run: the headless member's, and one per group in each app profile. */
-export function usualDataDirectories(): string[] {
+export function candidateDataDirectories(): string[] {
   const parent = applicationData();
   const profiles = namesIn(parent).filter((name) => /^Raftpad(-|$)/.test(name));
   const folders = [

@@ -5,7 +5,7 @@ import { isSameName } from '../shared/names.ts';
 import type { OptionTable, OptionValues } from '../shared/subcommand.ts';
 import type { Terminal } from '../shared/terminal.ts';
 import { problemsOf, describeMembership } from '../../api/cluster/condition.ts';
-import { directoryFromEnvironment, usualDataDirectories } from './data-directories.ts';
+import { directoryFromEnvironment, candidateDataDirectories } from './data-directories.ts';
 import { RunningMember } from './running-member.ts';
 
 /** Options shared by all subcommands that talk to a member. */
@@ -30,7 +30,7 @@ export interface FoundMember {
 export async function findMember({ group, 'data-dir': folder }: MemberChoice): Promise<FoundMember> {
   if (folder === '') throw new CommandFailure('usage', '--data-dir is empty.');
   const named = folder !== undefined ? path.resolve(folder) : group === undefined ? directoryFromEnvironment() : null;
-  const running = await runningIn(named === null ? usualDataDirectories() : [named]);
+  const running = await runningIn(named === null ? candidateDataDirectories() : [named]);
   if (running.length === 0) throw noMemberFailure(named);
 
   const [first, ...others] = group === undefined ? running : running.filter(({ status }) => isInGroup(status, group));

@@ -11,10 +11,10 @@ import { findMember, groupNameOf, memberOptions, warnOfProblems } from '../membe
 import type { RunningMember } from '../members/running-member.ts';
 import { CommandFailure } from '../shared/failure.ts';
 import { subcommand, yesOption } from '../shared/subcommand.ts';
-import { counted, localTime, oneLine, type Terminal } from '../shared/terminal.ts';
+import { pluralize, localTime, oneLine, type Terminal } from '../shared/terminal.ts';
 import { findNote } from './find-note.ts';
-import { remarkShared } from './newly-shared.ts';
-import { remarkUnsettled } from './unsettled-notes.ts';
+import { reportNewlyShared } from './newly-shared.ts';
+import { reportUnresolved } from './unsettled-notes.ts';
 
 const untitled = 'Untitled';
 const backupExtension = '.raftpad';
@@ -44,7 +44,7 @@ export const importNotes = subcommand({
     if (isFile && source.toLowerCase().endsWith(backupExtension)) {
       const result = await callWithFile(member, terminal, 'backup.import', { path: source, mark });
       terminal.result(result, [importSummary(result.imported, result.skipped)]);
-      await remarkShared(member, terminal, result.shared);
+      await reportNewlyShared(member, terminal, result.shared);
       return 'done';
     }
     const report = await importFolder(member, terminal, source, options['folder-tags']);
@@ -53,7 +53,7 @@ export const importNotes = subcommand({
       ...report.remarks.map(remarkLine),
       ...(report.omittedRemarks > 0 ? [`  and ${report.omittedRemarks} more`] : []),
     ]);
-    await remarkShared(member, terminal, report.shared);
+    await reportNewlyShared(member, terminal, report.shared);
     const failure = failureOf(report);
     if (failure === null) return 'done';
     terminal.remark(failure);
@@ -153,7 +153,7 @@ async function exportFolder(
   const isNewHere = existsSync(result.folder) && !namesBefore.includes(path.basename(result.folder));
   if (!isNewHere) throw unseenFailure(result.folder);
   reportWritten(result.folder, result, terminal);
-  remarkUnsettled(terminal, result.unsettled ?? [], untitled);
+  reportUnresolved(terminal, result.unsettled ?? [], untitled);
 }
 
 /** Uses the first name that is not taken by another group's backup. `stem` is the preferred path without its extension. */
@@ -226,8 +226,10 @@ async function importReview(member: RunningMember, terminal: Terminal, file: str
   // A 0.7 member does not report these.
   const { decided = 0, differences = [], omittedDifferences = 0 } = report as Partial<ReviewReport>;
   terminal.result(report, [
-    `Added ${counted(suggestions, 'suggestion')} and ${counted(comments + unplaced, 'comment')}.`,
-    ...(unplaced > 0 ? [`The comments include ${counted(unplaced, 'tracked change')} that could not be placed.`] : []),
+    `Added ${pluralize(suggestions, 'suggestion')} and ${pluralize(comments + unplaced, 'comment')}.`,
+    ...(unplaced > 0
+      ? [`The comments include ${pluralize(unplaced, 'tracked change')} that could not be placed.`]
+      : []),
     ...(skipped > decided ? [`Skipped ${skipped - decided} from the export or an earlier import.`] : []),
     ...(decided > 0
       ? [`Skipped ${decided} already accepted, rejected or resolved. To reconsider one, use Reopen in the app.`]
@@ -251,7 +253,7 @@ function failureOf({ cancelled, imported, skipped, remarks }: ImportReport): str
 }
 
 function importSummary(imported: number, skipped: number): string {
-  return `Imported ${counted(imported, 'note')}.${skipped > 0 ? ` The group had ${skipped} already.` : ''}`;
+  return `Imported ${pluralize(imported, 'note')}.${skipped > 0 ? ` The group had ${skipped} already.` : ''}`;
 }
 
 function remarkLine({ file, kind, detail }: ImportRemark): string {
@@ -280,6 +282,6 @@ function reportWritten(written: string, result: { readonly missingImages: number
   terminal.result(result, [written]);
   if (result.missingImages > 0)
     terminal.remark(
-      `This member has not received ${counted(result.missingImages, 'attachment')}, so the copy is incomplete.`,
+      `This member has not received ${pluralize(result.missingImages, 'attachment')}, so the copy is incomplete.`,
     );
 }

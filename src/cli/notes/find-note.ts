@@ -1,7 +1,7 @@
 import type { NoteLine } from '../../api/contract.ts';
 import type { RunningMember } from '../members/running-member.ts';
 import { CommandFailure } from '../shared/failure.ts';
-import { isSameName, plainName } from '../shared/names.ts';
+import { isSameName, normalizeName } from '../shared/names.ts';
 import { localTime, oneLine } from '../shared/terminal.ts';
 
 const maxSuggestions = 10;
@@ -26,7 +26,9 @@ export async function findNote(member: RunningMember, wanted: string): Promise<s
     if (others.length === 0) return first.note;
     throw withCandidates('ambiguous', `Several notes are called “${wanted}”. Use an ID:`, [first, ...others]);
   }
-  const similar = notes.filter(({ title }) => plainName(title).includes(plainName(wanted))).slice(0, maxSuggestions);
+  const similar = notes
+    .filter(({ title }) => normalizeName(title).includes(normalizeName(wanted)))
+    .slice(0, maxSuggestions);
   const advice = similar.length === 0 ? '“raftpad list” shows all notes.' : 'These have a similar title:';
   throw withCandidates('notFound', `No note has the title or ID “${wanted}”. ${advice}`, similar);
 }
@@ -43,10 +45,12 @@ function withCandidates(
   text: string,
   candidates: readonly NoteLine[],
 ): CommandFailure {
-  return new CommandFailure(reason, [text, ...candidates.map((line) => `  ${rowOf(line)}`)].join('\n'), { candidates });
+  return new CommandFailure(reason, [text, ...candidates.map((line) => `  ${formatNoteRow(line)}`)].join('\n'), {
+    candidates,
+  });
 }
 
 /** Returns the ID, the time of the last change and the title, with tabs between them. */
-export function rowOf({ note, changedAtMs, title }: NoteLine): string {
+export function formatNoteRow({ note, changedAtMs, title }: NoteLine): string {
   return [note, changedAtMs === 0 ? '-' : localTime(changedAtMs), oneLine(title)].join('\t');
 }

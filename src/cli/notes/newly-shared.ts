@@ -3,7 +3,7 @@ import type { RunningMember } from '../members/running-member.ts';
 import { oneLine, type Terminal } from '../shared/terminal.ts';
 
 /** Tells the user which notes a call has exposed to visitors. */
-export async function remarkShared(
+export async function reportNewlyShared(
   member: RunningMember,
   terminal: Terminal,
   shared: NewlyShared['shared'],

@@ -2,7 +2,7 @@
 import { findMember, memberOptions } from '../members/find-member.ts';
 import { subcommand } from '../shared/subcommand.ts';
 import { oneLine } from '../shared/terminal.ts';
-import { findNote, rowOf } from './find-note.ts';
+import { findNote, formatNoteRow } from './find-note.ts';
 
 /** The maximum number of tasks to request, so that the response fits in the member's 32 MiB per-client buffer. */
 const maxTasks = 20_000;
@@ -20,7 +20,7 @@ export const list = subcommand({
       const tagged = new Set((await member.call('tags.notes', { tag: options.tag.replace(/^#/, '') })).notes);
       notes = notes.filter(({ note }) => tagged.has(note));
     }
-    terminal.result({ notes }, notes.map(rowOf));
+    terminal.result({ notes }, notes.map(formatNoteRow));
     return 'done';
   },
 });

@@ -5,7 +5,7 @@ import { findMember, memberOptions, requireGroup, warnOfProblems } from '../memb
 import type { RunningMember } from '../members/running-member.ts';
 import { CommandFailure } from '../shared/failure.ts';
 import { subcommand, type Invocation } from '../shared/subcommand.ts';
-import { counted, localTime, oneLine, type Terminal } from '../shared/terminal.ts';
+import { pluralize, localTime, oneLine, type Terminal } from '../shared/terminal.ts';
 import { findNote } from './find-note.ts';
 import { titlesOf } from './newly-shared.ts';
 
@@ -120,7 +120,7 @@ function rightsOf({ scope, access, notes }: VisitLine, hostName: string): string
   ];
   if (scope.type === 'tag')
     sentences.push(
-      `#${scope.tag} has ${counted(notes.length, 'note')} now. Notes that get this tag or a nested tag later are shared too, once the tag is fully typed.`,
+      `#${scope.tag} has ${pluralize(notes.length, 'note')} now. Notes that get this tag or a nested tag later are shared too, once the tag is fully typed.`,
     );
   if (scope.type === 'all') sentences.push('Every new note is shared too.');
   if (access === 'write') sentences.push(`Edits by visitors appear under the name ${hostName} in the history.`);
@@ -188,7 +188,7 @@ async function endLinks(member: RunningMember, wanted: string, terminal: Termina
   if (wanted !== 'all') requireOwnLink(list, wanted, 'end');
   const ended = wanted === 'all' ? list.visits.map(({ visit }) => visit) : [wanted];
   for (const visit of ended) await member.call('visits.end', { visit });
-  terminal.result({ ended }, [`Ended ${counted(ended.length, 'link')}.`]);
+  terminal.result({ ended }, [`Ended ${pluralize(ended.length, 'link')}.`]);
 }
 
 function requireOwnLink({ visits, elsewhere = [] }: VisitList, wanted: string, action: 'end' | 'extend'): void {

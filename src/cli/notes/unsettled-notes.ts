@@ -4,7 +4,7 @@ import { oneLine, type Terminal } from '../shared/terminal.ts';
 const words = { versions: 'conflict', doubts: 'merge to review', suggestions: 'suggestion' };
 
 /** Lists the exported notes that still have unresolved conflicts or merge warnings. */
-export function remarkUnsettled(terminal: Terminal, notes: readonly UnsettledNote[], untitled: string): void {
+export function reportUnresolved(terminal: Terminal, notes: readonly UnsettledNote[], untitled: string): void {
   if (notes.length > 0)
     terminal.remark('Some notes still need review. Resolve these items in the app, then export again:');
   for (const note of notes) {

@@ -6,11 +6,11 @@ import type { UnsettledNote } from '../../api/import-export/open-questions.ts';
 import { markOrigin } from '../../storage/files/origin-mark.ts';
 import { readNotes, readPictures } from '../../word/read-source.ts';
 import { TooLargeForWordError, type WordFile, type WordLoss, type WordLossKind } from '../../word/types.ts';
-import { wordFileOf } from '../../word/word-file.ts';
+import { buildWordFile } from '../../word/word-file.ts';
 import type { RunningMember } from '../members/running-member.ts';
 import { CommandFailure } from '../shared/failure.ts';
 import { oneLine, type Terminal } from '../shared/terminal.ts';
-import { remarkUnsettled } from './unsettled-notes.ts';
+import { reportUnresolved } from './unsettled-notes.ts';
 
 export interface WordRequest {
   /** A folder, or a file with the extension `.docx`. */
@@ -56,7 +56,7 @@ export async function exportToWord(member: RunningMember, terminal: Terminal, re
   terminal.result({ path: file, notes, losses, ...(unsettled.length > 0 && { unsettled }) }, [file]);
   if (losses.length > 0) terminal.remark('Some content could not be fully exported to Word:');
   for (const loss of losses) terminal.remark(oneLine(lossLine(loss, notes > 1)));
-  remarkUnsettled(terminal, unsettled, request.untitled);
+  reportUnresolved(terminal, unsettled, request.untitled);
 }
 
 async function convert(
@@ -69,7 +69,7 @@ async function convert(
   const { notes, targets, unsettled } = await readNotes(member, wanted, untitled);
   const pictures = await readPictures(member, notes);
   const title = (chosen !== undefined && notes.length === 1 ? notes[0]?.title : undefined) ?? groupName;
-  const file = await wordFileOf({ title, notes, targets, pictures, diagrams: new Map(), hasComments });
+  const file = await buildWordFile({ title, notes, targets, pictures, diagrams: new Map(), hasComments });
   return { ...file, title, notes: notes.length, unsettled };
 }
 

@@ -7,7 +7,7 @@ import { isSameName } from '../shared/names.ts';
 import { subcommand } from '../shared/subcommand.ts';
 import type { Terminal } from '../shared/terminal.ts';
 import { findNote } from './find-note.ts';
-import { remarkShared } from './newly-shared.ts';
+import { reportNewlyShared } from './newly-shared.ts';
 
 const committedOption = {
   committed: { help: 'wait until a majority has stored the text (gives up after 10 s without progress)' },
@@ -30,7 +30,7 @@ export const create = subcommand({
     const splices = [{ from: 0, to: 0, insert: text }];
     const written = text === '' ? created : await member.call('notes.edit', { note, splices, committed });
     const shared = written.shared ?? created.shared;
-    await remarkShared(member, terminal, shared);
+    await reportNewlyShared(member, terminal, shared);
     if (text === '' && committed && created.index === null)
       throw new CommandFailure('unconfirmed', 'The note is saved locally and is waiting for a majority.', { note });
     terminal.result({ note, title, shared }, [note]);
@@ -56,7 +56,7 @@ export const append = subcommand({
     let shared: readonly string[] | undefined;
     for await (const text of linesToAppend(words, options.file, terminal)) {
       const result = await member.call('notes.append', { note, text, committed: options.committed });
-      await remarkShared(member, terminal, result.shared);
+      await reportNewlyShared(member, terminal, result.shared);
       index = result.index;
       shared ??= result.shared;
     }

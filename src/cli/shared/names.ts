@@ -1,4 +1,4 @@
 /** Normalises case, surrounding whitespace and Unicode composition. */
-export const plainName = (name: string): string => name.trim().normalize().toLowerCase();
+export const normalizeName = (name: string): string => name.trim().normalize().toLowerCase();
 
-export const isSameName = (a: string, b: string): boolean => plainName(a) === plainName(b);
+export const isSameName = (a: string, b: string): boolean => normalizeName(a) === normalizeName(b);

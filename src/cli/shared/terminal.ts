@@ -106,7 +106,7 @@ const hexOf = (character: string, digits: number): string => character.charCodeA
 export const oneLine = (text: string): string => text.replace(/[\t\n]+/g, ' ');
 
 /** Returns, for example, `1 note` or `2 notes`. */
-export const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
+export const pluralize = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 /** Returns, for example, `2027-03-14 09:05`. */
 export function localTime(atMs: number): string {

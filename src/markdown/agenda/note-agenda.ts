@@ -1,13 +1,13 @@
 /** Finds the items in a note that may need someone's attention: tasks, mentions and threads. */
 import { Hasher, hashToHex } from '../../notes/encoding/hash128.ts';
-import { BareText } from '../../notes/text/bare-text.ts';
-import { numbering, threadsOf } from '../../notes/text/comment-threads.ts';
+import { CommentFreeText } from '../../notes/text/comment-free-text.ts';
+import { createUniqueNamer, threadsOf } from '../../notes/text/comment-threads.ts';
 import { criticMarkAt, withoutCriticMarks, type CriticMark } from '../../notes/text/critic-marks.ts';
 import { describeSuggestion } from '../../notes/text/describe.ts';
 import type { SuggestedWording } from '../../notes/text/suggestions.ts';
-import { wholePairsLength } from '../../notes/text/unicode.ts';
+import { surrogateSafeLength } from '../../notes/text/unicode.ts';
 import { permits } from '../node-kinds.ts';
-import { tagsAndLinksInSteps } from '../note-contents.ts';
+import { findTagsAndLinksIncrementally } from '../note-contents.ts';
 import { isCriticMark } from '../note-comments.ts';
 import { isFirstBlock, type ParsedNote, type SourceRange } from '../parsed-note.ts';
 import { SelectiveParser } from '../selective-parser.ts';
@@ -91,7 +91,7 @@ const parser = new SelectiveParser(mayHaveAgenda);
 /** Reused, because creating a hasher costs more than hashing a task. */
 const hasher = new Hasher();
 
-export function* agendaInSteps(text: string, reader: AgendaReader): Generator<void, NoteAgenda> {
+export function* buildAgendaIncrementally(text: string, reader: AgendaReader): Generator<void, NoteAgenda> {
   if (!mayHaveAgenda(text)) return emptyAgenda;
   const note = yield* parser.parse(text);
   const { taskRanges, marks, literals } = yield* nodesOf(note);
@@ -99,7 +99,7 @@ export function* agendaInSteps(text: string, reader: AgendaReader): Generator<vo
   const { inside: inTasks, outside: inOtherLines } = partition(free, taskRanges);
 
   const tasks: NoteTask[] = [];
-  const numbered = numbering();
+  const numbered = createUniqueNamer();
   for (const [index, { from, to }] of taskRanges.entries()) {
     const words = inOneLine(text.slice(from + markerLength, to));
     if (words === '') continue;
@@ -116,7 +116,7 @@ export function* agendaInSteps(text: string, reader: AgendaReader): Generator<vo
   }
   const mentions = yield* linesOfReader(inOtherLines, text, reader);
   const threads = yield* agendaThreads(marks, reader.group);
-  const tags = templateWord.test(text) ? (yield* tagsAndLinksInSteps(text)).tags : [];
+  const tags = templateWord.test(text) ? (yield* findTagsAndLinksIncrementally(text)).tags : [];
   return { isTemplate: isTemplate(tags), tasks, mentions, threads, dependsOnNames: mayHaveMentionsOrComments(text) };
 }
 
@@ -139,7 +139,7 @@ function* nodesOf(
 
 /** Finds mentions with the comment markup stripped, so that commenting on the name in `@Ana` doesn't break the mention. */
 function* mentionsAround(marks: readonly CriticMark[], text: string, group: GroupNames): Generator<void, PlacedName[]> {
-  const bare = new BareText(text, marks);
+  const bare = new CommentFreeText(text, marks);
   const found: PlacedName[] = [];
   for (const mention of group.mentionsInSteps(bare.text)) {
     if (mention !== null) found.push({ from: bare.sourceOf(mention.from), name: mention.name });
@@ -216,7 +216,7 @@ function lineAround(text: string, position: number): string {
   const [rest = ''] = text.slice(position, position + 10 * longestText).split('\n', 1);
   const shownStart =
     start.length > contextBeforeSign
-      ? `…${start.slice(wholePairsLength(start, start.length - contextBeforeSign))}`
+      ? `…${start.slice(surrogateSafeLength(start, start.length - contextBeforeSign))}`
       : start;
   return shortened(shownStart + inOneLine(rest));
 }
@@ -228,5 +228,5 @@ function inOneLine(source: string): string {
 }
 
 function shortened(text: string): string {
-  return text.length > longestText ? `${text.slice(0, wholePairsLength(text, longestText))}…` : text;
+  return text.length > longestText ? `${text.slice(0, surrogateSafeLength(text, longestText))}…` : text;
 }

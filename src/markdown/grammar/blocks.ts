@@ -1,7 +1,7 @@
 /** Block-level extensions to CommonMark, other than tables. */
 import type { BlockContext, BlockParser, Element, Line, MarkdownConfig } from '@lezer/markdown';
 import { knownNodes } from './inline-rule.ts';
-import { isInSameContainer, restOf } from './lines.ts';
+import { isInSameContainer, lineContentOf } from './lines.ts';
 
 /**
  * More deeply nested lines are parsed as plain text, so that walking the tree can't overflow the stack. A list counts
@@ -41,7 +41,7 @@ const calloutTitle: BlockParser = {
   name: 'CalloutTitle',
   parse(context, line) {
     if (context.parentType().name !== 'Blockquote') return false;
-    const [mark] = /^\[![^\s[\]]{1,60}\](?![([])[+-]?/.exec(restOf(line)) ?? [];
+    const [mark] = /^\[![^\s[\]]{1,60}\](?![([])[+-]?/.exec(lineContentOf(line)) ?? [];
     const from = context.lineStart + line.pos;
     if (mark === undefined) return false;
     return addLine(context, line, 'CalloutTitle', [context.elt('CalloutMark', from, from + mark.length)]);
@@ -52,7 +52,7 @@ const calloutTitle: BlockParser = {
 const footnote: BlockParser = {
   name: 'FootnoteDefinition',
   parse(context, line) {
-    const [label] = footnoteStart.exec(restOf(line)) ?? [];
+    const [label] = footnoteStart.exec(lineContentOf(line)) ?? [];
     if (label === undefined) return false;
     const from = context.lineStart + line.pos;
     context.startComposite('FootnoteDefinition', line.pos);
@@ -60,7 +60,7 @@ const footnote: BlockParser = {
     line.moveBase(line.skipSpace(line.pos + label.length));
     return null;
   },
-  endLeaf: (_context, line) => footnoteStart.test(restOf(line)),
+  endLeaf: (_context, line) => footnoteStart.test(lineContentOf(line)),
 };
 
 function continuesFootnote(context: BlockContext, line: Line): boolean {
@@ -74,10 +74,10 @@ function continuesFootnote(context: BlockContext, line: Line): boolean {
 }
 
 /** A line such as `$$x$$ is small` is text with a formula in it. */
-const beginsFormula = (line: Line): boolean => /^\$\$(?:(?!.*\$\$)|(?:(?!\$\$).)+\$\$\s*$)/.test(restOf(line));
-const beginsComment = (line: Line): boolean => /^%%(?!.*%%)/.test(restOf(line));
+const beginsFormula = (line: Line): boolean => /^\$\$(?:(?!.*\$\$)|(?:(?!\$\$).)+\$\$\s*$)/.test(lineContentOf(line));
+const beginsComment = (line: Line): boolean => /^%%(?!.*%%)/.test(lineContentOf(line));
 /** A line such as `<!-- a --> b` is text with a comment in it. */
-const beginsHtmlComment = (line: Line): boolean => /^<!--(?!.*?-->\s*\S)/.test(restOf(line));
+const beginsHtmlComment = (line: Line): boolean => /^<!--(?!.*?-->\s*\S)/.test(lineContentOf(line));
 
 const formula: BlockParser = {
   name: 'BlockFormula',
@@ -100,14 +100,14 @@ const htmlComment: BlockParser = {
 /** Makes the tag a block of its own, so that a horizontal rule below doesn't turn it into a heading. */
 const detailsEnd: BlockParser = {
   name: 'DetailsEnd',
-  parse: (context, line) => /^<\/details>\s*$/i.test(restOf(line)) && addLine(context, line, 'Paragraph', []),
+  parse: (context, line) => /^<\/details>\s*$/i.test(lineContentOf(line)) && addLine(context, line, 'Paragraph', []),
 };
 
 /** Keeps a summary in one paragraph even if its `</summary>` starts a later line. */
 const longSummary: BlockParser = {
   name: 'LongSummary',
   parse(context, line) {
-    let text = restOf(line);
+    let text = lineContentOf(line);
     if (!/^(?:<details[^<>]*>\s*)?<summary[\s>](?!.*<\/summary>)/i.test(text)) return false;
     const from = context.lineStart + line.pos;
     let isClosed = false;
@@ -132,7 +132,7 @@ const longSummary: BlockParser = {
  */
 const emptyItem: BlockParser = {
   name: 'EmptyItem',
-  endLeaf: (_context, line) => /^(?:-\s*|(?:[+*]|1[.)])\s+)$/.test(restOf(line)),
+  endLeaf: (_context, line) => /^(?:-\s*|(?:[+*]|1[.)])\s+)$/.test(lineContentOf(line)),
 };
 
 /** Lezer's own rule drops the `>` before a setext underline. */
@@ -142,7 +142,7 @@ const quotedUnderline: BlockParser = {
   leaf: () => ({
     nextLine(context, line, leaf) {
       const isQuoted = line.markers.length > 0 && isInSameContainer(context, line) && line.indent < line.baseIndent + 4;
-      const underline = isQuoted ? /^(?:=+|-+)(?=\s*$)/.exec(restOf(line))?.[0] : undefined;
+      const underline = isQuoted ? /^(?:=+|-+)(?=\s*$)/.exec(lineContentOf(line))?.[0] : undefined;
       if (underline === undefined) return false;
       const from = context.lineStart + line.pos;
       const mark = context.elt('HeaderMark', from, from + underline.length);

@@ -1,7 +1,7 @@
 /** Fenced code blocks. Replaces Lezer's rule, which doesn't strip the fence's indentation from the code. */
 import type { BlockContext, Element, Line, MarkdownConfig } from '@lezer/markdown';
 import { knownNodes } from './inline-rule.ts';
-import { isInSameContainer, restOf } from './lines.ts';
+import { isInSameContainer, lineContentOf } from './lines.ts';
 
 const openingFence = /^(?:`{3,}(?=[^`]*$)|~{3,})/;
 
@@ -11,7 +11,7 @@ export const fenceSyntax: MarkdownConfig = {
 };
 
 function addFencedCode(context: BlockContext, line: Line): boolean {
-  const [fence] = openingFence.exec(restOf(line)) ?? [];
+  const [fence] = openingFence.exec(lineContentOf(line)) ?? [];
   if (fence === undefined) return false;
   const from = context.lineStart + line.pos;
   const indentation = line.indent - line.baseIndent;
@@ -41,7 +41,7 @@ function addFencedCode(context: BlockContext, line: Line): boolean {
 
 function closingFenceIn(line: Line, opening: string): string | null {
   if (line.indent >= line.baseIndent + 4 || !line.text.startsWith(opening, line.pos)) return null;
-  return /^(?:`+|~+)(?=\s*$)/.exec(restOf(line))?.[0] ?? null;
+  return /^(?:`+|~+)(?=\s*$)/.exec(lineContentOf(line))?.[0] ?? null;
 }
 
 /** Strips as many columns of whitespace as the fence is indented. A tab that extends beyond that is kept. */

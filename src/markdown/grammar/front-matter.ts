@@ -56,7 +56,7 @@ function frontMatterSource(text: string): string | null {
 }
 
 /** Masks each `{{variable}}` with the same number of letters. */
-export const withoutVariables = (yaml: string): string =>
+export const maskVariables = (yaml: string): string =>
   yaml.replace(/\{\{[^{}\n]*\}\}/g, (variable) => 'x'.repeat(variable.length));
 
 export const beginsWithEmptyLine = (source: string): boolean => /^---[ \t]*\n[ \t]*\n/.test(source);
@@ -73,7 +73,7 @@ const read = keepingLastResult((source): FrontMatter => {
   const yaml = withoutLastDashes(source);
   const valid = validProperties(yaml);
   if (valid !== null) return { source, properties: valid, syntax: 'valid' };
-  const isTemplate = !signature.test(yaml) && yaml.includes('{{') && propertiesInYaml(withoutVariables(yaml)) !== null;
+  const isTemplate = !signature.test(yaml) && yaml.includes('{{') && propertiesInYaml(maskVariables(yaml)) !== null;
   return { source, properties: propertiesByLine(yaml), syntax: isTemplate ? 'template' : 'broken' };
 });
 

@@ -2,7 +2,7 @@
 import type { BlockContext, Line } from '@lezer/markdown';
 
 /** Returns the text after any indentation and quote or list markers. */
-export const restOf = (line: Line): string => line.text.slice(line.pos);
+export const lineContentOf = (line: Line): string => line.text.slice(line.pos);
 
 /** Returns false for a line that lacks the marks of an enclosing quote or list. Lezer has no public way to ask this. */
 export const isInSameContainer = (context: BlockContext, line: Line): boolean =>

@@ -44,7 +44,7 @@ export const parseYaml = (yaml: string): Document.Parsed =>
   parseDocument(yaml, { schema: 'failsafe', uniqueKeys: false, prettyErrors: false });
 
 /** Whether there is a duplicate key at any depth, which other programs reject. */
-export const repeatsName = (yaml: string): boolean =>
+export const hasDuplicateKey = (yaml: string): boolean =>
   parseDocument(yaml, { schema: 'failsafe', prettyErrors: false }).errors.some(({ code }) => code === 'DUPLICATE_KEY');
 
 /** Returns null unless the text is a valid mapping. */

@@ -4,7 +4,7 @@
 const letter = String.raw`\p{L}_\p{Extended_Pictographic}\p{Regional_Indicator}`;
 
 /** Matches punctuation and control characters that some scripts use inside words. */
-export const signInWord = [
+export const inWordPunctuation = [
   // Persian `کتاب‌ها`, Mongolian, Hebrew `צה״ל` and `תל־אביב`, and a soft hyphen
   String.raw`[\u200c\u180e\u05be\u05f4\u00ad](?=\p{L})`,
   // Tibetan `བོད་`, Hebrew `ג׳`, and the flag of Scotland
@@ -16,7 +16,7 @@ export const signInWord = [
   String.raw`(?<=\p{sc=Cyrillic})['\u2019](?=[\u044f\u044e\u0454\u0457])`,
 ].join('|');
 
-const furtherCharacter = String.raw`[${letter}\p{M}\p{N}\p{Emoji_Modifier}\u200d/-]|${signInWord}`;
+const furtherCharacter = String.raw`[${letter}\p{M}\p{N}\p{Emoji_Modifier}\u200d/-]|${inWordPunctuation}`;
 const tagName = String.raw`[${letter}\p{N}](?:${furtherCharacter}){0,99}(?<![/-])`;
 const chinesePunctuation = '，。、；：！？（）';
 /** Chinese has no spaces, so a tag may follow a Chinese character or punctuation mark. `#12` is a number. */

@@ -3,32 +3,34 @@ import { ChangeSet, type EditorState } from '@codemirror/state';
 import { TreeFragment } from '@lezer/common';
 import { criticMarksOf } from '../note-comments.ts';
 import { ParsedNote, type SourceRange } from '../parsed-note.ts';
-import { BareText } from '../../notes/text/bare-text.ts';
+import { CommentFreeText } from '../../notes/text/comment-free-text.ts';
 import { marksOfPlace } from '../../notes/text/comment-threads.ts';
-import { finish } from '../../notes/text/finish.ts';
+import { runToCompletion } from '../../notes/text/run-to-completion.ts';
 import type { Splice } from '../../notes/text/splices.ts';
-import { acceptableAmong, type Suggestion } from '../../notes/text/suggestions.ts';
+import { compatibleSuggestions, type Suggestion } from '../../notes/text/suggestions.ts';
 import { fragmentsAfter, headlessEditor, headlessParser } from '../typing/headless-editor.ts';
-import { aroundComments, separateSplices } from './around-comments.ts';
+import { mapAroundComments, separateSplices } from './around-comments.ts';
 import { typeChanges } from './typed-changes.ts';
 
 /** A note without its comments, and a headless editor with that text. */
-export interface BareNote {
-  readonly bare: BareText;
+export interface CommentFreeNote {
+  readonly bare: CommentFreeText;
   readonly state: EditorState;
 }
 
 /** Returns a single edit that applies the acceptable suggestions and removes their threads. Other threads are kept. */
 export function acceptSuggestions(suggestions: readonly Suggestion[], note: ParsedNote): Splice[] {
-  return suggestions.length === 0 ? [] : finish(acceptInSteps(suggestions, finish(bareNoteOf(note))));
+  return suggestions.length === 0
+    ? []
+    : runToCompletion(acceptIncrementally(suggestions, runToCompletion(commentFreeNoteOf(note))));
 }
 
 /** Like `acceptSuggestions`, but yields after each suggestion, so that a member stays responsive. */
-export function* acceptInSteps(
+export function* acceptIncrementally(
   suggestions: readonly Suggestion[],
-  { bare, state }: BareNote,
+  { bare, state }: CommentFreeNote,
 ): Generator<void, Splice[]> {
-  const accepted = acceptableAmong(suggestions);
+  const accepted = compatibleSuggestions(suggestions);
   const inBare = ({ from, to }: SourceRange): SourceRange => ({ from: bare.positionOf(from), to: bare.positionOf(to) });
   const wanted = accepted
     .flatMap(({ changes }) => changes)
@@ -38,15 +40,15 @@ export function* acceptInSteps(
     accepted.flatMap(({ thread }) => thread.places.flatMap(marksOfPlace)).map(({ from }) => from),
   );
   const removed = bare.marks.filter(({ from }) => decided.has(from));
-  return separateSplices(aroundComments(bare, edit, new Map(removed.map((mark) => [mark, null]))));
+  return separateSplices(mapAroundComments(bare, edit, new Map(removed.map((mark) => [mark, null]))));
 }
 
 /**
  * Strips a note's comments. Only covers the part that has been parsed, so accepting a suggestion in a long note does
  * not wait for the rest.
  */
-export function* bareNoteOf(note: ParsedNote): Generator<void, BareNote> {
-  const bare = new BareText(note.slice(0, note.tree.length), criticMarksOf(note));
+export function* commentFreeNoteOf(note: ParsedNote): Generator<void, CommentFreeNote> {
+  const bare = new CommentFreeText(note.slice(0, note.tree.length), criticMarksOf(note));
   const fragments = fragmentsAfter(TreeFragment.addTree(note.tree), ChangeSet.of(bare.marks, bare.sourceLength));
   const { tree } = yield* ParsedNote.inSteps(bare.text, headlessParser, fragments);
   return { bare, state: headlessEditor(bare.text, tree) };

@@ -3,14 +3,14 @@
  * the line it lands on.
  */
 import { ChangeSet, type EditorState } from '@codemirror/state';
-import type { BareText } from '../../notes/text/bare-text.ts';
+import type { CommentFreeText } from '../../notes/text/comment-free-text.ts';
 import type { CriticMark } from '../../notes/text/critic-marks.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import { clamp } from '../typing/nodes.ts';
-import { passageIn, placeNear } from '../typing/passages.ts';
+import { passageIn, nearestTextPosition } from '../typing/passages.ts';
 
 /** A change to comment-free text, with its result. Satisfied by a `Transaction`. */
-export interface BareEdit {
+export interface CommentFreeEdit {
   readonly changes: ChangeSet;
   readonly state: EditorState;
 }
@@ -21,9 +21,9 @@ export interface BareEdit {
  * @param targets marks that the caller positions itself, mapped to their position after `edit`, or to null to remove
  * them
  */
-export function aroundComments(
-  bare: BareText,
-  edit: BareEdit,
+export function mapAroundComments(
+  bare: CommentFreeText,
+  edit: CommentFreeEdit,
   targets: ReadonlyMap<CriticMark, number | null> = new Map(),
 ): ChangeSet {
   const splices = separateSplices(edit.changes);
@@ -66,7 +66,7 @@ export function aroundComments(
  */
 export function nearestText(state: EditorState, position: number): number {
   const text = passageIn(state, state.doc.lineAt(position));
-  return text === null ? (placeNear(state, position) ?? position) : clamp(position, text);
+  return text === null ? (nearestTextPosition(state, position) ?? position) : clamp(position, text);
 }
 
 /**

@@ -2,7 +2,7 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { commentedNote } from '../only-comments.ts';
 import type { SourceRange } from '../parsed-note.ts';
-import { BareText } from '../../notes/text/bare-text.ts';
+import { CommentFreeText } from '../../notes/text/comment-free-text.ts';
 import { marksOfPlace, threadSplices, type CommentThread } from '../../notes/text/comment-threads.ts';
 import {
   mayHaveCriticMarks,
@@ -15,7 +15,7 @@ import { wordSplices } from '../../notes/text/word-diff.ts';
 import type { ClosedThread } from '../../notes/types.ts';
 import { headlessEditor } from '../typing/headless-editor.ts';
 import { passageIn } from '../typing/passages.ts';
-import { aroundComments, type BareEdit } from './around-comments.ts';
+import { mapAroundComments, type CommentFreeEdit } from './around-comments.ts';
 
 export interface KnownClosings {
   readonly closed: readonly ClosedThread[];
@@ -30,7 +30,7 @@ type DetachedThread = Pick<ClosedThread, 'comments' | 'passage' | 'prefix' | 'su
 type AttachedThread = SourceRange & Pick<ClosedThread, 'comments'>;
 
 interface ThreadedText {
-  readonly bare: BareText;
+  readonly bare: CommentFreeText;
   readonly threads: readonly CommentThread[];
   readonly byIdentity: ReadonlyMap<string, CommentThread>;
 }
@@ -71,7 +71,7 @@ export function* restoredVersion(current: string, version: string, closings: Kno
   }
 
   const removals = new Map(marksOf(removed).map((mark) => [mark, null]));
-  const text = aroundComments(now.bare, edit, removals).apply(Text.of(current.split('\n')));
+  const text = mapAroundComments(now.bare, edit, removals).apply(Text.of(current.split('\n')));
   return yield* withThreads(text, attached);
 }
 
@@ -99,7 +99,7 @@ function* threadedText(source: string): Generator<void, ThreadedText> {
   const threads = mayHaveCriticMarks(source) ? (yield* commentedNote(source)).threads : [];
   const marks = marksOf(threads).sort((a, b) => a.from - b.from);
   const byIdentity = new Map(threads.map((thread) => [identityOf(thread.comments[0]?.source), thread]));
-  return { bare: new BareText(source, marks), threads, byIdentity };
+  return { bare: new CommentFreeText(source, marks), threads, byIdentity };
 }
 
 const marksOf = (threads: readonly CommentThread[]): CriticMark[] =>
@@ -151,7 +151,11 @@ function deletedThreads(
 }
 
 /** Returns the passage of a thread in the version, provided that the edit brings back at least part of it. */
-function restoredPassage(thread: DetachedThread, then: ThreadedText, { changes, state }: BareEdit): SourceRange | null {
+function restoredPassage(
+  thread: DetachedThread,
+  then: ThreadedText,
+  { changes, state }: CommentFreeEdit,
+): SourceRange | null {
   const inserted: SourceRange[] = [];
   changes.iterChangedRanges((_from, _to, from, to) => void (from < to && inserted.push({ from, to })));
   const isRestored = ({ from, to }: SourceRange): boolean =>
@@ -166,7 +170,7 @@ function restoredPassage(thread: DetachedThread, then: ThreadedText, { changes, 
  * Searches for a passage in the text that replaced `position`. A rewritten sentence is replaced as a whole, but may
  * still contain it.
  */
-function withinReplacement(passage: string, position: number, { changes, state }: BareEdit): SourceRange | null {
+function withinReplacement(passage: string, position: number, { changes, state }: CommentFreeEdit): SourceRange | null {
   let found: SourceRange | null = null;
   changes.iterChanges((start, end, newStart, _newEnd, inserted) => {
     if (passage === '' || position < start || end <= position) return;

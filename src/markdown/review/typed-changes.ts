@@ -9,14 +9,14 @@ import type { Splice } from '../../notes/text/splices.ts';
 import { replacedWords, type SuggestedChange } from '../../notes/text/suggestions.ts';
 import { wordSplices } from '../../notes/text/word-diff.ts';
 import { isBlank, itemAround, lineMarksAt, linesBetween } from '../typing/line-marks.ts';
-import { clamp, contains, isInCode, within } from '../typing/nodes.ts';
+import { clamp, contains, isInCode, intersectRanges } from '../typing/nodes.ts';
 import { marksOf, pairsAt } from '../typing/pairs.ts';
 import { cellsOf, tableOf } from '../typing/table-cells.ts';
 import { addedRows, type AddedRows } from './added-rows.ts';
-import type { BareEdit } from './around-comments.ts';
+import type { CommentFreeEdit } from './around-comments.ts';
 
 /** `state` is a headless editor without comments. Yields after each change. */
-export function* typeChanges(state: EditorState, wanted: readonly SuggestedChange[]): Generator<void, BareEdit> {
+export function* typeChanges(state: EditorState, wanted: readonly SuggestedChange[]): Generator<void, CommentFreeEdit> {
   let changes = state.changes();
   for (const change of wanted) {
     const typist = new Typist(state);
@@ -43,7 +43,7 @@ class Typist {
     const start = this.#start;
     const verbatim = start.update({ changes: change });
     if (replacesPlainWords(start, change) || fillsNarrowCell(start, change)) return this.#apply(verbatim);
-    const rows = addedRows(start, widened(start, change, change.passage));
+    const rows = addedRows(start, widenChange(start, change, change.passage));
     if (rows !== null) this.#addRows(rows);
     else if (!spellsOutMarks(start, change)) this.#type(withWholeRow(start, withWholePairs(start, change)));
     else if (keepsColumns(verbatim, change)) this.#apply(verbatim);
@@ -103,7 +103,7 @@ function mapped(change: SuggestedChange, changes: ChangeDesc): SuggestedChange {
 }
 
 /** Expresses the same change as a replacement of a wider range. */
-export function widened(state: EditorState, change: Splice, { from, to }: SourceRange): Splice {
+export function widenChange(state: EditorState, change: Splice, { from, to }: SourceRange): Splice {
   return { from, to, insert: state.sliceDoc(from, change.from) + change.insert + state.sliceDoc(change.to, to) };
 }
 
@@ -114,7 +114,7 @@ const plainWords = /^[\p{L}\p{N}](?:[\p{L}\p{M}\p{N} ,.'’，。、-]*[\p{L}\p{
  * from 5.9 s to 0.8 s.
  */
 function replacesPlainWords(state: EditorState, change: SuggestedChange): boolean {
-  return [change, widened(state, change, change.passage)].some(
+  return [change, widenChange(state, change, change.passage)].some(
     ({ from, to, insert }) => plainWords.test(state.sliceDoc(from, to)) && plainWords.test(insert),
   );
 }
@@ -130,12 +130,12 @@ function fillsNarrowCell(state: EditorState, { from, to, insert }: Splice): bool
  */
 function spellsOutMarks(state: EditorState, change: SuggestedChange): boolean {
   const { passage } = change;
-  const { insert: wording } = widened(state, change, passage);
+  const { insert: wording } = widenChange(state, change, passage);
   const lines = linesBetween(state, passage.from, passage.to);
   if (lines.length > 1 && wording.includes('\n')) return true;
   if (/(?<!\\)\|/.test(wording) && lines.some((line) => tableOf(state, line) !== null)) return true;
   const cutPairs = pairsAt(state, passage).filter((pair) => !contains(passage, pair));
-  return within(passage, cutPairs.flatMap(marksOf)).some(({ from }) =>
+  return intersectRanges(passage, cutPairs.flatMap(marksOf)).some(({ from }) =>
     wording.includes(state.sliceDoc(from, from + 1)),
   );
 }
@@ -161,7 +161,7 @@ function misplacedCells(state: EditorState, lines: readonly Line[]): number {
 /** Splits a change into its differing words, so that the cells between them stay where they are. */
 function partsOf(state: EditorState, change: SuggestedChange): SuggestedChange[] {
   const { passage } = change;
-  const { from, to, insert } = widened(state, change, passage);
+  const { from, to, insert } = widenChange(state, change, passage);
   return wordSplices(state.sliceDoc(from, to), insert, from).map((part) => ({ ...part, passage }));
 }
 
@@ -172,11 +172,11 @@ function partsOf(state: EditorState, change: SuggestedChange): SuggestedChange[]
 function withWholePairs(state: EditorState, change: SuggestedChange): Splice {
   let { from, to } = change;
   for (const pair of pairsAt(state, change)) {
-    if (within(change, marksOf(pair)).length === 0) continue;
+    if (intersectRanges(change, marksOf(pair)).length === 0) continue;
     from = Math.min(from, clamp(pair.from, change.passage));
     to = Math.max(to, clamp(pair.to, change.passage));
   }
-  return widened(state, change, { from, to });
+  return widenChange(state, change, { from, to });
 }
 
 /** A passage cannot include the line break that selects a row in the editor, so emptying all its cells deletes the row. */

@@ -5,7 +5,7 @@ import type { Splice } from '../../notes/text/splices.ts';
 import { frontMatterOf } from '../grammar/front-matter.ts';
 import type { SourceRange } from '../parsed-note.ts';
 import { isWithin } from './tag-names.ts';
-import { writtenTags, type WrittenTag } from './written-tags.ts';
+import { findTagOccurrences, type TagOccurrence } from './tag-occurrences.ts';
 
 /** A range that an edit must leave alone, and the separator that it needs next to other text. */
 interface KeptRange extends SourceRange {
@@ -14,7 +14,7 @@ interface KeptRange extends SourceRange {
 
 /** Filters `guarded` down to the tags that occur in the text. */
 export function* guardedTagsOf(text: Text, guarded: readonly string[]): Generator<void, string[]> {
-  const written = yield* writtenTags(text.toString());
+  const written = yield* findTagOccurrences(text.toString());
   return guarded.filter((tag) => written.some(({ name }) => isWithin(name, tag)));
 }
 
@@ -35,7 +35,7 @@ export function* preserveGuardedTags(
   guarded: readonly string[],
 ): Generator<void, ChangeSet> {
   const source = before.toString();
-  const written = yield* writtenTags(source);
+  const written = yield* findTagOccurrences(source);
   const had = guarded.filter((tag) => written.some(({ name }) => isWithin(name, tag)));
   const remaining = yield* guardedTagsOf(changes.apply(before), had);
   const lost = had.filter((tag) => !remaining.includes(tag));
@@ -45,7 +45,7 @@ export function* preserveGuardedTags(
   return spared.compose(yield* removalOfNewTags(spared, spared.apply(before), absent));
 }
 
-function keptRangeOf(source: string, written: readonly WrittenTag[], tag: string): KeptRange | null {
+function keptRangeOf(source: string, written: readonly TagOccurrence[], tag: string): KeptRange | null {
   const first = written.find(({ name }) => isWithin(name, tag));
   if (first?.isProperty === true) return { from: 0, to: frontMatterOf(source)?.source.length ?? 0, separator: '\n' };
   const range = first?.range ?? null;
@@ -78,7 +78,7 @@ function sparing(before: Text, changes: ChangeSet, { from, to, separator }: Kept
 function* removalOfNewTags(changes: ChangeSet, text: Text, tags: readonly string[]): Generator<void, ChangeSet> {
   const isTyped = new Uint8Array(text.length);
   changes.desc.iterChangedRanges((_fromA, _toA, from, to) => isTyped.fill(1, from, to));
-  const removals = (yield* writtenTags(text.toString())).flatMap(({ name, isProperty, range }) => {
+  const removals = (yield* findTagOccurrences(text.toString())).flatMap(({ name, isProperty, range }) => {
     if (range === null || !tags.some((tag) => isWithin(name, tag))) return [];
     if (!isTyped.subarray(range.from - 1, range.to).includes(1)) return [];
     return isProperty ? range : { from: range.from - 1, to: range.from };

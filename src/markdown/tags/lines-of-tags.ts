@@ -4,9 +4,9 @@
  */
 import { tagAt } from '../grammar/tag-spelling.ts';
 import type { SourceRange } from '../parsed-note.ts';
-import type { WrittenTag } from './written-tags.ts';
+import type { TagOccurrence } from './tag-occurrences.ts';
 
-export interface PlacedTag extends SourceRange, Omit<WrittenTag, 'range'> {
+export interface PositionedTag extends SourceRange, Omit<TagOccurrence, 'range'> {
   readonly isWord: boolean;
 }
 
@@ -19,7 +19,7 @@ const underline = /\n[ \t]*(?:=+|--+|[-:]*\|[-:| ]*)[ \t]*(?:\n|$)/y;
  * Whether a line consists only of tags, like `#trip, #food` and `Tags: #trip`, but unlike `- #trip`, `**#trip**` and
  * `Pack #trip`.
  */
-export function isLineOfTags(line: string): boolean {
+export function isTagLine(line: string): boolean {
   const start = label.exec(line)?.[0].length ?? 0;
   for (const { 0: word, index } of line.slice(start).matchAll(/#?[^\s,，、#]+|#/g))
     if (tagAt(line, start + index) !== word) return false;
@@ -30,7 +30,7 @@ export function isLineOfTags(line: string): boolean {
  * Classifies each tag by its position, skipping those without a range. Scans each line only once, because a line can
  * contain 300,000 tags.
  */
-export function placedTags(text: string, tags: readonly WrittenTag[]): PlacedTag[] {
+export function positionedTags(text: string, tags: readonly TagOccurrence[]): PositionedTag[] {
   let line = { to: -1, isOfTags: false };
   return tags.flatMap(({ range, ...tag }) => {
     if (range === null) return [];
@@ -43,5 +43,5 @@ function lineAt(text: string, position: number): { to: number; isOfTags: boolean
   const lineBreak = text.indexOf('\n', position);
   const to = lineBreak === -1 ? text.length : lineBreak;
   underline.lastIndex = to;
-  return { to, isOfTags: isLineOfTags(text.slice(text.lastIndexOf('\n', position) + 1, to)) && !underline.test(text) };
+  return { to, isOfTags: isTagLine(text.slice(text.lastIndexOf('\n', position) + 1, to)) && !underline.test(text) };
 }

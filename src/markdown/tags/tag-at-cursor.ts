@@ -7,7 +7,7 @@ import type { TextSelection } from '../../notes/text/selections.ts';
 import { maxFrontMatterLength } from '../grammar/front-matter.ts';
 import { tagAt } from '../grammar/tag-spelling.ts';
 import { isWithin } from './tag-names.ts';
-import { propertyTags } from './written-tags.ts';
+import { propertyTags } from './tag-occurrences.ts';
 
 const furtherWords = /^(?: [^,，、#\]\n]*)?$/;
 

@@ -9,10 +9,10 @@ import type { Splice } from '../../notes/text/splices.ts';
 import { tagKey } from '../../notes/text/tags-and-links.ts';
 import { frontMatterOf } from '../grammar/front-matter.ts';
 import { tagAt } from '../grammar/tag-spelling.ts';
-import { placedTags, type PlacedTag } from './lines-of-tags.ts';
+import { positionedTags, type PositionedTag } from './lines-of-tags.ts';
 import { isWithin, renamedTag } from './tag-names.ts';
 import { removalSplices } from './tag-removal.ts';
-import { writtenTags, type WrittenTag } from './written-tags.ts';
+import { findTagOccurrences, type TagOccurrence } from './tag-occurrences.ts';
 
 /**
  * Every edit except `add` also applies to the children of `tag`. Renaming to an existing tag merges the two. A move is
@@ -61,12 +61,12 @@ export function* tagChanges(text: Text, edit: TagEdit): Generator<void, ChangeSe
  */
 export function* planTagEdit(text: Text, edit: TagEdit): Generator<void, TagEditPlan | null> {
   const source = text.toString();
-  const tags = yield* writtenTags(source);
+  const tags = yield* findTagOccurrences(source);
   if (hasGoneElsewhere(tags, edit)) return null;
   const changes = ChangeSet.of(yield* splicesFor(source, tags, edit), text.length);
-  const namesOf = (written: readonly WrittenTag[]): string[] => written.map(({ name }) => name);
+  const namesOf = (written: readonly TagOccurrence[]): string[] => written.map(({ name }) => name);
   const wanted = new Set(applyTagEdit(namesOf(tags), edit).map(tagKey));
-  const found = new Set(namesOf(yield* writtenTags(changes.apply(text).toString())).map(tagKey));
+  const found = new Set(namesOf(yield* findTagOccurrences(changes.apply(text).toString())).map(tagKey));
   const hasWantedTags = found.size === wanted.size && [...found].every((key) => wanted.has(key));
   return hasWantedTags ? { changes, steps: stepsOf(source, tags, edit, changes) } : null;
 }
@@ -76,10 +76,10 @@ export function* planTagEdit(text: Text, edit: TagEdit): Generator<void, TagEdit
  * renames the redundant tag, and the draft keeps that text for later merges: `#trip #travel`, `#travel #travel`,
  * `#travel`.
  */
-function stepsOf(text: string, tags: readonly WrittenTag[], edit: TagEdit, changes: ChangeSet): Splice[][] {
+function stepsOf(text: string, tags: readonly TagOccurrence[], edit: TagEdit, changes: ChangeSet): Splice[][] {
   const splices = splicesOf(changes);
   if (edit.type !== 'rename') return [splices];
-  const twice = twiceAfterRename(text, placedTags(text, tags), edit.tag, edit.to);
+  const twice = twiceAfterRename(text, positionedTags(text, tags), edit.tag, edit.to);
   // Without the space, the second step could delete the wrong one of two identical lines.
   const first = twice.map(({ from, to, name }) => ({ from, to, insert: `${renamedTag(name, edit.tag, edit.to)} ` }));
   const moved = ChangeSet.of(first, text.length);
@@ -88,7 +88,7 @@ function stepsOf(text: string, tags: readonly WrittenTag[], edit: TagEdit, chang
 }
 
 /** Whether someone else has already renamed the tag or moved the note. Moving it now would leave it in two folders. */
-function hasGoneElsewhere(tags: readonly WrittenTag[], edit: TagEdit): boolean {
+function hasGoneElsewhere(tags: readonly TagOccurrence[], edit: TagEdit): boolean {
   return edit.type === 'move' && !tags.some(({ name }) => isWithin(name, edit.tag) || isWithin(name, edit.to));
 }
 
@@ -100,15 +100,15 @@ export function* tagParagraph(text: string, tag: string): Generator<void, Splice
   const gap = text.endsWith('\n') ? '\n' : '\n\n';
   const last = insertion(text.length, `${gap}#${tag}\n`);
   if (!/```|~~~|\$\$|%%|<[!a-z]/i.test(text)) return last;
-  if ((yield* writtenTags(text + last.insert)).some(({ name }) => tagKey(name) === tagKey(tag))) return last;
+  if ((yield* findTagOccurrences(text + last.insert)).some(({ name }) => tagKey(name) === tagKey(tag))) return last;
   const head = frontMatterOf(text)?.source ?? '';
   return head === '' ? insertion(0, `#${tag}\n\n`) : insertion(head.length, `\n#${tag}\n`);
 }
 
 const insertion = (position: number, insert: string): Splice => ({ from: position, to: position, insert });
 
-function* splicesFor(text: string, tags: readonly WrittenTag[], edit: TagEdit): Generator<void, Splice[]> {
-  const placed = placedTags(text, tags);
+function* splicesFor(text: string, tags: readonly TagOccurrence[], edit: TagEdit): Generator<void, Splice[]> {
+  const placed = positionedTags(text, tags);
   switch (edit.type) {
     case 'add':
       if (tags.some(({ name }) => tagKey(name) === tagKey(edit.tag))) return [];
@@ -123,8 +123,8 @@ function* splicesFor(text: string, tags: readonly WrittenTag[], edit: TagEdit): 
 }
 
 /** Returns the splices for a move. The new tag replaces the first old one that isn't part of a sentence. */
-function* moves(text: string, tags: readonly PlacedTag[], from: string, to: string): Generator<void, Splice[]> {
-  const goes = ({ name }: PlacedTag): boolean => isLeftBehind(name, from, to);
+function* moves(text: string, tags: readonly PositionedTag[], from: string, to: string): Generator<void, Splice[]> {
+  const goes = ({ name }: PositionedTag): boolean => isLeftBehind(name, from, to);
   if (tags.some((tag) => !goes(tag) && isWithin(tag.name, to))) return removalSplices(text, tags, goes);
   const replaced = tags.find((tag) => goes(tag) && !tag.isWord);
   const removals = removalSplices(text, tags, (tag) => goes(tag) && tag !== replaced);
@@ -134,7 +134,7 @@ function* moves(text: string, tags: readonly PlacedTag[], from: string, to: stri
 }
 
 /** If the note ends with a line of tags, appends the new tag to it. */
-function joinLastTags(text: string, tags: readonly PlacedTag[], tag: string): Splice | null {
+function joinLastTags(text: string, tags: readonly PositionedTag[], tag: string): Splice | null {
   const last = tags.at(-1);
   if (last === undefined || last.isProperty || last.isWord || text.slice(last.to).trim() !== '') return null;
   return insertion(last.to, ` #${tag}${lineEndAt(text, last.to)}`);
@@ -144,7 +144,7 @@ function joinLastTags(text: string, tags: readonly PlacedTag[], tag: string): Sp
 const lineEndAt = (text: string, position: number): string => (position === text.length ? '\n' : '');
 
 /** Returns the splices for a rename, removing any resulting duplicates from lists: `#trip #travel` becomes `#travel`. */
-function renames(text: string, tags: readonly PlacedTag[], from: string, to: string): Splice[] {
+function renames(text: string, tags: readonly PositionedTag[], from: string, to: string): Splice[] {
   const twice = new Set(twiceAfterRename(text, tags, from, to));
   const renamed = tags.filter((tag) => isWithin(tag.name, from) && !twice.has(tag));
   return [
@@ -153,9 +153,9 @@ function renames(text: string, tags: readonly PlacedTag[], from: string, to: str
   ];
 }
 
-function twiceAfterRename(text: string, tags: readonly PlacedTag[], from: string, to: string): PlacedTag[] {
+function twiceAfterRename(text: string, tags: readonly PositionedTag[], from: string, to: string): PositionedTag[] {
   const lines = Text.of(text.split('\n'));
-  const entryOf = (tag: PlacedTag, name: string): string =>
+  const entryOf = (tag: PositionedTag, name: string): string =>
     `${tag.isProperty ? 0 : lines.lineAt(tag.from).number} ${tagKey(name)}`;
   const staying = new Set(tags.filter(({ name }) => !isWithin(name, from)).map((tag) => entryOf(tag, tag.name)));
   return tags.filter(
@@ -164,7 +164,7 @@ function twiceAfterRename(text: string, tags: readonly PlacedTag[], from: string
 }
 
 /** Replaces the first `levels` segments of a tag, preserving any comment marks inside them. */
-function replaceLevels(text: string, tag: PlacedTag, levels: number, name: string): Splice[] {
+function replaceLevels(text: string, tag: PositionedTag, levels: number, name: string): Splice[] {
   const source = text.slice(tag.from, tag.to);
   const marks = criticMarksIn(source);
   // Masking the marks preserves positions and hides any slashes in comments.

@@ -5,7 +5,7 @@ import { parserSkipping } from '../grammar/note-parser.ts';
 import { defaultSectionSize } from '../grammar/sectioned-parser.ts';
 import { ParsedNote } from '../parsed-note.ts';
 import { hasTag } from './tag-names.ts';
-import { mayHaveTags, propertyTags, textTags, type WrittenTag } from './written-tags.ts';
+import { mayHaveTags, propertyTags, textTags, type TagOccurrence } from './tag-occurrences.ts';
 
 type TagKeys = readonly string[];
 
@@ -55,7 +55,7 @@ export class TagReader {
   }
 }
 
-function keysOf(tags: readonly WrittenTag[]): TagKeys {
+function keysOf(tags: readonly TagOccurrence[]): TagKeys {
   return Array.from(new Set(tags.map(({ name }) => name)), tagKey);
 }
 

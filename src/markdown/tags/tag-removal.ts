@@ -4,15 +4,19 @@
  */
 import type { Splice } from '../../notes/text/splices.ts';
 import type { SourceRange } from '../parsed-note.ts';
-import type { PlacedTag } from './lines-of-tags.ts';
+import type { PositionedTag } from './lines-of-tags.ts';
 
 /** How many characters around a tag to search for separators. The whole line could have a million. */
 const contextLength = 200;
 
 /** `tags` must be all the tags in the text, in document order. The returned splices may overlap. */
-export function removalSplices(text: string, tags: readonly PlacedTag[], goes: (tag: PlacedTag) => boolean): Splice[] {
+export function removalSplices(
+  text: string,
+  tags: readonly PositionedTag[],
+  goes: (tag: PositionedTag) => boolean,
+): Splice[] {
   const hashes: Splice[] = [];
-  const runs: PlacedTag[] = [];
+  const runs: PositionedTag[] = [];
   for (const [index, tag] of tags.entries()) {
     if (!goes(tag)) continue;
     if (tag.isWord) {
@@ -43,7 +47,7 @@ export function removalSplices(text: string, tags: readonly PlacedTag[], goes: (
  * Hyphenates a multi-word tag if removing the last comma would split it in two: `tags: trip, New York` becomes `tags:
  * New-York`.
  */
-function keepingWhole(text: string, tag: PlacedTag, removals: readonly Splice[]): Splice[] {
+function keepingWhole(text: string, tag: PositionedTag, removals: readonly Splice[]): Splice[] {
   if (text.slice(tag.from, tag.to) === tag.name) return [];
   const from = removals.find((removal) => removal.to === tag.from)?.from ?? tag.from;
   const to = removals.find((removal) => removal.from === tag.to)?.to ?? tag.to;
@@ -53,7 +57,7 @@ function keepingWhole(text: string, tag: PlacedTag, removals: readonly Splice[])
 }
 
 /** Extends a tag's range to include its `#`, and any quotes that enclose only the tag. */
-function withOwnMarks(text: string, tag: PlacedTag): PlacedTag {
+function withOwnMarks(text: string, tag: PositionedTag): PositionedTag {
   const from = text[tag.from - 1] === '#' ? tag.from - 1 : tag.from;
   const isQuoted = /["']/.test(text.charAt(tag.to)) && text[from - 1] === text[tag.to];
   return isQuoted ? { ...tag, from: from - 1, to: tag.to + 1 } : { ...tag, from };
@@ -75,7 +79,7 @@ function wholeLine(text: string, run: SourceRange): SourceRange | null {
 }
 
 /** Extends the range over the following separator, or over the preceding one at the end of a line or list. */
-function withSeparator(text: string, run: PlacedTag): SourceRange {
+function withSeparator(text: string, run: PositionedTag): SourceRange {
   const { before, after } = lineAround(text, run);
   const behind = /^[,，、]?[ \t]*/.exec(after)?.[0] ?? '';
   const isLast = /^(?:$|\])/.test(after.slice(behind.length)) || (run.isProperty && /^["']/.test(after));

@@ -1,9 +1,9 @@
 /** A note's tags, line by line, for merging. It takes the whole note to tell whether a `#word` or a property is a tag. */
-import { finish } from '../../notes/text/finish.ts';
+import { runToCompletion } from '../../notes/text/run-to-completion.ts';
 import { Text } from '@codemirror/state';
 import { splicesOf } from '../../notes/text/allowed-part.ts';
 import { tagChanges, type TagEdit } from './tag-edits.ts';
-import { writtenTags } from './written-tags.ts';
+import { findTagOccurrences } from './tag-occurrences.ts';
 
 const maxChangedTags = 64;
 
@@ -15,7 +15,7 @@ export interface TaggedLine {
 export function taggedLines(texts: readonly string[]): TaggedLine[] {
   const lines = texts.map((text) => ({ text, tags: [] as string[] }));
   const note = Text.of(texts.length === 0 ? [''] : texts);
-  for (const { name, range } of finish(writtenTags(note.toString())))
+  for (const { name, range } of runToCompletion(findTagOccurrences(note.toString())))
     lines[note.lineAt(range?.from ?? 0).number - 1]?.tags.push(name);
   return lines;
 }
@@ -50,9 +50,9 @@ export function differOnlyInTags(before: TaggedLine, after: TaggedLine): boolean
  * Returns the lines after an edit, with null for any that it empties. If the edit cannot be applied, they are
  * unchanged.
  */
-export function linesAfter(texts: readonly string[], edit: TagEdit): (string | null)[] {
+export function applyTagEditToLines(texts: readonly string[], edit: TagEdit): (string | null)[] {
   const note = Text.of(texts.length === 0 ? [''] : texts);
-  const changes = finish(tagChanges(note, edit));
+  const changes = runToCompletion(tagChanges(note, edit));
   const lines: (string | null)[] = [...texts];
   for (const { from, to, insert } of changes === null ? [] : splicesOf(changes).reverse()) {
     for (let number = note.lineAt(from).number; number <= note.lineAt(to).number; number += 1) {

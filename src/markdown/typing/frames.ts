@@ -4,10 +4,10 @@
  */
 import type { EditorState, Line } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
-import { isAmong, nameOf, underlinedHeadings, type NodeName, type NodeNames } from '../node-kinds.ts';
+import { isOneOf, nameOf, underlinedHeadings, type NodeName, type NodeNames } from '../node-kinds.ts';
 import type { SourceRange } from '../parsed-note.ts';
 import { lineMarksAt, linesBetween } from './line-marks.ts';
-import { closest, contains, nodeAround, within } from './nodes.ts';
+import { closest, contains, nodeAround, intersectRanges } from './nodes.ts';
 import { commentMarksOf, isCommentBlock } from './pairs.ts';
 import { parsedNoteOf } from './syntax.ts';
 import { cellsOf } from './table-cells.ts';
@@ -30,7 +30,7 @@ export function frameAt(state: EditorState, position: number): Frame | null {
   const { from, to } = node;
   const name = nameOf(node);
   const frame = { name, from, to, first: state.doc.lineAt(from), last: state.doc.lineAt(to) };
-  if (isAmong(name, ['Table', 'Comment', 'HorizontalRule', 'HeaderMark'])) return frame;
+  if (isOneOf(name, ['Table', 'Comment', 'HorizontalRule', 'HeaderMark'])) return frame;
   const closing = frame.last.text.replace(/^[\s>]*/, '').trimEnd();
   const isClosed = frame.last.from > from && fence.exec(closing)?.[0] === closing;
   return isClosed && (name !== 'BlockFormula' || state.sliceDoc(from, frame.first.to).trim() === '$$') ? frame : null;
@@ -39,7 +39,7 @@ export function frameAt(state: EditorState, position: number): Frame | null {
 /** Returns a heading's `===` or `---` underline, which is edited like a horizontal rule. */
 export function underlineOf(state: EditorState, { from, text }: Line): SyntaxNode | null {
   const mark = nodeAround(state, from + text.trimEnd().length, -1, ['HeaderMark']);
-  return mark !== null && isAmong(mark.parent?.name, underlinedHeadings) && mark.from >= from ? mark : null;
+  return mark !== null && isOneOf(mark.parent?.name, underlinedHeadings) && mark.from >= from ? mark : null;
 }
 
 /** The lines between the fences. The text of a comment can also share a line with its marks. */
@@ -56,7 +56,7 @@ export function contentOf(state: EditorState, { name, from, to, first, last }: F
 }
 
 /** Returns the editable ranges in one line of a frame: cells, a language name, code or a comment. */
-export function textsOfLine(state: EditorState, frame: Frame, line: Line): SourceRange[] {
+export function editableRangesOf(state: EditorState, frame: Frame, line: Line): SourceRange[] {
   if (frame.name === 'Table') {
     return line.number === frame.first.number + 1 ? [] : cellsOf(state, line).map(({ shown }) => shown);
   }
@@ -86,7 +86,7 @@ export function coversFrame(state: EditorState, frame: Frame, range: SourceRange
  *
  *     '|a|b|⏎|-|-|⏎|c‸d|e‸f|' Backspace → '|a|b|⏎|-|-|⏎|c‸|f|'
  */
-export function removableOfFrame(
+export function deletableRangesOf(
   state: EditorState,
   frame: Frame,
   range: SourceRange,
@@ -95,18 +95,18 @@ export function removableOfFrame(
   if (frame.name !== 'Table') {
     const content = contentOf(state, frame);
     const inText = (at: number): number => Math.max(at, lineMarksAt(state, at).textFrom);
-    return within({ from: inText(range.from), to: inText(range.to) }, [
-      ...(frame.name === 'Comment' ? [] : textsOfLine(state, frame, frame.first)),
+    return intersectRanges({ from: inText(range.from), to: inText(range.to) }, [
+      ...(frame.name === 'Comment' ? [] : editableRangesOf(state, frame, frame.first)),
       ...(content === null ? [] : [content]),
     ]);
   }
   const lines = linesBetween(state, Math.max(range.from, frame.from), Math.min(range.to, frame.to));
   return lines.flatMap((line) => {
-    const texts = textsOfLine(state, frame, line);
+    const texts = editableRangesOf(state, frame, line);
     const row = { from: texts[0]?.from ?? line.from, to: texts.at(-1)?.to ?? line.to };
     const isWholeRow = contains(range, row) && !contains(line, range) && line.number > frame.first.number + 1;
     return isWholeRow && !(isReplaced && line.from <= range.from)
       ? [{ from: line.from - 1, to: line.to }]
-      : within(range, texts);
+      : intersectRanges(range, texts);
   });
 }

@@ -6,7 +6,7 @@ import { SectionedParser } from '../grammar/sectioned-parser.ts';
 import { keepDetails } from './details-tags.ts';
 import { pairFences } from './fences.ts';
 import { dropHardBreaks } from './hard-breaks.ts';
-import { keepKinds } from './keep-kinds.ts';
+import { preserveNodeKinds } from './preserve-node-kinds.ts';
 import { keepMarks } from './keep-marks.ts';
 import { treeSource } from './syntax.ts';
 
@@ -19,7 +19,7 @@ export function headlessEditor(text: string, tree: Tree | null = null): EditorSt
     extensions: [
       lazyTree.init(({ doc }) => new LazyTree(doc, [], tree)),
       treeSource.of((state) => state.field(lazyTree).tree),
-      [dropHardBreaks, keepKinds, pairFences, keepDetails, keepMarks],
+      [dropHardBreaks, preserveNodeKinds, pairFences, keepDetails, keepMarks],
     ],
   });
 }

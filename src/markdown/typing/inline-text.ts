@@ -1,8 +1,8 @@
 import type { EditorState } from '@codemirror/state';
 import type { SourceRange } from '../parsed-note.ts';
-import { frameAt, textsOfLine } from './frames.ts';
+import { frameAt, editableRangesOf } from './frames.ts';
 import { lineMarksAt, linesBetween } from './line-marks.ts';
-import { contains, isInCode, within, without } from './nodes.ts';
+import { contains, isInCode, intersectRanges, subtractRanges } from './nodes.ts';
 import { marksOf, textOf, type Pair } from './pairs.ts';
 
 /**
@@ -14,11 +14,11 @@ import { marksOf, textOf, type Pair } from './pairs.ts';
 export function inlineTexts(state: EditorState, range: SourceRange): SourceRange[] {
   const texts = linesBetween(state, range.from, range.to).flatMap((line) => {
     const frame = frameAt(state, line.from);
-    if (frame?.name === 'Table' || frame?.name === 'Comment') return textsOfLine(state, frame, line);
+    if (frame?.name === 'Table' || frame?.name === 'Comment') return editableRangesOf(state, frame, line);
     const isText = frame === null && !isInCode(state, line.to);
     return isText ? { from: lineMarksAt(state, line.from).textFrom, to: line.to } : [];
   });
-  return within(range, texts).filter(({ from, to }) => state.sliceDoc(from, to).trim() !== '');
+  return intersectRanges(range, texts).filter(({ from, to }) => state.sliceDoc(from, to).trim() !== '');
 }
 
 /**
@@ -32,11 +32,11 @@ export function nestedParts(range: SourceRange, pairs: readonly Pair[]): SourceR
     const text = textOf(pair);
     const [hasStart, hasEnd] = [pair.from < from && from < pair.to, pair.from < to && to < pair.to];
     if (hasStart && hasEnd) {
-      if (!contains(text, range)) return within(range, [text]).flatMap((part) => nestedParts(part, pairs));
+      if (!contains(text, range)) return intersectRanges(range, [text]).flatMap((part) => nestedParts(part, pairs));
     } else if (hasStart || hasEnd) {
       const parts = contains(range, text)
         ? [{ from: Math.min(from, pair.from), to: Math.max(to, pair.to) }]
-        : without(range, marksOf(pair));
+        : subtractRanges(range, marksOf(pair));
       return parts.flatMap((part) => nestedParts(part, pairs));
     }
   }
@@ -48,7 +48,7 @@ export function nestedParts(range: SourceRange, pairs: readonly Pair[]): SourceR
  *
  *     '`a‸b‸c`' Mod-b → '**‸`abc`‸**'
  */
-export function withWholeUnits(range: SourceRange, pairs: readonly Pair[]): SourceRange {
+export function expandToAtomicSpans(range: SourceRange, pairs: readonly Pair[]): SourceRange {
   const cutAt = (at: number): Pair | undefined =>
     pairs.find(({ kind, from, to }) => kind !== 'style' && kind !== 'wrapper' && from < at && at < to);
   return { from: cutAt(range.from)?.from ?? range.from, to: cutAt(range.to)?.to ?? range.to };

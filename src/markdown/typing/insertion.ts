@@ -1,7 +1,7 @@
 /** Adapts typed or pasted text to the line where it is inserted. `keep-marks.ts` explains the examples. */
 import type { EditorState } from '@codemirror/state';
 import type { SourceRange } from '../parsed-note.ts';
-import { contentOf, frameAt, textsOfLine, type Frame } from './frames.ts';
+import { contentOf, frameAt, editableRangesOf, type Frame } from './frames.ts';
 import { endsWithHardBreak } from './hard-breaks.ts';
 import { asIndentation, continuationOf, isBlank, itemStart, lineMarksAt, type LineMarks } from './line-marks.ts';
 import { clamp, isLiteralAt } from './nodes.ts';
@@ -92,7 +92,7 @@ function intoFrame(state: EditorState, frame: Frame, at: number, text: string): 
   // An empty line needs no indentation to stay in its item, but a line with text does.
   if (isBlank(line) && indentation.startsWith(line.text))
     return { at: line.to, text: indentation.slice(line.length) + text };
-  const [own] = textsOfLine(state, frame, line);
+  const [own] = editableRangesOf(state, frame, line);
   // A line break here would push the language name into the code.
   const isAfterName = frame.name === 'FencedCode' && line.from === frame.first.from && text.startsWith('\n');
   if (own !== undefined && at < frame.to) return { at: isAfterName ? own.to : clamp(at, own), text };

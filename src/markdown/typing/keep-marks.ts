@@ -29,11 +29,11 @@ import { insertionOf, type Insertion } from './insertion.ts';
 import { editOf, hasLineBreak, type KeyEdit } from './key-edit.ts';
 import { keepIndentation, keepParagraph } from './leading-spaces.ts';
 import { lineMarksAt } from './line-marks.ts';
-import { clamp, contains, continuesWord, without } from './nodes.ts';
+import { clamp, contains, continuesWord, subtractRanges } from './nodes.ts';
 import { addressOf, adjoiningPairsAt, isSummary, marksOf, pairsAround, textOf, type Pair } from './pairs.ts';
 import { removalOf } from './removal.ts';
 import { Rewrite } from './rewrite.ts';
-import { brokenLabel, isEditOfSource } from './source-edits.ts';
+import { brokenLabel, isSourceEdit } from './source-edits.ts';
 import { cellAt } from './table-cells.ts';
 import { isJustTyped, setStyles, typingState } from './typing-state.ts';
 
@@ -43,7 +43,7 @@ const markCharacter = /^[*_~=`$\\<[\]%]$/;
 const filter = EditorState.transactionFilter.of((transaction) => {
   if (continuesWord(transaction) && transaction.startState.field(typingState).styles.length === 0) return transaction;
   const edit = editOf(transaction);
-  if (edit === null || isEditOfSource(transaction.startState, edit)) return transaction;
+  if (edit === null || isSourceEdit(transaction.startState, edit)) return transaction;
   const label = brokenLabel(transaction, edit);
   return label === null ? rewritten(transaction, edit) : { selection: { anchor: label.from, head: label.to } };
 });
@@ -192,7 +192,7 @@ function replace(rewrite: Rewrite, parts: readonly SourceRange[], insertion: Ins
   const mayBecomeMark = markCharacter.test(text) && edit.from === edit.to;
   const at = mayBecomeMark ? insertion.at : outsideOfMarks(rewrite.pairs, insertion);
   const marks = rewrite.pairs.flatMap(marksOf);
-  const texts = parts.flatMap((part) => without(part, marks));
+  const texts = parts.flatMap((part) => subtractRanges(part, marks));
   const unwrapped = texts.length === 0 && text === '' ? pairsWithMarkIn(rewrite.pairs, parts) : [];
   const removed = unwrapped.length > 0 ? rewrite.unwrap(unwrapped) : rewrite.change([texts, replaces ?? []]);
   const from = removed.mapPos(at, -1);

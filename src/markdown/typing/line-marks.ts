@@ -1,7 +1,7 @@
 /** The marks at the start of a line: quotes, indentation, list marker, checkbox and heading level. */
 import type { EditorState, Line } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
-import { isAmong, itemsAndQuotes, type NodeNames } from '../node-kinds.ts';
+import { isOneOf, itemsAndQuotes, type NodeNames } from '../node-kinds.ts';
 import { nodeAround } from './nodes.ts';
 import { syntaxTree } from './syntax.ts';
 
@@ -37,7 +37,7 @@ export function lineMarksAt(state: EditorState, position: number): LineMarks {
     const [mark = ''] = pattern.exec(line.text.slice(end)) ?? [];
     if (mark === '') return '';
     const start = line.from + end + mark.search(/\S|$/);
-    if (nodes !== undefined && !isAmong(syntaxTree(state).resolveInner(start, 1).name, nodes)) return '';
+    if (nodes !== undefined && !isOneOf(syntaxTree(state).resolveInner(start, 1).name, nodes)) return '';
     end += mark.length;
     return mark;
   };

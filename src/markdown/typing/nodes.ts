@@ -1,6 +1,6 @@
 import type { EditorState, Transaction } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
-import { boxNodes, headingNodes, isAmong, kindOf, permits, underlinedHeadings, type NodeNames } from '../node-kinds.ts';
+import { boxNodes, headingNodes, isOneOf, kindOf, permits, underlinedHeadings, type NodeNames } from '../node-kinds.ts';
 import { linkTextOf, type SourceRange } from '../parsed-note.ts';
 import { syntaxTree } from './syntax.ts';
 
@@ -15,7 +15,7 @@ export function nodeAround(
 }
 
 export function closest(node: SyntaxNode | null, names: NodeNames): SyntaxNode | null {
-  while (node !== null && !isAmong(node.name, names)) node = node.parent;
+  while (node !== null && !isOneOf(node.name, names)) node = node.parent;
   return node;
 }
 
@@ -31,17 +31,17 @@ export const contains = (outer: SourceRange, { from, to }: SourceRange): boolean
 export const clamp = (position: number, { from, to }: SourceRange): number => Math.max(from, Math.min(to, position));
 
 /** Returns the parts of `spans` that lie in `range`. */
-export function within(range: SourceRange, spans: readonly SourceRange[]): SourceRange[] {
+export function intersectRanges(range: SourceRange, spans: readonly SourceRange[]): SourceRange[] {
   return spans
     .map(({ from, to }) => ({ from: Math.max(from, range.from), to: Math.min(to, range.to) }))
     .filter(({ from, to }) => from < to);
 }
 
 /** Returns the parts of `range` that lie in none of `holes`. */
-export function without(range: SourceRange, holes: readonly SourceRange[]): SourceRange[] {
+export function subtractRanges(range: SourceRange, holes: readonly SourceRange[]): SourceRange[] {
   const parts: SourceRange[] = [];
   let { from } = range;
-  for (const hole of within(range, holes).sort((one, other) => one.from - other.from)) {
+  for (const hole of intersectRanges(range, holes).sort((one, other) => one.from - other.from)) {
     if (from < hole.from) parts.push({ from, to: hole.from });
     from = Math.max(from, hole.to);
   }
@@ -74,7 +74,7 @@ export function continuesWord({ startState: state, changes, newDoc }: Transactio
   const places: number[] = [];
   changes.iterChangedRanges((from, to) => places.push(from, to));
   const isAtCursor = places.every((place) => place === head);
-  return isAtCursor && isAmong(syntaxTree(state).resolveInner(head, -1).name, plainLines);
+  return isAtCursor && isOneOf(syntaxTree(state).resolveInner(head, -1).name, plainLines);
 }
 
 /** True in blocks whose lines are not Markdown. */
@@ -90,7 +90,7 @@ export function isLiteralAt(state: EditorState, position: number): boolean {
   for (let node: SyntaxNode | null = syntaxTree(state).resolveInner(position, -1); node !== null; node = node.parent) {
     if (position >= node.to && kindOf(node).place !== 'box') continue;
     // An empty address has no node.
-    const isInAddress = isAmong(node.name, ['Link', 'Image']) && position > linkTextOf(node).to + ']'.length;
+    const isInAddress = isOneOf(node.name, ['Link', 'Image']) && position > linkTextOf(node).to + ']'.length;
     if (isInAddress || !permits(node, 'formats')) return true;
   }
   return false;

@@ -113,7 +113,7 @@ export function addressOf(pair: Pair): SourceRange | null {
 }
 
 /** Moves a position outside any pairs whose edge it is at, and past any pair that cannot be split. */
-export function outsideOfPairs(state: EditorState, position: number): number {
+export function moveOutsidePairs(state: EditorState, position: number): number {
   for (const pair of pairsAround(state, position).reverse()) {
     const text = textOf(pair);
     if (position <= text.from && pair.kind !== 'symbol') position = pair.from;

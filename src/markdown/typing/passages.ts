@@ -3,10 +3,10 @@ import type { EditorState } from '@codemirror/state';
 import type { NodeNames } from '../node-kinds.ts';
 import type { SourceRange } from '../parsed-note.ts';
 import { withoutCriticMarks } from '../../notes/text/critic-marks.ts';
-import { inlineTexts, withWholeUnits } from './inline-text.ts';
-import { nodeAround, without } from './nodes.ts';
-import { addressOf, outsideOfPairs, pairsAround } from './pairs.ts';
-import { outsideOfMarks } from './runs.ts';
+import { inlineTexts, expandToAtomicSpans } from './inline-text.ts';
+import { nodeAround, subtractRanges } from './nodes.ts';
+import { addressOf, moveOutsidePairs, pairsAround } from './pairs.ts';
+import { moveOutsideMarks } from './runs.ts';
 
 /** Trims a range to its first and last commentable text. Returns null if it is empty or contains only code or formulas. */
 export function passageIn(state: EditorState, range: SourceRange): SourceRange | null {
@@ -27,7 +27,7 @@ export function passageIn(state: EditorState, range: SourceRange): SourceRange |
 function withoutBlockMarks(state: EditorState, text: SourceRange): SourceRange[] {
   const names: NodeNames = ['CalloutMark', 'FootnoteLabel', 'TaskMarker', 'ListMark', 'HeaderMark'];
   const marks = [nodeAround(state, text.from, 1, names), nodeAround(state, text.to, -1, names)];
-  return without(
+  return subtractRanges(
     text,
     marks.flatMap((mark) => mark ?? []),
   );
@@ -47,12 +47,12 @@ function edgeAt(state: EditorState, position: number, side: keyof SourceRange): 
     (pair) => pair.close.includes('](attachments/') || position >= (addressOf(pair)?.from ?? Infinity),
   );
   const word = nodeAround(state, position, side === 'from' ? 1 : -1, ['URL', 'NoteTag', 'BlockId', 'HTMLTag']);
-  const whole = withWholeUnits(link ?? word ?? { from: position, to: position }, pairs);
-  return outsideOfMarks(state, outsideOfPairs(state, whole[side]));
+  const whole = expandToAtomicSpans(link ?? word ?? { from: position, to: position }, pairs);
+  return moveOutsideMarks(state, moveOutsidePairs(state, whole[side]));
 }
 
 /** Returns the end of the nearest text above a position, or else below it. Returns null if the note has no text. */
-export function placeNear(state: EditorState, position: number): number | null {
+export function nearestTextPosition(state: EditorState, position: number): number | null {
   const { doc } = state;
   const start = doc.lineAt(position).number;
   for (let step = 0; step < doc.lines; step += 1) {

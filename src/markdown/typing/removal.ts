@@ -4,7 +4,7 @@
  */
 import type { EditorState } from '@codemirror/state';
 import type { SourceRange } from '../parsed-note.ts';
-import { contentOf, coversFrame, frameAt, removableOfFrame, type Frame } from './frames.ts';
+import { contentOf, coversFrame, frameAt, deletableRangesOf, type Frame } from './frames.ts';
 import { isBlank, lineMarksAt } from './line-marks.ts';
 import { contains } from './nodes.ts';
 
@@ -39,7 +39,7 @@ function removalAround(state: EditorState, frame: Frame, range: SourceRange, isR
   }
   return [
     ...(from < first.from ? removalAbove(state, frame, from, isReplaced) : []),
-    ...removableOfFrame(state, frame, range, isReplaced),
+    ...deletableRangesOf(state, frame, range, isReplaced),
     ...(to > last.to ? removalBelow(state, frame, to) : []),
   ];
 }

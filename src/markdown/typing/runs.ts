@@ -34,7 +34,7 @@ export function betweenPassages({ from, marks }: MarkRun): number {
   return marks.filter(({ type }) => type !== 'start').at(-1)?.to ?? from;
 }
 
-export function outsideOfMarks(state: EditorState, position: number): number {
+export function moveOutsideMarks(state: EditorState, position: number): number {
   const run = runAt(state, position);
   return run === undefined ? position : betweenPassages(run);
 }

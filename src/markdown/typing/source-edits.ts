@@ -9,7 +9,7 @@ import { addressOf, pairsAround } from './pairs.ts';
 import { isJustTyped } from './typing-state.ts';
 
 /** Whether the edit must be applied verbatim. */
-export function isEditOfSource(state: EditorState, edit: KeyEdit): boolean {
+export function isSourceEdit(state: EditorState, edit: KeyEdit): boolean {
   if (replacesWholeNote(state, edit)) return true;
   const frame = frameAt(state, edit.from);
   if (frame !== null && frame.name !== 'Table') return isTypingFence(state, frame, edit);

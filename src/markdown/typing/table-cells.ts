@@ -13,7 +13,7 @@ export interface Cell extends SourceRange {
   readonly shown: SourceRange;
 }
 
-export interface Place {
+export interface CellLocation {
   readonly table: SyntaxNode;
   /** The table's rows, excluding the delimiter row. */
   readonly rows: readonly (readonly Cell[])[];
@@ -23,7 +23,7 @@ export interface Place {
 }
 
 /** Returns the cell at a position, or null outside a table. */
-export function cellAt(state: EditorState, position: number): Place | null {
+export function cellAt(state: EditorState, position: number): CellLocation | null {
   const line = state.doc.lineAt(position);
   const table = tableOf(state, line);
   if (table === null) return null;

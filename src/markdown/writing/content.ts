@@ -5,7 +5,7 @@
 
 export type Mark = 'bold' | 'italic' | 'struck' | 'highlighted' | 'raised' | 'lowered';
 
-export interface Look {
+export interface TextStyle {
   readonly marks: readonly Mark[];
   readonly link: string | null;
 }
@@ -17,7 +17,7 @@ export interface Picture {
 }
 
 /** A span of uniformly formatted content. A line break is the text `\n`. */
-export type Run = Look &
+export type Run = TextStyle &
   (
     | { readonly type: 'text' | 'code' | 'formula'; readonly text: string }
     /** `text` is the Markdown of the reference, such as `[^1]`. */
@@ -69,7 +69,7 @@ export interface Content {
 }
 
 /** Returns the URL escaped for Markdown, or null if the app cannot open it. */
-export function openableAddress(address: string): string | null {
+export function toOpenableUrl(address: string): string | null {
   if (!/^\s*(?:https?:\/\/|mailto:)/i.test(address)) return null;
   const encoded = (sign: string): string =>
     /[()]/.test(sign) ? `%${sign.charCodeAt(0).toString(16)}` : encodeURIComponent(sign);

@@ -2,9 +2,9 @@
 import { splitIntoTables } from '../grammar/tables.ts';
 import { lineBreak } from './content.ts';
 import type { ColumnAlignment, Block, CellContent, Item, Run, Table } from './content.ts';
-import { longestRun, writeRuns, type PictureAddresses } from './write-runs.ts';
+import { longestRun, writeRuns, type PictureUrls } from './write-runs.ts';
 
-export function writeMarkdown(blocks: readonly Block[], addresses: PictureAddresses, isInItem = false): string {
+export function writeMarkdown(blocks: readonly Block[], addresses: PictureUrls, isInItem = false): string {
   let markdown = '';
   let before: Block | null = null;
   let delimiter = '.';
@@ -34,7 +34,7 @@ function followsDirectly(before: Block, block: Block, isInItem: boolean): boolea
   return mayInterrupt || before.number !== null;
 }
 
-function writeBlock(block: Exclude<Block, Item>, addresses: PictureAddresses): string {
+function writeBlock(block: Exclude<Block, Item>, addresses: PictureUrls): string {
   switch (block.type) {
     case 'paragraph':
       return writeRuns(block.runs, addresses);
@@ -64,7 +64,7 @@ const onOneLine = (run: Run): Run => (run.type === 'text' ? { ...run, text: run.
 /** Removes the escapes for block syntax, which are unnecessary in a heading or cell. */
 const withinLine = (markdown: string): string => markdown.replace(/^\\(?=[-+>])|(?<=^\d+)\\(?=[.)])/gm, '');
 
-function writeItem({ number, isTicked, blocks }: Item, delimiter: string, addresses: PictureAddresses): string {
+function writeItem({ number, isTicked, blocks }: Item, delimiter: string, addresses: PictureUrls): string {
   const marker = number === null ? '- ' : `${Math.max(0, Math.min(number, 999_999_999))}${delimiter} `;
   const content = writeMarkdown(blocks, addresses, true);
   if (content === '' && isTicked === null) return '';
@@ -76,7 +76,7 @@ function writeItem({ number, isTicked, blocks }: Item, delimiter: string, addres
 
 const dashes: Readonly<Record<ColumnAlignment, string>> = { left: '---', center: ':---:', right: '---:' };
 
-function writeTable({ rows, alignments }: Table, addresses: PictureAddresses): string {
+function writeTable({ rows, alignments }: Table, addresses: PictureUrls): string {
   const [head, ...body] = rows.map((row) => row.map((cell) => writeCell(cell, addresses)));
   if (head === undefined || [head, ...body].flat().join('') === '') return '';
   const top = [head, alignments.map((each) => dashes[each])];
@@ -86,7 +86,7 @@ function writeTable({ rows, alignments }: Table, addresses: PictureAddresses): s
 }
 
 /** A cell must be a single line of Markdown, so its blocks are joined with `<br>`. */
-export function writeCell(cell: CellContent, addresses: PictureAddresses): string {
+export function writeCell(cell: CellContent, addresses: PictureUrls): string {
   const runs = linesOf(cell).flatMap((line) => [...line, lineBreak]);
   return withinLine(writeRuns(runs, addresses))
     .replace(/\n+/g, '<br>')

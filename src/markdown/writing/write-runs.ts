@@ -1,11 +1,11 @@
 /** Serialises a paragraph's runs as Markdown that renders to exactly their text. */
 import { isBetweenPrices } from '../grammar/prices.ts';
 import { ParsedNote } from '../parsed-note.ts';
-import { ShownText } from '../shown-text.ts';
+import { VisibleText } from '../visible-text.ts';
 import type { Mark, Picture, Run } from './content.ts';
 
 /** The address of each picture that a note can show. */
-export type PictureAddresses = ReadonlyMap<Picture, string>;
+export type PictureUrls = ReadonlyMap<Picture, string>;
 
 /** A character, or a run that cannot be divided. */
 interface Piece {
@@ -29,7 +29,7 @@ const delimiters: ReadonlyMap<string, readonly [open: string, close: string]> = 
  * Markdown doesn't allow delimiters everywhere, and backslashes make a note hard to edit. We therefore try several
  * serialisations, from the cleanest to the safest, and use the first that parses back to the right text.
  */
-export function writeRuns(runs: readonly Run[], addresses: PictureAddresses): string {
+export function writeRuns(runs: readonly Run[], addresses: PictureUrls): string {
   const pieces = piecesOf(runs, addresses);
   const text = pieces.map((piece) => (piece.type === 'footnote' ? shownTextOf(piece.text) : piece.text)).join('');
   const isPlain = pieces.every(({ type, wrappers }) => type === 'text' && wrappers.length === 0);
@@ -47,10 +47,10 @@ export function writeRuns(runs: readonly Run[], addresses: PictureAddresses): st
   return protectLines(write(apart(pieces), escape));
 }
 
-const shownTextOf = (markdown: string): string => new ShownText(ParsedNote.of(markdown)).text;
+const shownTextOf = (markdown: string): string => new VisibleText(ParsedNote.of(markdown)).text;
 const squeezed = (text: string): string => text.replace(/\s+/g, ' ').trim();
 
-function piecesOf(runs: readonly Run[], addresses: PictureAddresses): Piece[] {
+function piecesOf(runs: readonly Run[], addresses: PictureUrls): Piece[] {
   const pieces: Piece[] = [];
   for (const run of runs) {
     const wrappers = [...(run.link === null ? [] : [run.link]), ...run.marks];

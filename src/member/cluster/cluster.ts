@@ -7,11 +7,11 @@ import { binLines } from './catalog/bin-list.ts';
 import { ApiError, divergedError } from '../errors.ts';
 import type { AppliedCommand } from '../raft/proposals.ts';
 import type { RecoveryPlan } from './membership/recovery/recovery-facts.ts';
-import type { Captured } from '../disk/snapshots.ts';
-import { ownDiskFullError } from '../disk/disk.ts';
-import type { OpenedCluster, SetAside } from '../disk/open-cluster.ts';
+import type { CapturedState } from '../disk/snapshots.ts';
+import { localDiskFullError } from '../disk/disk.ts';
+import type { OpenedCluster, SetAsideFiles } from '../disk/open-cluster.ts';
 import {
-  capture,
+  captureState,
   connectParts,
   createParts,
   startParts,
@@ -41,7 +41,7 @@ export class Cluster {
   readonly parts: ClusterParts;
   readonly peers: PeerProtocol;
   /** Damaged but non-essential files that were moved aside at startup. */
-  readonly setAside: readonly SetAside[];
+  readonly setAside: readonly SetAsideFiles[];
 
   readonly #options: ClusterOptions;
   readonly #applier: LogApplier;
@@ -150,8 +150,8 @@ export class Cluster {
   }
 
   /** Captures the applied state. Returns null if nothing has been applied yet, or the member is stopping. */
-  capture(): Captured | null {
-    return capture(this.parts);
+  capture(): CapturedState | null {
+    return captureState(this.parts);
   }
 
   /**
@@ -163,7 +163,7 @@ export class Cluster {
   planRecovery(typedName: string): RecoveryPlan {
     this.requireSound();
     const plan = this.parts.recovery.plan(typedName);
-    if (!this.parts.disk.hasRoom) throw ownDiskFullError();
+    if (!this.parts.disk.hasRoom) throw localDiskFullError();
     return plan;
   }
 

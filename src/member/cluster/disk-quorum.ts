@@ -4,7 +4,7 @@ import type { MemberId } from '../../raft/types.ts';
 import type { ApiError } from '../errors.ts';
 import type { ConnectedPeers } from './membership/peers/connected-peers.ts';
 import type { Consensus } from '../raft/consensus.ts';
-import { otherDisksFullError, ownDiskFullError, type Disk } from '../disk/disk.ts';
+import { otherDisksFullError, localDiskFullError, type Disk } from '../disk/disk.ts';
 
 export interface DiskQuorumOptions {
   readonly self: MemberId;
@@ -53,7 +53,7 @@ export class DiskQuorum {
 
   /** Returns the reason why commands are currently refused, or null if they are accepted. */
   refusal(): ApiError | null {
-    if (!this.#options.disk.hasRoom) return ownDiskFullError();
+    if (!this.#options.disk.hasRoom) return localDiskFullError();
     // This runs for every command, so the quorum is only computed if a disk is full.
     if (!this.#isAnotherFull()) return null;
     const { leader } = this.#options.consensus.status();

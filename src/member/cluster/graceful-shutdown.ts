@@ -19,7 +19,7 @@ export type ShutdownResult = 'resting' | 'last' | 'alone' | 'late' | 'keeping';
  * The time limit for a graceful shutdown, allowing for slow disks. A leadership transfer and a membership change
  * normally take milliseconds.
  */
-export const shutdownLimitMs = 2_000;
+export const shutdownTimeoutMs = 2_000;
 const pollMs = 10;
 
 /**
@@ -46,7 +46,7 @@ export class GracefulShutdown {
   }
 
   /** Resolves when this laptop may stop, or after `limitMs`. It does not ask for its vote back until `wake` is called. */
-  async begin(limitMs = shutdownLimitMs): Promise<ShutdownResult> {
+  async begin(limitMs = shutdownTimeoutMs): Promise<ShutdownResult> {
     const deadlineMs = this.#clock.awakeMs() + limitMs;
     this.#cancelWake();
     this.#consensus.input({ type: 'rest', resting: true });

@@ -16,9 +16,9 @@ import { logger } from '../../system/logger.ts';
 import { ApiError, messageOf } from '../errors.ts';
 import { logMembershipChange, logRaftEvent } from '../monitoring/raft-events.ts';
 import { decodeCommand } from '../raft/command-codec.ts';
-import { noteRecovery } from '../raft/note-recovery.ts';
+import { notifyOfRecovery } from '../raft/notify-of-recovery.ts';
 import type { Replica, SnapshotEffect } from '../raft/raft-driver.ts';
-import { newerCluster } from '../shared/update-needed.ts';
+import { newerClusterError } from '../shared/update-needed.ts';
 import { diskAdvice } from '../disk/disk.ts';
 import { checkLeader, type ClusterParts } from './cluster-parts.ts';
 import { heldNoteId } from './sharing/held-notes.ts';
@@ -101,7 +101,7 @@ export class LogApplier implements Replica {
       if (entry.kind === 'configuration') {
         const invitesBefore = this.#parts.notes.invites();
         this.configured(entry.configuration);
-        noteRecovery(this.#parts.notes, entry);
+        notifyOfRecovery(this.#parts.notes, entry);
         if (this.#isFresh(entry.index)) logMembershipChange(entry);
         absences.configured(entry);
         admissions.committed(entry, !this.#isFresh(entry.index), invitesBefore);
@@ -209,7 +209,7 @@ export class LogApplier implements Replica {
       case 'cluster-named':
         return network.announce();
       case 'feature-level-raised':
-        return notes.featureLevel > supportedFeatureLevel ? events.halt(newerCluster()) : network.announce();
+        return notes.featureLevel > supportedFeatureLevel ? events.halt(newerClusterError()) : network.announce();
       case 'invites-changed':
         return invitations.changed();
       case 'register-changed':

@@ -72,7 +72,7 @@ export class PeerProtocol {
     if (events.isOver) return;
     connected.add(peer);
     absences.connected(peer);
-    // This frame must arrive before any consensus message: see `StartCounters`.
+    // This frame must arrive before any consensus message: see `StartupCounters`.
     network.send(peer, { type: 'start-known', latest: starts.latestOf(peer), isPair: this.#isPairWith(peer) });
     admissions.peerConnected(peer);
     network.send(peer, conditionFrame(this.#parts));

@@ -54,7 +54,7 @@ export async function diagnoseDamage(
   return { type: 'repairable', damage, others: [...others.values()] };
 }
 
-export const isDamage = (error: unknown): boolean => damageIn(error) !== null;
+export const isDamageError = (error: unknown): boolean => damageIn(error) !== null;
 
 function damageIn(error: unknown): Damage | null {
   if (error instanceof LogDamagedError) {

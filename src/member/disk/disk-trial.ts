@@ -12,7 +12,7 @@ import { ApiError, messageOf } from '../errors.ts';
  * @param bytes by default, enough for a new log and its first entries
  * @throws ApiError `storage-failed`
  */
-export async function requireRoom(
+export async function requireDiskSpace(
   { path, files, logSizes }: Pick<DataDirectory, 'path' | 'files' | 'logSizes'>,
   bytes = 3 * (logSizes.spareBytes ?? defaultSpareBytes),
 ): Promise<void> {
@@ -20,12 +20,12 @@ export async function requireRoom(
     // Temporary files with this name are cleaned up at startup.
     await files.remove(await writeTemporary(join(path, 'member.json'), new Uint8Array(bytes), files));
   } catch (error) {
-    throw unchangedError(error);
+    throw nothingChangedError(error);
   }
 }
 
 /** Wraps a disk error that occurred before anything was changed. An ApiError is passed through. */
-export function unchangedError(error: unknown): ApiError {
+export function nothingChangedError(error: unknown): ApiError {
   if (error instanceof ApiError) return error;
   const message = isDiskFull(error)
     ? 'There is not enough disk space on this laptop. Nothing was changed. Free some disk space and try again.'

@@ -125,14 +125,14 @@ const displacedError = (file: string, path: string): ApiError =>
     `${file} was moved, replaced or deleted while Raftpad was running, so further changes would be lost. Changes from the last few seconds may be missing on this laptop. Make sure that the data directory is at ${path}, then start Raftpad again.`,
   );
 
-export const ownDiskFullError = (): ApiError =>
+export const localDiskFullError = (): ApiError =>
   new ApiError(
     'disk-full',
     "This laptop's disk is full, so changes are rejected. All saved notes are safe. Free some disk space, and saving will resume automatically.",
   );
 
-/** Unlike `ownDiskFullError`, this is not a refusal: the change has been applied. */
-export const filledWhileSavingError = (): ApiError =>
+/** Unlike `localDiskFullError`, this is not a refusal: the change has been applied. */
+export const diskFullWhileSavingError = (): ApiError =>
   new ApiError(
     'disk-full',
     "This laptop's disk is full. The change was applied but is not saved yet, so do not repeat it. Free some disk space, and saving will resume automatically.",

@@ -3,7 +3,7 @@ import { isAttachmentName } from '../../api/attachments/attachments.ts';
 import { listIfPresent } from '../../storage/archive.ts';
 import { errorCode } from '../../storage/errors.ts';
 import { makeDirectoryDurably, writeFileDurably } from '../../storage/files/durable-file.ts';
-import { readWhole, type FileLayer } from '../../storage/files/file-layer.ts';
+import { readWholeFile, type FileLayer } from '../../storage/files/file-layer.ts';
 import { logger } from '../../system/logger.ts';
 import { messageOf } from '../errors.ts';
 
@@ -38,5 +38,5 @@ async function linkOrCopy(files: FileLayer, from: string, to: string): Promise<v
     () => true,
     (error: unknown) => errorCode(error) === 'EEXIST',
   );
-  if (isLinked !== true) await writeFileDurably(to, await readWhole(from, files), files);
+  if (isLinked !== true) await writeFileDurably(to, await readWholeFile(from, files), files);
 }

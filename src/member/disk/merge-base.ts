@@ -4,7 +4,7 @@ import type { NoteId } from '../../notes/types.ts';
 import { asLogIndex, type LogEntry, type SnapshotMetadata } from '../../raft/types.ts';
 import type { Fork, SnapshotStore, StoredSnapshot } from '../../storage/types.ts';
 import type { LaptopClock } from '../../system/clock.ts';
-import { decoding, required } from '../../wire/checks.ts';
+import { guardDecode, required } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 import { decodeCommand } from '../raft/command-codec.ts';
 import { lastPurgedNote } from './purge-record.ts';
@@ -79,7 +79,7 @@ export function needsRedaction(stored: StoredSnapshot, current: Pick<NotesState,
 }
 
 function decodeMetadata({ metadata }: StoredSnapshot): Omit<MergeBase, 'notes'> & { readonly lastPurged: string } {
-  return decoding('merge base', () => {
+  return guardDecode('merge base', () => {
     const wire = raftpad.MergeBase.decode(metadata);
     return {
       snapshot: decodeSnapshotMetadata(required(wire.snapshot, 'snapshot')),

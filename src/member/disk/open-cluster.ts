@@ -27,10 +27,10 @@ export interface OpenedCluster {
   /** The edits salvaged from a corrupt outbox, by note. They are shown to the user, but never sent. */
   readonly unsent: ReadonlyMap<string, Uint8Array>;
   /** Damaged but non-essential files, and where they were moved to. */
-  readonly setAside: readonly SetAside[];
+  readonly setAside: readonly SetAsideFiles[];
 }
 
-export interface SetAside {
+export interface SetAsideFiles {
   readonly what: 'outbox' | 'snapshot';
   readonly keptIn: string;
 }
@@ -89,7 +89,7 @@ export async function openCluster(
     const state = await restoreNewest(clock, snapshots, restored.base);
     const purgeRecord = await PurgeRecord.open(directory, state.notes);
     const { outbox, keptIn, unsent } = await openOutboxAnyway(directory, disk, record?.file.restored);
-    const setAside: SetAside[] = keptIn === null ? [] : [{ what: 'outbox', keptIn }];
+    const setAside: SetAsideFiles[] = keptIn === null ? [] : [{ what: 'outbox', keptIn }];
     if (snapshots.damaged.length > 0) {
       const damaged = snapshots.damaged.map(({ file }) => file);
       setAside.push({ what: 'snapshot', keptIn: await moveAside(directory, damaged) });

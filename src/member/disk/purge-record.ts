@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import { writeFileDurably } from '../../storage/files/durable-file.ts';
-import { readWhole, type FileLayer } from '../../storage/files/file-layer.ts';
+import { readWholeFile, type FileLayer } from '../../storage/files/file-layer.ts';
 
 /** Returns the ID of the last note that was deleted permanently, or '' if there is none. */
 export function lastPurgedNote(notes: Pick<NotesState, 'purgedNotes'>): string {
@@ -22,7 +22,7 @@ export class PurgeRecord {
   ): Promise<PurgeRecord> {
     const path = join(snapshotsPath, 'purged');
     // A completed purge leaves a snapshot that names the note. An unreadable record only causes one more purge.
-    const bytes = lastPurgedNote(restored) === '' ? null : await readWhole(path, files).catch(() => null);
+    const bytes = lastPurgedNote(restored) === '' ? null : await readWholeFile(path, files).catch(() => null);
     return new PurgeRecord(path, files, bytes === null ? '' : Buffer.from(bytes).toString());
   }
 

@@ -8,7 +8,7 @@ import { SnapshotDamagedError } from '../../storage/errors.ts';
 import type { OpenedSnapshots } from '../../storage/snapshot/snapshot-store.ts';
 import type { LogPosition, SnapshotStore, StoredSnapshot } from '../../storage/types.ts';
 import { logger } from '../../system/logger.ts';
-import { DecodeError, decoding } from '../../wire/checks.ts';
+import { DecodeError, guardDecode } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 import { nextTurn, type LaptopClock } from '../../system/clock.ts';
 
@@ -121,5 +121,5 @@ export function encodeSnapshotMetadata(snapshot: SnapshotMetadata): Uint8Array {
 
 /** Throws DecodeError. */
 export function decodeSnapshotMetadata(bytes: Uint8Array): SnapshotMetadata {
-  return decoding('snapshot metadata', () => snapshotFromWire(raftpad.SnapshotMetadata.decode(bytes)));
+  return guardDecode('snapshot metadata', () => snapshotFromWire(raftpad.SnapshotMetadata.decode(bytes)));
 }

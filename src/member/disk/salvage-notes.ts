@@ -19,7 +19,7 @@ import type { SnapshotStore } from '../../storage/types.ts';
 import { nextTurn, type LaptopClock } from '../../system/clock.ts';
 import { isIoError } from '../../storage/errors.ts';
 import { decodeCommand } from '../raft/command-codec.ts';
-import { noteRecovery } from '../raft/note-recovery.ts';
+import { notifyOfRecovery } from '../raft/notify-of-recovery.ts';
 import { messageOf } from '../errors.ts';
 import { decodeSnapshotMetadata, restoreState } from './restore-state.ts';
 
@@ -179,7 +179,7 @@ export class LogReplay {
     if (entry.kind === 'configuration') {
       this.#configured = { configuration: entry.configuration, configurationIndex: index };
       this.#notes.configured(membersOf(entry.configuration), entry.configuration.observers);
-      noteRecovery(this.#notes, entry);
+      notifyOfRecovery(this.#notes, entry);
     }
     if (this.#completeNotes === null) this.#completeUpTo = index;
   }

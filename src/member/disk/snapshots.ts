@@ -18,7 +18,7 @@ import { DiskFullError, SnapshotDamagedError } from '../../storage/errors.ts';
 import type { SnapshotStore, StoredSnapshot } from '../../storage/types.ts';
 import { backgroundDelay, nextTurn, type LaptopClock } from '../../system/clock.ts';
 import { Emitter } from '../shared/emitter.ts';
-import { PauseWatch } from './pause-watch.ts';
+import { TypingPauseWatcher } from './typing-pause-watcher.ts';
 import { decodeSnapshotMetadata, encodeSnapshotMetadata, interruptible, StateRestoration } from './restore-state.ts';
 
 type SnapshotOrder = Extract<Effect, { type: 'send-snapshot' }>;
@@ -27,7 +27,7 @@ type ReceiveEffect = Extract<Effect, { type: 'receive-snapshot' }>;
 type Sent = Pick<SnapshotOrder, 'to' | 'session'> & { readonly snapshot: LogPosition };
 
 /** A snapshot that this member has requested because its own notes have diverged. */
-export interface WantedSnapshot {
+export interface RequestedSnapshot {
   readonly from: MemberId;
   /** Identifies this attempt. The transfer uses it as its session. */
   readonly request: number;
@@ -46,14 +46,14 @@ export interface SnapshotsOptions {
   /** Saves whatever must outlive the log entries that a snapshot replaces. */
   readonly prepare?: () => Promise<void>;
   /** Captures the current state, or returns null if nothing has been applied yet. */
-  readonly capture: () => Captured | null;
+  readonly capture: () => CapturedState | null;
   readonly policy: SnapshotPolicy;
   /** Logs an error. The transfer or snapshot will be retried. */
   readonly failed: (error: unknown) => void;
 }
 
 /** A consistent state and its Raft metadata. */
-export interface Captured {
+export interface CapturedState {
   readonly metadata: SnapshotMetadata;
   readonly state: StateCapture;
 }
@@ -106,11 +106,11 @@ export class Snapshots {
   /** Emitted when a transfer makes progress. */
   readonly advanced = new Emitter<void>();
   readonly #options: SnapshotsOptions;
-  readonly #pause: PauseWatch;
+  readonly #pause: TypingPauseWatcher;
   readonly #transfers = new Map<string, SnapshotTransfer>();
   readonly #sending = new Map<MemberId, AbortController>();
   #expected: ReceiveEffect | null = null;
-  #wanted: WantedSnapshot | null = null;
+  #wanted: RequestedSnapshot | null = null;
   /** Set once this laptop's notes have diverged, after which it must neither take nor send snapshots. */
   #isDistrusted = false;
   /** A received snapshot that the core is installing. */
@@ -122,7 +122,7 @@ export class Snapshots {
 
   constructor(options: SnapshotsOptions) {
     this.#options = options;
-    this.#pause = new PauseWatch(options.clock, () => options.raft().appliedIndex);
+    this.#pause = new TypingPauseWatcher(options.clock, () => options.raft().appliedIndex);
   }
 
   transfers(): readonly SnapshotTransfer[] {
@@ -233,7 +233,7 @@ export class Snapshots {
   }
 
   /** Sends a snapshot that a diverged member has requested. If this fails, that member retries. */
-  async sendWanted(to: MemberId, { request, atLeast }: Pick<WantedSnapshot, 'request' | 'atLeast'>): Promise<void> {
+  async sendWanted(to: MemberId, { request, atLeast }: Pick<RequestedSnapshot, 'request' | 'atLeast'>): Promise<void> {
     if (!this.#isTrusted() || this.#sending.has(to) || atLeast > this.#options.raft().appliedIndex) return;
     const sending = new AbortController();
     this.#sending.set(to, sending);
@@ -284,7 +284,7 @@ export class Snapshots {
   }
 
   /** Registers a snapshot that this member has requested, replacing any earlier request. */
-  want(wanted: WantedSnapshot): void {
+  want(wanted: RequestedSnapshot): void {
     this.#wanted = wanted;
   }
 
@@ -349,7 +349,7 @@ export class Snapshots {
     return (stored, state) => this.#arrived(expected, stored, state);
   }
 
-  #wantedArrived(wanted: WantedSnapshot, stored: StoredSnapshot): void {
+  #wantedArrived(wanted: RequestedSnapshot, stored: StoredSnapshot): void {
     decodeSnapshotMetadata(stored.metadata);
     if (!this.#stopped && this.#wanted === wanted) wanted.arrived(stored);
   }

@@ -6,23 +6,23 @@ import { collectReferences, referencesInTexts } from '../cluster/images/referenc
 import { attachmentsOf, notesIn, openBackup, saveBackup } from '../lifecycle/save-backup.ts';
 import type { FoundTexts } from '../lifecycle/found/found-texts.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { unchangedError } from '../disk/disk-trial.ts';
+import { nothingChangedError } from '../disk/disk-trial.ts';
 import { ApiError } from '../errors.ts';
 import { requireOutsideDataDirectory } from './shared/user-files.ts';
 import { bootstrapFromNotes } from '../lifecycle/cluster-bootstrap.ts';
-import type { FileWork } from './shared/file-work.ts';
+import type { FileTaskRunner } from './shared/file-task-runner.ts';
 import { notesSource, type NotesSources } from './shared/notes-source.ts';
 import { BackupDestination } from './backup-destination.ts';
-import { startFromOwnCopy } from './own-cluster.ts';
+import { startFromLocalCopy } from './own-cluster.ts';
 import { withLocalChanges } from './local-backup.ts';
-import type { Imported } from './import/add-notes.ts';
+import type { ImportResult } from './import/add-notes.ts';
 import type { MemberParts } from '../lifecycle/current-cluster.ts';
-import type { Departure } from '../lifecycle/leaving.ts';
+import type { Departure } from '../lifecycle/leave-coordinator.ts';
 import { saveFoundTexts } from '../lifecycle/found/save-found-texts.ts';
 
 export interface BackupsOptions
   extends NotesSources, Pick<MemberParts, 'directory' | 'record' | 'foundTextStore' | 'events'> {
-  readonly work: FileWork;
+  readonly work: FileTaskRunner;
   readonly foundTexts: FoundTexts;
 }
 
@@ -92,7 +92,7 @@ export class Backups {
         const notes = await keptCopies.copiedNotes(folder, clusterName);
         await saveBackup(notes.source(), path, record.file.name, directory);
         await saveFoundTexts(this.#options, keptIn, clusterName).catch((error: unknown) => {
-          throw unchangedError(error);
+          throw nothingChangedError(error);
         });
       });
       await this.restore(path, { clusterName });
@@ -106,11 +106,11 @@ export class Backups {
     const { work, lifecycle } = this.#options;
     const isObserver = lifecycle.readyCluster?.isObserver() === true;
     return work.run('saving', () =>
-      isObserver ? startFromOwnCopy(this.#options, clusterName) : lifecycle.startAnew(clusterName),
+      isObserver ? startFromLocalCopy(this.#options, clusterName) : lifecycle.startAnew(clusterName),
     );
   }
 
-  import(path: string, mark: string, stallMs: number): Promise<Imported> {
+  import(path: string, mark: string, stallMs: number): Promise<ImportResult> {
     return this.#options.work.run('reading', async () => {
       const { importNotes } = await import('./import/note-import.ts');
       const cluster = this.#options.lifecycle.requireCluster();

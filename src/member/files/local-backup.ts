@@ -8,7 +8,7 @@ import { changeBetweenTexts } from '../../notes/stamps/difference.ts';
 import { limits, type Command, type NoteId, type ThreadChanges } from '../../notes/types.ts';
 import { asLogIndex } from '../../raft/types.ts';
 import type { ClusterParts } from '../cluster/cluster-parts.ts';
-import { localPast, localVersions, type LocalPast } from '../cluster/editing/local-versions.ts';
+import { localHistory, localVersions, type LocalHistory } from '../cluster/editing/local-versions.ts';
 import { interruptible, restoreStateFrom } from '../disk/restore-state.ts';
 import type { BackupSource } from '../lifecycle/save-backup.ts';
 import { runInSlices } from '../shared/time-slices.ts';
@@ -18,7 +18,7 @@ type LocalParts = Pick<ClusterParts, 'clock' | 'self' | 'notes' | 'documents'> &
   readonly newcomers: Pick<ClusterParts['newcomers'], 'all'>;
 };
 
-interface ShownNote extends LocalPast {
+interface ShownNote extends LocalHistory {
   readonly note: NoteId;
   /** Here and below, null means unchanged. */
   readonly title: string | null;
@@ -40,7 +40,7 @@ export async function withLocalChanges(source: BackupSource, parts: LocalParts):
     const session = documents.local(note);
     if (session === null) return [];
     const { title, pinned, threadChanges, isDeleted, changedAtMs } = session;
-    return [{ ...localPast(session, notes), note, title, pinned, threadChanges, isDeleted, atMs: changedAtMs ?? 0 }];
+    return [{ ...localHistory(session, notes), note, title, pinned, threadChanges, isDeleted, atMs: changedAtMs ?? 0 }];
   });
   const captured = shown.length === 0 ? null : source.capture();
   if (captured === null) return source;

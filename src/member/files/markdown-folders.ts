@@ -2,11 +2,11 @@ import { mkdir } from 'node:fs/promises';
 import type { ImportPreview, ImportReport, Params, Results } from '../../api/contract.ts';
 import type { NoteId } from '../../notes/types.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
-import { temporaryIn } from '../../storage/files/temporary-names.ts';
+import { temporaryPathIn } from '../../storage/files/temporary-names.ts';
 import { listClosedThreads } from '../cluster/catalog/closed-thread-lines.ts';
 import { noEffectError } from '../raft/proposals.ts';
 import { fileError } from '../shared/file-errors.ts';
-import type { FileWork } from './shared/file-work.ts';
+import type { FileTaskRunner } from './shared/file-task-runner.ts';
 import { exportNotes } from './export/note-export.ts';
 import type { FolderImportOptions } from './import/note-import.ts';
 import { notesSource, type NotesSources } from './shared/notes-source.ts';
@@ -14,7 +14,7 @@ import { requireOutsideDataDirectory } from './shared/user-files.ts';
 
 export interface MarkdownFoldersOptions extends NotesSources {
   readonly directory: DataDirectory;
-  readonly work: FileWork;
+  readonly work: FileTaskRunner;
 }
 
 /** Exports notes to a folder of Markdown files, and imports such a folder or a Word file. */
@@ -38,7 +38,7 @@ export class MarkdownFolders {
           throw fileError(error, 'file-unwritable');
         });
       }
-      await requireOutsideDataDirectory(directory.path, temporaryIn(parent));
+      await requireOutsideDataDirectory(directory.path, temporaryPathIn(parent));
       // Unlike a backup, an export always includes drafts and pending edits, because the user can see them.
       const parts = copy === undefined && lifecycle.readOnly === null ? lifecycle.requireNotes().parts : null;
       const list = parts?.noteList ?? shown;

@@ -23,7 +23,7 @@ const leaveTimeoutMs = 3_000;
  *
  * @throws ApiError
  */
-export async function startFromOwnCopy(options: OwnClusterOptions, clusterName: string | undefined): Promise<string> {
+export async function startFromLocalCopy(options: OwnClusterOptions, clusterName: string | undefined): Promise<string> {
   const { lifecycle, directory, record, foundTexts } = options;
   const cluster = lifecycle.requireNotes();
   const name = clusterName ?? cluster.name;

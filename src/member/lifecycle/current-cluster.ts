@@ -23,22 +23,22 @@ import { ClusterFile, formerNamesFile, inboxFile, inviteAgesFile, newcomersFile,
 import { Emitter, Throttle } from '../shared/emitter.ts';
 import type { MemberEvents } from '../shared/member-events.ts';
 import type { MemberRecord } from '../shared/member-record.ts';
-import { Transitions } from './transitions.ts';
-import type { DiskWait } from '../disk/disk-wait.ts';
+import { TransitionQueue } from './transition-queue.ts';
+import type { DiskRetry } from '../disk/disk-retry.ts';
 import type { SnapshotPolicy } from '../disk/snapshots.ts';
 import { openCluster, type OpenedCluster } from '../disk/open-cluster.ts';
-import type { StartCounters } from '../disk/start-counters.ts';
+import type { StartupCounters } from '../disk/startup-counters.ts';
 
 /** The parts of a member that exist with or without a cluster. */
 export interface MemberParts {
   readonly clock: LaptopClock;
   readonly random: Randomness;
   readonly directory: DataDirectory;
-  readonly diskWait: DiskWait;
+  readonly diskWait: DiskRetry;
   readonly record: MemberRecord;
   readonly network: Network;
   readonly events: MemberEvents;
-  readonly starts: StartCounters;
+  readonly starts: StartupCounters;
   readonly foundTextStore: FoundTextStore;
   readonly metrics: MemberMetrics;
 }
@@ -56,7 +56,7 @@ const saveMembersIntervalMs = 500;
 /** The cluster that this laptop is in. Opens and closes it, and keeps a list of its members in `member.json`. */
 export class CurrentCluster {
   /** Serialises entering and leaving clusters. */
-  readonly transitions: Transitions;
+  readonly transitions: TransitionQueue;
   /** Emitted before the cluster starts. */
   readonly entered = new Emitter<Cluster>();
   /** Emitted after this laptop leaves a cluster. */
@@ -80,7 +80,7 @@ export class CurrentCluster {
   constructor(parts: MemberParts, policies: ClusterPolicies) {
     this.#parts = parts;
     this.#policies = policies;
-    this.transitions = new Transitions(parts.diskWait, parts.events);
+    this.transitions = new TransitionQueue(parts.diskWait, parts.events);
     this.#savedNewcomers = new ClusterFile(parts.directory, newcomersFile);
     this.#savedAges = new ClusterFile(parts.directory, inviteAgesFile);
     this.#savedNames = new ClusterFile(parts.directory, formerNamesFile);

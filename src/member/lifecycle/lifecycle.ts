@@ -1,20 +1,20 @@
 import { basename } from 'node:path';
 import type { ClusterStatus, InvitationLine, Phase } from '../../api/contract.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { requireRoom } from '../disk/disk-trial.ts';
+import { requireDiskSpace } from '../disk/disk-trial.ts';
 import { ApiError, damagedError, noClusterError, observerError, readOnlyError, rejoiningError } from '../errors.ts';
 import { readInvitation } from './joining/join-by-invite.ts';
 import type { Approval } from './joining/join-by-request.ts';
-import { Joining, type ClusterEntry } from './joining/joining.ts';
+import { JoinCoordinator, type ClusterEntry } from './joining/join-coordinator.ts';
 import type { ReadOnlyNotes } from './repair/read-only-notes.ts';
 import { SelfRepair } from './repair/self-repair.ts';
 import { createEmptyLog, emptyBootstrap } from './cluster-bootstrap.ts';
-import { OpenOrRepair } from './open-or-repair.ts';
+import { ClusterOpener } from './cluster-opener.ts';
 import { CurrentCluster, type ClusterPolicies, type MemberParts } from './current-cluster.ts';
-import { Founding, type NewCluster } from './founding.ts';
-import { Leaving, type Departure } from './leaving.ts';
+import { ClusterCreator, type NewCluster } from './cluster-creator.ts';
+import { LeaveCoordinator, type Departure } from './leave-coordinator.ts';
 import { Migration } from './migration.ts';
-import { RecoverAlone } from './recover-alone.ts';
+import { SoloRecovery } from './solo-recovery.ts';
 import { RejoinByInvite } from './rejoin-by-invite.ts';
 import { StrandedRejoin } from './rejoin/stranded-rejoin.ts';
 import { discardStaged } from './staged-cluster.ts';
@@ -28,14 +28,14 @@ import { discardStaged } from './staged-cluster.ts';
  */
 export class Lifecycle implements ClusterEntry {
   readonly current: CurrentCluster;
-  readonly joining: Joining;
-  readonly leaving: Leaving;
-  readonly repair: OpenOrRepair;
-  readonly recovery: RecoverAlone;
+  readonly joining: JoinCoordinator;
+  readonly leaving: LeaveCoordinator;
+  readonly repair: ClusterOpener;
+  readonly recovery: SoloRecovery;
   readonly migration: Migration;
   readonly #parts: MemberParts;
   readonly #selfRepair: SelfRepair;
-  readonly #founding: Founding;
+  readonly #founding: ClusterCreator;
   readonly #stranded: StrandedRejoin;
   readonly #rejoinByInvite: RejoinByInvite;
 
@@ -43,13 +43,13 @@ export class Lifecycle implements ClusterEntry {
     this.#parts = parts;
     this.current = new CurrentCluster(parts, policies);
     this.#selfRepair = new SelfRepair(parts);
-    this.joining = new Joining({ ...parts, entry: this, transitions: this.current.transitions });
-    this.leaving = new Leaving(parts, this.current, this.#selfRepair);
-    this.#founding = new Founding(parts, this.current, this.leaving);
-    this.repair = new OpenOrRepair(parts, this.current, this.#selfRepair, this.leaving);
+    this.joining = new JoinCoordinator({ ...parts, entry: this, transitions: this.current.transitions });
+    this.leaving = new LeaveCoordinator(parts, this.current, this.#selfRepair);
+    this.#founding = new ClusterCreator(parts, this.current, this.leaving);
+    this.repair = new ClusterOpener(parts, this.current, this.#selfRepair, this.leaving);
     this.#rejoinByInvite = new RejoinByInvite(parts, this.current, this.#selfRepair, this.repair);
     this.#stranded = new StrandedRejoin(parts, this.current, this.repair);
-    this.recovery = new RecoverAlone(parts, this.current);
+    this.recovery = new SoloRecovery(parts, this.current);
     this.migration = new Migration(parts, this.current);
     this.current.entered.listen(() => this.joining.end());
   }
@@ -187,7 +187,7 @@ export class Lifecycle implements ClusterEntry {
 
   /** Throws ApiError `storage-failed` unless a cluster's files can be written to the disk. */
   requireRoom(): Promise<void> {
-    return requireRoom(this.#parts.directory);
+    return requireDiskSpace(this.#parts.directory);
   }
 
   /** Enters the cluster whose members have approved this laptop. */

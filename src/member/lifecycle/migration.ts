@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { MemberId } from '../../raft/types.ts';
-import { describeLeftFolder } from '../../storage/archive.ts';
+import { parseArchiveFolderName } from '../../storage/archive.ts';
 import { logger } from '../../system/logger.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { messageOf } from '../errors.ts';
@@ -64,6 +64,6 @@ export class Migration {
 }
 
 function isCopiedFrom(folder: string, cluster: Cluster): boolean {
-  const { clusterId, copiedAtMs } = describeLeftFolder(folder);
+  const { clusterId, copiedAtMs } = parseArchiveFolderName(folder);
   return copiedAtMs !== null && clusterId === cluster.id;
 }

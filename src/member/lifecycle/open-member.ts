@@ -4,7 +4,7 @@ import { generateKeyPair, privateKeyFromProtobuf, privateKeyToProtobuf } from '@
 import { peerIdFromPrivateKey } from '@libp2p/peer-id';
 import { asMemberId, type MemberId } from '../../raft/types.ts';
 import { openDataDirectory, type DataDirectory, type DataDirectoryOptions } from '../../storage/data-directory.ts';
-import { hasEarlierFiles } from '../../storage/earlier-files.ts';
+import { hasLegacyFiles } from '../../storage/legacy-files.ts';
 import { MemberFileDamagedError } from '../../storage/errors.ts';
 import { loadIdentity } from '../../storage/identity/identity.ts';
 import { readMemberFile } from '../../storage/identity/member-file.ts';
@@ -47,7 +47,7 @@ export async function openMember(
   const openRestoreDetector = async (key: Uint8Array): Promise<RestoreDetector | null> =>
     stateDirectory === null ? null : await RestoreDetector.open(stateDirectory, memberOf(key), directory);
   try {
-    if (await hasEarlierFiles(directory)) {
+    if (await hasLegacyFiles(directory)) {
       const { convertDirectory } = await import('../disk/conversion/convert-directory.ts');
       await convertDirectory(directory);
     }

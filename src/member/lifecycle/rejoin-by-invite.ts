@@ -1,10 +1,10 @@
 import type { Invitation } from '../../network/types.ts';
-import { requireRoom } from '../disk/disk-trial.ts';
+import { requireDiskSpace } from '../disk/disk-trial.ts';
 import { ApiError } from '../errors.ts';
 import type { CurrentCluster, MemberParts } from './current-cluster.ts';
 import { JoinByInvite, joiningError } from './joining/join-by-invite.ts';
 import type { Approval } from './joining/join-by-request.ts';
-import type { OpenOrRepair } from './open-or-repair.ts';
+import type { ClusterOpener } from './cluster-opener.ts';
 import type { RejoinTarget, SelfRepair } from './repair/self-repair.ts';
 
 /** Like `rejoin`, but uses an invite from the epoch that continued without this laptop. */
@@ -12,10 +12,10 @@ export class RejoinByInvite {
   readonly #parts: MemberParts;
   readonly #current: CurrentCluster;
   readonly #selfRepair: SelfRepair;
-  readonly #repair: OpenOrRepair;
+  readonly #repair: ClusterOpener;
   #attempt: JoinByInvite | null = null;
 
-  constructor(parts: MemberParts, current: CurrentCluster, selfRepair: SelfRepair, repair: OpenOrRepair) {
+  constructor(parts: MemberParts, current: CurrentCluster, selfRepair: SelfRepair, repair: ClusterOpener) {
     this.#parts = parts;
     this.#current = current;
     this.#selfRepair = selfRepair;
@@ -37,7 +37,7 @@ export class RejoinByInvite {
       const target = this.targetOf(invitation);
       if (target === null)
         throw new ApiError('already-a-member', 'This laptop is already in the cluster that this invite is for.');
-      await requireRoom(this.#parts.directory);
+      await requireDiskSpace(this.#parts.directory);
       const needsApproval = this.#needsApproval(target);
       // Cancel any request that is awaiting approval, which could admit this laptop a second time.
       this.#selfRepair.cancel();

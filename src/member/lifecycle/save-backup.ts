@@ -147,7 +147,7 @@ export async function notesIn(
 ): Promise<NotesState> {
   try {
     if (!file.isEarlier) return await restoreStateFrom(clock, file.data(), { progress });
-    const { convertBackup } = await import('../disk/conversion/earlier-snapshot.ts');
+    const { convertBackup } = await import('../disk/conversion/legacy-snapshot.ts');
     return await convertBackup(file);
   } catch (error) {
     throw fileError(error, 'file-unreadable');

@@ -8,7 +8,7 @@ import { clusterPaths, exists } from '../../storage/archive.ts';
 import { pathsIn, type DataDirectory } from '../../storage/data-directory.ts';
 import { makeDirectoryDurably } from '../../storage/files/durable-file.ts';
 import { logger } from '../../system/logger.ts';
-import { requireRoom, unchangedError } from '../disk/disk-trial.ts';
+import { requireDiskSpace, nothingChangedError } from '../disk/disk-trial.ts';
 import { messageOf } from '../errors.ts';
 import type { ClusterBootstrap } from './cluster-bootstrap.ts';
 
@@ -27,9 +27,9 @@ export async function stageCluster(
     await makeDirectoryDurably(path, files);
     await bootstrap({ ...directory, ...pathsIn(path) }, self);
   } catch (error) {
-    throw unchangedError(error);
+    throw nothingChangedError(error);
   }
-  await requireRoom(directory);
+  await requireDiskSpace(directory);
 }
 
 /**

@@ -25,7 +25,7 @@ export async function setVotes(parts: VoteChoiceParts, votes: VoteRule, timeoutM
 }
 
 /** Applies this policy to any cluster that has none yet, as soon as all its members support it. */
-export function chooseVotesOnce(current: CurrentCluster, events: MemberEvents, votes: VoteRule): void {
+export function applyDefaultVotePolicy(current: CurrentCluster, events: MemberEvents, votes: VoteRule): void {
   let isChoosing = false;
   const choose = async (parts: VoteChoiceParts): Promise<void> => {
     // Catch up first, because another laptop may already have chosen one.

@@ -7,11 +7,11 @@
  */
 import { supportedFeatureLevel } from '../../notes/feature-levels.ts';
 import { maxWithheldLength, type WithheldLines } from '../../sync/laptop/host.ts';
-import { moveMark } from '../../notes/state/bin.ts';
+import { movedFlag } from '../../notes/state/bin.ts';
 import { isThreadChanges } from '../../notes/state/closed-threads.ts';
 import { validAuthors, type WithAuthors } from '../../notes/text/edit-authors.ts';
 import { limits, type ChangeJson, type Command } from '../../notes/types.ts';
-import { DecodeError, decoding, required, text, wholeNumber } from '../../wire/checks.ts';
+import { DecodeError, guardDecode, required, text, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 
 /** Returns the feature level that a command requires. Raise it if the command's meaning changes after a release. */
@@ -40,7 +40,7 @@ export function encodeCommand(command: LogCommand): Uint8Array {
 
 /** Throws DecodeError if the bytes are not a command of `featureLevel` or below. */
 export function decodeCommand(bytes: Uint8Array, featureLevel = supportedFeatureLevel): LogCommand {
-  return decoding('command', () => {
+  return guardDecode('command', () => {
     const envelope = raftpad.CommandEnvelope.decode(bytes);
     const needed = wholeNumber(envelope.featureLevel, 'command.featureLevel');
     if (needed === 0 || needed > featureLevel) throw new DecodeError(`command needs feature level ${needed}`);
@@ -78,7 +78,7 @@ function commandToWire(command: LogCommand): raftpad.Command {
           base: command.base,
           sequence: command.sequence,
           ...timeToWire(command),
-          ...moveMark(command),
+          ...movedFlag(command),
         },
       };
     case 'restore-note':
@@ -188,7 +188,7 @@ function commandFromWire(wire: raftpad.Command): LogCommand {
       base: wholeNumber(base, 'delete.base'),
       sequence: wholeNumber(sequence, 'delete.sequence'),
       ...timeFromWire(wire.deleteNote),
-      ...moveMark(wire.deleteNote),
+      ...movedFlag(wire.deleteNote),
     };
   }
   if (wire.restoreNote)

@@ -13,7 +13,7 @@ import type {
 import type { LogStore } from '../../storage/types.ts';
 import type { LaptopClock } from '../../system/clock.ts';
 import type { ApiError } from '../errors.ts';
-import type { Durations } from '../monitoring/metrics/durations.ts';
+import type { DurationHistogram } from '../monitoring/metrics/duration-histogram.ts';
 import { TraceRecorder } from '../monitoring/trace/trace-recorder.ts';
 import type { LogCommand } from './command-codec.ts';
 import { LeadershipTransfer } from './leadership-transfer.ts';
@@ -33,7 +33,7 @@ export interface ConsensusOptions {
   readonly session: number;
   readonly network: Pick<Network, 'send'>;
   /** See `RaftDriverOptions`. */
-  readonly diskWrites: Pick<Durations, 'add'>;
+  readonly diskWrites: Pick<DurationHistogram, 'add'>;
 }
 
 /**

@@ -23,8 +23,8 @@ import {
 import type { LogStore } from '../../storage/types.ts';
 import type { LaptopClock, Timer } from '../../system/clock.ts';
 import { ApiError } from '../errors.ts';
-import { afterLimit, ReadTimeoutError, timeoutError, type TimeLimit } from '../shared/time-limits.ts';
-import type { Durations } from '../monitoring/metrics/durations.ts';
+import { scheduleTimeout, ReadTimeoutError, timeoutError, type TimeLimit } from '../shared/time-limits.ts';
+import type { DurationHistogram } from '../monitoring/metrics/duration-histogram.ts';
 import type { TraceRecorder } from '../monitoring/trace/trace-recorder.ts';
 import { DeadlineTimer } from './deadline-timer.ts';
 
@@ -46,7 +46,7 @@ export interface RaftDriverOptions {
   readonly network: Pick<Network, 'send'>;
   readonly recorder: Pick<TraceRecorder, 'stepped' | 'sent' | 'stored'>;
   /** Records the duration of each durable write. */
-  readonly diskWrites: Pick<Durations, 'add'>;
+  readonly diskWrites: Pick<DurationHistogram, 'add'>;
 }
 
 /** Handles the core's effects on the rest of the member. */
@@ -286,7 +286,7 @@ export class RaftDriver {
     if (this.#stopped) return Promise.reject(stoppedError());
     const request = asRequestId(this.#nextRequest++);
     return new Promise<T>((resolve, reject) => {
-      const timer = afterLimit(this.#options.clock, limit, () => {
+      const timer = scheduleTimeout(this.#options.clock, limit, () => {
         waiters.delete(request);
         this.input({ type: 'forget', request });
         reject(lateError());

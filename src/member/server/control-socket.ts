@@ -5,7 +5,7 @@ import { controlSocketPath, controlSocketPaths } from '../../system/control-sock
 import { absolutePath } from './chosen-files.ts';
 import { ApiError, messageOf } from '../errors.ts';
 import { LineWriter } from './line-writer.ts';
-import { answer, failure, notification, type Client, type Handlers } from './rpc.ts';
+import { handleRequest, errorResponse, notification, type Client, type Handlers } from './rpc.ts';
 
 const limits = {
   connections: 64,
@@ -56,7 +56,7 @@ export async function serveControlSocket(
     if (sockets.size >= limits.connections) {
       socket.resume();
       socket.end(
-        `${JSON.stringify(failure(null, new ApiError('refused', `${limits.connections} programs are already connected.`)))}\n`,
+        `${JSON.stringify(errorResponse(null, new ApiError('refused', `${limits.connections} programs are already connected.`)))}\n`,
       );
       return;
     }
@@ -122,10 +122,10 @@ function serveConnection(socket: Socket, handlers: Handlers, attach: (client: Cl
       request = JSON.parse(line);
     } catch {
       if (line.trim() === '') return;
-      writer.write(failure(null, new ApiError('invalid-request', 'That line is not JSON.'), -32700));
+      writer.write(errorResponse(null, new ApiError('invalid-request', 'That line is not JSON.'), -32700));
       return;
     }
-    const response = answer(handlers, client, request);
+    const response = handleRequest(handlers, client, request);
     if (!(response instanceof Promise)) {
       if (response !== null) writer.write(response);
       return;
@@ -147,7 +147,7 @@ function serveConnection(socket: Socket, handlers: Handlers, attach: (client: Cl
   socket.on('data', (chunk) => {
     if (lines.push(typeof chunk === 'string' ? Buffer.from(chunk) : chunk)) return;
     writer.write(
-      failure(null, new ApiError('too-large', `A line can have at most ${limits.lineBytes} bytes.`), -32600),
+      errorResponse(null, new ApiError('too-large', `A line can have at most ${limits.lineBytes} bytes.`), -32600),
     );
     writer.end();
     socket.removeAllListeners('data').removeListener('end', onEnd).resume();

@@ -1,6 +1,6 @@
 import type { EventTopic, TraceReceipt } from '../../api/contract.ts';
 import type { ChosenFiles } from './chosen-files.ts';
-import { answer, notification, type Client, type Handlers } from './rpc.ts';
+import { handleRequest, notification, type Client, type Handlers } from './rpc.ts';
 
 /** The parts of Electron's `MessagePortMain` and `ParentPort` that we use. The member does not import Electron. */
 interface ElectronPort {
@@ -49,7 +49,7 @@ export function servePort(
       unconfirmed = Math.max(0, unconfirmed - 1);
       return;
     }
-    void Promise.resolve(answer(handlers, client, data)).then((response) => {
+    void Promise.resolve(handleRequest(handlers, client, data)).then((response) => {
       if (response !== null) port.postMessage(response);
     });
   });

@@ -16,7 +16,7 @@ import { ApiError, BackupInTheWayError, NoteLimitError, messageOf } from '../err
 import { ReadTimeoutError } from '../shared/time-limits.ts';
 
 /** The parameters after validation, with trimmed strings. */
-export type Validated<M extends Method> = z.output<(typeof methods)[M]>;
+export type ValidatedParams<M extends Method> = z.output<(typeof methods)[M]>;
 
 /** A connection, as the handlers see it. */
 export interface Client {
@@ -30,7 +30,7 @@ export interface Client {
   isBehind(): boolean;
 }
 
-type Handler<M extends Method> = (params: Validated<M>, client: Client) => Results[M] | Promise<Results[M]>;
+type Handler<M extends Method> = (params: ValidatedParams<M>, client: Client) => Results[M] | Promise<Results[M]>;
 
 export type Handlers = { readonly [M in Method]: Handler<M> };
 
@@ -80,13 +80,13 @@ const isMethod = (name: string): name is Method => Object.hasOwn(methods, name);
  * Handles one request, synchronously if its handler is synchronous. Returns null for a notification, which has no
  * response in JSON-RPC. Never throws or rejects. `handlers` is only incomplete for visitors.
  */
-export function answer(
+export function handleRequest(
   handlers: Partial<Handlers>,
   client: Client,
   request: unknown,
 ): RpcResponse | null | Promise<RpcResponse | null> {
   if (typeof request !== 'object' || request === null || Array.isArray(request)) {
-    return failure(
+    return errorResponse(
       null,
       new ApiError('invalid-request', 'A request is one JSON object; batches are not supported.'),
       -32600,
@@ -98,7 +98,7 @@ export function answer(
     typeof method !== 'string' ||
     (id !== undefined && id !== null && typeof id !== 'number' && typeof id !== 'string')
   ) {
-    return failure(
+    return errorResponse(
       null,
       new ApiError('invalid-request', 'Not a JSON-RPC 2.0 request: it needs jsonrpc "2.0", an id and a method.'),
       -32600,
@@ -115,7 +115,7 @@ function respond(
   { id, method, params }: { readonly id: RpcResponse['id']; readonly method: string; readonly params: unknown },
 ): RpcResponse | Promise<RpcResponse> {
   if (!isMethod(method)) {
-    return failure(
+    return errorResponse(
       id,
       new ApiError('unknown-method', `There is no method “${method.slice(0, 60)}”. docs/api.md lists them all.`),
     );
@@ -129,10 +129,10 @@ function respond(
     if (!(result instanceof Promise)) return answered(success(id, result));
     return result.then(
       (value) => answered(success(id, value)),
-      (error: unknown) => answered(failure(id, error)),
+      (error: unknown) => answered(errorResponse(id, error)),
     );
   } catch (error) {
-    return answered(failure(id, error));
+    return answered(errorResponse(id, error));
   }
 }
 
@@ -149,7 +149,7 @@ function call<M extends Method>(
   const parsed = methods[method].safeParse(params);
   if (!parsed.success) throw new ApiError('invalid-request', `${method}: ${describe(parsed.error)}`);
   // The schema and the handler belong to the same method, but the compiler cannot derive that from two look-ups.
-  return handler(parsed.data as Validated<M>, client);
+  return handler(parsed.data as ValidatedParams<M>, client);
 }
 
 /** The status is sent ahead of the result so that the app doesn't briefly show a stale one. */
@@ -163,7 +163,7 @@ export function notification<T extends EventTopic>(method: T, params: Events[T])
   return { jsonrpc: '2.0', method, params };
 }
 
-export function failure(id: RpcResponse['id'], error: unknown, number?: number): RpcResponse {
+export function errorResponse(id: RpcResponse['id'], error: unknown, number?: number): RpcResponse {
   const known = asApiError(error);
   return {
     jsonrpc: '2.0',

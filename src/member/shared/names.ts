@@ -1,9 +1,9 @@
-import { isName } from '../../notes/text/names.ts';
+import { isValidName } from '../../notes/text/names.ts';
 import { ApiError } from '../errors.ts';
 
 /** Throws ApiError `invalid-request` unless this is a valid laptop or cluster name. */
 export function requireName(name: string): void {
-  if (isName(name)) return;
+  if (isValidName(name)) return;
   throw new ApiError(
     'invalid-request',
     'A name must be a single line of up to 80 characters, without control characters.',

@@ -41,7 +41,7 @@ export function deadlineOf(limit: TimeLimit, beganAtMs: number): number {
 }
 
 /** Like `LaptopClock.after`. */
-export function afterLimit(
+export function scheduleTimeout(
   clock: LaptopClock,
   limit: TimeLimit,
   run: () => void,

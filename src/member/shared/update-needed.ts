@@ -17,7 +17,7 @@ export class UpdateNeededError extends ApiError {
  * The cluster uses a feature level that this version does not support. All members supported it when it was raised, so
  * this laptop has either been downgraded or was joining at that moment.
  */
-export function newerCluster(): UpdateNeededError {
+export function newerClusterError(): UpdateNeededError {
   const detail =
     'The cluster uses features that this version of Raftpad does not support. No text was lost. ' +
     'Update Raftpad on this laptop.';
@@ -28,7 +28,7 @@ export function newerCluster(): UpdateNeededError {
  * Converts an error about a newer file format, or returns null for any other. `dataDirectory` is reported if the error
  * has no path.
  */
-export function newerFile(error: unknown, dataDirectory: string): UpdateNeededError | null {
+export function newerFileError(error: unknown, dataDirectory: string): UpdateNeededError | null {
   if (error instanceof NewerFormatError) {
     return new UpdateNeededError({ type: 'file', path: error.path, detail: error.message });
   }

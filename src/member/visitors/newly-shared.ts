@@ -7,7 +7,7 @@ import type { Client, Handlers } from '../server/rpc.ts';
 
 type SharingHandler<Parameters, Result> = (params: Parameters, client: Client) => Result | Promise<Result>;
 
-export function reportingSharedNotes(handlers: Handlers, lifecycle: Pick<Lifecycle, 'readyCluster'>): Handlers {
+export function withSharedNoteReporting(handlers: Handlers, lifecycle: Pick<Lifecycle, 'readyCluster'>): Handlers {
   function naming<Parameters extends object, Result extends NewlyShared>(
     handler: SharingHandler<Parameters, Result>,
   ): SharingHandler<Parameters, Result> {

@@ -16,7 +16,7 @@ import { listenNowhere, parseListenAddress } from '../../network/transport/addre
 import { isTagName } from '../../markdown/grammar/tag-spelling.ts';
 import { tagKey } from '../../notes/text/tags-and-links.ts';
 import type { Timer } from '../../system/clock.ts';
-import { Lifetime, Stopwatch, timeToSave } from '../../system/durations.ts';
+import { Lifetime, Stopwatch, captureTime } from '../../system/durations.ts';
 import { logger } from '../../system/logger.ts';
 import { linkKeys, secretBytes } from '../../visit/link-keys.ts';
 import { ApiError, messageOf } from '../errors.ts';
@@ -31,12 +31,12 @@ import { allInterfaces, linkUrl, reachableAddresses } from './links/link-address
 import { readLinks, resumedLink, writeLinks, type VisitLink } from './links/links-file.ts';
 import { SharedNotes } from './links/shared-notes.ts';
 import { previewStep } from './links/sharing-preview.ts';
-import type { ReceptionOptions } from './serving/reception.ts';
+import type { VisitorGatewayOptions } from './serving/visitor-gateway.ts';
 import type { VisitPort } from './serving/visit-server.ts';
 
 export interface VisitsOptions extends Pick<MemberParts, 'clock' | 'random' | 'directory' | 'record' | 'events'> {
   readonly lifecycle: Pick<Lifecycle, 'requireNotes' | 'cluster' | 'current'>;
-  readonly createVisitPort: (options: ReceptionOptions) => Promise<VisitPort>;
+  readonly createVisitPort: (options: VisitorGatewayOptions) => Promise<VisitPort>;
   /** See `NetworkOptions`. The visitor server listens on the same host. */
   readonly listen: string | null;
   /** The identity of the member, from which `VisitorWelcome.hostKey` is derived. */
@@ -315,7 +315,7 @@ export class Visits {
   async #save(links: VisitLink[]): Promise<void> {
     const port = this.port ?? this.#savedPort;
     const { clock, directory } = this.#options;
-    const [dates, savedAt] = [datesOf(links), timeToSave(clock)];
+    const [dates, savedAt] = [datesOf(links), captureTime(clock)];
     const dated = links.map((link) => ({ ...link, ...link.lifetime.dates }));
     await writeLinks(directory, { port, links: dated, hasDecisions: true, savedAt }).catch((error: unknown) => {
       throw fileError(error, 'file-unwritable');

@@ -6,13 +6,13 @@ import { criticMarksOf } from '../../markdown/note-comments.ts';
 import { ParsedNote } from '../../markdown/parsed-note.ts';
 import { criticMarksIn } from '../../notes/text/critic-marks.ts';
 import { groupBy } from '../places/group-by.ts';
-import { doubtStructure, isInCode, isTouchedBy, resultLines, textOn } from '../places/places.ts';
+import { flagStructure, isInCode, isTouchedBy, resultLines, textOn } from '../places/places.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
 import { definedLabel } from '../words/line-syntax.ts';
-import { sides, type Both } from '../words/sides.ts';
+import { sides, type PerSide } from '../words/sides.ts';
 
 /** Warns when the two sides changed the same or adjacent lines of code differently. Reports once per block. */
-export function doubtNeighboursInCode(places: readonly LinePlace[], parents: Both<Parents>): void {
+export function flagAdjacentCodeEdits(places: readonly LinePlace[], parents: PerSide<Parents>): void {
   const lines = places.filter((place) => place.lines.some((line) => line !== null));
   const isSameChange = (place: LinePlace): boolean => place.lines[0]?.text === place.lines[1]?.text;
   const isChangedCode = (place: LinePlace): boolean => !isSameChange(place) && isInCode(place, parents);
@@ -29,13 +29,13 @@ export function doubtNeighboursInCode(places: readonly LinePlace[], parents: Bot
     }
     // A deleted line cannot carry a finding, so the next line gets it.
     if (!isDue || place.result.length === 0) continue;
-    doubtStructure(place, 'code');
+    flagStructure(place, 'code');
     isDue = false;
   }
 }
 
 /** Warns if one side comments on `make clean` while the other fences that line, making the comment part of the command. */
-export function doubtCommentsInCode({ places, notes }: AlignedLines): void {
+export function flagCommentsInCode({ places, notes }: AlignedLines): void {
   const hasComment = (text: string): boolean => text.includes('{>>');
   if (!places.some((place) => sides.some((side) => place.isChanged[side] && hasComment(textOn(place, side))))) return;
   const commentsIn = (text: string): Set<string> =>
@@ -55,11 +55,11 @@ export function doubtCommentsInCode({ places, notes }: AlignedLines): void {
     return criticMarksIn(text).flatMap(({ source }) => (comments.has(source) ? [] : source));
   });
   const known = new Set(hiddenBefore);
-  for (const { source, place } of hidden) if (!known.has(source)) doubtStructure(place, 'comment');
+  for (const { source, place } of hidden) if (!known.has(source)) flagStructure(place, 'comment');
 }
 
 /** Warns about a footnote or link label that the result defines more often than either side does. */
-export function doubtRepeatedDefinitions({ places, notes }: AlignedLines): void {
+export function flagDuplicateDefinitions({ places, notes }: AlignedLines): void {
   const definitions = groupBy(resultLines(places), ({ line }) => definedLabel(line.text));
   const repeated = [...definitions].filter(([label, lines]) => label !== undefined && lines.length > 1);
   if (repeated.length === 0) return;
@@ -67,6 +67,6 @@ export function doubtRepeatedDefinitions({ places, notes }: AlignedLines): void 
   for (const [label, lines] of repeated) {
     const last = lines.at(-1);
     if (last && before.every((each) => (each.get(label)?.length ?? 0) < lines.length))
-      doubtStructure(last.place, 'label');
+      flagStructure(last.place, 'label');
   }
 }

@@ -1,12 +1,12 @@
 /** Warns about a line whose surroundings the other side has changed. */
-import { isTelling } from '../lines/blocks.ts';
+import { isDistinctive } from '../lines/blocks.ts';
 import { plainItems } from '../lines/new-lines.ts';
 import { groupBy } from '../places/group-by.ts';
-import { doubtStructure, isInCode, parentsIn, resultText, textOn } from '../places/places.ts';
+import { flagStructure, isInCode, parentsIn, resultText, textOn } from '../places/places.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
 import { isReplaced } from '../words/likeness.ts';
 import { isHeading, isListItem, hasBodyText } from '../words/line-syntax.ts';
-import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
 
 /**
@@ -14,9 +14,9 @@ import { WordBag } from '../words/word-bag.ts';
  * `- stove` was added under `# Gear`, the other side deleted that section, and now it appears under `# Food`. Places in
  * `settled` need no warning.
  */
-export function doubtDisplacedLines(
+export function flagDisplacedLines(
   { places, orders }: AlignedLines,
-  parents: Both<Parents>,
+  parents: PerSide<Parents>,
   settled: ReadonlySet<LinePlace>,
 ): void {
   const kept = places.filter(({ result }) => result.length > 0);
@@ -44,21 +44,21 @@ export function doubtDisplacedLines(
  * Notifies the authors of the first line in a gap that both added and that is kept twice: a long line, or an item like
  * `- bus 3`.
  */
-export function doubtEqualLines({ places }: AlignedLines, parents: Both<Parents>): void {
+export function flagEqualLines({ places }: AlignedLines, parents: PerSide<Parents>): void {
   const telling = (run: LinePlace[]): LinePlace[] => [
     ...plainItems(run).filter((place) => !isHeading(resultText(place))),
-    ...run.filter((place) => isTelling(resultText(place))),
+    ...run.filter((place) => isDistinctive(resultText(place))),
   ];
   let gap = 0;
   const gaps = groupBy(places, ({ owner }) => (gap += Number(owner === null)));
   for (const lines of gaps.values()) {
     if (lines.length < 2) continue;
-    const runs = forBoth((side) => lines.filter(({ owner, result }) => owner === side && result.length > 0));
+    const runs = mapSides((side) => lines.filter(({ owner, result }) => owner === side && result.length > 0));
     if (runs.some((run) => run.length === 0)) continue;
     const texts = new Set(telling(runs[1]).map(resultText));
     const repeated = telling(runs[0]).find((place) => texts.has(resultText(place)));
     if (repeated === undefined) continue;
-    if (isInCode(repeated, parents)) doubtStructure(repeated, 'code');
+    if (isInCode(repeated, parents)) flagStructure(repeated, 'code');
     else repeated.finding ??= 'doubt';
   }
 }

@@ -6,7 +6,7 @@ import { commonTextEnds } from '../../notes/text/common-ends.ts';
 import { hasWords, tokensOf, wordsOf } from '../../notes/text/tokens.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { splitMarker } from '../words/line-syntax.ts';
-import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import { smallestChanges } from '../words/word-changes.ts';
 
 /** One side's change, as words. */
@@ -33,12 +33,12 @@ const itemSeparator = /^\s*(?:[,，、&和]|and\b)|(?:[,，、&和]|\band)\s*$/;
  */
 export function areHarmless(
   base: string,
-  texts: Both<string>,
+  texts: PerSide<string>,
   isEverywhere: IsEverywhere,
   budget: DiffBudget,
 ): boolean {
   if (texts.includes(base)) return false;
-  const changes = forBoth((side) => rewordingsOf(base, texts[side], budget));
+  const changes = mapSides((side) => rewordingsOf(base, texts[side], budget));
   if (changes.every((ofSide) => ofSide.length > 0 && ofSide.every(isItem))) return true;
   return sides.some((side) => {
     const [own, other] = [changes[side], changes[otherSide(side)]];

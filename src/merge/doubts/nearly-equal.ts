@@ -6,9 +6,9 @@
  *     - Send the invoice to Meier              - Send the invoice to Okafor            two things
  */
 import { withoutCriticMarks } from '../../notes/text/critic-marks.ts';
-import { isUnspaced } from '../../notes/text/tokens.ts';
+import { isCjkToken } from '../../notes/text/tokens.ts';
 import { areFilledDifferently } from '../lines/blocks.ts';
-import { isRespelling } from '../words/likeness.ts';
+import { isSpellingVariant } from '../words/likeness.ts';
 import { isRow, splitMarker } from '../words/line-syntax.ts';
 import { hasNumber } from '../words/names-and-numbers.ts';
 import { WordBag } from '../words/word-bag.ts';
@@ -81,7 +81,7 @@ function onlyAddsWords(a: WordBag, b: WordBag): boolean {
   let found = 0;
   for (const word of long) {
     const wanted = short[found] ?? '';
-    if (word === wanted || (Math.min(word.length, wanted.length) > 5 && isRespelling(word, wanted))) found += 1;
+    if (word === wanted || (Math.min(word.length, wanted.length) > 5 && isSpellingVariant(word, wanted))) found += 1;
   }
   return found === short.length;
 }
@@ -97,5 +97,5 @@ const shareOf = (a: WordBag, b: WordBag): number => (2 * a.shared(b)) / Math.max
 
 /** Returns a length in words, counting three Chinese characters as two words. */
 function lengthOf({ words, size }: WordBag): number {
-  return size - words.filter(isUnspaced).length / 3;
+  return size - words.filter(isCjkToken).length / 3;
 }

@@ -5,7 +5,7 @@
 import type { Text } from '@codemirror/state';
 import { groupBy } from '../places/group-by.ts';
 import { DiffBudget } from '../words/diff-budget.ts';
-import { forBoth, type Both } from '../words/sides.ts';
+import { mapSides, type PerSide } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
 import { areNearlyEqual, wordingOf, type Wording } from './nearly-equal.ts';
 import { paragraphsIn, sectionsOf, sentencesIn, type NoteStatement, type TextSpan } from './statements.ts';
@@ -19,7 +19,7 @@ const costPerCharacter = 20;
 const [rareWords, maxCandidates] = [4, 16];
 
 /** Returns each repetition as the positions of the two sides' copies in `merged`. Sections come first. */
-export function repetitionsIn(merged: Text, sides: Both<Text>): Both<TextSpan>[] {
+export function repetitionsIn(merged: Text, sides: PerSide<Text>): PerSide<TextSpan>[] {
   const partsOf = (readings: Readings, split: (whole: NoteStatement) => NoteStatement[]): Readings =>
     differing(readings.map((list) => list.flatMap(split)));
   const sections = differing([...sides, merged].map(sectionsOf));
@@ -55,18 +55,18 @@ function withSimilarHeadings(sections: Readings): Readings {
   return mayRepeat ? sections.map((list) => list.filter((each) => wordsOf(each).some(isShared))) : [];
 }
 
-function twinsIn([first = [], second = [], merged = []]: Readings): Both<TextSpan>[] {
+function twinsIn([first = [], second = [], merged = []]: Readings): PerSide<TextSpan>[] {
   const budget = new DiffBudget();
   const length = [...first, ...second, ...merged].reduce((sum, { text }) => sum + text.length, 0);
   if (merged.length < 2 || !budget.spend(costPerCharacter * length)) return [];
   const written = [new WordingIndex(first, budget), new WordingIndex(second, budget)] as const;
   const result = new WordingIndex(merged, budget);
   const paired = new Set<Wording>();
-  return result.wordings.flatMap((one): Both<TextSpan>[] => {
+  return result.wordings.flatMap((one): PerSide<TextSpan>[] => {
     const [other, ...more] = result.like(one);
     if (other === undefined || paired.has(one) || paired.has(other)) return [];
     // If a side already has the statement twice, its author intended that or has at least seen it.
-    const counts = forBoth((side) => new Set([one, other].flatMap((each) => written[side].like(each))).size);
+    const counts = mapSides((side) => new Set([one, other].flatMap((each) => written[side].like(each))).size);
     if (counts.some((count) => count === 0 || count >= 2 + more.length) || budget.remaining === 0) return [];
     const fit = (a: Wording, b: Wording): number => Number(written[0].has(a)) + Number(written[1].has(b));
     if (written.some((side) => one.text !== other.text && side.has(one) && side.has(other))) return [];
@@ -76,16 +76,16 @@ function twinsIn([first = [], second = [], merged = []]: Readings): Both<TextSpa
 }
 
 /** Repeated sentences that follow each other in both copies are one repetition. */
-function joinNeighbours(pairs: readonly Both<TextSpan>[], merged: Text): Both<TextSpan>[] {
+function joinNeighbours(pairs: readonly PerSide<TextSpan>[], merged: Text): PerSide<TextSpan>[] {
   const follows = (a: TextSpan, b: TextSpan): boolean =>
     a.to <= b.from && /^[\s>]*$/.test(merged.sliceString(a.to, b.from));
-  const joined: Both<TextSpan>[] = [];
+  const joined: PerSide<TextSpan>[] = [];
   for (const pair of pairs) {
     const last = joined.at(-1);
     const next =
       last && [pair, [pair[1], pair[0]] as const].find(([a, b]) => follows(last[0], a) && follows(last[1], b));
     if (last === undefined || next === undefined) joined.push(pair);
-    else joined[joined.length - 1] = forBoth((side) => ({ from: last[side].from, to: next[side].to }));
+    else joined[joined.length - 1] = mapSides((side) => ({ from: last[side].from, to: next[side].to }));
   }
   return joined;
 }

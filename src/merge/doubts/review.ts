@@ -4,23 +4,23 @@
  */
 import type { Stamp } from '../../notes/stamps/version-vector.ts';
 import type { MergeFinding } from '../../notes/stamps/findings.ts';
-import type { EditName } from '../../notes/stamps/lines.ts';
+import type { EditRef } from '../../notes/stamps/lines.ts';
 import { linesOf, type DraftDoubt, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { doubtLimits } from '../../notes/text/doubts.ts';
 import type { Passage } from '../passages/passages.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
-import type { Both } from '../words/sides.ts';
-import { doubtCommentsInCode, doubtNeighboursInCode, doubtRepeatedDefinitions } from './broken-structure.ts';
-import { doubtDisplacedLines, doubtEqualLines } from './displaced-lines.ts';
-import { repeatedRange } from './doubted-ranges.ts';
-import { doubtOf, doubtsOfMerge } from './doubts-of-merge.ts';
+import type { PerSide } from '../words/sides.ts';
+import { flagCommentsInCode, flagAdjacentCodeEdits, flagDuplicateDefinitions } from './broken-structure.ts';
+import { flagDisplacedLines, flagEqualLines } from './displaced-lines.ts';
+import { repeatedRange } from './doubt-ranges.ts';
+import { doubtOf, collectMergeDoubts } from './merge-doubts.ts';
 import { overlap, repetitionsIn } from './repetitions.ts';
 import type { TextSpan } from './statements.ts';
 
 /** The facts about a merge that its finished alignment no longer shows. */
 export interface MergeRecord {
   readonly passages: readonly Passage[];
-  readonly parents: Both<Parents>;
+  readonly parents: PerSide<Parents>;
   /** The places before new lines were arranged, with the deleted ones. */
   readonly unarranged: readonly LinePlace[];
   /** The properties that were merged as a whole. */
@@ -36,12 +36,12 @@ export interface Review {
 
 export function review(alignment: AlignedLines, record: MergeRecord, merged: StampedNote): Review {
   const { passages, parents, unarranged, properties } = record;
-  doubtNeighboursInCode(unarranged, parents);
-  doubtEqualLines(alignment, parents);
-  doubtDisplacedLines(alignment, parents, new Set(properties.flatMap(({ places }) => [...places])));
-  doubtRepeatedDefinitions(alignment);
-  doubtCommentsInCode(alignment);
-  const doubts = doubtsOfMerge(alignment, passages, merged);
+  flagAdjacentCodeEdits(unarranged, parents);
+  flagEqualLines(alignment, parents);
+  flagDisplacedLines(alignment, parents, new Set(properties.flatMap(({ places }) => [...places])));
+  flagDuplicateDefinitions(alignment);
+  flagCommentsInCode(alignment);
+  const doubts = collectMergeDoubts(alignment, passages, merged);
   return { doubts, findings: alignment.places.flatMap(findingsAt) };
 }
 
@@ -50,8 +50,8 @@ export function review(alignment: AlignedLines, record: MergeRecord, merged: Sta
  * thing. `edits` holds each side's last edit.
  */
 export function reviewRepetitions(
-  notes: Both<StampedNote>,
-  edits: Both<EditName | null>,
+  notes: PerSide<StampedNote>,
+  edits: PerSide<EditRef | null>,
   stamp: Stamp,
   merged: StampedNote,
 ): Review {

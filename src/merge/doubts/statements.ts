@@ -1,8 +1,8 @@
 /** Splits a note into *statements*: sections and sentences. */
 import type { Text } from '@codemirror/state';
-import { isVersionHeading } from '../../notes/text/second-version.ts';
+import { isConflictHeading } from '../../notes/text/second-version.ts';
 import { isEntry } from '../lines/blocks.ts';
-import { endsWithStop, isBlank, isFence, isHeading, isRow, splitMarker } from '../words/line-syntax.ts';
+import { endsWithPunctuation, isBlank, isFence, isHeading, isRow, splitMarker } from '../words/line-syntax.ts';
 
 export interface TextSpan {
   readonly from: number;
@@ -49,7 +49,7 @@ export function paragraphsIn({ from: start, text: section, context }: NoteStatem
   for (const text of section.split('\n')) {
     const [from, above] = [to + 1, paragraphs.at(-1)];
     to = from + text.length;
-    isInQuote = text.startsWith('>') && (isInQuote || isVersionHeading(text));
+    isInQuote = text.startsWith('>') && (isInQuote || isConflictHeading(text));
     if (isInQuote || isBlank(text) || text === context) continue;
     if (/```|~~~|\$\$/.test(text) && isFence(text)) isInCode = !isInCode;
     else if (isInCode) continue;
@@ -69,7 +69,7 @@ export function sentencesIn(paragraph: NoteStatement): NoteStatement[] {
   const { body } = splitMarker(paragraph.text);
   const parts = isRow(body) ? [] : body.split(sentenceStart);
   const isInEntry = isEntry(paragraph.text);
-  const typeOf = (text: string): NoteStatement['type'] => (endsWithStop(text) && !isInEntry ? 'prose' : 'entry');
+  const typeOf = (text: string): NoteStatement['type'] => (endsWithPunctuation(text) && !isInEntry ? 'prose' : 'entry');
   if (parts.length <= 1) return [{ ...paragraph, type: typeOf(body) }];
   let end = paragraph.to - body.length;
   return parts.map((part) => {
@@ -80,5 +80,5 @@ export function sentencesIn(paragraph: NoteStatement): NoteStatement[] {
 }
 
 function wrapsInto(above: string, line: string): boolean {
-  return above.length >= shortestWrappedLine && !endsWithStop(above) && /^[\s>]*[\p{Ll}`(]/u.test(line);
+  return above.length >= shortestWrappedLine && !endsWithPunctuation(above) && /^[\s>]*[\p{Ll}`(]/u.test(line);
 }

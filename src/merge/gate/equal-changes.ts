@@ -5,7 +5,7 @@
 import { sameStamp } from '../../notes/stamps/version-vector.ts';
 import type { StampedLine } from '../../notes/stamps/lines.ts';
 import { textOn, type LinePlace } from '../places/places.ts';
-import { forBoth, type Both } from '../words/sides.ts';
+import { mapSides, type PerSide } from '../words/sides.ts';
 import type { PlainMerge } from './plain-merge.ts';
 import type { TouchedLines } from './touched-lines.ts';
 import { countedWords, WordCounts } from './word-counts.ts';
@@ -43,9 +43,9 @@ export function equalWords({ places, result, words }: TouchedLines, { histories,
   return asLeft.raiseTo(asRight).within(words.base);
 }
 
-function newPairs(places: readonly LinePlace[], deleted: readonly string[] = []): Both<WordCounts> {
+function newPairs(places: readonly LinePlace[], deleted: readonly string[] = []): PerSide<WordCounts> {
   const old = pairsIn([...places.map(({ base }) => base ?? ''), ...deleted]);
-  return forBoth((side) => pairsIn(places.map((place) => textOn(place, side))).without(old));
+  return mapSides((side) => pairsIn(places.map((place) => textOn(place, side))).without(old));
 }
 
 /** Counts pairs of adjacent words. Pairs don't cross clauses, so joining two sentences or items creates no new ones. */

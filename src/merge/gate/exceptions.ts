@@ -4,7 +4,7 @@ import { isMechanical, type LineId, type StampedLine } from '../../notes/stamps/
 import { isRepeated } from '../../notes/stamps/repeated-edits.ts';
 import { tagKey, withParentTags } from '../../notes/text/tags-and-links.ts';
 import { textOn, type LinePlace } from '../places/places.ts';
-import { forBoth, otherSide, sides, type Side } from '../words/sides.ts';
+import { mapSides, otherSide, sides, type Side } from '../words/sides.ts';
 import { equalWords } from './equal-changes.ts';
 import type { PlainMerge } from './plain-merge.ts';
 import type { TouchedLines } from './touched-lines.ts';
@@ -45,11 +45,11 @@ export function knownWords(places: readonly LinePlace[], side: Side, plain: Plai
 }
 
 /** Removes the missing words that an exception accounts for. */
-export function withoutExcused(missing: WordCounts, touched: TouchedLines, plain: PlainMerge): WordCounts {
+export function applyExceptions(missing: WordCounts, touched: TouchedLines, plain: PlainMerge): WordCounts {
   if (missing.size === 0) return missing;
   const { places } = touched;
   const excused = WordCounts.in([
-    ...takenTags(plain).filter((tag) => !isStillText(tag, touched)),
+    ...removedOrRenamedTags(plain).filter((tag) => !isStillText(tag, touched)),
     ...renamedTags(places, plain),
     ...places.flatMap(updatedLinks),
     ...places.flatMap(halfTypedWords),
@@ -84,10 +84,10 @@ function renamedTags(places: readonly LinePlace[], { tags }: PlainMerge): string
  * Returns the tags that one side renamed or removed, with their children. They are removed from the other side's lines
  * too.
  */
-export function takenTags({ lines, notes, histories, tags: byLine }: PlainMerge): string[] {
-  const tags = forBoth((side) => [...new Set([...byLine[side].values()].flat().map(tagKey))]);
+export function removedOrRenamedTags({ lines, notes, histories, tags: byLine }: PlainMerge): string[] {
+  const tags = mapSides((side) => [...new Set([...byLine[side].values()].flat().map(tagKey))]);
   if (tags.flat().length === 0) return [];
-  const withParents = forBoth((side) => new Set(withParentTags(tags[side])));
+  const withParents = mapSides((side) => new Set(withParentTags(tags[side])));
   const common = [...lines.flat(), ...notes.flatMap(({ earlier }) => earlier)].filter(({ stamp }) =>
     histories.isCommon(stamp),
   );
@@ -113,7 +113,7 @@ function halfTypedWords(place: LinePlace): string[] {
   const { typedOnBy, unanswered } = place.baseDoubts;
   const typists = sides.filter((side) => side === typedOnBy || side === unanswered?.side);
   return typists.flatMap((typist) => {
-    const words = forBoth((side) => WordCounts.in([textOn(place, side)]));
+    const words = mapSides((side) => WordCounts.in([textOn(place, side)]));
     const finished = ` ${[...words[typist].without(words[otherSide(typist)]).keys()].join(' ')}`;
     return [...words[otherSide(typist)].without(words[typist]).keys()].filter((word) => finished.includes(` ${word}`));
   });
@@ -125,8 +125,8 @@ function halfTypedWords(place: LinePlace): string[] {
  */
 function finishedOnBothSides(place: LinePlace, missing: WordCounts): string[] {
   if (!place.isChanged.every(Boolean)) return [];
-  const [base, words] = [WordCounts.in([place.base ?? '']), forBoth((side) => WordCounts.in([textOn(place, side)]))];
-  const added = forBoth((side) => [...words[side].without(base).keys()]);
+  const [base, words] = [WordCounts.in([place.base ?? '']), mapSides((side) => WordCounts.in([textOn(place, side)]))];
+  const added = mapSides((side) => [...words[side].without(base).keys()]);
   // One of the copies may be a keystroke in flight, which the base doesn't have.
   const hasKeyInFlight = place.baseDoubts.unanswered !== null;
   const hasFinished = (side: Side, word: string): boolean =>

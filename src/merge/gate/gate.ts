@@ -8,16 +8,16 @@
  * 4. Each side's line IDs keep their order.
  */
 import { covers, isLogWriter, newestStamp, type VersionVector, type Stamp } from '../../notes/stamps/version-vector.ts';
-import { joinEarlier } from '../../notes/stamps/earlier-lines.ts';
+import { mergeEarlierLines } from '../../notes/stamps/earlier-lines.ts';
 import { maxFindingsPerKind, type MergeFinding, type VersionWithFindings } from '../../notes/stamps/findings.ts';
 import { derivedId, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
 import { mergedVersion, mergeVersions } from '../../notes/stamps/merge.ts';
 import type { DraftDoubt, StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { joinDoubts } from '../../notes/text/doubts.ts';
-import type { Signer } from '../passages/settle-passage.ts';
-import { sides, type Both } from '../words/sides.ts';
+import type { ConflictSigner } from '../passages/settle-passage.ts';
+import { sides, type PerSide } from '../words/sides.ts';
 import { LineOrder } from './line-order.ts';
-import { mend } from './mend.ts';
+import { repairMerge } from './repair.ts';
 import { PlainMerge } from './plain-merge.ts';
 import type { Merger, ProposedLine } from './proposal.ts';
 
@@ -36,18 +36,19 @@ export function mergeChecked(
   theirs: StampedNote,
   own: StampedNote,
   nextStamp: () => Stamp,
-  sign: Signer,
+  sign: ConflictSigner,
   merger: Merger,
 ): CheckedMerge {
-  if (!needsRules(theirs, own)) return { note: mergeVersions(theirs, own, nextStamp), findings: [], isMended: false };
-  const [notes, stamp] = [asSides(theirs, own), nextStamp()];
+  if (!needsRuleBasedMerge(theirs, own))
+    return { note: mergeVersions(theirs, own, nextStamp), findings: [], isMended: false };
+  const [notes, stamp] = [orderSides(theirs, own), nextStamp()];
   const proposal = merger(notes, stamp);
 
   const plain = new PlainMerge(notes, stamp);
   const stamped = withUniqueIds(withStamps(proposal.lines, plain), stamp);
   const order = new LineOrder(plain);
   const reordered = order.restore(stamped);
-  const mended = mend(reordered ?? stamped, plain, sign);
+  const mended = repairMerge(reordered ?? stamped, plain, sign);
   const lines = mended === null ? (reordered ?? stamped) : withUniqueIds(mended.lines, stamp);
   const checked = mergedVersion(theirs, own, lines, stamp);
   // The review refers to lines by their proposed IDs.
@@ -67,7 +68,7 @@ export function mergeChecked(
  * enforces invariant 1.
  */
 export function restampedVersion(
-  [theirs, own]: Both<StampedNote>,
+  [theirs, own]: PerSide<StampedNote>,
   lines: readonly ProposedLine[],
   doubts: readonly DraftDoubt[],
   plain: PlainMerge,
@@ -78,12 +79,12 @@ export function restampedVersion(
 /** Adds this merge's warnings, and the earlier texts that the next merge will need. */
 function completed(note: StampedNote, doubts: readonly DraftDoubt[], { histories }: PlainMerge): StampedNote {
   const replacedInLog = sides.flatMap((side) => histories.replacedInLog(side));
-  const earlier = replacedInLog.length === 0 ? note.earlier : joinEarlier(replacedInLog, note.earlier);
+  const earlier = replacedInLog.length === 0 ? note.earlier : mergeEarlierLines(replacedInLog, note.earlier);
   return { ...note, earlier, doubts: joinDoubts(note.doubts, doubts) };
 }
 
 /** Returns false if one version covers the other, or if the note is too long. */
-export function needsRules(a: StampedNote, b: StampedNote): boolean {
+export function needsRuleBasedMerge(a: StampedNote, b: StampedNote): boolean {
   return !covers(a.clock, b.clock) && !covers(b.clock, a.clock) && Math.max(a.text.lines, b.text.lines) <= maxLines;
 }
 
@@ -92,7 +93,7 @@ export function needsRules(a: StampedNote, b: StampedNote): boolean {
  * depend on who merges. The version that has seen more of the log wins, because reordering committed lines would make
  * an in-flight keystroke miss its line.
  */
-export function asSides(a: StampedNote, b: StampedNote): Both<StampedNote> {
+export function orderSides(a: StampedNote, b: StampedNote): PerSide<StampedNote> {
   const logSteps = (clock: VersionVector): number =>
     [...clock].reduce((sum, [writer, step]) => (isLogWriter(writer) ? sum + step : sum), 0);
   const lead = logSteps(a.clock) - logSteps(b.clock);

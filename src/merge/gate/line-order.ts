@@ -1,10 +1,10 @@
 /** The gate's line-order invariants. A line that a user moved has a new ID, so enforcing them never undoes a move. */
 import { derivedId, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
-import { equalKeys, pairInTurn, type Pairing } from '../../notes/stamps/pair-lines.ts';
+import { pairEqualKeys, applyPairings, type Pairing } from '../../notes/stamps/pair-lines.ts';
 import { textOf } from '../passages/merge-passage.ts';
 import { quotesIn } from '../passages/quotes.ts';
 import { groupBy } from '../places/group-by.ts';
-import { lineCountOfProperties } from '../structure/property-pairs.ts';
+import { frontMatterLineCount } from '../structure/property-pairs.ts';
 import { hasBodyText } from '../words/line-syntax.ts';
 import type { PlainMerge } from './plain-merge.ts';
 
@@ -18,7 +18,7 @@ export class LineOrder {
   constructor(plain: PlainMerge) {
     const [first, second] = [idsOf(plain.lines[0]), idsOf(plain.lines[1])];
     this.#plain = plain;
-    this.#agreed = new Set(equalKeys(first, second).flatMap(([i]) => first[i] ?? []));
+    this.#agreed = new Set(pairEqualKeys(first, second).flatMap(([i]) => first[i] ?? []));
     this.#sidesDisagree = this.#agreed.size < first.length + second.length - plain.aligned.size;
   }
 
@@ -28,7 +28,7 @@ export class LineOrder {
    */
   restore(lines: readonly StampedLine[]): StampedLine[] | null {
     const expected = this.#recognizedIn(lines);
-    const inPlace = new Set(equalKeys(expected, lines).map(([i]) => expected[i]));
+    const inPlace = new Set(pairEqualKeys(expected, lines).map(([i]) => expected[i]));
     if (inPlace.size === expected.length) return null;
     const [first] = inPlace;
     let anchor = first;
@@ -43,7 +43,7 @@ export class LineOrder {
    */
   newIds(lines: readonly StampedLine[]): ReadonlyMap<LineId, LineId> {
     const agreedFirst: Pairing<LineId> = (before, after) =>
-      equalKeys(
+      pairEqualKeys(
         before.map((id) => (this.#agreed.has(id) ? id : null)),
         after,
       );
@@ -51,7 +51,7 @@ export class LineOrder {
     const moved = this.#plain.lines.slice(0, this.#sidesDisagree ? 1 : 2).flatMap((side) => {
       const ids = idsOf(side);
       const unpaired = new Set(ids);
-      for (const [i] of pairInTurn(ids, merged, [agreedFirst, equalKeys])) unpaired.delete(ids[i] ?? -1);
+      for (const [i] of applyPairings(ids, merged, [agreedFirst, pairEqualKeys])) unpaired.delete(ids[i] ?? -1);
       return merged.filter((id) => unpaired.has(id));
     });
     return new Map(moved.map((id) => [id, derivedId('moved', id)]));
@@ -62,7 +62,7 @@ export class LineOrder {
     const written = groupBy(this.#plain.lines.flat(), ({ text }) => text);
     // Property order doesn't matter, and the versions in a conflict must stay together.
     const inConflicts = new Set(quotesIn(lines, ({ text }) => text).flatMap(({ first, all }) => [...first, ...all]));
-    const movable = lines.slice(lineCountOfProperties(textOf(lines))).filter((line) => !inConflicts.has(line));
+    const movable = lines.slice(frontMatterLineCount(textOf(lines))).filter((line) => !inConflicts.has(line));
     const proposed = groupBy(movable, ({ text }) => text);
     return [...this.#agreed].flatMap((id) => {
       const text = this.#plain.keptLine(id)?.text ?? '';

@@ -8,32 +8,32 @@ import { siblingQuotes } from '../passages/quotes.ts';
 import { maxLinesInPassage } from '../passages/word-flows.ts';
 import { idOf } from '../places/align.ts';
 import { LineHistories } from '../places/line-histories.ts';
-import { forBoth, type Both } from '../words/sides.ts';
+import { mapSides, type PerSide } from '../words/sides.ts';
 
 type TagsByLine = ReadonlyMap<LineId, readonly string[]>;
 
 export class PlainMerge {
-  readonly notes: Both<StampedNote>;
+  readonly notes: PerSide<StampedNote>;
   readonly stamp: Stamp;
   readonly histories: LineHistories;
-  readonly lines: Both<readonly StampedLine[]>;
+  readonly lines: PerSide<readonly StampedLine[]>;
   /** The lines of the second versions from earlier merges, each with the texts of the versions above it. */
   readonly quoted = new Map<LineId, readonly string[]>();
   readonly aligned = new Map<LineId, AlignedLine>();
-  #tags: Both<TagsByLine> | undefined;
+  #tags: PerSide<TagsByLine> | undefined;
 
-  constructor(notes: Both<StampedNote>, stamp: Stamp) {
+  constructor(notes: PerSide<StampedNote>, stamp: Stamp) {
     this.notes = notes;
     this.stamp = stamp;
     this.histories = new LineHistories(notes);
-    this.lines = forBoth((side) => linesOf(notes[side]));
+    this.lines = mapSides((side) => linesOf(notes[side]));
     for (const lines of this.lines) this.#findQuoted(lines);
     for (const each of alignLines(notes[0], notes[1], stamp)) this.aligned.set(idOf(each), each);
   }
 
   /** Computed lazily, because it parses both notes. */
-  get tags(): Both<TagsByLine> {
-    this.#tags ??= forBoth((side) => {
+  get tags(): PerSide<TagsByLine> {
+    this.#tags ??= mapSides((side) => {
       const tagged = taggedLines(this.lines[side].map(({ text }) => text));
       return new Map(this.lines[side].map(({ id }, i) => [id, tagged[i]?.tags ?? []]));
     });

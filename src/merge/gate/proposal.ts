@@ -3,13 +3,13 @@ import { sameStamp, type Stamp } from '../../notes/stamps/version-vector.ts';
 import type { StampedLine } from '../../notes/stamps/lines.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import type { Review } from '../doubts/review.ts';
-import type { Both } from '../words/sides.ts';
+import type { PerSide } from '../words/sides.ts';
 
 /**
  * A merge strategy. The resulting order, IDs and texts must not depend on `stamp`, because several laptops may merge
  * the same versions.
  */
-export type Merger = (notes: Both<StampedNote>, stamp: Stamp) => ProposedMerge;
+export type Merger = (notes: PerSide<StampedNote>, stamp: Stamp) => ProposedMerge;
 
 export interface ProposedMerge {
   readonly lines: readonly ProposedLine[];

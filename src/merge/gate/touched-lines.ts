@@ -4,7 +4,7 @@ import type { LineId, StampedLine } from '../../notes/stamps/lines.ts';
 import type { AlignedLine } from '../../notes/stamps/merge.ts';
 import { placeOf } from '../places/align.ts';
 import { isTouchedBy, textOn, type LinePlace } from '../places/places.ts';
-import { forBoth, sides, type Both } from '../words/sides.ts';
+import { mapSides, sides, type PerSide } from '../words/sides.ts';
 import type { PlainMerge } from './plain-merge.ts';
 import { WordCounts } from './word-counts.ts';
 
@@ -19,10 +19,10 @@ export interface TouchedScopes {
 export interface TouchedLines {
   readonly places: readonly LinePlace[];
   readonly result: readonly StampedLine[];
-  readonly words: { readonly base: WordCounts; readonly ofSides: Both<WordCounts>; readonly kept: WordCounts };
+  readonly words: { readonly base: WordCounts; readonly ofSides: PerSide<WordCounts>; readonly kept: WordCounts };
 }
 
-export function touchedIn(result: readonly StampedLine[], plain: PlainMerge): TouchedScopes {
+export function findTouchedLines(result: readonly StampedLine[], plain: PlainMerge): TouchedScopes {
   const [ofMerge, keptAsItWas] = [new Set<LineId>(), new Set<LineId>()];
   for (const { id, stamp } of result) (sameStamp(stamp, plain.stamp) ? ofMerge : keptAsItWas).add(id);
   const touched = new Map<LineId, AlignedLine>();
@@ -40,7 +40,7 @@ export function touchedIn(result: readonly StampedLine[], plain: PlainMerge): To
 }
 
 function placesOf(touched: ReadonlyMap<LineId, AlignedLine>, { lines, histories }: PlainMerge): LinePlace[] {
-  const [first, second] = forBoth(
+  const [first, second] = mapSides(
     (side) => new Map(lines[side].filter(({ id }) => touched.has(id)).map((line) => [line.id, line])),
   );
   return Array.from(touched, ([id, aligned]) =>
@@ -60,7 +60,7 @@ function counted(places: readonly LinePlace[], result: readonly StampedLine[], {
   };
   const words = {
     base: count(({ base }) => base ?? ''),
-    ofSides: forBoth((side) => count((place) => textOn(place, side))),
+    ofSides: mapSides((side) => count((place) => textOn(place, side))),
     kept: WordCounts.in(result.map(({ text }) => text)),
   };
   return { places, result, words };

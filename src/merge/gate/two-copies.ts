@@ -7,7 +7,7 @@ import type { StampedLine } from '../../notes/stamps/lines.ts';
 import { groupBy } from '../places/group-by.ts';
 import { isTouchedBy, textOn, type LinePlace } from '../places/places.ts';
 import { isProse, parentsOf } from '../words/line-syntax.ts';
-import { forBoth, otherSide, type Side } from '../words/sides.ts';
+import { mapSides, otherSide, type Side } from '../words/sides.ts';
 import { sentencesOf } from '../words/word-bag.ts';
 import type { PlainMerge } from './plain-merge.ts';
 import type { TouchedLines } from './touched-lines.ts';
@@ -40,15 +40,15 @@ function deletedByPeople({ notes: [, { earlier }], lines, histories }: PlainMerg
  * if the copies are under different headings.
  */
 function lastCopies(missing: WordCounts, { places }: TouchedLines, { lines }: PlainMerge): WordCounts {
-  const deletions = forBoth((side) => groupBy(places, (place) => deletedSentences(place, side)));
+  const deletions = mapSides((side) => groupBy(places, (place) => deletedSentences(place, side)));
   const twice = [...deletions[0].keys()].filter((text) => text !== '' && deletions[1].has(text));
   if (twice.length === 0) return new WordCounts();
-  const parents = forBoth((side) => {
+  const parents = mapSides((side) => {
     const indexes = parentsOf(lines[side].map(({ text }) => text));
     return new Map(lines[side].map(({ id }, i) => [id, lines[side][indexes[i] ?? -1]?.id]));
   });
   const isUnderOneParent = (text: string): boolean => {
-    const [first, second] = forBoth(
+    const [first, second] = mapSides(
       (side) => new Set(deletions[side].get(text)?.map(({ id }) => parents[otherSide(side)].get(id))),
     );
     return [...first].some((parent) => second.has(parent));

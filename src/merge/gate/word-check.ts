@@ -9,36 +9,36 @@
  *     2       1         1         0      each deleted a different copy, but see `two-copies.ts`
  */
 import type { StampedLine } from '../../notes/stamps/lines.ts';
-import { forBoth, type Both } from '../words/sides.ts';
+import { mapSides, type PerSide } from '../words/sides.ts';
 import { equalLines } from './equal-changes.ts';
-import { knownWords, withoutExcused } from './exceptions.ts';
+import { knownWords, applyExceptions } from './exceptions.ts';
 import type { PlainMerge } from './plain-merge.ts';
 import type { TouchedLines, TouchedScopes } from './touched-lines.ts';
 import { lostCopies } from './two-copies.ts';
 import { countedWords, WordCounts } from './word-counts.ts';
 
 /** Counts lost words in the lines that the merge rewrote or dropped. This is the stricter check. */
-export function lostByRules({ byMerge, byAnyone }: TouchedScopes, plain: PlainMerge): WordCounts {
+export function countWordsLostByRules({ byMerge, byAnyone }: TouchedScopes, plain: PlainMerge): WordCounts {
   const missing = missingWords(byMerge, plain);
-  return withoutExcused(missing.without(equalLines(missing, byAnyone.result, plain)), byMerge, plain);
+  return applyExceptions(missing.without(equalLines(missing, byAnyone.result, plain)), byMerge, plain);
 }
 
 /**
  * Counts lost words in all touched lines. Even the plain merge can lose words, if earlier merges each dropped a
  * different copy.
  */
-export function lostInAll({ byAnyone }: TouchedScopes, plain: PlainMerge): WordCounts {
+export function countAllLostWords({ byAnyone }: TouchedScopes, plain: PlainMerge): WordCounts {
   const { words } = byAnyone;
   const [first, second] = words.ofSides;
   const copies = lostCopies(first.within(second).without(words.kept), byAnyone, plain);
-  return withoutExcused(missingWords(byAnyone, plain).raiseTo(copies), byAnyone, plain);
+  return applyExceptions(missingWords(byAnyone, plain).raiseTo(copies), byAnyone, plain);
 }
 
 function missingWords({ places, words: { base, ofSides, kept } }: TouchedLines, plain: PlainMerge): WordCounts {
-  const added = forBoth((side) => ofSides[side].without(base));
+  const added = mapSides((side) => ofSides[side].without(base));
   // Fast path: most merges lose no words, so the exceptions need not be computed.
   if (dueWords(base, ofSides, added).without(kept).size === 0) return new WordCounts();
-  const news = forBoth((side) => added[side].without(knownWords(places, side, plain)));
+  const news = mapSides((side) => added[side].without(knownWords(places, side, plain)));
   return dueWords(base, ofSides, news).without(kept);
 }
 
@@ -55,11 +55,11 @@ export function inventedLines({ byMerge }: TouchedScopes, plain: PlainMerge): re
 }
 
 /** Returns how many times each word must appear in the result. */
-function dueWords(base: WordCounts, ofSides: Both<WordCounts>, added: Both<WordCounts>): WordCounts {
+function dueWords(base: WordCounts, ofSides: PerSide<WordCounts>, added: PerSide<WordCounts>): WordCounts {
   const due = new WordCounts();
   for (const word of new Set([...ofSides[0].keys(), ...ofSides[1].keys()])) {
-    const counts = forBoth((side) => ofSides[side].of(word));
-    const deleted = forBoth((side) => Math.max(0, base.of(word) - counts[side]));
+    const counts = mapSides((side) => ofSides[side].of(word));
+    const deleted = mapSides((side) => Math.max(0, base.of(word) - counts[side]));
     const deletedByNobody = Math.max(0, base.of(word) - deleted[0] - deleted[1]);
     const onBothSides = Math.min(...counts) - Math.min(...deleted);
     due.set(word, Math.max(onBothSides, deletedByNobody + Math.max(added[0].of(word), added[1].of(word))));

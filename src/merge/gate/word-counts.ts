@@ -1,5 +1,5 @@
 /** The gate has its own tokeniser, so that a bug in the rules' tokeniser cannot hide a loss. */
-import { isVersionHeading } from '../../notes/text/second-version.ts';
+import { isConflictHeading } from '../../notes/text/second-version.ts';
 import { splitMarker } from '../words/line-syntax.ts';
 
 const character = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}ー\p{Extended_Pictographic}]/u.source;
@@ -13,7 +13,7 @@ const suggestedWords = /→ "[^→{}]*"<<\}/g;
 
 /** Returns a line's words, ignoring what a merge generates itself: conflict headings, line markers and footnote labels. */
 export function countedWords(line: string): string[] {
-  if (isVersionHeading(line)) return [];
+  if (isConflictHeading(line)) return [];
   return (
     splitMarker(line).body.replace(footnoteLabel, ' ').replace(suggestedWords, ' ').toLowerCase().match(word) ?? []
   );

@@ -5,7 +5,7 @@ import { WordBag } from '../words/word-bag.ts';
 /** The number of words that makes a line distinctive. A shorter one, such as `Agreed.`, can legitimately appear twice. */
 const tellingWords = 8;
 
-export function isTelling(line: string): boolean {
+export function isDistinctive(line: string): boolean {
   return WordBag.of(line).size >= tellingWords;
 }
 

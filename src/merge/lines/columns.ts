@@ -9,7 +9,7 @@
 import type { Stamp } from '../../notes/stamps/version-vector.ts';
 import { textOn, vacate, type AlignedLines, type LinePlace } from '../places/places.ts';
 import { cellsOf, isDelimiterRow, rowOf, rowText } from '../words/line-syntax.ts';
-import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 
 /** The index of a column in the base, or the name of a new one. */
 type Column = number | string;
@@ -20,7 +20,7 @@ type Column = number | string;
  */
 interface Layout {
   readonly base: readonly Column[];
-  readonly ofSides: Both<readonly Column[]>;
+  readonly ofSides: PerSide<readonly Column[]>;
   readonly merged: readonly Column[];
 }
 
@@ -28,7 +28,7 @@ const maxColumns = 64;
 const sampledRows = 20;
 
 export function alignColumns({ orders, stamp }: AlignedLines): void {
-  const tables = forBoth((side) => tablesOf(orders[side], side));
+  const tables = mapSides((side) => tablesOf(orders[side], side));
   for (const [head, firstRows] of tables[0]) {
     const secondRows = tables[1].get(head);
     if (secondRows === undefined) continue;
@@ -48,7 +48,7 @@ function changedLayout(head: LinePlace, rows: readonly LinePlace[]): Layout | nu
   if (head.base === null || !head.isChanged.includes(true)) return null;
   if ([head.base, textOn(head, 0), textOn(head, 1)].some((text) => cellsOf(text).length > maxColumns)) return null;
   const base = cellsOf(head.base).map((_, i) => i);
-  const ofSides = forBoth((side) => columnsOf(head, rows, side));
+  const ofSides = mapSides((side) => columnsOf(head, rows, side));
   if (ofSides.every((columns) => isSame(columns, base))) return null;
   return { base, ofSides, merged: mergeColumns(base, ofSides[0], ofSides[1]) };
 }
@@ -60,7 +60,7 @@ function changedLayout(head: LinePlace, rows: readonly LinePlace[]): Layout | nu
 function alignRow(row: LinePlace, changers: readonly Side[], layout: Layout, stamp: Stamp): void {
   const oldBase = row.base;
   const baseCells = cellsOf(oldBase ?? '');
-  const removed = forBoth((side) => removedCells(baseCells, cellsOf(textOn(row, side))));
+  const removed = mapSides((side) => removedCells(baseCells, cellsOf(textOn(row, side))));
   if (oldBase !== null) row.base = reshape(oldBase, layout.base, layout, baseCells)?.text ?? oldBase;
   for (const side of changers) {
     const line = row.lines[side];

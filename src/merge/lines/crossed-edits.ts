@@ -15,7 +15,7 @@ import type { AlignedLines, LinePlace } from '../places/places.ts';
 /** Numbers the lines that both sides have, in the order of side 0. The gap above a line has the number of that line. */
 type LineNumbers = ReadonlyMap<LinePlace, number>;
 
-export function keepOrderOfEachAuthor(alignment: AlignedLines): void {
+export function preserveAuthorOrder(alignment: AlignedLines): void {
   const { places, orders, notes } = alignment;
   const numbers: LineNumbers = new Map(places.filter(({ owner }) => owner === null).map((place, i) => [place, i]));
   const wasOnItsWay = ({ lines: [, line] }: LinePlace): boolean => line !== null && isRepeated(notes[1].repeated, line);

@@ -9,17 +9,17 @@
 import { isLogWriter, sameStamp, stampKey } from '../../notes/stamps/version-vector.ts';
 import type { EarlierLine } from '../../notes/stamps/earlier-lines.ts';
 import type { LineId, StampedLine } from '../../notes/stamps/lines.ts';
-import { isVersionHeading } from '../../notes/text/second-version.ts';
+import { isConflictHeading } from '../../notes/text/second-version.ts';
 import { wordsOf } from '../../notes/text/tokens.ts';
 import { mergePassage } from '../passages/merge-passage.ts';
-import { unquoted } from '../passages/quotes.ts';
+import { unquote } from '../passages/quotes.ts';
 import { firstAddedId } from '../passages/settle-passage.ts';
 import { groupBy } from '../places/group-by.ts';
 import type { LineHistories } from '../places/line-histories.ts';
 import { isPasted } from '../places/origins.ts';
 import { newLine, noDoubts, textOn, vacate, type AlignedLines, type LinePlace } from '../places/places.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
-import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
 
 /**
@@ -139,8 +139,8 @@ function undoMerge(
     added.map((each) => textOn(each, side)),
   );
   const host = { ...place, baseDoubts: noDoubts, linkUpdate: null };
-  const mergeOwnWith = (other: StampedLine, base: string): Both<string> => {
-    const lines = forBoth((each) => [each === side ? inputs.own : other]);
+  const mergeOwnWith = (other: StampedLine, base: string): PerSide<string> => {
+    const lines = mapSides((each) => [each === side ? inputs.own : other]);
     return mergePassage({ host, places: [host], base, lines }, false, budget).versions;
   };
   const base = possibleBases(inputs, side, histories).find(({ text }) => {
@@ -166,8 +166,8 @@ function undoMerge(
 
 /** Returns the text of a line, and the second entry or version in the lines that a merge added below it. */
 function versionsIn(text: string, added: readonly string[]): string[] {
-  const isQuote = added.some(isVersionHeading);
-  return [text, ...(isQuote ? added.filter((line) => line !== '' && !isVersionHeading(line)).map(unquoted) : added)];
+  const isQuote = added.some(isConflictHeading);
+  return [text, ...(isQuote ? added.filter((line) => line !== '' && !isConflictHeading(line)).map(unquote) : added)];
 }
 
 /** Returns the common texts that the side's own change may be based on, newest first. */

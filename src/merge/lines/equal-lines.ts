@@ -11,10 +11,10 @@ import type { DiffBudget } from '../words/diff-budget.ts';
 import { isReplaced } from '../words/likeness.ts';
 import { isHeading, hasBodyText } from '../words/line-syntax.ts';
 import { hasNumber } from '../words/names-and-numbers.ts';
-import { otherSide, type Both, type Side } from '../words/sides.ts';
+import { otherSide, type PerSide, type Side } from '../words/sides.ts';
 
 /** Drops `side`'s line in `twin` as a duplicate of `kept`. */
-export function keepOnce(kept: LinePlace, twin: LinePlace, side: Side, stamp: Stamp, addsNotice = true): void {
+export function dropDuplicate(kept: LinePlace, twin: LinePlace, side: Side, stamp: Stamp, addsNotice = true): void {
   const [keptLine, dropped, remaining] = [kept.lines[otherSide(side)], twin.lines[side], twin.lines[otherSide(side)]];
   const isOneEdit = keptLine !== null && dropped !== null && sameEdit(keptLine.edit, dropped.edit);
   if (addsNotice && !isOneEdit && hasBodyText(resultText(kept))) kept.finding ??= 'doubt';
@@ -26,12 +26,16 @@ export function keepOnce(kept: LinePlace, twin: LinePlace, side: Side, stamp: St
 }
 
 /** Returns true if two identical new lines must both be kept. */
-export type AmountTest = (a: LinePlace, b: LinePlace) => boolean;
+export type KeepBothPredicate = (a: LinePlace, b: LinePlace) => boolean;
 
 /**
  * A line with a number isn't a separate entry if both sides restored it, or both used it to replace the same old line.
  */
-export function amountTest(alignment: AlignedLines, parents: Both<Parents>, budget: DiffBudget): AmountTest {
+export function keepBothPredicate(
+  alignment: AlignedLines,
+  parents: PerSide<Parents>,
+  budget: DiffBudget,
+): KeepBothPredicate {
   const { deletedByBoth, wasDeleted } = alignment;
   const isCorrection = (text: string): boolean =>
     budget.spend(deletedByBoth.length * text.length) &&

@@ -13,14 +13,14 @@ import { mayHaveCriticMarks } from '../../notes/text/critic-marks.ts';
 import { quoteVersion } from '../../notes/text/second-version.ts';
 import { textOf } from '../passages/merge-passage.ts';
 import type { Passage } from '../passages/passages.ts';
-import { firstAddedId, type Signer } from '../passages/settle-passage.ts';
+import { firstAddedId, type ConflictSigner } from '../passages/settle-passage.ts';
 import { isTouchedBy, resultText, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { isReplaced } from '../words/likeness.ts';
 import { isRow, hasBodyText, splitMarker } from '../words/line-syntax.ts';
 import { mergeWords } from '../words/merge-words.ts';
-import { isAgreed } from '../words/merged-text.ts';
-import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { isCleanMerge } from '../words/merged-text.ts';
+import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
 
 /** The minimum number of words for detecting a join. A single word could appear in another line by chance. */
@@ -28,21 +28,21 @@ const fewestWords = 2;
 
 interface Context {
   readonly stamp: Stamp;
-  readonly sign: Signer;
+  readonly sign: ConflictSigner;
   readonly budget: DiffBudget;
 }
 
 export function followJoins(
   alignment: AlignedLines,
   passages: readonly Passage[],
-  sign: Signer,
+  sign: ConflictSigner,
   budget: DiffBudget,
 ): void {
   const { places, deletedByBoth, stamp } = alignment;
   const context = { stamp, sign, budget };
   const isCandidate = (place: LinePlace, side: Side): boolean =>
     place.isChanged[side] && place.result.length === 1 && !resultText(place).startsWith('>');
-  const candidates = forBoth((side) => places.filter((place) => isCandidate(place, side)));
+  const candidates = mapSides((side) => places.filter((place) => isCandidate(place, side)));
   const find = (old: string, side: Side): LinePlace | undefined => holderOf(old, candidates[side], side, budget);
   for (const side of sides) {
     for (const place of candidates[side]) {
@@ -54,7 +54,7 @@ export function followJoins(
     if (dropped.length > 0) for (const passage of passages) keepAsLines(dropped, passage, side, context);
   }
   for (const { text } of deletedByBoth) {
-    const [first, second] = forBoth((side) => find(text, side));
+    const [first, second] = mapSides((side) => find(text, side));
     if (first !== undefined && second !== undefined && first !== second)
       keepOneCopy(bodyOf(text), [first, second], context);
   }
@@ -109,7 +109,7 @@ function carryChange(place: LinePlace, holder: LinePlace, context: Context): voi
   if (hasOtherBox || WordBag.of(base).shared(WordBag.of(changed.text)) === 0) return;
   const { marker, body } = splitMarker(target.text);
   const merged = mergeWords(bodyOf(base), [body, bodyOf(changed.text)], budget);
-  if (isAgreed(merged) && !isReplaced(base, changed.text)) {
+  if (isCleanMerge(merged) && !isReplaced(base, changed.text)) {
     holder.result = [{ ...target, text: marker.join('') + merged.versions[0], stamp }];
     holder.finding ??= 'doubt';
   } else {
@@ -125,7 +125,7 @@ function carryChange(place: LinePlace, holder: LinePlace, context: Context): voi
  * Both sides moved a line, and at least one joined it to an existing line. It is kept there and removed from the other
  * place. If it was also reworded, the standalone copy becomes the second version of a conflict.
  */
-function keepOneCopy(body: string, holders: Both<LinePlace>, context: Context): void {
+function keepOneCopy(body: string, holders: PerSide<LinePlace>, context: Context): void {
   const { stamp } = context;
   const [kept, other] = keeperFirst(body, holders);
   const [line] = other.result;
@@ -149,7 +149,7 @@ function keepOneCopy(body: string, holders: Both<LinePlace>, context: Context): 
  * edge, which is easier to remove. The order of the sides must not matter, because it depends on which laptop merges
  * first.
  */
-function keeperFirst(body: string, [first, second]: Both<LinePlace>): Both<LinePlace> {
+function keeperFirst(body: string, [first, second]: PerSide<LinePlace>): PerSide<LinePlace> {
   const rank = (place: LinePlace): number => {
     if (place.base === null) return 2;
     return isAtEdge(body, bodyOf(resultText(place))) ? 1 : 0;

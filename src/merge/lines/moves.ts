@@ -15,7 +15,7 @@ import type { AlignedLines, DeletedLine, LinePlace, Parents } from '../places/pl
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { isReplaced } from '../words/likeness.ts';
 import { hasBodyText, splitMarker } from '../words/line-syntax.ts';
-import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import { findMovedLines } from './find-moved-lines.ts';
 
 interface Move {
@@ -34,10 +34,10 @@ interface Move {
 export function pairMoves(alignment: AlignedLines, budget: DiffBudget): Set<LinePlace> {
   const { places, orders, deletedByBoth, histories } = alignment;
   const parents = parentsOnSides(alignment);
-  const left = forBoth((mover) =>
+  const left = mapSides((mover) =>
     places.filter((place) => hasLeft(place, mover)).map((place) => ({ place, text: place.base ?? '' })),
   );
-  const destinations = forBoth((mover) =>
+  const destinations = mapSides((mover) =>
     findMovedLines([...left[mover], ...deletedByBoth], orders[mover], mover, budget),
   );
   const ofOneSide = sides.flatMap((mover) =>
@@ -46,7 +46,7 @@ export function pairMoves(alignment: AlignedLines, budget: DiffBudget): Set<Line
     ),
   );
   const ofBothSides = deletedByBoth.flatMap((old) => {
-    const both = forBoth((side) => destinations[side].get(old));
+    const both = mapSides((side) => destinations[side].get(old));
     doubtPastedLines(old.text, both);
     return moveOfBothSides(old, both, parents) ?? [];
   });
@@ -70,7 +70,7 @@ function moveOfOneSide(
   from: LinePlace,
   to: LinePlace | undefined,
   mover: Side,
-  parents: Both<Parents>,
+  parents: PerSide<Parents>,
   histories: LineHistories,
 ): Move | null {
   if (to === undefined) return null;
@@ -93,7 +93,7 @@ function moveOfOneSide(
 }
 
 /** Returns true if the mover has deleted the old parent of a line, and has written its new parent. */
-function hasReplacedParent(from: LinePlace, to: LinePlace, mover: Side, parents: Both<Parents>): boolean {
+function hasReplacedParent(from: LinePlace, to: LinePlace, mover: Side, parents: PerSide<Parents>): boolean {
   const [before, after] = [parents[otherSide(mover)].get(from), parents[mover].get(to)];
   return before?.lines[mover] === null && after !== undefined && newLine(after, mover) !== null;
 }
@@ -104,8 +104,8 @@ function hasReplacedParent(from: LinePlace, to: LinePlace, mover: Side, parents:
  */
 function moveOfBothSides(
   { place: old, text: base }: DeletedLine,
-  [first, second]: Both<LinePlace | undefined>,
-  parents: Both<Parents>,
+  [first, second]: PerSide<LinePlace | undefined>,
+  parents: PerSide<Parents>,
 ): Move | null {
   if (first === undefined || second === undefined) return null;
   const hasSameParent = haveSameParent([first, second], parents);
@@ -118,7 +118,7 @@ function moveOfBothSides(
  * Warns if both sides deleted a line and one pasted it elsewhere. The line is kept, although the other side may have
  * wanted it gone.
  */
-function doubtPastedLines(base: string, destinations: Both<LinePlace | undefined>): void {
+function doubtPastedLines(base: string, destinations: PerSide<LinePlace | undefined>): void {
   for (const side of sides) {
     const place = destinations[side];
     if (place === undefined || destinations[otherSide(side)] !== undefined) continue;
@@ -145,7 +145,7 @@ function wasCarried(from: LinePlace, to: LinePlace, side: Side, histories: LineH
 
 /** Carries the non-moving side's line over to the new place, and updates that side's order to match. */
 function applyMoves(moves: readonly Move[], { orders, oldOrder, stamp }: AlignedLines): Set<LinePlace> {
-  const newPlaces = forBoth(() => new Map<LinePlace, LinePlace>());
+  const newPlaces = mapSides(() => new Map<LinePlace, LinePlace>());
   for (const { from, to, mover, base, isDoubtful } of moves) {
     const side = otherSide(mover);
     const [carried, leftBehind] = [from.lines[side], from.lines[mover]];

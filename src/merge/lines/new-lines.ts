@@ -1,12 +1,12 @@
 /** Puts new lines where their authors meant them to be. A *gap* is the space between two lines that both sides have. */
 import type { Stamp } from '../../notes/stamps/version-vector.ts';
-import { isVersionHeading } from '../../notes/text/second-version.ts';
+import { isConflictHeading } from '../../notes/text/second-version.ts';
 import { groupBy } from '../places/group-by.ts';
 import { newLine, resultText, textOn, type AlignedLines, type LinePlace, type Parents } from '../places/places.ts';
 import { isBlank, isHeading, parentsOf, hasBodyText } from '../words/line-syntax.ts';
-import { otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import { areFilledDifferently, blockEnds, continuesList } from './blocks.ts';
-import { keepOnce, type AmountTest } from './equal-lines.ts';
+import { dropDuplicate, type KeepBothPredicate } from './equal-lines.ts';
 import { restOfLine, startOfLine } from './split-lines.ts';
 
 /** `above` is undefined at the start of the note, and `below` at its end. */
@@ -22,7 +22,7 @@ type Run = LinePlace[];
 type TwinTest = (a: LinePlace, b: LinePlace) => boolean;
 
 /** Orders the lines that both sides added in one gap, and handles equal ones. */
-export function arrangeGaps(alignment: AlignedLines, areTwoAmounts: AmountTest): void {
+export function arrangeGaps(alignment: AlignedLines, areTwoAmounts: KeepBothPredicate): void {
   const parts: LinePlace[][] = [];
   let above: LinePlace | undefined;
   let lines: LinePlace[] = [];
@@ -39,7 +39,7 @@ export function arrangeGaps(alignment: AlignedLines, areTwoAmounts: AmountTest):
  * New lines follow the line above them if the other side has moved that line together with their parent. If one side moves
  * `# Food` and `- tea`, and the other adds `- milk` below the tea, the milk is still below the tea.
  */
-export function followMoves(alignment: AlignedLines, moved: ReadonlySet<LinePlace>, parents: Both<Parents>): void {
+export function followMoves(alignment: AlignedLines, moved: ReadonlySet<LinePlace>, parents: PerSide<Parents>): void {
   const leaders = new Map(sides.flatMap((side) => leadersOn(side, alignment.orders[side], moved, parents[side])));
   const followers = groupBy(leaders.keys(), (place) => leaders.get(place));
   alignment.places = alignment.places.flatMap((place) =>
@@ -56,17 +56,17 @@ function leadersOn(
   order: readonly LinePlace[],
   moved: ReadonlySet<LinePlace>,
   parents: Parents,
-): Both<LinePlace>[] {
+): PerSide<LinePlace>[] {
   const wasMoved = (place: LinePlace | undefined): boolean =>
     place?.owner === otherSide(side) && moved.has(place) && place.result.length > 0;
-  const pairs: Both<LinePlace>[] = [];
+  const pairs: PerSide<LinePlace>[] = [];
   let leader: LinePlace | undefined;
   /** New blank lines only move if the next new line does. */
   let blanks: LinePlace[] = [];
   let isInQuote = false;
   for (const place of order) {
     const [text, isNew] = [textOn(place, side), newLine(place, side) !== null];
-    const belongsToQuote: boolean = isVersionHeading(text) || (isInQuote && (text === '' || text.startsWith('>')));
+    const belongsToQuote: boolean = isConflictHeading(text) || (isInQuote && (text === '' || text.startsWith('>')));
     isInQuote = belongsToQuote && text !== '';
     if (isBlank(text) && !belongsToQuote) {
       if (isNew) blanks.push(place);
@@ -91,7 +91,7 @@ function leadersOn(
  *              # Gear    - milk    - milk
  *                                  # Gear
  */
-function arrange(gap: Gap, stamp: Stamp, areTwoAmounts: AmountTest): LinePlace[] {
+function arrange(gap: Gap, stamp: Stamp, areTwoAmounts: KeepBothPredicate): LinePlace[] {
   const runs = [...groupBy(gap.lines, ({ owner }) => owner).values()].sort((a, b) => b.length - a.length);
   const [longer, shorter] = runs;
   if (longer === undefined || shorter === undefined) return gap.lines;
@@ -132,7 +132,7 @@ function rankOf(run: Run, { above }: Gap): number {
 function takeQuotes(run: Run): LinePlace[] {
   const texts = run.map(resultText);
   let end = 0;
-  while (isVersionHeading(texts[end] ?? '')) {
+  while (isConflictHeading(texts[end] ?? '')) {
     while (texts[end]?.startsWith('>') === true) end += 1;
     if (texts[end] === '') end += 1;
   }
@@ -146,7 +146,7 @@ function takeEqualStart(first: Run, second: Run, areOneLine: TwinTest, stamp: St
   const firstWithWords = kept.find((place) => hasBodyText(resultText(place)));
   for (const [i, place] of kept.entries()) {
     const twin = twins[i];
-    if (twin !== undefined) keepOnce(place, twin, twin.owner ?? 0, stamp, place === firstWithWords);
+    if (twin !== undefined) dropDuplicate(place, twin, twin.owner ?? 0, stamp, place === firstWithWords);
   }
   return kept;
 }
@@ -167,11 +167,11 @@ function takeItems(run: Run): LinePlace[] {
   return run.splice(0, end < 0 ? run.length : end);
 }
 
-function keepEqualItemsOnce([first, second]: Both<Run>, areOneLine: TwinTest, stamp: Stamp): void {
+function keepEqualItemsOnce([first, second]: PerSide<Run>, areOneLine: TwinTest, stamp: Stamp): void {
   const twins = groupBy(plainItems(second), resultText);
   for (const place of plainItems(first)) {
     const twin = twins.get(resultText(place))?.pop();
-    if (twin !== undefined && areOneLine(place, twin)) keepOnce(place, twin, twin.owner ?? 0, stamp);
+    if (twin !== undefined && areOneLine(place, twin)) dropDuplicate(place, twin, twin.owner ?? 0, stamp);
   }
 }
 

@@ -7,13 +7,13 @@
  *     > At eight.                            > At ten.
  */
 import { Text } from '@codemirror/state';
-import { propertyVersionsAt } from '../../markdown/property-versions.ts';
+import { propertyConflictAt } from '../../markdown/property-versions.ts';
 import { derivedId } from '../../notes/stamps/lines.ts';
 import { commonTextEnds } from '../../notes/text/common-ends.ts';
-import { isVersionHeading, quotedProperty, quoteVersion, versionsAt } from '../../notes/text/second-version.ts';
-import { lastChanged, type Signer } from '../passages/settle-passage.ts';
+import { isConflictHeading, quotedProperty, quoteVersion, conflictAt } from '../../notes/text/second-version.ts';
+import { lastChanged, type ConflictSigner } from '../passages/settle-passage.ts';
 import { textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
-import { forBoth, otherSide, sides, type Side } from '../words/sides.ts';
+import { mapSides, otherSide, sides, type Side } from '../words/sides.ts';
 
 /** A conflict in the base that neither side has any more. */
 interface ResolvedConflict {
@@ -37,11 +37,11 @@ const identical = 2;
 /** People may edit the version they chose. If less than this fraction remains, it counts as a third version. */
 const minScore = 0.5;
 
-export function reopenOppositeChoices(alignment: AlignedLines, sign: Signer): void {
+export function reopenOppositeChoices(alignment: AlignedLines, sign: ConflictSigner): void {
   for (const conflict of resolvedConflicts(alignment)) {
-    const regions = forBoth((side) => regionOn(side, conflict, alignment));
+    const regions = mapSides((side) => regionOn(side, conflict, alignment));
     if (regions.flat().some(({ finding }) => finding === 'two-versions')) continue;
-    const choices = forBoth((side) => chosenVersions(regions[side], side, conflict));
+    const choices = mapSides((side) => chosenVersions(regions[side], side, conflict));
     const overruled = sides.find((side) => choices[side].first.length > 0);
     if (overruled === undefined) continue;
     const { first, second } = choices[otherSide(overruled)];
@@ -66,13 +66,13 @@ export function reopenOppositeChoices(alignment: AlignedLines, sign: Signer): vo
 
 function resolvedConflicts({ oldOrder }: AlignedLines): ResolvedConflict[] {
   const isResolved = (place: LinePlace): boolean =>
-    isVersionHeading(place.base ?? '') && !sides.some((side) => isVersionHeading(textOn(place, side)));
+    isConflictHeading(place.base ?? '') && !sides.some((side) => isConflictHeading(textOn(place, side)));
   if (!oldOrder.some(isResolved)) return [];
   const base = Text.of(oldOrder.map((place) => place.base ?? ''));
   return oldOrder.flatMap((heading, i) => {
     if (!isResolved(heading)) return [];
     const line = base.line(i + 1);
-    const versions = versionsAt(base, line) ?? propertyVersionsAt(base, line);
+    const versions = conflictAt(base, line) ?? propertyConflictAt(base, line);
     if (versions === null) return [];
     const property = quotedProperty(line.text);
     return {
@@ -91,7 +91,7 @@ function regionOn(side: Side, { from, to }: ResolvedConflict, { oldOrder, orders
   const isPresent = ({ lines }: LinePlace): boolean => lines[side] !== null;
   const [above, below] = [oldOrder.slice(0, from).findLast(isPresent), oldOrder.slice(to).find(isPresent)];
   const rest = orders[side].slice(above === undefined ? 0 : orders[side].indexOf(above) + 1);
-  const end = rest.findIndex((place) => place === below || isVersionHeading(textOn(place, side)));
+  const end = rest.findIndex((place) => place === below || isConflictHeading(textOn(place, side)));
   return end === -1 ? rest : rest.slice(0, end);
 }
 

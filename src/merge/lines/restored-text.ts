@@ -10,30 +10,30 @@
  *     - bread          - bread                        - bread
  */
 import { firstIdOf } from '../../notes/stamps/lines.ts';
-import { equalKeys } from '../../notes/stamps/pair-lines.ts';
-import { isVersionHeading } from '../../notes/text/second-version.ts';
+import { pairEqualKeys } from '../../notes/stamps/pair-lines.ts';
+import { isConflictHeading } from '../../notes/text/second-version.ts';
 import { groupBy } from '../places/group-by.ts';
 import { isPasted } from '../places/origins.ts';
 import { haveSameParent, newLine, textOn } from '../places/places.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { isBlank, isFence, hasBodyText } from '../words/line-syntax.ts';
-import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
-import { areFilledDifferently, isEntry, isTelling } from './blocks.ts';
-import { keepOnce, type AmountTest } from './equal-lines.ts';
+import { areFilledDifferently, isEntry, isDistinctive } from './blocks.ts';
+import { dropDuplicate, type KeepBothPredicate } from './equal-lines.ts';
 
 /** The lines written by one edit, including any that were later changed or inserted among them. */
 type Block = readonly LinePlace[];
-type Twins = Both<LinePlace>;
+type Twins = PerSide<LinePlace>;
 
-export function keepRestoredTextOnce(
+export function deduplicateRestoredText(
   alignment: AlignedLines,
-  parents: Both<Parents>,
-  areTwoAmounts: AmountTest,
+  parents: PerSide<Parents>,
+  areTwoAmounts: KeepBothPredicate,
   budget: DiffBudget,
 ): void {
-  const blocks = forBoth((side) => blocksOf(alignment.orders[side], side));
+  const blocks = mapSides((side) => blocksOf(alignment.orders[side], side));
   const linesOfSecond = blocks[1].flatMap((block) => block.map((place) => ({ block, text: textOn(place, 1) })));
   const byText = groupBy(linesOfSecond, ({ text }) => text);
   const regions = regionsOf(alignment.places);
@@ -72,14 +72,14 @@ function blocksOf(order: readonly LinePlace[], side: Side): Block[] {
     while (isFromBlock(order[to])) to += 1;
     return [order.slice(from, to).filter(isWritten)];
   });
-  return blocks.filter((block) => !block.some((place) => isVersionHeading(textOn(place, side))));
+  return blocks.filter((block) => !block.some((place) => isConflictHeading(textOn(place, side))));
 }
 
 /** Pairs lines with identical words, then lines that one side has merely extended. */
-function twinsIn(blocks: Both<Block>, parents: Both<Parents>): Twins[] {
-  const lines = forBoth((side) => blocks[side].filter((place) => hasBodyText(textOn(place, side))));
-  const texts = forBoth((side) => lines[side].map((place) => textOn(place, side)));
-  const equal = equalKeys(texts[0], texts[1]);
+function twinsIn(blocks: PerSide<Block>, parents: PerSide<Parents>): Twins[] {
+  const lines = mapSides((side) => blocks[side].filter((place) => hasBodyText(textOn(place, side))));
+  const texts = mapSides((side) => lines[side].map((place) => textOn(place, side)));
+  const equal = pairEqualKeys(texts[0], texts[1]);
   const twins: Twins[] = [];
   const pair = (i: number, j: number): void => {
     const [a, b] = [lines[0][i], lines[1][j]];
@@ -102,7 +102,7 @@ function twinsIn(blocks: Both<Block>, parents: Both<Parents>): Twins[] {
 
 /** Returns the side whose line was changed after the paste, and still has all words of the other side's pasted line. */
 function sideThatTypedOn(twins: Twins): Side | null {
-  const pasted = forBoth((side) => {
+  const pasted = mapSides((side) => {
     const line = twins[side].lines[side];
     return line !== null && isPasted(line);
   });
@@ -115,17 +115,17 @@ function sideThatTypedOn(twins: Twins): Side | null {
   return own.shared(other) === other.size ? side : null;
 }
 
-function isOneText(blocks: Both<Block>, twins: readonly Twins[], regions: ReadonlyMap<LinePlace, number>): boolean {
+function isOneText(blocks: PerSide<Block>, twins: readonly Twins[], regions: ReadonlyMap<LinePlace, number>): boolean {
   const [first] = twins;
   if (first === undefined || twins.every(([a, b]) => a === b)) return false;
-  const texts = forBoth((side) => blocks[side].map((place) => textOn(place, side)));
+  const texts = mapSides((side) => blocks[side].map((place) => textOn(place, side)));
   const [smaller = 0, larger = 0] = texts.map((each) => each.filter(hasBodyText).length).sort((a, b) => a - b);
   // Two different blocks of code must not be mixed.
   if (texts.flat().some(isFence) && twins.length < larger) return false;
   if (twins.length === 1 && larger > 1) return false;
   if (3 * twins.length < 2 * smaller) return false;
   const text = textOn(first[0], 0);
-  return twins.length > 1 || isEntry(text) || isTelling(text) || regions.get(first[0]) === regions.get(first[1]);
+  return twins.length > 1 || isEntry(text) || isDistinctive(text) || regions.get(first[0]) === regions.get(first[1]);
 }
 
 function isRestoredText(twins: readonly Twins[], { wasDeleted }: AlignedLines): boolean {
@@ -138,9 +138,9 @@ function isRestoredText(twins: readonly Twins[], { wasDeleted }: AlignedLines): 
  * fills in. Two lists of amounts never count as the same.
  */
 function isOneNewText(
-  blocks: Both<Block>,
+  blocks: PerSide<Block>,
   twins: readonly Twins[],
-  areTwoAmounts: AmountTest,
+  areTwoAmounts: KeepBothPredicate,
   { orders }: AlignedLines,
 ): boolean {
   const isContained = (side: Side): boolean => {
@@ -153,8 +153,8 @@ function isOneNewText(
       twins.every((each) => sideThatTypedOn(each) !== side || textOn(each[0], 0) === textOn(each[1], 1))
     );
   };
-  const texts = forBoth((side) => blocks[side].map((place) => textOn(place, side)));
-  const isRunningText = twins.length > 1 && texts[0].some((text) => isTelling(text) && !isEntry(text));
+  const texts = mapSides((side) => blocks[side].map((place) => textOn(place, side)));
+  const isRunningText = twins.length > 1 && texts[0].some((text) => isDistinctive(text) && !isEntry(text));
   const hasAmounts = !isRunningText && twins.some(([a, b]) => a !== b && areTwoAmounts(a, b));
   return sides.some(isContained) && !areFilledDifferently(texts[0], texts[1]) && !hasAmounts;
 }
@@ -175,7 +175,7 @@ function regionsOf(places: readonly LinePlace[]): Map<LinePlace, number> {
 }
 
 /** Keeps the longer block. The lines that only the other block has move into it. */
-function unite(blocks: Both<Block>, twins: readonly Twins[], alignment: AlignedLines): void {
+function unite(blocks: PerSide<Block>, twins: readonly Twins[], alignment: AlignedLines): void {
   const keeper: Side = blocks[1].length > blocks[0].length ? 1 : 0;
   const loser = otherSide(keeper);
   const { stamp } = alignment;
@@ -190,7 +190,7 @@ function unite(blocks: Both<Block>, twins: readonly Twins[], alignment: AlignedL
     if (kept === twin) continue;
     const typedOn = sideThatTypedOn(each) === loser ? twin.lines[loser] : null;
     if (typedOn !== null) kept.result = [{ ...typedOn, id: kept.id, stamp }];
-    keepOnce(kept, twin, loser, stamp, each === firstTwins);
+    dropDuplicate(kept, twin, loser, stamp, each === firstTwins);
   }
   const isSpare = (place: LinePlace): boolean =>
     !keptTwins.has(place) && !moving.has(place) && newLine(place, loser) !== null;

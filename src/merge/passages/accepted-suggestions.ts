@@ -9,7 +9,7 @@ import {
 } from '../../notes/text/suggestions.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { hasWordsInPlace } from '../words/later-base.ts';
-import type { Both } from '../words/sides.ts';
+import type { PerSide } from '../words/sides.ts';
 
 /** The maximum number of threads to examine, because each suggestion rescans the whole passage. */
 const maxThreads = 200;
@@ -22,7 +22,7 @@ const maxThreads = 200;
  *     side 0    at nine sharp today
  *     side 1    at nine o'clock sharp
  */
-export function withAcceptedByBoth(base: string, texts: Both<string>, budget: DiffBudget): string {
+export function applySharedAcceptances(base: string, texts: PerSide<string>, budget: DiffBudget): string {
   if (!mayHaveSuggestions(base)) return base;
   const [old = '', ...changed] = [base, ...texts].map(withoutCriticMarks);
   const isAccepted = (suggestion: Suggestion): boolean => {

@@ -3,14 +3,14 @@
  * merged as a set, and reinserted into each version of the result. If one side comments on “nine” and the other changes
  * it to “ten”, the comment ends up on “ten”.
  */
-import { numbering, threadsOf } from '../../notes/text/comment-threads.ts';
+import { createUniqueNamer, threadsOf } from '../../notes/text/comment-threads.ts';
 import { criticMarksIn, readComment, withoutCriticMarks, type CriticMark } from '../../notes/text/critic-marks.ts';
 import { tokensOf } from '../../notes/text/tokens.ts';
 import { groupBy } from '../places/group-by.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { splitMarker } from '../words/line-syntax.ts';
 import type { MergedText } from '../words/merged-text.ts';
-import { otherSide, type Both, type Side } from '../words/sides.ts';
+import { otherSide, type PerSide, type Side } from '../words/sides.ts';
 import { wordChanges } from '../words/word-changes.ts';
 
 interface PlacedMark extends Pick<CriticMark, 'type' | 'source'> {
@@ -26,10 +26,10 @@ interface PlacedMark extends Pick<CriticMark, 'type' | 'source'> {
  * Reinserts the comments into `merged`, the merge of `texts` with their marks stripped. If `base` is null, no mark
  * counts as removed.
  */
-export function withComments(
+export function reinsertComments(
   merged: MergedText,
   base: string | null,
-  texts: Both<string>,
+  texts: PerSide<string>,
   budget: DiffBudget,
 ): MergedText {
   const oldMarks = placedMarks(base ?? '');
@@ -57,7 +57,7 @@ function placedMarks(text: string): PlacedMark[] {
   const keys = new Map<CriticMark | null, string>();
   for (const { key, places } of threadsOf(marks).threads)
     for (const mark of places.flatMap(({ start, tail }) => [start, ...tail])) keys.set(mark, key);
-  const numbered = numbering();
+  const numbered = createUniqueNamer();
   let removed = 0;
   return marks.map((mark) => {
     const { type, source } = mark;

@@ -1,32 +1,34 @@
 /** Chooses the base of a passage, and merges its two texts. */
 import { sameEdit, type StampedLine } from '../../notes/stamps/lines.ts';
 import { criticMarksIn, mayHaveCriticMarks, withoutCriticMarks } from '../../notes/text/critic-marks.ts';
-import { isVersionHeading } from '../../notes/text/second-version.ts';
+import { isConflictHeading } from '../../notes/text/second-version.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
-import { hasAllChanges, hasWordsInPlace, withTypedBeginnings } from '../words/later-base.ts';
+import { hasAllChanges, hasWordsInPlace, withPartialInsertions } from '../words/later-base.ts';
 import { hasBodyText } from '../words/line-syntax.ts';
 import { mergeLine } from '../words/merge-line.ts';
-import { agreed, isAgreed, unmerged, type MergedText } from '../words/merged-text.ts';
+import { cleanMerge, isCleanMerge, conflictingMerge, type MergedText } from '../words/merged-text.ts';
 import { hasNumber } from '../words/names-and-numbers.ts';
-import { forBoth, otherSide, sides, type Both } from '../words/sides.ts';
+import { mapSides, otherSide, sides, type PerSide } from '../words/sides.ts';
 import { mergeWrapped } from '../words/wrapping.ts';
-import { withAcceptedByBoth } from './accepted-suggestions.ts';
-import { withComments } from './comments.ts';
+import { applySharedAcceptances } from './accepted-suggestions.ts';
+import { reinsertComments } from './comments.ts';
 import type { Passage } from './passages.ts';
 import { guardEntries } from './replaced-entries.ts';
 
 export function mergePassage(passage: Passage, isTableHead: boolean, budget: DiffBudget): MergedText {
-  const texts = forBoth((side) => textOf(passage.lines[side]));
+  const texts = mapSides((side) => textOf(passage.lines[side]));
   // Laptops in different time zones generate different headings for the same conflict.
-  if (texts.every(isVersionHeading)) return agreed(texts[0] < texts[1] ? texts[0] : texts[1]);
-  const bare = forBoth((side) => withoutCriticMarks(texts[side]));
-  const base = passage.base === null ? null : withoutCriticMarks(withAcceptedByBoth(passage.base, texts, budget));
-  const mergeTexts = (old: string, both: Both<string>): MergedText =>
-    mergeFromBase(passage, old, both, isTableHead, budget) ?? unmerged(both);
-  let merged = unmerged(bare);
+  if (texts.every(isConflictHeading)) return cleanMerge(texts[0] < texts[1] ? texts[0] : texts[1]);
+  const bare = mapSides((side) => withoutCriticMarks(texts[side]));
+  const base = passage.base === null ? null : withoutCriticMarks(applySharedAcceptances(passage.base, texts, budget));
+  const mergeTexts = (old: string, both: PerSide<string>): MergedText =>
+    mergeFromBase(passage, old, both, isTableHead, budget) ?? conflictingMerge(both);
+  let merged = conflictingMerge(bare);
   if (base !== null)
     merged = passage.areParagraphs === true ? mergeWrapped(base, bare, mergeTexts, budget) : mergeTexts(base, bare);
-  return texts.some(mayHaveCriticMarks) ? withComments(merged, baseOfComments(passage, texts), texts, budget) : merged;
+  return texts.some(mayHaveCriticMarks)
+    ? reinsertComments(merged, baseOfComments(passage, texts), texts, budget)
+    : merged;
 }
 
 export function textOf(lines: readonly StampedLine[]): string {
@@ -37,7 +39,7 @@ export function textOf(lines: readonly StampedLine[]): string {
 function mergeFromBase(
   passage: Passage,
   old: string,
-  texts: Both<string>,
+  texts: PerSide<string>,
   isTableHead: boolean,
   budget: DiffBudget,
 ): MergedText | null {
@@ -46,7 +48,7 @@ function mergeFromBase(
   const merged = mergeLine(base, texts, budget);
   const { linkUpdate } = host;
   if (linkUpdate !== null && places.every((place) => place === host || !place.isChanged[linkUpdate]))
-    return agreed(merged.versions[otherSide(linkUpdate)]);
+    return cleanMerge(merged.versions[otherSide(linkUpdate)]);
   // With an outdated base, words that both sides have would count as two insertions.
   if (merged.needsReading && places.some(({ baseDoubts }) => baseDoubts.isOutdated)) return null;
   if (!rivalsAgree(passage, texts, merged, budget)) return fromMergedBases(passage, old, texts, budget);
@@ -56,25 +58,25 @@ function mergeFromBase(
 }
 
 /** Extends the base with the keystrokes that reached the other side before the connection dropped. */
-function latestBase(base: string, { host, places }: Passage, texts: Both<string>, budget: DiffBudget): string {
+function latestBase(base: string, { host, places }: Passage, texts: PerSide<string>, budget: DiffBudget): string {
   const { unanswered, typedOnBy } = host.baseDoubts;
   if (unanswered !== null && places.length === 1) {
     const typed = withoutCriticMarks(unanswered.text);
     // A side that accepted a suggestion must have received it.
-    const accepted = withoutCriticMarks(withAcceptedByBoth(unanswered.text, texts, budget));
+    const accepted = withoutCriticMarks(applySharedAcceptances(unanswered.text, texts, budget));
     if (accepted !== typed && typed === base) return accepted;
     const other = texts[otherSide(unanswered.side)];
     if (hasAllChanges(base, typed, other, budget)) return typed;
     if (unanswered.isInLog && hasWordsInPlace(base, typed, other, budget)) return typed;
   }
-  return typedOnBy === null ? base : withTypedBeginnings(base, texts[typedOnBy], texts[otherSide(typedOnBy)], budget);
+  return typedOnBy === null ? base : withPartialInsertions(base, texts[typedOnBy], texts[otherSide(typedOnBy)], budget);
 }
 
 /**
  * A comment that reached the other side before the connection dropped belongs to the base. Otherwise it would reappear
  * after its author removed it.
  */
-function baseOfComments({ base, host, places }: Passage, texts: Both<string>): string | null {
+function baseOfComments({ base, host, places }: Passage, texts: PerSide<string>): string | null {
   const { unanswered } = host.baseDoubts;
   if (base === null || unanswered === null || places.length > 1) return base;
   const added = criticMarksIn(unanswered.text).filter(
@@ -89,7 +91,7 @@ function baseOfComments({ base, host, places }: Passage, texts: Both<string>): s
  * Whether all candidate bases give the same result. With the wrong one, words that a side moved to another line would
  * look deleted.
  */
-function rivalsAgree({ places }: Passage, texts: Both<string>, merged: MergedText, budget: DiffBudget): boolean {
+function rivalsAgree({ places }: Passage, texts: PerSide<string>, merged: MergedText, budget: DiffBudget): boolean {
   const givesSameResult = (rival: string): boolean => {
     if (places.length > 1 || !budget.spend(texts[0].length + texts[1].length)) return false;
     const { versions } = mergeLine(withoutCriticMarks(rival), texts, budget);
@@ -105,7 +107,7 @@ function rivalsAgree({ places }: Passage, texts: Both<string>, merged: MergedTex
 function fromMergedBases(
   { host, places }: Passage,
   base: string,
-  texts: Both<string>,
+  texts: PerSide<string>,
   budget: DiffBudget,
 ): MergedText | null {
   const { ancestor, rivals } = host.baseDoubts;
@@ -113,18 +115,18 @@ function fromMergedBases(
   let common = base;
   for (const rival of rivals) {
     const merged = mergeLine(withoutCriticMarks(ancestor), [common, withoutCriticMarks(rival)], budget);
-    if (!isAgreed(merged)) return null;
+    if (!isCleanMerge(merged)) return null;
     [common] = merged.versions;
   }
   const unchanged = sides.find((side) => texts[side] === common);
-  return unchanged === undefined ? null : agreed(texts[otherSide(unchanged)]);
+  return unchanged === undefined ? null : cleanMerge(texts[otherSide(unchanged)]);
 }
 
 /**
  * Whether two people independently typed the same entry into an empty item. Two `- bus ticket` entries may mean two
  * tickets, and usually do if they include a number.
  */
-function isSameEntryOfTwoPeople(base: string, { lines }: Passage, texts: Both<string>): boolean {
+function isSameEntryOfTwoPeople(base: string, { lines }: Passage, texts: PerSide<string>): boolean {
   const isOneEdit = sameEdit(lines[0][0]?.edit ?? null, lines[1][0]?.edit ?? null);
   return texts[0] === texts[1] && !hasBodyText(base) && hasBodyText(texts[0]) && !isOneEdit;
 }

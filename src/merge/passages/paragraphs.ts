@@ -12,7 +12,7 @@ import { newLine, textOn, type AlignedLines, type LinePlace } from '../places/pl
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { isReplaced } from '../words/likeness.ts';
 import { isFence, isProse, parentsOf, hasBodyText } from '../words/line-syntax.ts';
-import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import { continuesParagraph, isHardWrapped, isParagraphLine } from '../words/wrapping.ts';
 import { maxLinesInPassage, type WordFlows } from './word-flows.ts';
 
@@ -31,7 +31,7 @@ export class Paragraphs {
   readonly #flows: WordFlows;
   readonly #quoted: ReadonlySet<LinePlace>;
   readonly #budget: DiffBudget;
-  #indexesOfSides: Both<ParagraphIndex> | undefined;
+  #indexesOfSides: PerSide<ParagraphIndex> | undefined;
 
   constructor(
     { oldOrder, orders }: AlignedLines,
@@ -91,8 +91,8 @@ export class Paragraphs {
   }
 
   /** Built lazily: most merges don't need these indexes, which account for a tenth of a long merge's time. */
-  get #ofSides(): Both<ParagraphIndex> {
-    this.#indexesOfSides ??= forBoth(
+  get #ofSides(): PerSide<ParagraphIndex> {
+    this.#indexesOfSides ??= mapSides(
       (side) => new ParagraphIndex(this.#orders[side], ({ lines }) => lines[side]?.text ?? null),
     );
     return this.#indexesOfSides;

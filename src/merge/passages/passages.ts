@@ -11,7 +11,7 @@ import type { StampedLine } from '../../notes/stamps/lines.ts';
 import { isTouchedBy, newLine, type AlignedLines, type LinePlace } from '../places/places.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { isBlank } from '../words/line-syntax.ts';
-import { forBoth, sides, type Both } from '../words/sides.ts';
+import { mapSides, sides, type PerSide } from '../words/sides.ts';
 import { Paragraphs, type ParagraphSpan } from './paragraphs.ts';
 import { maxLinesInPassage, WordFlows } from './word-flows.ts';
 
@@ -21,7 +21,7 @@ export interface Passage {
   readonly places: readonly LinePlace[];
   readonly base: string | null;
   /** Each side's lines. A side can only have none if the passage is a paragraph. */
-  readonly lines: Both<readonly StampedLine[]>;
+  readonly lines: PerSide<readonly StampedLine[]>;
   /** The lines are whole paragraphs, whose line breaks count as spaces. */
   readonly areParagraphs?: true;
 }
@@ -59,8 +59,8 @@ export function changedPassages(
 function passageOfParagraphs(span: ParagraphSpan | null, flows: WordFlows): Passage | null {
   if (span === null) return null;
   const { places, base } = span;
-  const inOrder = forBoth((side) => flows.sorted(places, side));
-  const lines = forBoth((side) => inOrder[side].flatMap((place) => place.lines[side] ?? []));
+  const inOrder = mapSides((side) => flows.sorted(places, side));
+  const lines = mapSides((side) => inOrder[side].flatMap((place) => place.lines[side] ?? []));
   const host = inOrder[0].find((place) => !place.lines.includes(null)) ?? inOrder[0][0] ?? inOrder[1][0];
   return host === undefined ? null : { host, places, base, lines, areParagraphs: true };
 }
@@ -74,8 +74,8 @@ function passageOfLine(host: LinePlace): Passage | null {
 function passageOfLines(linked: readonly LinePlace[], flows: WordFlows): Passage | null {
   const places = withLinesBetween(linked, flows);
   if (places === null) return null;
-  const inOrder = forBoth((side) => flows.sorted(places, side));
-  const lines = forBoth((side) => inOrder[side].flatMap((place) => place.lines[side] ?? []));
+  const inOrder = mapSides((side) => flows.sorted(places, side));
+  const lines = mapSides((side) => inOrder[side].flatMap((place) => place.lines[side] ?? []));
   const host = linked.find((place) => !place.lines.includes(null)) ?? inOrder[0][0];
   if (host === undefined || lines.some((own) => own.every(({ text }) => isBlank(text)))) return null;
   return { host, places, base: baseOf(places, inOrder, flows), lines };
@@ -94,7 +94,7 @@ function withLinesBetween(linked: readonly LinePlace[], flows: WordFlows): LineP
 }
 
 /** Concatenates the bases of the old lines, with any blank lines that a side still has between them. */
-function baseOf(places: readonly LinePlace[], inOrder: Both<readonly LinePlace[]>, flows: WordFlows): string {
+function baseOf(places: readonly LinePlace[], inOrder: PerSide<readonly LinePlace[]>, flows: WordFlows): string {
   // A side that has both of two lines may have moved one of them next to the other.
   const byOldOrder = (a: LinePlace, b: LinePlace): number => {
     const order = inOrder.find((each) => each.includes(a) && each.includes(b));
@@ -108,7 +108,7 @@ function baseOf(places: readonly LinePlace[], inOrder: Both<readonly LinePlace[]
   return lines.join('\n');
 }
 
-function emptyLinesBetween(above: LinePlace, below: LinePlace, inOrder: Both<readonly LinePlace[]>): string[] {
+function emptyLinesBetween(above: LinePlace, below: LinePlace, inOrder: PerSide<readonly LinePlace[]>): string[] {
   const leadingEmptyLines = (places: readonly LinePlace[]): string[] => {
     const bases = places.flatMap(({ base }) => base ?? []);
     const end = bases.findIndex((base) => !isBlank(base));

@@ -11,7 +11,7 @@
 import { Text } from '@codemirror/state';
 import { sameStamp, type Stamp } from '../../notes/stamps/version-vector.ts';
 import type { StampedLine } from '../../notes/stamps/lines.ts';
-import { isVersionHeading, versionsAt } from '../../notes/text/second-version.ts';
+import { isConflictHeading, conflictAt } from '../../notes/text/second-version.ts';
 import { groupBy } from '../places/group-by.ts';
 import type { LineHistories } from '../places/line-histories.ts';
 
@@ -26,12 +26,12 @@ export interface Quote<Line> {
 
 export function quotesIn<Line>(lines: readonly Line[], textOf: (line: Line) => string): Quote<Line>[] {
   const texts = lines.map(textOf);
-  if (!texts.some(isVersionHeading)) return [];
+  if (!texts.some(isConflictHeading)) return [];
   const text = Text.of(texts);
   const between = (from: number, to: number): Line[] =>
     lines.slice(text.lineAt(from).number - 1, text.lineAt(to).number);
   return texts.flatMap((line, i) => {
-    const versions = isVersionHeading(line) ? versionsAt(text, text.line(i + 1)) : null;
+    const versions = isConflictHeading(line) ? conflictAt(text, text.line(i + 1)) : null;
     if (versions === null) return [];
     const all = between(versions.heading.from, versions.to);
     return { first: between(versions.from, versions.firstTo), second: all.slice(1, 1 + versions.second.length), all };
@@ -44,7 +44,7 @@ export function siblingQuotes(lines: readonly StampedLine[]): Quote<StampedLine>
   return [...groupBy(quotes, ({ first }) => first.at(-1)).values()];
 }
 
-export function unquoted(line: string): string {
+export function unquote(line: string): string {
   return line.replace(/^> ?/, '');
 }
 
@@ -63,7 +63,7 @@ export function withoutRepeatedQuotes(
     const seen = new Map<string, readonly StampedLine[]>();
     for (const { first, second, all } of siblings) {
       seen.set(first.map(({ text }) => text).join('\n'), first);
-      const version = second.map(({ text }) => unquoted(text)).join('\n');
+      const version = second.map(({ text }) => unquote(text)).join('\n');
       const twin = seen.get(version);
       if (twin === undefined) seen.set(version, all);
       else if (!twin.some((line) => all.includes(line))) {

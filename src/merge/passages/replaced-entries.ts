@@ -10,15 +10,15 @@
 import { wordsOf } from '../../notes/text/tokens.ts';
 import { isReplaced } from '../words/likeness.ts';
 import { cellsOf, isListItem, isProse, isRow, isTicked, hasBodyText, splitMarker } from '../words/line-syntax.ts';
-import { unmerged, type MergedText } from '../words/merged-text.ts';
-import { otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { conflictingMerge, type MergedText } from '../words/merged-text.ts';
+import { otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 
 /** Returns `merged`, or a more cautious result. A table header isn't an entry, so callers skip it. */
-export function guardEntries(base: string, texts: Both<string>, merged: MergedText): MergedText {
+export function guardEntries(base: string, texts: PerSide<string>, merged: MergedText): MergedText {
   if (texts[0] === texts[1] || texts.includes(base) || ![base, ...texts].every(hasBodyText)) return merged;
   const risks = sides.map((side) => (isRow(base) ? riskInRow : riskInLine)(base, texts, side));
   if (risks.includes('two-entries')) return { versions: texts, needsReading: true, areTwoEntries: true };
-  if (risks.includes('two-versions')) return unmerged(texts);
+  if (risks.includes('two-versions')) return conflictingMerge(texts);
   return risks.includes('doubt') ? { ...merged, needsReading: true } : merged;
 }
 
@@ -26,7 +26,7 @@ export function guardEntries(base: string, texts: Both<string>, merged: MergedTe
 type Risk = 'two-entries' | 'two-versions' | 'doubt' | null;
 
 /** Assesses the risk of applying the other side's change to a line that `side` has reworded. */
-function riskInLine(base: string, texts: Both<string>, side: Side): Risk {
+function riskInLine(base: string, texts: PerSide<string>, side: Side): Risk {
   const [own, other] = [texts[side], texts[otherSide(side)]];
   const words = [wordsIn(base), wordsIn(own)] as const;
   if (words[0].join(' ') === words[1].join(' ')) return null;
@@ -44,7 +44,7 @@ function riskInLine(base: string, texts: Both<string>, side: Side): Risk {
  * Like `riskInLine`, for a table row. A row is identified by its first cell that contains letters, since a number
  * before that is just a row counter.
  */
-function riskInRow(base: string, texts: Both<string>, side: Side): Risk {
+function riskInRow(base: string, texts: PerSide<string>, side: Side): Risk {
   const [old, own, other] = [cellsOf(base), cellsOf(texts[side]), cellsOf(texts[otherSide(side)])];
   const nameAt = Math.max(
     0,
@@ -57,7 +57,7 @@ function riskInRow(base: string, texts: Both<string>, side: Side): Risk {
 }
 
 /** Returns true if a plain line of several words has kept neither its start nor its end, and hardly any word. */
-function isWrittenAnew(base: string, text: string, [before, after]: Both<readonly string[]>): boolean {
+function isWrittenAnew(base: string, text: string, [before, after]: PerSide<readonly string[]>): boolean {
   const isPlainLine = [base, text].every((each) => !each.includes('\n') && splitMarker(each).body === each);
   return (
     isPlainLine &&

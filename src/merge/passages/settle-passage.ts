@@ -1,24 +1,24 @@
 /** Turns each passage's merged texts into lines: a single text, two entries or a conflict. */
 import { isLogWriter, type Stamp } from '../../notes/stamps/version-vector.ts';
-import { derivedId, type EditName, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
+import { derivedId, type EditRef, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
 import { quoteMark, quoteVersion, type VersionAuthor } from '../../notes/text/second-version.ts';
 import { hasWords } from '../../notes/text/tokens.ts';
 import { groupBy } from '../places/group-by.ts';
 import { newLine, textOn, vacate, type AlignedLines, type LinePlace } from '../places/places.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { isDelimiterRow } from '../words/line-syntax.ts';
-import { isAgreed } from '../words/merged-text.ts';
-import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
-import { unwrapped } from '../words/wrapping.ts';
+import { isCleanMerge } from '../words/merged-text.ts';
+import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
+import { unwrapLines } from '../words/wrapping.ts';
 import { mergePassage, textOf } from './merge-passage.ts';
 import { changedPassages, type Passage } from './passages.ts';
-import { quotesIn, unquoted, type Quote } from './quotes.ts';
+import { quotesIn, unquote, type Quote } from './quotes.ts';
 
 /**
  * Returns the author name and local time for an edit. A conflict shows them in the heading above its quoted
  * alternative.
  */
-export type Signer = (edit: EditName) => VersionAuthor;
+export type ConflictSigner = (edit: EditRef) => VersionAuthor;
 
 /** A conflict's quoted alternative that one side already has from an earlier merge. */
 interface OldQuote extends Quote<LinePlace> {
@@ -27,7 +27,7 @@ interface OldQuote extends Quote<LinePlace> {
 
 interface Context {
   readonly stamp: Stamp;
-  readonly sign: Signer;
+  readonly sign: ConflictSigner;
   readonly budget: DiffBudget;
   readonly tableHeads: ReadonlySet<LinePlace>;
   /** Returns the quotes whose first or second version includes a place. */
@@ -40,10 +40,10 @@ interface Context {
  * Stores each passage's result in its host, and returns the passages. Lines in `properties` are never treated as a
  * paragraph, split or join.
  */
-export function settlePassages(
+export function resolvePassages(
   alignment: AlignedLines,
   properties: readonly LinePlace[],
-  sign: Signer,
+  sign: ConflictSigner,
   budget: DiffBudget,
 ): Passage[] {
   const { orders, stamp } = alignment;
@@ -53,7 +53,7 @@ export function settlePassages(
   const members = quotes.flatMap((quote) => [...quote.first, ...quote.second].map((place) => ({ place, quote })));
   const byPlace = groupBy(members, ({ place }) => place);
   const quotesAt = (place: LinePlace): OldQuote[] => byPlace.get(place)?.map(({ quote }) => quote) ?? [];
-  const quoted = forBoth((side) => new Set(quotes.flatMap((quote) => (quote.side === side ? quote.all : []))));
+  const quoted = mapSides((side) => new Set(quotes.flatMap((quote) => (quote.side === side ? quote.all : []))));
   const isQuoted = (place: LinePlace, side: Side): boolean => quoted[side].has(place);
   const context = { stamp, sign, budget, tableHeads: tableHeadsIn(orders[0]), quotesAt, isQuoted };
   const passages = changedPassages(alignment, new Set([...quoted[0], ...quoted[1], ...properties]), budget);
@@ -74,9 +74,9 @@ export function firstAddedId({ id, stamp }: StampedLine): LineId {
 
 function settle(passage: Passage, context: Context): void {
   const { host, lines } = passage;
-  const newest = forBoth((side) => lastChanged(lines[side]));
+  const newest = mapSides((side) => lastChanged(lines[side]));
   const merged = mergePassage(passage, context.tableHeads.has(host), context.budget);
-  const first = sideThatComesFirst(newest);
+  const first = leadingSide(newest);
   const [kept, other] = [newest[first], newest[otherSide(first)]];
   if (kept === undefined || other === undefined) return;
   const [texts, otherTexts] = [merged.versions[first].split('\n'), merged.versions[otherSide(first)].split('\n')];
@@ -86,7 +86,7 @@ function settle(passage: Passage, context: Context): void {
   const quote = (version: readonly string[], firstLines: number): StampedLine[] =>
     (other.edit === null ? version : quoteVersion(version, context.sign(other.edit), firstLines)).map(added);
   const ids = keptIds(texts, lines[first], lines[otherSide(first)]);
-  const { edit } = isAgreed(merged) && merged.versions[0] !== textOf(lines[first]) ? other : kept;
+  const { edit } = isCleanMerge(merged) && merged.versions[0] !== textOf(lines[first]) ? other : kept;
   let result = texts.map((text, i): StampedLine => ({
     id: ids.get(i) ?? firstAddedId(other) + i,
     text,
@@ -94,10 +94,10 @@ function settle(passage: Passage, context: Context): void {
     edit,
   }));
 
-  const isChoice = !isAgreed(merged) && merged.areTwoEntries !== true;
+  const isChoice = !isCleanMerge(merged) && merged.areTwoEntries !== true;
   if (isChoice) {
     const enclosing = versionAround(passage, otherTexts, context);
-    const others = context.isQuoted(host, otherSide(first)) ? otherTexts.map(unquoted) : otherTexts;
+    const others = context.isQuoted(host, otherSide(first)) ? otherTexts.map(unquote) : otherTexts;
     if (enclosing === null) result = withQuotes(result, others, quote, passage.areParagraphs === true);
     else enclosing.quote.all.at(-1)?.appended.push(...quote(enclosing.texts, enclosing.quote.first.length));
   } else if (merged.areTwoEntries === true) result.push(...otherTexts.map(added));
@@ -129,7 +129,7 @@ function quoteDeletedParagraph(
   if (
     changed === undefined ||
     !hasWords(textOf(lines[side])) ||
-    unwrapped(textOf(lines[side])) === unwrapped(base ?? '')
+    unwrapLines(textOf(lines[side])) === unwrapLines(base ?? '')
   )
     return;
   const { edit } = changed;
@@ -212,11 +212,11 @@ function versionAround(
     const isInSecond = quote.second.includes(host);
     if (isInSecond ? !isStillQuoted : quote.first.length === 1) continue;
     const version = (isInSecond ? quote.second : quote.first).flatMap((place) => {
-      if (place === host) return !isInSecond && isQuoted(host, otherSide(quote.side)) ? texts.map(unquoted) : texts;
+      if (place === host) return !isInSecond && isQuoted(host, otherSide(quote.side)) ? texts.map(unquote) : texts;
       const isOtherQuote = !isInSecond && isQuoted(place, quote.side);
       return places.includes(place) || isOtherQuote ? [] : [textOn(place, quote.side)];
     });
-    return { quote, texts: isInSecond ? version.map(unquoted) : version };
+    return { quote, texts: isInSecond ? version.map(unquote) : version };
   }
   return null;
 }
@@ -231,7 +231,7 @@ function updateUnseenQuotes(passage: Passage, { quotesAt, isQuoted, budget, stam
     const [place] = second;
     const line = place === undefined ? null : newLine(place, side);
     if (place === undefined || line === null || [places, first, second].some(({ length }) => length > 1)) continue;
-    const versions = forBoth((each) => {
+    const versions = mapSides((each) => {
       if (each === side) return [withoutQuoteMark(line)];
       return isQuoted(host, each) ? lines[each].map(withoutQuoteMark) : lines[each];
     });
@@ -241,11 +241,11 @@ function updateUnseenQuotes(passage: Passage, { quotesAt, isQuoted, budget, stam
 }
 
 function withoutQuoteMark(line: StampedLine): StampedLine {
-  return { ...line, text: unquoted(line.text) };
+  return { ...line, text: unquote(line.text) };
 }
 
 /** Chooses which side of a conflict is shown first: the committed one or, failing that, the older one. */
-export function sideThatComesFirst([a, b]: Both<StampedLine | undefined>): Side {
+export function leadingSide([a, b]: PerSide<StampedLine | undefined>): Side {
   const rank = (line: StampedLine | undefined): number =>
     line?.edit && !isLogWriter(line.stamp.writer) ? line.edit.atMs + 1 : 0;
   const isSecondFirst = rank(a) === rank(b) ? (a?.text ?? '') > (b?.text ?? '') : rank(a) > rank(b);

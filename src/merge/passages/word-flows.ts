@@ -7,7 +7,7 @@ import { isTouchedBy, textOn, type AlignedLines, type DeletedLine, type LinePlac
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { isReplaced } from '../words/likeness.ts';
 import { isBlank, isRow, hasBodyText } from '../words/line-syntax.ts';
-import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import { sentencesOf, WordBag } from '../words/word-bag.ts';
 
 export const maxLinesInPassage = 100;
@@ -23,12 +23,12 @@ interface Flow {
 export class WordFlows {
   /** All places in merge order, including the lines that both sides deleted. */
   readonly places: readonly LinePlace[];
-  readonly #orders: Both<readonly LinePlace[]>;
+  readonly #orders: PerSide<readonly LinePlace[]>;
   readonly #oldOrder: readonly LinePlace[];
   readonly #quoted: ReadonlySet<LinePlace>;
   readonly #budget: DiffBudget;
   readonly #indexes = new Map<readonly LinePlace[], Map<LinePlace, number>>();
-  readonly #flows = forBoth(() => new Map<LinePlace, Flow>());
+  readonly #flows = mapSides(() => new Map<LinePlace, Flow>());
 
   constructor(
     { places, orders, oldOrder, deletedByBoth }: AlignedLines,

@@ -5,13 +5,13 @@
 import { isLogWriter, type Stamp } from '../../notes/stamps/version-vector.ts';
 import { orderOf } from '../../notes/stamps/draft-versions.ts';
 import type { EarlierLine } from '../../notes/stamps/earlier-lines.ts';
-import { sameEdit, type EditName, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
+import { sameEdit, type EditRef, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
 import { alignLines, type AlignedLine } from '../../notes/stamps/merge.ts';
 import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
-import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import { LineHistories } from './line-histories.ts';
 import { isPasted } from './origins.ts';
-import { noDoubts, type AlignedLines, type DeletionTest, type LinePlace } from './places.ts';
+import { noDoubts, type AlignedLines, type DeletionPredicate, type LinePlace } from './places.ts';
 import { repeatedMerges } from './repeated-merges.ts';
 
 type Lines = LinePlace['lines'];
@@ -19,22 +19,22 @@ type Base = Pick<LinePlace, 'base' | 'baseDoubts' | 'linkUpdate'>;
 
 /** `wasDeleted` consults the committed note's history. See `commonText` for `arrived`. */
 export function align(
-  notes: Both<StampedNote>,
+  notes: PerSide<StampedNote>,
   stamp: Stamp,
-  wasDeleted: DeletionTest,
-  arrived: readonly EditName[] = [],
+  wasDeleted: DeletionPredicate,
+  arrived: readonly EditRef[] = [],
 ): AlignedLines {
-  const linesById = forBoth((side) => new Map(linesOf(notes[side]).map((line) => [line.id, line])));
+  const linesById = mapSides((side) => new Map(linesOf(notes[side]).map((line) => [line.id, line])));
   const histories = new LineHistories(notes, arrived);
   const repeated = repeatedMerges(notes, linesById, histories);
   const places = new Map<LineId, LinePlace>();
   for (const aligned of alignLines(notes[0], notes[1], stamp)) {
     const id = idOf(aligned);
     const lines: Lines = [linesById[0].get(id) ?? null, linesById[1].get(id) ?? null];
-    const hasNoNews = forBoth((side) => repeated[side].has(id));
+    const hasNoNews = mapSides((side) => repeated[side].has(id));
     places.set(id, placeOf(id, withoutRepeatedMerge(aligned, lines, hasNoNews), lines, histories));
   }
-  const orders = forBoth((side) => [...linesById[side].keys()].flatMap((id) => places.get(id) ?? []));
+  const orders = mapSides((side) => [...linesById[side].keys()].flatMap((id) => places.get(id) ?? []));
   const gone = histories.ids().filter((id) => !places.has(id));
   const deletedByBoth = gone
     .filter((id) => !wasDroppedByMerge(id, histories))
@@ -65,7 +65,7 @@ export function align(
 }
 
 /** A line that contributes nothing new is treated as already seen by the other side. */
-function withoutRepeatedMerge(aligned: AlignedLine, lines: Lines, hasNoNews: Both<boolean>): AlignedLine {
+function withoutRepeatedMerge(aligned: AlignedLine, lines: Lines, hasNoNews: PerSide<boolean>): AlignedLine {
   if (hasNoNews[0] === hasNoNews[1]) return aligned;
   if (aligned.type === 'unseen') return { ...aligned, type: 'deleted' };
   const line = lines[hasNoNews[0] ? 1 : 0];
@@ -132,7 +132,7 @@ function isUndone(lines: Lines, { base, baseDoubts }: Base, histories: LineHisto
   });
 }
 
-function changedSides(aligned: AlignedLine): Both<boolean> {
+function changedSides(aligned: AlignedLine): PerSide<boolean> {
   if (aligned.type === 'conflict') return [true, true];
   if (aligned.type === 'deleted') return [false, false];
   return [aligned.side === 'theirs', aligned.side === 'own'];
@@ -144,7 +144,7 @@ function ownerOf([first, second]: Lines): Side | null {
 }
 
 /** Returns the line of a side that still has the base. */
-function unchangedLine(lines: Lines, isChanged: Both<boolean>, histories: LineHistories): StampedLine | null {
+function unchangedLine(lines: Lines, isChanged: PerSide<boolean>, histories: LineHistories): StampedLine | null {
   const unchanged = sides.find((side) => lines[side] !== null && !isChanged[side]);
   if (unchanged !== undefined) return lines[unchanged];
   // Two laptops that perform the same merge give the same text different stamps. One may have edited that text since.

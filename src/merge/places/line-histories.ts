@@ -11,25 +11,25 @@ import {
   type Writer,
 } from '../../notes/stamps/version-vector.ts';
 import type { EarlierLine } from '../../notes/stamps/earlier-lines.ts';
-import { sameEdit, type EditName, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
+import { sameEdit, type EditRef, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
 import { isRepeated } from '../../notes/stamps/repeated-edits.ts';
 import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
-import { forBoth, otherSide, type Both, type Side } from '../words/sides.ts';
+import { mapSides, otherSide, type PerSide, type Side } from '../words/sides.ts';
 import { groupBy } from './group-by.ts';
 import { isCreatedBy, isPasted } from './origins.ts';
 
 export class LineHistories {
-  readonly #notes: Both<StampedNote>;
-  readonly #arrived: readonly EditName[];
-  readonly #earlier: Both<ReadonlyMap<LineId, readonly EarlierLine[]>>;
+  readonly #notes: PerSide<StampedNote>;
+  readonly #arrived: readonly EditRef[];
+  readonly #earlier: PerSide<ReadonlyMap<LineId, readonly EarlierLine[]>>;
   /** Caches `hasTraceOf`, which scans a whole note. */
   readonly #traces = new Map<string, boolean>();
 
   /** @param arrived see `commonText` */
-  constructor(notes: Both<StampedNote>, arrived: readonly EditName[] = []) {
+  constructor(notes: PerSide<StampedNote>, arrived: readonly EditRef[] = []) {
     this.#arrived = arrived;
     this.#notes = notes;
-    this.#earlier = forBoth((side) => groupBy(notes[side].earlier, ({ id }) => id));
+    this.#earlier = mapSides((side) => groupBy(notes[side].earlier, ({ id }) => id));
   }
 
   ids(): LineId[] {
@@ -96,12 +96,12 @@ export class LineHistories {
   }
 
   /** Returns true if the log is known to have an unanswered edit, even if later edits have left no trace of it. */
-  hasReachedLog(edit: EditName | null): boolean {
+  hasReachedLog(edit: EditRef | null): boolean {
     return this.#arrived.some((each) => sameEdit(each, edit));
   }
 
   /** Returns true if any line of `side`, or any earlier text, was written or created by `edit`. */
-  hasTraceOf(edit: EditName, side: Side): boolean {
+  hasTraceOf(edit: EditRef, side: Side): boolean {
     const key = `${side} ${edit.editor} ${edit.sequence} ${edit.atMs}`;
     const known = this.#traces.get(key);
     if (known !== undefined) return known;
@@ -138,12 +138,12 @@ export class LineHistories {
       .map((text) => ({ ...text, until, replacedBy: null }));
   }
 
-  #commonTexts(id: LineId): Both<EarlierLine[]> {
-    return forBoth((side) => this.textsOf(id, side).filter(({ stamp }) => this.isCommon(stamp)));
+  #commonTexts(id: LineId): PerSide<EarlierLine[]> {
+    return mapSides((side) => this.textsOf(id, side).filter(({ stamp }) => this.isCommon(stamp)));
   }
 
   /** Excludes texts superseded by a common step, or by a later common text from the same writer. */
-  #latestCommonTexts(id: LineId): Both<EarlierLine[]> {
+  #latestCommonTexts(id: LineId): PerSide<EarlierLine[]> {
     const common = this.#commonTexts(id);
     const keyOf = ({ stamp }: EarlierLine): string => `${stamp.writer} ${stamp.step}`;
     const replaced = common.flat().filter(({ until }) => this.isCommon(until));
@@ -153,7 +153,7 @@ export class LineHistories {
       lastSteps.set(stamp.writer, Math.max(stamp.step, lastSteps.get(stamp.writer) ?? 0));
     const isLatest = (text: EarlierLine): boolean =>
       !replacedKeys.has(keyOf(text)) && text.stamp.step === lastSteps.get(text.stamp.writer);
-    return forBoth((side) => common[side].filter(isLatest));
+    return mapSides((side) => common[side].filter(isLatest));
   }
 }
 
@@ -161,7 +161,7 @@ export class LineHistories {
  * Returns the newest text in two lists, each sorted oldest first. The authors' clocks are only used if neither list
  * contains the other's last text.
  */
-function newest([first, second]: Both<readonly EarlierLine[]>): EarlierLine | undefined {
+function newest([first, second]: PerSide<readonly EarlierLine[]>): EarlierLine | undefined {
   const [a, b] = [first.at(-1), second.at(-1)];
   if (a === undefined || b === undefined) return a ?? b;
   if (first.some(({ stamp }) => sameStamp(stamp, b.stamp))) return a;

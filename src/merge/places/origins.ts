@@ -1,5 +1,5 @@
 /** A line's ID reveals which edit created it, even in a committed note, which keeps no earlier texts. */
-import { firstIdOf, type EditName, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
+import { firstIdOf, type EditRef, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
 import { limits } from '../../notes/types.ts';
 
 /**
@@ -10,7 +10,7 @@ export function isPasted({ id, edit }: StampedLine): boolean {
   return edit !== null && isCreatedBy(id, edit);
 }
 
-export function isCreatedBy(id: LineId, edit: EditName): boolean {
+export function isCreatedBy(id: LineId, edit: EditRef): boolean {
   const position = id - firstIdOf(edit);
   return position >= 0 && position <= limits.noteLength;
 }

@@ -14,7 +14,7 @@ import type { LineId, StampedLine } from '../../notes/stamps/lines.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import type { DoubtReason } from '../../notes/text/doubt-reasons.ts';
 import { isFence, isListItem, parentsOf } from '../words/line-syntax.ts';
-import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import type { LineHistories } from './line-histories.ts';
 
 export interface LinePlace {
@@ -66,18 +66,18 @@ export const noDoubts: BaseDoubts = {
 };
 
 export interface AlignedLines {
-  readonly notes: Both<StampedNote>;
+  readonly notes: PerSide<StampedNote>;
   readonly histories: LineHistories;
   /** The step of the merge. A line that a rule rewrites or chooses gets this stamp. */
   readonly stamp: Stamp;
   /** All places, in the order in which they appear in the result. */
   places: LinePlace[];
   /** The places of each side's lines, in the order of that side. */
-  readonly orders: Both<LinePlace[]>;
+  readonly orders: PerSide<LinePlace[]>;
   /** The places that have a base, in their order before the sides diverged. */
   readonly oldOrder: LinePlace[];
   readonly deletedByBoth: readonly DeletedLine[];
-  readonly wasDeleted: DeletionTest;
+  readonly wasDeleted: DeletionPredicate;
 }
 
 /** A line that each side deleted without knowing that the other side did. Its place is only in the old order. */
@@ -86,7 +86,7 @@ export interface DeletedLine extends EarlierLine {
 }
 
 /** Returns true if a line with this text was deleted from the note, so that pasting it counts as restoring it. */
-export type DeletionTest = (text: string) => boolean;
+export type DeletionPredicate = (text: string) => boolean;
 
 /** Returns true if a side has changed, added or deleted the line. */
 export function isTouchedBy({ lines, isChanged, base }: LinePlace, side: Side): boolean {
@@ -117,7 +117,7 @@ export interface ResultLine {
   readonly place: LinePlace;
 }
 
-export function doubtStructure(place: LinePlace, reason: DoubtReason): void {
+export function flagStructure(place: LinePlace, reason: DoubtReason): void {
   place.finding ??= 'doubt';
   place.breaksStructure = reason;
 }
@@ -137,18 +137,18 @@ export function parentsIn(places: readonly LinePlace[], textOf: (place: LinePlac
   return new Map(places.map((place, i) => [place, places[parents[i] ?? -1]]));
 }
 
-export function parentsOnSides({ orders }: AlignedLines): Both<Parents> {
-  return forBoth((side) => parentsIn(orders[side], (place) => textOn(place, side)));
+export function parentsOnSides({ orders }: AlignedLines): PerSide<Parents> {
+  return mapSides((side) => parentsIn(orders[side], (place) => textOn(place, side)));
 }
 
 /** Whether a line on side 0 and a line on side 1 have the same parent, or parents with identical text. */
-export function haveSameParent(places: Both<LinePlace>, parents: Both<Parents>): boolean {
-  const [first, second] = forBoth((side) => parents[side].get(places[side]));
+export function haveSameParent(places: PerSide<LinePlace>, parents: PerSide<Parents>): boolean {
+  const [first, second] = mapSides((side) => parents[side].get(places[side]));
   return first === second || (first !== undefined && second !== undefined && textOn(first, 0) === textOn(second, 1));
 }
 
 /** Whether the line is in fenced or indented code on either side. */
-export function isInCode(place: LinePlace, parents: Both<Parents>): boolean {
+export function isInCode(place: LinePlace, parents: PerSide<Parents>): boolean {
   return sides.some((side) => {
     const [text, parent] = [textOn(place, side), parents[side].get(place)];
     const parentText = parent === undefined ? '' : textOn(parent, side);

@@ -10,10 +10,10 @@ import { isLogWriter, sameStamp, stampKey, type Stamp } from '../../notes/stamps
 import type { EarlierLine } from '../../notes/stamps/earlier-lines.ts';
 import { sameEdit, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
-import { isVersionHeading } from '../../notes/text/second-version.ts';
+import { isConflictHeading } from '../../notes/text/second-version.ts';
 import { wordsOf } from '../../notes/text/tokens.ts';
 import { hasBodyText } from '../words/line-syntax.ts';
-import { forBoth, otherSide, type Both, type Side } from '../words/sides.ts';
+import { mapSides, otherSide, type PerSide, type Side } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
 import { groupBy } from './group-by.ts';
 import type { LineHistories } from './line-histories.ts';
@@ -31,11 +31,11 @@ interface MergedRun {
 
 /** Returns the IDs of each side's lines that are unseen but add nothing new. */
 export function repeatedMerges(
-  notes: Both<StampedNote>,
-  lines: Both<ReadonlyMap<LineId, StampedLine>>,
+  notes: PerSide<StampedNote>,
+  lines: PerSide<ReadonlyMap<LineId, StampedLine>>,
   histories: LineHistories,
-): Both<ReadonlySet<LineId>> {
-  const runs = forBoth((side) => {
+): PerSide<ReadonlySet<LineId>> {
+  const runs = mapSides((side) => {
     // A side that still has an unchanged input has not performed this merge, and may lack the deletion that prompted
     // it.
     const isUnmerged = ({ id }: EarlierLine): boolean => {
@@ -45,7 +45,7 @@ export function repeatedMerges(
     const all = mergedRuns(notes[side], [...lines[side].values()], histories);
     return all.filter((run) => hasCommonInputs(run, side, histories) && !run.inputs.some(isUnmerged));
   });
-  return forBoth((side) => {
+  return mapSides((side) => {
     // If neither partition has touched its result, one of the two must be kept.
     const untouched = new Set(runs[otherSide(side)].flatMap(({ inputs }) => inputs.map(({ id }) => id)));
     const repeated = runs[side].filter(({ inputs }) => !inputs.some(({ id }) => untouched.has(id)));
@@ -60,7 +60,7 @@ export function repeatedMerges(
  */
 function wasSettled(line: StampedLine, side: Side, histories: LineHistories): boolean {
   // Laptops in different time zones generate different headings for the same conflict.
-  const isSameText = (text: string): boolean => text === line.text || [text, line.text].every(isVersionHeading);
+  const isSameText = (text: string): boolean => text === line.text || [text, line.text].every(isConflictHeading);
   const isSettled = ({ text, edit, replacedBy, until }: EarlierLine): boolean =>
     replacedBy !== null && !histories.isCommon(until) && isSameText(text) && sameEdit(edit, line.edit);
   return !histories.isCommon(line.stamp) && histories.textsOf(line.id, side).some(isSettled);
@@ -87,7 +87,7 @@ function mergedRuns(note: StampedNote, lines: readonly StampedLine[], histories:
     // A line with an input from each side was merged independently of its neighbours, so it starts a new run.
     if (run === undefined || run.lines.at(-1) !== above || own.length > 1) runs.push((run = { lines: [], inputs: [] }));
     // A conflict's quote was produced from the inputs of the line above it.
-    const quoted = above !== undefined && isVersionHeading(line.text) ? inputsAt(above, line.stamp) : [];
+    const quoted = above !== undefined && isConflictHeading(line.text) ? inputsAt(above, line.stamp) : [];
     run.lines.push(line);
     run.inputs.push(...own, ...quoted.filter((input) => !run.inputs.includes(input)));
   }
@@ -119,5 +119,5 @@ function hasCommonInputs({ lines, inputs }: MergedRun, side: Side, histories: Li
   // A split, join or move may have brought in words from an unseen version of another line.
   const texts = [...ids].flatMap((id) => histories.textsOf(id, side));
   const known = new Set(texts.flatMap(({ text, stamp }) => (histories.isCommon(stamp) ? wordsOf(text) : [])));
-  return lines.every(({ text }) => isVersionHeading(text) || wordsOf(text).every((word) => known.has(word)));
+  return lines.every(({ text }) => isConflictHeading(text) || wordsOf(text).every((word) => known.has(word)));
 }

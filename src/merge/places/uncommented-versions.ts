@@ -4,22 +4,22 @@ import type { EarlierLine } from '../../notes/stamps/earlier-lines.ts';
 import type { StampedLine } from '../../notes/stamps/lines.ts';
 import { isRepeated, repeatedEdit } from '../../notes/stamps/repeated-edits.ts';
 import { fromLines, linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
-import { BareText } from '../../notes/text/bare-text.ts';
+import { CommentFreeText } from '../../notes/text/comment-free-text.ts';
 import { marksOfPlace, threadsOf } from '../../notes/text/comment-threads.ts';
 import { criticMarksIn, withoutCriticMarks } from '../../notes/text/critic-marks.ts';
 import { readRewording } from '../../notes/text/suggestions.ts';
-import { forBoth, otherSide, type Both } from '../words/sides.ts';
+import { mapSides, otherSide, type PerSide } from '../words/sides.ts';
 import { LineHistories } from './line-histories.ts';
 
 export function hasComments({ text, earlier }: StampedNote): boolean {
   return [...text.toJSON(), ...earlier.map((line) => line.text)].some((line) => line.includes('{>>'));
 }
 
-export function uncommentedVersions(notes: Both<StampedNote>): Both<StampedNote> {
+export function uncommentedVersions(notes: PerSide<StampedNote>): PerSide<StampedNote> {
   const histories = new LineHistories(notes);
-  const lines = forBoth((side) => new Map(linesOf(notes[side]).map((line) => [line.id, line])));
+  const lines = mapSides((side) => new Map(linesOf(notes[side]).map((line) => [line.id, line])));
   const presentMarks = new Set(notes.flatMap(({ text }) => criticMarksIn(text.toString())).map(({ source }) => source));
-  return forBoth((side) => {
+  return mapSides((side) => {
     const note = notes[side];
     const undone = new Set<EarlierLine>();
     const present = Array.from(lines[side].values(), (line) => {
@@ -88,7 +88,7 @@ function withOnlyDecidedSuggestions(text: string, presentMarks: ReadonlySet<stri
     ({ comments: [first] }) => readRewording(first) !== null && !presentMarks.has(first?.source ?? ''),
   );
   const kept = new Set(decided.flatMap(({ places }) => places).flatMap(marksOfPlace));
-  return new BareText(
+  return new CommentFreeText(
     text,
     marks.filter((mark) => !kept.has(mark)),
   ).text;

@@ -10,13 +10,13 @@
 import { groupBy } from '../places/group-by.ts';
 import { textOn, type AlignedLines } from '../places/places.ts';
 import { definedLabel } from '../words/line-syntax.ts';
-import { forBoth, sides } from '../words/sides.ts';
+import { mapSides, sides } from '../words/sides.ts';
 
 const footnoteLabel = /\[\^[^\s[\]]{1,100}\]/g;
 
 export function renumberFootnotes({ places, orders, stamp }: AlignedLines): void {
-  const changed = forBoth((side) => orders[side].filter((place) => place.isChanged[side]));
-  const written = forBoth((side) =>
+  const changed = mapSides((side) => orders[side].filter((place) => place.isChanged[side]));
+  const written = mapSides((side) =>
     groupBy(
       changed[side].map((place) => textOn(place, side)),
       definedLabel,
@@ -28,10 +28,10 @@ export function renumberFootnotes({ places, orders, stamp }: AlignedLines): void
   if (clashes.length === 0) return;
   const old = new Set(places.flatMap(({ base }) => labelsIn(base ?? '')));
   const used = new Set([...old, ...places.flatMap((place) => sides.flatMap((side) => labelsIn(textOn(place, side))))]);
-  const newLabels = forBoth(() => new Map<string, string>());
+  const newLabels = mapSides(() => new Map<string, string>());
   let number = 1;
   for (const label of clashes.sort()) {
-    const [first = '', second = ''] = forBoth((side) => written[side].get(label)?.[0]);
+    const [first = '', second = ''] = mapSides((side) => written[side].get(label)?.[0]);
     if (old.has(label) || first === second) continue;
     while (used.has(`[^${number}]`)) number += 1;
     // Decide alphabetically, because the order of the sides depends on who reconnects first.

@@ -2,14 +2,19 @@
  * Keeps merged front matter valid: it must be at the very top of the note, each key must have one value, and valid YAML
  * must remain valid.
  */
-import { isTagProperty, propertiesByLine, propertiesInYaml, repeatsName } from '../../markdown/grammar/properties.ts';
+import {
+  isTagProperty,
+  propertiesByLine,
+  propertiesInYaml,
+  hasDuplicateKey,
+} from '../../markdown/grammar/properties.ts';
 import { derivedId, type StampedLine } from '../../notes/stamps/lines.ts';
-import { isVersionHeading, quoteMark, quoteVersion } from '../../notes/text/second-version.ts';
+import { isConflictHeading, quoteMark, quoteVersion } from '../../notes/text/second-version.ts';
 import { textOf } from '../passages/merge-passage.ts';
-import { firstAddedId, lastChanged, sideThatComesFirst, type Signer } from '../passages/settle-passage.ts';
-import { doubtStructure, newLine, resultLines, type AlignedLines, type LinePlace } from '../places/places.ts';
-import { forBoth, otherSide, sides, type Side } from '../words/sides.ts';
-import { lineCountOfProperties, type ContestedProperty, type PairedProperties } from './property-pairs.ts';
+import { firstAddedId, lastChanged, leadingSide, type ConflictSigner } from '../passages/settle-passage.ts';
+import { flagStructure, newLine, resultLines, type AlignedLines, type LinePlace } from '../places/places.ts';
+import { mapSides, otherSide, sides, type Side } from '../words/sides.ts';
+import { frontMatterLineCount, type ContestedProperty, type PairedProperties } from './property-pairs.ts';
 import { hasTags, isPlainTagList, mergedTags, tagListLines } from './tag-lists.ts';
 
 /**
@@ -33,7 +38,7 @@ export function putPropertiesFirst(alignment: AlignedLines, { blocks }: PairedPr
 }
 
 /** Checks what the line rules did to each property, and repairs it as a whole. */
-export function keepPropertiesValid(alignment: AlignedLines, properties: PairedProperties, sign: Signer): void {
+export function keepPropertiesValid(alignment: AlignedLines, properties: PairedProperties, sign: ConflictSigner): void {
   const { blocks, contested } = properties;
   const ends = blocks.map((block) => block.at(-1));
   const closing = alignment.places.filter((place) => ends.includes(place) && place.result.length > 0).at(-1);
@@ -66,20 +71,25 @@ function keepChangedOn({ stamp }: AlignedLines, { blocks, single }: PairedProper
     const [head] = places;
     if (head === undefined || !isDeleted(head) || !places.some(staysChanged)) continue;
     const deleted = [...places, ...dashes].filter(({ result }) => result.length === 0);
-    if (deleted.length > 0) doubtStructure(head, 'deleted');
+    if (deleted.length > 0) flagStructure(head, 'deleted');
     keep(deleted);
   }
 }
 
-function settleProperty(alignment: AlignedLines, property: ContestedProperty, closing: LinePlace, sign: Signer): void {
+function settleProperty(
+  alignment: AlignedLines,
+  property: ContestedProperty,
+  closing: LinePlace,
+  sign: ConflictSigner,
+): void {
   const { versions, base } = property;
   const { stamp } = alignment;
   const places = alignment.places.filter((place) => property.places.has(place));
-  const texts = forBoth((side) => textOf(versions[side].lines));
+  const texts = mapSides((side) => textOf(versions[side].lines));
   const merged = textOf(resultLines(places).map(({ line }) => line));
   const isWhole = isOneProperty(merged, property) && standTogether(places, alignment);
-  const newest = forBoth((side) => lastChanged(versions[side].lines));
-  const first = sideThatComesFirst(newest);
+  const newest = mapSides((side) => lastChanged(versions[side].lines));
+  const first = leadingSide(newest);
   const [kept, other, host] = [versions[first], newest[otherSide(first)], places[0]];
   if (other === undefined || host === undefined) return;
 
@@ -113,8 +123,8 @@ function settleProperty(alignment: AlignedLines, property: ContestedProperty, cl
 function isOneProperty(text: string, { versions }: ContestedProperty): boolean {
   const wasValid = versions.every(({ lines }) => propertiesInYaml(textOf(lines)) !== null);
   const [only, ...more] = (wasValid ? propertiesInYaml(text) : propertiesByLine(text)) ?? [];
-  if (only === undefined || more.length > 0 || text.split('\n').some(isVersionHeading)) return false;
-  if (repeatsName(text) && !versions.some(({ lines }) => repeatsName(textOf(lines)))) return false;
+  if (only === undefined || more.length > 0 || text.split('\n').some(isConflictHeading)) return false;
+  if (hasDuplicateKey(text) && !versions.some(({ lines }) => hasDuplicateKey(textOf(lines)))) return false;
   // After `by: Ana`, YAML would parse a list item or block line as a continuation of that scalar.
   const losesList = !only.isList && versions.some(({ isList }) => isList);
   const losesBlock = !beginsBlock(text) && versions.some(({ lines }) => beginsBlock(textOf(lines)));
@@ -152,8 +162,8 @@ function doubtLinesOutside({ places }: AlignedLines, { blocks }: PairedPropertie
   );
   if (changed.length === 0) return;
   const lines = resultLines(places);
-  const count = lineCountOfProperties(textOf(lines.map(({ line }) => line)));
+  const count = frontMatterLineCount(textOf(lines.map(({ line }) => line)));
   const inside = new Set(lines.slice(0, count).map(({ place }) => place));
   const outside = changed.find((place) => !inside.has(place) && places.includes(place));
-  if (outside !== undefined) doubtStructure(outside, 'property');
+  if (outside !== undefined) flagStructure(outside, 'property');
 }

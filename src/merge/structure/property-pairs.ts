@@ -2,7 +2,7 @@
 import { frontMatterOf } from '../../markdown/grammar/front-matter.ts';
 import type { StampedLine } from '../../notes/stamps/lines.ts';
 import { isTouchedBy, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
-import { forBoth, sides, type Both, type Side } from '../words/sides.ts';
+import { mapSides, sides, type PerSide, type Side } from '../words/sides.ts';
 
 export interface SideProperty {
   readonly name: string;
@@ -13,23 +13,23 @@ export interface SideProperty {
 
 /** A property that both sides changed. */
 export interface ContestedProperty {
-  readonly versions: Both<SideProperty>;
+  readonly versions: PerSide<SideProperty>;
   readonly places: ReadonlySet<LinePlace>;
   readonly base: string;
 }
 
 export interface PairedProperties {
   /** The places of each side's front matter, including both `---` lines. */
-  readonly blocks: Both<readonly LinePlace[]>;
+  readonly blocks: PerSide<readonly LinePlace[]>;
   readonly contested: readonly ContestedProperty[];
   /** The properties that only one side has. */
-  readonly single: Both<readonly SideProperty[]>;
+  readonly single: PerSide<readonly SideProperty[]>;
 }
 
 /** Pairs properties by name or, if a side renamed one, by their first line. */
 export function pairProperties(alignment: AlignedLines): PairedProperties {
-  const blocks = forBoth((side) => blockOn(alignment, side));
-  const single = forBoth((side) => propertiesIn(blocks[side], side));
+  const blocks = mapSides((side) => blockOn(alignment, side));
+  const single = mapSides((side) => propertiesIn(blocks[side], side));
   const pairs = [
     ...takePairs(single, ({ name }) => name.toLowerCase()),
     ...takePairs(single, ({ places }) => places[0]),
@@ -43,14 +43,14 @@ export function pairProperties(alignment: AlignedLines): PairedProperties {
   return { blocks, contested, single };
 }
 
-export function lineCountOfProperties(text: string): number {
+export function frontMatterLineCount(text: string): number {
   return frontMatterOf(text)?.source.split('\n').length ?? 0;
 }
 
 function blockOn({ orders }: AlignedLines, side: Side): LinePlace[] {
   const [first] = orders[side];
   if (first === undefined || !textOn(first, side).startsWith('---')) return [];
-  return orders[side].slice(0, lineCountOfProperties(orders[side].map((place) => textOn(place, side)).join('\n')));
+  return orders[side].slice(0, frontMatterLineCount(orders[side].map((place) => textOn(place, side)).join('\n')));
 }
 
 function propertiesIn(block: readonly LinePlace[], side: Side): SideProperty[] {
@@ -64,10 +64,10 @@ function propertiesIn(block: readonly LinePlace[], side: Side): SideProperty[] {
 
 /** Removes the properties with equal keys from both lists, and returns them. */
 function takePairs(
-  [first, second]: Both<SideProperty[]>,
+  [first, second]: PerSide<SideProperty[]>,
   keyOf: (property: SideProperty) => unknown,
-): Both<SideProperty>[] {
-  const pairs: Both<SideProperty>[] = [];
+): PerSide<SideProperty>[] {
+  const pairs: PerSide<SideProperty>[] = [];
   for (const own of first.splice(0)) {
     const key = keyOf(own);
     const index = second.findIndex((other) => keyOf(other) === key);

@@ -2,7 +2,7 @@
 import type { TagEdit } from '../../markdown/tags/tag-edits.ts';
 import { isWithin, renamedTag } from '../../markdown/tags/tag-names.ts';
 import { taggedLines, tagsOnlyIn, type TaggedLine } from '../../markdown/tags/tagged-lines.ts';
-import { isMechanical, type EditName } from '../../notes/stamps/lines.ts';
+import { isMechanical, type EditRef } from '../../notes/stamps/lines.ts';
 import { tagKey } from '../../notes/text/tags-and-links.ts';
 import { groupBy } from '../places/group-by.ts';
 import type { AlignedLines } from '../places/places.ts';
@@ -16,7 +16,7 @@ export interface SideTagEdit {
   readonly edit: TagEdit;
   readonly side: Side;
   /** Null if a user removed the tag through an ordinary edit or deletion. */
-  readonly by: EditName | null;
+  readonly by: EditRef | null;
 }
 
 /** The number of occurrences of each tag, by key. A nested tag also counts towards its parents. */

@@ -7,7 +7,7 @@
 import { propertiesByLine } from '../../markdown/grammar/properties.ts';
 import { hasBareWords, namesInList } from '../../markdown/grammar/tag-values.ts';
 import { tagKey } from '../../notes/text/tags-and-links.ts';
-import type { Both } from '../words/sides.ts';
+import type { PerSide } from '../words/sides.ts';
 
 /** A list's items as written, by tag key. */
 type TagItems = ReadonlyMap<string, string>;
@@ -17,7 +17,7 @@ const moreThanTags = /(?:^|\s)#\s|\[\[|[{|>]/;
 
 export const isPlainTagList = (property: string): boolean => !moreThanTags.test(property);
 
-export function mergedTags(base: string, texts: Both<string>): TagItems {
+export function mergedTags(base: string, texts: PerSide<string>): TagItems {
   const [old, first, second] = [new Map(itemsOf(base)), new Map(itemsOf(texts[0])), new Map(itemsOf(texts[1]))];
   return new Map([...first, ...second].filter(([key]) => !old.has(key) || (first.has(key) && second.has(key))));
 }
@@ -33,7 +33,7 @@ export function hasTags(property: string, wanted: TagItems): boolean {
 }
 
 /** Formats the merged tag list, with one tag per line if either side uses that style. */
-export function tagListLines(name: string, tags: TagItems, texts: Both<string>): string[] {
+export function tagListLines(name: string, tags: TagItems, texts: PerSide<string>): string[] {
   const dash = /^ *- /m.exec(texts.join('\n'))?.[0];
   const items = [...tags.values()];
   return dash === undefined ? [`${name}: [${items.join(', ')}]`] : [`${name}:`, ...items.map((item) => dash + item)];

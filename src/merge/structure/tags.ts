@@ -9,21 +9,26 @@
  *     - idea #work    deletes the line          - good idea #work    - good idea work
  */
 import type { TagEdit } from '../../markdown/tags/tag-edits.ts';
-import { differOnlyInTags, linesAfter, taggedLines, type TaggedLine } from '../../markdown/tags/tagged-lines.ts';
-import { mayHaveTags } from '../../markdown/tags/written-tags.ts';
+import {
+  differOnlyInTags,
+  applyTagEditToLines,
+  taggedLines,
+  type TaggedLine,
+} from '../../markdown/tags/tagged-lines.ts';
+import { mayHaveTags } from '../../markdown/tags/tag-occurrences.ts';
 import type { Stamp } from '../../notes/stamps/version-vector.ts';
 import { isMechanical } from '../../notes/stamps/lines.ts';
 import { tagKey, withParentTags } from '../../notes/text/tags-and-links.ts';
 import { groupBy } from '../places/group-by.ts';
 import {
-  doubtStructure,
+  flagStructure,
   isTouchedBy,
   resultLines,
   textOn,
   type AlignedLines,
   type LinePlace,
 } from '../places/places.ts';
-import { forBoth, otherSide, sides, type Both, type Side } from '../words/sides.ts';
+import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import { areRelated, editsBetween, maxChanges, renamesInDraft } from './tag-changes.ts';
 import type { SideTagEdit, TagCounts } from './tag-changes.ts';
 
@@ -38,8 +43,8 @@ export function setAsideTagEdits(alignment: AlignedLines): SideTagEdit[] {
   const mayHaveProperties = oldOrder[0]?.base?.startsWith('---') === true;
   if (!mayHaveProperties && !touched.some(isAboutTags)) return [];
   const old = tagsByPlace(oldOrder, ({ base }) => base ?? '');
-  const present = forBoth((side) => tagsByPlace(orders[side], (place) => textOn(place, side)));
-  const counts = forBoth((side) => countTags(present[side]));
+  const present = mapSides((side) => tagsByPlace(orders[side], (place) => textOn(place, side)));
+  const counts = mapSides((side) => countTags(present[side]));
 
   const mechanical: SideTagEdit[] = [];
   for (const place of touched) {
@@ -61,7 +66,7 @@ export function setAsideTagEdits(alignment: AlignedLines): SideTagEdit[] {
 export function applyTagChanges({ places, notes, stamp }: AlignedLines, changes: readonly SideTagEdit[]): void {
   for (const { edit, side, by } of changes) {
     const lines = resultLines(places);
-    const texts = linesAfter(
+    const texts = applyTagEditToLines(
       lines.map(({ line }) => line.text),
       edit,
     );
@@ -73,7 +78,7 @@ export function applyTagChanges({ places, notes, stamp }: AlignedLines, changes:
       const edited = text === null ? [] : [{ ...line, text, stamp, edit: by ?? line.edit }];
       place.result = place.result.flatMap((each) => (each === line ? edited : each));
       if (place.appended.includes(line)) place.appended.splice(place.appended.indexOf(line), 1, ...edited);
-      if (edit.type === 'remove' && by === null && place.base === null) doubtStructure(place, 'tag');
+      if (edit.type === 'remove' && by === null && place.base === null) flagStructure(place, 'tag');
     }
   }
 }
@@ -90,7 +95,7 @@ function setAside(place: LinePlace, side: Side, stamp: Stamp): void {
  * Returns the old tags that only one side still has. Skips any that occur more often than before, because that side
  * added them again.
  */
-function takenTags(old: TagCounts, counts: Both<TagCounts>): SideTagEdit[] {
+function takenTags(old: TagCounts, counts: PerSide<TagCounts>): SideTagEdit[] {
   return sides.flatMap((side) =>
     [...old].flatMap(([tag, count]): SideTagEdit[] => {
       const left = counts[otherSide(side)].get(tag) ?? 0;
@@ -105,7 +110,7 @@ function takenTags(old: TagCounts, counts: Both<TagCounts>): SideTagEdit[] {
  * Cancels a merge of `b` into `a` if the other side merged `a` into `b` or removed `a`, since `#a #b` would otherwise
  * lose both tags. The note keeps `b`, which nobody removed. Side 1 yields first, because side 0 may be committed.
  */
-function withoutOpposites(alignment: AlignedLines, all: SideTagEdit[], counts: Both<TagCounts>): SideTagEdit[] {
+function withoutOpposites(alignment: AlignedLines, all: SideTagEdit[], counts: PerSide<TagCounts>): SideTagEdit[] {
   let changes = all;
   for (const side of [1, 0] as const) {
     const other = otherSide(side);
@@ -140,7 +145,7 @@ function withoutOpposites(alignment: AlignedLines, all: SideTagEdit[], counts: B
  * one tag.
  */
 function editContestedLines(order: readonly LinePlace[], side: Side, edit: TagEdit): void {
-  const texts = linesAfter(
+  const texts = applyTagEditToLines(
     order.map((place) => textOn(place, side)),
     edit,
   );

@@ -1,6 +1,6 @@
 /** Changes that overlap or touch form a group, which either merges cleanly as a whole or is a conflict. */
-import { endsSentence, hasWords, isPairedMark, tokensOf, wouldGlue } from '../../notes/text/tokens.ts';
-import type { Both } from './sides.ts';
+import { endsSentence, hasWords, isPairedMark, tokensOf, wouldJoinWords } from '../../notes/text/tokens.ts';
+import type { PerSide } from './sides.ts';
 import type { SideChange, WordChange } from './word-changes.ts';
 
 export interface ChangeGroup {
@@ -34,7 +34,7 @@ export function mergeGroup(base: readonly string[], { from, to, changes }: Chang
   }
   const texts = pieces.map(({ insert }) => insert.join('')).filter((text) => text !== '');
   const withNeighbours = [base[from - 1] ?? '', ...texts, base[to] ?? ''];
-  const gluesWords = withNeighbours.some((text, i) => wouldGlue(text, withNeighbours[i + 1] ?? ''));
+  const gluesWords = withNeighbours.some((text, i) => wouldJoinWords(text, withNeighbours[i + 1] ?? ''));
   return changes.length > 1 && gluesWords ? null : texts.join('');
 }
 
@@ -74,7 +74,7 @@ const punctuation = /^(?:\.+|[!?,;:。！？，；：、])$/;
 function continuation(first: readonly string[], second: readonly string[]): readonly string[] | null {
   const [end, start] = [first.at(-1) ?? '', second[0] ?? ''];
   if (punctuation.test(end) && punctuation.test(start)) return end === start ? second.slice(1) : null;
-  return wouldGlue(end, start, true) ? null : second;
+  return wouldJoinWords(end, start, true) ? null : second;
 }
 
 function fitsNextTo({ insert }: WordChange, other: WordChange): boolean {
@@ -110,7 +110,7 @@ const separator = /^\s*[,;，、；]/;
  *     Parking?       “ no” and “ no problem”        a conflict
  *     Price:         “ 10” and “ 25”                a conflict
  */
-function bothInsertions(previous: string, texts: Both<string>): string | null {
+function bothInsertions(previous: string, texts: PerSide<string>): string | null {
   const [short, long] = texts[0].length < texts[1].length ? texts : [texts[1], texts[0]];
   const isEnumeration = texts.every((text) => separator.test(text));
   const areSentences = texts.every((text) => tokensOf(text).some(endsSentence));
@@ -122,7 +122,7 @@ function bothInsertions(previous: string, texts: Both<string>): string | null {
   const [first, later] = inReadingOrder(previous, texts);
   const second = continuation(tokensOf(first), tokensOf(later))?.join('');
   if (second === undefined) return null;
-  const needsSpace = /[.!?,;]$/.test(first) && wouldGlue('a', second);
+  const needsSpace = /[.!?,;]$/.test(first) && wouldJoinWords('a', second);
   return first + (needsSpace ? ' ' : '') + second;
 }
 
@@ -139,7 +139,7 @@ const readingOrder = ['closing-mark', 'words', 'last-words', 'stop', 'next-words
  * Orders two insertions so that they read naturally. After `Bring tea`, “. Then go.” and “ and cups” give `Bring tea
  * and cups. Then go.` Ties are broken alphabetically.
  */
-function inReadingOrder(previous: string, [a, b]: Both<string>): Both<string> {
+function inReadingOrder(previous: string, [a, b]: PerSide<string>): PerSide<string> {
   const rank = (text: string): number => readingOrder.indexOf(partOfSentence(previous, text));
   const isInOrder = rank(a) === rank(b) ? a < b : rank(a) < rank(b);
   return isInOrder ? [a, b] : [b, a];

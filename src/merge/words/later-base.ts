@@ -5,7 +5,7 @@
  */
 import { hasWords, tokensOf } from '../../notes/text/tokens.ts';
 import type { DiffBudget } from './diff-budget.ts';
-import { applied, smallestChanges, type WordChange } from './word-changes.ts';
+import { applyWordChanges, smallestChanges, type WordChange } from './word-changes.ts';
 
 /**
  * The shortest prefix that counts as evidence. A shorter one, such as the “a” of “apples”, could be someone else's
@@ -45,13 +45,13 @@ function wordsOf({ insert }: WordChange): string {
  * Adds to `base` the partly typed insertions that `other` received from the typist. For `Bring tea`, `Bring tea and
  * milk` and `Bring green tea and mi`, returns `Bring tea and mi`.
  */
-export function withTypedBeginnings(base: string, typed: string, other: string, budget: DiffBudget): string {
+export function withPartialInsertions(base: string, typed: string, other: string, budget: DiffBudget): string {
   const own = changesOf(base, typed, budget);
   const beginnings = changesOf(base, other, budget).filter((change) => {
     const start = change.insert.join('');
     return hasWords(start) && own.some((each) => isAtSamePlace(each, change) && each.insert.join('').startsWith(start));
   });
-  return applied(tokensOf(base), beginnings);
+  return applyWordChanges(tokensOf(base), beginnings);
 }
 
 function changesOf(base: string, text: string, budget: DiffBudget): WordChange[] {

@@ -17,7 +17,7 @@ export function isReplaced(base: string, text: string): boolean {
   const [before, after] = [WordBag.of(base), WordBag.of(text)];
   const [removed, added] = [before.without(after).words, after.without(before).words];
   const checksSpelling = removed.length * added.length <= maxComparisons;
-  const lost = removed.filter((old) => !checksSpelling || !added.some((word) => isRespelling(old, word)));
+  const lost = removed.filter((old) => !checksSpelling || !added.some((word) => isSpellingVariant(old, word)));
   const weigh = (words: readonly string[]): number => words.reduce((sum, word) => sum + weightOf(word), 0);
   return added.length > 0 && lost.length > 0 && 2 * weigh(lost) >= weigh(before.words);
 }
@@ -26,7 +26,7 @@ export function isReplaced(base: string, text: string): boolean {
  * Whether one word is a spelling correction of the other, like “towl” and “towel”, or “teh” and “the”. Numbers never
  * are.
  */
-export function isRespelling(a: string, b: string): boolean {
+export function isSpellingVariant(a: string, b: string): boolean {
   if (/\d/.test(a + b)) return false;
   const lettersOf = (word: string): string => Array.from(word).sort().join('');
   if (a.length === b.length && lettersOf(a) === lettersOf(b)) return true;

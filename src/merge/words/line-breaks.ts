@@ -4,14 +4,14 @@
  */
 import { hasWords } from '../../notes/text/tokens.ts';
 import { isBlank, hasBodyText } from './line-syntax.ts';
-import { forBoth, otherSide, type Both } from './sides.ts';
+import { mapSides, otherSide, type PerSide } from './sides.ts';
 import type { SideChange, WordChange } from './word-changes.ts';
 
 /** Adjusts both sides' changes so that two ways of breaking a line never conflict. */
-export function reconcileLineBreaks(base: readonly string[], changes: Both<SideChange[]>): Both<SideChange[]> {
-  const whole = forBoth((side) => changes[side].map((change) => withSpaceOfMarker(base, change)));
-  const kept = forBoth((side) => whole[side].filter((change) => !givesWayToAny(base, change, whole[otherSide(side)])));
-  return forBoth((side) => {
+export function reconcileLineBreaks(base: readonly string[], changes: PerSide<SideChange[]>): PerSide<SideChange[]> {
+  const whole = mapSides((side) => changes[side].map((change) => withSpaceOfMarker(base, change)));
+  const kept = mapSides((side) => whole[side].filter((change) => !givesWayToAny(base, change, whole[otherSide(side)])));
+  return mapSides((side) => {
     const splits = kept[otherSide(side)].filter((change) => isSplit(base, change));
     return kept[side].flatMap((change) => (isDeletion(base, change) ? cutAround(change, splits) : [change]));
   });
@@ -65,7 +65,7 @@ function cutAround(deletion: SideChange, splits: readonly SideChange[]): SideCha
  * Cleans up after combining a split with a deletion: removes empty items, extra blank lines, and leading or trailing
  * spaces, unless either side already has them.
  */
-export function withoutLeftoverLines(merged: string, texts: Both<string>): string {
+export function withoutLeftoverLines(merged: string, texts: PerSide<string>): string {
   if (!merged.includes('\n')) return merged;
   const removeIfNew = (text: string, pattern: RegExp, replacement: string): string =>
     texts.some((each) => each.search(pattern) >= 0) ? text : text.replace(pattern, replacement);

@@ -41,10 +41,10 @@ export function isListItem(line: string): boolean {
 
 /** Returns true for a line without a marker that ends like a sentence. */
 export function isProse(line: string): boolean {
-  return splitMarker(line).marker[1] === '' && endsWithStop(line);
+  return splitMarker(line).marker[1] === '' && endsWithPunctuation(line);
 }
 
-export function endsWithStop(line: string): boolean {
+export function endsWithPunctuation(line: string): boolean {
   return /[.!?。！？][*_)"”’）」]{0,4}$/.test(line.trimEnd().slice(-5));
 }
 

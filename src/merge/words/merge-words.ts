@@ -12,17 +12,17 @@ import { endsSentence, hasWords, isPairedMark, tokensOf } from '../../notes/text
 import { groupsOf, mergeGroup } from './change-groups.ts';
 import type { DiffBudget } from './diff-budget.ts';
 import { reconcileLineBreaks } from './line-breaks.ts';
-import { agreed, type MergedText } from './merged-text.ts';
+import { cleanMerge, type MergedText } from './merged-text.ts';
 import { changesInOneName } from './names-and-numbers.ts';
 import { separateSharedInsertions } from './shared-insertions.ts';
-import { forBoth, otherSide, type Both, type Side } from './sides.ts';
-import { applied, wordChanges, type SideChange, type WordChange } from './word-changes.ts';
+import { mapSides, otherSide, type PerSide, type Side } from './sides.ts';
+import { applyWordChanges, wordChanges, type SideChange, type WordChange } from './word-changes.ts';
 
-export function mergeWords(baseText: string, texts: Both<string>, budget: DiffBudget): MergedText {
-  if (texts[0] === texts[1] || texts[1] === baseText) return agreed(texts[0]);
-  if (texts[0] === baseText) return agreed(texts[1]);
+export function mergeWords(baseText: string, texts: PerSide<string>, budget: DiffBudget): MergedText {
+  if (texts[0] === texts[1] || texts[1] === baseText) return cleanMerge(texts[0]);
+  if (texts[0] === baseText) return cleanMerge(texts[1]);
   const base = tokensOf(baseText);
-  const diffs = forBoth((side) =>
+  const diffs = mapSides((side) =>
     wordChanges(base, tokensOf(texts[side]), budget).map((change) => ({ ...change, side })),
   );
   const changes = separateSharedInsertions(base, reconcileLineBreaks(base, diffs));
@@ -39,15 +39,15 @@ export function mergeWords(baseText: string, texts: Both<string>, budget: DiffBu
       const fits = text !== null && !all.some((change) => contested.has(change));
       return fits ? [{ from, to, insert: [text] }] : all.filter((change) => change.side === side);
     });
-    return withoutLeftoverSpace(applied(base, chosen), texts);
+    return withoutLeftoverSpace(applyWordChanges(base, chosen), texts);
   };
-  return { versions: forBoth(versionOf), needsReading: changeOneSentence(base, oneSided) };
+  return { versions: mapSides(versionOf), needsReading: changeOneSentence(base, oneSided) };
 }
 
 /** Omits the changes that both sides made, such as the same correction. */
-function withoutCommonChanges(changes: Both<SideChange[]>): Both<SideChange[]> {
+function withoutCommonChanges(changes: PerSide<SideChange[]>): PerSide<SideChange[]> {
   const keyOf = ({ from, to, insert }: WordChange): string => `${from} ${to} ${insert.join('')}`;
-  return forBoth((side) => {
+  return mapSides((side) => {
     const others = new Set(changes[otherSide(side)].map(keyOf));
     return changes[side].filter((change) => !others.has(keyOf(change)));
   });
@@ -57,10 +57,10 @@ function withoutCommonChanges(changes: Both<SideChange[]>): Both<SideChange[]> {
  * The two changes that add or remove a pair of marks apply together or not at all. A pair never crosses another pair or
  * a new line break, so `**one two** three` and `one _two three_` conflict.
  */
-function contestBrokenPairs(base: readonly string[], changes: Both<SideChange[]>, contested: Set<SideChange>): void {
+function contestBrokenPairs(base: readonly string[], changes: PerSide<SideChange[]>, contested: Set<SideChange>): void {
   const isHalfOfPair = ({ from, to, insert }: WordChange): boolean =>
     [...base.slice(from, to), ...insert].filter(isPairedMark).length % 2 === 1;
-  const pairs: Both<SideChange>[] = [];
+  const pairs: PerSide<SideChange>[] = [];
   /** For each side, the first half of a pair whose second half is still to come. */
   const open: [SideChange | null, SideChange | null] = [null, null];
   for (const change of changes.flat().sort((a, b) => a.from - b.from)) {
@@ -75,7 +75,7 @@ function contestBrokenPairs(base: readonly string[], changes: Both<SideChange[]>
 }
 
 /** Two deletions at the end can leave the space between them. */
-function withoutLeftoverSpace(text: string, texts: Both<string>): string {
+function withoutLeftoverSpace(text: string, texts: PerSide<string>): string {
   return text.endsWith(' ') && !texts.some((each) => each.endsWith(' ')) ? text.slice(0, -1) : text;
 }
 
@@ -83,10 +83,10 @@ function withoutLeftoverSpace(text: string, texts: Both<string>): string {
  * Whether both sides changed words in the same sentence. In `The Lisbon hotel costs 80`, “Porto” and “95” merge
  * cleanly, but nobody said that the Porto hotel costs 95.
  */
-function changeOneSentence(base: readonly string[], changes: Both<SideChange[]>): boolean {
+function changeOneSentence(base: readonly string[], changes: PerSide<SideChange[]>): boolean {
   const sentenceAt = [0];
   for (const [i, token] of base.entries()) sentenceAt.push((sentenceAt[i] ?? 0) + Number(endsSentence(token)));
-  const [first, second] = forBoth((side) =>
+  const [first, second] = mapSides((side) =>
     changes[side].filter((change) => changesSentence(base, change)).map(({ from }) => sentenceAt[from]),
   );
   const changedByFirst = new Set(first);

@@ -7,8 +7,8 @@
  *     Anna Smith    Maria Smith    Anna Jones    Maria Jones
  *     3月14日        4月14日         3月20日        4月20日
  */
-import { hasWords, isUnspaced } from '../../notes/text/tokens.ts';
-import { isRespelling } from './likeness.ts';
+import { hasWords, isCjkToken } from '../../notes/text/tokens.ts';
+import { isSpellingVariant } from './likeness.ts';
 import { definedLabel, isProse } from './line-syntax.ts';
 import { WordBag } from './word-bag.ts';
 import type { SideChange, WordChange } from './word-changes.ts';
@@ -44,7 +44,7 @@ export function hasNumber(line: string): boolean {
   const words = definedLabel(line) === undefined ? WordBag.of(line.replace(references, ' ')).words : [];
   // A Chinese numeral only counts before a unit: `三明治` (sandwich) merely starts with the character for three.
   const isSpelledOut = (word: string, i: number): boolean =>
-    isNumber(word) && word !== 'one' && (!isUnspaced(word) || chineseUnit.test(words[i + 1] ?? ''));
+    isNumber(word) && word !== 'one' && (!isCjkToken(word) || chineseUnit.test(words[i + 1] ?? ''));
   return words.some((word, i) => /\p{N}/u.test(word) || (isSpelledOut(word, i) && !isProse(line)));
 }
 
@@ -68,17 +68,17 @@ function isOneNumber(parts: readonly ChangedPart[], between: readonly string[]):
 function isOneName(parts: readonly ChangedPart[], between: readonly string[]): boolean {
   const isCapitalised = (token: string): boolean => /^\p{Lu}/u.test(token);
   const replacesName = (part: ChangedPart): boolean =>
-    replacesOnly(part, isCapitalised) && !isRespelling(part.before.join(''), part.after.join(''));
+    replacesOnly(part, isCapitalised) && !isSpellingVariant(part.before.join(''), part.after.join(''));
   return parts.every(replacesName) && between.every((token) => token === ' ' || isCapitalised(token));
 }
 
 /** Chinese doesn't mark word boundaries, so short changes are grouped if only one or two characters separate them. */
 function isOneChineseName(parts: readonly ChangedPart[], between: readonly string[]): boolean {
   const isShort = (tokens: readonly string[]): boolean =>
-    tokens.length <= longestChineseName && tokens.every(isUnspaced);
+    tokens.length <= longestChineseName && tokens.every(isCjkToken);
   if (!parts.every((part) => isShort(part.before) && isShort(part.after) && !replacesNumber(part))) return false;
   const areSingleCharacters = parts.every(({ before, after }) => before.length === 1 && after.length === 1);
-  return between.length <= (areSingleCharacters ? 2 : 1) && between.every(isUnspaced);
+  return between.length <= (areSingleCharacters ? 2 : 1) && between.every(isCjkToken);
 }
 
 function replacesNumber(part: ChangedPart): boolean {

@@ -7,12 +7,15 @@
  *     side 1    Book the red bus today     “a” becomes “the”, and both sides insert “red ”
  */
 import { hasWords } from '../../notes/text/tokens.ts';
-import { forBoth, otherSide, type Both } from './sides.ts';
+import { mapSides, otherSide, type PerSide } from './sides.ts';
 import type { SideChange } from './word-changes.ts';
 
 /** Splits such insertions off their replacements. Each side's changes still produce the same text. */
-export function separateSharedInsertions(base: readonly string[], changes: Both<SideChange[]>): Both<SideChange[]> {
-  return forBoth((side) => {
+export function separateSharedInsertions(
+  base: readonly string[],
+  changes: PerSide<SideChange[]>,
+): PerSide<SideChange[]> {
+  return mapSides((side) => {
     const others = changes[otherSide(side)].filter(({ from, to, insert }) => from === to && insert.some(hasWords));
     const insertions = new Map(others.map((change) => [change.from, { ...change, side }]));
     return changes[side].flatMap((change, i, own) => {

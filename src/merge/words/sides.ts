@@ -3,12 +3,12 @@ export type Side = 0 | 1;
 export const sides = [0, 1] as const;
 
 /** One value for each side. */
-export type Both<Value> = readonly [Value, Value];
+export type PerSide<Value> = readonly [Value, Value];
 
 export function otherSide(side: Side): Side {
   return side === 0 ? 1 : 0;
 }
 
-export function forBoth<Value>(valueOf: (side: Side) => Value): Both<Value> {
+export function mapSides<Value>(valueOf: (side: Side) => Value): PerSide<Value> {
   return [valueOf(0), valueOf(1)];
 }

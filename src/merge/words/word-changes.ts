@@ -1,7 +1,7 @@
 /** Finds the changes of one side as a person would describe them: in whole words, phrases and sentences. */
 import { diffArrays } from 'diff';
 import { commonEnds } from '../../notes/text/common-ends.ts';
-import { endsSentence, hasWords, isUnspaced, weightOf } from '../../notes/text/tokens.ts';
+import { endsSentence, hasWords, isCjkToken, weightOf } from '../../notes/text/tokens.ts';
 import type { DiffBudget } from './diff-budget.ts';
 import type { Side } from './sides.ts';
 
@@ -44,7 +44,7 @@ export function smallestChanges(base: readonly string[], changed: readonly strin
 }
 
 /** Returns the text after changes, which must be in order. */
-export function applied(base: readonly string[], changes: readonly WordChange[]): string {
+export function applyWordChanges(base: readonly string[], changes: readonly WordChange[]): string {
   let [text, done] = ['', 0];
   for (const { from, to, insert } of changes) {
     text += base.slice(done, from).join('') + insert.join('');
@@ -82,7 +82,7 @@ function differences(base: readonly string[], changed: readonly string[], budget
 
 /** A space or single character between two changes only matches by chance. */
 function isCoincidence(kept: readonly string[]): boolean {
-  return kept.length <= 1 && kept.every((token) => /^[^\S\n]/.test(token) || isUnspaced(token));
+  return kept.length <= 1 && kept.every((token) => /^[^\S\n]/.test(token) || isCjkToken(token));
 }
 
 /**

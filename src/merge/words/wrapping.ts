@@ -6,12 +6,12 @@
  *     We meet at the      We meet at the gate    We meet at the      We meet at the door
  *     gate at nine.       at nine.               door at nine.       at nine.
  */
-import { hasWords, isUnspaced, tokensOf, wordsOf } from '../../notes/text/tokens.ts';
+import { hasWords, isCjkToken, tokensOf, wordsOf } from '../../notes/text/tokens.ts';
 import type { DiffBudget } from './diff-budget.ts';
 import { isReplaced } from './likeness.ts';
 import {
   definedLabel,
-  endsWithStop,
+  endsWithPunctuation,
   isBlank,
   isFence,
   isHeading,
@@ -19,8 +19,8 @@ import {
   isRow,
   splitMarker,
 } from './line-syntax.ts';
-import { agreed, isAgreed, unmerged, type MergedText } from './merged-text.ts';
-import { forBoth, otherSide, sides, type Both } from './sides.ts';
+import { cleanMerge, isCleanMerge, conflictingMerge, type MergedText } from './merged-text.ts';
+import { mapSides, otherSide, sides, type PerSide } from './sides.ts';
 import { smallestChanges } from './word-changes.ts';
 
 /** No editor wraps text narrower than this. */
@@ -54,18 +54,18 @@ export function continuesParagraph(above: string, line: string): boolean {
  * mid-sentence.
  */
 export function isHardWrapped(lines: readonly string[]): boolean {
-  const endsSentence = (line: string): boolean => endsWithStop(line) || /[:：]\s*$/.test(line.slice(-9));
+  const endsSentence = (line: string): boolean => endsWithPunctuation(line) || /[:：]\s*$/.test(line.slice(-9));
   const breaksSentence = (above: string, line: string): boolean => {
     const { body } = splitMarker(line);
     const isField = /^[^\s:：]{1,20}(?:: |：)/.test(body);
-    const width = above.length + Array.from(above).filter(isUnspaced).length;
+    const width = above.length + Array.from(above).filter(isCjkToken).length;
     const isCut = width >= leastWidth || (/^\p{Ll}/u.test(body) && wordsOf(above).length > 2);
     return isCut && !isField && !endsSentence(above);
   };
   return lines.some(endsSentence) && lines.some((line, i) => i > 0 && breaksSentence(lines[i - 1] ?? '', line));
 }
 
-export function unwrapped(text: string): string {
+export function unwrapLines(text: string): string {
   return unwrap(text).text;
 }
 
@@ -75,18 +75,18 @@ export function unwrapped(text: string): string {
  */
 export function mergeWrapped(
   base: string,
-  texts: Both<string>,
-  merge: (base: string, texts: Both<string>) => MergedText,
+  texts: PerSide<string>,
+  merge: (base: string, texts: PerSide<string>) => MergedText,
   budget: DiffBudget,
 ): MergedText {
-  if (texts[0] === texts[1]) return agreed(texts[0]);
-  const [old, parts] = [unwrap(base), forBoth((side) => unwrap(texts[side]))];
-  const plain = forBoth((side) => parts[side].text);
+  if (texts[0] === texts[1]) return cleanMerge(texts[0]);
+  const [old, parts] = [unwrap(base), mapSides((side) => unwrap(texts[side]))];
+  const plain = mapSides((side) => parts[side].text);
   const isRewritten = plain.some((text) => isReplaced(old.text, text));
-  if (isRewritten && new Set([old.text, ...plain]).size === 3) return unmerged(texts);
+  if (isRewritten && new Set([old.text, ...plain]).size === 3) return conflictingMerge(texts);
   const merged = merge(old.text, plain);
-  if (!isAgreed(merged)) {
-    const versions = forBoth((side) =>
+  if (!isCleanMerge(merged)) {
+    const versions = mapSides((side) =>
       wrap(merged.versions[side], movedBreaks(parts[side], merged.versions[side], budget)),
     );
     return { ...merged, versions };
@@ -94,14 +94,14 @@ export function mergeWrapped(
   const [text] = merged.versions;
   const breaks = mergeBreaks(
     movedBreaks(old, text, budget),
-    forBoth((side) => movedBreaks(parts[side], text, budget)),
+    mapSides((side) => movedBreaks(parts[side], text, budget)),
   );
-  return { ...merged, ...agreed(wrap(text, breaks)), needsReading: merged.needsReading };
+  return { ...merged, ...cleanMerge(wrap(text, breaks)), needsReading: merged.needsReading };
 }
 
 /** Applies both sides' added and removed line breaks. If both moved the same break, side 0's wrapping wins. */
-function mergeBreaks(old: LineBreaks, breaks: Both<LineBreaks>): LineBreaks {
-  const isNewOnlyOn = forBoth((side) =>
+function mergeBreaks(old: LineBreaks, breaks: PerSide<LineBreaks>): LineBreaks {
+  const isNewOnlyOn = mapSides((side) =>
     [...breaks[side].keys()].some((at) => !old.has(at) && !breaks[otherSide(side)].has(at)),
   );
   const haveRemovedSame = [...old.keys()].some((at) => sides.every((side) => !breaks[side].has(at)));
@@ -133,7 +133,7 @@ function unwrap(source: string): Unwrapped {
 /** Whether joining two wrapped lines needs a space. Chinese and Japanese wrap between any two characters, without one. */
 function needsSpace(left: string, right: string): boolean {
   return ![left.slice(-1), right.slice(0, 1)].some(
-    (end) => isUnspaced(end) || /[\u3000-\u303f\uff00-\uffef]/.test(end),
+    (end) => isCjkToken(end) || /[\u3000-\u303f\uff00-\uffef]/.test(end),
   );
 }
 

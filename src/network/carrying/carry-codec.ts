@@ -1,6 +1,6 @@
 /** Encodes and decodes the messages of `/raftpad/carry/1` and `/raftpad/neighbours/1`. */
 import type { MemberId } from '../../raft/types.ts';
-import { decoding } from '../../wire/checks.ts';
+import { guardDecode } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 import { maxMembers, memberId, memberIds } from '../codec/entry-codec.ts';
 
@@ -15,7 +15,7 @@ export function encodeCarryAsk({ type, member }: CarryAsk): Uint8Array {
 }
 
 export function decodeCarryAsk(bytes: Uint8Array): CarryAsk {
-  return decoding('carry request', () => {
+  return guardDecode('carry request', () => {
     const { to, from } = raftpad.CarryAsk.decode(bytes);
     if (to !== undefined) return { type: 'to', member: memberId(to, 'to') };
     return { type: 'from', member: memberId(from, 'from') };
@@ -27,7 +27,7 @@ export function encodeNeighbours(members: Iterable<MemberId>): Uint8Array {
 }
 
 export function decodeNeighbours(bytes: Uint8Array): readonly MemberId[] {
-  return decoding('neighbours', () => {
+  return guardDecode('neighbours', () => {
     const { members } = raftpad.NeighbourList.decode(bytes, { limits: { members: maxMembers } });
     return memberIds(members, 'members');
   });

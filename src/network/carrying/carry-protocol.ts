@@ -2,24 +2,24 @@ import type { Connection, Stream } from '@libp2p/interface';
 import { asMemberId, type MemberId } from '../../raft/types.ts';
 import { DecodeError } from '../../wire/checks.ts';
 import { ProtocolError, reasonOf, UnreachableError } from '../errors.ts';
-import type { Notices } from '../shared/notices.ts';
+import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
 import { RateLimit } from '../shared/rate-limit.ts';
 import { timeout } from '../shared/timeout.ts';
 import { DialRace, type DialTimeouts } from '../transport/dialing.ts';
 import { exchangeFrames, readFrame, writeFrame } from '../transport/framing.ts';
 import type { Host } from '../transport/host.ts';
-import { ping, reduceWindowUpdates, skipUnheardEvents } from '../transport/libp2p-patches.ts';
+import { ping, reduceWindowUpdates, skipEventsWithoutListeners } from '../transport/libp2p-patches.ts';
 import { networkLimits, protocols, type PeerDirectory } from '../types.ts';
 import { RelayedConnection, onStreamEnd } from './relayed-connection.ts';
 import { decodeCarryAsk, encodeCarryAsk, type CarryAsk } from './carry-codec.ts';
-import { Lane } from './lane.ts';
+import { RelayScheduler } from './relay-scheduler.ts';
 import type { NeighboursProtocol } from './neighbours-protocol.ts';
 
 /** A stream of this protocol, and the neighbour at its other end. */
 interface Leg {
   readonly neighbour: MemberId;
   readonly stream: Stream;
-  readonly lane: Lane;
+  readonly lane: RelayScheduler;
 }
 
 /** A relayed connection, as the relay sees it: the two streams between which it forwards bytes. */
@@ -40,8 +40,8 @@ export class CarryProtocol {
   readonly #host: Host;
   readonly #directory: Pick<PeerDirectory, 'membershipOf'>;
   readonly #neighbours: Pick<NeighboursProtocol, 'connectionWith'>;
-  readonly #notices: Notices;
-  readonly #lanes = new WeakMap<Connection, Lane>();
+  readonly #notices: MisbehaviourReporter;
+  readonly #lanes = new WeakMap<Connection, RelayScheduler>();
   readonly #passages = new Set<Passage>();
   readonly #asks = new RateLimit({ burst: 100, perSecond: 10 });
 
@@ -49,7 +49,7 @@ export class CarryProtocol {
     host: Host,
     directory: Pick<PeerDirectory, 'membershipOf'>,
     neighbours: Pick<NeighboursProtocol, 'connectionWith'>,
-    notices: Notices,
+    notices: MisbehaviourReporter,
   ) {
     this.#host = host;
     this.#directory = directory;
@@ -161,11 +161,11 @@ export class CarryProtocol {
 
   #legOf(stream: Stream, connection: Connection): Leg {
     reduceWindowUpdates(stream);
-    skipUnheardEvents(stream);
+    skipEventsWithoutListeners(stream);
     // Bound the write buffer, because a neighbour could send acknowledgements without ever extending this stream's
     // window.
     stream.maxWriteBufferLength = 2 * networkLimits.carriedWindowBytes;
-    const lane = this.#lanes.get(connection) ?? new Lane(() => ping(connection));
+    const lane = this.#lanes.get(connection) ?? new RelayScheduler(() => ping(connection));
     this.#lanes.set(connection, lane);
     return { neighbour: asMemberId(connection.remotePeer.toString()), stream, lane };
   }

@@ -1,7 +1,7 @@
 import type { Connection, Stream } from '@libp2p/interface';
 import { asMemberId, type MemberId } from '../../raft/types.ts';
 import { ProtocolError } from '../errors.ts';
-import type { Notices } from '../shared/notices.ts';
+import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
 import { isUnsupported } from '../shared/protocol-versions.ts';
 import { FramedStream } from '../transport/framed-stream.ts';
 import type { Host } from '../transport/host.ts';
@@ -34,13 +34,13 @@ const frameLimits = {
  */
 export class NeighboursProtocol {
   readonly #host: Host;
-  readonly #notices: Notices;
+  readonly #notices: MisbehaviourReporter;
   readonly #onReachable: (peer: MemberId) => void;
   readonly #neighbours = new Map<MemberId, DirectNeighbour>();
   #telling: NodeJS.Timeout | null = null;
 
   /** @param onReachable called when a peer that no neighbour could reach becomes reachable through one */
-  constructor(host: Host, notices: Notices, onReachable: (peer: MemberId) => void) {
+  constructor(host: Host, notices: MisbehaviourReporter, onReachable: (peer: MemberId) => void) {
     this.#host = host;
     this.#notices = notices;
     this.#onReachable = onReachable;

@@ -4,7 +4,7 @@ import { multiaddr } from '@multiformats/multiaddr';
 import type { Uint8ArrayList } from 'uint8arraylist';
 import { asMemberId, type MemberId } from '../../raft/types.ts';
 import { peerOf } from '../transport/addresses.ts';
-import { turnBytes, type Lane } from './lane.ts';
+import { maxBytesPerTurn, type RelayScheduler } from './relay-scheduler.ts';
 
 /** Returns the member that relays `connection`, or null if it is direct. */
 export function relayOf({ direct, remoteAddr }: Connection): MemberId | null {
@@ -25,11 +25,15 @@ export function onStreamEnd(stream: Stream, onEnd: () => void): void {
  */
 export class RelayedConnection extends AbstractMultiaddrConnection {
   readonly #stream: Stream;
-  readonly #lane: Lane;
+  readonly #lane: RelayScheduler;
 
-  constructor(stream: Stream, lane: Lane, { relay, peer }: { readonly relay: MemberId; readonly peer: MemberId }) {
+  constructor(
+    stream: Stream,
+    lane: RelayScheduler,
+    { relay, peer }: { readonly relay: MemberId; readonly peer: MemberId },
+  ) {
     const remoteAddr = multiaddr(`/p2p/${relay}/p2p-circuit/p2p/${peer}`);
-    super({ remoteAddr, direction: stream.direction, log: stream.log, maxMessageSize: turnBytes });
+    super({ remoteAddr, direction: stream.direction, log: stream.log, maxMessageSize: maxBytesPerTurn });
     this.#stream = stream;
     this.#lane = lane;
     stream.addEventListener('message', ({ data }) => this.onData(data));

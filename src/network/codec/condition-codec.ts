@@ -1,8 +1,8 @@
 /** Encodes and decodes `condition` frames. */
-import { DecodeError, known, required, wholeNumber } from '../../wire/checks.ts';
+import { DecodeError, lookUpEnum, required, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 import type { InviteAge, PeerFrame } from '../types.ts';
-import { inverse } from './entry-codec.ts';
+import { invertTable } from './entry-codec.ts';
 import { sharingFromWire, sharingToWire, sharingWireLimits } from './sharing-codec.ts';
 
 type ConditionFrame = Extract<PeerFrame, { type: 'condition' }>;
@@ -16,7 +16,7 @@ const diskStates = {
   low: raftpad.DiskState.DISK_LOW,
   full: raftpad.DiskState.DISK_FULL,
 } as const;
-const diskStateNames = inverse(diskStates);
+const diskStateNames = invertTable(diskStates);
 
 export function conditionToWire({
   disk,
@@ -43,7 +43,7 @@ export function conditionFromWire({
 }: raftpad.Condition): ConditionFrame {
   return {
     type: 'condition',
-    disk: known(diskStateNames, disk, 'condition.disk'),
+    disk: lookUpEnum(diskStateNames, disk, 'condition.disk'),
     ...(takesDrafts === true ? { takesDrafts } : {}),
     ...(cannotVote !== undefined && { cannotVote }),
     ...(inviteAges.length > 0 ? { inviteAges: inviteAges.map(ageFromWire) } : {}),

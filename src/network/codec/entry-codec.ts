@@ -10,7 +10,7 @@ import type {
   Term,
 } from '../../raft/types.ts';
 import { asLogIndex, asMemberId, asSequence, asTerm } from '../../raft/types.ts';
-import { DecodeError, known, required, wholeNumber } from '../../wire/checks.ts';
+import { DecodeError, lookUpEnum, required, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 
 /** The maximum number of members in a configuration. A larger one is treated as corrupt. */
@@ -107,13 +107,13 @@ const changeKinds = {
   demote: raftpad.ChangeKind.DEMOTE,
   recover: raftpad.ChangeKind.RECOVER,
 } as const;
-const changeTypes = inverse(changeKinds);
+const changeTypes = invertTable(changeKinds);
 
 const causes = { resting: raftpad.DemotionCause.RESTING, silent: raftpad.DemotionCause.SILENT } as const;
-const causeNames = inverse(causes);
+const causeNames = invertTable(causes);
 
 const voteRules = { keep: raftpad.VoteRule.KEEP, shrink: raftpad.VoteRule.SHRINK } as const;
-const voteRuleNames = inverse(voteRules);
+const voteRuleNames = invertTable(voteRules);
 
 export function changeToWire(change: ConfigurationChange): raftpad.ConfigurationChange {
   if (change.type === 'set-votes') {
@@ -131,12 +131,13 @@ export function changesFromWire(wire: readonly raftpad.ConfigurationChange[]): r
 }
 
 function changeFromWire(wire: raftpad.ConfigurationChange): ConfigurationChange {
-  const type = known(changeTypes, wire.kind, 'change.kind');
+  const type = lookUpEnum(changeTypes, wire.kind, 'change.kind');
   const member = memberId(wire.member, 'change.member');
-  if (wire.votes !== undefined) return { type: 'set-votes', member, votes: known(voteRuleNames, wire.votes, 'votes') };
+  if (wire.votes !== undefined)
+    return { type: 'set-votes', member, votes: lookUpEnum(voteRuleNames, wire.votes, 'votes') };
   if (type === 'add-learner' && wire.isObserver === true) return { type, member, isObserver: true };
   if (type !== 'demote' || wire.because === undefined) return { type, member };
-  return { type, member, because: known(causeNames, wire.because, 'change.because') };
+  return { type, member, because: lookUpEnum(causeNames, wire.because, 'change.because') };
 }
 
 interface WireConfiguration {
@@ -164,7 +165,7 @@ export function configurationFromWire(wire: WireConfiguration): Configuration {
     votersOutgoing: memberIds(wire.votersOutgoing, 'votersOutgoing'),
     demoted: memberIds(wire.demoted, 'demoted'),
     ...(wire.observers.length === 0 ? {} : { observers: memberIds(wire.observers, 'observers') }),
-    ...(wire.votes === undefined ? {} : { votes: known(voteRuleNames, wire.votes, 'votes') }),
+    ...(wire.votes === undefined ? {} : { votes: lookUpEnum(voteRuleNames, wire.votes, 'votes') }),
   };
 }
 
@@ -200,7 +201,7 @@ export const sequenceNumber = (value: number | undefined, field: string): Sequen
   asSequence(wholeNumber(value, field));
 
 /** Swaps the keys and values of a table. */
-export function inverse<K extends string, V extends string>(table: Readonly<Record<K, V>>): Partial<Record<V, K>> {
+export function invertTable<K extends string, V extends string>(table: Readonly<Record<K, V>>): Partial<Record<V, K>> {
   const result: Partial<Record<V, K>> = {};
   for (const key in table) result[table[key]] = key;
   return result;

@@ -3,10 +3,10 @@
  * throw DecodeError. Decoded payloads are views into the received frame.
  */
 import type { LogIndex, MemberId } from '../../raft/types.ts';
-import { DecodeError, decoding, known, required, text, texts, wholeNumber } from '../../wire/checks.ts';
+import { DecodeError, guardDecode, lookUpEnum, required, text, checkStrings, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 import { conditionFromWire, conditionLimits, conditionToWire } from './condition-codec.ts';
-import { inverse, logIndex, maxMembers, memberId, memberIds, termNumber } from './entry-codec.ts';
+import { invertTable, logIndex, maxMembers, memberId, memberIds, termNumber } from './entry-codec.ts';
 import { imagesFromWire, imagesLimits, imagesToWire } from './images-codec.ts';
 import { messageFromWire, messageToWire } from './message-codec.ts';
 import type {
@@ -15,10 +15,10 @@ import type {
   JoinAnswer,
   KnownMember,
   PeerFrame,
-  Removed,
+  RemovalRecord,
   SignedAdmission,
   MembershipStatus,
-  Start,
+  StartupId,
 } from '../types.ts';
 import { presenceFromWire, presenceLimits, presenceToWire } from './presence-codec.ts';
 import { networkLimits } from '../types.ts';
@@ -127,7 +127,7 @@ const peerFrameLimits = {
 };
 
 export function decodePeerFrame(bytes: Uint8Array): PeerFrame {
-  return decoding('frame', () => {
+  return guardDecode('frame', () => {
     const wire = raftpad.PeerFrame.decode(bytes, { limits: peerFrameLimits });
     if (wire.raft) return { type: 'raft', message: messageFromWire(wire.raft) };
     if (wire.joinAsked) {
@@ -173,7 +173,7 @@ function draftPartFromWire(wire: raftpad.DraftPart): { data: Uint8Array; isLast:
     throw new DecodeError('part.data is empty or too long');
   return { data, isLast: required(wire.isLast, 'part.isLast') };
 }
-function startFromWire({ session, proof }: raftpad.Start): Start {
+function startFromWire({ session, proof }: raftpad.Start): StartupId {
   return { session: wholeNumber(session, 'start.session'), proof: text(proof, fieldLimits.proofLength, 'start.proof') };
 }
 function matchFromWire(wire: raftpad.Progress.Match) {
@@ -204,7 +204,7 @@ export function encodeAdmissions(admissions: readonly SignedAdmission[]): Uint8A
   return raftpad.SignedAdmissions.encode({ admissions: [...admissions] });
 }
 export function decodeAdmissions(bytes: Uint8Array): readonly SignedAdmission[] {
-  return decoding('admissions', () => raftpad.SignedAdmissions.decode(bytes).admissions.map(admissionFromWire));
+  return guardDecode('admissions', () => raftpad.SignedAdmissions.decode(bytes).admissions.map(admissionFromWire));
 }
 function admissionFromWire({
   member,
@@ -224,7 +224,7 @@ function admissionFromWire({
 function knownMemberToWire({ member, name, addresses }: KnownMember): raftpad.KnownMember {
   return { member, name, addresses: [...addresses] };
 }
-function removalFromWire(wire: raftpad.Removed): Removed {
+function removalFromWire(wire: raftpad.Removed): RemovalRecord {
   return {
     type: 'removed',
     by: text(wire.by, fieldLimits.nameLength, 'removed.by'),
@@ -245,7 +245,7 @@ export function encodeHello(message: HelloMessage): Uint8Array {
   return raftpad.HelloInfo.encode(helloToWire(message));
 }
 export function decodeHello(bytes: Uint8Array): HelloMessage {
-  return decoding('hello', () => helloFromWire(raftpad.HelloInfo.decode(bytes, { limits: helloLimits })));
+  return guardDecode('hello', () => helloFromWire(raftpad.HelloInfo.decode(bytes, { limits: helloLimits })));
 }
 
 function helloToWire({ info, addresses, admissions, membership }: HelloMessage): raftpad.HelloInfo {
@@ -356,7 +356,7 @@ export function encodeJoinAsk(ask: JoinAsk): Uint8Array {
   });
 }
 export function decodeJoinAsk(bytes: Uint8Array): JoinAsk {
-  return decoding('join request', () => {
+  return guardDecode('join request', () => {
     const wire = raftpad.JoinAsk.decode(bytes, { limits: { addresses: fieldLimits.addresses } });
     const clusterId = text(wire.clusterId, fieldLimits.clusterIdLength, 'clusterId');
     const isRepair = required(wire.isRepair, 'isRepair');
@@ -369,7 +369,7 @@ export function encodeJoinReveal(nonce: Uint8Array): Uint8Array {
   return raftpad.JoinReveal.encode({ nonce });
 }
 export function decodeJoinReveal(bytes: Uint8Array): Uint8Array {
-  return decoding('join reveal', () => nonceOrHash(raftpad.JoinReveal.decode(bytes).nonce, 'nonce'));
+  return guardDecode('join reveal', () => nonceOrHash(raftpad.JoinReveal.decode(bytes).nonce, 'nonce'));
 }
 
 export function encodeJoinReply(reply: JoinReply): Uint8Array {
@@ -385,7 +385,7 @@ export function encodeJoinReply(reply: JoinReply): Uint8Array {
   }
 }
 export function decodeJoinReply(bytes: Uint8Array): JoinReply {
-  return decoding('join reply', () => {
+  return guardDecode('join reply', () => {
     const wire = raftpad.JoinReply.decode(bytes, { limits: { answer: { approved: knownMembersLimits } } });
     if (wire.commitment) return { type: 'commitment', commitment: nonceOrHash(wire.commitment, 'commitment') };
     if (wire.nonce) return { type: 'nonce', nonce: nonceOrHash(wire.nonce, 'nonce') };
@@ -417,7 +417,7 @@ const unavailable = {
   'no-majority': raftpad.JoinUnavailable.NO_MAJORITY,
   'other-epoch': raftpad.JoinUnavailable.OTHER_EPOCH,
 } as const;
-const unavailableReasons = inverse(unavailable);
+const unavailableReasons = invertTable(unavailable);
 
 export function encodeJoinAnswer(answer: JoinAnswer): Uint8Array {
   return raftpad.JoinAnswer.encode(joinAnswerToWire(answer));
@@ -442,7 +442,7 @@ function joinAnswerToWire(answer: JoinAnswer): raftpad.JoinAnswer {
 
 export function decodeJoinAnswer(bytes: Uint8Array): JoinAnswer {
   const limits = { approved: knownMembersLimits };
-  return decoding('join answer', () => joinAnswerFromWire(raftpad.JoinAnswer.decode(bytes, { limits })));
+  return guardDecode('join answer', () => joinAnswerFromWire(raftpad.JoinAnswer.decode(bytes, { limits })));
 }
 function joinAnswerFromWire(wire: raftpad.JoinAnswer): JoinAnswer {
   if (wire.approved) {
@@ -457,7 +457,7 @@ function joinAnswerFromWire(wire: raftpad.JoinAnswer): JoinAnswer {
   }
   if (wire.refused) return { type: 'refused', by: text(wire.refused.by, fieldLimits.nameLength, 'by') };
   if (wire.unavailable) {
-    return { type: 'unavailable', reason: known(unavailableReasons, wire.unavailable.reason, 'reason') };
+    return { type: 'unavailable', reason: lookUpEnum(unavailableReasons, wire.unavailable.reason, 'reason') };
   }
   if (wire.removed) return removalFromWire(wire.removed);
   throw new DecodeError('unknown kind of join answer');
@@ -466,6 +466,6 @@ function joinAnswerFromWire(wire: raftpad.JoinAnswer): JoinAnswer {
 function introduction(wire: { readonly name?: string; readonly addresses: readonly string[] }) {
   return {
     name: text(wire.name, fieldLimits.nameLength, 'name'),
-    addresses: texts(wire.addresses, fieldLimits.addresses, fieldLimits.addressLength, 'addresses'),
+    addresses: checkStrings(wire.addresses, fieldLimits.addresses, fieldLimits.addressLength, 'addresses'),
   };
 }

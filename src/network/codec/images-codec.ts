@@ -1,5 +1,5 @@
 /** Encodes and decodes the frame in which a member announces its attachments. */
-import { text, texts, wholeNumber } from '../../wire/checks.ts';
+import { text, checkStrings, wholeNumber } from '../../wire/checks.ts';
 import type { raftpad } from '../../wire/generated/raftpad.js';
 import { networkLimits, type PeerFrame } from '../types.ts';
 
@@ -24,6 +24,6 @@ export function imagesFromWire({ added, removed }: raftpad.HeldImages): ImagesFr
       width: wholeNumber(width, 'image.width'),
       height: wholeNumber(height, 'image.height'),
     })),
-    removed: texts(removed, imagesLimits.removed, nameLength, 'images.removed'),
+    removed: checkStrings(removed, imagesLimits.removed, nameLength, 'images.removed'),
   };
 }

@@ -11,7 +11,7 @@ import type {
   TransferOutcome,
 } from '../../raft/types.ts';
 import { asEventId, asRequestId } from '../../raft/types.ts';
-import { DecodeError, known, required, wholeNumber } from '../../wire/checks.ts';
+import { DecodeError, lookUpEnum, required, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 import {
   changesFromWire,
@@ -20,7 +20,7 @@ import {
   configurationToWire,
   decodeEntries,
   encodeEntries,
-  inverse,
+  invertTable,
   isPeerId,
   logIndex,
   maxMembers,
@@ -185,7 +185,7 @@ function bodyFromWire(wire: raftpad.RaftMessage): MessageBody {
   if (wire.timeoutNow)
     return { type: 'timeout-now', term, successor: memberId(wire.timeoutNow.successor, 'successor') };
   if (wire.proposeHeld) {
-    return { type: 'propose-held', term, reason: known(holdReasons, wire.proposeHeld.reason, 'reason') };
+    return { type: 'propose-held', term, reason: lookUpEnum(holdReasons, wire.proposeHeld.reason, 'reason') };
   }
   if (wire.transferRequest) {
     const { request, to } = wire.transferRequest;
@@ -264,14 +264,14 @@ const refusals = {
   'too-many-members': raftpad.ChangeRefusal.TOO_MANY_MEMBERS,
   observer: raftpad.ChangeRefusal.OBSERVER,
 } as const;
-const refusalReasons = inverse(refusals);
+const refusalReasons = invertTable(refusals);
 
 const holds = {
   'uncommitted-log-full': raftpad.HoldReason.UNCOMMITTED_LOG_FULL,
   'leadership-transfer': raftpad.HoldReason.LEADERSHIP_TRANSFER,
   'disk-full': raftpad.HoldReason.HOLD_DISK_FULL,
 } as const;
-const holdReasons = inverse(holds);
+const holdReasons = invertTable(holds);
 
 const transferRefusals = {
   'not-leader': raftpad.TransferRefusal.TRANSFER_NOT_LEADER,
@@ -285,7 +285,7 @@ const transferRefusals = {
   'leadership-lost': raftpad.TransferRefusal.TRANSFER_LEADERSHIP_LOST,
   observer: raftpad.TransferRefusal.TRANSFER_OBSERVER,
 } as const;
-const transferRefusalReasons = inverse(transferRefusals);
+const transferRefusalReasons = invertTable(transferRefusals);
 
 function transferOutcomeToWire(outcome: TransferOutcome): raftpad.TransferResponse {
   switch (outcome.type) {
@@ -303,7 +303,7 @@ function transferOutcomeFromWire(wire: raftpad.TransferResponse): TransferOutcom
   if (wire.transferred) return { type: 'transferred', leader: memberId(wire.transferred.leader, 'outcome.leader') };
   if (wire.already) return { type: 'already' };
   if (wire.refused) {
-    return { type: 'refused', reason: known(transferRefusalReasons, wire.refused.reason, 'outcome.reason') };
+    return { type: 'refused', reason: lookUpEnum(transferRefusalReasons, wire.refused.reason, 'outcome.reason') };
   }
   throw new DecodeError('unknown kind of outcome');
 }
@@ -323,7 +323,8 @@ function outcomeToWire(outcome: ChangeOutcome): raftpad.ChangeResponse {
 function outcomeFromWire(wire: raftpad.ChangeResponse): ChangeOutcome {
   if (wire.committed) return { type: 'committed', index: logIndex(wire.committed.index, 'outcome.index') };
   if (wire.already) return { type: 'already' };
-  if (wire.refused) return { type: 'refused', reason: known(refusalReasons, wire.refused.reason, 'outcome.reason') };
+  if (wire.refused)
+    return { type: 'refused', reason: lookUpEnum(refusalReasons, wire.refused.reason, 'outcome.reason') };
   throw new DecodeError('unknown kind of outcome');
 }
 

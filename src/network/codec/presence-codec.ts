@@ -1,6 +1,6 @@
-import { DecodeError, text, texts, wholeNumber } from '../../wire/checks.ts';
+import { DecodeError, text, checkStrings, wholeNumber } from '../../wire/checks.ts';
 import type { raftpad } from '../../wire/generated/raftpad.js';
-import type { NotePlace, PeerPresence, VisitorPlace } from '../types.ts';
+import type { SharedSelection, PeerPresence, VisitorPresence } from '../types.ts';
 
 /** List limits for incoming presence frames, set higher than anything that this release sends. */
 export const presenceLimits = { visitors: 100, sharedTags: 100 } as const;
@@ -16,7 +16,7 @@ export function presenceToWire({ place, visitors = [], sharedTags = [] }: PeerPr
 }
 
 export function presenceFromWire(wire: raftpad.Presence): PeerPresence {
-  const sharedTags = texts(wire.sharedTags, presenceLimits.sharedTags, lengths.tag, 'presence.sharedTags');
+  const sharedTags = checkStrings(wire.sharedTags, presenceLimits.sharedTags, lengths.tag, 'presence.sharedTags');
   return {
     place: wire.note === undefined ? null : placeFromWire(wire),
     ...(wire.visitors.length > 0 && { visitors: wire.visitors.map(visitorFromWire) }),
@@ -24,13 +24,13 @@ export function presenceFromWire(wire: raftpad.Presence): PeerPresence {
   };
 }
 
-function visitorFromWire(wire: raftpad.VisitorPresence): VisitorPlace {
+function visitorFromWire(wire: raftpad.VisitorPresence): VisitorPresence {
   const { id = '', name } = wire;
   if (!/^[0-9a-f]{1,32}$/.test(id)) throw new DecodeError('presence.visitors.id is not an ID');
   return { id, name: text(name, lengths.name, 'presence.visitors.name'), place: placeFromWire(wire) };
 }
 
-function placeFromWire({ note = '', version, draft, anchor, head }: raftpad.VisitorPresence): NotePlace {
+function placeFromWire({ note = '', version, draft, anchor, head }: raftpad.VisitorPresence): SharedSelection {
   if (!/^[0-9a-f]{32}$/.test(note)) throw new DecodeError('presence.note is not a note');
   return {
     note,

@@ -5,7 +5,7 @@ import {
   sharingLimits,
   type AnnouncedLink,
   type SharingDecision,
-  type SharingNews,
+  type SharingUpdate,
   type SharingReport,
 } from '../types.ts';
 import { memberId } from './entry-codec.ts';
@@ -15,11 +15,11 @@ export const sharingWireLimits = { report: { links, links$: { visitors }, watche
 /** Maximum field lengths, in UTF-16 code units. */
 const lengths = { name: 80, tag: 400 } as const;
 
-export function sharingToWire({ report, decisions, isCatchUp }: SharingNews): raftpad.Sharing {
+export function sharingToWire({ report, decisions, isCatchUp }: SharingUpdate): raftpad.Sharing {
   return { ...(report && { report: reportToWire(report) }), decisions: [...decisions], isCatchUp };
 }
 
-export function sharingFromWire({ report, decisions, isCatchUp = false }: raftpad.Sharing): SharingNews {
+export function sharingFromWire({ report, decisions, isCatchUp = false }: raftpad.Sharing): SharingUpdate {
   return { ...(report && { report: reportFromWire(report) }), decisions: decisions.map(decisionFromWire), isCatchUp };
 }
 

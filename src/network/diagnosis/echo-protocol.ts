@@ -1,6 +1,6 @@
 import type { Connection, Stream } from '@libp2p/interface';
 import { ProtocolError, reasonOf, UnreachableError } from '../errors.ts';
-import type { Notices } from '../shared/notices.ts';
+import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
 import { RateLimit } from '../shared/rate-limit.ts';
 import { timeout } from '../shared/timeout.ts';
 import { exchangeLastFrames, readFrame, writeFrame } from '../transport/framing.ts';
@@ -25,10 +25,10 @@ const lostAfterMs = 4_000;
  */
 export class EchoProtocol {
   readonly #host: Host;
-  readonly #notices: Notices;
+  readonly #notices: MisbehaviourReporter;
   readonly #perPeer = new RateLimit({ burst: 8, perSecond: 1 });
 
-  constructor(host: Host, notices: Notices) {
+  constructor(host: Host, notices: MisbehaviourReporter) {
     this.#host = host;
     this.#notices = notices;
   }
@@ -60,7 +60,7 @@ export class EchoProtocol {
  * Tests whether large packets get through. Prefer a dedicated connection, because a lost packet blocks all its streams.
  * Never rejects.
  */
-export async function askForEcho(connection: Connection, signal: AbortSignal): Promise<EchoOutcome> {
+export async function requestEcho(connection: Connection, signal: AbortSignal): Promise<EchoOutcome> {
   const timed = timeout(signal, timeoutMs);
   let sentAtMs = Infinity;
   try {

@@ -6,25 +6,25 @@ import { defaultPort } from '../transport/addresses.ts';
 import { relayOf } from '../carrying/relayed-connection.ts';
 import type { PeerDiscovery } from '../discovery/peer-discovery.ts';
 import type { VersionMismatch } from '../shared/protocol-versions.ts';
-import { portsTried } from '../transport/host.ts';
+import { fallbackPortCount } from '../transport/host.ts';
 import type { Host } from '../transport/host.ts';
-import { isOwnAddress } from '../transport/interface-watch.ts';
+import { isOwnAddress } from '../transport/interface-watcher.ts';
 import { interfaceFacts } from '../transport/interfaces.ts';
 import type { InterfaceFacts } from '../transport/interfaces.ts';
-import { askForEcho, type EchoOutcome } from './echo-protocol.ts';
+import { requestEcho, type EchoOutcome } from './echo-protocol.ts';
 import { mdnsGroup, MulticastProbe } from './multicast-probe.ts';
 import type { MulticastState } from './multicast-probe.ts';
 import { testPeer } from './peer-test.ts';
 import type { PeerTestOptions, PeerTestStep, PeerTestTarget } from './peer-test.ts';
 import { isReachable } from './reach-protocol.ts';
-import type { Reach, ReachProtocol } from './reach-protocol.ts';
-import { anywhere, routeTo } from './routes.ts';
+import type { Reachability, ReachProtocol } from './reach-protocol.ts';
+import { routeProbeAddress, routeTo } from './routes.ts';
 import type { Route } from './routes.ts';
 import { isBlank } from '../types.ts';
 import type { NetworkOptions } from '../types.ts';
 
 /** Observations about the network of this laptop. Times are in milliseconds. */
-export interface NetworkFacts {
+export interface NetworkObservations {
   /** How long we have been observing. Early on, a lack of responses means little. */
   readonly watchedMs: number;
   readonly mdns: boolean;
@@ -71,13 +71,13 @@ export interface PeerFacts {
   /** The peer's Raftpad has no protocol version in common with this one. */
   readonly foreign: VersionMismatch | null;
   /** Result of the last request to dial back. */
-  readonly reach: (Reach & { readonly agoMs: number }) | null;
+  readonly reach: (Reachability & { readonly agoMs: number }) | null;
   readonly losesLargePackets?: true;
 }
 
 export interface Diagnosis {
   /** Returns the current observations. Each call starts observing, or extends it by several seconds. */
-  facts(): NetworkFacts;
+  facts(): NetworkObservations;
   /** Whether `peer` is a member or has been seen since startup. */
   knows(peer: string): boolean;
   /** See `testPeer` in peer-test.ts. */
@@ -111,7 +111,7 @@ const forgetAfterMs = 5 * 60_000;
 export class NetworkDiagnosis implements Diagnosis {
   readonly #parts: DiagnosisParts;
   readonly #probe: MulticastProbe;
-  readonly #reaches = new Map<MemberId, { readonly reach: Reach | null; readonly atMs: number }>();
+  readonly #reaches = new Map<MemberId, { readonly reach: Reachability | null; readonly atMs: number }>();
   /** The peers whose last echo was lost, and when. */
   readonly #lostEchoes = new Map<MemberId, number>();
   #startedAtMs: number | null = null;
@@ -126,7 +126,7 @@ export class NetworkDiagnosis implements Diagnosis {
     this.#probe = new MulticastProbe({ interfaces: ownIPv4Addresses, isOwn: isOwnAddress });
   }
 
-  facts(): NetworkFacts {
+  facts(): NetworkObservations {
     const nowMs = performance.now();
     this.#askedAtMs = nowMs;
     this.#observe(nowMs);
@@ -192,7 +192,7 @@ export class NetworkDiagnosis implements Diagnosis {
     // The interfaces changed, so this may be another network.
     if (interfaces !== this.#interfaces && this.#interfaces !== '') this.#startedAtMs = performance.now();
     this.#interfaces = interfaces;
-    void routeTo(anywhere).then((route) => (this.#routes = { ...this.#routes, default: route }));
+    void routeTo(routeProbeAddress).then((route) => (this.#routes = { ...this.#routes, default: route }));
     void routeTo(mdnsGroup).then((route) => (this.#routes = { ...this.#routes, multicast: route }));
     this.#parts.discovery.observe(performance.now());
     this.#requestDialBacks();
@@ -235,7 +235,7 @@ export class NetworkDiagnosis implements Diagnosis {
     const { signal } = this.#observing;
     const connection = await host.connectDedicated(peer, discovery.presentAddresses(peer), signal).catch(() => null);
     if (connection === null) return;
-    this.#recordEcho(peer, await askForEcho(connection, signal));
+    this.#recordEcho(peer, await requestEcho(connection, signal));
     connection.abort(new Error('done'));
   }
 
@@ -325,7 +325,7 @@ function portChoice(
 ): PortFacts['choice'] {
   if (listen !== null) return 'given';
   if (port === null || port === firstPort) return 'usual';
-  return port > firstPort && port <= firstPort + portsTried ? 'next-free' : 'any-free';
+  return port > firstPort && port <= firstPort + fallbackPortCount ? 'next-free' : 'any-free';
 }
 
 function placeText(connection: Connection): string {

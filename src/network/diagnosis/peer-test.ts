@@ -3,17 +3,17 @@ import type { Connection } from '@libp2p/interface';
 import { multiaddr } from '@multiformats/multiaddr';
 import { asMemberId } from '../../raft/types.ts';
 import type { MemberId } from '../../raft/types.ts';
-import { bestFirst } from '../transport/address-order.ts';
+import { rankAddresses } from '../transport/address-order.ts';
 import { dialableAddresses, listenMultiaddr, parseAddress } from '../transport/addresses.ts';
 import { probePort } from './dial-probe.ts';
 import type { DialResult } from './dial-probe.ts';
-import { askForEcho, type EchoOutcome } from './echo-protocol.ts';
+import { requestEcho, type EchoOutcome } from './echo-protocol.ts';
 import { lookupMsFor } from '../transport/dialing.ts';
 import { IncompatibleVersionError, UnreachableError } from '../errors.ts';
 import type { PeerDiscovery } from '../discovery/peer-discovery.ts';
 import type { Host } from '../transport/host.ts';
 import { isReachable } from './reach-protocol.ts';
-import type { Reach, ReachProtocol } from './reach-protocol.ts';
+import type { Reachability, ReachProtocol } from './reach-protocol.ts';
 import { timeout } from '../shared/timeout.ts';
 
 export type PeerTestTarget =
@@ -33,7 +33,7 @@ export type PeerTestStep =
   | { readonly type: 'dial'; readonly address: string; readonly result: DialResult | null }
   | { readonly type: 'handshake'; readonly address: string; readonly result: Handshake | null }
   | { readonly type: 'hello'; readonly result: Greeting | null }
-  | { readonly type: 'dial-back'; readonly result: Reach | null }
+  | { readonly type: 'dial-back'; readonly result: Reachability | null }
   | { readonly type: 'large-packets'; readonly result: { readonly outcome: EchoOutcome } | null };
 
 export type Handshake =
@@ -139,7 +139,7 @@ class PeerTest {
     // Only an outbound connection's address can be dialled. An inbound one comes from an ephemeral port.
     const current = open?.direction === 'outbound' ? [open.remoteAddr.toString()] : [];
     // Skip old addresses, which may belong to other devices by now and give the wrong verdict.
-    const addresses = new Set([...current, ...bestFirst(this.#parts.discovery.presentAddresses(peer), [])]);
+    const addresses = new Set([...current, ...rankAddresses(this.#parts.discovery.presentAddresses(peer), [])]);
     const places = dialableAddresses(addresses, peer)
       .map((address) => placeOf(address.toString()))
       .filter(isPlace);
@@ -229,7 +229,7 @@ class PeerTest {
 
   async #sendLargePackets(connection: Connection): Promise<void> {
     const at = this.#step({ type: 'large-packets', result: null });
-    const outcome = await askForEcho(connection, this.#signal);
+    const outcome = await requestEcho(connection, this.#signal);
     this.#throwIfCancelled();
     if (outcome === 'lost') connection.abort(new Error('large packets are lost'));
     this.#step({ type: 'large-packets', result: { outcome } }, at);

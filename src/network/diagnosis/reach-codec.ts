@@ -1,8 +1,8 @@
 /** Encodes and decodes the messages of `/raftpad/reach/1`. */
-import { DecodeError, decoding, known, text, wholeNumber } from '../../wire/checks.ts';
+import { DecodeError, guardDecode, lookUpEnum, text, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 import type { ProbeOutcome } from './dial-probe.ts';
-import { inverse } from '../codec/entry-codec.ts';
+import { invertTable } from '../codec/entry-codec.ts';
 
 export interface ReachAsk {
   /** The requester's TCP port. */
@@ -29,7 +29,7 @@ export function encodeReachAsk({ port }: ReachAsk): Uint8Array {
 }
 
 export function decodeReachAsk(bytes: Uint8Array): ReachAsk {
-  return decoding('reach request', () => {
+  return guardDecode('reach request', () => {
     const port = wholeNumber(raftpad.ReachAsk.decode(bytes).port, 'port');
     if (port < lowestPort || port > highestPort) throw new DecodeError('port is out of range');
     return { port };
@@ -46,17 +46,17 @@ const outcomes = {
   'other-peer': raftpad.ReachOutcome.REACH_OTHER_PEER,
   busy: raftpad.ReachOutcome.REACH_BUSY,
 } as const;
-const outcomeNames = inverse(outcomes);
+const outcomeNames = invertTable(outcomes);
 
 export function encodeReachAnswer({ outcome, tookMs, host }: ReachAnswer): Uint8Array {
   return raftpad.ReachAnswer.encode({ outcome: outcomes[outcome], tookMs: Math.round(tookMs), host });
 }
 
 export function decodeReachAnswer(bytes: Uint8Array): ReachAnswer {
-  return decoding('reach answer', () => {
+  return guardDecode('reach answer', () => {
     const wire = raftpad.ReachAnswer.decode(bytes);
     return {
-      outcome: known(outcomeNames, wire.outcome, 'outcome'),
+      outcome: lookUpEnum(outcomeNames, wire.outcome, 'outcome'),
       tookMs: wholeNumber(wire.tookMs, 'tookMs'),
       host: text(wire.host, hostLength, 'host'),
     };

@@ -8,8 +8,8 @@ import { probePort } from './dial-probe.ts';
 import { ProtocolError, reasonOf, UnreachableError } from '../errors.ts';
 import { exchangeLastFrames, readFrame, writeFrame } from '../transport/framing.ts';
 import type { Host } from '../transport/host.ts';
-import { isOwnAddress } from '../transport/interface-watch.ts';
-import type { Notices } from '../shared/notices.ts';
+import { isOwnAddress } from '../transport/interface-watcher.ts';
+import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
 import { isUnsupported } from '../shared/protocol-versions.ts';
 import { RateLimit } from '../shared/rate-limit.ts';
 import { decodeReachAnswer, decodeReachAsk, encodeReachAnswer, encodeReachAsk, lowestPort } from './reach-codec.ts';
@@ -18,7 +18,7 @@ import { timeout } from '../shared/timeout.ts';
 import { networkLimits, protocols } from '../types.ts';
 import type { PeerDirectory } from '../types.ts';
 
-export type Reach =
+export type Reachability =
   | ReachAnswer
   /** The dial failed because the peer only sees the address of this laptop's NAT router. */
   | { readonly outcome: 'behind-router'; readonly tookMs: number; readonly host: string }
@@ -44,13 +44,13 @@ const maxDials = 4;
 export class ReachProtocol {
   readonly #host: Host;
   readonly #directory: Pick<PeerDirectory, 'membershipOf'>;
-  readonly #notices: Notices;
+  readonly #notices: MisbehaviourReporter;
   readonly #perPeer = new RateLimit({ burst: 4, perSecond: 1 / 5 });
   readonly #perAddress = new RateLimit({ burst: 12, perSecond: 1 / 2 });
   readonly #total = new RateLimit({ burst: 30, perSecond: 2 });
   readonly #dialing = new Set<MemberId>();
 
-  constructor(host: Host, directory: Pick<PeerDirectory, 'membershipOf'>, notices: Notices) {
+  constructor(host: Host, directory: Pick<PeerDirectory, 'membershipOf'>, notices: MisbehaviourReporter) {
     this.#host = host;
     this.#directory = directory;
     this.#notices = notices;
@@ -62,7 +62,7 @@ export class ReachProtocol {
   }
 
   /** Asks the peer to dial back to `port`. Throws UnreachableError only if `signal` aborts. */
-  async ask(connection: Connection, port: number, signal: AbortSignal): Promise<Reach> {
+  async ask(connection: Connection, port: number, signal: AbortSignal): Promise<Reachability> {
     const timed = timeout(signal, answerTimeoutMs);
     const askedAtMs = performance.now();
     try {

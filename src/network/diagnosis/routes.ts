@@ -24,4 +24,4 @@ export function routeTo(address: string): Promise<Route> {
 }
 
 /** An address reserved for documentation (RFC 5737). No device has it, so it always resolves to the default route. */
-export const anywhere = '192.0.2.1';
+export const routeProbeAddress = '192.0.2.1';

@@ -1,5 +1,5 @@
 import type { MemberId } from '../../raft/types.ts';
-import { placeOf } from '../transport/addresses.ts';
+import { withoutPeerId } from '../transport/addresses.ts';
 import type { AddressSource, AddressStore, RememberedAddress } from '../types.ts';
 
 /**
@@ -52,7 +52,7 @@ export class AddressBook {
   add(member: MemberId, source: AddressSource, addresses: readonly string[]): boolean {
     const before = this.#addresses.get(member) ?? [];
     const entryOf = (address: string): RememberedAddress | undefined => before.find((each) => each.address === address);
-    const places = [...new Set(addresses.map(placeOf))]
+    const places = [...new Set(addresses.map(withoutPeerId))]
       .filter((place) => tcpPlace.test(place) && !isBetter(entryOf(place)?.source, source))
       .slice(0, maxAddresses[source]);
     const atMs = this.#dateMs();

@@ -5,7 +5,7 @@ import { DecodeError } from '../../wire/checks.ts';
 import { decodeHello, encodeHello, fieldLimits } from '../codec/frame-codec.ts';
 import type { HelloMessage } from '../codec/frame-codec.ts';
 import { IncompatibleVersionError, ProtocolError, reasonOf, UnreachableError } from '../errors.ts';
-import type { Notices } from '../shared/notices.ts';
+import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
 import { detectNewerVersion, isUnsupported, type VersionMismatch } from '../shared/protocol-versions.ts';
 import { RateLimit, remoteHost } from '../shared/rate-limit.ts';
 import { timeout } from '../shared/timeout.ts';
@@ -31,7 +31,7 @@ export class HelloProtocol {
   readonly #host: Host;
   readonly #member: LocalMember;
   readonly #peers: Pick<PeerListener, 'onAdmissions'>;
-  readonly #notices: Notices;
+  readonly #notices: MisbehaviourReporter;
   readonly #listener: HelloListener;
   readonly #perPeer = new RateLimit({ burst: 30, perSecond: 3 });
   readonly #perAddress = new RateLimit({ burst: 300, perSecond: 60 });
@@ -40,7 +40,7 @@ export class HelloProtocol {
     host: Host,
     member: LocalMember,
     peers: Pick<PeerListener, 'onAdmissions'>,
-    notices: Notices,
+    notices: MisbehaviourReporter,
     listener: HelloListener,
   ) {
     this.#host = host;

@@ -4,17 +4,17 @@ import type { MemberId } from '../../raft/types.ts';
 import { fieldLimits } from '../codec/frame-codec.ts';
 import type { HelloMessage } from '../codec/frame-codec.ts';
 import { IncompatibleVersionError, UnreachableError } from '../errors.ts';
-import type { Notices } from '../shared/notices.ts';
+import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
 import type { VersionMismatch } from '../shared/protocol-versions.ts';
 import { timeout } from '../shared/timeout.ts';
 import { dialOrder } from '../transport/address-order.ts';
-import { placeOf } from '../transport/addresses.ts';
+import { withoutPeerId } from '../transport/addresses.ts';
 import type { Host } from '../transport/host.ts';
-import type { InterfaceWatch } from '../transport/interface-watch.ts';
+import type { InterfaceWatcher } from '../transport/interface-watcher.ts';
 import { blankHello, networkLimits } from '../types.ts';
 import type { KnownMember, MembershipStatus, NearbyPeer, NetworkOptions, PeerDirectory } from '../types.ts';
 import { AddressBook } from './address-book.ts';
-import { Greetings } from './greetings.ts';
+import { HelloScheduler } from './hello-scheduler.ts';
 import { HelloProtocol } from './hello-protocol.ts';
 import type { HelloListener } from './hello-protocol.ts';
 import { LastContacts } from './last-contacts.ts';
@@ -66,26 +66,31 @@ export class PeerDiscovery implements PeerDirectory, HelloListener, MdnsListener
   readonly contacts = new LastContacts();
   readonly #host: Host;
   readonly #options: NetworkOptions;
-  readonly #interfaces: Pick<InterfaceWatch, 'addresses'>;
+  readonly #interfaces: Pick<InterfaceWatcher, 'addresses'>;
   readonly #book: AddressBook;
   /** The addresses in the latest mDNS answer of each peer. */
   readonly #announcements = new Map<MemberId, readonly string[]>();
   /** The last hello that we sent to each nearby peer. */
   readonly #told = new Map<MemberId, HelloSummary>();
-  readonly #greetings = new Greetings((peer, signal) => this.#greet(peer, signal));
+  readonly #greetings = new HelloScheduler((peer, signal) => this.#greet(peer, signal));
   /** The members that had a raft stream at the last `refresh`. */
   #streaming: readonly MemberId[] = [];
   /** Uses the wall clock, which keeps running during sleep. */
   #refreshedAtMs = Date.now();
-  #checkedInterfaces: InterfaceWatch['addresses'] | null = null;
-  #ownAddresses: { readonly interfaces: InterfaceWatch['addresses']; readonly list: readonly string[] } | null = null;
+  #checkedInterfaces: InterfaceWatcher['addresses'] | null = null;
+  #ownAddresses: { readonly interfaces: InterfaceWatcher['addresses']; readonly list: readonly string[] } | null = null;
   #members: ReadonlyMap<MemberId, readonly string[]> = new Map();
   #reconnector: Reconnector | null = null;
   #mdns: Mdns | null = null;
   #announceTimer: NodeJS.Timeout | null = null;
   #stopped = false;
 
-  constructor(host: Host, options: NetworkOptions, interfaces: Pick<InterfaceWatch, 'addresses'>, notices: Notices) {
+  constructor(
+    host: Host,
+    options: NetworkOptions,
+    interfaces: Pick<InterfaceWatcher, 'addresses'>,
+    notices: MisbehaviourReporter,
+  ) {
     this.#host = host;
     this.#options = options;
     this.#interfaces = interfaces;
@@ -162,7 +167,7 @@ export class PeerDiscovery implements PeerDirectory, HelloListener, MdnsListener
   knownAddresses(member: MemberId): readonly string[] {
     const lastWorked = this.#book.of(member, 'worked').slice(0, 1);
     const told = [...(this.nearby.get(member)?.addresses ?? []), ...(this.#members.get(member) ?? [])];
-    const others = this.#inDialOrder([...told, ...this.#earlierAddresses(member)]).map(placeOf);
+    const others = this.#inDialOrder([...told, ...this.#earlierAddresses(member)]).map(withoutPeerId);
     return [...new Set([...lastWorked, ...others])].slice(0, fieldLimits.addresses);
   }
 
@@ -187,8 +192,8 @@ export class PeerDiscovery implements PeerDirectory, HelloListener, MdnsListener
    */
   #rememberAddresses(member: MemberId, told: readonly string[], connection: Connection | null): boolean {
     const isDialed = connection?.direction === 'outbound' && connection.direct;
-    const dialed = isDialed ? placeOf(connection.remoteAddr.toString()) : null;
-    const isUntold = dialed !== null && !told.map(placeOf).includes(dialed);
+    const dialed = isDialed ? withoutPeerId(connection.remoteAddr.toString()) : null;
+    const isUntold = dialed !== null && !told.map(withoutPeerId).includes(dialed);
     const hasToldNews = this.#book.add(member, 'told', told);
     const hasWorkedFirst = dialed !== null && this.#book.add(member, 'worked', [dialed]);
     return hasToldNews || (hasWorkedFirst && isUntold);
@@ -224,7 +229,7 @@ export class PeerDiscovery implements PeerDirectory, HelloListener, MdnsListener
   /** Repeats hellos that are due. Members with a raft stream need none. Call this every second or two. */
   refresh(nowMs: number): void {
     this.#refreshedAtMs = Date.now();
-    // `InterfaceWatch` replaces its list even for changes that it does not report.
+    // `InterfaceWatcher` replaces its list even for changes that it does not report.
     if (this.#checkedInterfaces !== this.#interfaces.addresses) this.#mdns?.checkInterfaces();
     this.#checkedInterfaces = this.#interfaces.addresses;
     const before = this.#streaming;

@@ -1,7 +1,7 @@
 /** Encodes and decodes the frames of `/raftpad/invite/1`. Decoders throw only DecodeError. */
-import { DecodeError, decoding, known, required, text, texts } from '../../wire/checks.ts';
+import { DecodeError, guardDecode, lookUpEnum, required, text, checkStrings } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
-import { inverse } from '../codec/entry-codec.ts';
+import { invertTable } from '../codec/entry-codec.ts';
 import { decodeJoinAnswer, encodeJoinAnswer, fieldLimits } from '../codec/frame-codec.ts';
 import { inviteBytes } from './invite-proof.ts';
 import type { InviteRefusal, JoinAnswer } from '../types.ts';
@@ -25,7 +25,7 @@ export function encodeInviteHello({ inviteId, nonce }: InviteHello): Uint8Array 
   return raftpad.InviteAsk.encode({ hello: { invite: inviteId, nonce } });
 }
 export function decodeInviteHello(bytes: Uint8Array): InviteHello {
-  return decoding('invite hello', () => {
+  return guardDecode('invite hello', () => {
     const hello = required(raftpad.InviteAsk.decode(bytes, { limits: askLimits }).hello, 'hello');
     return {
       inviteId: ofLength(hello.invite, inviteBytes.id, 'invite'),
@@ -38,12 +38,12 @@ export function encodeInviteProof({ signature, name, addresses, featureLevel = 1
   return raftpad.InviteAsk.encode({ proof: { signature, name, addresses: [...addresses], featureLevel } });
 }
 export function decodeInviteProof(bytes: Uint8Array): InviteProof {
-  return decoding('invite proof', () => {
+  return guardDecode('invite proof', () => {
     const proof = required(raftpad.InviteAsk.decode(bytes, { limits: askLimits }).proof, 'proof');
     return {
       signature: ofLength(proof.signature, inviteBytes.signature, 'signature'),
       name: text(proof.name, fieldLimits.nameLength, 'name'),
-      addresses: texts(proof.addresses, fieldLimits.addresses, fieldLimits.addressLength, 'addresses'),
+      addresses: checkStrings(proof.addresses, fieldLimits.addresses, fieldLimits.addressLength, 'addresses'),
       featureLevel: proof.featureLevel,
     };
   });
@@ -59,7 +59,7 @@ const refusals = {
   'no-majority': raftpad.InviteRefusal.INVITE_NO_MAJORITY,
   'cluster-full': raftpad.InviteRefusal.INVITE_CLUSTER_FULL,
 } as const;
-const refusalReasons = inverse(refusals);
+const refusalReasons = invertTable(refusals);
 
 export function encodeInviteReply(reply: InviteReply): Uint8Array {
   return raftpad.InviteReply.encode(replyToWire(reply));
@@ -78,7 +78,7 @@ function replyToWire(reply: InviteReply): raftpad.InviteReply {
 }
 
 export function decodeInviteReply(bytes: Uint8Array): InviteReply {
-  return decoding('invite reply', () => {
+  return guardDecode('invite reply', () => {
     const wire = raftpad.InviteReply.decode(bytes);
     if (wire.challenge) {
       return {
@@ -87,7 +87,7 @@ export function decodeInviteReply(bytes: Uint8Array): InviteReply {
         proof: ofLength(wire.challenge.proof, inviteBytes.memberProof, 'proof'),
       };
     }
-    if (wire.refused) return { type: 'refused', reason: known(refusalReasons, wire.refused.reason, 'reason') };
+    if (wire.refused) return { type: 'refused', reason: lookUpEnum(refusalReasons, wire.refused.reason, 'reason') };
     if (wire.answer) return { type: 'answer', answer: decodeJoinAnswer(wire.answer) };
     throw new DecodeError('unknown kind of invite reply');
   });

@@ -13,7 +13,7 @@ import { multiaddr } from '@multiformats/multiaddr';
 import type { Multiaddr } from '@multiformats/multiaddr';
 import { asMemberId } from '../../raft/types.ts';
 import type { MemberId } from '../../raft/types.ts';
-import { DecodeError, decoding, required, text } from '../../wire/checks.ts';
+import { DecodeError, guardDecode, required, text } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 import { advertisedAddresses } from '../transport/address-order.ts';
 import { dialableAddresses, hostOf, isHostName, portOf } from '../transport/addresses.ts';
@@ -101,7 +101,7 @@ export function parseInviteLink(pasted: string, supportedLevel = 1): Invitation 
   const checked = bytes.subarray(0, headerBytes + bodyBytes);
   if (missing < 0 || !checkOf(checked).equals(bytes.subarray(checked.byteLength))) throw new InviteLinkError('damaged');
   try {
-    return decoding('invite', () => {
+    return guardDecode('invite', () => {
       const body = checked.subarray(headerBytes);
       const timed = readTimedBody(body);
       return timed === null

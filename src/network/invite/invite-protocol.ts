@@ -3,7 +3,7 @@ import type { Connection, Stream } from '@libp2p/interface';
 import { asMemberId } from '../../raft/types.ts';
 import type { MemberId } from '../../raft/types.ts';
 import { DecodeError } from '../../wire/checks.ts';
-import { longDial } from '../transport/dialing.ts';
+import { longDialTimeouts } from '../transport/dialing.ts';
 import { ProtocolError, reasonOf, UnreachableError } from '../errors.ts';
 import { fieldLimits } from '../codec/frame-codec.ts';
 import { closeAfterLastFrame, exchangeFrames, readFrame, writeFrame } from '../transport/framing.ts';
@@ -18,8 +18,8 @@ import {
 } from './invite-frame-codec.ts';
 import type { InviteReply } from './invite-frame-codec.ts';
 import * as proofs from './invite-proof.ts';
-import { approvalBytes, encodeFitting } from '../shared/approval-size.ts';
-import type { Notices } from '../shared/notices.ts';
+import { maxApprovalBytes, encodeWithinLimit } from '../shared/approval-size.ts';
+import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
 import { OpenRequestLimit, RateLimit, remoteHost } from '../shared/rate-limit.ts';
 import { timeout } from '../shared/timeout.ts';
 import { networkLimits, protocols } from '../types.ts';
@@ -41,7 +41,7 @@ export class InviteProtocol {
   readonly #host: Host;
   readonly #member: LocalMember;
   readonly #invites: InviteRegistry | null;
-  readonly #notices: Notices;
+  readonly #notices: MisbehaviourReporter;
   readonly #perPeer = new RateLimit({ burst: 10, perSecond: 0.5 });
   // A whole room may join at once, possibly from one address. Pending requests are cheap, and share a single membership
   // change.
@@ -50,7 +50,7 @@ export class InviteProtocol {
   /** Unknown invites get a challenge too, with this random key, so that a stranger cannot detect which invites exist. */
   readonly #fakeKey = new Uint8Array(randomBytes(proofs.inviteBytes.publicKey));
 
-  constructor(host: Host, member: LocalMember, invites: InviteRegistry | null, notices: Notices) {
+  constructor(host: Host, member: LocalMember, invites: InviteRegistry | null, notices: MisbehaviourReporter) {
     this.#host = host;
     this.#member = member;
     this.#invites = invites;
@@ -72,7 +72,7 @@ export class InviteProtocol {
     const answering = timeout(signal, connectTimeoutMs + networkLimits.helloTimeoutMs + admissionTimeoutMs);
     let stream: Stream | null = null;
     try {
-      const connection = await this.#host.connect(peer, knownAddresses, connecting.signal, longDial);
+      const connection = await this.#host.connect(peer, knownAddresses, connecting.signal, longDialTimeouts);
       stream = await connection.newStream(protocols.invite, { signal: connecting.signal });
       return await this.#prove(stream, peer, invitation, {
         connecting: connecting.signal,
@@ -113,7 +113,7 @@ export class InviteProtocol {
     const signature = await proofs.newcomerProof(key, exchange);
     const addresses = this.#host.addresses().slice(0, fieldLimits.addresses);
     const proof = encodeInviteProof({ signature, name: this.#member.hello().name, addresses, featureLevel });
-    const reply = decodeInviteReply(await exchangeFrames(stream, proof, approvalBytes, answering));
+    const reply = decodeInviteReply(await exchangeFrames(stream, proof, maxApprovalBytes, answering));
     if (reply.type === 'challenge') throw new ProtocolError('a second challenge');
     if (reply.type === 'refused') return reply;
     const { answer } = reply;
@@ -185,5 +185,5 @@ const busy: InviteReply = { type: 'refused', reason: 'busy' };
 
 function encodeReply(reply: InviteReply): Uint8Array {
   if (reply.type !== 'answer') return encodeInviteReply(reply);
-  return encodeFitting(reply.answer, approvalBytes, (answer) => encodeInviteReply({ type: 'answer', answer }));
+  return encodeWithinLimit(reply.answer, maxApprovalBytes, (answer) => encodeInviteReply({ type: 'answer', answer }));
 }

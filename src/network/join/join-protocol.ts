@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import type { Connection, Stream } from '@libp2p/interface';
 import type { MemberId } from '../../raft/types.ts';
 import { DecodeError } from '../../wire/checks.ts';
-import { longDial } from '../transport/dialing.ts';
+import { longDialTimeouts } from '../transport/dialing.ts';
 import { reasonOf, UnreachableError } from '../errors.ts';
 import { FrameConversation } from '../transport/frame-conversation.ts';
 import {
@@ -17,8 +17,8 @@ import {
 import type { Host } from '../transport/host.ts';
 import { JoinResponder } from './join-responder.ts';
 import { commitmentTo, isCommittedTo, joinCode } from './verification-code.ts';
-import { approvalBytes } from '../shared/approval-size.ts';
-import type { Notices } from '../shared/notices.ts';
+import { maxApprovalBytes } from '../shared/approval-size.ts';
+import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
 import { timeout } from '../shared/timeout.ts';
 import { networkLimits, protocols } from '../types.ts';
 import type { JoinAnswer, LocalMember, RequestHandler } from '../types.ts';
@@ -36,10 +36,15 @@ interface Target {
 export class JoinProtocol {
   readonly #host: Host;
   readonly #member: LocalMember;
-  readonly #notices: Notices;
+  readonly #notices: MisbehaviourReporter;
   readonly #responder: JoinResponder;
 
-  constructor(host: Host, member: LocalMember, requests: Pick<RequestHandler, 'onJoinRequest'>, notices: Notices) {
+  constructor(
+    host: Host,
+    member: LocalMember,
+    requests: Pick<RequestHandler, 'onJoinRequest'>,
+    notices: MisbehaviourReporter,
+  ) {
     this.#host = host;
     this.#member = member;
     this.#notices = notices;
@@ -108,9 +113,9 @@ export class JoinProtocol {
     const timed = timeout(signal, networkLimits.joinTimeoutMs + 5_000);
     let stream: Stream | null = null;
     try {
-      const connection = await this.#host.connect(peer, addresses, timed.signal, longDial);
+      const connection = await this.#host.connect(peer, addresses, timed.signal, longDialTimeouts);
       stream = await connection.newStream(protocols.join, { signal: timed.signal });
-      const conversation = new FrameConversation(stream, approvalBytes);
+      const conversation = new FrameConversation(stream, maxApprovalBytes);
       return await talk(conversation, timed.signal);
     } catch (error) {
       if (error instanceof DecodeError) this.#notices.raise('bad-frame', peer, `join answer: ${error.message}`);

@@ -9,8 +9,8 @@ import { nonceBytes, decodeJoinAsk, decodeJoinReveal, encodeJoinReply, type Join
 import { commitmentTo, isCommittedTo, joinCode } from './verification-code.ts';
 import { closeAfterLastFrame } from '../transport/framing.ts';
 import type { Host } from '../transport/host.ts';
-import { approvalBytes, encodeFitting } from '../shared/approval-size.ts';
-import type { Notices } from '../shared/notices.ts';
+import { maxApprovalBytes, encodeWithinLimit } from '../shared/approval-size.ts';
+import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
 import { OpenRequestLimit, RateLimit, remoteHost } from '../shared/rate-limit.ts';
 import { timeout } from '../shared/timeout.ts';
 import { networkLimits } from '../types.ts';
@@ -36,7 +36,7 @@ export class JoinResponder {
   readonly #host: Pick<Host, 'self' | 'isAnnounced'>;
   readonly #member: Pick<LocalMember, 'membershipOf'>;
   readonly #requests: Pick<RequestHandler, 'onJoinRequest'>;
-  readonly #notices: Notices;
+  readonly #notices: MisbehaviourReporter;
   readonly #strangers = new OpenRequestLimit({ total: 8, perAddress: 6 });
   /** Members' repair requests have a separate limit, so that strangers cannot block them. */
   readonly #members = new OpenRequestLimit({ total: 64, perAddress: 64 });
@@ -53,7 +53,7 @@ export class JoinResponder {
     host: Pick<Host, 'self' | 'isAnnounced'>,
     member: Pick<LocalMember, 'membershipOf'>,
     requests: Pick<RequestHandler, 'onJoinRequest'>,
-    notices: Notices,
+    notices: MisbehaviourReporter,
   ) {
     this.#host = host;
     this.#member = member;
@@ -159,6 +159,6 @@ async function nextFrame(conversation: FrameConversation): Promise<Uint8Array> {
 
 function encodeAnswer(whole: JoinAnswer): Uint8Array {
   const isLarge = whole.type === 'approved' && whole.members.length > membersInPublicFrame;
-  const maxBytes = isLarge ? approvalBytes : networkLimits.publicFrameBytes;
-  return encodeFitting(whole, maxBytes, (answer) => encodeJoinReply({ type: 'answer', answer }));
+  const maxBytes = isLarge ? maxApprovalBytes : networkLimits.publicFrameBytes;
+  return encodeWithinLimit(whole, maxBytes, (answer) => encodeJoinReply({ type: 'answer', answer }));
 }

@@ -18,7 +18,7 @@ const maxSilentIntervals = 5;
 const maxRestingIntervals = 3;
 /** A peer that isn't resting sends something within this many intervals. */
 const usualSilentIntervals = 2;
-export const usualSilenceMs = usualSilentIntervals * keepAliveMs;
+export const defaultSilenceMs = usualSilentIntervals * keepAliveMs;
 /** A stream is busy when two frames follow each other within this time. */
 const busyGapMs = 1_000;
 /** A stream starts resting once it hasn't been busy for this long. */
@@ -26,7 +26,7 @@ const restAfterMs = 30_000;
 const restingKeepAliveMs = 5_000;
 
 /** The maximum number of links per laptop in a small cluster. */
-export const fewLinks = smallClusterSize - 1;
+export const smallClusterMaxLinks = smallClusterSize - 1;
 /** Replaces `restAfterMs` in a large cluster. */
 const earlyRestAfterMs = 3_000;
 
@@ -108,7 +108,7 @@ export class KeepAlive {
     this.#endRest();
   }
 
-  /** Marks the stream as probably dead, so that it is closed after `usualSilenceMs` of silence. */
+  /** Marks the stream as probably dead, so that it is closed after `defaultSilenceMs` of silence. */
   suspect(): void {
     this.#isSuspect = true;
     this.#awaitsAnswer = true;
@@ -140,7 +140,7 @@ export class KeepAlive {
     if (this.#silentTicks > 0 && this.#isConnectionMoving) this.heard();
     this.#silentTicks += 1;
     if (this.#silentTicks > this.#maxSilentTicks) return this.#listener.onDead();
-    if (this.#isLate && this.#linkCount() <= fewLinks) {
+    if (this.#isLate && this.#linkCount() <= smallClusterMaxLinks) {
       this.#isOverdue = true;
       this.#listener.onOverdue();
     }
@@ -168,12 +168,12 @@ export class KeepAlive {
   }
 
   get #mayRest(): boolean {
-    const calmMs = this.#linkCount() > fewLinks ? earlyRestAfterMs : restAfterMs;
+    const calmMs = this.#linkCount() > smallClusterMaxLinks ? earlyRestAfterMs : restAfterMs;
     return !this.#awaitsAnswer && !this.#isLate && performance.now() - this.#busyAtMs >= calmMs;
   }
 
   get #restingMs(): number {
-    return restingKeepAliveMs * Math.max(1, this.#linkCount() / fewLinks);
+    return restingKeepAliveMs * Math.max(1, this.#linkCount() / smallClusterMaxLinks);
   }
 
   #nextTick(): NodeJS.Timeout {

@@ -7,7 +7,7 @@ import { lastReadMs } from '../transport/stream-activity.ts';
 import { timeout } from '../shared/timeout.ts';
 import { networkLimits, protocols } from '../types.ts';
 import type { NearbyPeer, PeerFrame } from '../types.ts';
-import { fewLinks, KeepAlive, keepAliveFrame, usualSilenceMs } from './keep-alive.ts';
+import { smallClusterMaxLinks, KeepAlive, keepAliveFrame, defaultSilenceMs } from './keep-alive.ts';
 
 /** Connects to the peer of a link. */
 export interface PeerDialer {
@@ -49,10 +49,10 @@ const directRetryMs = 10_000;
 const failuresBeforeVersionCheck = 3;
 /** If a stream stayed open for at least this long, we reconnect without backoff when it closes. */
 const stableAfterMs = 5_000;
-/** Connection attempts are staggered over this much time for each link beyond `fewLinks`. */
+/** Connection attempts are staggered over this much time for each link beyond `smallClusterMaxLinks`. */
 const turnMs = 300;
 
-export const dialStaggerMs = (linkCount: number): number => Math.max(0, linkCount - fewLinks) * turnMs;
+export const dialStaggerMs = (linkCount: number): number => Math.max(0, linkCount - smallClusterMaxLinks) * turnMs;
 
 interface OpenStream {
   readonly frames: FramedStream;
@@ -147,7 +147,7 @@ export class PeerLink {
   /** Called when either side opens a relayed connection, which takes over if the current stream is silent. */
   onCarried(): void {
     const open = this.#open;
-    if (open !== null && performance.now() - Math.max(open.openedAtMs, this.#heardAtMs) >= usualSilenceMs) drop(open);
+    if (open !== null && performance.now() - Math.max(open.openedAtMs, this.#heardAtMs) >= defaultSilenceMs) drop(open);
     if (this.#opensStream) this.onAddressChange();
   }
 

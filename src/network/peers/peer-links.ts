@@ -4,7 +4,7 @@ import type { MemberId } from '../../raft/types.ts';
 import { relayOf } from '../carrying/relayed-connection.ts';
 import type { PeerDiscovery, Reconnector } from '../discovery/peer-discovery.ts';
 import { ProtocolError } from '../errors.ts';
-import type { Notices } from '../shared/notices.ts';
+import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
 import type { Host } from '../transport/host.ts';
 import { protocols } from '../types.ts';
 import type { PeerFrame, PeerListener } from '../types.ts';
@@ -16,13 +16,13 @@ export class PeerLinks implements Reconnector {
   readonly #host: Host;
   readonly #discovery: PeerDiscovery;
   readonly #listener: PeerListener;
-  readonly #notices: Notices;
+  readonly #notices: MisbehaviourReporter;
   readonly #detours: RelayFallback;
   readonly #links = new Map<MemberId, PeerLink>();
   /** The number of links, including those that `setMembers` is about to create. */
   #count = 0;
 
-  constructor(host: Host, discovery: PeerDiscovery, listener: PeerListener, notices: Notices) {
+  constructor(host: Host, discovery: PeerDiscovery, listener: PeerListener, notices: MisbehaviourReporter) {
     this.#host = host;
     this.#discovery = discovery;
     this.#listener = listener;

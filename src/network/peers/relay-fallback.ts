@@ -5,8 +5,8 @@ import { relayOf } from '../carrying/relayed-connection.ts';
 import { CarryProtocol } from '../carrying/carry-protocol.ts';
 import { NeighboursProtocol } from '../carrying/neighbours-protocol.ts';
 import type { Reconnector } from '../discovery/peer-discovery.ts';
-import type { Notices } from '../shared/notices.ts';
-import { longDial, shortDial } from '../transport/dialing.ts';
+import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
+import { longDialTimeouts, shortDialTimeouts } from '../transport/dialing.ts';
 import type { Host } from '../transport/host.ts';
 import { networkLimits, type PeerDirectory } from '../types.ts';
 import { dialStaggerMs } from './peer-link.ts';
@@ -40,7 +40,7 @@ export class RelayFallback {
     host: Host,
     directory: Pick<PeerDirectory, 'membershipOf'>,
     links: Pick<Reconnector, 'onAnnounced'>,
-    notices: Notices,
+    notices: MisbehaviourReporter,
   ) {
     this.#host = host;
     this.#neighbours = new NeighboursProtocol(host, notices, (peer) => links.onAnnounced(peer));
@@ -57,7 +57,7 @@ export class RelayFallback {
       await delay(headStartMs(linkCount, this.#carried.has(peer)), undefined, { signal });
       if (this.#hasPromisingConnection(peer)) return null;
       const relays = await this.#askForRelays(peer, signal);
-      return this.#hasPromisingConnection(peer) ? null : this.#carry.connect(peer, relays, signal, longDial);
+      return this.#hasPromisingConnection(peer) ? null : this.#carry.connect(peer, relays, signal, longDialTimeouts);
     });
   }
 
@@ -68,7 +68,7 @@ export class RelayFallback {
   bypass(peer: MemberId, silent: Connection): void {
     this.#search(peer, async (signal) => {
       const others = (await this.#askForRelays(peer, signal)).filter((relay) => relay !== relayOf(silent));
-      return this.#carry.connect(peer, others, signal, shortDial);
+      return this.#carry.connect(peer, others, signal, shortDialTimeouts);
     });
   }
 

@@ -3,7 +3,7 @@ import { asMemberId } from '../../raft/types.ts';
 import type { MemberId } from '../../raft/types.ts';
 import { DecodeError } from '../../wire/checks.ts';
 import { ProtocolError, reasonOf, UnreachableError } from '../errors.ts';
-import type { Notices } from '../shared/notices.ts';
+import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
 import { RateLimit } from '../shared/rate-limit.ts';
 import { timeout } from '../shared/timeout.ts';
 import { FrameConversation } from '../transport/frame-conversation.ts';
@@ -40,12 +40,17 @@ export class RequestProtocol {
   readonly #host: Host;
   readonly #directory: Pick<PeerDirectory, 'membershipOf'>;
   readonly #service: RequestService;
-  readonly #notices: Notices;
+  readonly #notices: MisbehaviourReporter;
   /** The number of open inbound streams per member. */
   readonly #streams = new Map<MemberId, number>();
   readonly #opened: RateLimit;
 
-  constructor(host: Host, directory: Pick<PeerDirectory, 'membershipOf'>, service: RequestService, notices: Notices) {
+  constructor(
+    host: Host,
+    directory: Pick<PeerDirectory, 'membershipOf'>,
+    service: RequestService,
+    notices: MisbehaviourReporter,
+  ) {
     this.#host = host;
     this.#directory = directory;
     this.#service = service;

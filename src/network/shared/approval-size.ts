@@ -1,10 +1,10 @@
 import type { JoinAnswer } from '../types.ts';
 
 /** The maximum size of an answer to a newcomer. It is larger than a public frame because an approval lists every member. */
-export const approvalBytes = 64 * 1024;
+export const maxApprovalBytes = 64 * 1024;
 
 /** Encodes an answer, including fewer addresses per member if necessary to fit in `maxBytes`. */
-export function encodeFitting(
+export function encodeWithinLimit(
   answer: JoinAnswer,
   maxBytes: number,
   encode: (answer: JoinAnswer) => Uint8Array,

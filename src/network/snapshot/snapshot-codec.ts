@@ -1,5 +1,5 @@
 /** Encodes and decodes the messages of `/raftpad/snapshot/1`. The data itself is not encoded. */
-import { DecodeError, decoding, text, wholeNumber } from '../../wire/checks.ts';
+import { DecodeError, guardDecode, text, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 import { logIndex, termNumber } from '../codec/entry-codec.ts';
 import { networkLimits } from '../types.ts';
@@ -23,7 +23,7 @@ export function encodeSnapshotOffer(offer: SnapshotOffer): Uint8Array {
 }
 
 export function decodeSnapshotOffer(bytes: Uint8Array): SnapshotOffer {
-  return decoding('snapshot offer', () => {
+  return guardDecode('snapshot offer', () => {
     const wire = raftpad.SnapshotTransfer.decode(bytes);
     const totalBytes = wholeNumber(wire.totalBytes, 'totalBytes');
     if (totalBytes === 0 || totalBytes > networkLimits.snapshotBytes) {
@@ -59,7 +59,7 @@ function answerToWire(answer: SnapshotAnswer): raftpad.SnapshotAnswer {
 }
 
 export function decodeSnapshotAnswer(bytes: Uint8Array): SnapshotAnswer {
-  return decoding('snapshot answer', () => {
+  return guardDecode('snapshot answer', () => {
     const wire = raftpad.SnapshotAnswer.decode(bytes);
     if (wire.accepted) return { type: 'accepted', offset: wholeNumber(wire.accepted.offset, 'accepted.offset') };
     if (wire.written) return { type: 'written', offset: wholeNumber(wire.written.offset, 'written.offset') };

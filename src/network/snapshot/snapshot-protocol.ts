@@ -3,7 +3,7 @@ import { asMemberId } from '../../raft/types.ts';
 import type { MemberId } from '../../raft/types.ts';
 import { ProtocolError, reasonOf, SnapshotBrokenOffError, UnreachableError } from '../errors.ts';
 import type { Host } from '../transport/host.ts';
-import type { Notices } from '../shared/notices.ts';
+import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
 import { RateLimit } from '../shared/rate-limit.ts';
 import { SnapshotReceiver } from './snapshot-receiver.ts';
 import { sendSnapshot } from './snapshot-sender.ts';
@@ -25,7 +25,7 @@ export class SnapshotProtocol {
   readonly #host: Host;
   readonly #directory: PeerDirectory;
   readonly #requests: Pick<RequestHandler, 'onSnapshotOffer'>;
-  readonly #notices: Notices;
+  readonly #notices: MisbehaviourReporter;
   readonly #sending = new Map<MemberId, AbortController>();
   readonly #receiving = new Map<MemberId, SnapshotReceiver>();
   readonly #attempts = new RateLimit({ burst: 20, perSecond: 2 });
@@ -35,7 +35,7 @@ export class SnapshotProtocol {
     host: Host,
     directory: PeerDirectory,
     requests: Pick<RequestHandler, 'onSnapshotOffer'>,
-    notices: Notices,
+    notices: MisbehaviourReporter,
   ) {
     this.#host = host;
     this.#directory = directory;

@@ -13,7 +13,7 @@ import type { SnapshotAnswer } from './snapshot-codec.ts';
 import { networkLimits } from '../types.ts';
 import type { SnapshotOffer, SnapshotProgress, SnapshotReader } from '../types.ts';
 
-export interface SnapshotSending {
+export interface OutgoingSnapshot {
   readonly offer: SnapshotOffer;
   readonly reader: SnapshotReader;
   /** The maximum number of unacknowledged bytes. The receiver acknowledges data once it has written it to disk. */
@@ -35,7 +35,7 @@ const endOfData = new Uint8Array(0);
  * Sends one snapshot. Sends one chunk in each turn of the event loop, so that other work is not delayed. Resolves once the
  * receiver has verified the snapshot and made it durable. Throws like `Network.sendSnapshot`.
  */
-export async function sendSnapshot(stream: Stream, sending: SnapshotSending): Promise<void> {
+export async function sendSnapshot(stream: Stream, sending: OutgoingSnapshot): Promise<void> {
   const sender = new SnapshotSender(stream, sending);
   try {
     await sender.run();
@@ -45,7 +45,7 @@ export async function sendSnapshot(stream: Stream, sending: SnapshotSending): Pr
 }
 
 class SnapshotSender {
-  readonly #sending: SnapshotSending;
+  readonly #sending: OutgoingSnapshot;
   readonly #frames: FramedStream;
   readonly #window: SendWindow;
   readonly #clock: NodeJS.Timeout;
@@ -60,7 +60,7 @@ class SnapshotSender {
   #failure: Error | null = null;
   #wake = (): void => undefined;
 
-  constructor(stream: Stream, sending: SnapshotSending) {
+  constructor(stream: Stream, sending: OutgoingSnapshot) {
     this.#sending = sending;
     this.#window = new SendWindow({
       maxBytes: sending.windowBytes,

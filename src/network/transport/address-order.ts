@@ -1,8 +1,8 @@
 /** Ranks addresses. The same order is used for dialling, hellos, the log, invites and visitor links. */
 import type { Multiaddr } from '@multiformats/multiaddr';
-import { placeOf } from './addresses.ts';
-import { isInSubnet } from './interface-watch.ts';
-import type { InterfaceAddress } from './interface-watch.ts';
+import { withoutPeerId } from './addresses.ts';
+import { isInSubnet } from './interface-watcher.ts';
+import type { InterfaceAddress } from './interface-watcher.ts';
 import { adapterOf } from './interfaces.ts';
 
 /**
@@ -22,7 +22,7 @@ const dockerBridge = /^172\.(?:1[7-9]|2\d|3[01])\.0\.1$/;
  * @param addresses multiaddrs or IP addresses
  * @param interfaces those of the laptop that will dial or that owns the addresses, or empty if unknown
  */
-export function bestFirst<Address extends string | Multiaddr>(
+export function rankAddresses<Address extends string | Multiaddr>(
   addresses: readonly Address[],
   interfaces: readonly InterfaceAddress[],
 ): Address[] {
@@ -38,7 +38,7 @@ export function advertisedAddresses(
   interfaces: readonly InterfaceAddress[],
 ): Multiaddr[] {
   const useful = addresses.filter((address) => !isLoopback(hostIn(address)));
-  if (useful.length > 0) return bestFirst(useful, interfaces);
+  if (useful.length > 0) return rankAddresses(useful, interfaces);
   return [...addresses].sort((a, b) => Number(hostIn(a) === '::1') - Number(hostIn(b) === '::1'));
 }
 
@@ -51,9 +51,9 @@ export function dialOrder(
   interfaces: readonly InterfaceAddress[],
   own: readonly string[],
 ): string[] {
-  const seen = new Set(own.map(placeOf));
-  const others = addresses.filter((address) => !seen.has(placeOf(address)) && seen.add(placeOf(address)));
-  return bestFirst(others, interfaces);
+  const seen = new Set(own.map(withoutPeerId));
+  const others = addresses.filter((address) => !seen.has(withoutPeerId(address)) && seen.add(withoutPeerId(address)));
+  return rankAddresses(others, interfaces);
 }
 
 function rankOf(host: string, interfaces: readonly InterfaceAddress[]): AddressRank {

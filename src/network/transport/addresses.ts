@@ -41,14 +41,14 @@ export function parseAddress(text: string): string {
  * @throws BadAddressError
  */
 export function parseAnnouncedAddress(text: string): string {
-  return placeOf(parseAddress(text));
+  return withoutPeerId(parseAddress(text));
 }
 
 /** True for an address in the log that came from `--announce`. */
-export const isAnnouncedAddress = (address: string): boolean => address === placeOf(address);
+export const isAnnouncedAddress = (address: string): boolean => address === withoutPeerId(address);
 
 /** Returns a multiaddr without its `/p2p/…`. */
-export const placeOf = (address: string): string => address.replace(/\/p2p\/.*/, '');
+export const withoutPeerId = (address: string): string => address.replace(/\/p2p\/.*/, '');
 
 export interface ListenAddress {
   readonly hosts: readonly string[];

@@ -9,13 +9,13 @@ export interface DialTimeouts {
 }
 
 /** For dials that will be retried soon anyway. */
-export const shortDial: DialTimeouts = { eachMs: [1_000], totalMs: 5_000 };
+export const shortDialTimeouts: DialTimeouts = { eachMs: [1_000], totalMs: 5_000 };
 
 /**
  * For dials that the user is waiting on. TCP takes a second to retransmit a lost packet, and a busy laptop takes
  * longer.
  */
-export const longDial: DialTimeouts = { eachMs: [1_000, 4_000], totalMs: 9_000 };
+export const longDialTimeouts: DialTimeouts = { eachMs: [1_000, 4_000], totalMs: 9_000 };
 
 /** Returns the extra time to allow for resolving a host name. Hotel and VPN DNS servers can take seconds. */
 export const lookupMsFor = (host: string | null): number => (host === null || isIP(host) !== 0 ? 0 : 4_000);

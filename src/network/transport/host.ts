@@ -20,11 +20,11 @@ import {
   parseListenAddress,
 } from './addresses.ts';
 import type { ListenAddress } from './addresses.ts';
-import { DialRace, longDial, lookupMsFor, shortDial, type DialTimeouts } from './dialing.ts';
+import { DialRace, longDialTimeouts, lookupMsFor, shortDialTimeouts, type DialTimeouts } from './dialing.ts';
 import { ListenError, reasonOf, UnreachableError } from '../errors.ts';
 import { ConnectionLimiter, connectionLimits } from './connection-limiter.ts';
-import type { InterfaceChange } from './interface-watch.ts';
-import { interfaceAddresses, isInSubnet } from './interface-watch.ts';
+import type { InterfaceChange } from './interface-watcher.ts';
+import { interfaceAddresses, isInSubnet } from './interface-watcher.ts';
 import type { NetworkOptions } from '../types.ts';
 import { dropLateFrames } from './late-frames.ts';
 import { patchNoise } from './libp2p-patches.ts';
@@ -50,7 +50,7 @@ export interface Host {
   /**
    * Returns an open shared connection, or dials the addresses concurrently. Throws UnreachableError.
    *
-   * @param timeouts defaults to `shortDial`
+   * @param timeouts defaults to `shortDialTimeouts`
    */
   connect(
     peer: MemberId,
@@ -84,7 +84,7 @@ export interface Host {
 type Use = 'shared' | 'dedicated';
 
 /** How many ports after the first to try before falling back to any free port. */
-export const portsTried = 50;
+export const fallbackPortCount = 50;
 /** The size limit for libp2p's peer store. It exceeds the number of peers that can be connected at once. */
 export const maxStoredPeers = 300;
 /** Enough for everything that `AddressBook` stores per member. */
@@ -104,7 +104,7 @@ export async function startHost(options: HostOptions): Promise<Host> {
   }
   const wanted: ListenAddress = listen === null ? { hosts: ['0.0.0.0', '::'], port: null } : parseListenAddress(listen);
   if (wanted.port !== null) return startAt(options, wanted.hosts, wanted.port);
-  for (let port = firstPort; port <= Math.min(firstPort + portsTried, 65_535); port += 1) {
+  for (let port = firstPort; port <= Math.min(firstPort + fallbackPortCount, 65_535); port += 1) {
     if (!(await isFree(wanted.hosts, port))) continue;
     try {
       return await startAt(options, wanted.hosts, port);
@@ -243,7 +243,7 @@ class LibP2PHost implements Host {
     peer: MemberId,
     addresses: Iterable<string>,
     signal: AbortSignal,
-    timeouts = shortDial,
+    timeouts = shortDialTimeouts,
   ): Promise<Connection> {
     const open = this.connection(peer);
     if (open !== null) return open;
@@ -288,7 +288,7 @@ class LibP2PHost implements Host {
   }
 
   connectTo(address: string, signal: AbortSignal): Promise<Connection> {
-    return this.#dial([multiaddr(address)], 'shared', signal, longDial);
+    return this.#dial([multiaddr(address)], 'shared', signal, longDialTimeouts);
   }
 
   closeAll(reason: string): void {
@@ -318,7 +318,7 @@ class LibP2PHost implements Host {
     return this.libp2p.getConnections().filter(({ remotePeer }) => remotePeer.toString() === peer);
   }
 
-  #dial(addresses: Multiaddr[], use: Use, signal: AbortSignal, timeouts = shortDial): Promise<Connection> {
+  #dial(addresses: Multiaddr[], use: Use, signal: AbortSignal, timeouts = shortDialTimeouts): Promise<Connection> {
     return this.#race(addresses, use, timeouts).run(signal);
   }
 

@@ -26,13 +26,13 @@ export function patchNoise<E, C extends ConnectionEncrypter<E>>(encrypter: C): C
 function joiningWrites(connection: MessageStream): MessageStream {
   const send = connection.send.bind(connection);
   connection.send = (data) => send(data.subarray());
-  skipUnheardEvents(connection);
+  skipEventsWithoutListeners(connection);
   return connection;
 }
 
 function withCheapReads<E>(secured: SecuredConnection<E>): SecuredConnection<E> {
   const { connection } = secured;
-  skipUnheardEvents(connection);
+  skipEventsWithoutListeners(connection);
   if ('decoder' in connection && isDecoder(connection.decoder)) {
     const { buffer } = connection.decoder;
     connection.decoder.decode = (data) => takeMessages(buffer, data);
@@ -74,7 +74,7 @@ const lengthBytes = 2;
  * Stops `target` from creating events that nobody listens to. Each layer creates several per message. Without this
  * patch, a round trip takes 16% longer, and five members commit 8% fewer writes (`bench commit`).
  */
-export function skipUnheardEvents(target: object): void {
+export function skipEventsWithoutListeners(target: object): void {
   if (!isDispatcher(target)) return;
   const dispatch = target.safeDispatchEvent.bind(target);
   target.safeDispatchEvent = (type, detail) => target.listenerCount(type) === 0 || dispatch(type, detail);

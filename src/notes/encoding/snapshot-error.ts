@@ -12,6 +12,6 @@ export class SnapshotError extends Error {
   }
 }
 
-export function damaged(reason: string): SnapshotError {
+export function damagedSnapshotError(reason: string): SnapshotError {
   return new SnapshotError('damaged', `The snapshot of the notes is damaged: ${reason}.`);
 }

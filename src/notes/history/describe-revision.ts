@@ -1,7 +1,7 @@
 import type { Text } from '@codemirror/state';
 import { mayHaveCriticMarks, withoutCriticMarks } from '../text/critic-marks.ts';
 import type { Splice } from '../text/splices.ts';
-import { wholePairsLength } from '../text/unicode.ts';
+import { surrogateSafeLength } from '../text/unicode.ts';
 import { wordSplices } from '../text/word-diff.ts';
 
 /** The fields that a `RevisionStep` shares with a draft's version. */
@@ -119,5 +119,5 @@ function headingAbove(text: Text, number: number): string {
 }
 
 function shortened(text: string): string {
-  return text.slice(0, wholePairsLength(text, excerptLength));
+  return text.slice(0, surrogateSafeLength(text, excerptLength));
 }

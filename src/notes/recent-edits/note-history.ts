@@ -4,7 +4,7 @@ import { addHashes, Hasher, subtractHashes, zeroHash } from '../encoding/hash128
 import type { Hash128 } from '../encoding/hash128.ts';
 import { weightOf } from '../text/change-json.ts';
 import { limits } from '../types.ts';
-import { countPlaces, readEdit, readOrigin, readRecord, writeEdit } from './edit-record.ts';
+import { countRecordRanges, readEdit, readOrigin, readRecord, writeEdit } from './edit-record.ts';
 import type { EditOrigin, HistoryEdit } from './edit-record.ts';
 import { EditWindow } from './edit-window.ts';
 import type { PackedEdits } from './edit-window.ts';
@@ -71,7 +71,7 @@ export class NoteHistory {
     if (parts * (this.version - version) > limits.rebaseWork) return true;
     let places = 0;
     for (const record of this.#recordsSince(version) ?? []) {
-      places += countPlaces(record);
+      places += countRecordRanges(record);
       if (places > limits.rebaseWork) return true;
     }
     return false;

@@ -15,12 +15,12 @@ import { extendReverse } from './reverse-change.ts';
 import type { Revision } from './revision-record.ts';
 
 /** The pieces of one revision, oldest first. */
-export type Pieces = readonly [Revision, ...Revision[]];
+export type RevisionPieces = readonly [Revision, ...Revision[]];
 
 /** Revisions that ended, and the pieces of the newest one. */
-export interface Regrouped {
+export interface RegroupResult {
   readonly ended: readonly Revision[];
-  readonly pieces: Pieces;
+  readonly pieces: RevisionPieces;
 }
 
 /** The size of a change in UTF-16 code units. `length` is that of the text before the change. */
@@ -81,7 +81,7 @@ export function addsText({ reverse }: Revision): boolean {
  * Reduces the pieces to at most two, so that another can start. Here and below, `text` is the text after the last
  * piece.
  */
-export function withRoomForPiece(pieces: Pieces, text: Text, rules: LevelRules): Pieces {
+export function withRoomForPiece(pieces: RevisionPieces, text: Text, rules: LevelRules): RevisionPieces {
   const [writing, second, third] = pieces;
   if (second === undefined) return pieces;
   if (third !== undefined && isCorrectionBefore(second, sizeOfPiece(third, text.length, rules), rules))
@@ -99,7 +99,7 @@ function isCorrectionBefore(piece: Revision, next: ChangeSize, rules: LevelRules
 }
 
 /** Splits the last pieces off as their own revision if they amount to a large deletion. */
-export function separateDeletion(pieces: Pieces, text: Text, rules: LevelRules): Regrouped {
+export function separateDeletion(pieces: RevisionPieces, text: Text, rules: LevelRules): RegroupResult {
   const [writing, second, third] = pieces;
   if (second === undefined) return { ended: [], pieces };
   const last = third ?? second;
@@ -119,19 +119,19 @@ export function separateDeletion(pieces: Pieces, text: Text, rules: LevelRules):
  * Returns the revisions closed by a large deletion in a single edit. Smaller deletions just before it count as part of
  * it.
  */
-export function endedByDeletion(pieces: Pieces, text: Text): readonly Revision[] {
+export function endedByDeletion(pieces: RevisionPieces, text: Text): readonly Revision[] {
   const last = lastOf(pieces);
   return pieces.length === 1 || addsText(last)
     ? [joinPieces(pieces, text)]
     : [joinAllButLast(pieces, text), begun(last)];
 }
 
-export function lastOf(pieces: Pieces): Revision {
+export function lastOf(pieces: RevisionPieces): Revision {
   return pieces.at(-1) ?? pieces[0];
 }
 
 /** Returns the authors of all pieces, in the order of their first edit. */
-export function authorsOf(pieces: Pieces): Revision['authors'] {
+export function authorsOf(pieces: RevisionPieces): Revision['authors'] {
   if (pieces.length === 1) return pieces[0].authors;
   const authors = new Map<number, Revision['authors'][number]>();
   for (const piece of pieces)
@@ -139,10 +139,10 @@ export function authorsOf(pieces: Pieces): Revision['authors'] {
   return [...authors.values()];
 }
 
-export function joinPieces(pieces: Pieces, text: Text): Revision {
+export function joinPieces(pieces: RevisionPieces, text: Text): Revision {
   if (pieces.length === 1) return pieces[0];
   const last = lastOf(pieces);
-  const back = changesBack(last, text);
+  const back = reverseChangesOf(last, text);
   const before = applyChanges(back, text);
   const earlier = joinPieces(allButLast(pieces), before);
   const reverse = extendReverse(earlier.reverse, back.invert(text), before);
@@ -150,15 +150,15 @@ export function joinPieces(pieces: Pieces, text: Text): Revision {
 }
 
 /** Returns the change from `text`, the text after a revision, to the text before the revision. */
-export function changesBack({ reverse }: Revision, text: Text): ChangeSet {
+export function reverseChangesOf({ reverse }: Revision, text: Text): ChangeSet {
   return ChangeSet.of(reverse.splices, text.length, '\n');
 }
 
-function joinAllButLast(pieces: Pieces, text: Text): Revision {
-  return joinPieces(allButLast(pieces), applyChanges(changesBack(lastOf(pieces), text), text));
+function joinAllButLast(pieces: RevisionPieces, text: Text): Revision {
+  return joinPieces(allButLast(pieces), applyChanges(reverseChangesOf(lastOf(pieces), text), text));
 }
 
-function allButLast([first, ...others]: Pieces): Pieces {
+function allButLast([first, ...others]: RevisionPieces): RevisionPieces {
   return [first, ...others.slice(0, -1)];
 }
 

@@ -17,10 +17,10 @@ import {
   sizeOfEdit,
   withRoomForPiece,
 } from './deletions.ts';
-import type { Pieces, Regrouped } from './deletions.ts';
+import type { RevisionPieces, RegroupResult } from './deletions.ts';
 import { extendReverse, noChange } from './reverse-change.ts';
 import { typistsOf, type Revision } from './revision-record.ts';
-import { deletesWordsOfOthers, typedAfter, typedChanges } from './typed-ranges.ts';
+import { deletesWordsOfOthers, mapTypedRanges, typedChanges } from './typed-ranges.ts';
 
 /** Who issued a command, and when. Times come from the editor's own clock. */
 export interface Authorship {
@@ -45,8 +45,8 @@ export interface AuthoredEdit extends Authorship {
 }
 
 /** Adds an edit to the pieces of the newest revision, or begins a revision. */
-export function groupEdit(pieces: Pieces | null, edit: AuthoredEdit, rules: LevelRules): Regrouped {
-  if (takesComments(pieces, rules) && editsOnlyComments(edit)) {
+export function groupEdit(pieces: RevisionPieces | null, edit: AuthoredEdit, rules: LevelRules): RegroupResult {
+  if (canAbsorbComments(pieces, rules) && editsOnlyComments(edit)) {
     const followsPause = durationWith({ ...lastOf(pieces), authors: authorsOf(pieces) }, edit) === null;
     return withComments(pieces, edit, followsPause);
   }
@@ -56,7 +56,7 @@ export function groupEdit(pieces: Pieces | null, edit: AuthoredEdit, rules: Leve
   return coauthors.length === 0 ? grouped : withLast(grouped, withCoauthors(lastOf(grouped.pieces), coauthors));
 }
 
-export function takesComments(pieces: Pieces | null, rules: LevelRules): pieces is Pieces {
+export function canAbsorbComments(pieces: RevisionPieces | null, rules: LevelRules): pieces is RevisionPieces {
   if (!rules.versionsIgnoreComments || pieces === null) return false;
   return pieces[0].kind !== 'before-restore' && placesOf(pieces) <= rules.revisionPlaces;
 }
@@ -66,15 +66,16 @@ export function takesComments(pieces: Pieces | null, rules: LevelRules): pieces 
  * is marked as finished, because the commenter's next keystroke would otherwise look like uninterrupted writing.
  */
 export function withComments(
-  pieces: Pieces,
+  pieces: RevisionPieces,
   { changes, before }: Pick<AuthoredEdit, 'changes' | 'before'>,
   followsPause: boolean,
-): Regrouped {
+): RegroupResult {
   const [first, ...later] = pieces;
-  const marked: Pieces = followsPause && first.kind === 'writing' ? [{ ...first, kind: 'finished' }, ...later] : pieces;
+  const marked: RevisionPieces =
+    followsPause && first.kind === 'writing' ? [{ ...first, kind: 'finished' }, ...later] : pieces;
   const last = lastOf(marked);
   const steps = markupSteps({ changes, before, after: applyChanges(changes, before) });
-  const typed = last.typed.length === 0 ? [] : steps.reduce((ranges, step) => typedAfter(ranges, step), last.typed);
+  const typed = last.typed.length === 0 ? [] : steps.reduce((ranges, step) => mapTypedRanges(ranges, step), last.typed);
   return withLast(
     { ended: [], pieces: marked },
     { ...last, reverse: extendReverse(last.reverse, changes, before), typed },
@@ -82,12 +83,12 @@ export function withComments(
 }
 
 /** The first accepted suggestion begins a revision, so that the text as it was reviewed remains a version. Later ones join it. */
-function beginsReview(pieces: Pieces, { changes, before }: AuthoredEdit, rules: LevelRules): boolean {
+function beginsReview(pieces: RevisionPieces, { changes, before }: AuthoredEdit, rules: LevelRules): boolean {
   if (!rules.versionsIgnoreComments || !deletesMarks(changes, before)) return false;
   return !joinPieces(pieces, before).reverse.splices.some(({ insert }) => mayHaveCriticMarks(insert));
 }
 
-function placesOf(pieces: Pieces): number {
+function placesOf(pieces: RevisionPieces): number {
   return pieces.reduce((sum, { reverse }) => sum + reverse.splices.length, 0);
 }
 
@@ -99,7 +100,7 @@ function isOnlyBy(editor: number, { authors, typed }: Revision): boolean {
  * Starts a new revision if Bo deletes words that Ana typed in the current one. All existing text is then saved in a
  * version, so his later deletions don't start another.
  */
-function groupByTypists(pieces: Pieces | null, edit: AuthoredEdit, rules: LevelRules): Regrouped {
+function groupByTypists(pieces: RevisionPieces | null, edit: AuthoredEdit, rules: LevelRules): RegroupResult {
   const { before, index, coauthors } = edit;
   const changes = typedChanges(edit.changes.desc, edit.typistAt);
   const typed = pieces === null ? [] : typistsOfPieces(pieces, before);
@@ -110,15 +111,15 @@ function groupByTypists(pieces: Pieces | null, edit: AuthoredEdit, rules: LevelR
   const grouped = groupByFirstAuthor(pieces, edit, rules, mustBegin);
   const hasBegun = grouped.pieces[0].index === index;
   if (hasBegun && coauthors.length === 0) return grouped;
-  return withLast(grouped, { ...lastOf(grouped.pieces), typed: typedAfter(hasBegun ? [] : typed, changes) });
+  return withLast(grouped, { ...lastOf(grouped.pieces), typed: mapTypedRanges(hasBegun ? [] : typed, changes) });
 }
 
-function typistsOfPieces(pieces: Pieces, text: Text): Revision['typed'] {
+function typistsOfPieces(pieces: RevisionPieces, text: Text): Revision['typed'] {
   const { typed } = lastOf(pieces);
   return typed.length > 0 ? typed : typistsOf(joinPieces(pieces, text));
 }
 
-function withLast({ ended, pieces: [first, ...later] }: Regrouped, last: Revision): Regrouped {
+function withLast({ ended, pieces: [first, ...later] }: RegroupResult, last: Revision): RegroupResult {
   return { ended, pieces: later.length === 0 ? [last] : [first, ...later.slice(0, -1), last] };
 }
 
@@ -129,17 +130,17 @@ function withCoauthors(piece: Revision, coauthors: readonly number[]): Revision 
 }
 
 function groupByFirstAuthor(
-  pieces: Pieces | null,
+  pieces: RevisionPieces | null,
   edit: AuthoredEdit,
   rules: LevelRules,
   mustBegin = false,
-): Regrouped {
+): RegroupResult {
   if (pieces === null) return beginAfter([], 'writing', edit);
   const [first] = pieces;
   const last = lastOf(pieces);
   const authors = authorsOf(pieces);
   const durationMs = durationWith({ ...last, authors }, edit);
-  const endAll = (): Regrouped => beginAfter([joinPieces(pieces, edit.before)], 'writing', edit);
+  const endAll = (): RegroupResult => beginAfter([joinPieces(pieces, edit.before)], 'writing', edit);
   const size = sizeOfEdit(edit.changes.desc, edit.before, rules);
 
   if (first.kind === 'before-restore' && first.authors[0]?.editor === edit.editor) {
@@ -157,7 +158,7 @@ function groupByFirstAuthor(
     authors: piece.authors.some((each) => each.editor === editor) ? piece.authors : [...piece.authors, author],
     reverse: extendReverse(piece.reverse, edit.changes, edit.before),
   });
-  const extendLast = ([head, ...tail]: Pieces): Pieces =>
+  const extendLast = ([head, ...tail]: RevisionPieces): RevisionPieces =>
     tail.length === 0 ? [extend(head)] : [head, ...tail.slice(0, -1), extend(last)];
   if (!rules.separatesDeletions) return { ended: [], pieces: extendLast(pieces) };
 
@@ -179,7 +180,7 @@ export function emptyRevision(kind: Revision['kind'], { index, editor, atMs }: A
   return { index, atMs, durationMs: 0, kind, authors: [{ editor, startMs: atMs }], reverse: noChange, typed: [] };
 }
 
-function beginAfter(ended: readonly Revision[], kind: Revision['kind'], edit: AuthoredEdit): Regrouped {
+function beginAfter(ended: readonly Revision[], kind: Revision['kind'], edit: AuthoredEdit): RegroupResult {
   const reverse = extendReverse(noChange, edit.changes, edit.before);
   return { ended, pieces: [{ ...emptyRevision(kind, edit), reverse }] };
 }

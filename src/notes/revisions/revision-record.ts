@@ -1,6 +1,6 @@
 import { ByteReader, decodeText } from '../encoding/byte-reader.ts';
 import { ByteWriter } from '../encoding/byte-writer.ts';
-import { damaged } from '../encoding/snapshot-error.ts';
+import { damagedSnapshotError } from '../encoding/snapshot-error.ts';
 import type { Splice } from '../text/splices.ts';
 import { limits } from '../types.ts';
 import type { ReverseChange } from './reverse-change.ts';
@@ -95,7 +95,7 @@ export function readRevision(record: Uint8Array, textLength: number): Revision {
   const flaggedKind = reader.number();
   const hasTyped = flaggedKind >= typedFlag;
   const kind = kinds[hasTyped ? flaggedKind - typedFlag : flaggedKind];
-  if (kind === undefined) throw damaged('a revision has an unknown kind');
+  if (kind === undefined) throw damagedSnapshotError('a revision has an unknown kind');
   const authors = [];
   for (let left = reader.number(limits.editors); left > 0; left -= 1)
     authors.push({ editor: reader.number(limits.editors), startMs: reader.number() });
@@ -104,11 +104,11 @@ export function readRevision(record: Uint8Array, textLength: number): Revision {
   let textBytes = 0;
   for (let to = 0; !reader.atEnd;) {
     const from = to + reader.number(textLength - to);
-    if (from === to && splices.length > 0) throw damaged('two changes of a revision touch each other');
+    if (from === to && splices.length > 0) throw damagedSnapshotError('two changes of a revision touch each other');
     to = from + reader.number(textLength - from);
     const bytes = reader.bytes(reader.number());
     const insert = decodeText(bytes);
-    if (insert.includes('\r')) throw damaged('a text contains a carriage return');
+    if (insert.includes('\r')) throw damagedSnapshotError('a text contains a carriage return');
     splices.push({ from, to, insert });
     textBytes += bytes.length;
   }
@@ -123,7 +123,7 @@ function readTyped(reader: ByteReader, textLength: number): TypedRange[] {
     const typist = reader.number(limits.editors);
     typed.push({ from, to, by: typist === 0 ? null : typist - 1 });
   }
-  if (typed.length === 0) throw damaged('a revision lacks its typed ranges');
+  if (typed.length === 0) throw damagedSnapshotError('a revision lacks its typed ranges');
   return typed;
 }
 

@@ -1,20 +1,20 @@
 import type { ChangeSet, Text } from '@codemirror/state';
 import { ByteReader } from '../encoding/byte-reader.ts';
 import { ByteWriter } from '../encoding/byte-writer.ts';
-import { damaged } from '../encoding/snapshot-error.ts';
+import { damagedSnapshotError } from '../encoding/snapshot-error.ts';
 import type { LevelRules } from '../feature-levels.ts';
 import { applyChanges } from '../text/apply-changes.ts';
 import { limits } from '../types.ts';
 import { changesOnlyComments } from './comment-markup.ts';
 import { joinPieces, lastOf, maxPieces, sizeOfPiece } from './deletions.ts';
-import type { Pieces, Regrouped } from './deletions.ts';
-import { emptyRevision, groupEdit, isWithinPause, takesComments, withComments } from './grouping.ts';
+import type { RevisionPieces, RegroupResult } from './deletions.ts';
+import { emptyRevision, groupEdit, isWithinPause, canAbsorbComments, withComments } from './grouping.ts';
 import type { AuthoredEdit, Authorship } from './grouping.ts';
 import { extendReverse, noChange } from './reverse-change.ts';
 import type { ReverseChange } from './reverse-change.ts';
 import { maxBytesOf, nextRecord, readRevision, writeRevision } from './revision-record.ts';
 import type { Revision } from './revision-record.ts';
-import { typedAfter, typedChanges } from './typed-ranges.ts';
+import { mapTypedRanges, typedChanges } from './typed-ranges.ts';
 
 interface DraftRevision extends Pick<Revision, 'index' | 'atMs'> {
   /** The revision's start time, by editor index. */
@@ -36,9 +36,9 @@ export class Revisions {
   readonly #records: Uint8Array;
   readonly #recordCount: number;
   /** Null only if no revision exists. */
-  readonly #newest: Pieces | null;
+  readonly #newest: RevisionPieces | null;
 
-  private constructor(records: Uint8Array, recordCount: number, newest: Pieces | null) {
+  private constructor(records: Uint8Array, recordCount: number, newest: RevisionPieces | null) {
     this.#records = records;
     this.#recordCount = recordCount;
     this.#newest = newest;
@@ -65,13 +65,13 @@ export class Revisions {
       if (piece.kind !== 'piece') {
         const records = start === 0 ? Revisions.none.#records : bytes.slice(0, start);
         const revisions = new Revisions(records, starts.length, [piece, ...later]);
-        if (!revisions.#fits(rules)) throw damaged('the revisions of a note are too large');
+        if (!revisions.#fits(rules)) throw damagedSnapshotError('the revisions of a note are too large');
         return revisions;
       }
       later.unshift(piece);
       ({ length } = sizeOfPiece(piece, length, rules));
     }
-    throw damaged('the newest revision of a note is invalid');
+    throw damagedSnapshotError('the newest revision of a note is invalid');
   }
 
   /** The size charged against the history budgets. It is an upper bound on the length of `encode`'s result. */
@@ -132,7 +132,10 @@ export class Revisions {
   withVersion({ index, atMs, authors, changes, before }: DraftRevision, rules: LevelRules): Revisions {
     if (changes.empty) return this;
     const newest = this.#newest;
-    if (takesComments(newest, rules) && changesOnlyComments({ changes, before, after: applyChanges(changes, before) }))
+    if (
+      canAbsorbComments(newest, rules) &&
+      changesOnlyComments({ changes, before, after: applyChanges(changes, before) })
+    )
       return this.#with(withComments(newest, { changes, before }, !isWithinPause(atMs, lastOf(newest).atMs)), rules);
     const starts = Array.from(authors, ([editor, startMs]) => ({ editor, startMs }));
     const durationMs = Math.min(atMs - Math.min(atMs, ...authors.values()), limits.revisionMs);
@@ -148,7 +151,7 @@ export class Revisions {
     if (newest.kind === 'before-restore') return null;
     const reverse = extendReverse(newest.reverse, changes, before);
     const byNobody = typedChanges(changes.desc, () => null);
-    const typed = newest.typed.length === 0 ? [] : typedAfter(newest.typed, byNobody);
+    const typed = newest.typed.length === 0 ? [] : mapTypedRanges(newest.typed, byNobody);
     return this.#with({ ended: [], pieces: [{ ...newest, reverse, typed }] }, rules);
   }
 
@@ -167,7 +170,7 @@ export class Revisions {
     return this.#newest === null ? [] : [joinPieces(this.#newest, text)];
   }
 
-  #with({ ended, pieces }: Regrouped, rules: LevelRules): Revisions {
+  #with({ ended, pieces }: RegroupResult, rules: LevelRules): Revisions {
     const added = changing(ended);
     const records = added.length === 0 ? this.#records : encoded(this.#records, added).slice();
     let revisions = new Revisions(records, this.#recordCount + added.length, pieces);
@@ -181,7 +184,7 @@ export class Revisions {
 }
 
 /** Returns true if a revision of this size fits into the budget of a note. */
-export function canKeep(reverse: ReverseChange, rules: LevelRules): boolean {
+export function fitsBudget(reverse: ReverseChange, rules: LevelRules): boolean {
   return maxBytesOf(1, reverse) <= rules.noteRevisionBytes;
 }
 

@@ -45,7 +45,7 @@ export function deletesWordsOfOthers<Typist>(
  * Maps the ranges through the changes. If there are too many, they collapse into one, in which any deletion counts as
  * deleting someone else's text.
  */
-export function typedAfter<Typist>(
+export function mapTypedRanges<Typist>(
   typed: readonly TypedRange<Typist>[],
   changes: readonly TypedChange<Typist>[],
 ): TypedRange<Typist>[] {

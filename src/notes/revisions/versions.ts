@@ -2,13 +2,13 @@ import type { ChangeSet, Text } from '@codemirror/state';
 import { SnapshotError } from '../encoding/snapshot-error.ts';
 import { applyChanges } from '../text/apply-changes.ts';
 import type { EditorId } from '../types.ts';
-import { changesBack } from './deletions.ts';
+import { reverseChangesOf } from './deletions.ts';
 import { readRevision } from './revision-record.ts';
 import type { Revision } from './revision-record.ts';
 import type { Revisions } from './revisions.ts';
 
 /** A note with all its versions, at one moment. Later commands do not affect it. */
-export interface NotePast {
+export interface VersionHistory {
   readonly text: Text;
   /** Keeps its identity until the text or a revision changes. The exception is the shared `Revisions.none`. */
   readonly revisions: Revisions;
@@ -26,12 +26,12 @@ export interface RevisionStep {
 }
 
 /** Yields the revisions of a note, newest first. The texts share their unchanged lines, so a step takes microseconds. */
-export function* stepsBack({ text, revisions }: NotePast): Generator<RevisionStep> {
+export function* walkRevisions({ text, revisions }: VersionHistory): Generator<RevisionStep> {
   let after = text;
   for (const record of revisions.newestFirst(text)) {
     const revision = validRevision(record, after);
     if (revision === null) return;
-    const back = changesBack(revision, after);
+    const back = reverseChangesOf(revision, after);
     const before = applyChanges(back, after);
     yield { revision, after, before, back };
     after = before;
@@ -42,8 +42,8 @@ export function* stepsBack({ text, revisions }: NotePast): Generator<RevisionSte
  * Yields the passages where earlier versions differ from later ones. Any substring of any version, up to `length` code
  * units long, occurs in one of them or in the current text, even if it was deleted over several revisions.
  */
-export function* earlierPassages(past: NotePast, length: number): Generator<string> {
-  for (const { before, back } of stepsBack(past)) {
+export function* earlierPassages(past: VersionHistory, length: number): Generator<string> {
+  for (const { before, back } of walkRevisions(past)) {
     const passages: string[] = [];
     back.iterChangedRanges((_fromA, _toA, from, to) => {
       passages.push(before.sliceString(Math.max(0, from - length), to + length));

@@ -2,8 +2,8 @@
 import { ChangeSet, type Text } from '@codemirror/state';
 import { applyChanges } from '../text/apply-changes.ts';
 import type { Splice } from '../text/splices.ts';
-import { longestComparedLine, splicesOfWords, withinLine, type WordComparison } from './difference.ts';
-import { equalEnds, equalKeys, type Pairing } from './pair-lines.ts';
+import { maxComparedLineLength, wordDiffSplices, withinLine, type WordComparison } from './difference.ts';
+import { pairEqualEnds, pairEqualKeys, type Pairing } from './pair-lines.ts';
 
 /** Neighbouring changed lines. `from` and `to` are in the old text, `newFrom` and `newTo` in the new one. */
 interface ChangedPassage {
@@ -20,21 +20,26 @@ interface ChangedPassage {
  */
 const withinPassage: WordComparison = {
   word: /[ \n]|[^ \n\u2e80-\u{10ffff}]+|[^ ]/gu,
-  pairings: [equalEnds, equalPhrases(12), equalEnds, equalPhrases(5), ...withinLine.pairings],
+  pairings: [pairEqualEnds, equalPhrases(12), pairEqualEnds, equalPhrases(5), ...withinLine.pairings],
 };
 
 /**
  * Refines a line-based diff without changing its result. If Enter has split `We go. We stay.`, that diff deletes and
  * reinserts `We stay.`, which would make a cursor there jump. The refined change only inserts the line break.
  */
-export function acrossLines(byLine: ChangeSet, before: Text): ChangeSet {
+export function refineAcrossLines(byLine: ChangeSet, before: Text): ChangeSet {
   const after = applyChanges(byLine, before);
   const splices = passagesOf(byLine, before, after).flatMap(({ from, to, newFrom, newTo, splices }) => {
     const deleted = deletedLength(splices);
     const inserted = deleted + (newTo - newFrom) - (to - from);
     const replaced = Math.min(deleted, inserted);
-    if (replaced === 0 || to - from + newTo - newFrom > longestComparedLine) return splices;
-    const byWord = splicesOfWords(before.sliceString(from, to), after.sliceString(newFrom, newTo), from, withinPassage);
+    if (replaced === 0 || to - from + newTo - newFrom > maxComparedLineLength) return splices;
+    const byWord = wordDiffSplices(
+      before.sliceString(from, to),
+      after.sliceString(newFrom, newTo),
+      from,
+      withinPassage,
+    );
     // Only use the word diff if it keeps enough text. Unrelated lines share a few words by chance, and a cursor must
     // not follow those into another line.
     const kept = deleted - deletedLength(byWord);
@@ -47,7 +52,7 @@ export function acrossLines(byLine: ChangeSet, before: Text): ChangeSet {
 function equalPhrases(length: number): Pairing<string> {
   const phrasesOf = (words: readonly string[]): (string | null)[] =>
     words.map((_, i) => (i + length > words.length ? null : words.slice(i, i + length).join('\0')));
-  return (before, after) => equalKeys(phrasesOf(before), phrasesOf(after));
+  return (before, after) => pairEqualKeys(phrasesOf(before), phrasesOf(after));
 }
 
 function passagesOf(changes: ChangeSet, before: Text, after: Text): ChangedPassage[] {

@@ -3,7 +3,7 @@ import type { Text } from '@codemirror/state';
 import { commonTextEnds } from '../text/common-ends.ts';
 import type { Splice } from '../text/splices.ts';
 import type { StampedLine } from './lines.ts';
-import { equalEnds, equalKeys, pairInTurn, pairTexts, successors } from './pair-lines.ts';
+import { pairEqualEnds, pairEqualKeys, applyPairings, pairTexts, pairSuccessors } from './pair-lines.ts';
 import type { IndexPair, Pairing } from './pair-lines.ts';
 import { linesOf } from './stamped-note.ts';
 import type { StampedNote } from './stamped-note.ts';
@@ -19,7 +19,7 @@ export function changeBetween(before: StampedNote, after: StampedNote, typingAt:
   const j = i === -1 ? -1 : lines.findIndex(({ id, text }) => id === old[i]?.id && text === old[i].text);
   const typedLine: Pairing<StampedLine> = () => (j === -1 ? [] : [[i, j]]);
   return ChangeSet.of(
-    splicesOfLines(textsOf(old), textsOf(lines), pairInTurn(old, lines, [typedLine, ...pairings])),
+    lineDiffSplices(textsOf(old), textsOf(lines), applyPairings(old, lines, [typedLine, ...pairings])),
     before.text.length,
     '\n',
   );
@@ -28,30 +28,30 @@ export function changeBetween(before: StampedNote, after: StampedNote, typingAt:
 /** Like `changeBetween`, for texts without IDs. */
 export function changeBetweenTexts(before: Text, after: Text): ChangeSet {
   const [old, lines] = [before.toJSON(), after.toJSON()];
-  return ChangeSet.of(splicesOfLines(old, lines, pairTexts(old, lines)), before.length, '\n');
+  return ChangeSet.of(lineDiffSplices(old, lines, pairTexts(old, lines)), before.length, '\n');
 }
 
 /** Matching text takes priority over a matching ID, because either version in a conflict may keep the ID. */
 const pairings: readonly Pairing<StampedLine>[] = [
-  (before, after) => equalKeys(idsOf(before), idsOf(after)).filter(([i, j]) => before[i]?.text === after[j]?.text),
+  (before, after) => pairEqualKeys(idsOf(before), idsOf(after)).filter(([i, j]) => before[i]?.text === after[j]?.text),
   (before, after) =>
-    equalKeys(
+    pairEqualKeys(
       before.map(({ text }) => text || null),
       after.map(({ text }) => text || null),
     ),
   // A line that became the quoted second version of a conflict.
   (before, after) =>
-    equalKeys(
+    pairEqualKeys(
       before.map(({ text }) => text && `> ${text}`),
       after.map(({ text }) => text || null),
     ),
-  (before, after) => equalKeys(idsOf(before), idsOf(after)),
-  (before, after) => equalEnds(textsOf(before), textsOf(after)),
-  (before, after) => successors(textsOf(before), textsOf(after)),
+  (before, after) => pairEqualKeys(idsOf(before), idsOf(after)),
+  (before, after) => pairEqualEnds(textsOf(before), textsOf(after)),
+  (before, after) => pairSuccessors(textsOf(before), textsOf(after)),
 ];
 
 /** Returns the change between two lists of lines, in which `pairs` are versions of the same line. */
-export function splicesOfLines(
+export function lineDiffSplices(
   before: readonly string[],
   after: readonly string[],
   pairs: readonly IndexPair[],
@@ -59,7 +59,7 @@ export function splicesOfLines(
   const splices: Splice[] = [];
   let at = 0;
   const replace = (old: string, text: string): void => {
-    if (old !== text) for (const splice of splicesOfWords(old, text, at)) splices.push(splice);
+    if (old !== text) for (const splice of wordDiffSplices(old, text, at)) splices.push(splice);
     at += old.length;
   };
   const replaceWhole = (old: string, text: string): void => {
@@ -85,7 +85,7 @@ const wordPattern = / +|[^ \u2e80-\u{10ffff}]+|[^ ]/gu;
 /** A comment mark is a single token, so that a mapped edit can never land inside it or delete half of it. */
 const commentMark = /(\{>>#\w{6}<<\}\{==|\{==|==\}|\{>>[^{}]*<<\})/;
 /** Longer lines are only compared by their common prefix and suffix. */
-export const longestComparedLine = 20_000;
+export const maxComparedLineLength = 20_000;
 
 /** How to split text into words, and how to match them up. */
 export interface WordComparison {
@@ -95,17 +95,21 @@ export interface WordComparison {
 
 export const withinLine: WordComparison = {
   word: wordPattern,
-  pairings: [equalEnds, (before, after) => equalKeys(before.map(unlessBlank), after.map(unlessBlank)), equalEnds],
+  pairings: [
+    pairEqualEnds,
+    (before, after) => pairEqualKeys(before.map(unlessBlank), after.map(unlessBlank)),
+    pairEqualEnds,
+  ],
 };
 
 /** Replaces only the changed words of the line starting at `at`, which preserves a cursor between two changes. */
-export function splicesOfWords(old: string, text: string, at: number, { word, pairings } = withinLine): Splice[] {
+export function wordDiffSplices(old: string, text: string, at: number, { word, pairings } = withinLine): Splice[] {
   const hasComments = commentMark.test(old) || commentMark.test(text);
-  if (!hasComments && old.length + text.length > longestComparedLine) return [withoutSharedEnds(old, text, at)];
+  if (!hasComments && old.length + text.length > maxComparedLineLength) return [withoutSharedEnds(old, text, at)];
   const [before, after] = [wordsOf(old, word), wordsOf(text, word)];
   const splices: Splice[] = [];
   let [nextOld, next, from] = [0, 0, at];
-  for (const [i, j] of [...pairInTurn(before, after, pairings), [before.length, after.length] as const]) {
+  for (const [i, j] of [...applyPairings(before, after, pairings), [before.length, after.length] as const]) {
     const [deleted, insert] = [before.slice(nextOld, i).join(''), after.slice(next, j).join('')];
     const [shorter, longer] = deleted.length < insert.length ? [deleted, insert] : [insert, deleted];
     const to = from + deleted.length;

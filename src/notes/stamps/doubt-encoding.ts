@@ -6,7 +6,7 @@
  */
 import type { ByteReader } from '../encoding/byte-reader.ts';
 import type { ByteWriter } from '../encoding/byte-writer.ts';
-import { damaged } from '../encoding/snapshot-error.ts';
+import { damagedSnapshotError } from '../encoding/snapshot-error.ts';
 import { doubtLimits, type Doubt, type DoubtSide } from '../text/doubts.ts';
 import { limits } from '../types.ts';
 import { storableTime } from './stamp-writer.ts';
@@ -27,19 +27,20 @@ export function writeDoubt(bytes: ByteWriter, { id, from, text, isCut, sides }: 
 /** Throws a `SnapshotError` if the bytes are damaged or exceed a limit. */
 export function readDoubt(bytes: ByteReader): Doubt {
   const [id, position, text] = [bytes.number(), bytes.number(), readText(bytes)];
-  if (text === '') throw damaged('a doubt has no place');
+  if (text === '') throw damagedSnapshotError('a doubt has no place');
   const isCut = bytes.number(1) === 1;
   return { id, from: position === 0 ? null : position - 1, text, isCut, sides: [readSide(bytes), readSide(bytes)] };
 }
 
 function readSide(bytes: ByteReader): DoubtSide {
   const [editor, atMs] = [bytes.text(), bytes.number()];
-  if (editor.length > limits.idLength) throw damaged('the author of a doubt has no valid ID');
+  if (editor.length > limits.idLength) throw damagedSnapshotError('the author of a doubt has no valid ID');
   return { editor: editor === '' ? null : editor, atMs, text: bytes.number(1) === 1 ? readText(bytes) : null };
 }
 
 function readText(bytes: ByteReader): string {
   const text = bytes.text();
-  if (text.length > doubtLimits.textLength || text.includes('\r')) throw damaged('the text of a doubt is invalid');
+  if (text.length > doubtLimits.textLength || text.includes('\r'))
+    throw damagedSnapshotError('the text of a doubt is invalid');
   return text;
 }

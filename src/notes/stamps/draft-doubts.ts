@@ -1,5 +1,5 @@
 /** A draft carries the warnings from its own merges until they reach the log. */
-import { followDoubts, type Doubt } from '../text/doubts.ts';
+import { mapDoubts, type Doubt } from '../text/doubts.ts';
 import { hasSeen, type VersionVector } from './version-vector.ts';
 import { changeBetween } from './difference.ts';
 import type { DraftDoubt, StampedNote } from './stamped-note.ts';
@@ -13,10 +13,10 @@ export function unseenDoubts(doubts: readonly DraftDoubt[], committed: VersionVe
 }
 
 /** Maps merge warnings from one version of a note to another. */
-export function carryDoubts<Each extends Doubt>(
+export function transferDoubts<Each extends Doubt>(
   doubts: readonly Each[],
   before: StampedNote,
   after: StampedNote,
 ): readonly Each[] {
-  return doubts.length === 0 ? doubts : followDoubts(doubts, changeBetween(before, after), after.text);
+  return doubts.length === 0 ? doubts : mapDoubts(doubts, changeBetween(before, after), after.text);
 }

@@ -4,24 +4,24 @@
  */
 import { isLargeDeletion } from '../revisions/deletions.ts';
 import { isWithinPause } from '../revisions/grouping.ts';
-import { deletesWordsOfOthers, typedAfter, type TypedChange, type TypedRange } from '../revisions/typed-ranges.ts';
+import { deletesWordsOfOthers, mapTypedRanges, type TypedChange, type TypedRange } from '../revisions/typed-ranges.ts';
 import { authorId } from '../text/author-ids.ts';
 import { commonTextEnds } from '../text/common-ends.ts';
 import { withoutCriticMarks } from '../text/critic-marks.ts';
 import type { Splice } from '../text/splices.ts';
 import { limits } from '../types.ts';
 import { hasSeen } from './version-vector.ts';
-import { splicesOfLines } from './difference.ts';
+import { lineDiffSplices } from './difference.ts';
 import type { EarlierLine } from './earlier-lines.ts';
 import { isMechanical, sameEdit } from './lines.ts';
-import type { EditName, LineId, StampedLine } from './lines.ts';
-import { equalKeys } from './pair-lines.ts';
+import type { EditRef, LineId, StampedLine } from './lines.ts';
+import { pairEqualKeys } from './pair-lines.ts';
 import { linesOf } from './stamped-note.ts';
 import type { StampedNote } from './stamped-note.ts';
 
 export interface DraftVersion {
   /** Each author's first edit in this version, plus the final edit overall. */
-  readonly edits: readonly EditName[];
+  readonly edits: readonly EditRef[];
   /** The reverse delta to the previous version. Empty for the first version, which follows the committed text. */
   readonly back: readonly Splice[];
 }
@@ -36,7 +36,7 @@ const lastRound = 8;
 interface LineEvent {
   readonly id: LineId;
   readonly text: string | null;
-  readonly edit: EditName | null;
+  readonly edit: EditRef | null;
   /** The event's time, clamped so that it never precedes the line's previous event, whatever the authors' clocks say. */
   readonly atMs: number;
   /** Breaks ties between events with the same time. Also never decreases for a given line. */
@@ -87,7 +87,7 @@ function eventsOf(
   /** The lines whose latest text went into a merge. */
   const merged = new Set<LineId>();
   const events: LineEvent[] = [];
-  const add = (id: LineId, text: string | null, edit: EditName | null): void => {
+  const add = (id: LineId, text: string | null, edit: EditRef | null): void => {
     const previous = latest.get(id) ?? { text: null, atMs: 0, sequence: 0, round: 0 };
     const round = Math.min(previous.round + Number(merged.delete(id)), lastRound);
     if (previous.text === text) return;
@@ -170,7 +170,7 @@ function splitAtDeletedWords(events: readonly LineEvent[]): LineEvent[][] {
       starts.push(start);
       typed.clear();
     }
-    for (const { id, change } of ofEdit) typed.set(id, typedAfter(typed.get(id) ?? [], [change]));
+    for (const { id, change } of ofEdit) typed.set(id, mapTypedRanges(typed.get(id) ?? [], [change]));
   }
   return starts.map((start, i) => events.slice(start, starts[i + 1]));
 }
@@ -217,11 +217,11 @@ function splicesBetween(
   from: readonly Pick<StampedLine, 'id' | 'text'>[],
   to: readonly Pick<StampedLine, 'id' | 'text'>[],
 ): Splice[] {
-  const pairs = equalKeys(
+  const pairs = pairEqualKeys(
     from.map(({ id }) => id),
     to.map(({ id }) => id),
   );
-  return splicesOfLines(
+  return lineDiffSplices(
     from.map(({ text }) => text),
     to.map(({ text }) => text),
     pairs,
@@ -241,8 +241,8 @@ function withinLimits(versions: readonly DraftVersion[]): DraftVersion[] {
   ];
 }
 
-function firstAndLast(edits: readonly EditName[]): EditName[] {
-  const firsts = new Map<string, EditName>();
+function firstAndLast(edits: readonly EditRef[]): EditRef[] {
+  const firsts = new Map<string, EditRef>();
   for (const edit of edits) {
     const first = firsts.get(authorId(edit));
     // The log needs to see that the author did more than rename a tag.

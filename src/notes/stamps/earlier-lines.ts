@@ -2,7 +2,7 @@
 import { commonTextEnds } from '../text/common-ends.ts';
 import { limits } from '../types.ts';
 import type { Stamp } from './version-vector.ts';
-import { isMechanical, type EditName, type LineId, type StampedLine } from './lines.ts';
+import { isMechanical, type EditRef, type LineId, type StampedLine } from './lines.ts';
 
 export interface EarlierLine extends StampedLine {
   /**
@@ -13,10 +13,10 @@ export interface EarlierLine extends StampedLine {
   /** The step that changed or deleted this text. */
   readonly until: Stamp;
   /** The edit that changed or deleted this text, or null if a merge did. */
-  readonly replacedBy: EditName | null;
+  readonly replacedBy: EditRef | null;
 }
 
-export const earlierLimits = { lines: 30_000, textLength: limits.noteLength } as const;
+export const earlierLineLimits = { lines: 30_000, textLength: limits.noteLength } as const;
 const pauseMs = 2_000;
 const fewWords = 20;
 
@@ -35,7 +35,10 @@ export function isWorthKeeping(line: StampedLine, { stamp, edit, text }: Stamped
  * Appends earlier texts. Beyond the limits, keeps only each line's first and last text, and then only the newest of
  * those.
  */
-export function withEarlier(earlier: readonly EarlierLine[], more: readonly EarlierLine[]): readonly EarlierLine[] {
+export function appendEarlierLines(
+  earlier: readonly EarlierLine[],
+  more: readonly EarlierLine[],
+): readonly EarlierLine[] {
   if (more.length === 0) return earlier;
   const all = earlier.concat(more);
   if (newestThatFit(all) === all.length) return all;
@@ -46,20 +49,20 @@ export function withEarlier(earlier: readonly EarlierLine[], more: readonly Earl
 }
 
 /** Concatenates lists, removing duplicates. */
-export function joinEarlier(...lists: readonly (readonly EarlierLine[])[]): readonly EarlierLine[] {
+export function mergeEarlierLines(...lists: readonly (readonly EarlierLine[])[]): readonly EarlierLine[] {
   const unique = new Map<string, EarlierLine>();
   for (const line of lists.flat()) {
     const key = `${line.id} ${line.stamp.writer} ${line.stamp.step} ${line.until.writer} ${line.until.step}`;
     unique.set(key, line);
   }
-  return withEarlier([], [...unique.values()]);
+  return appendEarlierLines([], [...unique.values()]);
 }
 
 function newestThatFit(lines: readonly EarlierLine[]): number {
   let [count, length] = [0, 0];
-  while (count < Math.min(lines.length, earlierLimits.lines)) {
+  while (count < Math.min(lines.length, earlierLineLimits.lines)) {
     length += lines[lines.length - 1 - count]?.text.length ?? 0;
-    if (length > earlierLimits.textLength) break;
+    if (length > earlierLineLimits.textLength) break;
     count += 1;
   }
   return count;

@@ -25,9 +25,9 @@
 import { Text } from '@codemirror/state';
 import { ByteReader } from '../encoding/byte-reader.ts';
 import { ByteWriter } from '../encoding/byte-writer.ts';
-import { damaged, SnapshotError } from '../encoding/snapshot-error.ts';
+import { damagedSnapshotError, SnapshotError } from '../encoding/snapshot-error.ts';
 import { doubtLimits, locateDoubts } from '../text/doubts.ts';
-import { isTitle } from '../text/names.ts';
+import { isValidTitle } from '../text/names.ts';
 import { limits } from '../types.ts';
 import type { EditorId } from '../types.ts';
 import type { VersionVector } from './version-vector.ts';
@@ -35,7 +35,7 @@ import type { NoteDelta } from './delta.ts';
 import { readDoubt, writeDoubt } from './doubt-encoding.ts';
 import { versionLimits } from './draft-versions.ts';
 import type { DraftVersion } from './draft-versions.ts';
-import { earlierLimits } from './earlier-lines.ts';
+import { earlierLineLimits } from './earlier-lines.ts';
 import { readFindings, writeFindings } from './findings.ts';
 import { maxFormerTitles } from './former-titles.ts';
 import { StampReader } from './stamp-reader.ts';
@@ -72,8 +72,8 @@ export function decodeDraft(encoding: Uint8Array): StampedNote | null {
     const { lines, title, ...stamps } = input.stamps(draftLimits.textLength + 1);
     const stampedTitle = { ...title, text: readTitle(bytes) };
     const text = Text.of(readText(bytes).split('\n'));
-    if (text.lines !== lines) throw damaged('the stamps do not fit the text');
-    const earlier = input.list(earlierLimits.lines, () => {
+    if (text.lines !== lines) throw damagedSnapshotError('the stamps do not fit the text');
+    const earlier = input.list(earlierLineLimits.lines, () => {
       const [id, above] = [input.id(), bytes.number()];
       const [stamp, edit, until, replacedBy] = [input.stamp(), input.edit(), input.stamp(), input.edit()];
       return { id, above: above === 0 ? null : above - 1, stamp, edit, until, replacedBy, text: readLine(bytes) };
@@ -143,7 +143,7 @@ export function verifiedClock(encoding: Uint8Array, text: Text, editors: Iterabl
   const bytes = new ByteReader(encoding);
   const { lines, clock } = new StampReader(bytes, editors).listedStamps(text.lines);
   bytes.end();
-  if (lines !== text.lines) throw damaged('the stamps do not fit the text');
+  if (lines !== text.lines) throw damagedSnapshotError('the stamps do not fit the text');
   return clock;
 }
 
@@ -204,18 +204,18 @@ function readVersion(bytes: ByteReader, input: StampReader): DraftVersion {
 
 function readText(bytes: ByteReader): string {
   const text = bytes.text();
-  if (text.length > draftLimits.textLength || text.includes('\r')) throw damaged('a text is invalid');
+  if (text.length > draftLimits.textLength || text.includes('\r')) throw damagedSnapshotError('a text is invalid');
   return text;
 }
 
 function readTitle(bytes: ByteReader): string {
   const title = bytes.text();
-  if (!isTitle(title)) throw damaged('a title is invalid');
+  if (!isValidTitle(title)) throw damagedSnapshotError('a title is invalid');
   return title;
 }
 
 function readLine(bytes: ByteReader): string {
   const line = bytes.text();
-  if (/[\r\n]/.test(line)) throw damaged('a line contains a line break');
+  if (/[\r\n]/.test(line)) throw damagedSnapshotError('a line contains a line break');
   return line;
 }

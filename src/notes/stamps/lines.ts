@@ -10,7 +10,7 @@ export type LineId = number;
  * Identifies an edit and its author. A replayed edit must keep the same values. Only `visitor` can differ between an
  * edit's lines.
  */
-export interface EditName extends Author {
+export interface EditRef extends Author {
   readonly sequence: number;
   /** The time on the author's clock, or 0. */
   readonly atMs: number;
@@ -19,7 +19,7 @@ export interface EditName extends Author {
 /** Reserved for *mechanical* edits, which rename or remove a tag and don't count as anyone's writing. */
 export const mechanicalSequence = 0;
 
-export function isMechanical(edit: EditName | null): boolean {
+export function isMechanical(edit: EditRef | null): boolean {
   return edit?.sequence === mechanicalSequence;
 }
 
@@ -27,7 +27,7 @@ export function isMechanical(edit: EditName | null): boolean {
 export interface Stamped {
   readonly stamp: Stamp;
   /** Null if the author is unknown, because the text predates feature level 2. */
-  readonly edit: EditName | null;
+  readonly edit: EditRef | null;
 }
 
 export interface StampedText extends Stamped {
@@ -63,11 +63,11 @@ function idOf(hash: Hash128): LineId {
 }
 
 /** Returns the ID of the first line that an edit creates. */
-export function firstIdOf({ editor, sequence, atMs }: EditName): LineId {
+export function firstIdOf({ editor, sequence, atMs }: EditRef): LineId {
   return idOf(hasher.text(editor).number(sequence).number(atMs).finish());
 }
 
-export function sameEdit(a: EditName | null, b: EditName | null): boolean {
+export function sameEdit(a: EditRef | null, b: EditRef | null): boolean {
   return a === b || (a?.sequence === b?.sequence && a?.atMs === b?.atMs && a?.editor === b?.editor);
 }
 

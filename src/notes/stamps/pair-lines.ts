@@ -14,22 +14,22 @@ export type Pairing<Line> = (before: readonly Line[], after: readonly Line[]) =>
  * Empty lines are matched later, because they are all identical.
  */
 export function pairTexts(before: readonly string[], after: readonly string[]): IndexPair[] {
-  return pairInTurn(before, after, textPairings);
+  return applyPairings(before, after, textPairings);
 }
 
 const textPairings: readonly Pairing<string>[] = [
-  equalEnds,
+  pairEqualEnds,
   (before, after) =>
-    equalKeys(
+    pairEqualKeys(
       before.map((line) => line || null),
       after.map((line) => line || null),
     ),
-  equalEnds,
-  successors,
+  pairEqualEnds,
+  pairSuccessors,
 ];
 
 /** Applies each pairing to the gaps that the previous ones left. */
-export function pairInTurn<Line>(
+export function applyPairings<Line>(
   before: readonly Line[],
   after: readonly Line[],
   pairings: readonly Pairing<Line>[],
@@ -51,7 +51,7 @@ export function pairInTurn<Line>(
 }
 
 /** Pairs the equal lines at the start and at the end. */
-export function equalEnds(before: readonly string[], after: readonly string[]): IndexPair[] {
+export function pairEqualEnds(before: readonly string[], after: readonly string[]): IndexPair[] {
   const shorter = Math.min(before.length, after.length);
   const pairs: IndexPair[] = [];
   while (pairs.length < shorter && before[pairs.length] === after[pairs.length])
@@ -66,7 +66,7 @@ export function equalEnds(before: readonly string[], after: readonly string[]): 
  * Finds the longest order-preserving matching of lines with equal keys. The nth occurrence of a key can only match the
  * nth on the other side, and null never matches.
  */
-export function equalKeys<Key>(before: readonly (Key | null)[], after: readonly (Key | null)[]): IndexPair[] {
+export function pairEqualKeys<Key>(before: readonly (Key | null)[], after: readonly (Key | null)[]): IndexPair[] {
   interface Chain {
     readonly pair: IndexPair;
     readonly previous: Chain | undefined;
@@ -105,7 +105,7 @@ const maxComparisons = 400;
  * Matches each changed line to its new version. After a split or join, the longest part keeps the line's identity. An
  * empty line is never matched, because two people who type into it are writing two different lines.
  */
-export function successors(before: readonly string[], after: readonly string[]): IndexPair[] {
+export function pairSuccessors(before: readonly string[], after: readonly string[]): IndexPair[] {
   if (before.length === 1 && after.length === 1) return before[0] === '' ? [] : [[0, 0]];
   if (before.length * after.length > maxComparisons) {
     const inPlace = before.length === after.length ? before : [];
@@ -118,7 +118,7 @@ export function successors(before: readonly string[], after: readonly string[]):
       if (each > best.likeness) best = { i, j, likeness: each };
     }
   const { i, j } = best;
-  return best.likeness === 0 ? [] : pairInTurn(before, after, [() => [[i, j]], successors]);
+  return best.likeness === 0 ? [] : applyPairings(before, after, [() => [[i, j]], pairSuccessors]);
 }
 
 /** Returns the combined length of the common prefix and suffix, or 0 if that is less than half of the shorter line. */

@@ -4,22 +4,22 @@
  * line, the replayed line would look new. A committed note keeps no deleted lines, so it keeps a *receipt* instead: an
  * entry in `repeated` without lines, which only proves that the note has received the edit.
  */
-import { isMechanical, sameEdit, type EditName } from './lines.ts';
-import { joinRepeated, type RepeatedEdit } from './repeated-edits.ts';
+import { isMechanical, sameEdit, type EditRef } from './lines.ts';
+import { mergeRepeatedEdits, type RepeatedEdit } from './repeated-edits.ts';
 import { linesOf, type StampedNote } from './stamped-note.ts';
 
 /** Leaves most of `repeatLimits.edits` to the replayed edits themselves. */
 const maxReceipts = 8;
 
 /** A laptop has only one edit in flight, so only the newest receipt of each editor is kept. */
-export function withReceipts(repeated: readonly RepeatedEdit[], edits: readonly EditName[]): readonly RepeatedEdit[] {
+export function withReceipts(repeated: readonly RepeatedEdit[], edits: readonly EditRef[]): readonly RepeatedEdit[] {
   const added = edits.filter((edit) => !isMechanical(edit) && !repeated.some((known) => sameEdit(known.edit, edit)));
   if (added.length === 0) return repeated;
   const all = [...repeated.filter(isReceipt).map(({ edit }) => edit), ...added].sort(byAge);
   const newest = new Map(all.map(({ editor, sequence, atMs }) => [editor, { editor, sequence, atMs }]));
   const receipts = [...newest.values()].sort(byAge).map((edit) => ({ edit, wasProposed: false, lines: [] }));
   const replayed = repeated.filter((each) => !isReceipt(each));
-  return joinRepeated(replayed, receipts.slice(-maxReceipts));
+  return mergeRepeatedEdits(replayed, receipts.slice(-maxReceipts));
 }
 
 /** Prepares a draft for the log, which discards its earlier lines. */
@@ -35,6 +35,6 @@ function isReceipt({ wasProposed, lines }: RepeatedEdit): boolean {
   return !wasProposed && lines.length === 0;
 }
 
-function byAge(a: EditName, b: EditName): number {
+function byAge(a: EditRef, b: EditRef): number {
   return a.atMs - b.atMs || a.sequence - b.sequence;
 }

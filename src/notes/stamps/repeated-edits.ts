@@ -3,10 +3,10 @@
  * it wrote.
  */
 import { derivedId, sameEdit } from './lines.ts';
-import type { EditName, StampedLine } from './lines.ts';
+import type { EditRef, StampedLine } from './lines.ts';
 
 export interface RepeatedEdit {
-  readonly edit: EditName;
+  readonly edit: EditRef;
   /** True if the edit was sent to the log, where a merge must use up its sequence number. */
   readonly wasProposed: boolean;
   /** The fingerprints of the written lines. */
@@ -19,7 +19,7 @@ export interface RepeatedEdit {
  */
 export const repeatLimits = { edits: 32, lines: 256 } as const;
 
-export function repeatedEdit(edit: EditName, wasProposed: boolean, written: readonly StampedLine[]): RepeatedEdit {
+export function repeatedEdit(edit: EditRef, wasProposed: boolean, written: readonly StampedLine[]): RepeatedEdit {
   // Keep the last lines, since people continue typing at the end of an edit.
   return { edit, wasProposed, lines: written.slice(-repeatLimits.lines).map(fingerprintOf) };
 }
@@ -30,7 +30,10 @@ export function isRepeated(repeated: readonly RepeatedEdit[], line: StampedLine)
 }
 
 /** Keeps the newest edits of both lists. */
-export function joinRepeated(known: readonly RepeatedEdit[], more: readonly RepeatedEdit[]): readonly RepeatedEdit[] {
+export function mergeRepeatedEdits(
+  known: readonly RepeatedEdit[],
+  more: readonly RepeatedEdit[],
+): readonly RepeatedEdit[] {
   const added = more.filter((each) => !known.some((other) => isSame(each, other)));
   return added.length === 0 ? known : [...known, ...added].slice(-repeatLimits.edits);
 }

@@ -1,12 +1,12 @@
 import type { ByteReader } from '../encoding/byte-reader.ts';
-import { damaged } from '../encoding/snapshot-error.ts';
+import { damagedSnapshotError } from '../encoding/snapshot-error.ts';
 import { isVisitorName } from '../text/edit-authors.ts';
 import { limits } from '../types.ts';
 import { firstStamp, isVouchingLog, isWriter, maxWriters } from './version-vector.ts';
 import type { VersionVector, Stamp } from './version-vector.ts';
 import { LineRuns } from './line-runs.ts';
 import { firstIdOf } from './lines.ts';
-import type { EditName, LineId, LineRun, Stamped } from './lines.ts';
+import type { EditRef, LineId, LineRun, Stamped } from './lines.ts';
 import { repeatLimits } from './repeated-edits.ts';
 import type { RepeatedEdit } from './repeated-edits.ts';
 import type { Series, StampFormat } from './stamp-writer.ts';
@@ -53,7 +53,7 @@ export class StampReader {
   clock(): VersionVector {
     const stamps = this.list(maxWriters, () => this.stamp());
     const clock = new Map(stamps.map(({ writer, step }) => [writer, step]));
-    if (clock.size < stamps.length || stamps.includes(firstStamp)) throw damaged('a clock is invalid');
+    if (clock.size < stamps.length || stamps.includes(firstStamp)) throw damagedSnapshotError('a clock is invalid');
     return clock;
   }
 
@@ -68,10 +68,10 @@ export class StampReader {
     });
     let end = 0;
     for (const { id, count } of [...runs].sort((a, b) => a.id - b.id)) {
-      if (id < end || count === 0) throw damaged('a line has no unique ID');
+      if (id < end || count === 0) throw damagedSnapshotError('a line has no unique ID');
       end = id + count;
     }
-    if (end > largestNumber) throw damaged('the ID of a line is too large');
+    if (end > largestNumber) throw damagedSnapshotError('the ID of a line is too large');
     return runs;
   }
 
@@ -85,7 +85,7 @@ export class StampReader {
     if (position !== loggedMark) return this.#plainStamp(this.#name(position));
     const logged = this.#plainStamp(this.#name());
     const stamp = this.#plainStamp(this.#name());
-    if (stamp.step === 0 || !isVouchingLog(logged.writer)) throw damaged('a stamp is invalid');
+    if (stamp.step === 0 || !isVouchingLog(logged.writer)) throw damagedSnapshotError('a stamp is invalid');
     return { ...stamp, logged };
   }
 
@@ -93,22 +93,22 @@ export class StampReader {
     if (writer === null) return firstStamp;
     const step = (this.#previous.step = this.#relative(this.#previous.step));
     const isValid = writer === this.#checkedWriter || isWriter(writer) || (this.#format >= 2 && isVouchingLog(writer));
-    if (step === 0 || !isValid) throw damaged('a stamp is invalid');
+    if (step === 0 || !isValid) throw damagedSnapshotError('a stamp is invalid');
     this.#checkedWriter = writer;
     return { writer, step };
   }
 
-  edit(): EditName | null {
+  edit(): EditRef | null {
     const visitorMark = this.#names.length + 2;
     const position = this.#bytes.number(this.#format < 3 ? visitorMark - 1 : visitorMark);
     if (position !== visitorMark) return this.#plainEdit(this.#name(position));
     const visitor = this.#name();
     const edit = this.#plainEdit(this.#name());
-    if (edit === null || !isVisitorName(visitor)) throw damaged('the edit of a visitor is invalid');
+    if (edit === null || !isVisitorName(visitor)) throw damagedSnapshotError('the edit of a visitor is invalid');
     return { ...edit, visitor };
   }
 
-  #plainEdit(editor: string | null): EditName | null {
+  #plainEdit(editor: string | null): EditRef | null {
     if (editor === null) return null;
     const previous = this.#previous;
     previous.sequence = this.#relative(previous.sequence);
@@ -124,7 +124,7 @@ export class StampReader {
 
   #repeated(): RepeatedEdit {
     const edit = this.edit();
-    if (edit === null) throw damaged('a repeated edit has no name');
+    if (edit === null) throw damagedSnapshotError('a repeated edit has no name');
     const wasProposed = this.#bytes.number(1) === 1;
     return { edit, wasProposed, lines: this.list(repeatLimits.lines, () => this.id()) };
   }
@@ -133,7 +133,7 @@ export class StampReader {
     const code = this.#bytes.number();
     if (code === 0) return this.#bytes.number();
     const value = code % 2 === 0 ? expected - code / 2 : expected + (code - 1) / 2;
-    if (value < 0 || !Number.isSafeInteger(value)) throw damaged('a number is out of range');
+    if (value < 0 || !Number.isSafeInteger(value)) throw damagedSnapshotError('a number is out of range');
     return value;
   }
 
@@ -142,7 +142,7 @@ export class StampReader {
     const known = this.#names[position - 1];
     if (known !== undefined) return known;
     const name = this.#bytes.text();
-    if (name === '' || name.length > limits.idLength) throw damaged('a name is invalid');
+    if (name === '' || name.length > limits.idLength) throw damagedSnapshotError('a name is invalid');
     this.#names.push(name);
     return name;
   }

@@ -2,7 +2,7 @@ import type { ByteWriter } from '../encoding/byte-writer.ts';
 import { isVouchingLog } from './version-vector.ts';
 import type { VersionVector, Stamp } from './version-vector.ts';
 import { firstIdOf } from './lines.ts';
-import type { EditName, LineRun } from './lines.ts';
+import type { EditRef, LineRun } from './lines.ts';
 import type { StampedNote } from './stamped-note.ts';
 
 /** The number series that are delta-encoded. */
@@ -75,7 +75,7 @@ export class StampWriter {
     if (step > 0) this.#next('step', step);
   }
 
-  edit(edit: EditName | null): void {
+  edit(edit: EditRef | null): void {
     if (edit?.visitor !== undefined) {
       this.#needs(3);
       this.#bytes.number(this.#names.size + 2);

@@ -5,7 +5,7 @@ import type { VersionVector, Stamp } from './version-vector.ts';
 import type { EarlierLine } from './earlier-lines.ts';
 import { LineRuns } from './line-runs.ts';
 import { derivedId, runOf } from './lines.ts';
-import type { EditName, LineId, StampedLine, StampedText } from './lines.ts';
+import type { EditRef, LineId, StampedLine, StampedText } from './lines.ts';
 import type { RepeatedEdit } from './repeated-edits.ts';
 
 /**
@@ -39,7 +39,7 @@ export interface DraftDoubt extends Doubt {
 const oneEmptyLine = LineRuns.of([{ id: 0, count: 1, stamp: firstStamp, edit: null }]);
 
 /** Returns a note before its first step. The log and a laptop that create the same note get the same version. */
-export function newNote(title: string, edit: EditName | null): StampedNote {
+export function newNote(title: string, edit: EditRef | null): StampedNote {
   const stamped = { text: title, stamp: firstStamp, edit };
   return {
     title: stamped,

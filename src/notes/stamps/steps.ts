@@ -6,24 +6,24 @@ import type { ChangeSet, Text } from '@codemirror/state';
 import { applyChanges } from '../text/apply-changes.ts';
 import { authorOf } from '../text/author-ids.ts';
 import { withoutCriticMarks } from '../text/critic-marks.ts';
-import { followDoubts } from '../text/doubts.ts';
+import { mapDoubts } from '../text/doubts.ts';
 import { visitorAt, type WithAuthors } from '../text/edit-authors.ts';
 import { clockAfter, isLogWriter } from './version-vector.ts';
 import type { Stamp } from './version-vector.ts';
-import { isWorthKeeping, withEarlier } from './earlier-lines.ts';
+import { isWorthKeeping, appendEarlierLines } from './earlier-lines.ts';
 import type { EarlierLine } from './earlier-lines.ts';
 import { LineRuns } from './line-runs.ts';
 import type { RunReplacement } from './line-runs.ts';
 import { derivedId, firstIdOf, runOf } from './lines.ts';
-import type { EditName, LineId, Stamped, StampedLine } from './lines.ts';
+import type { EditRef, LineId, Stamped, StampedLine } from './lines.ts';
 import { pairTexts } from './pair-lines.ts';
 import { withReceipts } from './receipts.ts';
-import { isRepeated, joinRepeated, repeatedEdit } from './repeated-edits.ts';
+import { isRepeated, mergeRepeatedEdits, repeatedEdit } from './repeated-edits.ts';
 import { linesOf } from './stamped-note.ts';
 import type { StampedNote } from './stamped-note.ts';
 
 /** An edit with the people who have typed it. */
-type AuthoredName = EditName & WithAuthors;
+type AuthoredName = EditRef & WithAuthors;
 
 /** The `LevelRules` that affect a step. Everyone who applies a step must use the same rules as its writer. */
 export interface StepRules {
@@ -63,10 +63,10 @@ export function repeatEdit(
   rules = latestRules,
 ): StampedNote {
   const { after, written } = stepOf(note, changes, stamp, edit, rules);
-  return { ...after, repeated: joinRepeated(note.repeated, [repeatedEdit(nameAt(edit), wasProposed, written)]) };
+  return { ...after, repeated: mergeRepeatedEdits(note.repeated, [repeatedEdit(nameAt(edit), wasProposed, written)]) };
 }
 
-export function retitle(note: StampedNote, title: string, stamp: Stamp, edit: EditName): StampedNote {
+export function retitle(note: StampedNote, title: string, stamp: Stamp, edit: EditRef): StampedNote {
   return { ...note, title: { text: title, stamp, edit }, clock: clockAfter(note.clock, stamp) };
 }
 
@@ -149,8 +149,8 @@ function stepOf(
     }
   }
   const runs = note.runs.replace(places);
-  const earlier = withEarlier(note.earlier, replaced);
-  const doubts = followDoubts(note.doubts, changes, text);
+  const earlier = appendEarlierLines(note.earlier, replaced);
+  const doubts = mapDoubts(note.doubts, changes, text);
   const ofOthers = deleted.flatMap(({ edit }) => edit ?? []).filter(({ editor }) => editor !== name.editor);
   const repeated = rules.keepsReceipts ? withReceipts(note.repeated, ofOthers) : note.repeated;
   return { after: { ...note, text, runs, clock: clockAfter(note.clock, stamp), repeated, earlier, doubts }, written };
@@ -166,7 +166,7 @@ function comparedText(line: string, { pairsWithoutComments }: StepRules): string
 }
 
 /** Returns the edit name for the lines in a range of the old text, or for the whole edit if no range is given. */
-function nameAt(edit: AuthoredName, from?: number, to?: number): EditName {
+function nameAt(edit: AuthoredName, from?: number, to?: number): EditRef {
   if (edit.authors === undefined) return edit;
   const { editor, sequence, atMs } = edit;
   return { ...authorOf(editor, visitorAt(edit, from, to)), sequence, atMs };
@@ -199,7 +199,7 @@ function changedLines(changes: ChangeSet, before: Text, after: Text): ChangedLin
  * Returns the first of `count` unused line IDs. An edit's usual IDs are only taken if its name was used before, for
  * example by a laptop restored from a backup.
  */
-function firstFreeId(runs: LineRuns, edit: EditName, count: number): LineId {
+function firstFreeId(runs: LineRuns, edit: EditRef, count: number): LineId {
   let id = firstIdOf(edit);
   while (runs.usesId(id, count)) id = derivedId(id);
   return id;

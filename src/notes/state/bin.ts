@@ -3,7 +3,7 @@ import type { Hash128 } from '../encoding/hash128.ts';
 import { bytesOf } from './note-blocks.ts';
 import type { NoteCapture } from './note-capture.ts';
 import type { Note } from './note.ts';
-import type { Hashing } from './state-digest.ts';
+import type { LazyHash } from './state-digest.ts';
 import { limits } from '../types.ts';
 import type { ApplyContext, NoteId } from '../types.ts';
 
@@ -21,7 +21,7 @@ export interface Deletion {
 }
 
 /** Returns `{ moved: true }` or an empty object, for spreading. */
-export function moveMark({ moved }: { readonly moved?: unknown }): Pick<Deletion, 'moved'> {
+export function movedFlag({ moved }: { readonly moved?: unknown }): Pick<Deletion, 'moved'> {
   return moved === true ? { moved } : {};
 }
 
@@ -30,7 +30,7 @@ interface BinnedNote {
   readonly deletion: Deletion;
 }
 
-export interface BinnedCapture {
+export interface DeletedNoteCapture {
   readonly note: NoteCapture;
   readonly deletion: Deletion;
 }
@@ -88,11 +88,11 @@ export class Bin {
     this.#hash = null;
   }
 
-  captures(): BinnedCapture[] {
+  captures(): DeletedNoteCapture[] {
     return Array.from(this.#notes.values(), ({ note, deletion }) => ({ note: note.capture(), deletion }));
   }
 
-  *hashings(): Generator<Hashing> {
+  *hashings(): Generator<LazyHash> {
     for (const { note } of this.#notes.values()) yield note.hashing();
     yield (this.#hash ??= this.#hashOfDeletions());
   }

@@ -1,7 +1,7 @@
 /** The closed comment threads of a note, oldest first: how they are updated, validated and stored. */
 import { ByteReader } from '../encoding/byte-reader.ts';
 import { ByteWriter } from '../encoding/byte-writer.ts';
-import { damaged } from '../encoding/snapshot-error.ts';
+import { damagedSnapshotError } from '../encoding/snapshot-error.ts';
 import { isWellFormed } from '../text/unicode.ts';
 import { limits, threadOutcomes, type ClosedThread, type ThreadChanges } from '../types.ts';
 
@@ -86,7 +86,8 @@ export function decodeClosedThreads(block: Uint8Array): ClosedThread[] {
   const threads = [readThread(reader)];
   while (!reader.atEnd && threads.length < limits.closedThreads) threads.push(readThread(reader));
   reader.end();
-  if (lengthOfThreads(threads) > limits.closedThreadsLength) throw damaged('the closed threads are too large');
+  if (lengthOfThreads(threads) > limits.closedThreadsLength)
+    throw damagedSnapshotError('the closed threads are too large');
   return threads;
 }
 
@@ -102,6 +103,6 @@ function readThread(reader: ByteReader): ClosedThread {
     line: reader.number(),
     comments: Array.from({ length: reader.number(limits.closedThreadsLength) }, () => reader.text()),
   };
-  if (!isClosedThread(thread)) throw damaged('a closed thread is invalid');
+  if (!isClosedThread(thread)) throw damagedSnapshotError('a closed thread is invalid');
   return thread;
 }

@@ -12,7 +12,7 @@ import type { Stamp } from '../stamps/version-vector.ts';
 import type { LineRun } from '../stamps/lines.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { applyChanges } from '../text/apply-changes.ts';
-import { isTitle } from '../text/names.ts';
+import { isValidTitle } from '../text/names.ts';
 import { limits } from '../types.ts';
 import type { Command, NoEffectReason } from '../types.ts';
 
@@ -24,7 +24,7 @@ export type LinksCommand = Extract<Command, { type: 'update-links' }>;
  */
 export const mechanicalMark = { sequence: 0, continues: true } as const;
 
-export function isByPerson({ sequence, continues, isEmpty }: Omit<EditOrigin, 'author'>): boolean {
+export function isUserEdit({ sequence, continues, isEmpty }: Omit<EditOrigin, 'author'>): boolean {
   return sequence > 0 || (!continues && !isEmpty);
 }
 
@@ -37,7 +37,7 @@ export function linkChanges(
   history: NoteHistory,
   text: Text,
 ): ChangeSet | NoEffectReason {
-  if (![oldTitle, newTitle].every((title) => isTitle(title) && title !== '') || oldTitle === newTitle)
+  if (![oldTitle, newTitle].every((title) => isValidTitle(title) && title !== '') || oldTitle === newTitle)
     return 'bad-title';
   if (places.length > limits.updatedLinks) return 'too-large';
   if (!places.every((place, i) => Number.isSafeInteger(place) && place > (places[i - 1] ?? 1))) return 'bad-change';

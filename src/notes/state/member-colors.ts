@@ -1,6 +1,6 @@
 import { Hasher } from '../encoding/hash128.ts';
 import type { Hash128 } from '../encoding/hash128.ts';
-import { isId } from './valid-values.ts';
+import { isValidId } from './valid-values.ts';
 import { limits } from '../types.ts';
 import type { NoEffectReason } from '../types.ts';
 
@@ -27,7 +27,7 @@ export class MemberColors {
 
   /** Adds an entry from a snapshot. */
   restore(member: string, color: number): NoEffectReason | null {
-    if (!isId(member) || this.#colors.has(member)) return 'bad-id';
+    if (!isValidId(member) || this.#colors.has(member)) return 'bad-id';
     if (color >= limits.colors) return 'bad-color';
     this.#colors.set(member, color);
     return null;

@@ -2,11 +2,11 @@ import type { Text } from '@codemirror/state';
 import { ByteWriter } from '../encoding/byte-writer.ts';
 import type { PackedEdits } from '../recent-edits/edit-window.ts';
 import { encodeClosedThreads } from './closed-threads.ts';
-import type { HeldChange, NoteCapture } from './note-capture.ts';
+import type { LastChangeInfo, NoteCapture } from './note-capture.ts';
 import { doubtBytes } from './note-doubts.ts';
 import { stampBytes } from './note-stamps.ts';
-import { cutLength, historyBlockBytes, idLength, stampBlockBytes } from './state-format.ts';
-import { wholePairsLength } from '../text/unicode.ts';
+import { textBlockLength, historyBlockBytes, idLength, stampBlockBytes } from './state-format.ts';
+import { surrogateSafeLength } from '../text/unicode.ts';
 import type { NoteId } from '../types.ts';
 
 /** Yields the blocks of a note in a snapshot (see state-format.ts). Each is valid until the next one is requested. */
@@ -69,7 +69,7 @@ function head(block: ByteWriter, note: NoteCapture): Uint8Array {
   return block.view();
 }
 
-function writeChange(block: ByteWriter, { changedIndex, changedBy, changedAtMs }: HeldChange): void {
+function writeChange(block: ByteWriter, { changedIndex, changedBy, changedAtMs }: LastChangeInfo): void {
   block.number(changedIndex);
   block.text(changedBy);
   block.number(changedAtMs);
@@ -77,7 +77,7 @@ function writeChange(block: ByteWriter, { changedIndex, changedBy, changedAtMs }
 
 function* textBlocks(block: ByteWriter, text: Text): Generator<Uint8Array> {
   for (let from = 0; from < text.length;) {
-    const units = text.sliceString(from, from + cutLength + 1);
+    const units = text.sliceString(from, from + textBlockLength + 1);
     const piece = units.slice(0, wholePiece(units));
     block.clear();
     block.utf8(piece);
@@ -98,7 +98,7 @@ function* historyBlocks({ bytes, offsets }: PackedEdits): Generator<Uint8Array> 
 }
 
 function wholePiece(units: string): number {
-  return wholePairsLength(units, Math.min(units.length, cutLength));
+  return surrogateSafeLength(units, Math.min(units.length, textBlockLength));
 }
 
 export function writeId(block: ByteWriter, id: NoteId): void {

@@ -2,7 +2,7 @@ import type { Text } from '@codemirror/state';
 import type { PackedEdits } from '../recent-edits/edit-window.ts';
 import type { Revisions } from '../revisions/revisions.ts';
 import type { Doubt } from '../text/doubts.ts';
-import type { ClosedThread, EditorId, HeldTitle, NoteId } from '../types.ts';
+import type { ClosedThread, EditorId, TitleRecord, NoteId } from '../types.ts';
 import type { NoteStamps } from './note-stamps.ts';
 
 /** The progress of one editor in one note. */
@@ -25,7 +25,7 @@ export interface EditorProgress {
 }
 
 /** The values of a note's last change: see `NoteSummary`. */
-export interface HeldChange {
+export interface LastChangeInfo {
   readonly changedIndex: number;
   /** See `authorId`. */
   readonly changedBy: string;
@@ -33,13 +33,13 @@ export interface HeldChange {
 }
 
 /** An immutable view of a note at one point in time. It shares its data with the note. */
-export interface NoteCapture extends HeldChange {
+export interface NoteCapture extends LastChangeInfo {
   readonly id: NoteId;
   readonly title: string;
   readonly pinned: boolean;
   readonly text: Text;
   /** See `NoteSummary.beforeRetag`. */
-  readonly beforeRetag: HeldChange | null;
+  readonly beforeRetag: LastChangeInfo | null;
   /** See `NoteSummary.dated`. */
   readonly isDated: boolean;
   /** From feature level 7 on: the log index of the last restore from the bin, or 0. A restore leaves no stamp. */
@@ -51,7 +51,7 @@ export interface NoteCapture extends HeldChange {
   /** Null at feature level 1. */
   readonly stamps: NoteStamps | null;
   /** The note's titles, oldest first and ending with the current one. Empty at feature level 1. */
-  readonly titles: readonly HeldTitle[];
+  readonly titles: readonly TitleRecord[];
   /** The merge warnings, oldest first. Empty below feature level 4. */
   readonly doubts: readonly Doubt[];
   /** Oldest first. Empty below feature level 6. */

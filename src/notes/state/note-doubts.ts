@@ -2,7 +2,7 @@
 import type { Text } from '@codemirror/state';
 import { ByteReader } from '../encoding/byte-reader.ts';
 import { ByteWriter } from '../encoding/byte-writer.ts';
-import { damaged } from '../encoding/snapshot-error.ts';
+import { damagedSnapshotError } from '../encoding/snapshot-error.ts';
 import { readDoubt, writeDoubt } from '../stamps/doubt-encoding.ts';
 import { doubtLimits, fitsText, type Doubt } from '../text/doubts.ts';
 
@@ -21,6 +21,6 @@ export function parseDoubts(block: Uint8Array, text: Text): Doubt[] {
   const doubts = [readDoubt(bytes)];
   while (!bytes.atEnd && doubts.length < doubtLimits.doubts) doubts.push(readDoubt(bytes));
   bytes.end();
-  if (!doubts.every((doubt) => fitsText(doubt, text))) throw damaged('a doubt does not fit its note');
+  if (!doubts.every((doubt) => fitsText(doubt, text))) throw damagedSnapshotError('a doubt does not fit its note');
   return doubts;
 }

@@ -3,7 +3,7 @@ import { ChangeSet } from '@codemirror/state';
 import type { Text } from '@codemirror/state';
 import type { LevelRules } from '../feature-levels.ts';
 import type { Revisions } from '../revisions/revisions.ts';
-import { acrossLines } from '../stamps/across-lines.ts';
+import { refineAcrossLines } from '../stamps/across-lines.ts';
 import { covers, firstStamp, hasSeen, isLogWriter, isVouchingLog } from '../stamps/version-vector.ts';
 import type { VersionVector, Stamp, Writer } from '../stamps/version-vector.ts';
 import { linesOfDelta } from '../stamps/delta.ts';
@@ -14,7 +14,7 @@ import type { DraftVersion } from '../stamps/draft-versions.ts';
 import { allTitlesOf } from '../stamps/former-titles.ts';
 import { LineRuns } from '../stamps/line-runs.ts';
 import { isMechanical, sameEdit } from '../stamps/lines.ts';
-import type { EditName, Stamped } from '../stamps/lines.ts';
+import type { EditRef, Stamped } from '../stamps/lines.ts';
 import { keepBoth, mergedVersion } from '../stamps/merge.ts';
 import { fromLines, linesOf } from '../stamps/stamped-note.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
@@ -25,7 +25,7 @@ import { keepsSurrogatePairs } from '../text/unicode.ts';
 import { limits } from '../types.ts';
 import type { ApplyContext, EditorId, NoEffectReason } from '../types.ts';
 import { logStamp } from './note-stamps.ts';
-import { validTime } from './valid-values.ts';
+import { sanitizeTime } from './valid-values.ts';
 import type { MergeCommand } from './staged-merges.ts';
 
 export interface ProposedDraft {
@@ -46,9 +46,9 @@ export interface AcceptedMerge {
   /** The revisions that lead to the merged text, oldest first. */
   readonly versions: readonly MergedVersion[];
   /** The edits that produced the new lines and revisions, plus the last change. */
-  readonly newEdits: readonly EditName[];
+  readonly newEdits: readonly EditRef[];
   /** Edits already contained in the draft, which must be ignored if they arrive later. */
-  readonly usedUp: readonly EditName[];
+  readonly usedUp: readonly EditRef[];
   /** The new merge warnings, located in the merged text. */
   readonly doubts: readonly Doubt[];
   /** False if the draft only renamed or removed tags. Ignored below feature level 4. */
@@ -77,7 +77,7 @@ interface MergeTarget {
   readonly rules: LevelRules;
 }
 
-export function judgeDraft(
+export function evaluateDraft(
   draft: ProposedDraft,
   { note, isNew, writer, rules }: MergeTarget,
   context: ApplyContext,
@@ -101,8 +101,8 @@ export function judgeDraft(
   if (merged.text.length > limits.noteLength) return 'too-large';
 
   const byLine = changeBetween(committed, merged);
-  const changes = rules.followsSplitLines ? acrossLines(byLine, committed.text) : byLine;
-  const proposer: EditName = { editor: context.member, sequence: 0, atMs: validTime(command.atMs) };
+  const changes = rules.followsSplitLines ? refineAcrossLines(byLine, committed.text) : byLine;
+  const proposer: EditRef = { editor: context.member, sequence: 0, atMs: sanitizeTime(command.atMs) };
   const authored = delta.versions.map((version) => {
     const edits = version.edits.filter(({ editor }) => isKnown(editor));
     return { ...version, edits: edits.length > 0 ? edits : [proposer] };
@@ -200,8 +200,8 @@ function separateVersions(
   return result;
 }
 
-function authorship(edits: readonly EditName[]): Pick<MergedVersion, 'atMs' | 'authors'> {
-  const firsts = new Map<string, EditName>();
+function authorship(edits: readonly EditRef[]): Pick<MergedVersion, 'atMs' | 'authors'> {
+  const firsts = new Map<string, EditRef>();
   for (const edit of edits) if (!firsts.has(authorId(edit))) firsts.set(authorId(edit), edit);
   const authors = Array.from(firsts.values(), (edit) => ({ author: edit, startMs: edit.atMs }));
   return { atMs: edits.at(-1)?.atMs ?? 0, authors };

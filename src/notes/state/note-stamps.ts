@@ -3,7 +3,7 @@ import type { Text } from '@codemirror/state';
 import { ByteWriter } from '../encoding/byte-writer.ts';
 import type { VersionVector, Stamp, Writer } from '../stamps/version-vector.ts';
 import { readClock, readStamps, verifiedClock, writeStamps } from '../stamps/encoding.ts';
-import type { EditName } from '../stamps/lines.ts';
+import type { EditRef } from '../stamps/lines.ts';
 import { storableTime } from '../stamps/stamp-writer.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import type { ApplyContext, EditorId } from '../types.ts';
@@ -29,7 +29,7 @@ export function packedStamps(bytes: Uint8Array, text: Text, editors: Editors, or
   return { clock: origin === 'own' ? readClock(bytes, names) : verifiedClock(bytes, text, names), bytes };
 }
 
-export function unpacked(stamps: NoteStamps, title: string, text: Text, editors: Editors): StampedNote {
+export function unpackStamps(stamps: NoteStamps, title: string, text: Text, editors: Editors): StampedNote {
   return 'bytes' in stamps ? { ...readStamps(stamps.bytes, title, text, editors.keys()), clock: stamps.clock } : stamps;
 }
 
@@ -45,9 +45,9 @@ export function logStamp({ clock }: StampedNote, writer: Writer, { index }: Appl
   return { writer, step: Math.max(index, (clock.get(writer) ?? 0) + 1) };
 }
 
-export function editName(
+export function editRef(
   { sequence, atMs }: { readonly sequence: number; readonly atMs?: number },
   editor: EditorId,
-): EditName {
+): EditRef {
   return { editor, sequence, atMs: storableTime(atMs ?? 0) };
 }

@@ -2,16 +2,16 @@ import type { Text } from '@codemirror/state';
 import { Hasher } from '../encoding/hash128.ts';
 import type { Hash128 } from '../encoding/hash128.ts';
 import type { LevelRules } from '../feature-levels.ts';
-import { applied, noEffect } from './applied.ts';
-import type { Applied } from './applied.ts';
-import { Bin, moveMark } from './bin.ts';
-import type { BinnedCapture } from './bin.ts';
+import { applied, noEffect } from './apply-result.ts';
+import type { ApplyResult } from './apply-result.ts';
+import { Bin, movedFlag } from './bin.ts';
+import type { DeletedNoteCapture } from './bin.ts';
 import { isThreadChanges, noClosedThreads } from './closed-threads.ts';
 import { HistoryBudget } from './history-budget.ts';
 import type { LinksCommand } from './link-update.ts';
 import { Note, previewOf } from './note.ts';
 import type { NoteCapture } from './note-capture.ts';
-import { validTime } from './valid-values.ts';
+import { sanitizeTime } from './valid-values.ts';
 import type {
   CreateCommand,
   DeleteCommand,
@@ -23,21 +23,21 @@ import type {
   RevisionCommand,
   ThreadsCommand,
 } from './note.ts';
-import { judgeDraft } from './note-merge.ts';
+import { evaluateDraft } from './note-merge.ts';
 import type { ProposedDraft } from './note-merge.ts';
 import type { Revisions } from '../revisions/revisions.ts';
 import type { VersionVector, Writer } from '../stamps/version-vector.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { RevisionBudget } from './revision-budget.ts';
-import type { NotePast } from '../revisions/versions.ts';
-import { authorWithId } from '../text/author-ids.ts';
+import type { VersionHistory } from '../revisions/versions.ts';
+import { parseAuthorId } from '../text/author-ids.ts';
 import type { Doubt } from '../text/doubts.ts';
-import { isTitle } from '../text/names.ts';
-import type { Hashing } from './state-digest.ts';
+import { isValidTitle } from '../text/names.ts';
+import type { LazyHash } from './state-digest.ts';
 import {
   blankTombstone,
   decodeTombstone,
-  joinTombstones,
+  mergeTombstones,
   tombstoneOf,
   writeTombstone,
   type Tombstone,
@@ -50,7 +50,7 @@ import type {
   Command,
   DeletedNote,
   EditorId,
-  HeldTitle,
+  TitleRecord,
   NoEffectReason,
   NoteId,
   NotesEvent,
@@ -96,10 +96,10 @@ export class Notebook {
     this.#writer = writer;
   }
 
-  create(command: CreateCommand, context: ApplyContext, rules: LevelRules): Applied {
+  create(command: CreateCommand, context: ApplyContext, rules: LevelRules): ApplyResult {
     const { note: id, title } = command;
     if (!isNoteId(id)) return noEffect('bad-id');
-    if (!isTitle(title)) return noEffect('bad-title');
+    if (!isValidTitle(title)) return noEffect('bad-title');
     if (this.#notes.has(id)) return noEffect('note-exists');
     if (this.isDeleted(id)) return noEffect('note-deleted');
     if (this.#notes.size >= limits.notes) return noEffect('too-many');
@@ -109,7 +109,7 @@ export class Notebook {
     return applied({ type: 'note-created', note: id });
   }
 
-  rename(command: RenameCommand, context: ApplyContext, rules: LevelRules): Applied {
+  rename(command: RenameCommand, context: ApplyContext, rules: LevelRules): ApplyResult {
     const note = this.#require(command.note);
     if (typeof note === 'string') return noEffect(note);
     const refusal = note.rename(command, context, rules, this.#writer);
@@ -117,27 +117,27 @@ export class Notebook {
     return applied(...this.#comeBack(note, context), { type: 'note-renamed', note: note.id });
   }
 
-  pin(command: PinCommand, context: ApplyContext): Applied {
+  pin(command: PinCommand, context: ApplyContext): ApplyResult {
     const note = this.#require(command.note);
     const refusal = typeof note === 'string' ? note : note.pin(command, context);
     return refusal === null ? applied({ type: 'note-pinned', note: command.note }) : noEffect(refusal);
   }
 
-  settleDoubt(command: DoubtCommand, context: ApplyContext, rules: LevelRules): Applied {
+  settleDoubt(command: DoubtCommand, context: ApplyContext, rules: LevelRules): ApplyResult {
     if (!rules.storesDoubts) return noEffect('bad-command');
     const note = this.#require(command.note);
     const refusal = typeof note === 'string' ? note : note.settleDoubt(command, context);
     return refusal === null ? applied({ type: 'doubt-settled', note: command.note }) : noEffect(refusal);
   }
 
-  recordThreads(command: ThreadsCommand, context: ApplyContext, rules: LevelRules): Applied {
+  recordThreads(command: ThreadsCommand, context: ApplyContext, rules: LevelRules): ApplyResult {
     if (!rules.keepsClosedThreads || !isThreadChanges(command.threads)) return noEffect('bad-command');
     const note = this.#require(command.note);
     const refusal = typeof note === 'string' ? note : note.recordThreads(command, context);
     return refusal === null ? applied({ type: 'threads-recorded', note: command.note }) : noEffect(refusal);
   }
 
-  edit(command: EditCommand, context: ApplyContext, rules: LevelRules): Applied {
+  edit(command: EditCommand, context: ApplyContext, rules: LevelRules): ApplyResult {
     const note = this.#require(command.note);
     if (typeof note === 'string') return noEffect(note);
     const { revisions } = note;
@@ -152,7 +152,7 @@ export class Notebook {
   }
 
   /** Merges a draft into its note, which it creates if necessary. A rejected draft changes nothing. */
-  merge(draft: ProposedDraft, context: ApplyContext, rules: LevelRules): Applied {
+  merge(draft: ProposedDraft, context: ApplyContext, rules: LevelRules): ApplyResult {
     const { note: id, atMs } = draft.command;
     if (this.#writer === null) return noEffect('bad-command');
     if (!isNoteId(id)) return noEffect('bad-id');
@@ -162,12 +162,12 @@ export class Notebook {
     if (isNew && this.#notes.size >= limits.notes) return noEffect('too-many');
     const note = isNew
       ? Note.create(
-          { type: 'create-note', note: id, title: draft.delta.title.text, atMs: validTime(atMs) },
+          { type: 'create-note', note: id, title: draft.delta.title.text, atMs: sanitizeTime(atMs) },
           context,
           true,
         )
       : known;
-    const merge = judgeDraft(draft, { note, isNew, writer: this.#writer, rules }, context);
+    const merge = evaluateDraft(draft, { note, isNew, writer: this.#writer, rules }, context);
     if (typeof merge === 'string') return noEffect(merge);
 
     const { revisions, title } = note;
@@ -185,7 +185,7 @@ export class Notebook {
   }
 
   /** Has no effect on a note in the bin. */
-  updateLinks(command: LinksCommand, context: ApplyContext, rules: LevelRules): Applied {
+  updateLinks(command: LinksCommand, context: ApplyContext, rules: LevelRules): ApplyResult {
     if (this.#writer === null) return noEffect('bad-command');
     const note = this.#notes.get(command.note);
     if (note === undefined) return noEffect(this.isDeleted(command.note) ? 'note-deleted' : 'unknown-note');
@@ -201,7 +201,7 @@ export class Notebook {
     };
   }
 
-  beginRevision(command: RevisionCommand, context: ApplyContext, rules: LevelRules): Applied {
+  beginRevision(command: RevisionCommand, context: ApplyContext, rules: LevelRules): ApplyResult {
     const note = this.#require(command.note);
     if (typeof note === 'string') return noEffect(note);
     const { revisions } = note;
@@ -211,7 +211,7 @@ export class Notebook {
     return applied();
   }
 
-  delete(command: DeleteCommand, context: ApplyContext, rules: LevelRules, isObserver: boolean): Applied {
+  delete(command: DeleteCommand, context: ApplyContext, rules: LevelRules, isObserver: boolean): ApplyResult {
     const note = this.#require(command.note);
     if (typeof note === 'string') return noEffect(note);
     const { id } = note;
@@ -223,12 +223,12 @@ export class Notebook {
     if (changedBy !== null) return noEffect('note-changed', { type: 'note-returned', note: id, changedBy, deletedBy });
     if (isObserver && rules.guardsBin && !this.#bin.hasRoomFor(note)) return noEffect('bin-full');
     this.#notes.delete(id);
-    const mark = rules.knowsMoves ? moveMark(command) : {};
-    const left = this.#bin.add(note, context, { atMs: validTime(command.atMs), ...mark });
+    const mark = rules.knowsMoves ? movedFlag(command) : {};
+    const left = this.#bin.add(note, context, { atMs: sanitizeTime(command.atMs), ...mark });
     return applied({ type: 'note-deleted', note: id }, ...this.#purged(left, rules));
   }
 
-  restore(command: RestoreCommand, context: ApplyContext, rules: LevelRules): Applied {
+  restore(command: RestoreCommand, context: ApplyContext, rules: LevelRules): ApplyResult {
     const note = this.#require(command.note);
     if (typeof note === 'string') return noEffect(note);
     const refusal = note.count(command, context);
@@ -239,7 +239,7 @@ export class Notebook {
     return applied({ type: 'note-restored', note: note.id });
   }
 
-  emptyBin({ upTo, only, tombstone }: Omit<EmptyBinCommand, 'type'>, rules: LevelRules): Applied {
+  emptyBin({ upTo, only, tombstone }: Omit<EmptyBinCommand, 'type'>, rules: LevelRules): ApplyResult {
     const carried = tombstone && decodeTombstone(tombstone);
     if (carried === null) return noEffect('bad-command');
     const seen = this.#bin
@@ -251,7 +251,7 @@ export class Notebook {
     if (carried !== undefined && isNoteId(only) && this.#find(only) === undefined) {
       // Even a note that this log never had needs a tombstone, or another laptop could still commit it.
       if (!this.#tombstones.has(only)) events.push({ type: 'note-purged', note: only });
-      this.#setTombstone(only, joinTombstones(this.tombstone(only), carried));
+      this.#setTombstone(only, mergeTombstones(this.tombstone(only), carried));
     }
     return applied(...events);
   }
@@ -291,7 +291,7 @@ export class Notebook {
       .map(({ id, title, text }) => ({ note: id, title, text }));
   }
 
-  titlesOf(id: NoteId): readonly HeldTitle[] {
+  titlesOf(id: NoteId): readonly TitleRecord[] {
     return this.#find(id)?.titles ?? [];
   }
 
@@ -314,7 +314,7 @@ export class Notebook {
         deletedBy: by,
         deletedAtMs: atMs,
         bytes,
-        ...moveMark({ moved }),
+        ...movedFlag({ moved }),
       };
     });
   }
@@ -334,7 +334,7 @@ export class Notebook {
 
   writersOf(id: NoteId): readonly string[] {
     const note = this.#find(id);
-    return note === undefined ? [] : [...note.past().editors.map((id) => authorWithId(id).editor), note.changedBy];
+    return note === undefined ? [] : [...note.past().editors.map((id) => parseAuthorId(id).editor), note.changedBy];
   }
 
   /** Whether the note is in the bin or has been permanently deleted. */
@@ -360,7 +360,7 @@ export class Notebook {
     return this.#find(id)?.capture() ?? null;
   }
 
-  past(id: NoteId): NotePast | null {
+  past(id: NoteId): VersionHistory | null {
     return this.#find(id)?.past() ?? null;
   }
 
@@ -385,7 +385,7 @@ export class Notebook {
     return Array.from(this.#notes.values(), (note) => note.capture());
   }
 
-  binCaptures(): BinnedCapture[] {
+  binCaptures(): DeletedNoteCapture[] {
     return this.#bin.captures();
   }
 
@@ -401,7 +401,7 @@ export class Notebook {
   // The next three methods read a snapshot. They return the reason for a rejection, or null.
 
   restoreNote(capture: NoteCapture): NoEffectReason | null {
-    if (!isTitle(capture.title)) return 'bad-title';
+    if (!isValidTitle(capture.title)) return 'bad-title';
     if (this.#notes.has(capture.id)) return 'note-exists';
     if (this.#notes.size >= limits.notes) return 'too-many';
     const note = new Note(capture);
@@ -409,8 +409,8 @@ export class Notebook {
     return this.#countRestored(note);
   }
 
-  restoreBinned({ note, deletion }: BinnedCapture): NoEffectReason | null {
-    if (!isTitle(note.title)) return 'bad-title';
+  restoreBinned({ note, deletion }: DeletedNoteCapture): NoEffectReason | null {
+    if (!isValidTitle(note.title)) return 'bad-title';
     if (this.#find(note.id) !== undefined) return 'note-exists';
     const restored = new Note(note);
     this.#bin.restore(restored, deletion);
@@ -427,7 +427,7 @@ export class Notebook {
   }
 
   /** Yields the hashes of the notes in creation order, then those of the bin and the tombstones. */
-  *hashings(): Generator<Hashing> {
+  *hashings(): Generator<LazyHash> {
     for (const note of this.#notes.values()) yield note.hashing();
     yield* this.#bin.hashings();
     yield (this.#purgedHash ??= hashOfAll(this.#tombstones));

@@ -3,7 +3,7 @@ import type { ApplyContext, Command } from '../types.ts';
 import { ownRegisterPrefix } from './registers.ts';
 
 /** An observer can edit notes like any member, but cannot change the membership or delete anything permanently. */
-export function isOpenToObservers(command: Command, { member }: ApplyContext, rules: LevelRules): boolean {
+export function isAllowedForObservers(command: Command, { member }: ApplyContext, rules: LevelRules): boolean {
   switch (command.type) {
     case 'create-note':
     case 'rename-note':

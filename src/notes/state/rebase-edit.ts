@@ -2,8 +2,8 @@ import type { Text } from '@codemirror/state';
 import type { LevelRules } from '../feature-levels.ts';
 import type { NoteHistory } from '../recent-edits/note-history.ts';
 import { addsCommentIn } from '../text/added-comments.ts';
-import { gluesAddedLine } from '../text/added-lines.ts';
-import { changedPlaces, insertedLength, parseChanges } from '../text/change-json.ts';
+import { wouldJoinAddedLine } from '../text/added-lines.ts';
+import { countChangedRanges, insertedLength, parseChanges } from '../text/change-json.ts';
 import { rebaseOver } from '../text/rebase.ts';
 import type { Edit } from '../text/rebase.ts';
 import { deletedRanges, includesWordStart, touchesAny } from '../text/deleted-ranges.ts';
@@ -48,14 +48,14 @@ export function rebaseEdit(
   let deletesEditedText = false;
   for (const accepted of since) {
     // The edit can grow with each step, because an insertion splits a deletion of the surrounding text.
-    work += changedPlaces(rebased.changes);
-    if (rebased.authors !== undefined) work += rebased.authors.length * changedPlaces(accepted.changes);
+    work += countChangedRanges(rebased.changes);
+    if (rebased.authors !== undefined) work += rebased.authors.length * countChangedRanges(accepted.changes);
     if (work > limits.rebaseWork) return 'base-too-old';
     // If Ana's `D` is delayed by a broken connection while Bo deletes its line, rebasing would attach it to a word on
     // another line.
     if (rules.returnsEditsOfDeletedText && touchesAny(rebased.changes, deletedRanges(accepted.changes)))
       return 'base-too-old';
-    if (rules.returnsEditsAtAddedLines && gluesAddedLine(accepted.changes, rebased)) return 'base-too-old';
+    if (rules.returnsEditsAtAddedLines && wouldJoinAddedLine(accepted.changes, rebased)) return 'base-too-old';
     if (rules.returnsDeletionsOfEditedText) {
       const deleted = deletedRanges(rebased.changes);
       if (addsCommentIn(accepted.changes, deleted)) return 'base-too-old';

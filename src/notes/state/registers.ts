@@ -1,6 +1,6 @@
 import { Hasher } from '../encoding/hash128.ts';
 import type { Hash128 } from '../encoding/hash128.ts';
-import type { Hashing } from './state-digest.ts';
+import type { LazyHash } from './state-digest.ts';
 import { limits } from '../types.ts';
 import type { NoEffectReason } from '../types.ts';
 import { isWellFormed } from '../text/unicode.ts';
@@ -83,7 +83,7 @@ export class Registers {
   }
 
   /** Yields hashes of the current values, in the order of `entries`. */
-  *hashings(): Generator<Hashing> {
+  *hashings(): Generator<LazyHash> {
     for (const [name, register] of this.#registers) {
       const { value } = register;
       yield register.hash ?? (() => hashOf(name, value, register));

@@ -1,8 +1,8 @@
 import { Hasher } from '../encoding/hash128.ts';
 import type { Hash128 } from '../encoding/hash128.ts';
 import { rulesOf } from '../feature-levels.ts';
-import { isName, namesAfterChange } from '../text/names.ts';
-import { isId } from './valid-values.ts';
+import { isValidName, namesAfterChange } from '../text/names.ts';
+import { isValidId } from './valid-values.ts';
 import { limits } from '../types.ts';
 import type { NoEffectReason, RosterEntry } from '../types.ts';
 import { isWellFormed } from '../text/unicode.ts';
@@ -66,8 +66,8 @@ export class Roster {
 
   /** Sets the entry of a current or former member. */
   restore({ member, name, addresses, featureLevel, formerNames = [] }: RosterEntry): NoEffectReason | null {
-    if (!isId(member)) return 'bad-id';
-    if (!isName(name) || !formerNames.every(isName)) return 'bad-name';
+    if (!isValidId(member)) return 'bad-id';
+    if (!isValidName(name) || !formerNames.every(isValidName)) return 'bad-name';
     if (!Array.isArray(addresses) || addresses.length > limits.addresses || !addresses.every(isAddress))
       return 'bad-address';
     if (!isLevel(featureLevel)) return 'bad-level';
@@ -79,7 +79,7 @@ export class Roster {
   }
 
   nameCluster(name: string): NoEffectReason | null {
-    if (!isName(name)) return 'bad-name';
+    if (!isValidName(name)) return 'bad-name';
     this.#clusterName = name;
     this.#hash = null;
     return null;

@@ -5,7 +5,7 @@ import type { Hash128 } from '../encoding/hash128.ts';
 import { draftLimits } from '../stamps/encoding.ts';
 import { limits } from '../types.ts';
 import type { ApplyContext, Command, NoEffectReason, NoteId } from '../types.ts';
-import { isId } from './valid-values.ts';
+import { isValidId } from './valid-values.ts';
 
 export type MergeCommand = Extract<Command, { type: 'merge-note' }>;
 
@@ -97,7 +97,7 @@ function headOf(block: ByteWriter, { member, note, delta, parts, received }: Sta
 
 function faultOf(merge: StagedMerge): NoEffectReason | null {
   const { member, note, delta, parts, received } = merge;
-  if (!isId(member) || !isId(note)) return 'bad-id';
+  if (!isValidId(member) || !isValidId(note)) return 'bad-id';
   if (!Number.isSafeInteger(delta) || delta < 0 || !Number.isInteger(parts) || parts < received.length)
     return 'bad-command';
   const isTooLarge = parts > limits.mergeParts || received.some(({ data }) => data.length > mergePartBytes);

@@ -1,6 +1,6 @@
 import { ByteWriter } from '../encoding/byte-writer.ts';
 import { rulesOf } from '../feature-levels.ts';
-import type { BinnedCapture } from './bin.ts';
+import type { DeletedNoteCapture } from './bin.ts';
 import { noteBlocks, writeId } from './note-blocks.ts';
 import type { NoteCapture } from './note-capture.ts';
 import { Note } from './note.ts';
@@ -20,7 +20,7 @@ export const chunkLength = 65_536;
 
 interface CapturedState {
   readonly notes: readonly NoteCapture[];
-  readonly bin: readonly BinnedCapture[];
+  readonly bin: readonly DeletedNoteCapture[];
   readonly deleted: readonly { readonly id: NoteId; readonly tombstone: Tombstone }[];
   readonly registers: readonly (readonly [name: string, value: Uint8Array])[];
   readonly clusterName: string;

@@ -2,16 +2,16 @@ import { Hasher, hashToHex } from '../encoding/hash128.ts';
 import type { Hash128 } from '../encoding/hash128.ts';
 
 /** A known hash, or a function that calculates the hash of a captured value in small steps. */
-export type Hashing = Hash128 | (() => Generator<void, Hash128>);
+export type LazyHash = Hash128 | (() => Generator<void, Hash128>);
 
 /**
  * Calculates the digest of the state at one moment. Later commands do not affect the result. A capture takes about a
  * millisecond for thousands of notes, because texts and edits are shared and never changed in place.
  */
 export class DigestCapture {
-  readonly #parts: readonly Hashing[];
+  readonly #parts: readonly LazyHash[];
 
-  constructor(parts: Iterable<Hashing>) {
+  constructor(parts: Iterable<LazyHash>) {
     this.#parts = [...parts];
   }
 

@@ -17,7 +17,7 @@
  *       flags    = the sum of 1 (pinned), in format 2: 2 (dated), in format 4: 4 (doubts) and 8 (retagged last), in format 6: 16 (other edits) and 32 (threads),
  *                  in format 7: 64 (restored)
  *       change   = changedIndex, changedBy, changedAtMs
- *       text*    = up to `cutLength` UTF-16 code units of the text, as UTF-8 to the end of the block
+ *       text*    = up to `textBlockLength` UTF-16 code units of the text, as UTF-8 to the end of the block
  *       edits*   = record* (edit-record.ts): the latest edits of the note, oldest first
  *       past     = record* (revision-record.ts): the revisions of the note, oldest first
  *       stamps*  = in format 2: see stamps/encoding.ts
@@ -47,7 +47,7 @@
 export const magic: Uint8Array = new TextEncoder().encode('RPNOTES');
 
 /** The length of a text block in UTF-16 code units, or one less to avoid splitting a surrogate pair. */
-export const cutLength = 16_384;
+export const textBlockLength = 16_384;
 /** A block of edits ends with the record that reaches this length. */
 export const historyBlockBytes = 32_768;
 /** The size of a block of stamps. A shorter (possibly empty) block marks the end of a note's stamps. */

@@ -1,6 +1,6 @@
 import type { Text } from '@codemirror/state';
 import { rulesOf, type LevelRules } from '../feature-levels.ts';
-import type { NotePast } from '../revisions/versions.ts';
+import type { VersionHistory } from '../revisions/versions.ts';
 import { logWriter, vouchingLogWriter } from '../stamps/version-vector.ts';
 import type { VersionVector, Writer } from '../stamps/version-vector.ts';
 import { decodeNoteDelta } from '../stamps/encoding.ts';
@@ -8,16 +8,16 @@ import { derivedId } from '../stamps/lines.ts';
 import type { StampFormat } from '../stamps/stamp-writer.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import type { Doubt } from '../text/doubts.ts';
-import { finish } from '../text/finish.ts';
-import { applied, noEffect } from './applied.ts';
-import type { Applied } from './applied.ts';
+import { runToCompletion } from '../text/run-to-completion.ts';
+import { applied, noEffect } from './apply-result.ts';
+import type { ApplyResult } from './apply-result.ts';
 import { InviteTable } from './invite-table.ts';
 import type { Invite } from './invite-table.ts';
 import { MemberColors } from './member-colors.ts';
 import type { NoteCapture } from './note-capture.ts';
 import { Notebook } from './notebook.ts';
 import type { NoteDocument } from './notebook.ts';
-import { isOpenToObservers } from './observer-commands.ts';
+import { isAllowedForObservers } from './observer-commands.ts';
 import { Registers } from './registers.ts';
 import type { RegisterResult } from './registers.ts';
 import { Roster } from './roster.ts';
@@ -25,7 +25,7 @@ import { StagedMerges } from './staged-merges.ts';
 import type { MergeCommand } from './staged-merges.ts';
 import { StateCapture } from './state-capture.ts';
 import { DigestCapture } from './state-digest.ts';
-import type { Hashing } from './state-digest.ts';
+import type { LazyHash } from './state-digest.ts';
 import type { Tombstone } from './tombstone.ts';
 import type {
   AcceptedEdit,
@@ -33,7 +33,7 @@ import type {
   ClosedThread,
   Command,
   EditorId,
-  HeldTitle,
+  TitleRecord,
   NoEffectReason,
   NoteId,
   NotesEvent,
@@ -107,9 +107,9 @@ export class NotesState {
     if (writer !== null) this.#renameLog(derivedId(writer, index, member, term));
   }
 
-  apply(command: Command, context: ApplyContext): Applied {
+  apply(command: Command, context: ApplyContext): ApplyResult {
     const isObserver = this.#observers.includes(context.member);
-    if (isObserver && !isOpenToObservers(command, context, this.rules)) return noEffect('observer');
+    if (isObserver && !isAllowedForObservers(command, context, this.rules)) return noEffect('observer');
     switch (command.type) {
       case 'create-note':
         return this.#notebook.create(command, context, this.rules);
@@ -244,7 +244,7 @@ export class NotesState {
   }
 
   /** Returns the latest titles of a note, the current one last. Empty at feature level 1. */
-  titlesOf(id: NoteId): readonly HeldTitle[] {
+  titlesOf(id: NoteId): readonly TitleRecord[] {
     return this.#notebook.titlesOf(id);
   }
 
@@ -295,7 +295,7 @@ export class NotesState {
   }
 
   /** Returns the versions of a note, which may be in the bin. revisions/versions.ts reads them. */
-  past(id: NoteId): NotePast | null {
+  past(id: NoteId): VersionHistory | null {
     return this.#notebook.past(id);
   }
 
@@ -398,7 +398,7 @@ export class NotesState {
    * everything; use `captureDigest` to do that incrementally.
    */
   digest(): string {
-    return finish(this.captureDigest().steps());
+    return runToCompletion(this.captureDigest().steps());
   }
 
   /** Captures the current state to calculate its digest in steps. `apply` can be called between two steps. */
@@ -406,7 +406,7 @@ export class NotesState {
     return new DigestCapture(this.#hashings());
   }
 
-  *#hashings(): Generator<Hashing> {
+  *#hashings(): Generator<LazyHash> {
     yield* this.#notebook.hashings();
     yield* this.#registers.hashings();
     yield this.#roster.hash();
@@ -415,7 +415,7 @@ export class NotesState {
     yield* this.#staged.hashes();
   }
 
-  #merge(command: MergeCommand, context: ApplyContext): Applied {
+  #merge(command: MergeCommand, context: ApplyContext): ApplyResult {
     if (!this.rules.hasStamps) return noEffect('bad-command');
     const whole = this.#staged.add(command, context);
     if (whole === null) return applied();
@@ -427,7 +427,7 @@ export class NotesState {
     return result.outcome.type === 'edited' ? { ...result, findings: delta.findings } : result;
   }
 
-  #raiseFeatureLevel(level: number, { index, member }: ApplyContext): Applied {
+  #raiseFeatureLevel(level: number, { index, member }: ApplyContext): ApplyResult {
     const before = this.rules;
     const refusal = this.#roster.raiseFeatureLevel(level, this.#members);
     // Two epochs that raise the level independently would give different lines the same stamps, so they need different
@@ -448,11 +448,11 @@ function newestDeltaFormat({ vouches, storesDoubts, carriesFormerTitles }: Level
   return vouches ? 2 : 1;
 }
 
-function done(reason: NoEffectReason | null, event: NotesEvent): Applied {
+function done(reason: NoEffectReason | null, event: NotesEvent): ApplyResult {
   return reason === null ? applied(event) : noEffect(reason);
 }
 
-function registered(name: string, result: RegisterResult): Applied {
+function registered(name: string, result: RegisterResult): ApplyResult {
   switch (result.type) {
     case 'set':
       return { outcome: { type: 'register', value: result.value }, events: [{ type: 'register-changed', name }] };

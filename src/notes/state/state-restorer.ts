@@ -5,14 +5,14 @@ import { ByteWriter } from '../encoding/byte-writer.ts';
 import { rulesOf, supportedFeatureLevel, type LevelRules } from '../feature-levels.ts';
 import { maxRecordBytes } from '../recent-edits/edit-record.ts';
 import { Revisions } from '../revisions/revisions.ts';
-import { moveMark, type BinnedCapture } from './bin.ts';
+import { movedFlag, type DeletedNoteCapture } from './bin.ts';
 import { decodeClosedThreads, noClosedThreads } from './closed-threads.ts';
 import { HistoryReader } from './history-reader.ts';
 import { InviteTable, inviteKeyBytes } from './invite-table.ts';
 import type { InviteState } from './invite-table.ts';
 import { MemberColors } from './member-colors.ts';
-import { isId } from './valid-values.ts';
-import type { EditorProgress, HeldChange, NoteCapture } from './note-capture.ts';
+import { isValidId } from './valid-values.ts';
+import type { EditorProgress, LastChangeInfo, NoteCapture } from './note-capture.ts';
 import { isLogWriter, isVouchingLog, isWriter } from '../stamps/version-vector.ts';
 import { parseDoubts } from './note-doubts.ts';
 import { packedStamps, type SnapshotOrigin } from './note-stamps.ts';
@@ -20,13 +20,20 @@ import { parseStaged, StagedMerges } from './staged-merges.ts';
 import { Notebook } from './notebook.ts';
 import { maxRegisters, Registers } from './registers.ts';
 import { Roster } from './roster.ts';
-import { damaged, SnapshotError } from '../encoding/snapshot-error.ts';
-import { cutLength, deletedPerBlock, historyBlockBytes, idLength, magic, stampBlockBytes } from './state-format.ts';
+import { damagedSnapshotError, SnapshotError } from '../encoding/snapshot-error.ts';
+import {
+  textBlockLength,
+  deletedPerBlock,
+  historyBlockBytes,
+  idLength,
+  magic,
+  stampBlockBytes,
+} from './state-format.ts';
 import { NotesState } from './state-machine.ts';
 import { blankTombstone, readTombstone } from './tombstone.ts';
-import { isTitle } from '../text/names.ts';
+import { isValidTitle } from '../text/names.ts';
 import { limits } from '../types.ts';
-import type { EditorId, HeldTitle, NoEffectReason, NoteId } from '../types.ts';
+import type { EditorId, TitleRecord, NoEffectReason, NoteId } from '../types.ts';
 
 const newestRules = rulesOf(supportedFeatureLevel);
 /** The largest blocks contain edits or revisions. */
@@ -93,7 +100,7 @@ export class StateRestorer {
           'newer-format',
           `The snapshot of the notes has format ${version}, which this version of the app does not know. Update it.`,
         );
-      if (version === 0) throw damaged('format 0 does not exist');
+      if (version === 0) throw damagedSnapshotError('format 0 does not exist');
       this.#parser = parseState(version, this.#origin);
       this.#parser.next(); // runs until the parser waits for the first block
     }
@@ -101,7 +108,7 @@ export class StateRestorer {
       const next = this.#parser.next(block);
       if (next.done === true) this.#state = next.value;
     }
-    if (this.#state !== null && this.#queue.length > 0) throw damaged('extra bytes follow its end');
+    if (this.#state !== null && this.#queue.length > 0) throw damagedSnapshotError('extra bytes follow its end');
   }
 
   #checkMagic(): void {
@@ -113,7 +120,7 @@ export class StateRestorer {
   #nextBlock(): Uint8Array | null {
     if (this.#state !== null || this.#queue.length < 4) return null;
     const length = this.#queue.peek(4).reduceRight((sum, byte) => sum * 256 + byte, 0);
-    if (length > maxBlockBytes) throw damaged('a block is too long');
+    if (length > maxBlockBytes) throw damagedSnapshotError('a block is too long');
     if (this.#queue.length < 4 + length) return null;
     this.#queue.take(4);
     return this.#queue.take(length);
@@ -138,11 +145,12 @@ function* parseState(format: number, origin: SnapshotOrigin): BlockParser<NotesS
     );
   }
   const rules = rulesOf(featureLevel);
-  if (format !== rules.snapshotFormat) throw damaged(`feature level ${featureLevel} does not have format ${format}`);
+  if (format !== rules.snapshotFormat)
+    throw damagedSnapshotError(`feature level ${featureLevel} does not have format ${format}`);
   const writer = rules.hasStamps ? sizes.text() : null;
   const isValidLog = (name: string): boolean =>
     rules.vouches ? isVouchingLog(name) : isWriter(name) && isLogWriter(name);
-  if (writer !== null && !isValidLog(writer)) throw damaged('the log has no valid writer');
+  if (writer !== null && !isValidLog(writer)) throw damagedSnapshotError('the log has no valid writer');
   const stagedCount = rules.hasStamps ? sizes.number(limits.stagedMerges) : 0;
   sizes.end();
   const notebook = new Notebook(writer);
@@ -155,17 +163,17 @@ function* parseState(format: number, origin: SnapshotOrigin): BlockParser<NotesS
     const block: Uint8Array = yield;
     const reader = new ByteReader(block);
     const name = reader.text();
-    if (registers.get(name) !== null) throw damaged('a register exists twice');
+    if (registers.get(name) !== null) throw damagedSnapshotError('a register exists twice');
     // Copy the value, because the queue reuses the block's memory.
     const set = registers.set(name, new Uint8Array(block.subarray(reader.position)));
-    if (set.type !== 'set') throw damaged('a register exceeds a limit');
+    if (set.type !== 'set') throw damagedSnapshotError('a register exceeds a limit');
   }
   const roster = new Roster(featureLevel);
   if (clusterName !== '') accept(roster.nameCluster(clusterName));
   for (let i = 0; i < members; i += 1) {
     const reader = new ByteReader(yield);
     const member = reader.text();
-    if (roster.entry(member) !== undefined) throw damaged('a member exists twice');
+    if (roster.entry(member) !== undefined) throw damagedSnapshotError('a member exists twice');
     const name = reader.text();
     const level = reader.number();
     const formerCount = rulesOf(featureLevel).keepsFormerNames ? reader.number(limits.formerNames) : 0;
@@ -215,21 +223,21 @@ function readInviteState(reader: ByteReader, rules: LevelRules): InviteState {
       return { type, member };
     case 'revoked':
       if (!rules.reopensInvites || reader.atEnd) return { type, member };
-      if (reader.number() !== 1) throw damaged('a revocation has an unknown mark');
+      if (reader.number() !== 1) throw damagedSnapshotError('a revocation has an unknown mark');
       return { type, member, isAutomatic: true };
     default:
-      throw damaged('an invite has an unknown state');
+      throw damagedSnapshotError('an invite has an unknown state');
   }
 }
 
-function* parseBinned(rules: LevelRules, origin: SnapshotOrigin): BlockParser<BinnedCapture> {
+function* parseBinned(rules: LevelRules, origin: SnapshotOrigin): BlockParser<DeletedNoteCapture> {
   const reader = new ByteReader(yield);
   const deletion = { index: reader.number(), by: reader.text(), atMs: reader.number(), bytes: reader.number() };
   const moved = rules.knowsMoves && !reader.atEnd;
-  if (moved && reader.number() !== 1) throw damaged('a deletion has an unknown mark');
+  if (moved && reader.number() !== 1) throw damagedSnapshotError('a deletion has an unknown mark');
   reader.end();
-  if (!isId(deletion.by)) throw damaged('the member that deleted a note has no valid ID');
-  return { note: yield* parseNote(rules, origin), deletion: { ...deletion, ...moveMark({ moved }) } };
+  if (!isValidId(deletion.by)) throw damagedSnapshotError('the member that deleted a note has no valid ID');
+  return { note: yield* parseNote(rules, origin), deletion: { ...deletion, ...movedFlag({ moved }) } };
 }
 
 function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<NoteCapture> {
@@ -241,7 +249,8 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
   const lastChange = readChange(head);
   const beforeRetag = hasFlag(8) ? readChange(head) : null;
   const restoredIndex = hasFlag(64) ? head.number() : 0;
-  if (hasFlag(64) && restoredIndex === 0) throw damaged('a note lacks the restore that its flags announce');
+  if (hasFlag(64) && restoredIndex === 0)
+    throw damagedSnapshotError('a note lacks the restore that its flags announce');
   const units = head.number(limits.noteLength);
   const version = head.number();
   const edits = head.number(Math.min(limits.historyLength, version));
@@ -280,18 +289,18 @@ function allNoteFlags({ recordsRestores, keepsTombstones, storesDoubts }: LevelR
   return storesDoubts ? 15 : 3;
 }
 
-function readChange(reader: ByteReader): HeldChange {
+function readChange(reader: ByteReader): LastChangeInfo {
   const change = { changedIndex: reader.number(), changedBy: reader.text(), changedAtMs: reader.number() };
-  if (!isId(change.changedBy)) throw damaged('the author of a change has no valid ID');
+  if (!isValidId(change.changedBy)) throw damagedSnapshotError('the author of a change has no valid ID');
   return change;
 }
 
-function readTitles(reader: ByteReader, present: string): HeldTitle[] {
+function readTitles(reader: ByteReader, present: string): TitleRecord[] {
   const former = Array.from({ length: reader.number(limits.titles - 1) }, () => ({
     title: reader.text(),
     index: reader.number(),
   }));
-  if (!former.every(({ title }) => isTitle(title))) throw damaged('a former title is invalid');
+  if (!former.every(({ title }) => isValidTitle(title))) throw damagedSnapshotError('a former title is invalid');
   return [...former, { title: present, index: reader.number() }];
 }
 
@@ -302,7 +311,7 @@ function* parseStamps(): BlockParser<Uint8Array> {
   const stamps = new ByteWriter();
   for (let block: Uint8Array = first; ; block = yield) {
     if (block.length > stampBlockBytes || stamps.length > maxStampBytes)
-      throw damaged('the stamps of a note are too large');
+      throw damagedSnapshotError('the stamps of a note are too large');
     stamps.bytes(block);
     if (block.length < stampBlockBytes) return stamps.view().slice();
   }
@@ -317,11 +326,11 @@ function readEditors(
   const editors = new Map<EditorId, EditorProgress>();
   while (!reader.atEnd) {
     const editor = reader.text();
-    if (!isId(editor) || editors.has(editor)) throw damaged('an editor has no unique ID');
-    if (editors.size >= limits.editors) throw damaged('a note has too many editors');
+    if (!isValidId(editor) || editors.has(editor)) throw damagedSnapshotError('an editor has no unique ID');
+    if (editors.size >= limits.editors) throw damagedSnapshotError('a note has too many editors');
     const sequence = reader.number();
     // The author of a draft may never have sent a command.
-    if (sequence === 0 && !rules.hasStamps) throw damaged('an editor has made no edit');
+    if (sequence === 0 && !rules.hasStamps) throw damagedSnapshotError('an editor has made no edit');
     const [accepted, version] = [reader.number(sequence), reader.number(noteVersion)];
     const progress = { number: editors.size, sequence, accepted, version, atMs: reader.number() };
     const other = hasOtherEdits ? reader.number() : 0;
@@ -331,7 +340,7 @@ function readEditors(
     );
   }
   if (hasOtherEdits && [...editors.values()].every(({ otherEdit }) => otherEdit === undefined))
-    throw damaged('a note lacks the edits that its flags announce');
+    throw damagedSnapshotError('a note lacks the edits that its flags announce');
   return editors;
 }
 
@@ -341,13 +350,14 @@ function* parseText(units: number): BlockParser<Text> {
   while (length < units) {
     const piece = decodeText(yield);
     // Enforce the canonical encoding: every block must be full, unless it is the last or would split a surrogate pair.
-    const full = Math.min(cutLength, units - length);
-    if (piece.length !== full && piece.length !== cutLength - 1) throw damaged('a text has the wrong length');
-    if (piece.includes('\r')) throw damaged('a text contains a carriage return');
+    const full = Math.min(textBlockLength, units - length);
+    if (piece.length !== full && piece.length !== textBlockLength - 1)
+      throw damagedSnapshotError('a text has the wrong length');
+    if (piece.includes('\r')) throw damagedSnapshotError('a text contains a carriage return');
     pieces.push(piece);
     length += piece.length;
   }
-  if (length !== units) throw damaged('a text has the wrong length');
+  if (length !== units) throw damagedSnapshotError('a text has the wrong length');
   return Text.of(pieces.join('').split('\n'));
 }
 
@@ -360,5 +370,5 @@ function readId(reader: ByteReader): NoteId {
 }
 
 function accept(refusal: NoEffectReason | null): void {
-  if (refusal !== null) throw damaged(`its content is invalid (${refusal})`);
+  if (refusal !== null) throw damagedSnapshotError(`its content is invalid (${refusal})`);
 }

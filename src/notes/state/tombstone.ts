@@ -1,9 +1,9 @@
 import { ByteReader } from '../encoding/byte-reader.ts';
 import { ByteWriter } from '../encoding/byte-writer.ts';
 import type { Hasher } from '../encoding/hash128.ts';
-import { damaged, SnapshotError } from '../encoding/snapshot-error.ts';
+import { damagedSnapshotError, SnapshotError } from '../encoding/snapshot-error.ts';
 import { hasSeen, isLogWriter, maxWriters, stampKey, type VersionVector } from '../stamps/version-vector.ts';
-import { sameEdit, type EditName, type StampedLine } from '../stamps/lines.ts';
+import { sameEdit, type EditRef, type StampedLine } from '../stamps/lines.ts';
 import { isRepeated, repeatLimits } from '../stamps/repeated-edits.ts';
 import { linesOf, type StampedNote } from '../stamps/stamped-note.ts';
 import { limits } from '../types.ts';
@@ -13,7 +13,7 @@ import type { NoteCapture } from './note-capture.ts';
 export interface Tombstone {
   readonly clock: VersionVector;
   /** The last accepted edit and the `otherEdit` of each member. A member has only one change in flight, so no earlier one can be unconfirmed. */
-  readonly lastEdits: readonly EditName[];
+  readonly lastEdits: readonly EditRef[];
 }
 
 const maxEdits = 2 * limits.editors;
@@ -30,10 +30,10 @@ export function tombstoneOf({ stamps, editors }: NoteCapture): Tombstone {
 }
 
 /** Returns the union of two tombstones, truncated to the snapshot format's limits. */
-export function joinTombstones(a: Tombstone, b: Tombstone): Tombstone {
+export function mergeTombstones(a: Tombstone, b: Tombstone): Tombstone {
   const clock = new Map(a.clock);
   for (const [writer, step] of b.clock) clock.set(writer, Math.max(step, clock.get(writer) ?? 0));
-  const lastEdits = [...a.lastEdits, ...b.lastEdits.filter((edit) => !containedEdit(a, edit))];
+  const lastEdits = [...a.lastEdits, ...b.lastEdits.filter((edit) => !tombstoneCoversEdit(a, edit))];
   return { clock: new Map([...clock].slice(-maxWriters)), lastEdits: lastEdits.slice(-maxEdits) };
 }
 
@@ -41,25 +41,27 @@ export function joinTombstones(a: Tombstone, b: Tombstone): Tombstone {
  * Whether the deleted note contained this edit. Its time must match too, because a laptop with a stale outbox can reuse
  * a sequence number.
  */
-export function containedEdit({ lastEdits }: Tombstone, edit: EditName | null): boolean {
+export function tombstoneCoversEdit({ lastEdits }: Tombstone, edit: EditRef | null): boolean {
   return lastEdits.some((last) => sameEdit(last, edit));
 }
 
 /** True if the deleted note provably contained every change that `version` records. */
-export function containedVersion(tombstone: Tombstone, version: StampedNote): boolean {
+export function tombstoneCoversVersion(tombstone: Tombstone, version: StampedNote): boolean {
   const { clock } = tombstone;
-  const arrived = version.repeated.filter(({ edit }) => containedEdit(tombstone, edit));
+  const arrived = version.repeated.filter(({ edit }) => tombstoneCoversEdit(tombstone, edit));
   const lines = linesOf(version);
   // A long edit has fingerprints of its last lines only, but all its lines are from the same step.
   const long = arrived.filter((each) => each.lines.length === repeatLimits.lines);
   const longSteps = new Set(lines.filter((line) => isRepeated(long, line)).map(({ stamp }) => stampKey(stamp)));
   // The edit's name alone proves nothing, because a word-level merge can give it to a line that two people wrote.
   const isFromContainedEdit = ({ stamp, edit }: StampedLine): boolean =>
-    (isLogWriter(stamp.writer) || longSteps.has(stampKey(stamp))) && containedEdit(tombstone, edit);
+    (isLogWriter(stamp.writer) || longSteps.has(stampKey(stamp))) && tombstoneCoversEdit(tombstone, edit);
   return (
-    (hasSeen(clock, version.title.stamp) || containedEdit(tombstone, version.title.edit)) &&
+    (hasSeen(clock, version.title.stamp) || tombstoneCoversEdit(tombstone, version.title.edit)) &&
     lines.every((line) => hasSeen(clock, line.stamp) || isRepeated(arrived, line) || isFromContainedEdit(line)) &&
-    version.earlier.every(({ until, replacedBy }) => hasSeen(clock, until) || containedEdit(tombstone, replacedBy))
+    version.earlier.every(
+      ({ until, replacedBy }) => hasSeen(clock, until) || tombstoneCoversEdit(tombstone, replacedBy),
+    )
   );
 }
 
@@ -97,7 +99,7 @@ export function writeTombstone(out: ByteWriter | Hasher, { clock, lastEdits }: T
 export function readTombstone(reader: ByteReader): Tombstone {
   const writers = reader.number(maxWriters);
   const clock = new Map(Array.from({ length: writers }, () => [reader.text(), reader.number()]));
-  if (clock.size < writers) throw damaged('a deleted note lists a writer twice');
+  if (clock.size < writers) throw damagedSnapshotError('a deleted note lists a writer twice');
   const lastEdits = Array.from({ length: reader.number(maxEdits) }, () => ({
     editor: reader.text(),
     sequence: reader.number(),

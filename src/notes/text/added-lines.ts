@@ -17,7 +17,7 @@ interface AddedLines {
  *     Map⏎Rope    `⏎Tent` after Map       deletes `Map⏎`             ⏎TentRope
  *     Map⏎        `Tent⏎` at the end      continues there with `R`   Map⏎RTent⏎
  */
-export function gluesAddedLine(accepted: ChangeSet, edit: Edit): boolean {
+export function wouldJoinAddedLine(accepted: ChangeSet, edit: Edit): boolean {
   const added = addedLines(accepted);
   if (added.length === 0) return false;
   let [next, glues] = [0, false];

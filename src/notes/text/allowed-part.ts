@@ -1,6 +1,6 @@
 import { ChangeSet, type Text } from '@codemirror/state';
 import type { Splice } from './splices.ts';
-import { wholePairsLength } from './unicode.ts';
+import { surrogateSafeLength } from './unicode.ts';
 
 /** Decides whether the text after a change is allowed. May yield, to keep the member responsive. */
 export type TextCheck = (text: Text) => Generator<void, boolean>;
@@ -68,6 +68,6 @@ function middleOf(text: string): number | null {
   const ends = ['\n', ' '].flatMap((mark) => [text.indexOf(mark, half - 1) + 1, text.lastIndexOf(mark, half) + 1]);
   const isCentral = (end: number): boolean =>
     end > 0 && end < text.length && Math.abs(end - half) <= text.length / 4 + 80;
-  const middle = ends.find(isCentral) ?? (wholePairsLength(text, half) || half + 1);
+  const middle = ends.find(isCentral) ?? (surrogateSafeLength(text, half) || half + 1);
   return middle < text.length ? middle : null;
 }

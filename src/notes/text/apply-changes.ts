@@ -1,7 +1,7 @@
 // The state machine depends on this file, so changing its results requires a new feature level.
 import { Text } from '@codemirror/state';
 import type { ChangeSet } from '@codemirror/state';
-import { changedPlaces } from './change-json.ts';
+import { countChangedRanges } from './change-json.ts';
 
 /** From this many changed ranges on, rebuilding the text is faster than applying them one by one. */
 const manyPlaces = 100;
@@ -11,7 +11,7 @@ const manyPlaces = 100;
  * each change, so one edit could block every member for a minute.
  */
 export function applyChanges(changes: ChangeSet, text: Text): Text {
-  if (changedPlaces(changes) < manyPlaces || changes.length !== text.length) return changes.apply(text);
+  if (countChangedRanges(changes) < manyPlaces || changes.length !== text.length) return changes.apply(text);
 
   const before = text.toString();
   const pieces: string[] = [];

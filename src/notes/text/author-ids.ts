@@ -19,7 +19,7 @@ export function authorId({ editor, visitor }: Author): string {
   return visitor === undefined ? editor : editor + separator + visitor;
 }
 
-export function authorWithId(id: string): Author {
+export function parseAuthorId(id: string): Author {
   const at = id.indexOf(separator);
   return at === -1 ? { editor: id } : { editor: id.slice(0, at), visitor: id.slice(at + 1) };
 }

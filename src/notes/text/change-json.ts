@@ -43,7 +43,7 @@ export function weightOf(changes: ChangeSet): number {
   return weight;
 }
 
-export function changedPlaces(changes: ChangeSet): number {
+export function countChangedRanges(changes: ChangeSet): number {
   let places = 0;
   changes.desc.iterChangedRanges(() => {
     places += 1;

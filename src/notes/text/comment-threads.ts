@@ -11,7 +11,7 @@ import {
 import type { Splice } from './splices.ts';
 
 /** One occurrence of a thread. Its `tail` is a run of adjacent marks: an optional passage end, followed by comments. */
-export interface ThreadPlace {
+export interface ThreadOccurrence {
   readonly start: CriticMark | null;
   /** Never empty. */
   readonly tail: readonly CriticMark[];
@@ -26,7 +26,7 @@ export interface CommentThread {
   /** In document order, without duplicates. */
   readonly comments: readonly NoteComment[];
   /** The thread's occurrences. There are several if its line has a conflict, or if a reply got separated from it. */
-  readonly places: readonly [ThreadPlace, ...ThreadPlace[]];
+  readonly places: readonly [ThreadOccurrence, ...ThreadOccurrence[]];
 }
 
 export interface CommentThreads {
@@ -37,11 +37,14 @@ export interface CommentThreads {
 
 /** `marks` must be in document order. */
 export function threadsOf(marks: readonly CriticMark[]): CommentThreads {
-  const found = new Map<string, { comments: Map<string, NoteComment>; places: [ThreadPlace, ...ThreadPlace[]] }>();
+  const found = new Map<
+    string,
+    { comments: Map<string, NoteComment>; places: [ThreadOccurrence, ...ThreadOccurrence[]] }
+  >();
   const highlights: { from: number; to: number }[] = [];
   const unlabelled: CriticMark[] = [];
   const labelled = new Map<string, CriticMark>();
-  const numbered = numbering();
+  const numbered = createUniqueNamer();
   for (const { first, tail, comments } of tailsOf(marks)) {
     if (first.type === 'start') {
       const label = labelOf(first);
@@ -72,7 +75,7 @@ export function threadsOf(marks: readonly CriticMark[]): CommentThreads {
   return { threads, highlights };
 }
 
-export function marksOfPlace({ start, tail }: ThreadPlace): readonly CriticMark[] {
+export function marksOfPlace({ start, tail }: ThreadOccurrence): readonly CriticMark[] {
   return start === null ? tail : [start, ...tail];
 }
 
@@ -90,18 +93,18 @@ export function threadSplices(from: number, passage: string, id: string | null, 
 }
 
 /** Returns the occurrences that include the thread's first comment, omitting those with only replies. */
-export function wholePlacesOf({ comments, places }: CommentThread): ThreadPlace[] {
+export function fullOccurrencesOf({ comments, places }: CommentThread): ThreadOccurrence[] {
   return places.filter(({ tail }) => tail.some(({ source }) => source === comments[0]?.source));
 }
 
 /** Adds the reply to every version in a conflict, so that it survives whichever is chosen. */
 export function replySplices(thread: CommentThread, insert: string): Splice[] {
-  const ends = wholePlacesOf(thread).map(({ tail, to }) => tail.at(-1)?.to ?? to);
+  const ends = fullOccurrencesOf(thread).map(({ tail, to }) => tail.at(-1)?.to ?? to);
   return ends.map((end) => ({ from: end, to: end, insert }));
 }
 
 /** Returns a function that makes identical strings unique by appending a counter. */
-export function numbering(): (text: string) => string {
+export function createUniqueNamer(): (text: string) => string {
   const counts = new Map<string, number>();
   return (text) => {
     const count = (counts.get(text) ?? 0) + 1;

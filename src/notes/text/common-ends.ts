@@ -1,5 +1,5 @@
 // The state machine depends on this file, so changing its results requires a new feature level.
-import { wholePairsLength } from './unicode.ts';
+import { surrogateSafeLength } from './unicode.ts';
 
 /** The lengths of a common prefix and a common suffix that do not overlap. */
 export interface CommonEnds {
@@ -20,9 +20,9 @@ export function commonEnds(
 /** Like `commonEnds`, but never splits a surrogate pair. */
 export function commonTextEnds(a: string, b: string): CommonEnds {
   const shorter = Math.min(a.length, b.length);
-  const start = wholePairsLength(a, prefixLength(a, b, shorter));
+  const start = surrogateSafeLength(a, prefixLength(a, b, shorter));
   const end = suffixLength(a, b, shorter - start);
-  return { start, end: wholePairsLength(a, a.length - end) < a.length - end ? end - 1 : end };
+  return { start, end: surrogateSafeLength(a, a.length - end) < a.length - end ? end - 1 : end };
 }
 
 /** Compares whole tokens, but returns the lengths in characters. */

@@ -70,7 +70,7 @@ export function criticMarksIn(text: string): CriticMark[] {
 export const withoutCriticMarks = (text: string): string => text.replace(anyMark, '');
 
 /** Removes a truncated comment from the end of an excerpt. */
-export const withoutCutComment = (excerpt: string): string => excerpt.replace(/\{>>(?:(?!\{>>|<<\})[^])*$/, '');
+export const stripTruncatedComment = (excerpt: string): string => excerpt.replace(/\{>>(?:(?!\{>>|<<\})[^])*$/, '');
 
 /** Serialises a comment as a single-line mark, whatever its text contains. */
 export function writeComment({ name, time, thread }: CommentSignature, text: string): string {

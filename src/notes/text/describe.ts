@@ -4,10 +4,10 @@ import {
   mayHaveCriticMarks,
   readComment,
   withoutCriticMarks,
-  withoutCutComment,
+  stripTruncatedComment,
 } from './critic-marks.ts';
 import { readRewording, type SuggestedWording } from './suggestions.ts';
-import { wholePairsLength } from './unicode.ts';
+import { surrogateSafeLength } from './unicode.ts';
 
 const shownLength = 80;
 const shownWordingLength = 200;
@@ -29,7 +29,7 @@ export function describeEdit(changes: ChangeJson): EditDescription {
   const inserted = excerptOf(insertions);
   if (!mayHaveCriticMarks(inserted)) return { inserted, deletedLength };
 
-  const words = excerptOf(insertions.map((text) => withoutCutComment(withoutCriticMarks(text))));
+  const words = excerptOf(insertions.map((text) => stripTruncatedComment(withoutCriticMarks(text))));
   const comment = words === '' ? criticMarksIn(insertions.join('')).find(({ type }) => type === 'comment') : undefined;
   if (comment === undefined) return { inserted, deletedLength, withoutMarkup: words };
   const { text } = readComment(comment.source);
@@ -50,5 +50,5 @@ function excerptOf(insertions: readonly string[]): string {
 }
 
 function shorten(text: string, maxLength: number): string {
-  return text.length <= maxLength ? text : `${text.slice(0, wholePairsLength(text, maxLength - 1))}…`;
+  return text.length <= maxLength ? text : `${text.slice(0, surrogateSafeLength(text, maxLength - 1))}…`;
 }

@@ -5,7 +5,7 @@
  */
 import type { ChangeSet, Text } from '@codemirror/state';
 import type { EditorId } from '../types.ts';
-import { wholePairsLength } from './unicode.ts';
+import { surrogateSafeLength } from './unicode.ts';
 
 export interface Doubt {
   /** A deterministic ID, which is the same whichever laptop does the merge. */
@@ -41,7 +41,7 @@ export const doubtLimits = { doubts: 100, textLength: 2_000 } as const;
 const sentenceEnd = /[.!?。！？] ?$/;
 
 /** Maps warnings through an edit that produces the text `after`. */
-export function followDoubts<Each extends Doubt>(
+export function mapDoubts<Each extends Doubt>(
   doubts: readonly Each[],
   changes: ChangeSet,
   after: Text,
@@ -52,7 +52,7 @@ export function followDoubts<Each extends Doubt>(
   return doubts.flatMap((doubt) => {
     const place = placeAfter(doubt, changes, insertions);
     if (place !== null)
-      return withinLimit({ ...doubt, from: place.from, text: after.sliceString(place.from, place.to) });
+      return truncateDoubt({ ...doubt, from: place.from, text: after.sliceString(place.from, place.to) });
     // Drop a warning that was backspaced away character by character, or any keystroke could seem to restore it.
     return doubt.text.length < 2 ? [] : { ...doubt, from: startIn(insertions, doubt.text) };
   });
@@ -89,10 +89,10 @@ export function joinDoubts<Each extends Doubt>(older: readonly Each[], newer: re
 }
 
 /** Truncates any text that exceeds the limit. */
-export function withinLimit<Each extends Doubt>(doubt: Each): Each {
+export function truncateDoubt<Each extends Doubt>(doubt: Each): Each {
   const [first, second] = doubt.sides;
   if ([doubt, first, second].every(({ text }) => (text?.length ?? 0) <= doubtLimits.textLength)) return doubt;
-  const cut = (text: string): string => text.slice(0, wholePairsLength(text, doubtLimits.textLength));
+  const cut = (text: string): string => text.slice(0, surrogateSafeLength(text, doubtLimits.textLength));
   const cutSide = (side: DoubtSide): DoubtSide => (side.text === null ? side : { ...side, text: cut(side.text) });
   return { ...doubt, text: cut(doubt.text), sides: [cutSide(first), cutSide(second)], isCut: true };
 }

@@ -4,7 +4,7 @@ import {
   insertionsIn,
   isSameRestoredText,
   mapInsertions,
-  secondCopy,
+  findDuplicateRange,
   type TrackedInsertion,
   type RestoredRange,
 } from './restored-text.ts';
@@ -61,7 +61,7 @@ export class DuplicateRestores {
     const copies: RestoredRange[] = [];
     for (const own of this.#insertions.filter(({ source }) => source !== 'other')) {
       for (const other of this.#insertions.filter(({ source }) => source === 'other')) {
-        const copy = secondCopy(this.#text, own, other);
+        const copy = findDuplicateRange(this.#text, own, other);
         if (copy === null || copies.some(({ from, to }) => from < copy.to && copy.from < to)) continue;
         copies.push(copy);
         const later = own.from < other.from ? other : own;

@@ -5,7 +5,7 @@
  */
 import type { ChangeDesc } from '@codemirror/state';
 import { limits, type EditAuthor } from '../types.ts';
-import { isName } from './names.ts';
+import { isValidName } from './names.ts';
 
 export interface WithAuthors {
   /** In typing order. Never empty. */
@@ -15,7 +15,7 @@ export interface WithAuthors {
 type AuthoredChanges = WithAuthors & { readonly changes: ChangeDesc };
 
 export function isVisitorName(name: unknown): name is string {
-  return isName(name) && name.length <= limits.visitorNameLength;
+  return isValidName(name) && name.length <= limits.visitorNameLength;
 }
 
 /** Returns the authors of an edit that one visitor has made. */
@@ -29,7 +29,7 @@ export function authorsIn({ authors }: WithAuthors): WithAuthors {
 }
 
 /** Maps the authors' positions through `changes`. */
-export function movedAuthors({ authors }: WithAuthors, changes: ChangeDesc): WithAuthors {
+export function mapAuthors({ authors }: WithAuthors, changes: ChangeDesc): WithAuthors {
   if (authors === undefined) return {};
   return { authors: authors.map(({ visitor, at }) => ({ visitor, at: changes.mapPos(Math.min(at, changes.length)) })) };
 }
@@ -38,10 +38,10 @@ export function movedAuthors({ authors }: WithAuthors, changes: ChangeDesc): Wit
  * Combines the authors of two consecutive edits. Returns null if there are too many, or if the history needs to see
  * both edits.
  */
-export function joinedAuthors(first: AuthoredChanges, next: AuthoredChanges): WithAuthors | null {
+export function composeAuthors(first: AuthoredChanges, next: AuthoredChanges): WithAuthors | null {
   if (first.authors === undefined && next.authors === undefined) return {};
   const all = ({ authors, changes }: AuthoredChanges): readonly EditAuthor[] => authors ?? placesOf(null, changes);
-  const { authors: later = [] } = movedAuthors({ authors: all(next) }, first.changes.invertedDesc);
+  const { authors: later = [] } = mapAuthors({ authors: all(next) }, first.changes.invertedDesc);
   const isRepeated = ({ visitor, at }: EditAuthor): boolean =>
     later.some((each) => each.visitor === visitor && each.at === at);
   const authors = [...all(first).filter((author) => !isRepeated(author)), ...later];

@@ -1,10 +1,10 @@
-import type { HeldTitle, NoteId } from '../types.ts';
+import type { TitleRecord, NoteId } from '../types.ts';
 import { titleKey } from './tags-and-links.ts';
 
 /** `titles` is oldest first, ending with the current title. */
 export interface NoteTitles {
   readonly note: NoteId;
-  readonly titles: readonly HeldTitle[];
+  readonly titles: readonly TitleRecord[];
   readonly isDeleted?: boolean;
 }
 

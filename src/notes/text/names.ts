@@ -1,6 +1,6 @@
 // The state machine depends on this file, so changing its results requires a new feature level.
 import { limits } from '../types.ts';
-import { isWellFormed, wholePairsLength } from './unicode.ts';
+import { isWellFormed, surrogateSafeLength } from './unicode.ts';
 
 /**
  * Characters that are not allowed in names: control characters and line breaks, which would break the layout, and marks
@@ -10,7 +10,7 @@ import { isWellFormed, wholePairsLength } from './unicode.ts';
 const forbidden = /[\u0000-\u001f\u007f-\u009f\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069\ufeff]/;
 
 /** Returns true for a valid name of a laptop or a cluster. */
-export function isName(name: unknown): name is string {
+export function isValidName(name: unknown): name is string {
   return (
     typeof name === 'string' &&
     name.trim() !== '' &&
@@ -26,7 +26,7 @@ export function sanitizeName(name: string, fallback: string): string {
     .filter((character) => !forbidden.test(character) && isWellFormed(character))
     .join('')
     .trim();
-  return isName(fit) ? fit : fallback;
+  return isValidName(fit) ? fit : fallback;
 }
 
 /** Returns the former names of a member, oldest first, after it has changed its name from `before` to `after`. */
@@ -38,11 +38,11 @@ export function namesAfterChange(formerNames: readonly string[], before: string,
 /** Appends a suffix to a title, and shortens the title if both are too long. */
 export function withSuffix(title: string, suffix: string): string {
   const room = limits.titleLength - suffix.length;
-  return title.slice(0, wholePairsLength(title, Math.min(room, title.length))) + suffix;
+  return title.slice(0, surrogateSafeLength(title, Math.min(room, title.length))) + suffix;
 }
 
 /** Returns true for a valid title of a note: one line, possibly empty. */
-export function isTitle(title: unknown): title is string {
+export function isValidTitle(title: unknown): title is string {
   return (
     typeof title === 'string' && title.length <= limits.titleLength && !/[\r\n]/.test(title) && isWellFormed(title)
   );

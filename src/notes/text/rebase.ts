@@ -8,7 +8,7 @@
  */
 import { ChangeSet } from '@codemirror/state';
 import type { Text } from '@codemirror/state';
-import { movedAuthors, type WithAuthors } from './edit-authors.ts';
+import { mapAuthors, type WithAuthors } from './edit-authors.ts';
 
 export interface Edit extends WithAuthors {
   readonly changes: ChangeSet;
@@ -26,7 +26,7 @@ export interface Edit extends WithAuthors {
 export function rebaseOver<Own extends Edit>(edit: Own, accepted: Edit): Own {
   const isFirst = edit.continues && !accepted.continues;
   const changes = withoutCommonReplacements(edit.changes, accepted.changes).map(accepted.changes, isFirst);
-  return { ...edit, changes, ...movedAuthors(edit, accepted.changes) };
+  return { ...edit, changes, ...mapAuthors(edit, accepted.changes) };
 }
 
 /** Rebases consecutive `edits` over `accepted`, and `accepted` over all of them. */

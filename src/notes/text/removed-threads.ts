@@ -1,7 +1,7 @@
 /** Works out which comments a change removes, and why. */
 import type { ChangeDesc, Text } from '@codemirror/state';
 import type { ThreadOutcome } from '../types.ts';
-import { threadsOf, type CommentThread, type ThreadPlace } from './comment-threads.ts';
+import { threadsOf, type CommentThread, type ThreadOccurrence } from './comment-threads.ts';
 import { criticMarksIn, withoutCriticMarks, type NoteComment } from './critic-marks.ts';
 import { readRewording } from './suggestions.ts';
 
@@ -69,7 +69,7 @@ function deletesAround({ places }: CommentThread, { before, changes }: TextChang
 }
 
 /** Returns the range of a passage including its marks. */
-const extentOf = ({ start, tail, from, to }: ThreadPlace): [number, number] => [
+const extentOf = ({ start, tail, from, to }: ThreadOccurrence): [number, number] => [
   start?.from ?? from,
   tail.at(-1)?.to ?? to,
 ];

@@ -45,7 +45,7 @@ export function isSameRestoredText(a: string, b: string): boolean {
  * Returns the range to delete if two insertions put the same text twice in a row, or else null. The range depends only
  * on the text and is as far right as possible, so one copy remains even if two laptops both delete it.
  */
-export function secondCopy(text: Text, a: TrackedInsertion, b: TrackedInsertion): RestoredRange | null {
+export function findDuplicateRange(text: Text, a: TrackedInsertion, b: TrackedInsertion): RestoredRange | null {
   const { length } = a.text;
   const [first, second] = a.from < b.from ? [a, b] : [b, a];
   const isWhole = ({ from, to }: RestoredRange): boolean => to - from === length;

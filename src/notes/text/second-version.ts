@@ -50,7 +50,7 @@ export function quoteVersion(
   return [...[heading, ...lines].map((line) => quoteMark + line), ''];
 }
 
-export function isVersionHeading(line: string): boolean {
+export function isConflictHeading(line: string): boolean {
   return headingPattern.test(line) || propertyHeadingPattern.test(line);
 }
 
@@ -66,7 +66,7 @@ export function quotedProperty(heading: string): string | null {
 }
 
 /** Returns the versions around a line, or null if the line is not the heading of a second version. */
-export function versionsAt(text: Text, heading: Line): TwoVersions | null {
+export function conflictAt(text: Text, heading: Line): TwoVersions | null {
   const match = headingPattern.exec(heading.text);
   if (match === null) return null;
   const { to, second } = quoteBelow(text, heading);
@@ -82,7 +82,7 @@ export function quoteBelow(text: Text, heading: Line): Pick<TwoVersions, 'to' | 
   let { to } = heading;
   for (let number = heading.number + 1; number <= text.lines; number += 1) {
     const line = text.line(number);
-    const isQuoted = line.text.startsWith('>') && !isVersionHeading(line.text);
+    const isQuoted = line.text.startsWith('>') && !isConflictHeading(line.text);
     if (isQuoted || line.text === '') ({ to } = line);
     if (!isQuoted) break;
     second.push(line.text.replace(/^> ?/, ''));
@@ -95,7 +95,7 @@ function headingAbove(text: Text, below: number): number | null {
   const isEmptyAbove = below > 1 && text.line(below - 1).text === '';
   for (let number = below - (isEmptyAbove ? 2 : 1); number >= 1; number -= 1) {
     const line = text.line(number).text;
-    if (isVersionHeading(line)) return number;
+    if (isConflictHeading(line)) return number;
     if (!line.startsWith('>')) break;
   }
   return null;

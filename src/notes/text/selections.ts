@@ -23,7 +23,7 @@ export function mapSelection({ anchor, head }: TextSelection, changes: ChangeDes
  * Maps a position in a line that `changes` moved (deleted and reinserted), or returns null if the line didn't move.
  * Merges cause such moves, because they can reorder new lines.
  */
-export function inMovedLine(position: number, changes: ChangeSet, before: Text): number | null {
+export function mapIntoMovedLine(position: number, changes: ChangeSet, before: Text): number | null {
   const line = before.lineAt(position);
   if (line.length === 0 || !isReplaced(line.from, line.to, changes.desc)) return null;
   const after = changes.apply(before);

@@ -1,7 +1,7 @@
 import type { Text } from '@codemirror/state';
 import { ChangeSet } from '@codemirror/state';
 import { changesToJson } from './change-json.ts';
-import { wholePairsLength } from './unicode.ts';
+import { surrogateSafeLength } from './unicode.ts';
 
 interface TextReplacement {
   readonly from: number;
@@ -50,5 +50,5 @@ export function splitChanges(
 /** Returns the length of `insert` that fits into `space` without splitting a surrogate pair. */
 function wholeLength(insert: Text, space: number): number {
   if (insert.length <= space) return insert.length;
-  return wholePairsLength(insert.sliceString(0, space + 1), space);
+  return surrogateSafeLength(insert.sliceString(0, space + 1), space);
 }

@@ -5,8 +5,8 @@
  *
  * So the text, its tags and its merges stay as they are until someone accepts, and release 0.5 shows an ordinary comment.
  */
-import { BareText } from './bare-text.ts';
-import { marksOfPlace, wholePlacesOf, type CommentThread, type ThreadPlace } from './comment-threads.ts';
+import { CommentFreeText } from './comment-free-text.ts';
+import { marksOfPlace, fullOccurrencesOf, type CommentThread, type ThreadOccurrence } from './comment-threads.ts';
 import { commonTokenEnds } from './common-ends.ts';
 import { mayHaveCriticMarks, withoutCriticMarks, type NoteComment } from './critic-marks.ts';
 import type { Splice } from './splices.ts';
@@ -30,7 +30,7 @@ export interface SuggestedChange extends Splice {
   readonly passage: PassageRange;
 }
 
-type PassageRange = Pick<ThreadPlace, 'from' | 'to'>;
+type PassageRange = Pick<ThreadOccurrence, 'from' | 'to'>;
 
 /** Satisfied by both a string and a `ParsedNote`. */
 interface SlicedText {
@@ -72,7 +72,7 @@ export function suggestionsAmong(threads: readonly CommentThread[], note: Sliced
 }
 
 /** Yields after each thread, so that a member stays responsive. */
-export function* suggestionsInSteps(
+export function* findSuggestionsIncrementally(
   threads: readonly CommentThread[],
   note: SlicedText,
 ): Generator<void, Suggestion[]> {
@@ -88,7 +88,7 @@ const inOrder = (threads: readonly CommentThread[]): CommentThread[] =>
   [...threads].sort((a, b) => a.places[0].from - b.places[0].from);
 
 /** Returns the suggestions that can all be accepted together. If two overlap, the first invalidates the second. */
-export function acceptableAmong(suggestions: readonly Suggestion[]): Suggestion[] {
+export function compatibleSuggestions(suggestions: readonly Suggestion[]): Suggestion[] {
   const acceptable: Suggestion[] = [];
   let made: readonly Splice[] = [];
   for (const suggestion of suggestions) {
@@ -104,11 +104,11 @@ export function acceptableAmong(suggestions: readonly Suggestion[]): Suggestion[
 
 /** Like `acceptSuggestions` in review/acceptance.ts, but without the typing rules. Release 0.6 accepts this way, and it needs no whole note. */
 export function acceptVerbatim(suggestions: readonly Suggestion[], text: string): Splice[] {
-  const accepted = acceptableAmong(suggestions);
+  const accepted = compatibleSuggestions(suggestions);
   const words = accepted
     .flatMap(({ changes }) => changes)
     .flatMap(({ from, to, insert }) => {
-      const bare = new BareText(text.slice(from, to));
+      const bare = new CommentFreeText(text.slice(from, to));
       const splices = bare.splicesFor({ from: 0, to: bare.text.length, insert });
       return splices.map((splice) => ({ ...splice, from: from + splice.from, to: from + splice.to }));
     });
@@ -157,14 +157,14 @@ export function replacedWords(rewording: SuggestedWording): Splice {
 const maxPlaces = 16;
 
 /** Returns a thread's occurrences, omitting any that enclose an earlier one. */
-function placesOf(thread: CommentThread): ThreadPlace[] {
-  const whole = wholePlacesOf(thread).slice(0, maxPlaces);
+function placesOf(thread: CommentThread): ThreadOccurrence[] {
+  const whole = fullOccurrencesOf(thread).slice(0, maxPlaces);
   return whole.filter(({ from }, i) => from > (whole[i - 1]?.to ?? -1));
 }
 
 /** Returns null if the suggestion does not apply to the passage at `place`. */
 export function changeAt(place: PassageRange, rewording: SuggestedWording, note: SlicedText): SuggestedChange | null {
-  const passage = new BareText(note.slice(place.from, place.to));
+  const passage = new CommentFreeText(note.slice(place.from, place.to));
   if (passage.text !== rewording.before || isInserted(place, rewording, note)) return null;
   const { from, to, insert } = replacedWords(rewording);
   return {

@@ -52,11 +52,11 @@ export function titleInLink(title: string): string {
   return title
     .replace(directionMarks, '')
     .trim()
-    .replace(/[[\]|\\]|#(?=\S)/g, fullWidth);
+    .replace(/[[\]|\\]|#(?=\S)/g, toFullWidth);
 }
 
 /** Returns the full-width form of an ASCII character, such as `＃` for `#`. */
-export const fullWidth = (sign: string): string => String.fromCharCode(sign.charCodeAt(0) + 0xfee0);
+export const toFullWidth = (sign: string): string => String.fromCharCode(sign.charCodeAt(0) + 0xfee0);
 
 /**
  * Returns where a note's preview starts. This rule is part of the released state machine, so it must never change.

@@ -51,7 +51,7 @@ export function weightOf(word: string): number {
 }
 
 /** Returns true for a token of Chinese or Japanese. */
-export function isUnspaced(text: string): boolean {
+export function isCjkToken(text: string): boolean {
   return unspacedToken.test(text);
 }
 
@@ -68,7 +68,7 @@ export function isPairedMark(text: string): boolean {
  * Whether concatenating the texts would run two words together. With `isStrict`, Chinese and Japanese characters count
  * too.
  */
-export function wouldGlue(left: string, right: string, isStrict = false): boolean {
+export function wouldJoinWords(left: string, right: string, isStrict = false): boolean {
   const ends = [Array.from(left.slice(-2)).at(-1) ?? '', Array.from(right.slice(0, 2))[0] ?? ''];
-  return ends.every((end) => /[\p{L}\p{N}\p{M}]/u.test(end) && (isStrict || !isUnspaced(end)));
+  return ends.every((end) => /[\p{L}\p{N}\p{M}]/u.test(end) && (isStrict || !isCjkToken(end)));
 }

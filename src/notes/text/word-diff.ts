@@ -7,7 +7,7 @@ import { diffArrays } from 'diff';
 import { commonTokenEnds } from './common-ends.ts';
 import type { Splice } from './splices.ts';
 import { matchLines } from './text-diff.ts';
-import { endsSentence, hasWords, isPairedMark, isUnspaced, tokensOf, wordsOf } from './tokens.ts';
+import { endsSentence, hasWords, isPairedMark, isCjkToken, tokensOf, wordsOf } from './tokens.ts';
 
 /** A range of the earlier text (A), and the range of the later text (B) that replaces it. */
 export type Difference = Readonly<Record<'fromA' | 'toA' | 'fromB' | 'toB', number>>;
@@ -215,7 +215,7 @@ function startsOf(parts: readonly string[], first: number, separatorLength: numb
  */
 function isWithinPhrase(gap: readonly string[]): boolean {
   const words = gap.filter(hasWords);
-  return words.every((word) => /^\d{3}$/.test(word)) || (gap.length === 1 && words.every(isUnspaced));
+  return words.every((word) => /^\d{3}$/.test(word)) || (gap.length === 1 && words.every(isCjkToken));
 }
 
 const isBar = (token: string): boolean => token === '|';

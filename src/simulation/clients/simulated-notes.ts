@@ -1,7 +1,7 @@
 import { NotesState } from '../../notes/state/state-machine.ts';
 import { restoreState } from '../../notes/state/state-restorer.ts';
 import { concat, decodeText, encodeText } from '../shared/bytes.ts';
-import type { Applied } from '../../notes/state/applied.ts';
+import type { ApplyResult } from '../../notes/state/apply-result.ts';
 import type { Command } from '../../notes/types.ts';
 import { membersOf } from '../../raft/configuration.ts';
 import type { CommandEntry, Configuration } from '../../raft/types.ts';
@@ -18,7 +18,7 @@ export class SimulatedNotes {
     this.state = snapshot === null ? new NotesState() : restoreState([snapshot]);
   }
 
-  apply(entry: CommandEntry): Applied {
+  apply(entry: CommandEntry): ApplyResult {
     return this.state.apply(decodeCommand(entry.payload), { index: entry.index, member: entry.member });
   }
 

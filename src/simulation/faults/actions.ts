@@ -83,6 +83,6 @@ export interface TimedAction {
 }
 
 /** True if a bit mask of an action includes the member. */
-export function isIn(mask: number, { number }: { readonly number: number }): boolean {
+export function isInMask(mask: number, { number }: { readonly number: number }): boolean {
   return ((mask >>> (number % 16)) & 1) === 1;
 }

@@ -18,7 +18,7 @@ export interface Delivery {
 export type ConnectionPair = readonly [there: number, back: number];
 
 /** A link with extra latency or message loss. */
-export interface PoorLink {
+export interface DegradedLink {
   /** A latency multiplier. */
   readonly slowness: number;
   /** The probability that a message is lost. */
@@ -34,7 +34,7 @@ export class VirtualNetwork {
   private readonly cuts = new Uint8Array(maxMembers * maxMembers);
   /** Incremented when a connection closes. Messages of the earlier connection are lost. */
   private readonly connections = new Uint32Array(maxMembers * maxMembers);
-  private readonly poorLinks = new Map<number, PoorLink>();
+  private readonly poorLinks = new Map<number, DegradedLink>();
   private readonly lastArrivalMs = new Float64Array(maxMembers * maxMembers);
   private readonly random: Random;
   private behaviour: Behaviour;
@@ -107,7 +107,7 @@ export class VirtualNetwork {
   }
 
   /** Degrades one direction of a link. Pass null to restore it. */
-  setPoorLink(from: number, to: number, poorLink: PoorLink | null): void {
+  setPoorLink(from: number, to: number, poorLink: DegradedLink | null): void {
     if (poorLink === null) this.poorLinks.delete(linkOf(from, to));
     else this.poorLinks.set(linkOf(from, to), poorLink);
   }

@@ -1,12 +1,12 @@
 import type { CoreModule } from '../shared/core-module.ts';
-import type { Harm } from './view/view.ts';
+import type { SafetyViolation } from './view/view.ts';
 
 /** A deliberate bug, with an example run that exposes it. */
 export interface LabBug {
   /** The mutation's name in `mutations/`. The build generates a separate core for each bug. */
   readonly mutation: string;
   /** The run stops at this kind of violation. Others may occur earlier. */
-  readonly harm: Harm['kind'];
+  readonly harm: SafetyViolation['kind'];
   /** The example, in the format of `decodeMoment`. The same actions are harmless with the correct core. */
   readonly moment: string;
 }

@@ -4,7 +4,7 @@ import { Lab } from './lab.ts';
 import { exampleMoment, encodeAction, type LabMoment } from './moment.ts';
 
 /** Whether the run still causes a violation when reduced to the actions that it shares with the example. */
-export function isHarmOfExample(cores: LabCores, run: LabMoment): boolean {
+export function isViolationFromExample(cores: LabCores, run: LabMoment): boolean {
   if (run.bug === undefined) return false;
   const example = exampleMoment(run.bug);
   const shown = new Set(example.actions.map(encodeAction));

@@ -11,7 +11,7 @@ import type { ClientRequest } from './view/view.ts';
 const register = 'text';
 const shownRequests = 5;
 /** How long a client waits when resending is off. With resending, it waits for as long as its laptop is running. */
-export const clientPatienceMs = 700;
+export const clientTimeoutMs = 700;
 
 interface WaitingClient {
   readonly request: ClientRequest;
@@ -94,7 +94,7 @@ export class Clients {
     this.waiting.add(waiting);
     recording.setRequests(nowMs, [...(recording.requests.last ?? []).slice(1 - shownRequests), request]);
     if (resends) return;
-    cluster.at(nowMs + clientPatienceMs, () => {
+    cluster.at(nowMs + clientTimeoutMs, () => {
       if (!this.waiting.has(waiting)) return;
       this.end(waiting, { state: 'unanswered' });
       recording.tell(cluster.nowMs, { type: 'unanswered', member, text });

@@ -1,18 +1,18 @@
 import { allExtensions } from '../../raft/extensions.ts';
 import { SimulatedCluster } from '../members/cluster.ts';
 import { Random } from '../shared/random.ts';
-import { calmSettings } from '../shared/settings.ts';
+import { faultFreeSettings } from '../shared/settings.ts';
 import { Violation } from '../shared/violation.ts';
 import { maxTextLength } from './actions.ts';
 import { labBugs } from './bugs.ts';
 import { Clients } from './clients.ts';
 import { figures, figureWriter } from './figures.ts';
 import { Ballots } from './view/ballots.ts';
-import { happeningsOf } from './view/happenings.ts';
-import { Harms } from './view/harms.ts';
+import { coreEventsOf } from './view/core-events.ts';
+import { ViolationDetector } from './view/violation-detector.ts';
 import { isSameView, viewMember } from './view/member-view.ts';
 import { maxLabMs } from './moment.ts';
-import { after, Narrator } from './view/narrator.ts';
+import { applyCoreEvent, Narrator } from './view/narrator.ts';
 import { actOnMember, actOnTimers } from './perform.ts';
 import { Recording } from './view/recording.ts';
 import { StateMachines } from './view/state-machines.ts';
@@ -22,7 +22,7 @@ import type { Raft } from '../../raft/raft.ts';
 import type { CoreModule } from '../shared/core-module.ts';
 import type { WorldSettings } from '../shared/settings.ts';
 import type { LabAction, TimedLabAction } from './actions.ts';
-import type { LabMoment, LabSetUp } from './moment.ts';
+import type { LabMoment, LabSetup } from './moment.ts';
 import type { NarratedMember } from './view/narrator.ts';
 import type { BrokenRule, LabEvent, LabTimeline, LabView, PastMessage } from './view/view.ts';
 
@@ -31,7 +31,7 @@ import type { BrokenRule, LabEvent, LabTimeline, LabView, PastMessage } from './
  * elections would have several candidates.
  */
 const labSettings: WorldSettings = {
-  ...calmSettings,
+  ...faultFreeSettings,
   heartbeatMs: 50,
   electionTimeoutMs: 180,
   delayMs: [12, 18],
@@ -42,7 +42,7 @@ const labSettings: WorldSettings = {
   snapshotEveryEntries: 10,
 };
 
-function settingsOf({ members, extensions = allExtensions, takesSnapshots, figure }: LabSetUp): WorldSettings {
+function settingsOf({ members, extensions = allExtensions, takesSnapshots, figure }: LabSetup): WorldSettings {
   return {
     ...labSettings,
     members,
@@ -70,14 +70,14 @@ const noHarms = [] as const;
  */
 export class Lab {
   private readonly core: CoreModule;
-  readonly setUp: LabSetUp;
+  readonly setUp: LabSetup;
   private readonly cluster: SimulatedCluster;
   private readonly recording = new Recording();
   private readonly narrator = new Narrator();
   private readonly ballots = new Ballots();
   private readonly stateMachines = new StateMachines();
   /** Tracks the damage done by a bug. Null for the correct core, which is checked by the invariants instead. */
-  private readonly harms: Harms | null;
+  private readonly harms: ViolationDetector | null;
   private readonly clients: Clients;
   private readonly traffic: Traffic;
   private readonly actions: TimedLabAction[] = [];
@@ -93,7 +93,7 @@ export class Lab {
     this.core = core;
     this.setUp = setUp;
     this.cluster = new SimulatedCluster({ core, settings, random: new Random(seed), isUnchecked: bug !== undefined });
-    this.harms = bug === undefined ? null : new Harms(2 * settings.electionTimeoutMs);
+    this.harms = bug === undefined ? null : new ViolationDetector(2 * settings.electionTimeoutMs);
     this.clients = new Clients(this.cluster, this.recording);
     this.traffic = new Traffic(this.cluster, this.recording);
     this.cluster.observer = {
@@ -230,10 +230,10 @@ export class Lab {
     for (const event of events) {
       this.ballots.note(number, before, input, event);
       const { group } = members[number] ?? before;
-      for (const happening of happeningsOf(event, { ...before, group }, raft)) {
+      for (const happening of coreEventsOf(event, { ...before, group }, raft)) {
         for (const told of this.narrator.tell(number, happening, members)) recording.tell(this.nowMs, told);
         // One step may change the role or the configuration more than once.
-        members[number] = after(number, members[number] ?? before, happening);
+        members[number] = applyCoreEvent(number, members[number] ?? before, happening);
       }
     }
   }

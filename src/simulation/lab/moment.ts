@@ -8,7 +8,7 @@ import type { LabAction, TimedLabAction } from './actions.ts';
 export { allExtensions, noExtensions, type Extensions };
 
 /** A run's initial conditions. */
-export interface LabSetUp {
+export interface LabSetup {
   /** Any integer from 0 to 2^32 - 1. */
   readonly seed: number;
   /** The initial number of laptops, from 1 to 9. Use an odd number. */
@@ -24,7 +24,7 @@ export interface LabSetUp {
 }
 
 /** Everything needed to reproduce a moment in the lab. The rest is recomputed. */
-export interface LabMoment extends LabSetUp {
+export interface LabMoment extends LabSetup {
   /** In chronological order. */
   readonly actions: readonly TimedLabAction[];
   /** The virtual time in whole milliseconds, no earlier than the last action. */
@@ -72,7 +72,7 @@ export function isInExample(moment: LabMoment, bug: LabBugId): boolean {
   return encodeMoment({ ...moment, bug }) === encodeMoment({ ...example, bug, actions, atMs: moment.atMs });
 }
 
-type Options = Omit<LabSetUp, 'seed' | 'members'>;
+type Options = Omit<LabSetup, 'seed' | 'members'>;
 
 function encodeOptions({ bug, figure, takesSnapshots, extensions = allExtensions }: Options): string[] {
   const used = extensionIds.filter((id) => extensions[id]).map((id) => extensionNames[id]);

@@ -5,7 +5,7 @@ import type { Environment } from './environment.ts';
 import type { DurableState, MemberRun } from './member-run.ts';
 
 /** True if the member must ignore the message. A member without a log joins the newer epoch of a leader instead. */
-export function isOfOtherEpoch(run: MemberRun, { epoch, type }: Message): boolean {
+export function isFromOtherEpoch(run: MemberRun, { epoch, type }: Message): boolean {
   const isFromLeader = type === 'append-request' || type === 'snapshot-offer';
   return epoch !== run.epoch && (epoch < run.epoch || !isFromLeader || run.raft.status().lastIndex > 0);
 }

@@ -12,7 +12,7 @@ export type SendSnapshotEffect = Extract<Effect, { type: 'send-snapshot' }>;
 export type MessageInput = Extract<Input, { type: 'message' }>;
 
 /** A read that a client is still waiting for. */
-export interface WaitingRead {
+export interface PendingRead {
   readonly register: string;
   readonly operation: OpenOperation;
   /** The commit index of the cluster when the read began. */
@@ -37,7 +37,7 @@ export interface MemberRun {
   timerAtMs: number | null;
   /** The number of the next command in this session. */
   nextNumber: number;
-  readonly reads: Map<number, WaitingRead>;
+  readonly reads: Map<number, PendingRead>;
   /** The operations of waiting clients, by command sequence. */
   readonly commands: Map<number, OpenOperation>;
   isTakingSnapshot: boolean;

@@ -5,7 +5,7 @@ import { membersOf } from '../invariants/quorums.ts';
 import { effectLine, inputLine } from '../shared/trace.ts';
 import { violated, Violation } from '../shared/violation.ts';
 import { answerRead, applyEntry, installSnapshot } from './applying.ts';
-import { isOfOtherEpoch, joinEpoch } from './epochs.ts';
+import { isFromOtherEpoch, joinEpoch } from './epochs.ts';
 import { startRun } from './member-run.ts';
 import { countTraceEvent } from './trace-events.ts';
 import { WriteQueue } from './write-queue.ts';
@@ -256,7 +256,7 @@ export class SimulatedMember implements DurableState, WritingMember {
     const { run, environment, id } = this;
     if (run === null) return;
     if (input.type === 'message') {
-      if (isOfOtherEpoch(run, input.message)) return this.checkIgnored(run, input);
+      if (isFromOtherEpoch(run, input.message)) return this.checkIgnored(run, input);
       run.lastReceived = input;
     }
     environment.countEvent();

@@ -7,7 +7,7 @@ import { persistence } from './persistence.ts';
 import { preconditions } from './preconditions.ts';
 import { readsAndSessions } from './reads-and-sessions.ts';
 import { snapshots } from './snapshots.ts';
-import { timerMistake, usualMistakes } from './usual-mistakes.ts';
+import { timerMistake, commonMistakes } from './common-mistakes.ts';
 import type { Mutation } from './mutation.ts';
 
 export const allMutations: readonly Mutation[] = [
@@ -20,7 +20,7 @@ export const allMutations: readonly Mutation[] = [
   ...persistence,
   ...epochs,
   ...preconditions,
-  ...usualMistakes,
+  ...commonMistakes,
 ];
 
 /** Looks up the mutation behind one of the lab's bugs. */

@@ -91,7 +91,7 @@ export interface WorldSettings {
 }
 
 /** Five members without faults. */
-export const calmSettings: WorldSettings = {
+export const faultFreeSettings: WorldSettings = {
   members: 5,
   faults: new Set(['snapshot']),
   heartbeatMs: 50,

@@ -53,7 +53,7 @@ export interface OpenFile {
 }
 
 /** Reads a file into a new buffer. Rejects with code ENOENT if the file is missing. */
-export async function readWhole(path: string, files: FileLayer): Promise<Uint8Array> {
+export async function readWholeFile(path: string, files: FileLayer): Promise<Uint8Array> {
   const file = await files.open(path, 'read');
   try {
     const bytes = new Uint8Array(await file.size());

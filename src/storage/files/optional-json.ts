@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 import { logger } from '../../system/logger.ts';
 import { nullIfMissing } from '../errors.ts';
-import { readWhole, type FileLayer } from './file-layer.ts';
+import { readWholeFile, type FileLayer } from './file-layer.ts';
 
 /**
  * Reads a JSON file that a member can do without. Returns null if the file is missing or its content is invalid.
@@ -9,7 +9,7 @@ import { readWhole, type FileLayer } from './file-layer.ts';
  * @throws I/O errors, because the caller would otherwise overwrite an intact file
  */
 export async function readOptionalJson<T>(path: string, schema: z.ZodType<T>, files: FileLayer): Promise<T | null> {
-  const bytes = await readWhole(path, files).catch(nullIfMissing);
+  const bytes = await readWholeFile(path, files).catch(nullIfMissing);
   if (bytes === null) return null;
   try {
     return schema.parse(JSON.parse(Buffer.from(bytes).toString('utf8')));

@@ -3,7 +3,7 @@ import { rmSync, writeFileSync } from 'node:fs';
 import { rm, writeFile } from 'node:fs/promises';
 import { markOrigin } from './origin-mark.ts';
 import { renameFile, renameFileSync } from './rename.ts';
-import { temporaryBeside } from './temporary-names.ts';
+import { temporaryPathBeside } from './temporary-names.ts';
 
 export interface ReplaceOptions {
   /** Whether to mark the file as a download, because other people wrote its content. */
@@ -18,7 +18,7 @@ export interface ReplaceOptions {
 export async function replaceFile(
   file: string,
   content: string | Uint8Array | AsyncIterable<string | Uint8Array>,
-  { isFromOthers = false, mayReplace, temporary = temporaryBeside(file) }: ReplaceOptions = {},
+  { isFromOthers = false, mayReplace, temporary = temporaryPathBeside(file) }: ReplaceOptions = {},
 ): Promise<boolean> {
   try {
     await writeFile(temporary, content, { flag: 'wx', flush: true });
@@ -33,7 +33,7 @@ export async function replaceFile(
 }
 
 export function replaceFileSync(file: string, content: string | Uint8Array): void {
-  const temporary = temporaryBeside(file);
+  const temporary = temporaryPathBeside(file);
   try {
     writeFileSync(temporary, content, { flag: 'wx', flush: true });
     renameFileSync(temporary, file);

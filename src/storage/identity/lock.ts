@@ -40,7 +40,7 @@ export interface LockOptions {
  *
  * @throws DataDirectoryInUseError, even if this process is the holder
  */
-export async function takeLock(directory: string, { waitMs = 0 }: LockOptions = {}): Promise<Lock> {
+export async function acquireLock(directory: string, { waitMs = 0 }: LockOptions = {}): Promise<Lock> {
   const path = join(directory, 'lock');
   const deadline = Date.now() + waitMs;
   for (let attempt = 0; ; attempt += 1) {

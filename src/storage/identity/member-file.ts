@@ -3,7 +3,7 @@ import { commandsPerSession, numberLimit } from '../../raft/types.ts';
 import { crc32c } from '../files/crc32c.ts';
 import { writeFileDurably } from '../files/durable-file.ts';
 import { MemberFileDamagedError, NewerFormatError, nullIfMissing } from '../errors.ts';
-import { nodeFiles, readWhole } from '../files/file-layer.ts';
+import { nodeFiles, readWholeFile } from '../files/file-layer.ts';
 import type { FileLayer } from '../files/file-layer.ts';
 import type { MemberFile } from '../types.ts';
 
@@ -13,7 +13,7 @@ import type { MemberFile } from '../types.ts';
  * @throws MemberFileDamagedError, NewerFormatError, I/O errors
  */
 export async function readMemberFile(path: string, files: FileLayer = nodeFiles): Promise<MemberFile | null> {
-  const bytes = await readWhole(path, files).catch(nullIfMissing);
+  const bytes = await readWholeFile(path, files).catch(nullIfMissing);
   if (bytes === null) return null;
   let json: unknown;
   try {

@@ -1,10 +1,10 @@
 import type { EntryRun, HardState, LogIndex, Term } from '../../raft/types.ts';
 import { LogDamagedError, NewerFormatError } from '../errors.ts';
-import { readWhole } from '../files/file-layer.ts';
+import { readWholeFile } from '../files/file-layer.ts';
 import type { FileLayer } from '../files/file-layer.ts';
 import { listSegments, sealPath, SegmentList, segmentPath } from './segment-list.ts';
 import { readSeal } from './log-seal.ts';
-import type { FoundSeal, Seal } from './log-seal.ts';
+import type { LoadedSeal, Seal } from './log-seal.ts';
 import { LogSequence } from './log-sequence.ts';
 import { readRecords } from './record-reader.ts';
 import type { RecordReader } from './record-reader.ts';
@@ -16,17 +16,17 @@ import { StoredEntries } from './stored-entries.ts';
 import type { LogPosition } from '../types.ts';
 
 /** A valid log as read from the disk. */
-export interface FoundLog {
+export interface LoadedLog {
   readonly entries: EntryRun;
   readonly sequence: LogSequence;
   readonly segments: SegmentList;
-  readonly seal: FoundSeal;
+  readonly seal: LoadedSeal;
   /** The newest segment; null for a new log. */
-  readonly last: FoundSegment | null;
+  readonly last: LoadedSegment | null;
   /** The numbers of obsolete segments whose deletion was interrupted by a crash. */
   readonly obsolete: readonly number[];
 }
-export interface FoundSegment {
+export interface LoadedSegment {
   readonly path: string;
   readonly header: SegmentHeader;
   readonly end: SegmentEnd;
@@ -41,7 +41,7 @@ export interface FoundSegment {
  *
  * @throws LogDamagedError, NewerFormatError
  */
-export async function readLog(directory: string, files: FileLayer, readHeader = readSegmentHeader): Promise<FoundLog> {
+export async function readLog(directory: string, files: FileLayer, readHeader = readSegmentHeader): Promise<LoadedLog> {
   const found = await readSeal(sealPath(directory), files);
   const { seal } = found;
   const numbers = await listSegments(directory, files);
@@ -49,7 +49,7 @@ export async function readLog(directory: string, files: FileLayer, readHeader = 
   const present = numbers.filter((number) => number >= seal.firstSegment);
   const lastNumber = Math.max(seal.segment, ...present);
   const reader = new LogReader();
-  let last: FoundSegment | null = null;
+  let last: LoadedSegment | null = null;
   let reading = startReading(directory, seal.firstSegment, present, files);
 
   for (let number = seal.firstSegment; number <= lastNumber; number += 1) {
@@ -80,7 +80,7 @@ function startReading(
   files: FileLayer,
 ): Promise<FileRead> {
   if (!present.includes(number)) return Promise.resolve({ error: new Error(`segment ${number} is missing`) });
-  return readWhole(segmentPath(directory, number), files).then(
+  return readWholeFile(segmentPath(directory, number), files).then(
     (bytes) => ({ bytes }),
     (error: unknown) => ({ error }),
   );
@@ -120,7 +120,7 @@ function readSegment(
   image: SegmentImage,
   reader: LogReader,
   { seal, isFirst, isLast }: SegmentContext,
-): FoundSegment {
+): LoadedSegment {
   const { header } = image;
   let end = segmentHeaderBytes;
   let check = header.salt;

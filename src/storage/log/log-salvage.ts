@@ -1,12 +1,12 @@
 import type { HardState, LogEntry, LogIndex } from '../../raft/types.ts';
 import { asLogIndex } from '../../raft/types.ts';
-import { nodeFiles, readWhole } from '../files/file-layer.ts';
+import { nodeFiles, readWholeFile } from '../files/file-layer.ts';
 import type { FileLayer } from '../files/file-layer.ts';
 import { listSegments, sealPath, segmentPath } from './segment-list.ts';
 import { readEntry, readRecords } from './record-reader.ts';
 import type { RecordReader } from './record-reader.ts';
 import { readSeal } from './log-seal.ts';
-import { readSegmentHeader, segmentHeaderBytes, type HeaderRead } from './segment-format.ts';
+import { readSegmentHeader, segmentHeaderBytes, type HeaderReadResult } from './segment-format.ts';
 import { SegmentImage } from './segment-image.ts';
 import type { LogPosition } from '../types.ts';
 import { isIoError } from '../errors.ts';
@@ -43,7 +43,7 @@ export async function salvageLog(
     if (number < firstSegment) continue;
     const path = segmentPath(directory, number);
     try {
-      const bytes = await readWhole(path, files);
+      const bytes = await readWholeFile(path, files);
       salvageSegment(path, bytes, readHeader(bytes), salvage);
     } catch (error) {
       if (isIoError(error)) throw error;
@@ -53,7 +53,7 @@ export async function salvageLog(
   return salvage.result();
 }
 
-function salvageSegment(path: string, bytes: Uint8Array, read: HeaderRead, salvage: Salvage): void {
+function salvageSegment(path: string, bytes: Uint8Array, read: HeaderReadResult, salvage: Salvage): void {
   if (read.type !== 'header') {
     salvage.problem(path, 0, read.type === 'bad' ? read.reason : `the file has format ${read.version}`);
     return;

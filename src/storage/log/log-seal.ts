@@ -34,7 +34,7 @@ export class SealFile {
   #counter: number;
   #seal: Seal;
 
-  private constructor(file: OpenFile, { counter, seal }: FoundSeal, onSealed?: OnSealed) {
+  private constructor(file: OpenFile, { counter, seal }: LoadedSeal, onSealed?: OnSealed) {
     this.#file = file;
     this.#onSealed = onSealed;
     this.#counter = counter;
@@ -49,7 +49,7 @@ export class SealFile {
     return new SealFile(await files.open(path, 'write'), { seal, counter: 1 });
   }
 
-  static async open(path: string, found: FoundSeal, files: FileLayer, onSealed?: OnSealed): Promise<SealFile> {
+  static async open(path: string, found: LoadedSeal, files: FileLayer, onSealed?: OnSealed): Promise<SealFile> {
     const file = await files.open(path, 'write');
     await file.sync(); // the last write of a killed process may not be on the disk yet
     return new SealFile(file, found, onSealed);
@@ -75,13 +75,13 @@ export class SealFile {
 /** Called with the counter of each new durable seal. Must not reject. */
 export type OnSealed = (counter: number) => Promise<void>;
 
-export interface FoundSeal {
+export interface LoadedSeal {
   readonly seal: Seal;
   readonly counter: number;
 }
 
 /** @throws LogDamagedError, NewerFormatError */
-export async function readSeal(path: string, files: FileLayer): Promise<FoundSeal> {
+export async function readSeal(path: string, files: FileLayer): Promise<LoadedSeal> {
   const file = await files.open(path, 'read');
   try {
     const bytes = Buffer.alloc(2 * slotDistance);
@@ -119,7 +119,7 @@ function encode(seal: Seal, counter: number): Buffer {
   return slot;
 }
 
-function decode(path: string, bytes: Buffer, offset: number, slot: number): FoundSeal {
+function decode(path: string, bytes: Buffer, offset: number, slot: number): LoadedSeal {
   if (crc32c(bytes.subarray(0, 64)) !== bytes.readUInt32LE(64) || bytes.toString('latin1', 0, 8) !== magic) {
     throw new LogDamagedError(path, offset, 'the checksum of the seal is wrong');
   }

@@ -9,7 +9,7 @@ import { GroupCommit } from '../files/group-commit.ts';
 import { hasSeal, listSegments, sealPath, segmentPath } from './segment-list.ts';
 import type { SegmentList } from './segment-list.ts';
 import { readLog } from './log-reader.ts';
-import type { FoundLog, FoundSegment } from './log-reader.ts';
+import type { LoadedLog, LoadedSegment } from './log-reader.ts';
 import { LogMaintenance } from './log-maintenance.ts';
 import { FrameEncoder, MemberNumbers } from './frame-encoder.ts';
 import { SealFile, type OnSealed } from './log-seal.ts';
@@ -102,7 +102,7 @@ class SegmentedLogStore implements LogStore {
 
   static async start(
     directory: string,
-    found: FoundLog,
+    found: LoadedLog,
     options: LogStoreOptions,
     files: FileLayer,
   ): Promise<LogStore> {
@@ -143,7 +143,7 @@ class SegmentedLogStore implements LogStore {
 
   private constructor(
     directory: string,
-    { sequence, segments }: FoundLog,
+    { sequence, segments }: LoadedLog,
     parts: {
       readonly writer: SegmentWriter;
       readonly members: MemberNumbers;
@@ -295,7 +295,7 @@ class SegmentedLogStore implements LogStore {
   }
 }
 
-async function reopen(found: FoundSegment, options: SegmentWriterOptions): Promise<SegmentWriter> {
+async function reopen(found: LoadedSegment, options: SegmentWriterOptions): Promise<SegmentWriter> {
   const file = await options.files.open(found.path, 'write');
   if (found.isTorn) await file.truncate(found.end.end);
   // Always sync: after the process was killed, its last frames may not be on the disk yet, and the core treats restored

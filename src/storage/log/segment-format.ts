@@ -17,7 +17,7 @@
  */
 import { crc32c } from '../files/crc32c.ts';
 
-/** The next version must be 3, because release 0.1 used 2 (earlier-segments.ts). */
+/** The next version must be 3, because release 0.1 used 2 (legacy-segments.ts). */
 export const logFormatVersion = 1;
 export const segmentHeaderBytes = 32;
 export const frameHeaderBytes = 16;
@@ -47,12 +47,12 @@ export function encodeSegmentHeader({ number, salt, previousCheck }: SegmentHead
   header.writeUInt32LE(0, 28);
 }
 
-export type HeaderRead =
+export type HeaderReadResult =
   | { readonly type: 'header'; readonly header: SegmentHeader }
   | { readonly type: 'newer-version'; readonly version: number }
   | { readonly type: 'bad'; readonly reason: string };
 
-export function readSegmentHeader(bytes: Uint8Array): HeaderRead {
+export function readSegmentHeader(bytes: Uint8Array): HeaderReadResult {
   const header = Buffer.from(bytes.buffer, bytes.byteOffset, Math.min(bytes.length, segmentHeaderBytes));
   if (header.length < segmentHeaderBytes) return { type: 'bad', reason: 'the header is incomplete' };
   if (header.readUInt32LE(24) !== crc32c(header.subarray(0, 24)) || header.readUInt32LE(28) !== 0) {

@@ -16,7 +16,7 @@ import { crc32c } from '../files/crc32c.ts';
 import { DiskFullError, isDiskFull, NewerFormatError, SnapshotDamagedError } from '../errors.ts';
 import { nodeFiles } from '../files/file-layer.ts';
 import type { FileLayer, OpenFile } from '../files/file-layer.ts';
-import { temporaryBeside } from '../files/temporary-names.ts';
+import { temporaryPathBeside } from '../files/temporary-names.ts';
 import { readAttachment, writeAttachments, type BackupAttachment } from './backup-attachments.ts';
 import { threadPoolCompression, type Compression } from './compression.ts';
 import { readSnapshotData, scanSnapshotFile, writeSnapshotFile } from './snapshot-file.ts';
@@ -83,7 +83,7 @@ export async function writeBackup(
   place = (verified: string): Promise<void> => files.rename(verified, path),
 ): Promise<{ readonly bytes: number }> {
   if (metadata.length > maxMetadataBytes) throw new RangeError(`Metadata of ${metadata.length} bytes`);
-  const temporary = temporaryBeside(path);
+  const temporary = temporaryPathBeside(path);
   try {
     const file = await files.open(temporary, 'create');
     try {

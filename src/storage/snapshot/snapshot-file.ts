@@ -81,7 +81,7 @@ async function* inChunks(data: AsyncIterable<Uint8Array> | Iterable<Uint8Array>)
 }
 
 /** `validBytes` is always at a chunk boundary. */
-export type Scanned =
+export type ScanResult =
   | { readonly type: 'whole'; readonly snapshot: StoredSnapshot }
   | { readonly type: 'damaged'; readonly validBytes: number; readonly reason: string };
 
@@ -100,7 +100,7 @@ export async function scanSnapshotFile(
   path: string,
   files: Pick<FileLayer, 'open'>,
   { decompress: doesDecompress, compression = threadPoolCompression }: ScanOptions,
-): Promise<Scanned> {
+): Promise<ScanResult> {
   const file = await files.open(path, 'read');
   try {
     return await scan(path, file, doesDecompress, compression);
@@ -109,10 +109,15 @@ export async function scanSnapshotFile(
   }
 }
 
-async function scan(path: string, file: OpenFile, doesDecompress: boolean, compression: Compression): Promise<Scanned> {
+async function scan(
+  path: string,
+  file: OpenFile,
+  doesDecompress: boolean,
+  compression: Compression,
+): Promise<ScanResult> {
   const size = await file.size();
   let at = 0;
-  const damaged = (reason: string): Scanned => ({ type: 'damaged', validBytes: at, reason });
+  const damaged = (reason: string): ScanResult => ({ type: 'damaged', validBytes: at, reason });
   const header = decodeSnapshotHeader(await readAt(file, 0, snapshotHeaderBytes));
   if (typeof header === 'string') return damaged(header);
   if ('newer' in header) throw new NewerFormatError(path, header.newer, snapshotFormatVersion);
@@ -174,13 +179,13 @@ async function scan(path: string, file: OpenFile, doesDecompress: boolean, compr
 }
 
 /** Lets `readSnapshotData` read a file that is still being received. */
-export interface ArrivingBytes {
+export interface IncomingBytes {
   /** Resolves when the file has this length. Rejects if the transfer ends early. */
   waitFor(bytes: number): Promise<void>;
   /** Called when the whole file was read and verified. */
   verified(snapshot: StoredSnapshot): void;
 }
-const completeFile: ArrivingBytes = { waitFor: () => Promise.resolve(), verified: () => undefined };
+const completeFile: IncomingBytes = { waitFor: () => Promise.resolve(), verified: () => undefined };
 
 /**
  * Yields the uncompressed data of a snapshot in verified chunks. Each chunk is valid until the next one is requested.
@@ -216,7 +221,7 @@ async function* storedChunks(
   path: string,
   file: OpenFile,
   id: SnapshotId,
-  arrival: ArrivingBytes,
+  arrival: IncomingBytes,
 ): AsyncGenerator<StoredChunk> {
   let at = 0;
   const damaged = (reason: string): Error => new SnapshotDamagedError(path, at, reason);

@@ -11,9 +11,9 @@ import {
   type VersionVector,
   type Writer,
 } from '../../notes/stamps/version-vector.ts';
-import { joinEarlier } from '../../notes/stamps/earlier-lines.ts';
+import { mergeEarlierLines } from '../../notes/stamps/earlier-lines.ts';
 import { LineRuns } from '../../notes/stamps/line-runs.ts';
-import { sameEdit, type EditName, type Stamped } from '../../notes/stamps/lines.ts';
+import { sameEdit, type EditRef, type Stamped } from '../../notes/stamps/lines.ts';
 import { alignLines, replacedLines } from '../../notes/stamps/merge.ts';
 import { fromLines, linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { withoutLinks } from './changed-by.ts';
@@ -23,14 +23,14 @@ import { withoutLinks } from './changed-by.ts';
  *
  * @param deleter is credited with the deleted lines, whose real deleter is not recorded
  */
-export function withMergeBase(version: StampedNote, base: StampedNote, deleter: EditName): StampedNote {
+export function withMergeBase(version: StampedNote, base: StampedNote, deleter: EditRef): StampedNote {
   const lines = linesOf(version);
   const edits = new Map(lines.map(({ id, edit }) => [id, edit]));
   const recorded = new Set(version.earlier.filter(({ stamp }) => hasSeen(base.clock, stamp)).map(({ id }) => id));
   const replaced = replacedLines([base], lines, newestStamp(version.clock))
     .filter(({ id, stamp }) => !recorded.has(id) && hasSeen(version.clock, stamp))
     .map((line) => ({ ...line, replacedBy: edits.get(line.id) ?? deleter }));
-  return { ...version, earlier: joinEarlier(replaced, version.earlier) };
+  return { ...version, earlier: mergeEarlierLines(replaced, version.earlier) };
 }
 
 /**

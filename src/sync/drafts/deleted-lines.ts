@@ -1,6 +1,6 @@
 import type { ChangeDesc, Text } from '@codemirror/state';
-import type { DeletionTest } from '../../merge/places/places.ts';
-import { stepsBack, type NotePast } from '../../notes/revisions/versions.ts';
+import type { DeletionPredicate } from '../../merge/places/places.ts';
+import { walkRevisions, type VersionHistory } from '../../notes/revisions/versions.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { AcceptedEdit, NoteId } from '../../notes/types.ts';
 
@@ -12,7 +12,10 @@ const searchedRevisions = 20;
 const searchedEdits = 1_000;
 
 /** Returns a predicate for lines that were deleted from a committed note. The note's history is read lazily. */
-export function deletionTest(notes: Pick<NotesState, 'past' | 'history' | 'document'>, note: NoteId): DeletionTest {
+export function deletionPredicate(
+  notes: Pick<NotesState, 'past' | 'history' | 'document'>,
+  note: NoteId,
+): DeletionPredicate {
   let deleted: ReadonlySet<string> | undefined;
   const read = (): string[] => {
     const [past, present] = [notes.past(note), notes.document(note)];
@@ -23,9 +26,9 @@ export function deletionTest(notes: Pick<NotesState, 'past' | 'history' | 'docum
   return (text) => (deleted ??= new Set(read())).has(text);
 }
 
-function lostInRevisions(past: NotePast): string[] {
+function lostInRevisions(past: VersionHistory): string[] {
   const lost: string[][] = [];
-  for (const { before, after, back } of stepsBack(past)) {
+  for (const { before, after, back } of walkRevisions(past)) {
     const surplus = without(changedLines(before, back.invertedDesc), changedLines(after, back.desc));
     if (lost.push(surplus) === searchedRevisions) break;
   }

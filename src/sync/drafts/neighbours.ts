@@ -5,7 +5,7 @@ import { maxHops, type DraftMessage } from './messages.ts';
 export type Announcement = Extract<DraftMessage, { type: 'apart' | 'led' }>;
 type Apart = Extract<Announcement, { type: 'apart' }>;
 
-export interface ParentTest {
+export interface ParentPredicate {
   accepts(peer: EditorId, announcement: Announcement): boolean;
 }
 
@@ -75,7 +75,7 @@ export class Neighbours {
   }
 
   /** Returns this laptop's place in the tree. Any parent other than the current one (`present`) must pass `test`. */
-  place(present: EditorId | null, test: ParentTest): Apart {
+  place(present: EditorId | null, test: ParentPredicate): Apart {
     let best: Apart = { type: 'apart', sequencer: this.#self, hops: 0, parent: null };
     for (const [peer, { announcement }] of this.#heard) {
       if (announcement.type === 'led' || announcement.parent === this.#self || announcement.hops >= maxHops) continue;

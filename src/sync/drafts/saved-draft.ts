@@ -9,15 +9,15 @@ import type { DraftStep } from './messages.ts';
 
 const kinds = { whole: 1, delta: 2, steps: 3 } as const;
 
-export function wholeRecord(version: StampedNote): Uint8Array {
+export function encodeFullRecord(version: StampedNote): Uint8Array {
   return record(kinds.whole, encodeDraft(version));
 }
 
-export function deltaRecord(version: StampedNote, previous: StampedNote): Uint8Array {
+export function encodeDeltaRecord(version: StampedNote, previous: StampedNote): Uint8Array {
   return record(kinds.delta, encodeDelta(encodeDraft(version), encodeDraft(previous)));
 }
 
-export function stepsRecord(steps: readonly DraftStep[]): Uint8Array {
+export function encodeStepsRecord(steps: readonly DraftStep[]): Uint8Array {
   const rows = steps.map(({ writer, step, editor, sequence, atMs, changes, authors, pairsWithoutComments }) => {
     const row = [writer, step, editor, sequence, atMs, changes];
     if (pairsWithoutComments) return [...row, authors ?? null, true];

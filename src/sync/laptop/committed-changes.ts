@@ -1,15 +1,15 @@
 import type { NoteCommand } from '../session/listed-commands.ts';
 import type { AcceptedEdit, NoEffectReason, NoteId, NotesEvent } from '../../notes/types.ts';
-import type { DraftKeeper } from './draft-keeper.ts';
+import type { DraftManager } from './draft-manager.ts';
 import type { LaptopParts, NoteInUse, NotesInUse } from './notes-in-use.ts';
 
 /** Applies committed changes, in log order, to the notes in use. Edits are skipped for a note that has a draft. */
 export class CommittedChanges {
   readonly #parts: LaptopParts;
   readonly #inUse: NotesInUse;
-  readonly #drafts: DraftKeeper;
+  readonly #drafts: DraftManager;
 
-  constructor(parts: LaptopParts, inUse: NotesInUse, drafts: DraftKeeper) {
+  constructor(parts: LaptopParts, inUse: NotesInUse, drafts: DraftManager) {
     this.#drafts = drafts;
     this.#parts = parts;
     this.#inUse = inUse;

@@ -7,19 +7,19 @@ import type { OutboxEntries } from '../session/outbox-records.ts';
 import { covers } from '../../notes/stamps/version-vector.ts';
 import { findingsAbout } from '../../notes/stamps/findings.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
-import type { Applied } from '../../notes/state/applied.ts';
+import type { ApplyResult } from '../../notes/state/apply-result.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import type { AcceptedEdit, ApplyContext, Command, EditorId, NoteId, Outcome } from '../../notes/types.ts';
 import { CommittedChanges } from './committed-changes.ts';
 import { DraftSharingPolicy } from './draft-sharing-policy.ts';
 import { DraftExchange } from './draft-exchange.ts';
-import { DraftKeeper } from './draft-keeper.ts';
+import { DraftManager } from './draft-manager.ts';
 import { DraftMessages } from './draft-messages.ts';
 import { DraftProposer } from './draft-proposer.ts';
 import { DraftForwarder } from './draft-forwarder.ts';
-import type { GroupReach } from './host.ts';
+import type { GroupConnectivity } from './host.ts';
 import { LateWarnings } from './late-warnings.ts';
-import { LogContact } from './log-contact.ts';
+import { LeaderContact } from './leader-contact.ts';
 import { LogSender } from './log-sender.ts';
 import { Neighbourhood } from './neighbourhood.ts';
 import type { LaptopParts, NoteInUse, NotesInUse } from './notes-in-use.ts';
@@ -35,10 +35,10 @@ import { routeOf, type EditCaller, type RouteEvent } from './route.ts';
 export class Dispatcher {
   readonly #parts: LaptopParts;
   readonly #inUse: NotesInUse;
-  readonly #contact: LogContact;
+  readonly #contact: LeaderContact;
   readonly #sharingPolicy: DraftSharingPolicy;
   readonly #committed: CommittedChanges;
-  readonly #drafts: DraftKeeper;
+  readonly #drafts: DraftManager;
   readonly #proposer: DraftProposer;
   readonly #neighbourhood: Neighbourhood;
   readonly #exchange: DraftExchange;
@@ -56,9 +56,9 @@ export class Dispatcher {
   constructor(parts: LaptopParts, inUse: NotesInUse) {
     this.#parts = parts;
     this.#inUse = inUse;
-    const drafts = (this.#drafts = new DraftKeeper(parts, inUse));
+    const drafts = (this.#drafts = new DraftManager(parts, inUse));
     const neighbourhood = (this.#neighbourhood = new Neighbourhood(parts, inUse));
-    const contact = (this.#contact = new LogContact(parts, neighbourhood));
+    const contact = (this.#contact = new LeaderContact(parts, neighbourhood));
     this.#sharingPolicy = new DraftSharingPolicy(contact, neighbourhood, inUse);
     this.#committed = new CommittedChanges(parts, inUse, drafts);
     this.#sender = new LogSender(parts, inUse, contact, this.#committed);
@@ -101,7 +101,7 @@ export class Dispatcher {
 
   // The log
 
-  applied(command: Command, { index, member }: ApplyContext, { outcome, events, findings }: Applied): void {
+  applied(command: Command, { index, member }: ApplyContext, { outcome, events, findings }: ApplyResult): void {
     const { self } = this.#parts;
     this.#index = index;
     this.checkSleep();
@@ -132,7 +132,7 @@ export class Dispatcher {
     this.#refreshAll();
   }
 
-  reachChanged(reach: GroupReach): void {
+  reachChanged(reach: GroupConnectivity): void {
     this.#contact.groupReached(reach !== 'minority');
     this.#leaderSinceMs = reach === 'leader' ? (this.#leaderSinceMs ?? this.#parts.host.now()) : null;
     if ((reach === 'leader') === this.#contact.hearsLeader) return;

@@ -10,7 +10,7 @@ import {
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { editTiming } from '../timing.ts';
 import { limits, type EditorId, type NoteId } from '../../notes/types.ts';
-import type { DraftKeeper, OpenDraft } from './draft-keeper.ts';
+import type { DraftManager, OpenDraft } from './draft-manager.ts';
 import type { LaptopParts, NoteInUse, NotesInUse } from './notes-in-use.ts';
 import type { Neighbourhood, VersionOptions } from './neighbourhood.ts';
 import { TypingPauses } from './typing-pauses.ts';
@@ -28,7 +28,7 @@ const maxHeld = 64;
 export class DraftExchange {
   readonly #parts: LaptopParts;
   readonly #inUse: NotesInUse;
-  readonly #drafts: DraftKeeper;
+  readonly #drafts: DraftManager;
   readonly #neighbourhood: Neighbourhood;
   /** The last request to the parent for each note: the version we offered, or null if we asked for the parent's. */
   readonly #asked = new Map<NoteId, { readonly id: VersionId | null; readonly atMs: number }>();
@@ -40,7 +40,7 @@ export class DraftExchange {
   readonly #held = new Map<NoteId, Map<Writer, StampedNote>>();
   readonly #pauses: TypingPauses;
 
-  constructor(parts: LaptopParts, inUse: NotesInUse, drafts: DraftKeeper, neighbourhood: Neighbourhood) {
+  constructor(parts: LaptopParts, inUse: NotesInUse, drafts: DraftManager, neighbourhood: Neighbourhood) {
     this.#parts = parts;
     this.#inUse = inUse;
     this.#drafts = drafts;

@@ -2,9 +2,9 @@ import type { DraftLink } from '../drafts/link.ts';
 import type { DraftMessage } from '../drafts/messages.ts';
 import type { EditorId } from '../../notes/types.ts';
 import type { DraftExchange } from './draft-exchange.ts';
-import type { DraftKeeper } from './draft-keeper.ts';
+import type { DraftManager } from './draft-manager.ts';
 import type { DraftForwarder } from './draft-forwarder.ts';
-import type { LogContact } from './log-contact.ts';
+import type { LeaderContact } from './leader-contact.ts';
 import type { Neighbourhood } from './neighbourhood.ts';
 import type { LaptopParts } from './notes-in-use.ts';
 
@@ -12,9 +12,9 @@ type NotesMessage = Exclude<DraftMessage, { type: 'apart' | 'led' }>;
 type MessageOfType<Type> = Extract<DraftMessage, { type: Type }>;
 
 interface Receivers {
-  readonly contact: LogContact;
+  readonly contact: LeaderContact;
   readonly neighbourhood: Neighbourhood;
-  readonly drafts: DraftKeeper;
+  readonly drafts: DraftManager;
   readonly exchange: DraftExchange;
   readonly forwarder: DraftForwarder;
 }

@@ -1,5 +1,5 @@
 import { withoutPurgedLines } from '../drafts/rescued-version.ts';
-import type { CleanedDraft } from '../drafts/without-removed.ts';
+import type { CleanedDraft } from '../drafts/strip-removed-writers.ts';
 import type { SessionDraft } from '../session/session-draft.ts';
 import { covers, newestStamp, sameStamp } from '../../notes/stamps/version-vector.ts';
 import { unreportedFindings, type MergeFinding, type VersionWithFindings } from '../../notes/stamps/findings.ts';
@@ -8,11 +8,11 @@ import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { mergeCommands } from '../../notes/state/merge-commands.ts';
 import type { MergeCommand } from '../../notes/state/staged-merges.ts';
 import type { EditorId, NoEffectReason, NoteId, Outcome } from '../../notes/types.ts';
-import type { DraftKeeper, OpenDraft } from './draft-keeper.ts';
+import type { DraftManager, OpenDraft } from './draft-manager.ts';
 import type { WithheldLines } from './host.ts';
 import type { LaptopParts, NotesInUse } from './notes-in-use.ts';
 import { RemovedWriters } from './removed-writers.ts';
-import type { RightOfWay } from './right-of-way.ts';
+import type { MergeStarvationGuard } from './merge-starvation-guard.ts';
 import { TypingPauses } from './typing-pauses.ts';
 
 interface Attempt {
@@ -44,19 +44,19 @@ const maxFailures = 16;
 export class DraftProposer {
   readonly #parts: LaptopParts;
   readonly #inUse: NotesInUse;
-  readonly #drafts: DraftKeeper;
+  readonly #drafts: DraftManager;
   readonly #removed: RemovedWriters;
   /** The versions to propose. Null means this laptop's own draft. */
   readonly #wanted = new Map<NoteId, VersionWithFindings | null>();
   readonly #inFlight = new Map<NoteId, Attempt>();
   readonly #failures = new WeakMap<SessionDraft, number>();
   readonly #lostRaces = new WeakMap<SessionDraft, number>();
-  readonly #rightOfWay: RightOfWay;
+  readonly #rightOfWay: MergeStarvationGuard;
   readonly #pauses: TypingPauses;
   /** Commands not yet proposed. They are queued because the parts of two merges must not interleave. */
   #unsent: (MergeCommand | WithheldLines)[] = [];
 
-  constructor(parts: LaptopParts, inUse: NotesInUse, drafts: DraftKeeper, rightOfWay: RightOfWay) {
+  constructor(parts: LaptopParts, inUse: NotesInUse, drafts: DraftManager, rightOfWay: MergeStarvationGuard) {
     this.#rightOfWay = rightOfWay;
     this.#parts = parts;
     this.#inUse = inUse;

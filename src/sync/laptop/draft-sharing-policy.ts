@@ -2,7 +2,7 @@ import { maxHops } from '../drafts/messages.ts';
 import type { Announcement } from '../drafts/neighbours.ts';
 import { editTiming } from '../timing.ts';
 import type { EditorId } from '../../notes/types.ts';
-import type { LogContact } from './log-contact.ts';
+import type { LeaderContact } from './leader-contact.ts';
 import type { Neighbourhood } from './neighbourhood.ts';
 import type { NotesInUse } from './notes-in-use.ts';
 
@@ -18,11 +18,11 @@ const maxNeighboursAskedEarly = 8;
  * first.
  */
 export class DraftSharingPolicy {
-  readonly #contact: LogContact;
+  readonly #contact: LeaderContact;
   readonly #neighbourhood: Neighbourhood;
   readonly #inUse: NotesInUse;
 
-  constructor(contact: LogContact, neighbourhood: Neighbourhood, inUse: NotesInUse) {
+  constructor(contact: LeaderContact, neighbourhood: Neighbourhood, inUse: NotesInUse) {
     this.#contact = contact;
     this.#neighbourhood = neighbourhood;
     this.#inUse = inUse;

@@ -6,7 +6,7 @@ import type { Command, EditorId, NoEffectReason, NoteId } from '../../notes/type
 import type { RouteEvent, SyncState } from './route.ts';
 
 /** Describes how much of the group a laptop is connected to. A leader counts only while it has a majority. */
-export type GroupReach = 'leader' | 'majority' | 'minority';
+export type GroupConnectivity = 'leader' | 'majority' | 'minority';
 
 /**
  * The services that `LocalNotes` needs from the member. These methods must not re-enter `LocalNotes` to change its

@@ -10,7 +10,7 @@ import type { MergeCommand } from '../../notes/state/staged-merges.ts';
 import { joinDoubts, locateDoubts } from '../../notes/text/doubts.ts';
 import type { NoteId } from '../../notes/types.ts';
 import type { DraftExchange } from './draft-exchange.ts';
-import type { DraftKeeper, OpenDraft } from './draft-keeper.ts';
+import type { DraftManager, OpenDraft } from './draft-manager.ts';
 import type { LaptopParts, NoteInUse } from './notes-in-use.ts';
 
 interface ProposedWarnings {
@@ -38,14 +38,14 @@ const visitorsBudgetMs = 25;
  */
 export class LateWarnings {
   readonly #parts: LaptopParts;
-  readonly #drafts: Pick<DraftKeeper, 'writer'>;
+  readonly #drafts: Pick<DraftManager, 'writer'>;
   readonly #exchange: Pick<DraftExchange, 'warn'>;
   /** Keyed by `MergeCommand.delta`. */
   readonly #proposed = new Map<number, ProposedWarnings>();
   readonly #postponed = new Set<NoteInUse>();
   #visitorsSpentMs = 0;
 
-  constructor(parts: LaptopParts, drafts: Pick<DraftKeeper, 'writer'>, exchange: Pick<DraftExchange, 'warn'>) {
+  constructor(parts: LaptopParts, drafts: Pick<DraftManager, 'writer'>, exchange: Pick<DraftExchange, 'warn'>) {
     this.#parts = parts;
     this.#drafts = drafts;
     this.#exchange = exchange;

@@ -3,15 +3,15 @@ import { refusedEdit, type DocumentChange, type LocalEditResult } from '../sessi
 import type { NoteSession } from '../session/note-session.ts';
 import type { OutboxEntries } from '../session/outbox-records.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
-import type { Applied } from '../../notes/state/applied.ts';
+import type { ApplyResult } from '../../notes/state/apply-result.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import type { ApplyContext, Command, EditorId, NoteId } from '../../notes/types.ts';
 import { Dispatcher } from './dispatcher.ts';
-import type { GroupReach, LocalWrite } from './host.ts';
+import type { GroupConnectivity, LocalWrite } from './host.ts';
 import { NotesInUse, type LaptopParts } from './notes-in-use.ts';
 import { OutboxWriter } from './outbox-writer.ts';
 import type { EditCaller } from './route.ts';
-import { UnansweredChanges } from './unanswered-changes.ts';
+import { UnacknowledgedChanges } from './unacknowledged-changes.ts';
 
 /**
  * One laptop's view of the notes: the committed state plus its own drafts and pending changes. Each change is shown
@@ -40,7 +40,7 @@ export class LocalNotes {
       host,
       wantsTick,
       outbox: new OutboxWriter(host),
-      unanswered: new UnansweredChanges(host),
+      unanswered: new UnacknowledgedChanges(host),
     };
     this.#inUse = new NotesInUse(this.#parts);
     this.#dispatcher = new Dispatcher(this.#parts, this.#inUse);
@@ -155,7 +155,7 @@ export class LocalNotes {
   // The log
 
   /** Call this after each `NotesState.apply`. */
-  applied(command: Command, context: ApplyContext, result: Applied): void {
+  applied(command: Command, context: ApplyContext, result: ApplyResult): void {
     this.#dispatcher.applied(command, context, result);
   }
 
@@ -163,7 +163,7 @@ export class LocalNotes {
     this.#dispatcher.snapshotInstalled(index);
   }
 
-  reachChanged(reach: GroupReach): void {
+  reachChanged(reach: GroupConnectivity): void {
     this.#dispatcher.reachChanged(reach);
   }
 

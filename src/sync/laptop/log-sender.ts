@@ -1,7 +1,7 @@
 import type { NoteCommand } from '../session/listed-commands.ts';
 import type { NoteSession } from '../session/note-session.ts';
 import type { CommittedChanges } from './committed-changes.ts';
-import type { LogContact } from './log-contact.ts';
+import type { LeaderContact } from './leader-contact.ts';
 import type { LaptopParts, NoteInUse, NotesInUse } from './notes-in-use.ts';
 import { routeOf, type EditCaller } from './route.ts';
 
@@ -15,12 +15,12 @@ import { routeOf, type EditCaller } from './route.ts';
 export class LogSender {
   readonly #parts: LaptopParts;
   readonly #inUse: NotesInUse;
-  readonly #contact: Pick<LogContact, 'syncStateOf'>;
+  readonly #contact: Pick<LeaderContact, 'syncStateOf'>;
   readonly #committed: Pick<CommittedChanges, 'settled'>;
   /** Notes whose next command didn't fit in the proposal queue, or is giving way to a merge. */
   readonly #postponed = new Set<NoteSession>();
 
-  constructor(parts: LaptopParts, inUse: NotesInUse, contact: LogContact, committed: CommittedChanges) {
+  constructor(parts: LaptopParts, inUse: NotesInUse, contact: LeaderContact, committed: CommittedChanges) {
     this.#parts = parts;
     this.#inUse = inUse;
     this.#contact = contact;

@@ -1,7 +1,7 @@
 import { DraftLink } from '../drafts/link.ts';
 import { maxHops } from '../drafts/messages.ts';
 import type { DraftMessage, ListedNote, NoteMessage, VersionId } from '../drafts/messages.ts';
-import { Neighbours, type Announcement, type ParentTest } from '../drafts/neighbours.ts';
+import { Neighbours, type Announcement, type ParentPredicate } from '../drafts/neighbours.ts';
 import { groupOf, summaryOf, versionId } from '../drafts/version-id.ts';
 import type { MergeFinding } from '../../notes/stamps/findings.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
@@ -92,7 +92,7 @@ export class Neighbourhood {
   }
 
   /** Picks the best place in the tree. Returns true if the path to the sequencer has changed. */
-  arrange(test: ParentTest, forwardAfterMs: number): boolean {
+  arrange(test: ParentPredicate, forwardAfterMs: number): boolean {
     const [before, place] = [this.#place, this.neighbours.place(this.parent, test)];
     const forwarder = this.neighbours.forwarder(forwardAfterMs);
     const isNewForwarder = forwarder !== this.#forwarder;

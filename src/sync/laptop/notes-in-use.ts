@@ -7,11 +7,11 @@ import { savedText, savedTitle, soleSentEdit, unsentText, type LostEdits } from 
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import type { NoteDocument } from '../../notes/state/notebook.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
-import { containedEdit } from '../../notes/state/tombstone.ts';
+import { tombstoneCoversEdit } from '../../notes/state/tombstone.ts';
 import type { EditorId, NoEffectReason, NoteId } from '../../notes/types.ts';
 import type { LocalHost } from './host.ts';
 import type { OutboxWriter } from './outbox-writer.ts';
-import type { UnansweredChanges } from './unanswered-changes.ts';
+import type { UnacknowledgedChanges } from './unacknowledged-changes.ts';
 
 /** The dependencies shared by all parts of `LocalNotes`. */
 export interface LaptopParts {
@@ -19,7 +19,7 @@ export interface LaptopParts {
   readonly notes: NotesState;
   readonly host: LocalHost;
   readonly outbox: OutboxWriter;
-  readonly unanswered: UnansweredChanges;
+  readonly unanswered: UnacknowledgedChanges;
   /** Like `LocalHost.wantsTick`, but safe to call repeatedly before the tick. */
   wantsTick(): void;
 }
@@ -327,7 +327,7 @@ export class NotesInUse {
    */
   #rescueSaved(note: NoteId, saved: unknown): void {
     const text = savedText(saved) ?? unsentText(saved);
-    const wasCommitted = containedEdit(this.#parts.notes.tombstone(note), soleSentEdit(saved));
+    const wasCommitted = tombstoneCoversEdit(this.#parts.notes.tombstone(note), soleSentEdit(saved));
     if (text !== null && !wasCommitted) this.#rescue(note, savedTitle(saved) ?? '', text, saved);
     this.#parts.outbox.forget(note);
   }

@@ -1,4 +1,4 @@
-import { deltaRecord, stepsRecord, wholeRecord } from '../drafts/saved-draft.ts';
+import { encodeDeltaRecord, encodeStepsRecord, encodeFullRecord } from '../drafts/saved-draft.ts';
 import type { NoteSession } from '../session/note-session.ts';
 import { baseKey, draftKey, encodeJson, lateKey, savedSession, type OutboxEntries } from '../session/outbox-records.ts';
 import type { SessionDraft } from '../session/session-draft.ts';
@@ -221,13 +221,16 @@ export class OutboxWriter {
     if (previous?.draft !== draft || previous.count >= maxRecords) {
       // The outbox refers to the old records until this write completes, so the new ones need fresh numbers.
       this.#nextRecord += maxRecords;
-      put(draftKey(note, stored.first), wholeRecord(version));
+      put(draftKey(note, stored.first), encodeFullRecord(version));
     } else if (version === previous.version) {
       stored = previous;
     } else {
       const { first, count } = previous;
       stored = { draft, version, first, count: count + 1 };
-      put(draftKey(note, first + count), steps ? stepsRecord(steps) : deltaRecord(version, previous.version));
+      put(
+        draftKey(note, first + count),
+        steps ? encodeStepsRecord(steps) : encodeDeltaRecord(version, previous.version),
+      );
     }
     this.#drafts.set(note, stored);
     return stored;

@@ -1,16 +1,16 @@
 import { rulesOf } from '../../notes/feature-levels.ts';
 import type { NoteSession } from '../session/note-session.ts';
-import { gluesAddedLine } from '../../notes/text/added-lines.ts';
+import { wouldJoinAddedLine } from '../../notes/text/added-lines.ts';
 import {
-  decidesSamePlace,
-  disturbs,
+  resolvesSameSuggestion,
+  interferesWith,
   strandsText,
   deletesLineOf,
-  type Disturbance,
-} from '../../notes/text/disturbance.ts';
+  type Interference,
+} from '../../notes/text/interference.ts';
 import { editTiming } from '../timing.ts';
 import type { AcceptedEdit } from '../../notes/types.ts';
-import type { LogContact } from './log-contact.ts';
+import type { LeaderContact } from './leader-contact.ts';
 import type { LaptopParts } from './notes-in-use.ts';
 import { routeOf, type RouteEvent } from './route.ts';
 
@@ -20,9 +20,9 @@ import { routeOf, type RouteEvent } from './route.ts';
  */
 export class RebaseGuard {
   readonly #parts: LaptopParts;
-  readonly #contact: Pick<LogContact, 'syncStateOf'>;
+  readonly #contact: Pick<LeaderContact, 'syncStateOf'>;
 
-  constructor(parts: LaptopParts, contact: Pick<LogContact, 'syncStateOf'>) {
+  constructor(parts: LaptopParts, contact: Pick<LeaderContact, 'syncStateOf'>) {
     this.#parts = parts;
     this.#contact = contact;
   }
@@ -53,7 +53,7 @@ export class RebaseGuard {
         // For example, Ana changes `10` to `15` while Bo changes it to `20`, and neither has seen the other's edit.
         return (
           edit !== undefined &&
-          ((!log.sharesPlace && log.isDisturbedBy(edit, disturbs)) || this.#harmsLine(session, edit))
+          ((!log.sharesPlace && log.isDisturbedBy(edit, interferesWith)) || this.#harmsLine(session, edit))
         );
     }
   }
@@ -78,15 +78,15 @@ export class RebaseGuard {
 
   #harmsLine({ log }: NoteSession, edit: AcceptedEdit): boolean {
     const rules = rulesOf(this.#parts.notes.featureLevel);
-    const meets = (kind: Disturbance): boolean => log.isDisturbedBy(edit, kind);
+    const meets = (kind: Interference): boolean => log.isDisturbedBy(edit, kind);
     // The log rejects a guarded edit that missed the changes of another reconnecting laptop, so that this laptop can
     // check it first.
     if (log.needsMergeWith(edit)) return true;
     // A draft only helps if the log rejects the edit in flight. Otherwise the log would attach it to the wrong line
     // regardless.
-    if (rules.returnsEditsOfDeletedText && (meets(deletesLineOf) || meets(decidesSamePlace))) return true;
+    if (rules.returnsEditsOfDeletedText && (meets(deletesLineOf) || meets(resolvesSameSuggestion))) return true;
     if (rules.returnsDeletionsOfEditedText && meets(strandsText)) return true;
-    return rules.returnsEditsAtAddedLines && meets(gluesAddedLine);
+    return rules.returnsEditsAtAddedLines && meets(wouldJoinAddedLine);
   }
 
   /** Returns the edits committed since the pending edits' base, or null if the history doesn't go back that far. */

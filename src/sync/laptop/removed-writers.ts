@@ -1,10 +1,10 @@
 import { isRescuedFrom } from '../drafts/rescued-version.ts';
-import { withoutRemoved, type CleanedDraft } from '../drafts/without-removed.ts';
+import { stripRemovedWriters, type CleanedDraft } from '../drafts/strip-removed-writers.ts';
 import type { SessionDraft } from '../session/session-draft.ts';
 import { hasSeen, type Stamp } from '../../notes/stamps/version-vector.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import type { NoteId } from '../../notes/types.ts';
-import type { DraftKeeper } from './draft-keeper.ts';
+import type { DraftManager } from './draft-manager.ts';
 import { maxWithheldLength, type WithheldLines } from './host.ts';
 import type { LaptopParts } from './notes-in-use.ts';
 
@@ -15,11 +15,11 @@ import type { LaptopParts } from './notes-in-use.ts';
  */
 export class RemovedWriters {
   readonly #parts: LaptopParts;
-  readonly #drafts: DraftKeeper;
+  readonly #drafts: DraftManager;
   /** The last version of each draft whose authors were all still members. A later removal does not affect its steps. */
   readonly #checked = new WeakMap<SessionDraft, StampedNote>();
 
-  constructor(parts: LaptopParts, drafts: DraftKeeper) {
+  constructor(parts: LaptopParts, drafts: DraftManager) {
     this.#parts = parts;
     this.#drafts = drafts;
   }
@@ -40,7 +40,7 @@ export class RemovedWriters {
       isEarlier: (stamp: Stamp) =>
         (checked !== undefined && hasSeen(checked.clock, stamp)) || isRescuedFrom(stamp, notes.logWriter ?? ''),
     };
-    return withoutRemoved(version, notes.stamped(note), suspicion, () => this.#drafts.writer.singleStamp());
+    return stripRemovedWriters(version, notes.stamped(note), suspicion, () => this.#drafts.writer.singleStamp());
   }
 
   /** Saves the withheld lines as recovered text, and returns the command that informs the other members. */

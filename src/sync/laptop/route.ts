@@ -1,6 +1,6 @@
 /** The routing table for edits. A test checks it against the copy in `docs/development/merging.md`. */
 
-/** Describes how closely a laptop is in sync with the log, for one note. Computed by `LogContact`. */
+/** Describes how closely a laptop is in sync with the log, for one note. Computed by `LeaderContact`. */
 export type SyncState =
   /** The laptop has a leader, and has caught up. */
   | 'following'

@@ -11,7 +11,7 @@ import { alignLines, type AlignedLine, type MergeSide } from '../../notes/stamps
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { editTiming } from '../timing.ts';
 import type { NoteId } from '../../notes/types.ts';
-import type { DraftKeeper } from './draft-keeper.ts';
+import type { DraftManager } from './draft-manager.ts';
 
 type Overlap = keyof typeof editTiming.longestWaitMs;
 
@@ -39,9 +39,9 @@ interface Wait {
  */
 export class TypingPauses {
   readonly #waits = new Map<string, Wait>();
-  readonly #drafts: Pick<DraftKeeper, 'fitByPosition'>;
+  readonly #drafts: Pick<DraftManager, 'fitByPosition'>;
 
-  constructor(drafts: Pick<DraftKeeper, 'fitByPosition'>) {
+  constructor(drafts: Pick<DraftManager, 'fitByPosition'>) {
     this.#drafts = drafts;
   }
 

@@ -1,9 +1,9 @@
-import type { OwnWriter } from '../drafts/own-writer.ts';
+import type { LocalWriter } from '../drafts/local-writer.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import type { Edit } from '../../notes/text/rebase.ts';
 import type { DocumentChange } from './document-change.ts';
-import { KeptPositions } from './kept-positions.ts';
-import { composed } from './listed-commands.ts';
+import { PositionalEdits } from './positional-edits.ts';
+import { composeEdits } from './listed-commands.ts';
 import type { SessionNotes } from './saved-session.ts';
 import { SessionDraft } from './session-draft.ts';
 import type { SessionState } from './session-state.ts';
@@ -22,7 +22,7 @@ export class DraftMode {
    * @param committed the note that the pending edits apply to
    * @param isPrivate no other laptop will get the draft before `share`
    */
-  begin(committed: StampedNote, writer: OwnWriter, firstLogStep: number, isPrivate = false): SessionDraft {
+  begin(committed: StampedNote, writer: LocalWriter, firstLogStep: number, isPrivate = false): SessionDraft {
     const state = this.#state;
     const draft = SessionDraft.begin(committed, state.note, state.waiting.editor, writer, firstLogStep);
     draft.compareWith(committed);
@@ -38,7 +38,7 @@ export class DraftMode {
       0,
       commands.slice(steps).filter(({ type }) => type !== 'begin-revision'),
     );
-    const positions = isPrivate ? KeptPositions.of({ commands, sent }) : null;
+    const positions = isPrivate ? PositionalEdits.of({ commands, sent }) : null;
     const held = { draft, settledBefore };
     state.mode =
       positions === null ? { type: 'has-draft', ...held } : { type: 'has-private-draft', positions, ...held };
@@ -89,7 +89,7 @@ export class DraftMode {
     state.waiting.requeue(positions.text);
     state.mode = { type: 'follows-log' };
     // Compose into one update, because a window can only fall a limited number of updates behind.
-    const changes = composed(missed.flatMap((edit) => state.rebaseOver(edit, null) ?? []));
+    const changes = composeEdits(missed.flatMap((edit) => state.rebaseOver(edit, null) ?? []));
     state.settleByLog(notes);
     if (changes === null) return state.show(null);
     state.turns.otherTyped(changes, state.document.typingAt);

@@ -1,7 +1,7 @@
 import { ChangeSet, type Text } from '@codemirror/state';
-import type { Closeness } from '../../merge/fit-by-position.ts';
+import type { Closeness } from '../../merge/can-merge-by-position.ts';
 import type { AuthoredChange, RebasedEdits } from '../../merge/review-rebase.ts';
-import { OneSide } from '../../notes/text/one-side.ts';
+import { SideChangeExtractor } from '../../notes/text/side-change-extractor.ts';
 import type { Edit } from '../../notes/text/rebase.ts';
 import type { EditorId } from '../../notes/types.ts';
 
@@ -18,7 +18,7 @@ interface OrderedChange extends AuthoredChange {
 export class LateEdits {
   readonly base: Text;
   readonly closeness: Closeness;
-  readonly #own: OneSide;
+  readonly #own: SideChangeExtractor;
   readonly #history: OrderedChange[] = [];
   #continues: boolean;
 
@@ -26,7 +26,7 @@ export class LateEdits {
   constructor(base: Text, waiting: Edit, closeness: Closeness) {
     this.base = base;
     this.closeness = closeness;
-    this.#own = new OneSide(base);
+    this.#own = new SideChangeExtractor(base);
     this.#own.include(waiting.changes);
     this.#continues = waiting.continues;
   }
@@ -56,7 +56,7 @@ export class LateEdits {
   sidesOf(present: Text, self: EditorId): RebasedEdits | null {
     if (!this.#history.some(({ isTheirs }) => isTheirs)) return null;
     const { base, own, closeness } = this;
-    const theirs = new OneSide(base);
+    const theirs = new SideChangeExtractor(base);
     const authors: AuthoredChange[] = [];
     let rebased = ChangeSet.empty(base.length);
     for (const { editor, changes, isTheirs } of this.#history) {

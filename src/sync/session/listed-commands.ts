@@ -2,11 +2,11 @@
 import type { ChangeSet } from '@codemirror/state';
 import { isLargeDeletion, sizeOfChange } from '../../notes/revisions/deletions.ts';
 import { isWithinPause } from '../../notes/revisions/grouping.ts';
-import { moveMark } from '../../notes/state/bin.ts';
+import { movedFlag } from '../../notes/state/bin.ts';
 import { isThreadChanges } from '../../notes/state/closed-threads.ts';
 import { changesToJson, insertedLength, parseChangesOfAnyLength } from '../../notes/text/change-json.ts';
 import { authorsIn, isVisitorName, validAuthors } from '../../notes/text/edit-authors.ts';
-import { joinEdits } from '../../notes/text/own-text.ts';
+import { joinEdits } from '../../notes/text/recent-insertions.ts';
 import type { Edit } from '../../notes/text/rebase.ts';
 import { limits } from '../../notes/types.ts';
 import type { ChangeJson, Command, EditorId, NoteId, ThreadChanges } from '../../notes/types.ts';
@@ -34,10 +34,10 @@ export type PendingCommand =
   | { readonly type: 'pin-note'; readonly pinned: boolean }
   | { readonly type: 'settle-doubt'; readonly doubt: number }
   | { readonly type: 'record-threads'; readonly threads: ThreadChanges }
-  | WaitingEdit;
+  | QueuedEdit;
 
 /** `isRest` marks the remainder of an edit that was too large for one command. Both parts are rejected together. */
-export interface WaitingEdit extends Edit {
+export interface QueuedEdit extends Edit {
   readonly type: 'edit-note';
   readonly isRest: boolean;
   /** The time of the earliest edit coalesced into this one. */
@@ -48,7 +48,10 @@ export interface WaitingEdit extends Edit {
  * A queued command. `upTo` is how many calls to `add` are settled once this command is, and `atMs` is the time of the
  * last of them (see `Command`).
  */
-export type Listed<C extends PendingCommand = PendingCommand> = C & { readonly upTo: number; readonly atMs: number };
+export type QueuedCommand<C extends PendingCommand = PendingCommand> = C & {
+  readonly upTo: number;
+  readonly atMs: number;
+};
 
 /** The content of a note's entry in the outbox, as JSON. */
 export interface PendingCommandsJson {
@@ -59,13 +62,13 @@ export interface PendingCommandsJson {
   /** The last used sequence number. */
   readonly sequence: number;
   readonly commands: readonly ((
-    Exclude<PendingCommand, WaitingEdit> | (Omit<WaitingEdit, 'changes'> & { readonly changes: ChangeJson })
+    Exclude<PendingCommand, QueuedEdit> | (Omit<QueuedEdit, 'changes'> & { readonly changes: ChangeJson })
   ) & { readonly atMs: number })[];
   /** The first command in its sent form, if it is in flight. */
   readonly inFlight: NoteCommand | null;
 }
 
-export function isEdit(command: Listed): command is Listed<WaitingEdit> {
+export function isEdit(command: QueuedCommand): command is QueuedCommand<QueuedEdit> {
   return command.type === 'edit-note';
 }
 
@@ -91,7 +94,7 @@ export function isMetadata({ type }: Pick<NoteCommand, 'type'>): boolean {
 }
 
 /** Returns true for the commands that a draft takes over. Metadata and deletions wait for the log. */
-export function isText({ type }: Pick<NoteCommand, 'type'>): boolean {
+export function isTextCommand({ type }: Pick<NoteCommand, 'type'>): boolean {
   return kinds[type] === 'text';
 }
 
@@ -99,7 +102,10 @@ export function isText({ type }: Pick<NoteCommand, 'type'>): boolean {
  * Appends an edit, coalescing it where possible. The text before a large deletion must reach the log to become a
  * version, so deletions are kept separate from the preceding typing until they turn out to be a small correction.
  */
-export function appendEdit(commands: readonly Listed[], next: Listed<WaitingEdit>): readonly Listed[] {
+export function appendEdit(
+  commands: readonly QueuedCommand[],
+  next: QueuedCommand<QueuedEdit>,
+): readonly QueuedCommand[] {
   const last = commands.at(-1);
   if (last === undefined || !isEdit(last)) return [...commands, next];
   const size = sizeOfChange(next.changes.desc);
@@ -111,7 +117,7 @@ export function appendEdit(commands: readonly Listed[], next: Listed<WaitingEdit
 }
 
 /** Joins the last command to the one before it, if it is a small deletion. */
-function joinCorrection(commands: readonly Listed[]): readonly Listed[] {
+function joinCorrection(commands: readonly QueuedCommand[]): readonly QueuedCommand[] {
   const [before, last] = commands.slice(-2);
   if (before === undefined || last === undefined || !isEdit(last) || last.isRest) return commands;
   const size = sizeOfChange(last.changes.desc);
@@ -120,7 +126,7 @@ function joinCorrection(commands: readonly Listed[]): readonly Listed[] {
 }
 
 /** Returns both commands as one edit, or null if they must remain separate. */
-function joinListed(last: Listed, next: Listed<WaitingEdit>): Listed | null {
+function joinListed(last: QueuedCommand, next: QueuedCommand<QueuedEdit>): QueuedCommand | null {
   // A long text remains separate, so that its rejection does not affect other edits.
   if (!isEdit(last) || last.isRest || isLong(last) || isLong(next)) return null;
   const isSameRevision = isWithinPause(last.atMs, next.atMs) && next.atMs - last.sinceMs <= limits.revisionMs;
@@ -129,7 +135,7 @@ function joinListed(last: Listed, next: Listed<WaitingEdit>): Listed | null {
 }
 
 /** Records in a deletion that its author has not seen the edits after `version`. */
-export function knownUpTo(command: Listed, version: number): Listed {
+export function withSeenVersion(command: QueuedCommand, version: number): QueuedCommand {
   return command.type === 'delete-note' ? { ...command, base: command.base ?? version } : command;
 }
 
@@ -137,20 +143,20 @@ function isLong({ changes }: Edit): boolean {
   return insertedLength(changes) > joinedLength;
 }
 
-export function composed(edits: readonly Edit[]): ChangeSet | null {
+export function composeEdits(edits: readonly Edit[]): ChangeSet | null {
   return edits.reduce<ChangeSet | null>((sum, { changes }) => sum?.compose(changes) ?? changes, null);
 }
 
 /** Returns a command as it is sent. `version` is the confirmed version of the note. */
 export function numberedCommand(
-  command: Listed<Exclude<PendingCommand, { type: 'create-note' | 'edit-note' }>>,
+  command: QueuedCommand<Exclude<PendingCommand, { type: 'create-note' | 'edit-note' }>>,
   note: NoteId,
   sequence: number,
   version: number,
 ): NoteCommand {
   const { type, atMs } = command;
   if (type === 'delete-note')
-    return { type, note, base: command.base ?? version, sequence, atMs, ...moveMark(command) };
+    return { type, note, base: command.base ?? version, sequence, atMs, ...movedFlag(command) };
   if (type === 'pin-note') return { type, note, pinned: command.pinned, sequence };
   if (type === 'settle-doubt') return { type, note, doubt: command.doubt, sequence };
   if (type === 'record-threads') return { type, note, threads: command.threads, sequence };
@@ -159,9 +165,9 @@ export function numberedCommand(
   return { type, note, sequence, atMs };
 }
 
-export function commandToJson(command: Listed): PendingCommandsJson['commands'][number] {
+export function commandToJson(command: QueuedCommand): PendingCommandsJson['commands'][number] {
   const { type, atMs } = command;
-  if (type === 'delete-note') return { type, base: command.base, atMs, ...moveMark(command) };
+  if (type === 'delete-note') return { type, base: command.base, atMs, ...movedFlag(command) };
   if (type === 'restore-note') return { type, atMs };
   if (type === 'begin-revision') return { type, atMs, ...visitorIn(command) };
   if (type === 'pin-note') return { type, pinned: command.pinned, atMs };
@@ -173,7 +179,9 @@ export function commandToJson(command: Listed): PendingCommandsJson['commands'][
 }
 
 /** Returns null if the JSON is invalid. */
-export function parseWaiting(json: unknown): (Omit<PendingCommandsJson, 'commands'> & { commands: Listed[] }) | null {
+export function parsePendingCommands(
+  json: unknown,
+): (Omit<PendingCommandsJson, 'commands'> & { commands: QueuedCommand[] }) | null {
   if (!isRecord(json) || !Array.isArray(json['commands'])) return null;
   const { note, editor, version, sequence } = json;
   if (typeof note !== 'string' || typeof editor !== 'string' || !isCount(version) || !isCount(sequence)) return null;
@@ -187,7 +195,7 @@ export function parseWaiting(json: unknown): (Omit<PendingCommandsJson, 'command
 }
 
 type JsonObject = Readonly<Record<string, unknown>>;
-type PlainCommand = Exclude<PendingCommand, WaitingEdit>;
+type PlainCommand = Exclude<PendingCommand, QueuedEdit>;
 
 /**
  * The parser for each command type. The table must be exhaustive, because one unreadable command discards all of its
@@ -198,7 +206,7 @@ const parsers: { [Type in PlainCommand['type']]: (json: JsonObject) => Extract<P
     'create-note': ({ title }) => (typeof title === 'string' ? { type: 'create-note', title } : null),
     'rename-note': ({ title }) => (typeof title === 'string' ? { type: 'rename-note', title } : null),
     'delete-note': ({ base, ...json }) =>
-      base === null || isCount(base) ? { type: 'delete-note', base, ...moveMark(json) } : null,
+      base === null || isCount(base) ? { type: 'delete-note', base, ...movedFlag(json) } : null,
     'restore-note': () => ({ type: 'restore-note' }),
     'begin-revision': (json) => ({ type: 'begin-revision', ...visitorIn(json) }),
     'pin-note': ({ pinned }) => (typeof pinned === 'boolean' ? { type: 'pin-note', pinned } : null),
@@ -218,7 +226,7 @@ function parseEdit(json: JsonObject): (Edit & { readonly type: 'edit-note' }) | 
   return { type, changes, continues, ...validAuthors(json['authors']) };
 }
 
-function restoreCommand(json: unknown): Listed | null {
+function restoreCommand(json: unknown): QueuedCommand | null {
   if (!isRecord(json)) return null;
   const { isRest, sinceMs, atMs } = json;
   const command = parsePlain(json) ?? parseEdit(json);

@@ -3,16 +3,16 @@ import type { Text } from '@codemirror/state';
 import { ByteReader } from '../../notes/encoding/byte-reader.ts';
 import { ByteWriter } from '../../notes/encoding/byte-writer.ts';
 import { applyChanges } from '../../notes/text/apply-changes.ts';
-import { changedPlaces, changesToJson, parseChanges, weightOf } from '../../notes/text/change-json.ts';
+import { countChangedRanges, changesToJson, parseChanges, weightOf } from '../../notes/text/change-json.ts';
 import type { WireChange } from '../../notes/text/change-json.ts';
 import { EditWindow, noEdits } from '../../notes/recent-edits/edit-window.ts';
-import { OwnText } from '../../notes/text/own-text.ts';
+import { RecentInsertions } from '../../notes/text/recent-insertions.ts';
 import { rebaseAll } from '../../notes/text/rebase.ts';
 import type { Edit } from '../../notes/text/rebase.ts';
 import { diffText } from '../../notes/text/text-diff.ts';
 import { limits } from '../../notes/types.ts';
-import { keepsSurrogatePairs, removeLoneSurrogates, widenToPairs } from '../../notes/text/unicode.ts';
-import { composed } from './listed-commands.ts';
+import { keepsSurrogatePairs, removeLoneSurrogates, widenToSurrogatePairs } from '../../notes/text/unicode.ts';
+import { composeEdits } from './listed-commands.ts';
 import { moveStrandedComments } from './stranded-comments.ts';
 
 /** Client IDs for updates that do not come from a window: those of other laptops and repairs, and those of scripts. */
@@ -21,7 +21,7 @@ export const scriptClientId = 'script';
 export const ownClientIds: ReadonlySet<string> = new Set([remoteClientId, scriptClientId]);
 
 /** A window that falls further behind than this must reopen the document. */
-export const localWindow = { length: 2_000, weight: 2_000_000 } as const;
+export const maxClientLag = { length: 2_000, weight: 2_000_000 } as const;
 
 /** The maximum rebasing work for a preview, which takes about 50 ms. */
 const previewedPlaces = 100_000;
@@ -66,7 +66,7 @@ export class LocalDocument {
   /** The recent updates. Null until `keepUpdates` is called. */
   #window: EditWindow | null = null;
 
-  #scriptText = OwnText.empty;
+  #scriptText = RecentInsertions.empty;
   #typingAt: number | null = null;
 
   constructor(epoch: string, text: Text) {
@@ -80,7 +80,7 @@ export class LocalDocument {
 
   /** Keeps the latest updates from now on, for windows that are behind. A note that only scripts edit needs none. */
   keepUpdates(): void {
-    this.#window ??= new EditWindow(localWindow, { ...noEdits, version: this.#version });
+    this.#window ??= new EditWindow(maxClientLag, { ...noEdits, version: this.#version });
   }
 
   /** The position after the last change by a window or a script. */
@@ -114,7 +114,7 @@ export class LocalDocument {
     if (typeof updates === 'string') return updates;
     const result = new LocalDocument(this.epoch, this.#text).#acceptAll(updates);
     if (result.type === 'refused') return result.reason;
-    return composed(result.edits) ?? ChangeSet.empty(this.#text.length);
+    return composeEdits(result.edits) ?? ChangeSet.empty(this.#text.length);
   }
 
   /**
@@ -131,7 +131,7 @@ export class LocalDocument {
     const updates = [...result.updates];
     if (kept !== null)
       updates.push(this.applyRemote({ changes: diffText(this.#text, applyChanges(kept, before)), continues: false }));
-    const changes = kept ?? composed(result.edits);
+    const changes = kept ?? composeEdits(result.edits);
     const continues = kept === null && result.edits.every((edit) => edit.continues);
     return { ...result, updates, edits: changes === null || changes.empty ? [] : [{ changes, continues }] };
   }
@@ -174,7 +174,7 @@ export class LocalDocument {
     const before = this.#text;
     const atOnce = this.#accept(updates);
     const result = atOnce.type === 'accepted' ? atOnce : this.#acceptOneByOne(updates);
-    const changes = composed(result.edits);
+    const changes = composeEdits(result.edits);
     const move = changes === null ? null : moveStrandedComments({ changes: changes.desc, before, after: this.#text });
     if (move === null) return result;
     const repair = this.applyRemote({ changes: move, continues: false });
@@ -193,11 +193,11 @@ export class LocalDocument {
   /** Composes updates that split a surrogate pair into one edit that leaves no lone surrogate. */
   #completePairs(updates: readonly LocalUpdate[]): PushResult {
     const before = this.#text;
-    const sum = composed(updates) ?? ChangeSet.empty(before.length);
+    const sum = composeEdits(updates) ?? ChangeSet.empty(before.length);
     this.#text = applyChanges(sum, before);
     const repair = removeLoneSurrogates(sum, this.#text);
     const repairs = repair === null ? [] : [this.applyRemote({ changes: repair, continues: false })];
-    const changes = widenToPairs(repair === null ? sum : sum.compose(repair), before, this.#text);
+    const changes = widenToSurrogatePairs(repair === null ? sum : sum.compose(repair), before, this.#text);
     const edits = [{ changes, continues: updates.every(({ continues }) => continues) }];
     return { type: 'accepted', updates: [...updates, ...repairs], edits, isTooLong: false };
   }
@@ -268,7 +268,7 @@ function parseUpdates(pushed: readonly PushedUpdate[], startLength: number): Loc
 /** Measures the work of rebasing each of the `updates` over each of the `missed` ones. */
 function rebasedPlaces(updates: readonly Edit[], missed: readonly Edit[]): number {
   const placesOf = (edits: readonly Edit[]): number =>
-    edits.reduce((sum, { changes }) => sum + changedPlaces(changes) + 1, 0);
+    edits.reduce((sum, { changes }) => sum + countChangedRanges(changes) + 1, 0);
   return placesOf(updates) * missed.length + placesOf(missed) * updates.length;
 }
 

@@ -1,11 +1,11 @@
 import type { Text } from '@codemirror/state';
-import { fitByPosition } from '../../merge/fit-by-position.ts';
+import { canMergeByPosition } from '../../merge/can-merge-by-position.ts';
 import type { NoteDocument } from '../../notes/state/notebook.ts';
 import { isFromOutage } from '../../notes/state/rebase-edit.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { parseChanges } from '../../notes/text/change-json.ts';
 import { deletedRanges } from '../../notes/text/deleted-ranges.ts';
-import type { Disturbance } from '../../notes/text/disturbance.ts';
+import type { Interference } from '../../notes/text/interference.ts';
 import { diffText } from '../../notes/text/text-diff.ts';
 import { editTiming } from '../timing.ts';
 import type { AcceptedEdit, NoEffectReason } from '../../notes/types.ts';
@@ -129,11 +129,14 @@ export class LogMode {
   /** Whether the guarded edits clash with the next accepted edit. Call this before `applied`. */
   needsMergeWith(edit: AcceptedEdit): boolean {
     if (!this.#state.waiting.isGuarded || !isFromOutage(edit)) return false;
-    return this.isDisturbedBy(edit, (other, edits, text) => !fitByPosition(text, other, edits, this.#state.closeness));
+    return this.isDisturbedBy(
+      edit,
+      (other, edits, text) => !canMergeByPosition(text, other, edits, this.#state.closeness),
+    );
   }
 
   /** Whether the next accepted edit interferes with the pending edits in the given way. Call this before `applied`. */
-  isDisturbedBy(edit: AcceptedEdit, disturbs: Disturbance): boolean {
+  isDisturbedBy(edit: AcceptedEdit, disturbs: Interference): boolean {
     const state = this.#state;
     const waiting = state.waiting.asOneEdit();
     if (waiting === null || edit.version !== state.waiting.version + 1) return false;

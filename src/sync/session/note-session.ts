@@ -2,7 +2,7 @@ import { ChangeSet, Text } from '@codemirror/state';
 import { hasOnlyMechanicalEdits } from '../drafts/changed-by.ts';
 import type { VersionId } from '../drafts/messages.ts';
 import { allTitlesOf } from '../../notes/stamps/former-titles.ts';
-import { moveMark } from '../../notes/state/bin.ts';
+import { movedFlag } from '../../notes/state/bin.ts';
 import type { NoteDocument } from '../../notes/state/notebook.ts';
 import { authorOf, type Author } from '../../notes/text/author-ids.ts';
 import { byVisitor } from '../../notes/text/edit-authors.ts';
@@ -15,13 +15,13 @@ import { visitorOf } from './client-ids.ts';
 import { refusedEdit } from './document-change.ts';
 import type { LocalEditResult, PendingRanges } from './document-change.ts';
 import { DraftMode } from './draft-mode.ts';
-import { LateVisitors, type OriginalChanges } from './late-visitors.ts';
+import { LateVisitorEdits, type OriginalChanges } from './late-visitor-edits.ts';
 import { LineMergeMode } from './line-merge-mode.ts';
-import { isMetadata, parseWaiting, type PendingCommandsJson } from './listed-commands.ts';
+import { isMetadata, parsePendingCommands, type PendingCommandsJson } from './listed-commands.ts';
 import { remoteClientId } from './local-document.ts';
 import type { PushedUpdate, PushRefusal, PushResult } from './local-document.ts';
 import { LogMode } from './log-mode.ts';
-import { receivedAfter, type ReceivedUpdates } from './received-updates.ts';
+import { recordReceivedUpdate, type ReceivedUpdates } from './received-updates.ts';
 import { restoreSession } from './saved-session.ts';
 import type { LostEdits, SavedSession, SessionNotes, SessionParts, UnopenedSession } from './saved-session.ts';
 import type { SessionDraft, RecentChange } from './session-draft.ts';
@@ -62,7 +62,7 @@ export class NoteSession {
   #visitRevisionAtMs = -Infinity;
   /** The visitors whose edits have only changed comments so far. */
   readonly #commenters = new Set<string | null>();
-  #visitors: LateVisitors | null = null;
+  #visitors: LateVisitorEdits | null = null;
 
   private constructor(parts: SessionParts, epoch: string) {
     this.#state = new SessionState(parts, epoch);
@@ -240,12 +240,12 @@ export class NoteSession {
   }
 
   /** Null until a visitor opens the note. */
-  get visitors(): LateVisitors | null {
+  get visitors(): LateVisitorEdits | null {
     return this.#visitors;
   }
 
   openedByVisitor(atMs: number): void {
-    this.#visitors ??= new LateVisitors(this.#state.document.version, this.text, atMs);
+    this.#visitors ??= new LateVisitorEdits(this.#state.document.version, this.text, atMs);
   }
 
   /** Returns the initial state for a window. From then on, the session can accept late updates based on this version. */
@@ -373,7 +373,7 @@ export class NoteSession {
 
   /** Takes over the unsent work outside the text, such as a pin, from the saved session of a rescued note. */
   inheritMetadata(saved: unknown): void {
-    for (const command of parseWaiting(saved)?.commands ?? [])
+    for (const command of parsePendingCommands(saved)?.commands ?? [])
       if (isMetadata(command)) this.#state.waiting.add(command, command.atMs);
   }
 
@@ -383,7 +383,7 @@ export class NoteSession {
   }
 
   delete(atMs: number, moved = false): void {
-    this.#state.waiting.add({ type: 'delete-note', base: null, ...moveMark({ moved }) }, atMs);
+    this.#state.waiting.add({ type: 'delete-note', base: null, ...movedFlag({ moved }) }, atMs);
   }
 
   /** Cancels the pending deletion. Only call this if `isDeleted` is true. */
@@ -422,7 +422,7 @@ export class NoteSession {
       this.#addText({ type: 'edit-note', ...edit }, atMs);
       this.#state.typed(edit);
     }
-    for (const update of result.updates) this.#state.received = receivedAfter(this.#state.received, update);
+    for (const update of result.updates) this.#state.received = recordReceivedUpdate(this.#state.received, update);
     return { type: 'accepted', change: this.#state.change(result.updates), isTooLong: result.isTooLong };
   }
 }

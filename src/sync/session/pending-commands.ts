@@ -1,8 +1,8 @@
 import type { ChangeSet, Text } from '@codemirror/state';
 import { applyChanges } from '../../notes/text/apply-changes.ts';
 import { changesToJson, sameChanges } from '../../notes/text/change-json.ts';
-import { authorsIn, movedAuthors, visitorAt } from '../../notes/text/edit-authors.ts';
-import { OwnText } from '../../notes/text/own-text.ts';
+import { authorsIn, mapAuthors, visitorAt } from '../../notes/text/edit-authors.ts';
+import { RecentInsertions } from '../../notes/text/recent-insertions.ts';
 import { rebaseAll } from '../../notes/text/rebase.ts';
 import type { Edit } from '../../notes/text/rebase.ts';
 import { splitChanges } from '../../notes/text/split-changes.ts';
@@ -11,21 +11,21 @@ import type { AcceptedEdit, EditorId, NoEffectReason, NoteId, ThreadChanges } fr
 import {
   appendEdit,
   commandToJson,
-  composed,
+  composeEdits,
   isEdit,
   isMetadata,
-  isText,
-  knownUpTo,
+  isTextCommand,
+  withSeenVersion,
   numberedCommand,
-  parseWaiting,
+  parsePendingCommands,
 } from './listed-commands.ts';
-import type { Listed, NoteCommand, PendingCommand, PendingCommandsJson, WaitingEdit } from './listed-commands.ts';
+import type { QueuedCommand, NoteCommand, PendingCommand, PendingCommandsJson, QueuedEdit } from './listed-commands.ts';
 
 /**
  * The maximum number of characters sent in one edit. A larger edit couldn't cross a slow link within an election
  * timeout, so no leader would last long enough to commit it.
  */
-export const pieceLength = 32_768;
+export const maxPieceLength = 32_768;
 
 /**
  * How many times an edit made during an outage can be sent back. Each round lets one laptop through, so when many
@@ -46,8 +46,8 @@ export interface RefusedEdit {
 }
 
 /** Commands that change the text or the title. `sent` is the first one, if it was in flight. */
-export interface TakenText {
-  readonly commands: readonly Listed[];
+export interface ExtractedTextCommands {
+  readonly commands: readonly QueuedCommand[];
   readonly sent: NoteCommand | null;
 }
 
@@ -61,9 +61,9 @@ export class PendingCommands {
   readonly editor: EditorId;
   #version: number;
   #sequence: number;
-  #commands: readonly Listed[] = [];
+  #commands: readonly QueuedCommand[] = [];
   /** Caches `changes` for this list of commands. */
-  #composed: { readonly commands: readonly Listed[]; readonly changes: ChangeSet | null } | null = null;
+  #composed: { readonly commands: readonly QueuedCommand[]; readonly changes: ChangeSet | null } | null = null;
   #inFlight: NoteCommand | null = null;
   /** Whether the command in flight still needs proposing, as it does after a restart. */
   #isUnsent = false;
@@ -85,7 +85,7 @@ export class PendingCommands {
 
   /** Restores the result of `toJSON`. Returns null if the JSON is invalid. */
   static restore(json: unknown): PendingCommands | null {
-    const saved = parseWaiting(json);
+    const saved = parsePendingCommands(json);
     if (saved === null) return null;
     const restored = new PendingCommands(saved.note, saved.editor, saved.version, saved.sequence);
     restored.#commands = saved.commands;
@@ -113,7 +113,7 @@ export class PendingCommands {
   }
 
   /** The commands that have no sequence number yet. */
-  get unnumbered(): readonly Listed[] {
+  get unnumbered(): readonly QueuedCommand[] {
     return this.#commands.slice(this.#inFlight === null ? 0 : 1);
   }
 
@@ -127,7 +127,7 @@ export class PendingCommands {
     return this.#settled;
   }
 
-  get edits(): readonly Listed<WaitingEdit>[] {
+  get edits(): readonly QueuedCommand<QueuedEdit>[] {
     return this.#commands.filter(isEdit);
   }
 
@@ -149,8 +149,8 @@ export class PendingCommands {
   }
 
   /** Continues at `version`. `merged` applies to that version and replaces all edits, including the one in flight. */
-  skipTo(version: number, merged: Pick<WaitingEdit, 'changes' | 'sinceMs'> | null): void {
-    const commands = this.#commands.filter((each) => !isEdit(each)).map((each) => knownUpTo(each, this.#version));
+  skipTo(version: number, merged: Pick<QueuedEdit, 'changes' | 'sinceMs'> | null): void {
+    const commands = this.#commands.filter((each) => !isEdit(each)).map((each) => withSeenVersion(each, this.#version));
     if (merged?.changes.empty === false) {
       const edit = { type: 'edit-note', ...merged, continues: false, isRest: false } as const;
       // Insert the edit before any pending deletion, or it would restore the note.
@@ -170,20 +170,20 @@ export class PendingCommands {
 
   /** True if a command changes the text or the title. */
   get hasText(): boolean {
-    return this.#commands.some(isText);
+    return this.#commands.some(isTextCommand);
   }
 
   /** Removes the commands that change the text or the title. They do not count as settled. */
-  takeText(): TakenText {
-    const sent = this.#inFlight !== null && isText(this.#inFlight) ? this.#inFlight : null;
-    const commands = this.#commands.filter(isText);
-    this.#commands = this.#commands.filter((each) => !isText(each));
+  takeText(): ExtractedTextCommands {
+    const sent = this.#inFlight !== null && isTextCommand(this.#inFlight) ? this.#inFlight : null;
+    const commands = this.#commands.filter(isTextCommand);
+    this.#commands = this.#commands.filter((each) => !isTextCommand(each));
     if (sent !== null) [this.#inFlight, this.#isUnsent] = [null, false];
     return { commands, sent };
   }
 
   /** Continues at `version` after a draft. `commands` apply to that version, and come before a pending deletion. */
-  resume(version: number, commands: readonly Listed[]): void {
+  resume(version: number, commands: readonly QueuedCommand[]): void {
     const first = this.#inFlight === null ? 0 : 1;
     const all = [...this.#commands.slice(0, first), ...commands, ...this.#commands.slice(first)];
     this.#commands = all.map((each, i) => ({ ...each, upTo: i === all.length - 1 ? this.#added : this.#settled }));
@@ -192,7 +192,7 @@ export class PendingCommands {
   }
 
   /** The reverse of `takeText`. */
-  requeue({ commands, sent }: TakenText): void {
+  requeue({ commands, sent }: ExtractedTextCommands): void {
     this.resume(this.#version, commands);
     this.#inFlight ??= sent;
     this.sendAgain();
@@ -302,7 +302,7 @@ export class PendingCommands {
     return last?.type === 'edit-note' ? visitorAt(last) : null;
   }
 
-  get #lastChange(): Listed | undefined {
+  get #lastChange(): QueuedCommand | undefined {
     return this.#commands.filter((command) => !isMetadata(command)).at(-1);
   }
 
@@ -310,12 +310,12 @@ export class PendingCommands {
   changes(): ChangeSet | null {
     // Cached, because every keystroke and every remote edit needs the result.
     if (this.#composed?.commands !== this.#commands) {
-      this.#composed = { commands: this.#commands, changes: composed(this.#commands.filter(isEdit)) };
+      this.#composed = { commands: this.#commands, changes: composeEdits(this.#commands.filter(isEdit)) };
     }
     return this.#composed.changes;
   }
 
-  add(command: Exclude<PendingCommand, WaitingEdit> | ({ readonly type: 'edit-note' } & Edit), atMs: number): void {
+  add(command: Exclude<PendingCommand, QueuedEdit> | ({ readonly type: 'edit-note' } & Edit), atMs: number): void {
     const upTo = ++this.#added;
     const last = this.#commands.at(-1);
     if (command.type !== 'edit-note') {
@@ -364,7 +364,7 @@ export class PendingCommands {
       return { type: 'confirmed' };
     }
     const local = this.#rebase({ changes, continues: edit.continues });
-    this.#commands = this.#commands.map((command) => knownUpTo(command, edit.version - 1));
+    this.#commands = this.#commands.map((command) => withSeenVersion(command, edit.version - 1));
     if (isOwn) this.skipNumbersUpTo(edit.sequence);
     // One of our own edits that we don't know about, because the outbox was lost. Renumber the command in flight.
     if (isOwn && ownSequence !== null && edit.sequence >= ownSequence) this.#launch();
@@ -416,7 +416,7 @@ export class PendingCommands {
     }
     const end = this.#commands.findIndex((command, i) => i > 0 && !(command.type === 'edit-note' && command.isRest));
     const count = end === -1 ? this.#commands.length : end;
-    const changes = composed(this.#commands.slice(0, count).filter(isEdit));
+    const changes = composeEdits(this.#commands.slice(0, count).filter(isEdit));
     this.#drop(count);
     if (changes === null) return null;
     // Later edits are rebased as if another laptop had undone the rejected one.
@@ -485,11 +485,15 @@ export class PendingCommands {
     const { note } = this;
     const { atMs } = first;
     if (first.type === 'edit-note') {
-      const { first: changes, rest } = splitChanges(first.changes, Math.min(pieceLength, limits.editLength), maxParts);
+      const { first: changes, rest } = splitChanges(
+        first.changes,
+        Math.min(maxPieceLength, limits.editLength),
+        maxParts,
+      );
       if (rest !== null) {
         // The second part of a long insertion must directly follow the first.
-        const continues = first.continues || OwnText.empty.afterOwn(changes).isContinuedBy(rest);
-        others.unshift({ ...first, changes: rest, continues, isRest: true, ...movedAuthors(first, changes) });
+        const continues = first.continues || RecentInsertions.empty.afterOwn(changes).isContinuedBy(rest);
+        others.unshift({ ...first, changes: rest, continues, isRest: true, ...mapAuthors(first, changes) });
       }
       const { continues } = first;
       this.#commands = [{ ...first, changes, upTo: rest === null ? first.upTo : this.#settled }, ...others];

@@ -20,7 +20,7 @@ const maxWindows = 8;
 const maxVisitorWindows = 128;
 
 /** Reads the entries from a saved session (`NoteSession.toSave`). */
-export function receivedFrom(saved: unknown): readonly ReceivedUpdates[] {
+export function parseReceivedUpdates(saved: unknown): readonly ReceivedUpdates[] {
   const received = typeof saved === 'object' && saved !== null && 'received' in saved ? saved.received : null;
   const isEntry = (each: unknown): each is ReceivedUpdates =>
     typeof each === 'object' &&
@@ -35,7 +35,7 @@ export function receivedFrom(saved: unknown): readonly ReceivedUpdates[] {
 }
 
 /** Returns the entries after one more update of the local text. */
-export function receivedAfter(
+export function recordReceivedUpdate(
   received: readonly ReceivedUpdates[],
   { clientId, changes }: Pick<LocalUpdate, 'clientId' | 'changes'>,
 ): readonly ReceivedUpdates[] {

@@ -1,12 +1,12 @@
 /** Reads the result of `NoteSession.toSave` after a restart. */
 import { ChangeSet, Text } from '@codemirror/state';
 import { covers } from '../../notes/stamps/version-vector.ts';
-import type { EditName } from '../../notes/stamps/lines.ts';
+import type { EditRef } from '../../notes/stamps/lines.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { AcceptedEdit, EditorId, NoEffectReason, NoteId } from '../../notes/types.ts';
-import { isRecord, parseWaiting } from './listed-commands.ts';
+import { isRecord, parsePendingCommands } from './listed-commands.ts';
 import { remoteClientId } from './local-document.ts';
-import { receivedAfter, receivedFrom, type ReceivedUpdates } from './received-updates.ts';
+import { recordReceivedUpdate, parseReceivedUpdates, type ReceivedUpdates } from './received-updates.ts';
 import { SessionDraft } from './session-draft.ts';
 import { PendingCommands } from './pending-commands.ts';
 
@@ -58,7 +58,7 @@ export function restoreSession(state: SessionNotes, options: SavedSession): Rest
   const { note, editor, saved = null, willSend = false, mustOpen = false } = options;
   const waiting = PendingCommands.restore(saved);
   const present = state.document(note) ?? state.deletedDocument(note);
-  let received = receivedFrom(saved);
+  let received = parseReceivedUpdates(saved);
   const draft = savedDraft(saved);
   if (waiting !== null && draft !== null) {
     const parts = { waiting, draft, received, confirmed: draft.version.text };
@@ -107,7 +107,7 @@ export function restoreSession(state: SessionNotes, options: SavedSession): Rest
     for (const edit of missed) {
       const meant = waiting.applied(edit, ChangeSet.fromJSON(edit.changes));
       if (meant.type === 'remote')
-        received = receivedAfter(received, { clientId: remoteClientId, changes: meant.edit.changes });
+        received = recordReceivedUpdate(received, { clientId: remoteClientId, changes: meant.edit.changes });
     }
   }
   waiting.settledUpTo(lastSequence);
@@ -137,8 +137,8 @@ export function savedTitle(saved: unknown): string | null {
 }
 
 /** Returns the edit in flight, if no other change is saved. */
-export function soleSentEdit(saved: unknown): EditName | null {
-  const waiting = parseWaiting(saved);
+export function soleSentEdit(saved: unknown): EditRef | null {
+  const waiting = parsePendingCommands(saved);
   if (waiting?.inFlight?.type !== 'edit-note' || waiting.commands.length > 1 || savedDraft(saved) !== null) return null;
   const { sequence, atMs = 0 } = waiting.inFlight;
   return { editor: waiting.editor, sequence, atMs };

@@ -1,20 +1,20 @@
 import { ChangeSet, type ChangeDesc } from '@codemirror/state';
 import type { DraftEdit, DraftStep, VersionId } from '../drafts/messages.ts';
-import { highestSequence, type OwnWriter } from '../drafts/own-writer.ts';
+import { highestSequence, type LocalWriter } from '../drafts/local-writer.ts';
 import { PendingFindings } from '../drafts/pending-findings.ts';
 import { withRecalledLines } from '../drafts/recalled-lines.ts';
 import { versionId } from '../drafts/version-id.ts';
-import type { Closeness } from '../../merge/fit-by-position.ts';
-import { acrossLines } from '../../notes/stamps/across-lines.ts';
+import type { Closeness } from '../../merge/can-merge-by-position.ts';
+import { refineAcrossLines } from '../../notes/stamps/across-lines.ts';
 import { hasSeen, isWriter, type Stamp, type Writer } from '../../notes/stamps/version-vector.ts';
 import { changeBetween } from '../../notes/stamps/difference.ts';
 import { withFormerTitles } from '../../notes/stamps/former-titles.ts';
-import { mechanicalSequence, type EditName } from '../../notes/stamps/lines.ts';
+import { mechanicalSequence, type EditRef } from '../../notes/stamps/lines.ts';
 import { newNote, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { applyStep, repeatEdit, retitle, stepRulesIn, type StepRules } from '../../notes/stamps/steps.ts';
 import { authorOf } from '../../notes/text/author-ids.ts';
 import { changesToJson, parseChanges } from '../../notes/text/change-json.ts';
-import { disturbs, strandsText } from '../../notes/text/disturbance.ts';
+import { interferesWith, strandsText } from '../../notes/text/interference.ts';
 import { authorsIn, visitorAt } from '../../notes/text/edit-authors.ts';
 import { rebaseOver, type Edit } from '../../notes/text/rebase.ts';
 import { keepsSurrogatePairs } from '../../notes/text/unicode.ts';
@@ -22,7 +22,7 @@ import { editTiming } from '../timing.ts';
 import { limits, type EditorId, type NoteId } from '../../notes/types.ts';
 import { LateEdits } from './late-edits.ts';
 import { isCount, isRecord } from './listed-commands.ts';
-import { PendingCommands, type TakenText } from './pending-commands.ts';
+import { PendingCommands, type ExtractedTextCommands } from './pending-commands.ts';
 
 /** A recent change of a draft. */
 export interface RecentChange extends Edit {
@@ -36,7 +36,7 @@ export interface RecentChange extends Edit {
 }
 
 /** The author and the time of the last change of a draft. */
-export type DraftChange = Pick<EditName, 'editor' | 'visitor' | 'atMs'>;
+export type DraftChange = Pick<EditRef, 'editor' | 'visitor' | 'atMs'>;
 
 /** How many changes are kept for rebasing. An edit with an older base is replayed by its author instead. */
 const recentChanges = 200;
@@ -56,7 +56,7 @@ export class SessionDraft {
   readonly findingsForAbsent = new PendingFindings();
   /** The last step of the log that this laptop had applied when the draft began. No neighbour can falsify it. */
   readonly firstLogStep: number;
-  /** See `OwnWriter.secret`. */
+  /** See `LocalWriter.secret`. */
   readonly secret: number;
 
   #isOwn = false;
@@ -88,7 +88,7 @@ export class SessionDraft {
     version: StampedNote,
     note: NoteId,
     editor: EditorId,
-    writer: OwnWriter,
+    writer: LocalWriter,
     firstLogStep = 0,
   ): SessionDraft {
     return new SessionDraft(
@@ -234,7 +234,7 @@ export class SessionDraft {
   }
 
   /** Turns the pending commands into local steps. The local text is unaffected. */
-  takeWaiting(writer: OwnWriter): void {
+  takeWaiting(writer: LocalWriter): void {
     const { note, editor } = this.#waiting;
     this.take(this.#waiting.takeText(), writer, false);
     // A restored outbox must not reuse its sequence numbers.
@@ -242,7 +242,7 @@ export class SessionDraft {
   }
 
   /** Like `takeWaiting`, for a tag rename or removal. No other commands may be pending. */
-  takeMechanical(writer: OwnWriter): void {
+  takeMechanical(writer: LocalWriter): void {
     const { note, editor } = this.#waiting;
     for (const command of this.#waiting.takeText().commands) {
       if (command.type !== 'edit-note') continue;
@@ -255,7 +255,7 @@ export class SessionDraft {
   }
 
   /** Turns commands into local steps. `wasProposed` means that `sent` was proposed to the log. */
-  take({ commands, sent }: TakenText, writer: OwnWriter, wasProposed: boolean): void {
+  take({ commands, sent }: ExtractedTextCommands, writer: LocalWriter, wasProposed: boolean): void {
     const { editor } = this.#waiting;
     for (const [i, command] of commands.entries()) {
       const { atMs } = command;
@@ -287,7 +287,7 @@ export class SessionDraft {
    * edit is invalid or a duplicate, would strand text, or has missed a merge or an old step. Its author then turns
    * it into a local step, which is merged word by word.
    */
-  order(edit: DraftEdit, writer: OwnWriter, nowMs: number): DraftStep | null {
+  order(edit: DraftEdit, writer: LocalWriter, nowMs: number): DraftStep | null {
     const { editor, sequence, continues, atMs } = edit;
     const since = this.changesSince(edit.base);
     if (since === null || Math.abs(nowMs - (since[0]?.appliedAtMs ?? nowMs)) > editTiming.missedStepMs) return null;
@@ -350,8 +350,8 @@ export class SessionDraft {
     // The common case is that the log has committed the draft unchanged.
     const changes = version.text.eq(text)
       ? ChangeSet.empty(text.length)
-      : acrossLines(changeBetween(this.#version, version, at), text);
-    if (waiting !== null && disturbs(changes, waiting, text)) return null;
+      : refineAcrossLines(changeBetween(this.#version, version, at), text);
+    if (waiting !== null && interferesWith(changes, waiting, text)) return null;
     const edit = { changes, continues: false };
     this.#replace(version, edit);
     if (text.length > longestCopiedText) this.#recentVersions = [];
@@ -365,7 +365,7 @@ export class SessionDraft {
     this.offeredToSequencer();
   }
 
-  #step(edit: Edit, name: EditName, stamp: Stamp, rules: StepRules, appliedAtMs: number): void {
+  #step(edit: Edit, name: EditRef, stamp: Stamp, rules: StepRules, appliedAtMs: number): void {
     const { changes, continues } = edit;
     const authored = { ...name, ...authorsIn(edit) };
     const step = { base: this.id, ...authored, ...stamp, ...rules, changes: changesToJson(changes), continues };

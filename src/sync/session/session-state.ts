@@ -1,5 +1,5 @@
 import type { ChangeSet, Text } from '@codemirror/state';
-import type { Closeness } from '../../merge/fit-by-position.ts';
+import type { Closeness } from '../../merge/can-merge-by-position.ts';
 import type { NoteDocument } from '../../notes/state/notebook.ts';
 import { applyChanges } from '../../notes/text/apply-changes.ts';
 import { parseChanges } from '../../notes/text/change-json.ts';
@@ -7,12 +7,12 @@ import type { Edit } from '../../notes/text/rebase.ts';
 import type { AcceptedEdit, NoteId } from '../../notes/types.ts';
 import { documentChange, pendingRangesOf } from './document-change.ts';
 import type { DocumentChange, PendingRanges } from './document-change.ts';
-import type { KeptPositions } from './kept-positions.ts';
+import type { PositionalEdits } from './positional-edits.ts';
 import { LateEdits } from './late-edits.ts';
 import { LateLogEdits } from './late-log-edits.ts';
 import { LocalDocument } from './local-document.ts';
 import type { LocalUpdate } from './local-document.ts';
-import { receivedAfter, type ReceivedUpdates } from './received-updates.ts';
+import { recordReceivedUpdate, type ReceivedUpdates } from './received-updates.ts';
 import type { SessionNotes, SessionParts } from './saved-session.ts';
 import type { SessionDraft } from './session-draft.ts';
 import { TurnTaking } from './turn-taking.ts';
@@ -35,7 +35,7 @@ type SessionMode =
   /** Edits and renames go into the draft. */
   | ({ readonly type: 'has-draft' } & HeldDraft)
   /** Like `has-draft`, but no other laptop has the draft, so it can still be withdrawn. */
-  | ({ readonly type: 'has-private-draft'; readonly positions: KeptPositions } & HeldDraft)
+  | ({ readonly type: 'has-private-draft'; readonly positions: PositionalEdits } & HeldDraft)
   /** The session stays at its base: it skips accepted edits and sends nothing. Windows can keep typing. */
   | { readonly type: 'needs-line-merge' };
 
@@ -112,7 +112,7 @@ export class SessionState {
     const update = this.document.applyRemote(edit);
     this.late?.edits.received(edit.changes);
     this.draft?.late?.received(edit.changes);
-    this.received = receivedAfter(this.received, update);
+    this.received = recordReceivedUpdate(this.received, update);
     return update;
   }
 

@@ -11,7 +11,7 @@ import { headlessEditor } from '../../markdown/typing/headless-editor.ts';
 import { nodeAround } from '../../markdown/typing/nodes.ts';
 import { groupBy } from '../../merge/places/group-by.ts';
 import { splitMarker } from '../../merge/words/line-syntax.ts';
-import { BareText } from '../../notes/text/bare-text.ts';
+import { CommentFreeText } from '../../notes/text/comment-free-text.ts';
 import { labelOf, mayHaveCriticMarks, readComment, type CriticMark } from '../../notes/text/critic-marks.ts';
 import type { TextChange } from '../../notes/text/removed-threads.ts';
 
@@ -59,7 +59,7 @@ function linesAt(positions: readonly number[], text: Text): Line[] {
 /** Returns the runs of adjacent marks that precede or interrupt a line's marker, or that end the line. */
 function runsAtEdges(line: Line): SourceRange[] {
   if (!mayHaveCriticMarks(line.text)) return [];
-  const bare = new BareText(line.text);
+  const bare = new CommentFreeText(line.text);
   const markerLength = splitMarker(bare.text).marker.join('').length;
   const runs = groupBy(bare.marks, ({ from }) => bare.positionOf(from));
   return [...runs].flatMap(([position, marks]) => {

@@ -1,6 +1,6 @@
 import type { ChangeSet } from '@codemirror/state';
-import type { Closeness } from '../../merge/fit-by-position.ts';
-import { longestWord } from '../../notes/text/disturbance.ts';
+import type { Closeness } from '../../merge/can-merge-by-position.ts';
+import { maxWordLength } from '../../notes/text/interference.ts';
 import { editTiming } from '../timing.ts';
 
 /** A local edit that followed a remote one. */
@@ -23,7 +23,7 @@ export class TurnTaking {
   /** `typingAt` is the position of the last local edit, in the text before `changes`. */
   otherTyped(changes: ChangeSet, typingAt: number | null): void {
     if (typingAt === null || this.#others === 'close') return;
-    const isClose = changes.touchesRange(typingAt - longestWord, typingAt + longestWord) !== false;
+    const isClose = changes.touchesRange(typingAt - maxWordLength, typingAt + maxWordLength) !== false;
     this.#others = isClose ? 'close' : 'elsewhere';
   }
 

@@ -116,7 +116,7 @@ export class BlockReader {
       const width = Number(valueAt(cell, 'tcPr', 'gridSpan') ?? 1);
       if (width > 1 || findAll(cell, 'vMerge', 'hMerge', 'tbl').length > 0) this.#scope.simplified.add('tables');
       const cellShading = childAt(cell, 'tcPr', 'shd');
-      cells.push(this.#isHidden(cell) ? [] : flattened(this.read(cell, { tracking, cellShading })));
+      cells.push(this.#isHidden(cell) ? [] : flattenBlocks(this.read(cell, { tracking, cellShading })));
       skip(width - 1);
     }
     return { cells, ...tracking };
@@ -170,7 +170,7 @@ function withTask(paragraph: WordParagraph, properties: WordElement | undefined)
 }
 
 /** Joins blocks into the lines of one cell or inline footnote. */
-export function flattened(blocks: readonly WordBlock[]): WordSpan[] {
+export function flattenBlocks(blocks: readonly WordBlock[]): WordSpan[] {
   const text = (signs: string, { inserted, deleted }: Tracking): WordSpan => ({
     type: 'run',
     run: plainRun(signs),

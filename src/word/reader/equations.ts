@@ -1,6 +1,6 @@
 /** Converts Office Math to TeX. Keeps the structure and the characters, but not sizes, colours or alignment. */
 import { isMarker, isWrapper } from './markup.ts';
-import { decodedText, insertedSymbol } from './symbols.ts';
+import { decodeSymbolText, insertedSymbol } from './symbols.ts';
 import { childAt, findAll, isOn, valueAt, type WordElement } from './xml.ts';
 
 interface EquationContext {
@@ -142,7 +142,7 @@ function runTex(run: WordElement, { isInArray = false }: EquationContext): strin
   const property = (name: string): WordElement | undefined => findAll(run, name)[0];
   const pieces = findAll(run, 't', 'delText', 'sym', 'br', 'tab').map((piece) => {
     if (piece.name === 'br' || piece.name === 'tab') return ' ';
-    return piece.name === 'sym' ? insertedSymbol(piece) : decodedText(piece.text, property('rFonts'));
+    return piece.name === 'sym' ? insertedSymbol(piece) : decodeSymbolText(piece.text, property('rFonts'));
   });
   const text = pieces.join('');
   if (isOn(property('nor'))) return `\\text{${escaped(text, textCommands)}}`;

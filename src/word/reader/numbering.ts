@@ -1,6 +1,6 @@
 import { numeralOf } from './numerals.ts';
 import type { WordStyles } from './styles.ts';
-import { decodedText } from './symbols.ts';
+import { decodeSymbolText } from './symbols.ts';
 import { childAt, findAll, indexBy, isOn, valueAt, type WordElement } from './xml.ts';
 
 export interface ListLabel {
@@ -59,7 +59,12 @@ export class WordNumbering {
     const pattern = (valueAt(format, 'lvlText') ?? '').replace(/\p{Cc}/gu, ' ').trim();
     if (pattern === '' || isOn(childAt(format, 'rPr', 'vanish'))) return null;
     if (numberFormatOf(format) === 'bullet')
-      return { level, number: null, text: decodedText(pattern, childAt(format, 'rPr', 'rFonts')), isSimplified: false };
+      return {
+        level,
+        number: null,
+        text: decodeSymbolText(pattern, childAt(format, 'rPr', 'rFonts')),
+        isSimplified: false,
+      };
 
     let isSimplified = false;
     const text = pattern.replace(/%([1-9])/g, (_placeholder, place: string) => {

@@ -1,5 +1,5 @@
 /** Reads the parts of a Word file. Every target is looked up in the archive, so a file cannot refer to anything outside it. */
-import { decodedAddress } from '../../markdown/places.ts';
+import { decodeUrl } from '../../markdown/places.ts';
 import { limits } from '../../notes/types.ts';
 import { findAll, readXml, type WordElement } from './xml.ts';
 
@@ -64,7 +64,7 @@ export class WordParts {
       else if (segment !== '' && segment !== '.') segments.push(segment);
     }
     const path = segments.join('/');
-    return [path, decodedAddress(path)].find((each) => this.#archive.has(each)) ?? null;
+    return [path, decodeUrl(path)].find((each) => this.#archive.has(each)) ?? null;
   }
 
   async #xmlAt(path: string): Promise<WordElement | undefined> {

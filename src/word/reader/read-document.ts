@@ -1,6 +1,6 @@
 import { writeCell } from '../../markdown/writing/write-markdown.ts';
 import { fingerprintProperty } from '../fingerprints.ts';
-import { BlockReader, flattened, withoutTrackedSplits } from './blocks.ts';
+import { BlockReader, flattenBlocks, withoutTrackedSplits } from './blocks.ts';
 import { bodyTextAmongHeadings } from './body-text.ts';
 import { attributionOf, textOfSpans, type WordBlock, type WordComment, type WordDocument } from './document.ts';
 import { WordNumbering } from './numbering.ts';
@@ -82,7 +82,7 @@ function readBody(
       const blocks = new BlockReader(scope, found.part).read(found.element);
       if (inserted === undefined) return `[^${footnotes.push(withoutTrackedSplits(blocks))}]`;
       // A suggestion changes only one place, so a suggested footnote is written inline.
-      const runs = flattened(blocks).flatMap((span) => (span.type === 'run' && !span.deleted ? span.run : []));
+      const runs = flattenBlocks(blocks).flatMap((span) => (span.type === 'run' && !span.deleted ? span.run : []));
       return `^[${writeCell([{ type: 'paragraph', runs }], scope.pictures)}]`;
     },
   };

@@ -1,6 +1,6 @@
 /** Reads the content of paragraphs. */
 import type { WordSimplification } from '../../api/import-export/word-import.ts';
-import { openableAddress, type Picture, type Run } from '../../markdown/writing/content.ts';
+import { toOpenableUrl, type Picture, type Run } from '../../markdown/writing/content.ts';
 import { isCroppable, pendingAddress, type PendingPicture } from '../pending-pictures.ts';
 import { attributionOf, isBlankRun, withTracking, type RunSpan, type Tracking, type WordSpan } from './document.ts';
 import { drawingParts, type DrawnPicture } from './drawings.ts';
@@ -10,7 +10,7 @@ import { isMarker, isWrapper } from './markup.ts';
 import type { WordNumbering } from './numbering.ts';
 import type { WordPart } from './parts.ts';
 import type { WordStyles } from './styles.ts';
-import { decodedText, hasUnknownSymbols, insertedSymbol, replacementCharacter } from './symbols.ts';
+import { decodeSymbolText, hasUnknownSymbols, insertedSymbol, replacementCharacter } from './symbols.ts';
 import { visibilityOf, type RunFormatting } from './visibility.ts';
 import { childAt, findAll, isOn, type WordElement } from './xml.ts';
 
@@ -165,7 +165,7 @@ export class SpanReader {
   }
 
   #decoded({ text }: WordElement, { format, paragraph }: SpanContext): string {
-    return decodedText(text.replace(/\p{Cc}/gu, ' '), this.#scope.styles.fontsOf(format, paragraph));
+    return decodeSymbolText(text.replace(/\p{Cc}/gu, ' '), this.#scope.styles.fontsOf(format, paragraph));
   }
 
   #symbols(text: string, context: SpanContext): RunSpan[] {
@@ -206,7 +206,7 @@ export class SpanReader {
   #address(target: string | undefined, bookmark: string | undefined): string | null {
     const fragment = bookmark === undefined ? '' : `#${bookmark}`;
     const address =
-      target === undefined ? (this.#scope.headings.get(bookmark) ?? null) : openableAddress(target + fragment);
+      target === undefined ? (this.#scope.headings.get(bookmark) ?? null) : toOpenableUrl(target + fragment);
     if (address === null) this.#scope.simplified.add('links');
     return address;
   }
@@ -253,7 +253,7 @@ export class SpanReader {
       return this.#text(description || '🖼', { tracking });
     }
     const picture = { description, source: path ?? target };
-    const address = path === null ? openableAddress(target) : pendingAddress(pendingPictures.push({ path, crop }) - 1);
+    const address = path === null ? toOpenableUrl(target) : pendingAddress(pendingPictures.push({ path, crop }) - 1);
     if (path === null) simplified.add('linked-images');
     if (address !== null) pictures.set(picture, address);
     return [{ type: 'run', run: { type: 'picture', picture, marks: [], link: null }, ...tracking }];

@@ -32,7 +32,7 @@ const lookalikes = {
 export const hasUnknownSymbols = (text: string): boolean => text.includes(replacementCharacter) || /\p{Co}/u.test(text);
 
 /** Converts any symbol-font characters to Unicode. `fonts` is the text's `rFonts` element. */
-export function decodedText(text: string, fonts: WordElement | undefined): string {
+export function decodeSymbolText(text: string, fonts: WordElement | undefined): string {
   const { ascii = '', hAnsi = ascii } = fonts?.attributes ?? {};
   const [font, codes] = symbolFont.test(ascii) ? [ascii, allCodes] : [hAnsi, shiftedCodes];
   return text.replace(codes, (sign) => symbolOf(font, sign.charCodeAt(0)));

@@ -6,7 +6,7 @@ import { shortHash } from '../fingerprints.ts';
 import type { WordDocument } from '../reader/document.ts';
 import { editOf, editorOf, fileSegmentsOf, fileTextOf, typedTextOf } from './file-text.ts';
 import type { FileSegment, FileText, FileEdit, TrackedChange } from './file-text.ts';
-import { isBy, type KnownThread, type KnownThreads } from './known-threads.ts';
+import { isAuthoredBy, type KnownThread, type KnownThreads } from './known-threads.ts';
 import { contextOf } from './quotes.ts';
 
 interface Recognition {
@@ -130,7 +130,7 @@ function isIndependent({ segments: part }: FileEdit, { segments: all }: FileEdit
  * thread would already have a reply crediting them.
  */
 function isNewDeletion({ inserted, deleted }: FileSegment, { comments }: KnownThread): boolean {
-  return inserted !== undefined && deleted !== undefined && !comments.some((comment) => isBy(comment, deleted));
+  return inserted !== undefined && deleted !== undefined && !comments.some((comment) => isAuthoredBy(comment, deleted));
 }
 
 function settled(segments: readonly FileSegment[], found: readonly Recognition[]): FileSegment[] {

@@ -1,6 +1,6 @@
 /** A review can have thousands of changes, so each is tried on the few lines around it instead of on the whole note. */
 import type { SyntaxNode, Tree } from '@lezer/common';
-import { isAmong, kindOf } from '../../markdown/node-kinds.ts';
+import { isOneOf, kindOf } from '../../markdown/node-kinds.ts';
 import type { SourceRange } from '../../markdown/parsed-note.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import type { NoteText } from './note-text.ts';
@@ -61,7 +61,7 @@ function blocksAt(tree: Tree, position: number): SyntaxNode[] {
     from: position,
     to: position,
     enter({ name, node }) {
-      if (!isAmong(name, ['Document', 'Section'])) nodes.unshift(node);
+      if (!isOneOf(name, ['Document', 'Section'])) nodes.unshift(node);
     },
   });
   return nodes;

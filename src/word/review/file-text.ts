@@ -2,7 +2,7 @@
 import type { SourceRange } from '../../markdown/parsed-note.ts';
 import type { Run } from '../../markdown/writing/content.ts';
 import type { Attribution, ParagraphRole, WordDocument } from '../reader/document.ts';
-import { plainOf } from './plain-text.ts';
+import { toPlainText } from './plain-text.ts';
 import { segmentsOf, type LineRole, type Segment } from './segments.ts';
 
 export interface FileText {
@@ -71,7 +71,7 @@ export function fileTextOf(segments: readonly FileSegment[]): FileText {
       changes.push({ from, to, acceptedFrom, by, segments: own, origin: originOf(own), role });
     }
     text += originalTextOf(segment);
-    if (segment.deleted === undefined) accepted += textOfSegment(segment);
+    if (segment.deleted === undefined) accepted += segmentText(segment);
     while (runs.length < text.length) runs.push(segment.type === 'run' ? segment.run : null);
     if (segment.type === 'anchor') passages.set(segment.comment, { from, ...passages.get(segment.comment), to: from });
     if (segment.type !== 'line' || segment.inserted !== undefined) continue;
@@ -117,18 +117,18 @@ const isNumbering = (segment: Segment): boolean => segment.type === 'run' && seg
 
 /** Returns the text without list labels, which change whenever a reviewer adds an item. */
 export const typedTextOf = (segments: readonly Segment[]): string =>
-  segments.map((segment) => (isNumbering(segment) ? '' : textOfSegment(segment))).join('');
+  segments.map((segment) => (isNumbering(segment) ? '' : segmentText(segment))).join('');
 
 /** Returns the segments of a change that remain if it is accepted. */
 export const replacementOf = ({ segments }: TrackedChange): Segment[] => segments.filter(({ deleted }) => !deleted);
 
-export function textOfSegment(segment: Segment): string {
-  return segment.type === 'run' ? plainOf(segment.run) : { line: '\n', cell: '\t', anchor: '' }[segment.type];
+export function segmentText(segment: Segment): string {
+  return segment.type === 'run' ? toPlainText(segment.run) : { line: '\n', cell: '\t', anchor: '' }[segment.type];
 }
 
 function originalTextOf(segment: Segment): string {
   const isLabel = segment.type === 'run' && segment.isLabel === true;
-  return segment.inserted !== undefined || isLabel ? '' : textOfSegment(segment);
+  return segment.inserted !== undefined || isLabel ? '' : segmentText(segment);
 }
 
 export const editorOf = ({ inserted, deleted }: Segment): Attribution | undefined => inserted ?? deleted;
@@ -151,7 +151,7 @@ function endOfChange(segments: readonly Segment[], start: number, { author }: At
       [end, gap, hasOthers] = [index + 1, '', false];
     } else if (segment.inserted !== undefined) hasOthers = true;
     else {
-      gap += textOfSegment(segment);
+      gap += segmentText(segment);
       if (segment.deleted !== undefined || !/^[\p{LC}\p{M}\p{N}]{1,40}$/u.test(gap)) break;
     }
   }

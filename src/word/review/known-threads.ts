@@ -1,13 +1,13 @@
 import type { ClosedThreadLine } from '../../api/notes/threads.ts';
 import type { CommentedNote } from '../../markdown/only-comments.ts';
 import type { SourceRange } from '../../markdown/parsed-note.ts';
-import type { BareText } from '../../notes/text/bare-text.ts';
+import type { CommentFreeText } from '../../notes/text/comment-free-text.ts';
 import type { CommentThread } from '../../notes/text/comment-threads.ts';
 import { readComment, type NoteComment } from '../../notes/text/critic-marks.ts';
 import { readRewording } from '../../notes/text/suggestions.ts';
 import { fingerprintsOf } from '../fingerprints.ts';
 import type { Attribution } from '../reader/document.ts';
-import { textOfSegment, type FileEdit, type TrackedChange } from './file-text.ts';
+import { segmentText, type FileEdit, type TrackedChange } from './file-text.ts';
 import { NoteText } from './note-text.ts';
 import { withoutSpaces } from './plain-text.ts';
 import type { AttributedText } from './quotes.ts';
@@ -42,7 +42,7 @@ export class KnownThreads {
   readonly #byId = new Map<string, KnownThread[]>();
   readonly #authors: ReadonlySet<string | undefined>;
   readonly #decided: readonly DecidedWording[];
-  readonly #bare: BareText;
+  readonly #bare: CommentFreeText;
   readonly #exported: ReadonlySet<string>;
 
   constructor({ threads, bare }: CommentedNote, closed: readonly ClosedThreadLine[], exported: ReadonlySet<string>) {
@@ -102,7 +102,7 @@ export class KnownThreads {
    */
   decidedLike({ segments, by }: FileEdit, [prefix, suffix]: readonly [string, string]): KnownThread[] {
     const textWithout = (side: 'inserted' | 'deleted'): string =>
-      segments.map((segment) => (segment[side] ? '' : textOfSegment(segment))).join('');
+      segments.map((segment) => (segment[side] ? '' : segmentText(segment))).join('');
     const [deleted, inserted] = [textWithout('inserted'), textWithout('deleted')];
     const neighbours = [lettersOf(prefix).slice(-neighbourLength), lettersOf(suffix).slice(0, neighbourLength)].filter(
       Boolean,
@@ -111,7 +111,7 @@ export class KnownThreads {
       .filter((wording) => replaces(wording, deleted, inserted))
       .filter(({ surroundings }) => neighbours.length === 0 || neighbours.some((text) => surroundings.includes(text)))
       .map(({ thread }) => thread)
-      .filter(({ comments: [first] }) => isBy(first, by) && mayBeSameMinute(first, by));
+      .filter(({ comments: [first] }) => isAuthoredBy(first, by) && mayBeSameMinute(first, by));
   }
 
   /** Whether a change came from the export, or matches an open suggestion other than the `ignored` ones. */
@@ -124,7 +124,7 @@ export class KnownThreads {
     if (newRole !== undefined || isAmended) return false;
     const [deleted = '', inserted = ''] = (['deleted', 'inserted'] as const).map((side) =>
       segments
-        .map((segment) => (segment[side] ? textOfSegment(segment) : (segment.inserted ?? segment.deleted) ? '' : ' '))
+        .map((segment) => (segment[side] ? segmentText(segment) : (segment.inserted ?? segment.deleted) ? '' : ' '))
         .join(''),
     );
     const fingerprints = (type: 'del' | 'ins', text: string): string[] =>
@@ -135,7 +135,7 @@ export class KnownThreads {
       if (thread.state !== 'open' || ignored.has(thread)) return [];
       const [first] = thread.comments;
       const isHere = place === null ? isSameMinute(first, by) : this.#touches(thread, place);
-      return isHere && isBy(first, by) ? (readRewording(first) ?? []) : [];
+      return isHere && isAuthoredBy(first, by) ? (readRewording(first) ?? []) : [];
     });
     const covers = (side: 'before' | 'after', text: string): boolean => {
       const known = rewordings.map((rewording) => rewording[side] + new NoteText(rewording[side]).text).join();
@@ -183,7 +183,7 @@ function replaces({ before, after }: DecidedWording, deleted: string, inserted: 
  * Whether a comment has the given author. An unsigned comment from another app matches anyone, because word processors
  * invent an author for it.
  */
-export const isBy = (own: NoteComment | undefined, by: Attribution): boolean =>
+export const isAuthoredBy = (own: NoteComment | undefined, by: Attribution): boolean =>
   own?.signature === null || own?.signature.name === nameOf(by);
 
 const isSameMinute = (own: NoteComment | undefined, by: Attribution): boolean =>
@@ -195,6 +195,6 @@ const mayBeSameMinute = (own: NoteComment | undefined, by: Attribution): boolean
 
 /** Compares two comments, allowing for the line that an import may prepend to quote a missing passage. */
 export function isSameComment(own: NoteComment, comment: AttributedText): boolean {
-  if (!isBy(own, comment)) return false;
+  if (!isAuthoredBy(own, comment)) return false;
   return [own.text, own.text.replace(/^“.*”\n?/, '')].map(withoutSpaces).includes(withoutSpaces(comment.text));
 }

@@ -1,20 +1,20 @@
 import type { EditorState } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
-import { isAmong, kindOf } from '../../markdown/node-kinds.ts';
+import { isOneOf, kindOf } from '../../markdown/node-kinds.ts';
 import type { SourceRange } from '../../markdown/parsed-note.ts';
 import type { Run } from '../../markdown/writing/content.ts';
-import type { PictureAddresses } from '../../markdown/writing/write-runs.ts';
+import type { PictureUrls } from '../../markdown/writing/write-runs.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import { headlessEditor } from '../../markdown/typing/headless-editor.ts';
 import { lineMarksAt } from '../../markdown/typing/line-marks.ts';
-import { contains, without } from '../../markdown/typing/nodes.ts';
+import { contains, subtractRanges } from '../../markdown/typing/nodes.ts';
 import { adjoiningPairsAt, marksOf, pairsAround, textOf } from '../../markdown/typing/pairs.ts';
 import { Rewrite } from '../../markdown/typing/rewrite.ts';
 import { excerptAround } from './excerpts.ts';
-import { replacementOf, textOfSegment, type FileText, type TrackedChange } from './file-text.ts';
-import { marksOfRole, splitIntoLines, writeFragment, writeLines, type NewLine } from './new-text.ts';
+import { replacementOf, segmentText, type FileText, type TrackedChange } from './file-text.ts';
+import { linePrefixFor, splitIntoLines, writeFragment, writeLines, type NewLine } from './new-text.ts';
 import { NoteText, rowNodes } from './note-text.ts';
-import { endsLine, isWholeLines, plainOf, withoutSpaces } from './plain-text.ts';
+import { endsLine, isWholeLines, toPlainText, withoutSpaces } from './plain-text.ts';
 import type { LineRole } from './segments.ts';
 
 /** Translates tracked changes into edits of a note's Markdown. */
@@ -22,9 +22,9 @@ export class MarkdownEdits {
   readonly #note: NoteText;
   readonly #state: EditorState;
   readonly #file: FileText;
-  readonly #pictures: PictureAddresses;
+  readonly #pictures: PictureUrls;
 
-  constructor(note: NoteText, file: FileText, pictures: PictureAddresses) {
+  constructor(note: NoteText, file: FileText, pictures: PictureUrls) {
     this.#note = note;
     this.#state = headlessEditor(note.source, note.parsed.tree);
     this.#file = file;
@@ -47,7 +47,7 @@ export class MarkdownEdits {
     if (first === undefined || last === undefined) return this.#linesAtTop(lines);
     if (change.newRole !== undefined) {
       const { line, textFrom } = lineMarksAt(this.#state, first.from);
-      return { from: line.from, to: textFrom, insert: marksOfRole(change.newRole) };
+      return { from: line.from, to: textFrom, insert: linePrefixFor(change.newRole) };
     }
     const newLines = this.#linesAfter(first, change.role, lines);
     if (runs.length === 0 && isWholeLines(text, range) && first.name !== 'InlineFootnote')
@@ -118,7 +118,7 @@ export class MarkdownEdits {
     const isLiteral = inherits && pairsAround(this.#state, target.from).at(-1)?.kind === 'code';
     const own = inherits ? runs.map((run) => withoutFormatOf(neighbour, run)) : runs;
     const isInCell = isRow(this.#note.characters[range.from - 1]?.block);
-    const insert = isLiteral ? runs.map(plainOf).join('') : writeFragment(own, this.#pictures, isInCell) + newLines;
+    const insert = isLiteral ? runs.map(toPlainText).join('') : writeFragment(own, this.#pictures, isInCell) + newLines;
 
     const excerpt = excerptAround(this.#note, { ...target, insert });
     const state = headlessEditor(excerpt.source);
@@ -127,7 +127,7 @@ export class MarkdownEdits {
       state,
       adjoiningPairsAt(state, local).filter((pair) => !contains(local, pair)),
     );
-    rewrite.change(without(local, rewrite.pairs.flatMap(marksOf)));
+    rewrite.change(subtractRanges(local, rewrite.pairs.flatMap(marksOf)));
     rewrite.change({ from: local.from, insert });
     if (!inherits) rewrite.split({ from: local.from, to: local.from + insert.length });
     rewrite.tidy();
@@ -175,7 +175,7 @@ export class MarkdownEdits {
       from,
       to,
       enter(node) {
-        const isUnseen = isAmong(node.name, ['Comment', 'LinkReference']);
+        const isUnseen = isOneOf(node.name, ['Comment', 'LinkReference']);
         found ||= isUnseen && contains({ from, to }, node) && !insert.includes(parsed.textOf(node));
       },
     });
@@ -192,13 +192,13 @@ export class MarkdownEdits {
     let growth = -withoutSpaces(this.#file.text.slice(change.from, change.to)).length;
     for (const segment of replacementOf(change)) {
       const footnote = segment.type === 'run' && segment.run.type === 'footnote' ? segment.run.text : null;
-      growth += footnote === null ? withoutSpaces(textOfSegment(segment)).length : shownLength(footnote);
+      growth += footnote === null ? withoutSpaces(segmentText(segment)).length : shownLength(footnote);
     }
     return shownLength(excerpt.edited) - shownLength(excerpt.source) === growth;
   }
 }
 
-const isRow = (block: SyntaxNode | undefined): boolean => isAmong(block?.name, rowNodes);
+const isRow = (block: SyntaxNode | undefined): boolean => isOneOf(block?.name, rowNodes);
 
 function formatOf(run: Run | null): string[] {
   return run === null

@@ -1,8 +1,8 @@
 /** Writes the text that a reviewer has inserted as Markdown that fits into a note. */
 import type { Run } from '../../markdown/writing/content.ts';
-import { writeRuns, type PictureAddresses } from '../../markdown/writing/write-runs.ts';
+import { writeRuns, type PictureUrls } from '../../markdown/writing/write-runs.ts';
 import { plainRun } from '../reader/document.ts';
-import { plainOf } from './plain-text.ts';
+import { toPlainText } from './plain-text.ts';
 import type { LineRole, Segment } from './segments.ts';
 
 export interface NewLine {
@@ -33,13 +33,13 @@ export function splitIntoLines(segments: readonly Segment[]): { runs: Run[]; lin
  * Preserves leading and trailing spaces. The temporary quotation marks stop the writer from trimming them, and from
  * escaping leading punctuation.
  */
-export function writeFragment(runs: readonly Run[], pictures: PictureAddresses, isInCell: boolean): string {
+export function writeFragment(runs: readonly Run[], pictures: PictureUrls, isInCell: boolean): string {
   const markdown = writeRuns([plainRun('«'), ...runs, plainRun('»')], pictures).slice(1, -1);
   return isInCell ? markdown.replace(/\\?\|/g, '\\|').replaceAll('\n', '<br>') : markdown;
 }
 
 /** Each line begins with the line breaks that separate it from the previous one. */
-export function writeLines(lines: readonly NewLine[], preceding: PrecedingLine, pictures: PictureAddresses): string {
+export function writeLines(lines: readonly NewLine[], preceding: PrecedingLine, pictures: PictureUrls): string {
   let previous = preceding;
   let markdown = '';
   for (const line of lines) {
@@ -56,7 +56,7 @@ export function writeLines(lines: readonly NewLine[], preceding: PrecedingLine, 
 }
 
 /** Returns the marks at the start of a line, such as `## `. */
-export function marksOfRole(role: LineRole): string {
+export function linePrefixFor(role: LineRole): string {
   if (role.type === 'item') return '  '.repeat(role.level) + markerOf(role, '') + boxOf(role);
   return role.type === 'quote' ? '> ' : markerOf(role, '');
 }
@@ -84,10 +84,10 @@ function markerOf(role: LineRole, previous: string): string {
 const boxOf = (role: LineRole): string =>
   role.type !== 'item' || role.isTicked === null ? '' : role.isTicked ? '[x] ' : '[ ] ';
 
-function contentOf({ role, cells }: NewLine, continues: boolean, pictures: PictureAddresses): string {
+function contentOf({ role, cells }: NewLine, continues: boolean, pictures: PictureUrls): string {
   if (role.type !== 'row') {
     const runs = cells.flat();
-    return writeRuns(runs, pictures) + (/\S $/.test(runs.map(plainOf).join('')) ? ' ' : '');
+    return writeRuns(runs, pictures) + (/\S $/.test(runs.map(toPlainText).join('')) ? ' ' : '');
   }
   const row = `| ${cells.map((cell) => writeFragment(cell, pictures, true).trim()).join(' | ')} |`;
   return continues ? row : `${row}\n|${' --- |'.repeat(cells.length)}`;

@@ -1,8 +1,8 @@
 import type { SyntaxNode } from '@lezer/common';
 import { diagramSourceOf } from '../../markdown/diagrams.ts';
-import { imageNodes, isAmong, kindOf, type NodeNames } from '../../markdown/node-kinds.ts';
+import { imageNodes, isOneOf, kindOf, type NodeNames } from '../../markdown/node-kinds.ts';
 import { linkTextOf, ParsedNote, type SourceRange } from '../../markdown/parsed-note.ts';
-import { ShownText } from '../../markdown/shown-text.ts';
+import { VisibleText } from '../../markdown/visible-text.ts';
 import { objectPlaceholder } from './plain-text.ts';
 
 export interface NoteCharacter extends SourceRange {
@@ -24,7 +24,7 @@ export class NoteText {
   readonly characters: NoteCharacter[] = [];
   /** The source of the link definitions. */
   readonly definitions: string[] = [];
-  readonly #shown: ShownText;
+  readonly #shown: VisibleText;
   readonly #footnotes = new Map<number, SyntaxNode>();
   /** Maps each footnote's start position to the position of its first reference. */
   readonly #references = new Map<number, number>();
@@ -32,7 +32,7 @@ export class NoteText {
   constructor(source: string) {
     this.source = source;
     this.parsed = ParsedNote.of(source);
-    this.#shown = new ShownText(this.parsed);
+    this.#shown = new VisibleText(this.parsed);
     this.#addBlocks(this.parsed.tree.topNode);
     const placeOf = ({ from }: SyntaxNode): number => this.#references.get(from) ?? -1;
     for (const footnote of [...this.#footnotes.values()].sort((a, b) => placeOf(a) - placeOf(b))) {
@@ -52,7 +52,7 @@ export class NoteText {
   /** Returns the source of the last space in an empty table cell, or null if the range is not in such a cell. */
   emptyCellAt({ from, to }: SourceRange): SourceRange | null {
     const previous = this.characters[from - 1];
-    if (from < to || previous === undefined || !isAmong(previous.block.name, rowNodes)) return null;
+    if (from < to || previous === undefined || !isOneOf(previous.block.name, rowNodes)) return null;
     const start = previous.text === '\n' ? previous.block.from + 1 : previous.to;
     const [, spaces] = /^\|( +)\|/.exec(this.source.slice(start - 1, previous.block.to)) ?? [];
     if (spaces === undefined || !/[\n\t]/.test(previous.text)) return null;
@@ -75,7 +75,7 @@ export class NoteText {
       const { place } = kindOf(node);
       if (node.name === 'FootnoteDefinition') this.#footnotes.set(node.from, node);
       else if (node.name === 'LinkReference') this.definitions.push(this.parsed.textOf(node));
-      else if (isAmong(node.name, rowNodes)) this.#addLine(node, this.#row(node));
+      else if (isOneOf(node.name, rowNodes)) this.#addLine(node, this.#row(node));
       else if (place === 'container') this.#addBlocks(node);
       else if (place === 'text' || (place === 'box' && node.name !== 'FrontMatter'))
         this.#addLine(node, this.#content(node, node));
@@ -83,7 +83,7 @@ export class NoteText {
   }
 
   #addLine(block: SyntaxNode, content: readonly NoteCharacter[]): void {
-    if (!isAmong(block.name, rowNodes) && content.every(({ text }) => /\s/.test(text))) return;
+    if (!isOneOf(block.name, rowNodes) && content.every(({ text }) => /\s/.test(text))) return;
     const line = content.slice(content.findIndex(isNoSpace), content.findLastIndex(isNoSpace) + 1);
     const start = line[0]?.from ?? block.from;
     this.characters.push({ text: '\n', from: start, to: start, block });
@@ -131,10 +131,10 @@ export class NoteText {
 
   /** Returns the text of an atomic node (one that can only be replaced as a whole), or null if the node is not atomic. */
   #wholeTextOf(node: SyntaxNode): string | null {
-    if (isAmong(node.name, omittedNodes)) return '';
+    if (isOneOf(node.name, omittedNodes)) return '';
     const isPicture =
-      isAmong(node.name, imageNodes) && this.parsed.destinationOf(node)?.address.startsWith('attachments/') === true;
-    if (isPicture || isAmong(node.name, objectNodes)) return objectPlaceholder;
+      isOneOf(node.name, imageNodes) && this.parsed.destinationOf(node)?.address.startsWith('attachments/') === true;
+    if (isPicture || isOneOf(node.name, objectNodes)) return objectPlaceholder;
     return kindOf(node).pair === 'symbol' || node.name === 'HardBreak' ? this.#shown.textOf(node) : null;
   }
 

@@ -2,12 +2,12 @@ import type { EditorState } from '@codemirror/state';
 import type { SourceRange } from '../../markdown/parsed-note.ts';
 import { threadSplices } from '../../notes/text/comment-threads.ts';
 import { writeComment } from '../../notes/text/critic-marks.ts';
-import { finish } from '../../notes/text/finish.ts';
+import { runToCompletion } from '../../notes/text/run-to-completion.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import { changeAt, readRewording, writeRewording } from '../../notes/text/suggestions.ts';
 import { isWellFormed } from '../../notes/text/unicode.ts';
 import { headlessEditor } from '../../markdown/typing/headless-editor.ts';
-import { passageIn, placeNear } from '../../markdown/typing/passages.ts';
+import { passageIn, nearestTextPosition } from '../../markdown/typing/passages.ts';
 import { excerptAround } from './excerpts.ts';
 import type { NoteText } from './note-text.ts';
 import { addsOnlyComments } from './review-edit.ts';
@@ -69,7 +69,7 @@ export class ReviewPassages {
   /** Falls back to an empty passage at the nearest text, for example above a code block. Returns null if there is none. */
   forComment(range: SourceRange): SourceRange | null {
     for (const passage of this.#wordsAround(range)) if (this.#takesThread(passage)) return passage;
-    const at = placeNear(this.#state, this.#note.sourceOf(range).from);
+    const at = nearestTextPosition(this.#state, this.#note.sourceOf(range).from);
     return at === null ? null : { from: at, to: at };
   }
 
@@ -109,7 +109,7 @@ export class ReviewPassages {
     const passage = this.#note.source.slice(from, to);
     const marks = threadSplices(from, passage, sample.thread, writeComment(sample, 'A'));
     const excerpt = excerptAround(this.#note, { from, to, insert: marks.map(({ insert }) => insert).join(passage) });
-    return finish(addsOnlyComments(excerpt.source, excerpt.edited, marks));
+    return runToCompletion(addsOnlyComments(excerpt.source, excerpt.edited, marks));
   }
 }
 

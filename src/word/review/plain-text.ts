@@ -8,7 +8,7 @@ import type { Run } from '../../markdown/writing/content.ts';
 /** The placeholder for a picture, formula or footnote reference. */
 export const objectPlaceholder = '\ufffc';
 
-export const plainOf = (run: Run): string =>
+export const toPlainText = (run: Run): string =>
   run.type === 'text' || run.type === 'code' ? run.text.replace(/\s/g, ' ') : objectPlaceholder;
 
 export const endsLine = (text: string, position: number): boolean => (text[position] ?? '\n') === '\n';

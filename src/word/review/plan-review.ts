@@ -9,22 +9,22 @@ import type { ReviewSummary } from '../../api/import-export/word-import.ts';
 import type { ClosedThreadLine } from '../../api/notes/threads.ts';
 import { commentedNote } from '../../markdown/only-comments.ts';
 import type { SourceRange } from '../../markdown/parsed-note.ts';
-import type { BareText } from '../../notes/text/bare-text.ts';
-import { numbering, replySplices } from '../../notes/text/comment-threads.ts';
+import type { CommentFreeText } from '../../notes/text/comment-free-text.ts';
+import { createUniqueNamer, replySplices } from '../../notes/text/comment-threads.ts';
 import { writeComment } from '../../notes/text/critic-marks.ts';
-import { finish } from '../../notes/text/finish.ts';
+import { runToCompletion } from '../../notes/text/run-to-completion.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import { shortHash } from '../fingerprints.ts';
 import type { WordComment, WordDocument } from '../reader/document.ts';
 import { TextAlignment } from './alignment.ts';
 import { EarlierRounds } from './earlier-rounds.ts';
-import { replacementOf, textOfSegment, type FileText, type TrackedChange } from './file-text.ts';
+import { replacementOf, segmentText, type FileText, type TrackedChange } from './file-text.ts';
 import { isDecided, isSameComment, KnownThreads, type KnownThread } from './known-threads.ts';
 import { MarkdownEdits } from './markdown-edits.ts';
 import { NoteText } from './note-text.ts';
 import { ReviewPassages } from './passages.ts';
-import { contextOf, quoteAmendments, quoteChange, quoted, type AttributedText } from './quotes.ts';
-import { addsOnlyComments, withSplices } from './review-edit.ts';
+import { contextOf, quoteAmendments, quoteChange, quoteText, type AttributedText } from './quotes.ts';
+import { addsOnlyComments, applySplices } from './review-edit.ts';
 import { nameOf, signatureTime, utcTimeOf } from './signatures.ts';
 import { threadMarks, type NewThread } from './thread-marks.ts';
 import { untrackedEdits } from './untracked-edits.ts';
@@ -72,7 +72,7 @@ class ReviewPlanner {
   readonly #document: WordDocument;
   readonly #source: string;
   readonly #savedAt: Date;
-  readonly #bare: BareText;
+  readonly #bare: CommentFreeText;
   readonly #note: NoteText;
   readonly #file: FileText;
   readonly #alignment: TextAlignment;
@@ -82,7 +82,7 @@ class ReviewPlanner {
   readonly #counts = { suggestions: 0, unplaced: 0, comments: 0, skipped: 0, decided: 0 };
 
   constructor(document: WordDocument, source: string, savedAt: Date, closed: readonly ClosedThreadLine[]) {
-    const commented = finish(commentedNote(source));
+    const commented = runToCompletion(commentedNote(source));
     this.#document = document;
     this.#source = source;
     this.#savedAt = savedAt;
@@ -161,7 +161,7 @@ class ReviewPlanner {
   /** True if someone has accepted the change after an earlier import, or has made the same edit. */
   #isApplied(change: TrackedChange): boolean {
     const { text, accepted } = this.#file;
-    const inserted = replacementOf(change).map(textOfSegment).join('');
+    const inserted = replacementOf(change).map(segmentText).join('');
     const { acceptedFrom } = change;
     const alone = contextOf(change, text).join(inserted);
     const withOthers = contextOf({ from: acceptedFrom, to: acceptedFrom + inserted.length }, accepted).join(inserted);
@@ -200,7 +200,7 @@ class ReviewPlanner {
       else earlier.splice(parent === null ? 0 : earlier.length, 0, comment);
     }
     // Derive IDs from the file alone, so that a later import recognises the same thread.
-    const numbered = numbering();
+    const numbered = createUniqueNamer();
     const idOf = ([{ author, minute, text }]: FileThread): string =>
       shortHash(numbered([author, minute, text].join(' ')));
     return new Map([...threads.values()].map((thread) => [idOf(thread), thread]));
@@ -235,7 +235,7 @@ class ReviewPlanner {
       .replaceAll('\n', ' ')
       .replace(/^(.{200}).+/u, '$1…');
     const displaced =
-      words.trim() === '' ? comments : [{ ...first, text: `${quoted(words)}\n${first.text}` }, ...replies];
+      words.trim() === '' ? comments : [{ ...first, text: `${quoteText(words)}\n${first.text}` }, ...replies];
     const passage = passages.forComment(range ?? this.#alignment.nearest(inFile));
     const isInPlace = range !== null && passage?.from !== passage?.to;
     return { id, type: 'comments', passage, comments: isInPlace ? comments : displaced, displaced };
@@ -265,7 +265,9 @@ class ReviewPlanner {
   #fits(threads: readonly PlannedThread[]): boolean {
     if (threads.some(({ passage }) => passage === null)) return false;
     const marks = this.#marksOf(threads);
-    return marks.length === 0 || finish(addsOnlyComments(this.#source, withSplices(this.#source, marks), marks));
+    return (
+      marks.length === 0 || runToCompletion(addsOnlyComments(this.#source, applySplices(this.#source, marks), marks))
+    );
   }
 
   #marksOf(threads: readonly PlannedThread[]): Splice[] {

@@ -1,9 +1,9 @@
 /** Quotes tracked changes in comments. Curly quotation marks keep such a comment from being read as a suggestion. */
 import type { SourceRange } from '../../markdown/parsed-note.ts';
-import type { PictureAddresses } from '../../markdown/writing/write-runs.ts';
+import type { PictureUrls } from '../../markdown/writing/write-runs.ts';
 import type { Attribution } from '../reader/document.ts';
 import { replacementOf, type TrackedChange } from './file-text.ts';
-import { marksOfRole, splitIntoLines, writeFragment } from './new-text.ts';
+import { linePrefixFor, splitIntoLines, writeFragment } from './new-text.ts';
 import { objectPlaceholder } from './plain-text.ts';
 import type { Segment } from './segments.ts';
 
@@ -18,25 +18,25 @@ export function contextOf({ from, to }: SourceRange, text: string): [before: str
   return [before.trimStart(), after.trimEnd()];
 }
 
-export const readable = (text: string): string => text.replaceAll(objectPlaceholder, '…').replaceAll('\t', ' | ');
+export const toReadableText = (text: string): string => text.replaceAll(objectPlaceholder, '…').replaceAll('\t', ' | ');
 
-export const quoted = (text: string): string => `“${readable(text).trim()}”`;
+export const quoteText = (text: string): string => `“${toReadableText(text).trim()}”`;
 
-export function quoteChange(change: TrackedChange, text: string, pictures: PictureAddresses): string {
+export function quoteChange(change: TrackedChange, text: string, pictures: PictureUrls): string {
   const { segments, role, newRole } = change;
   const [before, after] = contextOf(change, text);
   const original = segments.filter(({ inserted }) => inserted === undefined);
   const sides = newRole
-    ? [role, newRole].map(marksOfRole)
+    ? [role, newRole].map(linePrefixFor)
     : [original, replacementOf(change)].map((side) => markdownOf(side, pictures));
-  return sides.map((side) => quoted(before + side + after)).join(' → ');
+  return sides.map((side) => quoteText(before + side + after)).join(' → ');
 }
 
 /**
  * Returns replies that credit other reviewers' changes within an insertion. Suggestions cannot nest, so those changes
  * are folded into the insertion itself.
  */
-export function quoteAmendments({ segments, by }: TrackedChange, pictures: PictureAddresses): AttributedText[] {
+export function quoteAmendments({ segments, by }: TrackedChange, pictures: PictureUrls): AttributedText[] {
   const amendments: { by: Attribution; segments: Segment[] }[] = [];
   for (const [index, segment] of segments.entries()) {
     const editor = segment.deleted ?? segment.inserted ?? by;
@@ -50,13 +50,15 @@ export function quoteAmendments({ segments, by }: TrackedChange, pictures: Pictu
       amendment.segments.filter(({ deleted }) => deleted),
       amendment.segments.filter(({ deleted }) => !deleted),
     ];
-    return { ...amendment.by, text: sides.map((side) => quoted(markdownOf(side, pictures))).join(' → ') };
+    return { ...amendment.by, text: sides.map((side) => quoteText(markdownOf(side, pictures))).join(' → ') };
   });
 }
 
-function markdownOf(segments: readonly Segment[], pictures: PictureAddresses): string {
+function markdownOf(segments: readonly Segment[], pictures: PictureUrls): string {
   const { lines } = splitIntoLines([{ type: 'line', role: { type: 'paragraph' } }, ...segments]);
   return lines
-    .map(({ role, cells }) => marksOfRole(role) + cells.map((cell) => writeFragment(cell, pictures, false)).join('\t'))
+    .map(
+      ({ role, cells }) => linePrefixFor(role) + cells.map((cell) => writeFragment(cell, pictures, false)).join('\t'),
+    )
     .join('\n');
 }

@@ -7,7 +7,7 @@ import { diffText } from '../../notes/text/text-diff.ts';
 
 const documentOf = (text: string): Text => Text.of(text.split('\n'));
 
-export const withSplices = (text: string, splices: readonly Splice[]): string =>
+export const applySplices = (text: string, splices: readonly Splice[]): string =>
   ChangeSet.of(splices, text.length, '\n').apply(documentOf(text)).toString();
 
 /**
@@ -38,5 +38,5 @@ export function* rebaseReview(
     at = Math.max(at, changes.mapPos(from, insert.endsWith('{==') ? 1 : -1));
     return { from: at, to: at, insert };
   });
-  return (yield* addsOnlyComments(current, withSplices(current, moved), moved)) ? moved : null;
+  return (yield* addsOnlyComments(current, applySplices(current, moved), moved)) ? moved : null;
 }

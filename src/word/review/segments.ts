@@ -1,7 +1,7 @@
 /** Flattens a document into one sequence, in which paragraph and cell boundaries are kept, inserted or deleted like words. */
 import { isBlankRun, isOriginal, plainRun } from '../reader/document.ts';
 import type { ParagraphRole, Tracking, WordDocument, WordParagraph, WordRow, WordSpan } from '../reader/document.ts';
-import { objectPlaceholder, plainOf } from './plain-text.ts';
+import { objectPlaceholder, toPlainText } from './plain-text.ts';
 
 export type LineRole = ParagraphRole | { readonly type: 'row' };
 
@@ -67,7 +67,9 @@ function lineOf(role: LineRole, spans: readonly (readonly WordSpan[])[], joinsNe
   const whole = original ? { deleted: remaining ? undefined : original.deleted } : { inserted: remaining?.inserted };
   const untrimmed = spans
     .flat()
-    .map((span) => (span.type !== 'run' ? '' : (span.inserted ?? span.deleted) ? objectPlaceholder : plainOf(span.run)))
+    .map((span) =>
+      span.type !== 'run' ? '' : (span.inserted ?? span.deleted) ? objectPlaceholder : toPlainText(span.run),
+    )
     .join('');
   return { role, cells, untrimmed, isOriginal: original !== undefined, whole, joinsNext };
 }

@@ -1,6 +1,6 @@
 /** Writes the marks of new threads and replies into a note that may already have others. */
 import type { SourceRange } from '../../markdown/parsed-note.ts';
-import type { BareText } from '../../notes/text/bare-text.ts';
+import type { CommentFreeText } from '../../notes/text/comment-free-text.ts';
 import { passageEnd, passageStart } from '../../notes/text/critic-marks.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 
@@ -13,7 +13,11 @@ export interface NewThread {
 }
 
 /** Returns the insertions in order. Where several meet, replies come first, then the ends of passages, then their starts. */
-export function threadMarks(bare: BareText, threads: readonly NewThread[], replies: readonly Splice[]): Splice[] {
+export function threadMarks(
+  bare: CommentFreeText,
+  threads: readonly NewThread[],
+  replies: readonly Splice[],
+): Splice[] {
   const starts: Splice[] = [];
   const ends: Splice[] = [];
   for (const thread of threads) {

@@ -1,12 +1,12 @@
 /** Compares the text of a file with the note, so that an edit made without Track Changes does not go unnoticed. */
 import type { ReviewSummary, UntrackedDifference } from '../../api/import-export/word-import.ts';
-import { wholePairsLength } from '../../notes/text/unicode.ts';
+import { surrogateSafeLength } from '../../notes/text/unicode.ts';
 import { wordDifferences } from '../../notes/text/word-diff.ts';
 import { withoutAddedTitle } from './alignment.ts';
 import type { FileText } from './file-text.ts';
 import type { NoteText } from './note-text.ts';
 import { objectPlaceholder, withoutSpaces } from './plain-text.ts';
-import { contextOf, readable } from './quotes.ts';
+import { contextOf, toReadableText } from './quotes.ts';
 
 const maxDifferences = 200;
 const maxQuoteLength = 2_000;
@@ -28,10 +28,10 @@ export function untrackedEdits(
   const differences = all.slice(0, maxDifferences).map(({ fromA, toA, fromB, toB }): UntrackedDifference => {
     const [prefix, suffix] = contextOf({ from: fromA, to: toA }, inNote);
     return {
-      prefix: readable(prefix),
+      prefix: toReadableText(prefix),
       note: shortened(inNote.slice(fromA, toA)),
       file: shortened(inFile.slice(fromB, toB)),
-      suffix: readable(suffix),
+      suffix: toReadableText(suffix),
     };
   });
   return { textDiffers: all.length > 0, differences, omittedDifferences: all.length - differences.length };
@@ -57,5 +57,7 @@ function isEdit(inNote: string, inFile: string): boolean {
 }
 
 function shortened(text: string): string {
-  return readable(text.length > maxQuoteLength ? `${text.slice(0, wholePairsLength(text, maxQuoteLength))}…` : text);
+  return toReadableText(
+    text.length > maxQuoteLength ? `${text.slice(0, surrogateSafeLength(text, maxQuoteLength))}…` : text,
+  );
 }

@@ -10,8 +10,8 @@ import { directionOf, type Direction } from '../../markdown/direction.ts';
 import { codeOf, directedTextOf, showsProperties, usedDefinitionsOf } from '../../markdown/exported-parts.ts';
 import { isPlacedAt, nameOf, nodeKinds, type NodeNameAt } from '../../markdown/node-kinds.ts';
 import { isFirstBlock } from '../../markdown/parsed-note.ts';
-import { ShownText } from '../../markdown/shown-text.ts';
-import type { TextSetting } from './inline-text.ts';
+import { VisibleText } from '../../markdown/visible-text.ts';
+import type { TextContext } from './inline-text.ts';
 import { deepestLevel, type ListNumbering } from './lists.ts';
 import type { NoteScope } from './note-scope.ts';
 import { childrenOf } from './pieces.ts';
@@ -20,7 +20,7 @@ import { calloutColours, colours, hairline, indentTwips, shadingOf, styleIds, te
 import { tableOf } from './tables.ts';
 import { piecesOf } from './tracked-changes.ts';
 
-export function blocksOfNote(scope: NoteScope): (Paragraph | Table)[] {
+export function noteToBlocks(scope: NoteScope): (Paragraph | Table)[] {
   return new BlockWriter(scope).write();
 }
 
@@ -47,7 +47,7 @@ const maxIndent = 16 * indentTwips;
 
 class BlockWriter {
   readonly #scope: NoteScope;
-  readonly #shown: ShownText;
+  readonly #shown: VisibleText;
   readonly #usedDefinitions: ReadonlySet<number>;
   readonly #outer: Surroundings[] = [];
   #around: Surroundings = { blocks: [], style: styleIds.text, direction: 'ltr', indent: 0, list: null, quote: null };
@@ -57,7 +57,7 @@ class BlockWriter {
 
   constructor(scope: NoteScope) {
     this.#scope = scope;
-    this.#shown = new ShownText(scope.note);
+    this.#shown = new VisibleText(scope.note);
     this.#usedDefinitions = usedDefinitionsOf(scope.note);
   }
 
@@ -248,7 +248,7 @@ class BlockWriter {
     return time === undefined ? {} : { run: { deletion: { id, author, date: time } } };
   }
 
-  #contentOf(node: SyntaxNode, setting: TextSetting): ParagraphChild[] {
+  #contentOf(node: SyntaxNode, setting: TextContext): ParagraphChild[] {
     return childrenOf(piecesOf(node, this.#scope, this.#shown, setting), setting.direction, this.#scope);
   }
 

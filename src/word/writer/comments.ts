@@ -8,7 +8,7 @@ import {
   type XmlComponent,
 } from 'docx';
 import { directionOf } from '../../markdown/direction.ts';
-import { isAmong } from '../../markdown/node-kinds.ts';
+import { isOneOf } from '../../markdown/node-kinds.ts';
 import { isCriticMark, partsOfComment } from '../../markdown/note-comments.ts';
 import type { ParsedNote } from '../../markdown/parsed-note.ts';
 import { threadsOf } from '../../notes/text/comment-threads.ts';
@@ -16,7 +16,7 @@ import { criticMarkAt, type CriticMark, type NoteComment } from '../../notes/tex
 import { suggestionsAmong } from '../../notes/text/suggestions.ts';
 import type { WordLossKind } from '../types.ts';
 import type { DocumentAnnotations } from './annotations.ts';
-import { footnoteNodes, type FootnotesOfNote } from './footnotes.ts';
+import { footnoteNodes, type NoteFootnotes } from './footnotes.ts';
 import { webTarget } from './links.ts';
 import { hyperlink, textRuns } from './runs.ts';
 import { styleIds } from './styles.ts';
@@ -44,7 +44,7 @@ export class DocumentComments {
     this.#annotations = annotations;
   }
 
-  within(note: ParsedNote, footnotes: FootnotesOfNote, lose: (kind: WordLossKind) => void): CommentsOfNote {
+  within(note: ParsedNote, footnotes: NoteFootnotes, lose: (kind: WordLossKind) => void): CommentsOfNote {
     if (!this.#isWanted) return { comments: null, suggested: null };
     const threads = placedThreadsOf(note, footnotes);
     const suggestions = suggestionsAmong(
@@ -89,7 +89,7 @@ const endOf = (id: number): XmlComponent[] => [
  * A Word comment has a single range, so a thread with several passages uses its first. LibreOffice can reject a whole
  * file over a comment in a footnote, so those are anchored to the footnote's reference in the body.
  */
-function placedThreadsOf(note: ParsedNote, footnotes: FootnotesOfNote) {
+function placedThreadsOf(note: ParsedNote, footnotes: NoteFootnotes) {
   return flowsOf(note, footnotes).flatMap(({ marks, reference }) =>
     threadsOf(marks).threads.map((thread) => {
       const [{ start, to }] = thread.places;
@@ -106,7 +106,7 @@ interface TextFlow {
 }
 
 /** Groups the comment marks by flow, ignoring any inside remarks (`%%…%%`). */
-function flowsOf(note: ParsedNote, footnotes: FootnotesOfNote): TextFlow[] {
+function flowsOf(note: ParsedNote, footnotes: NoteFootnotes): TextFlow[] {
   const body: TextFlow = { marks: [], reference: undefined };
   const flows = [body];
   const open = [body];
@@ -114,12 +114,12 @@ function flowsOf(note: ParsedNote, footnotes: FootnotesOfNote): TextFlow[] {
     enter(node) {
       const flow = open.at(-1) ?? body;
       if (isCriticMark(node.name)) flow.marks.push(criticMarkAt(node.from, note.textOf(node)));
-      if (isAmong(node.name, footnoteNodes))
+      if (isOneOf(node.name, footnoteNodes))
         open.push({ marks: [], reference: footnotes.referenceTo(node.from) ?? flow.reference });
       return node.name !== 'Comment';
     },
     leave({ name }) {
-      if (isAmong(name, footnoteNodes)) flows.push(...open.splice(-1));
+      if (isOneOf(name, footnoteNodes)) flows.push(...open.splice(-1));
     },
   });
   return flows;

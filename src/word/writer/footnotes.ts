@@ -3,12 +3,12 @@
  * any footnote creates one. A definition without such a reference is left in place in the text.
  */
 import { Paragraph, type NoteContent, type Table } from 'docx';
-import { isAmong, type NodeNames } from '../../markdown/node-kinds.ts';
+import { isOneOf, type NodeNames } from '../../markdown/node-kinds.ts';
 import type { ParsedNote } from '../../markdown/parsed-note.ts';
 
 export const footnoteNodes: NodeNames = ['FootnoteDefinition', 'InlineFootnote'];
 
-export interface FootnotesOfNote {
+export interface NoteFootnotes {
   /** Returns the number of the footnote created by the `FootnoteReference` or `InlineFootnote` at a position. */
   madeAt(position: number): number | undefined;
   /** Returns the number of the footnote whose `FootnoteDefinition` begins at a position. */
@@ -24,7 +24,7 @@ export class DocumentFootnotes {
   #count = 0;
 
   /** Call this in document order. */
-  within(note: ParsedNote): FootnotesOfNote {
+  within(note: ParsedNote): NoteFootnotes {
     const made = new Map<number, number>();
     const defined = new Map<number, number>();
     const references = new Map<number, number>();
@@ -35,7 +35,7 @@ export class DocumentFootnotes {
         if (isFirstReference || name === 'InlineFootnote') made.set(from, this.#add());
         if (made.has(from)) references.set(definition?.from ?? from, from);
         if (isFirstReference) defined.set(definition.from, this.#count);
-        return name !== 'Comment' && !isAmong(name, footnoteNodes);
+        return name !== 'Comment' && !isOneOf(name, footnoteNodes);
       },
     });
     return {

@@ -7,11 +7,11 @@ import { isFileName } from '../../markdown/captions.ts';
 import { directionControls, directionOf, type Direction } from '../../markdown/direction.ts';
 import { isGeneratedId } from '../../markdown/exported-parts.ts';
 import { elementOfTag } from '../../markdown/grammar/html-tags.ts';
-import { imageNodes, isAmong, isPlacedAt, nameOf, type NodeNameAt } from '../../markdown/node-kinds.ts';
+import { imageNodes, isOneOf, isPlacedAt, nameOf, type NodeNameAt } from '../../markdown/node-kinds.ts';
 import { isCriticMark } from '../../markdown/note-comments.ts';
 import { isTag, linkTextOf, type SourceRange } from '../../markdown/parsed-note.ts';
-import { placeInAddress } from '../../markdown/places.ts';
-import type { ShownText } from '../../markdown/shown-text.ts';
+import { urlFragmentOf } from '../../markdown/places.ts';
+import type { VisibleText } from '../../markdown/visible-text.ts';
 import { equationOf } from './equations/equation.ts';
 import type { NoteScope } from './note-scope.ts';
 import { ParagraphContent } from './paragraph-content.ts';
@@ -19,7 +19,7 @@ import { childrenOf, type ParagraphPiece } from './pieces.ts';
 import { textRuns, xmlText, type HyperlinkTarget, type RunFormat } from './runs.ts';
 import { colours, shadingOf, styleIds, textWidthTwips } from './styles.ts';
 
-export interface TextSetting {
+export interface TextContext {
   readonly direction: Direction;
   readonly format: RunFormat;
   /** The width available to pictures. */
@@ -52,8 +52,8 @@ const small: RunFormat = { style: styleIds.small };
 
 export class InlineWriter {
   readonly #scope: NoteScope;
-  readonly #shown: ShownText;
-  readonly #setting: TextSetting;
+  readonly #shown: VisibleText;
+  readonly #setting: TextContext;
   readonly #content = new ParagraphContent();
   /** The remaining cut positions. */
   readonly #cuts: number[];
@@ -63,7 +63,7 @@ export class InlineWriter {
   #written = 0;
 
   /** @param cuts the positions at which to split the output into separate lists of pieces, in ascending order */
-  constructor(scope: NoteScope, shown: ShownText, setting: TextSetting, cuts: readonly number[] = []) {
+  constructor(scope: NoteScope, shown: VisibleText, setting: TextContext, cuts: readonly number[] = []) {
     this.#scope = scope;
     this.#shown = shown;
     this.#setting = setting;
@@ -250,12 +250,12 @@ export class InlineWriter {
     const { note, links, lose } = this.#scope;
     const address = note.destinationOf(node)?.address;
     if (address === undefined) return plain;
-    const isImage = isAmong(node.name, imageNodes);
+    const isImage = isOneOf(node.name, imageNodes);
     const image = isImage ? imageAt(address) : null;
     if (image !== null) return this.#picture(node, image);
     const file = attachmentAt(address);
     if (file !== null) return this.#file(node, file);
-    const heading = placeInAddress(address);
+    const heading = urlFragmentOf(address);
     if (heading !== null) return this.#link(links.toNote({ title: '', heading }));
     const target = links.toAddress(address);
     // Word would load a remote picture, which lets its server track the reader.

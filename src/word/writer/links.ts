@@ -1,14 +1,14 @@
 import { Bookmark } from 'docx';
-import { completeAddress, isOpenable } from '../../markdown/addresses.ts';
-import { maxTotalAddressLength } from '../../markdown/exported-parts.ts';
+import { addUrlScheme, isOpenableUrl } from '../../markdown/addresses.ts';
+import { maxTotalUrlLength } from '../../markdown/exported-parts.ts';
 import type { ParsedNote } from '../../markdown/parsed-note.ts';
-import { findPlace, placesOf, type LinkPlace } from '../../markdown/places.ts';
+import { findLinkAnchor, linkAnchorsOf, type LinkAnchor } from '../../markdown/places.ts';
 import { titleKey, type NoteLink } from '../../notes/text/tags-and-links.ts';
 import type { WordSource } from '../types.ts';
 import type { HyperlinkTarget } from './runs.ts';
 
 /** A note's outgoing links, and the link targets within it. */
-export interface LinksOfNote {
+export interface NoteHyperlinks {
   /** Returns null if the note is not part of the export. An empty title means this note. */
   toNote(link: Pick<NoteLink, 'title' | 'heading'>): HyperlinkTarget | null;
   /** Returns null if the URL is unsafe to open, or exceeds the length limits. */
@@ -19,14 +19,14 @@ export interface LinksOfNote {
 
 /** Links to notes and headings point to bookmarks, whose names are built from numbers, never from note text. */
 export class DocumentLinks {
-  readonly #notes: ReadonlyMap<string, { readonly index: number; readonly places: readonly LinkPlace[] }>;
+  readonly #notes: ReadonlyMap<string, { readonly index: number; readonly places: readonly LinkAnchor[] }>;
   readonly #notesByTitle: ReadonlyMap<string, string>;
 
   constructor(
     notes: readonly { readonly note: string; readonly parsed: ParsedNote }[],
     targets: WordSource['targets'],
   ) {
-    this.#notes = new Map(notes.map(({ note, parsed }, index) => [note, { index, places: placesOf(parsed) }]));
+    this.#notes = new Map(notes.map(({ note, parsed }, index) => [note, { index, places: linkAnchorsOf(parsed) }]));
     this.#notesByTitle = new Map(targets.map(({ title, note }) => [titleKey(title), note]));
   }
 
@@ -40,7 +40,7 @@ export class DocumentLinks {
     return new Bookmark({ id: this.targetOf(note, position).bookmark, children: [] });
   }
 
-  within(note: string): LinksOfNote {
+  within(note: string): NoteHyperlinks {
     const unmarked = new Set(this.#notes.get(note)?.places.map(({ from }) => from));
     let addressesLength = 0;
     return {
@@ -48,7 +48,7 @@ export class DocumentLinks {
         this.#placeIn(titleKey(title) === '' ? note : this.#notesByTitle.get(titleKey(title)), heading),
       toAddress(written) {
         addressesLength += written.length;
-        return addressesLength > maxTotalAddressLength ? null : webTarget(written);
+        return addressesLength > maxTotalUrlLength ? null : webTarget(written);
       },
       takeBookmark: (position) => (unmarked.delete(position) ? this.bookmarkOf(note, position) : null),
     };
@@ -58,7 +58,7 @@ export class DocumentLinks {
   #placeIn(note: string | undefined, heading: string | null): HyperlinkTarget | null {
     const places = note === undefined ? undefined : this.#notes.get(note)?.places;
     if (note === undefined || places === undefined) return null;
-    return this.targetOf(note, heading === null ? undefined : findPlace(places, heading)?.from);
+    return this.targetOf(note, heading === null ? undefined : findLinkAnchor(places, heading)?.from);
   }
 }
 
@@ -70,8 +70,8 @@ const longestAddress = 2_000;
  * backslash would start a switch, so these are percent-encoded along with all other invalid characters.
  */
 export function webTarget(written: string): HyperlinkTarget | null {
-  const complete = completeAddress(written);
-  if (!isOpenable(complete)) return null;
+  const complete = addUrlScheme(written);
+  if (!isOpenableUrl(complete)) return null;
   try {
     const address = new URL(complete).href.replace(/["\\<>^`{|} ]|%(?![\da-f]{2})/gi, (sign) => encodeURI(sign));
     return address.length > longestAddress ? null : { address };

@@ -20,7 +20,7 @@ const turns: readonly Pick<IMediaTransformation, 'flip' | 'rotation'>[] = [
   { rotation: 270 },
 ];
 
-export interface PicturePlace {
+export interface PicturePlacement {
   readonly description: string;
   /** The width that the note asks for, in pixels. */
   readonly width: number | null;
@@ -37,7 +37,7 @@ export class DocumentPictures {
   }
 
   /** Returns the picture of an attachment, or the reason why there is none. */
-  image(name: string, place: PicturePlace): ImageRun | 'missing-pictures' | 'unconverted-pictures' {
+  image(name: string, place: PicturePlacement): ImageRun | 'missing-pictures' | 'unconverted-pictures' {
     const picture = this.#source.pictures.get(name);
     if (picture === undefined) return 'missing-pictures';
     return picture === 'unconverted' ? 'unconverted-pictures' : this.#runOf(picture, place);
@@ -49,7 +49,7 @@ export class DocumentPictures {
     return this.#runOf(diagram, { description: diagram.description, width: null, roomTwips });
   }
 
-  #runOf(picture: WordPicture, place: PicturePlace): ImageRun {
+  #runOf(picture: WordPicture, place: PicturePlacement): ImageRun {
     this.#size.addPicture(picture.bytes.length);
     return new ImageRun({
       type: picture.type,
@@ -60,7 +60,7 @@ export class DocumentPictures {
   }
 }
 
-function transformationOf({ bytes, width, height }: WordPicture, place: PicturePlace): IMediaTransformation {
+function transformationOf({ bytes, width, height }: WordPicture, place: PicturePlacement): IMediaTransformation {
   const shownWidth = Math.min(place.width ?? width, place.roomTwips / twipsPerPixel);
   const scale = Math.min(shownWidth / width, maxHeightPixels / height);
   const orientation = orientationOf(bytes);

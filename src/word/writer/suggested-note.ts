@@ -4,12 +4,12 @@
  */
 import { ChangeSet, Text } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
-import { isAmong, isPlacedAt, nameOf } from '../../markdown/node-kinds.ts';
+import { isOneOf, isPlacedAt, nameOf } from '../../markdown/node-kinds.ts';
 import { ParsedNote, type SourceRange } from '../../markdown/parsed-note.ts';
-import { ShownText } from '../../markdown/shown-text.ts';
+import { VisibleText } from '../../markdown/visible-text.ts';
 import { acceptSuggestions } from '../../markdown/review/acceptance.ts';
 import type { CommentThread } from '../../notes/text/comment-threads.ts';
-import { acceptableAmong, type Suggestion } from '../../notes/text/suggestions.ts';
+import { compatibleSuggestions, type Suggestion } from '../../notes/text/suggestions.ts';
 
 interface SuggestedBlock {
   /** In the order of their changes. */
@@ -20,7 +20,7 @@ interface SuggestedBlock {
 
 export class SuggestedNote {
   readonly note: ParsedNote;
-  readonly shown: ShownText;
+  readonly shown: VisibleText;
   /** The changes from the current note to this one. */
   readonly changes: ChangeSet;
   /** The threads that become tracked changes. The other suggestions stay comments. */
@@ -30,7 +30,7 @@ export class SuggestedNote {
 
   constructor(present: ParsedNote, all: readonly Suggestion[]) {
     const text = present.textOf(present.tree.topNode);
-    const groups = byBlock(present, acceptableAmong(all));
+    const groups = byBlock(present, compatibleSuggestions(all));
     const accepted = new Set(groups.flatMap(({ suggestions }) => suggestions));
     const edit = acceptSuggestions(
       all.filter((each) => accepted.has(each)),
@@ -38,7 +38,7 @@ export class SuggestedNote {
     );
     this.changes = ChangeSet.of(edit, text.length, '\n');
     this.note = ParsedNote.of(this.changes.apply(Text.of(text.split('\n'))).toString());
-    this.shown = new ShownText(this.note);
+    this.shown = new VisibleText(this.note);
     for (const { block, suggestions } of groups) {
       const node = this.#counterpartOf(block);
       if (node === 'restructured') continue;
@@ -104,7 +104,7 @@ function hasFormula(note: ParsedNote, { from, to }: SourceRange): boolean {
     from,
     to,
     enter(node) {
-      found ||= isAmong(node.name, ['InlineFormula', 'BlockFormula']) && node.from < to && from < node.to;
+      found ||= isOneOf(node.name, ['InlineFormula', 'BlockFormula']) && node.from < to && from < node.to;
     },
   });
   return found;

@@ -11,12 +11,12 @@ const paddingTwips = 80;
 const twipsPerPoint = 20;
 const unreadColumn: TableColumn = { alignment: 'start', least: 2, share: 1 };
 
-export interface TablePlace {
+export interface TablePlacement {
   readonly direction: Direction;
   readonly indent: number;
 }
 
-export interface CellSetting {
+export interface CellContext {
   readonly isHead: boolean;
   readonly roomTwips: number;
   readonly options: IParagraphOptions;
@@ -26,8 +26,8 @@ export interface CellSetting {
 export function tableOf(
   table: SyntaxNode,
   { note, size }: NoteScope,
-  { direction, indent }: TablePlace,
-  paragraphOf: (cell: SyntaxNode, setting: CellSetting) => Paragraph,
+  { direction, indent }: TablePlacement,
+  paragraphOf: (cell: SyntaxNode, setting: CellContext) => Paragraph,
 ): Table {
   const rows = [...table.getChildren('TableHeader'), ...table.getChildren('TableRow')].map((row) =>
     row.getChildren('TableCell'),

@@ -1,15 +1,20 @@
 /** Writes the text of a block with its suggestions as tracked changes. */
 import type { SyntaxNode } from '@lezer/common';
-import type { ShownText } from '../../markdown/shown-text.ts';
+import type { VisibleText } from '../../markdown/visible-text.ts';
 import type { CommentSignature } from '../../notes/text/critic-marks.ts';
 import type { Suggestion } from '../../notes/text/suggestions.ts';
 import { wordDifferences, type Difference } from '../../notes/text/word-diff.ts';
-import { InlineWriter, type TextSetting } from './inline-text.ts';
+import { InlineWriter, type TextContext } from './inline-text.ts';
 import type { NoteScope } from './note-scope.ts';
 import type { ParagraphPiece } from './pieces.ts';
 import type { SuggestedNote } from './suggested-note.ts';
 
-export function piecesOf(node: SyntaxNode, scope: NoteScope, shown: ShownText, setting: TextSetting): ParagraphPiece[] {
+export function piecesOf(
+  node: SyntaxNode,
+  scope: NoteScope,
+  shown: VisibleText,
+  setting: TextContext,
+): ParagraphPiece[] {
   const { suggested } = scope;
   const block = suggested?.blocks.get(node.from);
   if (suggested === null || block === undefined) return new InlineWriter(scope, shown, setting).write(node).flat();

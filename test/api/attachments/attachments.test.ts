@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { attachmentsIn, fileMarkdown, savedFileName, typeOfFile } from '../../../src/api/attachments/attachments.ts';
 import { isProgram, shownTypeOf } from '../../../src/api/attachments/file-kinds.ts';
 import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
-import { ShownText } from '../../../src/markdown/shown-text.ts';
+import { VisibleText } from '../../../src/markdown/visible-text.ts';
 import { tagsAndLinksOf } from '../../../src/markdown/note-contents.ts';
 
 const named = (type: string): string => `${'0'.repeat(64)}.${type}`;
@@ -74,7 +74,7 @@ it('Markdown syntax in a file name is shown literally in the note', () => {
   const property = fc.property(labels, (parts) => {
     const label = parts.join('').trim();
     const text = fileMarkdown(named('pdf'), label);
-    expect(new ShownText(ParsedNote.of(text)).text).toBe(label);
+    expect(new VisibleText(ParsedNote.of(text)).text).toBe(label);
     expect(tagsAndLinksOf(text)).toMatchObject({ tags: [], links: [] });
     expect(attachmentsIn(text)).toEqual([named('pdf')]);
   });

@@ -2,12 +2,12 @@ import { cp, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Desktop } from '../../desktop/support/desktop.ts';
 import type { Laptops, MemberProcess } from '../../member/support/harness.ts';
-import { median, type Figures } from '../figures.ts';
+import { median, type BenchResults } from '../bench-results.ts';
 import { memberOf } from '../member-of.ts';
-import { environmentFor } from '../on-display.ts';
+import { environmentFor } from '../with-virtual-display.ts';
 import { memoryMb, pidOf, sleep } from '../usage.ts';
 import { addressOf, timeoutMs, type Person } from './build-notebook.ts';
-import { longestBlockMs, loopbackBytes, mainThread, untilIdle, withBlockProbe } from './meters.ts';
+import { longestBlockMs, loopbackBytes, mainThreadTimes, waitUntilIdle, withBlockProbe } from './meters.ts';
 import { handbook } from './team.ts';
 
 /** Longer than the pause after which a member takes a snapshot. */
@@ -30,7 +30,7 @@ export class AgedGroup {
     await cp(notebook, group.#folder, { recursive: true });
     const ana = await group.#start('Ana', '127.0.0.1:0');
     await sleep(breakSeconds);
-    await untilIdle(ana);
+    await waitUntilIdle(ana);
     await ana.end('SIGTERM');
     return group;
   }
@@ -42,11 +42,11 @@ export class AgedGroup {
   }
 
   /** Measures the member's startup and, optionally, the calls that a window then makes to fill its sidebar. */
-  async measureLaunch({ withSidebar }: { readonly withSidebar: boolean }): Promise<Figures> {
+  async measureLaunch({ withSidebar }: { readonly withSidebar: boolean }): Promise<BenchResults> {
     const ana = await this.#start('Ana');
     await ana.call('notes.read', { note: handbook, local: true });
-    const { cpuMs } = mainThread(ana);
-    await untilIdle(ana);
+    const { cpuMs } = mainThreadTimes(ana);
+    await waitUntilIdle(ana);
     const start = { 'start.cpuMs': cpuMs, 'start.memoryMb': memoryMb(pidOf(ana)) };
     const sidebar = withSidebar ? await this.#measureSidebar(ana) : {};
     await ana.end('SIGTERM');
@@ -54,7 +54,7 @@ export class AgedGroup {
   }
 
   /** Measures Chen catching up after a day offline. This works only once per group. */
-  async measureCatchUp(): Promise<Figures> {
+  async measureCatchUp(): Promise<BenchResults> {
     const snapshots = join(this.#folder, 'Chen/snapshots');
     const { size: snapshotBytes } = await stat(join(snapshots, (await readdir(snapshots))[0]!));
     const chen = await this.#start('Chen');
@@ -71,7 +71,7 @@ export class AgedGroup {
   }
 
   /** Opens recent and old notes from search, in turn. */
-  async measureWindow(rounds: number): Promise<Figures> {
+  async measureWindow(rounds: number): Promise<BenchResults> {
     const desktop = new Desktop(await environmentFor(this.#checkout));
     try {
       await cp(join(this.#folder, 'Ana'), join(desktop.dataFolder('Ana'), 'member'), { recursive: true });
@@ -115,12 +115,12 @@ export class AgedGroup {
     }
   }
 
-  async #measureSidebar(ana: MemberProcess): Promise<Figures> {
+  async #measureSidebar(ana: MemberProcess): Promise<BenchResults> {
     const figures: Record<string, number> = {};
     const measure = async (name: string, work: () => Promise<unknown>): Promise<void> => {
-      const beforeMs = mainThread(ana).cpuMs;
+      const beforeMs = mainThreadTimes(ana).cpuMs;
       await work();
-      figures[`${name}.cpuMs`] = mainThread(ana).cpuMs - beforeMs;
+      figures[`${name}.cpuMs`] = mainThreadTimes(ana).cpuMs - beforeMs;
     };
     figures['sidebar.longestBlockMs'] = await longestBlockMs(ana, async () => {
       await measure('list', () => ana.call('notes.list', {}));
@@ -138,7 +138,7 @@ export class AgedGroup {
     const insert = `Please read part ${this.#mentions}, @Ana.\n\n`;
     await ana.call('notes.edit', { note: handbook, splices: [{ from: 0, to: 0, insert }] });
     await sleep(mentionSeconds);
-    await untilIdle(ana);
+    await waitUntilIdle(ana);
   }
 
   #start(name: Person, listen = addressOf(name)): Promise<MemberProcess> {

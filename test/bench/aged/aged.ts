@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { projectDirectory } from '../../../build/project.ts';
 import { Laptops } from '../../member/support/harness.ts';
-import { compared, medians, prefixed, type Figures } from '../figures.ts';
-import { inTurns } from '../in-turns.ts';
+import { withComparison, medians, prefixKeys, type BenchResults } from '../bench-results.ts';
+import { measureInterleaved } from '../measure-interleaved.ts';
 import type { BenchOptions, Report } from '../types.ts';
 import { AgedGroup, bundleIn } from './aged-group.ts';
 import { buildNotebook } from './build-notebook.ts';
@@ -11,7 +11,7 @@ import { buildNotebook } from './build-notebook.ts';
 export const agedParts = ['start', 'sidebar', 'away', 'window'];
 
 /** Measures a team's notebook after two years of use. `file` is a folder in which the notebooks are kept for later runs. */
-export async function aged(options: BenchOptions): Promise<Report> {
+export async function benchAged(options: BenchOptions): Promise<Report> {
   const { against, notes, file } = options;
   const checkouts = against === null ? [projectDirectory] : [projectDirectory, against];
   const laptops = new Laptops();
@@ -23,7 +23,7 @@ export async function aged(options: BenchOptions): Promise<Report> {
       if (!existsSync(notebook)) await buildNotebook(notebook, size, bundleIn(against ?? projectDirectory));
       const groups = await Promise.all(checkouts.map((checkout) => AgedGroup.prepare(laptops, checkout, notebook)));
       const [ours = {}, theirs = {}] = await measure(groups, options);
-      Object.assign(figures, prefixed(`aged.${size}`, compared(ours, theirs)));
+      Object.assign(figures, prefixKeys(`aged.${size}`, withComparison(ours, theirs)));
     }
   } finally {
     await laptops.close();
@@ -31,13 +31,14 @@ export async function aged(options: BenchOptions): Promise<Report> {
   return { figures };
 }
 
-async function measure(groups: readonly AgedGroup[], options: BenchOptions): Promise<Figures[]> {
+async function measure(groups: readonly AgedGroup[], options: BenchOptions): Promise<BenchResults[]> {
   const rounds = options.rounds ?? 3;
   const has = (part: string): boolean => (options.parts ?? agedParts).includes(part);
   const launch = async (group: AgedGroup) => [await group.measureLaunch({ withSidebar: has('sidebar') })];
   // No warm-up round is needed, because preparing the groups has already warmed them up.
-  const launches = has('start') || has('sidebar') ? await inTurns(groups, rounds, launch, () => Promise.resolve()) : [];
-  const results: Figures[] = [];
+  const launches =
+    has('start') || has('sidebar') ? await measureInterleaved(groups, rounds, launch, () => Promise.resolve()) : [];
+  const results: BenchResults[] = [];
   for (const [side, group] of groups.entries()) {
     const figures = {
       ...medians(launches[side] ?? []),

@@ -4,7 +4,7 @@ import { asMemberId, type MemberId } from '../../../src/raft/types.ts';
 import { openLogStore } from '../../../src/storage/log/log-store.ts';
 import { everyoneVotes, idOf, joinAt, Laptops } from '../../member/support/harness.ts';
 import { GeneratedLog } from './generated-log.ts';
-import { names } from './prose.ts';
+import { names } from './prose-generator.ts';
 import { Team } from './team.ts';
 
 export type Person = (typeof names)[number];

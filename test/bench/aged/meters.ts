@@ -37,16 +37,16 @@ async function readProbe(member: MemberProcess): Promise<number> {
 }
 
 /** Returns how long a member's main thread has run, and how long it has waited for a core. */
-export function mainThread(member: MemberProcess): { readonly cpuMs: number; readonly waitedMs: number } {
+export function mainThreadTimes(member: MemberProcess): { readonly cpuMs: number; readonly waitedMs: number } {
   const [cpuNs, waitedNs] = readFileSync(`/proc/${pidOf(member)}/schedstat`, 'utf8').split(' ');
   return { cpuMs: Number(cpuNs) / 1e6, waitedMs: Number(waitedNs) / 1e6 };
 }
 
-export async function untilIdle(member: MemberProcess): Promise<void> {
+export async function waitUntilIdle(member: MemberProcess): Promise<void> {
   for (;;) {
-    const before = mainThread(member);
+    const before = mainThreadTimes(member);
     await sleep(0.5);
-    const { cpuMs, waitedMs } = mainThread(member);
+    const { cpuMs, waitedMs } = mainThreadTimes(member);
     if (cpuMs - before.cpuMs < 20 && waitedMs - before.waitedMs < 250) return;
   }
 }

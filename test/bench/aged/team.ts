@@ -6,7 +6,7 @@ import type { MemberId } from '../../../src/raft/types.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
 import { idOf } from '../notes.ts';
 import type { GeneratedLog } from './generated-log.ts';
-import { handbookTitle, names, Prose } from './prose.ts';
+import { handbookTitle, names, ProseGenerator } from './prose-generator.ts';
 
 export const handbook = idOf(0);
 /** The meeting minutes: a note that grows every week, and ends up with 200 comments and suggestions. */
@@ -20,7 +20,7 @@ const notesTypedByKey = 450;
 export class Team {
   readonly #log: GeneratedLog;
   readonly #random = new Random(1);
-  readonly #prose = new Prose(this.#random);
+  readonly #prose = new ProseGenerator(this.#random);
   readonly #notes: { readonly note: NoteId; readonly title: string }[] = [];
   #atMs = Date.now() - (weeks + 4) * weekMs;
   #person = 0;

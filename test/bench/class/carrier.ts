@@ -1,6 +1,6 @@
 import type { MemberStatus } from '../../../src/api/contract.ts';
 import { idOf, leaderOf, type MemberProcess } from '../../member/support/harness.ts';
-import { median, prefixed, type Figures } from '../figures.ts';
+import { median, prefixKeys, type BenchResults } from '../bench-results.ts';
 import type { BenchOptions, Report } from '../types.ts';
 import { memoryMb, pidOf, sleep, time } from '../usage.ts';
 import { Classroom, timeoutMs } from './classroom.ts';
@@ -13,7 +13,7 @@ const settlingSeconds = 5;
  * Measures a group before and after its Wi-Fi turns on client isolation. One extra member is wired, and becomes the
  * relay for all connections. It is not the leader, so every commit passes through it.
  */
-export async function carrier({ members, seconds }: BenchOptions): Promise<Report> {
+export async function benchRelay({ members, seconds }: BenchOptions): Promise<Report> {
   const [size = 20] = members ?? [];
   if (!Number.isInteger(size) || size < 2 || size > 39) throw new Error('A carrier has 2 to 39 members behind it.');
   const room = await Classroom.open(null);
@@ -23,7 +23,7 @@ export async function carrier({ members, seconds }: BenchOptions): Promise<Repor
     await room.join();
     const [wired, wireless] = room.members;
     if (wired === undefined || wireless === undefined) throw new Error('the members have not started');
-    const measure = async (): Promise<Figures> => {
+    const measure = async (): Promise<BenchResults> => {
       await letLead(wireless, room.members);
       return await idleAndTyping(room, wired, seconds ?? 30);
     };
@@ -36,7 +36,7 @@ export async function carrier({ members, seconds }: BenchOptions): Promise<Repor
       member.until('it is carried', isCarried, timeoutMs);
     const connectMs = await time(() => Promise.all(room.members.slice(1).map(untilCarried)));
     const carried = { connectSeconds: connectMs / 1000, ...(await measure()) };
-    return { figures: { ...prefixed('carrier.direct', direct), ...prefixed('carrier.carried', carried) } };
+    return { figures: { ...prefixKeys('carrier.direct', direct), ...prefixKeys('carrier.carried', carried) } };
   } finally {
     await room.close();
   }
@@ -50,7 +50,7 @@ async function letLead(member: MemberProcess, all: readonly MemberProcess[]): Pr
   if ((await leaderOf(all)) !== member) throw new Error('The leader could not be changed.');
 }
 
-async function idleAndTyping(room: Classroom, wired: MemberProcess, seconds: number): Promise<Figures> {
+async function idleAndTyping(room: Classroom, wired: MemberProcess, seconds: number): Promise<BenchResults> {
   const typists = await Typists.open(room.members, room.members.length - 1);
   await sleep(settlingSeconds);
   const termBefore = await room.highestTerm();
@@ -64,6 +64,6 @@ async function idleAndTyping(room: Classroom, wired: MemberProcess, seconds: num
     'typing.follower.cpuMs': perLetter(median([...typing.followers.values()])),
     'wired.memoryMb': memoryMb(pidOf(wired)),
     elections: (await room.highestTerm()) - termBefore,
-    ...prefixed('typing', await typists.figures()),
+    ...prefixKeys('typing', await typists.figures()),
   };
 }

@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { UdpCounter } from '../../lan/support/udp-counter.ts';
 import { requireWireFilter } from '../../lan/support/wire-filter.ts';
-import { compared, median, prefixed, type Figures } from '../figures.ts';
+import { withComparison, median, prefixKeys, type BenchResults } from '../bench-results.ts';
 import type { BenchOptions, Report } from '../types.ts';
 import { sleep } from '../usage.ts';
 import { Classroom } from './classroom.ts';
@@ -17,7 +17,7 @@ const wifi = { delayMs: 20, jitterMs: 10, lossPercent: 2 };
 const settlingSeconds = 5;
 
 /** Measures class-sized groups on a wired network, and a smaller group under latency and packet loss. */
-export async function wholeClass(options: BenchOptions): Promise<Report> {
+export async function benchClass(options: BenchOptions): Promise<Report> {
   const parts = options.parts ?? classParts;
   const sizes = parts.every((part) => part === 'wifi') ? [] : (options.members ?? [10, 20, 40]);
   const wifiSize = options.wifiMembers ?? 5;
@@ -35,20 +35,20 @@ export async function wholeClass(options: BenchOptions): Promise<Report> {
   if (parts.includes('wifi')) {
     groups.push({ name: 'class.wifi', measure: (room) => onWifi(room, wifiSize, options.seconds ?? 600) });
   }
-  const results = new Map<string | null, Figures>();
+  const results = new Map<string | null, BenchResults>();
   for (const { name, measure } of groups) {
     for (const bundle of bundles) {
       console.error(`${name}: ${bundle ?? 'this checkout'}`);
       const room = await Classroom.open(bundle);
       const figures = await measure(room).finally(() => room.close());
-      results.set(bundle, { ...results.get(bundle), ...prefixed(name, figures) });
+      results.set(bundle, { ...results.get(bundle), ...prefixKeys(name, figures) });
     }
     // Alternate the order, since whichever version runs second gets a warmer machine.
     bundles.reverse();
   }
   const [ours = {}, theirs = {}] = [...results.values()].map((figures) => ({ ...figures, ...growth(figures, sizes) }));
   const remarks = [`.other: ${options.against}; .ratio: this checkout divided by the other one`];
-  return { figures: compared(ours, theirs), remarks: options.against === null ? [] : remarks };
+  return { figures: withComparison(ours, theirs), remarks: options.against === null ? [] : remarks };
 }
 
 function bundleOf(checkout: string): string {
@@ -62,27 +62,27 @@ async function onCable(
   size: number,
   parts: readonly string[],
   { seconds, rounds }: BenchOptions,
-): Promise<Figures> {
+): Promise<BenchResults> {
   const counter = parts.includes('mdns') ? await UdpCounter.start(room.network) : null;
   await room.start(await room.addMachines(size));
-  const work = async (): Promise<Figures> => {
+  const work = async (): Promise<BenchResults> => {
     const joinSeconds = await room.join();
     const typists = await Typists.open(room.members);
     await sleep(settlingSeconds);
     return {
       joinSeconds,
-      ...(parts.includes('idle') ? prefixed('idle', await idle(room, seconds ?? 30)) : {}),
-      ...(parts.includes('typing') ? prefixed('typing', await typing(room, typists, seconds ?? 30)) : {}),
-      ...(parts.includes('watching') ? prefixed('watching', await watching(room, seconds ?? 30)) : {}),
-      ...(parts.includes('freeze') ? prefixed('freeze', await freeze(room)) : {}),
+      ...(parts.includes('idle') ? prefixKeys('idle', await idle(room, seconds ?? 30)) : {}),
+      ...(parts.includes('typing') ? prefixKeys('typing', await typing(room, typists, seconds ?? 30)) : {}),
+      ...(parts.includes('watching') ? prefixKeys('watching', await watching(room, seconds ?? 30)) : {}),
+      ...(parts.includes('freeze') ? prefixKeys('freeze', await freeze(room)) : {}),
     };
   };
   const [worked, counted] = await Promise.all([work(), counter === null ? {} : mdns(counter, seconds ?? 60)]);
   const failed = parts.includes('failover') ? await failover(room, rounds ?? 5) : {};
-  return { ...worked, ...prefixed('mdns', counted), ...prefixed('failover', failed) };
+  return { ...worked, ...prefixKeys('mdns', counted), ...prefixKeys('failover', failed) };
 }
 
-async function onWifi(room: Classroom, size: number, seconds: number): Promise<Figures> {
+async function onWifi(room: Classroom, size: number, seconds: number): Promise<BenchResults> {
   const machines = await room.addMachines(size);
   for (const machine of machines) await machine.degrade(wifi);
   const link = await probeLink(machines);
@@ -90,10 +90,10 @@ async function onWifi(room: Classroom, size: number, seconds: number): Promise<F
   const joinSeconds = await room.join();
   const typists = await Typists.open(room.members);
   await sleep(settlingSeconds);
-  return { ...prefixed('link', link), joinSeconds, ...(await typing(room, typists, seconds)) };
+  return { ...prefixKeys('link', link), joinSeconds, ...(await typing(room, typists, seconds)) };
 }
 
-async function idle(room: Classroom, seconds: number): Promise<Figures> {
+async function idle(room: Classroom, seconds: number): Promise<BenchResults> {
   const packetsBefore = room.sentPackets();
   const used = await room.cpuSecondsDuring(() => sleep(seconds));
   const percent = (cpuSeconds: number): number => (100 * cpuSeconds) / seconds;
@@ -105,7 +105,7 @@ async function idle(room: Classroom, seconds: number): Promise<Figures> {
   };
 }
 
-async function typing(room: Classroom, typists: Typists, seconds: number): Promise<Figures> {
+async function typing(room: Classroom, typists: Typists, seconds: number): Promise<BenchResults> {
   const termBefore = await room.highestTerm();
   const packetsBefore = room.sentPackets();
   const used = await room.cpuSecondsDuring(() => typists.type(seconds));
@@ -124,18 +124,18 @@ async function typing(room: Classroom, typists: Typists, seconds: number): Promi
 }
 
 /** Repeats the parts `idle` and `typing` while all members show the live view. */
-async function watching(room: Classroom, seconds: number): Promise<Figures> {
+async function watching(room: Classroom, seconds: number): Promise<BenchResults> {
   const typists = await Typists.open(room.members);
   await room.setWatching(true);
   await sleep(settlingSeconds);
   const idleFigures = await idle(room, seconds);
   const typingFigures = await typing(room, typists, seconds);
   await room.setWatching(false);
-  return { ...prefixed('idle', idleFigures), ...prefixed('typing', typingFigures) };
+  return { ...prefixKeys('idle', idleFigures), ...prefixKeys('typing', typingFigures) };
 }
 
 /** Call this once the last member has started. Every packet up to a minute later counts towards the first minute. */
-async function mdns(counter: UdpCounter, laterSeconds: number): Promise<Figures> {
+async function mdns(counter: UdpCounter, laterSeconds: number): Promise<BenchResults> {
   await sleep(60);
   const first = await counter.read();
   await sleep(laterSeconds);
@@ -148,14 +148,14 @@ async function mdns(counter: UdpCounter, laterSeconds: number): Promise<Figures>
   };
 }
 
-async function freeze({ members }: Classroom): Promise<Figures> {
+async function freeze({ members }: Classroom): Promise<BenchResults> {
   return {
-    ...prefixed('ownLines', await freezeLeader(members, 'own-lines')),
-    ...prefixed('onePlace', await freezeLeader(members, 'one-place')),
+    ...prefixKeys('ownLines', await freezeLeader(members, 'own-lines')),
+    ...prefixKeys('onePlace', await freezeLeader(members, 'one-place')),
   };
 }
 
-async function failover(room: Classroom, rounds: number): Promise<Figures> {
+async function failover(room: Classroom, rounds: number): Promise<BenchResults> {
   const kills = Math.min(rounds, Math.floor((room.members.length - 1) / 2));
   const tookMs: number[] = [];
   for (let kill = 0; kill < kills; kill += 1) {
@@ -166,12 +166,12 @@ async function failover(room: Classroom, rounds: number): Promise<Figures> {
 }
 
 /** Divides the CPU time of a follower in the largest group by that in the smallest one. */
-function growth(figures: Figures, sizes: readonly number[]): Figures {
+function growth(figures: BenchResults, sizes: readonly number[]): BenchResults {
   if (sizes.length < 2) return {};
   const ratios: Record<string, number> = {};
   for (const name of ['idle.follower.cpuPercent', 'typing.follower.cpuMs', 'typing.typist.cpuMs']) {
     const [small, large] = [Math.min(...sizes), Math.max(...sizes)].map((size) => figures[`class.${size}.${name}`]);
     if (small !== undefined && large !== undefined) ratios[name.replace(/\.cpu\w+$/, '')] = large / small;
   }
-  return prefixed('class.growth', ratios);
+  return prefixKeys('class.growth', ratios);
 }

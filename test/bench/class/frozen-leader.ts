@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { CallError, leaderOf, type MemberProcess } from '../../member/support/harness.ts';
-import type { Figures } from '../figures.ts';
+import type { BenchResults } from '../bench-results.ts';
 import { timeoutMs } from './classroom.ts';
 import { countMissing, letterAt } from './typists.ts';
 
@@ -13,10 +13,10 @@ const oldText = 'Lecture';
 const noChange = [{ from: 0, to: 0, insert: '' }];
 
 /** `one-place`: all type at the start of the note. `own-lines`: each types at the end of a line. */
-export type Seating = 'one-place' | 'own-lines';
+export type CursorPlacement = 'one-place' | 'own-lines';
 
 /** Ten people keep typing while the leader is frozen, without waiting for commits. */
-export async function freezeLeader(members: readonly MemberProcess[], seating: Seating): Promise<Figures> {
+export async function freezeLeader(members: readonly MemberProcess[], seating: CursorPlacement): Promise<BenchResults> {
   const leader = await leaderOf(members);
   const [watcher, ...others] = members.filter((member) => member !== leader) as [MemberProcess, ...MemberProcess[]];
   const typists = others.slice(-people);

@@ -1,11 +1,11 @@
 import { spawnSync } from 'node:child_process';
 import type { Machine } from '../../lan/support/virtual-network.ts';
-import { quantile, type Figures } from '../figures.ts';
+import { quantile, type BenchResults } from '../bench-results.ts';
 
 const pings = 400;
 
 /** Measures the network's actual latency and packet loss by pinging each machine from the previous one. */
-export async function probeLink(machines: readonly Machine[]): Promise<Figures> {
+export async function probeLink(machines: readonly Machine[]): Promise<BenchResults> {
   if (spawnSync('ping', ['-V']).error !== undefined) throw new Error('ping is missing: apt-get install iputils-ping');
   const outputs = await Promise.all(
     machines.map((machine, index) => {

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { MemberProcess } from '../../member/support/harness.ts';
-import { quantile, type Figures } from '../figures.ts';
+import { quantile, type BenchResults } from '../bench-results.ts';
 import { time } from '../usage.ts';
 import { timeoutMs } from './classroom.ts';
 
@@ -61,7 +61,7 @@ export class Typists {
   }
 
   /** Reads the note on every member, and reports the error counts for the worst one. */
-  async figures(): Promise<Figures> {
+  async figures(): Promise<BenchResults> {
     const texts = (await this.#readAll()).map((text) => text.replaceAll('\n', ''));
     return {
       lettersPerSecond: (1000 * this.letterCount) / this.#typingMs,

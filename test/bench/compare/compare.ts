@@ -1,9 +1,9 @@
-import { aged } from '../aged/aged.ts';
-import { commit } from '../commit.ts';
-import { keystroke } from '../keystroke.ts';
+import { benchAged } from '../aged/aged.ts';
+import { benchCommit } from '../commit.ts';
+import { benchKeystroke } from '../keystroke.ts';
 import { soakMember } from '../soak/member.ts';
 import type { BenchOptions, Report } from '../types.ts';
-import { headlines, regressionsIn } from './headlines.ts';
+import { headlineMetrics, regressionsIn } from './headline-metrics.ts';
 
 /**
  * Window-to-window latency is the noisiest figure. Over ten rounds, identical versions can differ by more than the
@@ -16,13 +16,13 @@ export async function compare(given: BenchOptions): Promise<Report> {
   const options = { ...given, rounds: given.rounds ?? 10 };
   const otherWindowRounds = otherWindowRoundsFactor * options.rounds;
   const measured = {
-    ...(await commit({ ...options, members: [3], parts: ['edits'], seconds: given.seconds ?? 1 })).figures,
-    ...(await keystroke({ ...options, parts: ['other-window'], rounds: otherWindowRounds })).figures,
-    ...(await keystroke({ ...options, parts: ['start', 'long-note'] })).figures,
+    ...(await benchCommit({ ...options, members: [3], parts: ['edits'], seconds: given.seconds ?? 1 })).figures,
+    ...(await benchKeystroke({ ...options, parts: ['other-window'], rounds: otherWindowRounds })).figures,
+    ...(await benchKeystroke({ ...options, parts: ['start', 'long-note'] })).figures,
     ...(await soakMember({ ...options, edits: given.edits ?? 60_000 })),
-    ...(await aged({ ...options, notes: 5_000, parts: ['start', 'sidebar'], rounds: given.rounds ?? 5 })).figures,
+    ...(await benchAged({ ...options, notes: 5_000, parts: ['start', 'sidebar'], rounds: given.rounds ?? 5 })).figures,
   };
-  const names = Object.keys(headlines).flatMap((name) => [name, `${name}.ratio`]);
+  const names = Object.keys(headlineMetrics).flatMap((name) => [name, `${name}.ratio`]);
   const losses = regressionsIn(measured);
   return {
     figures: Object.fromEntries(names.map((name) => [name, measured[name] ?? NaN])),

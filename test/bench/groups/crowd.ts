@@ -1,7 +1,7 @@
 import { Lan } from '../../lan/support/lan.ts';
 import { everyoneVotes, type MemberProcess } from '../../member/support/harness.ts';
 import { timeoutMs } from '../class/classroom.ts';
-import { median, rounded } from '../figures.ts';
+import { median, roundResult } from '../bench-results.ts';
 import type { BenchOptions, Report } from '../types.ts';
 import { cpuSeconds, pidOf, rssMb, sleep } from '../usage.ts';
 
@@ -11,7 +11,7 @@ const teamSize = 4;
  * Measures a classroom in which each laptop belongs to two groups: the class and a team. Every other group sees its
  * members as unknown peers.
  */
-export async function crowd({ members, seconds }: BenchOptions): Promise<Report> {
+export async function benchCrowd({ members, seconds }: BenchOptions): Promise<Report> {
   const [laptops = 40] = members ?? [];
   const lan = await Lan.open();
   try {
@@ -36,8 +36,8 @@ export async function crowd({ members, seconds }: BenchOptions): Promise<Report>
         'groups.crowd.members': all.length,
         'groups.crowd.fewestSeen': Math.min(...seen.map((nearby) => nearby.flatMap((each) => each.laptops).length)),
         'groups.crowd.elections': (await sumOfTerms(clusters)) - termsBefore,
-        'groups.crowd.member.cpuPercent': rounded((100 * median(used)) / (seconds ?? 60)),
-        'groups.crowd.member.rssMb': rounded(median(all.map((member) => rssMb(pidOf(member))))),
+        'groups.crowd.member.cpuPercent': roundResult((100 * median(used)) / (seconds ?? 60)),
+        'groups.crowd.member.rssMb': roundResult(median(all.map((member) => rssMb(pidOf(member))))),
       },
     };
   } finally {

@@ -4,10 +4,10 @@ import { Desktop, type DesktopApp } from '../../desktop/support/desktop.ts';
 import { descendantsOf } from '../../support/processes.ts';
 import { everyoneVotes, type MemberProcess } from '../../member/support/harness.ts';
 import { writeNote } from '../../member/support/notes.ts';
-import { median, rounded, type Figures } from '../figures.ts';
+import { median, roundResult, type BenchResults } from '../bench-results.ts';
 import type { BenchOptions, Report } from '../types.ts';
 import { cpuSeconds, memoryMb, pidOf, sleep, time } from '../usage.ts';
-import { crowd } from './crowd.ts';
+import { benchCrowd } from './crowd.ts';
 
 const threeGroups = ['Team', 'Class', 'Club'];
 /** Matches the `idle` benchmark. Shorter runs also get less time to settle. */
@@ -23,8 +23,8 @@ const fullSeconds = 60;
  * Compares a single-group app against one that has three groups and private notes. Each group contains one other
  * laptop.
  */
-export async function groups(options: BenchOptions): Promise<Report> {
-  if (options.parts?.includes('crowd') === true) return await crowd(options);
+export async function benchGroups(options: BenchOptions): Promise<Report> {
+  if (options.parts?.includes('crowd') === true) return await benchCrowd(options);
   const [small, large] = [new Desktop(), new Desktop()];
   try {
     const one = await appWith(small, 'One', ['Alone']);
@@ -53,7 +53,7 @@ export async function groups(options: BenchOptions): Promise<Report> {
       'groups.largestMember.memoryMb': Math.max(...memberMb),
       ...times,
     };
-    return { figures: Object.fromEntries(Object.entries(figures).map(([name, value]) => [name, rounded(value)])) };
+    return { figures: Object.fromEntries(Object.entries(figures).map(([name, value]) => [name, roundResult(value)])) };
   } finally {
     await Promise.all([small.close(), large.close()]);
   }
@@ -81,7 +81,7 @@ async function hostOf(desktop: Desktop, clusterName: string): Promise<MemberProc
 }
 
 /** The two apps take turns, and the first round only warms up. */
-async function measureTimes(one: DesktopApp, several: DesktopApp, rounds: number): Promise<Figures> {
+async function measureTimes(one: DesktopApp, several: DesktopApp, rounds: number): Promise<BenchResults> {
   const samples: { oneMs: number; severalMs: number; switchMs: number }[] = [];
   for (let round = 0; round <= rounds; round += 1) {
     const oneMs = await measureStart(one);

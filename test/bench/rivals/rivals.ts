@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { projectDirectory } from '../../../build/project.ts';
 import { Desktop, type DesktopApp } from '../../desktop/support/desktop.ts';
-import { environmentFor } from '../on-display.ts';
+import { environmentFor } from '../with-virtual-display.ts';
 import { ProcessWatch } from '../../support/process-watch.ts';
 
 /** Always use the same folder, because the cache keeps one copy of Electron per app folder. */

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { Laptops, type MemberProcess } from '../../member/support/harness.ts';
-import { compared, median, prefixed, rounded, type Figures } from '../figures.ts';
-import { inTurns } from '../in-turns.ts';
+import { withComparison, median, prefixKeys, roundResult, type BenchResults } from '../bench-results.ts';
+import { measureInterleaved } from '../measure-interleaved.ts';
 import type { BenchOptions } from '../types.ts';
 import { cpuSeconds, pidOf, rssMb, sleep, time } from '../usage.ts';
 
@@ -23,7 +23,7 @@ interface Round {
 }
 
 /** Compares a member after many small edits with the same member after a restart. */
-export async function soakMember({ against, rounds, seconds, edits, notes }: BenchOptions): Promise<Figures> {
+export async function soakMember({ against, rounds, seconds, edits, notes }: BenchOptions): Promise<BenchResults> {
   const laptops = new Laptops();
   const [roundCount, noteCount] = [rounds ?? 10, notes ?? 200];
   const editsPerNote = Math.ceil((edits ?? 500_000) / roundCount / noteCount);
@@ -31,28 +31,28 @@ export async function soakMember({ against, rounds, seconds, edits, notes }: Ben
     const writers = [await startWriter(laptops, null, noteCount)];
     if (against !== null) writers.push(await startWriter(laptops, against, noteCount));
     const measured = await writeInTurns(writers, roundCount, editsPerNote);
-    const ageing: Figures[] = [];
+    const ageing: BenchResults[] = [];
     for (const writer of writers) ageing.push(await compareWithNewMember(laptops, writer, roundCount, editsPerNote));
     await sleep(seconds ?? 5);
     const running = writers.map(({ member }) => rssMb(pidOf(member)));
-    const restarts = await inTurns(
+    const restarts = await measureInterleaved(
       writers.map(({ member }) => ({ member })),
       Math.min(roundCount, against === null ? 3 : Infinity),
       async (side) => [await restart(laptops, side)],
     );
     const [ours = {}, theirs = {}] = writers.map((_, side) =>
-      prefixed('soak.member', {
+      prefixKeys('soak.member', {
         ...figuresOf(measured[side] ?? [], running[side] ?? NaN, restarts[side] ?? []),
         ...ageing[side],
       }),
     );
-    return compared(ours, theirs);
+    return withComparison(ours, theirs);
   } finally {
     await laptops.close();
   }
 }
 
-function figuresOf(rounds: readonly Round[], runningMb: number, restarts: readonly Restart[]): Figures {
+function figuresOf(rounds: readonly Round[], runningMb: number, restarts: readonly Restart[]): BenchResults {
   const restartedMb = median(restarts.map(({ rssMb }) => rssMb));
   return {
     rssMb: runningMb,
@@ -73,11 +73,13 @@ async function compareWithNewMember(
   old: Writer,
   roundCount: number,
   editsPerNote: number,
-): Promise<Figures> {
+): Promise<BenchResults> {
   const young = await startWriter(laptops, old.checkout, old.notes.length);
   await warmUp(young, editsPerNote);
   const editsPerTurn = Math.ceil(editsPerNote / 5);
-  const turns = await inTurns([young, old], roundCount, async (writer) => [await write(writer, editsPerTurn)]);
+  const turns = await measureInterleaved([young, old], roundCount, async (writer) => [
+    await write(writer, editsPerTurn),
+  ]);
   await young.member.end('SIGTERM');
   // Use the mean rather than the median, because only some turns include a snapshot.
   const [firstMicros = NaN, lastMicros = NaN] = turns.map(
@@ -92,7 +94,7 @@ async function compareWithNewMember(
 
 function writeInTurns(writers: readonly Writer[], roundCount: number, editsPerNote: number): Promise<Round[][]> {
   const measure = async (writer: Writer): Promise<Round[]> => [await write(writer, editsPerNote)];
-  return inTurns(writers, roundCount, measure, (writer) => warmUp(writer, editsPerNote));
+  return measureInterleaved(writers, roundCount, measure, (writer) => warmUp(writer, editsPerNote));
 }
 
 /** Writes half a round to warm up. Otherwise JIT compilation would make the first edits look expensive. */
@@ -130,7 +132,9 @@ async function write({ member, notes }: Writer, editsPerNote: number): Promise<R
   );
   const editMicros = ((cpuSeconds(pidOf(member)) - before) * 1e6) / (editsPerNote * notes.length);
   const round = { editMicros, rssMb: rssMb(pidOf(member)) };
-  console.error(`${notes[0]!.edits * notes.length} edits: ${rounded(editMicros)} µs each, ${rounded(round.rssMb)} MB`);
+  console.error(
+    `${notes[0]!.edits * notes.length} edits: ${roundResult(editMicros)} µs each, ${roundResult(round.rssMb)} MB`,
+  );
   return round;
 }
 

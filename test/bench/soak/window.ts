@@ -1,9 +1,9 @@
 import type { CDPSession } from 'playwright-core';
 import { Desktop, patienceMs, type DesktopApp } from '../../desktop/support/desktop.ts';
-import { compared, prefixed, rounded, type Figures } from '../figures.ts';
+import { withComparison, prefixKeys, roundResult, type BenchResults } from '../bench-results.ts';
 import { memberOf } from '../member-of.ts';
 import type { BenchOptions } from '../types.ts';
-import { cpuSeconds, memoryMb, restWindow } from '../usage.ts';
+import { cpuSeconds, memoryMb, idleWindow } from '../usage.ts';
 
 /**
  * `\b` is Backspace, and `<` and `>` are arrow keys. The editor groups rapid keystrokes into one undo step unless the
@@ -21,7 +21,7 @@ const namedKeys: Readonly<Record<string, { key: string; windowsVirtualKeyCode: n
 const earlyShare = 0.05;
 
 /** Compares a window's memory early on with its memory after many keystrokes and note switches. */
-export async function soakWindow({ keys, changes, notes, seconds }: BenchOptions): Promise<Figures> {
+export async function soakWindow({ keys, changes, notes, seconds }: BenchOptions): Promise<BenchResults> {
   const changeCount = changes ?? 1_000;
   const keysPerVisit = Math.ceil((keys ?? 100_000) / changeCount);
   const desktop = new Desktop();
@@ -39,17 +39,17 @@ export async function soakWindow({ keys, changes, notes, seconds }: BenchOptions
       await app.untilSaved();
       const keyMicros = ((cpuSeconds(pid) - before) * 1e6) / ((to - from) * keysPerVisit);
       const usage = { keyMicros, ...(await memoryAtRest(page, pid, seconds ?? 5)) };
-      console.error(`${to} changes: ${JSON.stringify(compared(usage, {}))}`);
+      console.error(`${to} changes: ${JSON.stringify(withComparison(usage, {}))}`);
       return usage;
     };
     const earlyVisits = Math.ceil(changeCount * earlyShare);
     const early = await work(0, earlyVisits);
     const late = await work(earlyVisits, changeCount);
-    return prefixed('soak.window', {
-      ...prefixed('early', compared(early, {})),
-      ...compared(late, {}),
-      timesEarly: rounded(late.memoryMb / early.memoryMb),
-      heapTimesEarly: rounded(late.heapMb / early.heapMb),
+    return prefixKeys('soak.window', {
+      ...prefixKeys('early', withComparison(early, {})),
+      ...withComparison(late, {}),
+      timesEarly: roundResult(late.memoryMb / early.memoryMb),
+      heapTimesEarly: roundResult(late.heapMb / early.heapMb),
     });
   } finally {
     await desktop.close();
@@ -111,7 +111,7 @@ async function windowPid(app: DesktopApp): Promise<number> {
 }
 
 async function memoryAtRest(page: CDPSession, pid: number, seconds: number): Promise<Omit<Usage, 'keyMicros'>> {
-  await restWindow(page, seconds);
+  await idleWindow(page, seconds);
   const { usedSize } = await page.send('Runtime.getHeapUsage');
   const { nodes, jsEventListeners } = await page.send('Memory.getDOMCounters');
   return { memoryMb: memoryMb(pid), heapMb: usedSize / 1e6, nodes, listeners: jsEventListeners };

@@ -83,7 +83,7 @@ function isVisible({ author, number, deletions }: Character, seen: readonly numb
 }
 
 /** The characters that one window shows. */
-export class ShownCharacters {
+export class VisibleCharacters {
   /** A Fenwick tree: finds the number of shown characters before a place in logarithmic time. */
   readonly #counts: Int32Array;
   /** 0 if not yet typed, 1 if visible, and one more for each person who has deleted the character. */

@@ -1,14 +1,14 @@
 /** Replays a multi-author editing trace through the app's real editor sessions. */
 import type { ChangeSpec } from '@codemirror/state';
-import { progressOf } from '../../../renderer/editor/synchronization.ts';
+import { syncProgressOf } from '../../../renderer/editor/synchronization.ts';
 import { decodeCommand, encodeCommand } from '../../../src/member/raft/command-codec.ts';
 import type { Command } from '../../../src/notes/types.ts';
-import { endOfTurn, TestMember, TestWindow } from '../../notes/support/app-parts.ts';
-import type { Logged, World } from '../../notes/support/app-parts.ts';
+import { flushPromises, TestMember, TestWindow } from '../../notes/support/app-parts.ts';
+import type { LoggedCommand, World } from '../../notes/support/app-parts.ts';
 import { note, raiseLevel } from '../../notes/support/commands.ts';
 import { Random } from '../../notes/support/random.ts';
 import { snapshotOf } from '../../notes/support/snapshots.ts';
-import { orderCharacters, ShownCharacters } from './character-order.ts';
+import { orderCharacters, VisibleCharacters } from './character-order.ts';
 import type { Trace } from './format.ts';
 
 export interface Replay {
@@ -35,18 +35,18 @@ export async function replay(trace: Trace, seed: number): Promise<Replay> {
   const world = new UnreliableWorld(new Random(seed));
   const authors = authorsOf(trace, world);
   // A member sends nothing until it has caught up.
-  await endOfTurn();
+  await flushPromises();
   for (const { member } of authors) member.takeSome();
-  await endOfTurn();
+  await flushPromises();
   const startedAtMs = performance.now();
   while (authors.some((author) => !author.isDone)) {
     const author = world.random.pick(authors);
     // People type a few characters between messages.
     for (let keys = world.random.below(8); keys > 0; keys -= 1) author.write();
     world.deliverSome(authors);
-    await endOfTurn();
+    await flushPromises();
   }
-  while (world.deliverAll(authors)) await endOfTurn();
+  while (world.deliverAll(authors)) await flushPromises();
   const seconds = (performance.now() - startedAtMs) / 1000;
   for (const { window, member } of authors) {
     window.session.close();
@@ -79,7 +79,7 @@ function authorsOf(trace: Trace, world: UnreliableWorld): Author[] {
   );
   return editsOf.map((edits, number) => {
     const author = new Author(world, number);
-    const shown = new ShownCharacters(order);
+    const shown = new VisibleCharacters(order);
     author.steps = edits.map((edit) => ({ after: edit.after, changes: () => shown.changesFor(edit) }));
     author.onShown = (other, count) => {
       const from = author.shown[other] ?? 0;
@@ -143,7 +143,7 @@ class Author {
   }
 
   #look(): void {
-    const { version } = progressOf(this.window.state);
+    const { version } = syncProgressOf(this.window.state);
     for (let next = this.#arriving[0]; next !== undefined && next.version <= version; next = this.#arriving[0]) {
       this.#arriving.shift();
       this.#show(next.author, next.count);
@@ -158,11 +158,11 @@ class Author {
 
 class UnreliableWorld implements World {
   readonly random: Random;
-  readonly log: Logged[] = [{ command: { type: 'create-note', note, title: 'Trace' }, member: 'setup' }];
+  readonly log: LoggedCommand[] = [{ command: { type: 'create-note', note, title: 'Trace' }, member: 'setup' }];
   /** The author of the edit being applied, and how many of their patches the note will then contain. */
   applying = { author: 0, count: 0 };
   /** Proposals that have not been acknowledged yet. */
-  #unanswered: Logged[] = [];
+  #unanswered: LoggedCommand[] = [];
   /** For each log entry, how many of its author's patches the note contains once it is applied. */
   readonly #counts: number[] = [0];
 

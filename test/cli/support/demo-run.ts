@@ -3,18 +3,18 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { expect, onTestFinished } from 'vitest';
 import { descendantsOf, isRunning } from '../../support/processes.ts';
-import { ended, type Ended } from './shell.ts';
+import { waitForExit, type ExitResult } from './shell.ts';
 
 /** Follows a running `raftpad demo`, and stops it at the end of the test. */
 export class DemoRun {
   readonly child: ChildProcessWithoutNullStreams;
-  readonly ended: Promise<Ended>;
+  readonly ended: Promise<ExitResult>;
   #output = '';
   #readUpTo = 0;
 
   constructor(child: ChildProcessWithoutNullStreams) {
     this.child = child;
-    this.ended = ended(child);
+    this.ended = waitForExit(child);
     child.stdout.on('data', (text: string) => (this.#output += text));
     onTestFinished(async ({ task }) => {
       child.kill();

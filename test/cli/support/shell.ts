@@ -5,7 +5,7 @@ import type { MemberProcess } from '../../member/support/harness.ts';
 
 export const commandBundle = path.join(import.meta.dirname, '../../../out/command.cjs');
 
-export interface Ended {
+export interface ExitResult {
   readonly status: number | null;
   readonly stdout: string;
   readonly stderr: string;
@@ -27,14 +27,14 @@ export class Shell {
     return spawn(process.execPath, [commandBundle, ...args], { env: this.#environment });
   }
 
-  run(...args: string[]): Promise<Ended> {
+  run(...args: string[]): Promise<ExitResult> {
     return this.feed('', ...args);
   }
 
-  feed(input: string | Uint8Array, ...args: string[]): Promise<Ended> {
+  feed(input: string | Uint8Array, ...args: string[]): Promise<ExitResult> {
     const child = this.start(...args);
     child.stdin.on('error', () => undefined).end(input);
-    return ended(child);
+    return waitForExit(child);
   }
 
   /** Returns the standard output. Throws if the command fails. */
@@ -45,10 +45,10 @@ export class Shell {
   }
 
   /** Runs the CLI in a pseudo-terminal, using Linux's `script`. `stdout` contains everything that the terminal shows. */
-  onTerminal(typed: string, ...args: string[]): Promise<Ended> {
+  onTerminal(typed: string, ...args: string[]): Promise<ExitResult> {
     const child = this.startOnTerminal(...args);
     child.stdin.write(typed);
-    return ended(child);
+    return waitForExit(child);
   }
 
   startOnTerminal(...args: string[]): ChildProcessWithoutNullStreams {
@@ -57,7 +57,7 @@ export class Shell {
   }
 }
 
-export async function ended(child: ChildProcessWithoutNullStreams): Promise<Ended> {
+export async function waitForExit(child: ChildProcessWithoutNullStreams): Promise<ExitResult> {
   const output = { stdout: '', stderr: '' };
   for (const name of ['stdout', 'stderr'] as const)
     child[name].setEncoding('utf8').on('data', (text: string) => (output[name] += text));

@@ -44,8 +44,8 @@ export async function notesOf(member: MemberProcess) {
     ...{ note, title, version, pinned, changedAtMs, waiting },
     // Releases disagree about the author of a note with pending edits.
     changedBy: waiting ? undefined : changedBy,
-    text: await ifCommitted(member.call('notes.read', { note }).then(short)),
-    localText: short(await member.call('notes.read', { note, local: true })),
+    text: await ifCommitted(member.call('notes.read', { note }).then(hashIfLong)),
+    localText: hashIfLong(await member.call('notes.read', { note, local: true })),
     versions: await ifCommitted(versionsOf(member, note)),
   }));
   return (await Promise.all(read)).sort(by('title'));
@@ -77,7 +77,7 @@ async function versionsOf(member: MemberProcess, note: string) {
   const history = await ifSupported(member, 'history.list', { note });
   const read = history?.versions.map(async ({ index, authors, atMs, what }) => ({
     ...{ index, authors, atMs, type: what.type },
-    text: short(await member.call('history.read', { note, index })),
+    text: hashIfLong(await member.call('history.read', { note, index })),
   }));
   return read && (await Promise.all(read));
 }
@@ -118,7 +118,7 @@ async function ifCommitted<Result>(reading: Promise<Result>): Promise<Result | n
 }
 
 /** Replaces a long text by its hash, to keep `expected.json` small. */
-export function short({ text }: { readonly text: string }): string {
+export function hashIfLong({ text }: { readonly text: string }): string {
   return text.length < 1_000 ? text : `SHA-256 ${createHash('sha256').update(text).digest('hex')}`;
 }
 

@@ -13,7 +13,7 @@ export const groupNames = ['ana', 'bo', 'chen'] as const;
 export type DirectoryName = 'alone' | (typeof groupNames)[number];
 
 /** The contents of `expected.json`: the release's own responses. */
-export interface Expected extends Record<DirectoryName, Content> {
+export interface ExpectedResponses extends Record<DirectoryName, Content> {
   readonly backup: Pick<Content, 'notes' | 'registers'> & { readonly description: BackupLine };
   readonly settings: object;
   /** Absent if the release had no recordings. */
@@ -24,18 +24,18 @@ export function fixturePath(release: string, ...names: string[]): string {
   return join(fixturesDirectory, release, ...names);
 }
 
-export function expectedOf(release: string): Expected {
-  return JSON.parse(readFileSync(fixturePath(release, 'expected.json'), 'utf8')) as Expected;
+export function readExpected(release: string): ExpectedResponses {
+  return JSON.parse(readFileSync(fixturePath(release, 'expected.json'), 'utf8')) as ExpectedResponses;
 }
 
 /** Returns a temporary copy of one of a release's folders. */
-export async function copyOf(laptops: Laptops, release: string, name: DirectoryName | 'mirror'): Promise<string> {
+export async function copyFixture(laptops: Laptops, release: string, name: DirectoryName | 'mirror'): Promise<string> {
   const folder = await laptops.folder();
   await cp(fixturePath(release, name), folder, { recursive: true });
   return folder;
 }
 
 /** Starts the current version's member on a copy of a release's data directory. */
-export async function startFrom(laptops: Laptops, release: string, name: DirectoryName): Promise<MemberProcess> {
-  return await laptops.startIn(await copyOf(laptops, release, name), { name: 'A name for new members' });
+export async function startFromFixture(laptops: Laptops, release: string, name: DirectoryName): Promise<MemberProcess> {
+  return await laptops.startIn(await copyFixture(laptops, release, name), { name: 'A name for new members' });
 }

@@ -6,7 +6,7 @@ import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
 import { zipWithRawNames } from '../../member/support/archives.ts';
 import { writeFolder, type FolderContents } from '../../member/support/folders.ts';
 import { CallError, type Laptops } from '../../member/support/harness.ts';
-import { patiently, writeNote } from '../../member/support/notes.ts';
+import { longTimeout, writeNote } from '../../member/support/notes.ts';
 import { fixturePath } from './fixtures.ts';
 
 export interface RecordedImport {
@@ -105,7 +105,7 @@ export async function recordImports(laptops: Laptops, bundle: string, folder: st
       await member.call('create', { clusterName: 'Camp' });
       await writeNote(member, 'Plan', 'Our own plan');
       try {
-        await member.call('notes.import', { path, mark, ...(folderTags && { folderTags }), ...patiently });
+        await member.call('notes.import', { path, mark, ...(folderTags && { folderTags }), ...longTimeout });
         const lines = (await member.call('notes.list', {})).notes;
         const read = await Promise.all(lines.map(({ note }) => member.call('notes.read', { note })));
         recorded.push({ sample, folderTags, notes: read.map(({ note, title, text }) => ({ note, title, text })) });

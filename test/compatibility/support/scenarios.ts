@@ -8,9 +8,9 @@ import type { Laptops, MemberProcess } from '../../member/support/harness.ts';
 import { addImage } from '../../member/support/images.ts';
 import { appendText, writeNote } from '../../member/support/notes.ts';
 import { contentOf, ifSupported, notesOf, registersOf, type Content } from './content.ts';
-import type { DirectoryName, Expected } from './fixtures.ts';
+import type { DirectoryName, ExpectedResponses } from './fixtures.ts';
 
-export interface Stopped {
+export interface StoppedMember {
   readonly name: DirectoryName;
   readonly directory: string;
   readonly content: Content;
@@ -27,11 +27,11 @@ const meetingText = [
 ].join('\n');
 
 /** A laptop that left one group with an edit pending, and now has its own. Also writes a backup and a mirror. */
-export async function useAlone(
+export async function runSoloScenario(
   laptops: Laptops,
   bundle: string,
   folder: string,
-): Promise<{ stopped: Stopped; backup: Expected['backup'] }> {
+): Promise<{ stopped: StoppedMember; backup: ExpectedResponses['backup'] }> {
   const [dee, first] = await Promise.all([
     laptops.start({ name: 'Dee', bundle }),
     laptops.start({ name: 'Unnamed', bundle }),
@@ -74,11 +74,11 @@ export async function useAlone(
  *
  * @param watch runs while all three are online
  */
-export async function useTogether(
+export async function runGroupScenario(
   laptops: Laptops,
   bundle: string,
   watch: (member: MemberProcess) => Promise<void>,
-): Promise<Stopped[]> {
+): Promise<StoppedMember[]> {
   const [a, b, c] = await laptops.clusterOf(['Ana', 'Bo', 'Chen'].map((name) => ({ name, bundle, ...withSnapshots })));
   if (a === undefined || b === undefined || c === undefined) throw new Error('the group has three members');
   await useEverything(b, 'before');
@@ -266,7 +266,7 @@ async function type(member: MemberProcess, note: string, insert: string): Promis
   await member.call('notes.edit', { note, splices: [{ from: length, to: length, insert }] });
 }
 
-async function crash(name: DirectoryName, member: MemberProcess): Promise<Stopped> {
+async function crash(name: DirectoryName, member: MemberProcess): Promise<StoppedMember> {
   // A member lazily writes its commit index, its seal and the base of pending edits, and signals none of these writes.
   await delay(2_500);
   const content = await contentOf(member);

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
 import { Laptops } from '../../member/support/harness.ts';
 import { readText, writeNote } from '../../member/support/notes.ts';
-import { untilDraft } from '../../member/support/until-draft.ts';
+import { waitForDraft } from '../../member/support/wait-for-draft.ts';
 import { describeReleases } from './chosen-releases.ts';
 import { buildTimeoutMs, memberOfRelease, UpdatingGroup } from './updating-group.ts';
 
@@ -23,11 +23,11 @@ describeReleases(['0.4'], 'Merge warnings in a group with a laptop running %s', 
 
     await group.stop('Ana', 'Chen');
     await group.on('Bo').call('notes.edit', { note, splices: [{ from: 13, to: 13, insert: 'not ' }] });
-    await untilDraft(group.on('Bo'), note);
+    await waitForDraft(group.on('Bo'), note);
     await group.stop('Bo');
     await group.start('Ana', 'present');
     await group.on('Ana').call('notes.edit', { note, splices: [{ from: 16, to: 22, insert: 'kept shut' }] });
-    await untilDraft(group.on('Ana'), note);
+    await waitForDraft(group.on('Ana'), note);
     await group.start('Bo', 'released');
     for (const member of group.running) {
       await expect.poll(() => readText(member, note)).toBe('The gate may not be kept shut.');

@@ -2,7 +2,7 @@
 import { afterEach, beforeAll, expect, it } from 'vitest';
 import { Laptops } from '../../member/support/harness.ts';
 import { expectSameNotes, readText, writeNote } from '../../member/support/notes.ts';
-import { untilDraft } from '../../member/support/until-draft.ts';
+import { waitForDraft } from '../../member/support/wait-for-draft.ts';
 import { step, story } from '../../support/story.ts';
 import { describeReleases, previousRelease } from './chosen-releases.ts';
 import { buildTimeoutMs, memberOfRelease, UpdatingGroup, type Version } from './updating-group.ts';
@@ -36,7 +36,7 @@ describeReleases([previousRelease], 'Drafts in a group with laptops running %s',
         const from = (await member.call('notes.read', { note, local: true })).text.indexOf(word);
         await member.call('notes.edit', { note, splices: [{ from, to: from + word.length, insert }] });
       }
-      await untilDraft(member, note);
+      await waitForDraft(member, note);
       await group.stop(name);
     }
 

@@ -54,35 +54,42 @@ describeReleases(['0.7'], 'A group that split on %s', (release) => {
     { rejoins: 'Chen', Ana: 'released', Chen: 'present' },
     { rejoins: 'Ana', Ana: 'present', Chen: 'present' },
     { rejoins: 'Ana', Ana: 'present', Chen: 'released' },
-  ] as const)('two edits to one line are merged when $rejoins rejoins after purges (versions: Ana $Ana, Chen $Chen)', async (story) => {
-    const group = new UpdatingGroup<'Ana' | 'Bo' | 'Chen'>(laptops, bundle);
-    await group.create(['Ana', 'Bo', 'Chen']);
-    const note = await writeNote(group.on('Ana'), 'Plan', 'We leave on Monday.');
-    const edit = (member: MemberProcess, from: number, to: number, insert: string) =>
-      member.call('notes.edit', { note, splices: [{ from, to, insert }], committed: true, timeoutMs: 60_000 });
-    await notesOf(group.on('Chen'));
-    await Promise.all([group.on('Ana').end('SIGKILL'), group.on('Bo').end('SIGKILL')]);
-    await group.on('Chen').until('it has no majority', ({ cluster }) => Boolean(cluster?.lostMajority));
-    await group.on('Chen').call('recover', { clusterName: 'Field team' });
-    await edit(group.on('Chen'), 0, 2, 'They');
-    await group.stop('Chen');
+  ] as const)(
+    'two edits to one line are merged when $rejoins rejoins after purges (versions: Ana $Ana, Chen $Chen)',
+    async (story) => {
+      const group = new UpdatingGroup<'Ana' | 'Bo' | 'Chen'>(laptops, bundle);
+      await group.create(['Ana', 'Bo', 'Chen']);
+      const note = await writeNote(group.on('Ana'), 'Plan', 'We leave on Monday.');
+      const edit = (member: MemberProcess, from: number, to: number, insert: string) =>
+        member.call('notes.edit', { note, splices: [{ from, to, insert }], committed: true, timeoutMs: 60_000 });
+      await notesOf(group.on('Chen'));
+      await Promise.all([group.on('Ana').end('SIGKILL'), group.on('Bo').end('SIGKILL')]);
+      await group.on('Chen').until('it has no majority', ({ cluster }) => Boolean(cluster?.lostMajority));
+      await group.on('Chen').call('recover', { clusterName: 'Field team' });
+      await edit(group.on('Chen'), 0, 2, 'They');
+      await group.stop('Chen');
 
-    await Promise.all([group.start('Chen', story.Chen), group.start('Ana', story.Ana), group.start('Bo', 'released')]);
-    const [ana, chen] = [group.on('Ana'), group.on('Chen')];
-    await notesOf(ana);
-    await edit(ana, 12, 18, 'Friday');
-    // The earlier release saves no merge base, so Ana then needs her log.
-    await Promise.all((story.Chen === 'present' ? [ana, chen] : [chen]).map(compact));
-    const leaver = group.on(story.rejoins);
-    const { cluster } = await leaver.until(
-      'it sees the other side',
-      (status) => status.cluster?.elsewhere.length === 1,
-    );
-    await leaver.call('rejoin', { epoch: cluster!.elsewhere[0]!.epoch, merge: true });
-    await expect.poll(() => leaver.notices.some(({ type }) => type === 'rejoined')).toBe(true);
-    for (const member of [ana, chen])
-      await expect.poll(() => notesOf(member)).toEqual([['Plan', 'They leave on Friday.']]);
-  });
+      await Promise.all([
+        group.start('Chen', story.Chen),
+        group.start('Ana', story.Ana),
+        group.start('Bo', 'released'),
+      ]);
+      const [ana, chen] = [group.on('Ana'), group.on('Chen')];
+      await notesOf(ana);
+      await edit(ana, 12, 18, 'Friday');
+      // The earlier release saves no merge base, so Ana then needs her log.
+      await Promise.all((story.Chen === 'present' ? [ana, chen] : [chen]).map(compact));
+      const leaver = group.on(story.rejoins);
+      const { cluster } = await leaver.until(
+        'it sees the other side',
+        (status) => status.cluster?.elsewhere.length === 1,
+      );
+      await leaver.call('rejoin', { epoch: cluster!.elsewhere[0]!.epoch, merge: true });
+      await expect.poll(() => leaver.notices.some(({ type }) => type === 'rejoined')).toBe(true);
+      for (const member of [ana, chen])
+        await expect.poll(() => notesOf(member)).toEqual([['Plan', 'They leave on Friday.']]);
+    },
+  );
 });
 
 async function compact(member: MemberProcess): Promise<void> {

@@ -4,7 +4,7 @@ import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
 import { addressOf, everyoneVotes, idOf, joinAt, Laptops, leaderOf } from '../../member/support/harness.ts';
 import type { MemberProcess } from '../../member/support/harness.ts';
 import { appendText, expectSameNotes, readText, writeNote } from '../../member/support/notes.ts';
-import { missingOrDoubled, Writer } from '../../member/support/writer.ts';
+import { missingOrDuplicated, Writer } from '../../member/support/writer.ts';
 import { describeReleases, levelOf, updatableReleases } from './chosen-releases.ts';
 import { buildTimeoutMs, clusterOn, memberOfRelease, UpdatingGroup, type Version } from './updating-group.ts';
 
@@ -123,7 +123,7 @@ class Writing {
   async expectEveryWordOnce(): Promise<void> {
     await Promise.all(this.#all.map((writer) => writer.stop()));
     await expectSameNotes(this.#group.running);
-    expect(missingOrDoubled(this.#all, await readText(this.#group.on('Ana'), this.#note))).toEqual([]);
+    expect(missingOrDuplicated(this.#all, await readText(this.#group.on('Ana'), this.#note))).toEqual([]);
   }
 
   /** A restarted laptop's first word races with the snapshot that it receives. */

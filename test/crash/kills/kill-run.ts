@@ -6,7 +6,7 @@ import { everyoneVotes, joinAt, type MemberProcess } from '../../member/support/
 import { expectSameNotes } from '../../member/support/notes.ts';
 import { seededRandom } from '../../support/seeded-random.ts';
 import { Coverage } from '../../../src/simulation/shared/coverage.ts';
-import { wrongWords } from '../written-words.ts';
+import { findWordErrors } from '../written-words.ts';
 import { Clients, fromBase64, WriteHistory } from './clients.ts';
 import { KillStatistics } from './kill-statistics.ts';
 import { KillTarget, type Activity } from './kill-target.ts';
@@ -225,6 +225,6 @@ class KillRun {
 
 async function expectWords(member: MemberProcess, note: string, words: ReadonlyMap<string, boolean>): Promise<void> {
   const { text } = await member.call('notes.read', { note, linearizable: true });
-  const wrong = wrongWords(text, words);
+  const wrong = findWordErrors(text, words);
   if (wrong.length > 0) throw new Error(`${member.options.name}, note ${note}: ${wrong.slice(0, 20).join(', ')}`);
 }

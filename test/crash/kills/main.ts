@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { buildIfNeeded } from '../../../build/build.ts';
 import { run } from '../../../build/project.ts';
 import { parseCount, readCommandLine } from '../../fuzz/command-line.ts';
-import { inOwnNetwork, requireOwnNetwork } from '../../support/namespace.ts';
+import { inNetworkNamespace, requireIsolatedNetwork } from '../../support/namespace.ts';
 import { killAtRandom } from './kill-run.ts';
 
 /** A run with this many kills must have hit each situation at least once. */
@@ -19,10 +19,10 @@ const kills = parseCount('kills', values.kills);
 if (process.env[insideKey] === undefined) {
   await buildIfNeeded(['member']);
   const itself = [process.execPath, fileURLToPath(import.meta.url), ...process.argv.slice(2)];
-  const [program = '', ...args] = inOwnNetwork(itself);
+  const [program = '', ...args] = inNetworkNamespace(itself);
   process.exitCode = await run(program, args, { env: { ...process.env, [insideKey]: '1' } });
 } else {
-  requireOwnNetwork();
+  requireIsolatedNetwork();
   for (let seed = seeds.first; seed <= seeds.last; seed++) await runSeed(seed);
 }
 

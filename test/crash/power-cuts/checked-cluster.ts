@@ -1,7 +1,7 @@
 import type { Cluster } from '../../../src/member/cluster/cluster.ts';
 import { ApiError } from '../../../src/member/errors.ts';
 import { readLog } from '../../../src/storage/log/log-reader.ts';
-import { wrongWords } from '../written-words.ts';
+import { findWordErrors } from '../written-words.ts';
 import type { CrashRunner } from './crash-runner.ts';
 import { memberIdOf, type SimulatedLaptop } from './simulated-laptop.ts';
 
@@ -154,7 +154,7 @@ export class CheckedCluster {
   }
 
   #expectAt(cluster: Cluster, laptop: string): void {
-    const wrong = wrongWords(cluster.parts.notes.note(note)?.text ?? '', this.#words);
+    const wrong = findWordErrors(cluster.parts.notes.note(note)?.text ?? '', this.#words);
     if (wrong.length > 0) throw new Error(`${laptop}: ${wrong.join(', ')}`);
     for (const [name, possible] of this.#registers) {
       const found = cluster.parts.notes.register(name);

@@ -2,8 +2,8 @@ import type { Cluster } from '../../../src/member/cluster/cluster.ts';
 import { defaultDigestPolicy } from '../../../src/member/cluster/divergence/divergence.ts';
 import { MemberEvents } from '../../../src/member/shared/member-events.ts';
 import { MemberRecord } from '../../../src/member/shared/member-record.ts';
-import { DiskWait } from '../../../src/member/disk/disk-wait.ts';
-import { StartCounters } from '../../../src/member/disk/start-counters.ts';
+import { DiskRetry } from '../../../src/member/disk/disk-retry.ts';
+import { StartupCounters } from '../../../src/member/disk/startup-counters.ts';
 import { Lifecycle } from '../../../src/member/lifecycle/lifecycle.ts';
 import { MemberMetrics } from '../../../src/member/monitoring/metrics/member-metrics.ts';
 import type { MemberId } from '../../../src/raft/types.ts';
@@ -103,7 +103,7 @@ export class SimulatedLaptop {
       onRemoved: (peer, removal) => cluster()?.parts.admissions.removalReported(peer, removal),
     });
     const events = new MemberEvents(systemClock);
-    const starts = new StartCounters(record, Buffer.from(this.id));
+    const starts = new StartupCounters(record, Buffer.from(this.id));
     const metrics = new MemberMetrics();
     const parts = {
       directory,
@@ -113,7 +113,7 @@ export class SimulatedLaptop {
       starts,
       foundTextStore,
       metrics,
-      diskWait: new DiskWait(systemClock),
+      diskWait: new DiskRetry(systemClock),
     };
     const lifecycle = new Lifecycle({ ...parts, clock: systemClock, random: systemRandomness }, policies);
     events.addNoticeReader({}); // later notices are emitted

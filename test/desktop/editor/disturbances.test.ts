@@ -1,13 +1,19 @@
 import { writeFile } from 'node:fs/promises';
 import type { CDPSession } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { askAt, everyoneVotes, idOf, type ControlClient, type MemberProcess } from '../../member/support/harness.ts';
+import {
+  requestJoinAt,
+  everyoneVotes,
+  idOf,
+  type ControlClient,
+  type MemberProcess,
+} from '../../member/support/harness.ts';
 import { png } from '../../member/support/images.ts';
-import { patiently, writeNote } from '../../member/support/notes.ts';
+import { longTimeout, writeNote } from '../../member/support/notes.ts';
 import { step } from '../../support/story.ts';
 import { type DesktopApp } from '../support/desktop.ts';
 import { transferLeadership } from '../support/leadership.ts';
-import { otherNoteTitle } from '../support/outside-edits.ts';
+import { otherNoteTitle } from '../support/external-edits.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 import {
   lastLine,
@@ -59,7 +65,7 @@ const press = async (...keys: readonly string[]): Promise<void> => {
 const rowOf = (note: string) => app.page.locator(`[data-note="${note}"]`);
 const otherPane = () => app.page.locator('.note-pane:not(.focused)');
 const textOf = async (note: string): Promise<string> => (await bo.call('notes.read', { note, local: true })).text;
-const asBo = { committed: true, ...patiently };
+const asBo = { committed: true, ...longTimeout };
 
 /** Opens a new note that has a backlink, with the cursor at the end. */
 async function openNewNote(above: string): Promise<string> {
@@ -85,10 +91,10 @@ const outsideEvents: Readonly<Record<string, (note: string) => Promise<unknown>>
       await bo.call('notes.edit', { note, splices: [{ from: at, to: at, insert: 'x' }], ...asBo });
     }
   },
-  'a colleague renames the note': (note) => bo.call('notes.rename', { note, title: `Tour ${notes}`, ...patiently }),
+  'a colleague renames the note': (note) => bo.call('notes.rename', { note, title: `Tour ${notes}`, ...longTimeout }),
   async 'a colleague reorders the list'(note) {
     await bo.call('notes.append', { note: budget, text: 'More', ...asBo });
-    await bo.call('notes.pin', { note, pinned: true, ...patiently });
+    await bo.call('notes.pin', { note, pinned: true, ...longTimeout });
   },
   'a colleague mentions me': (note) => bo.call('notes.append', { note, text: '\n@Ana, please', ...asBo }),
   async 'a colleague types in the other pane, and deletes its note'() {
@@ -99,7 +105,7 @@ const outsideEvents: Readonly<Record<string, (note: string) => Promise<unknown>>
       await otherPane()
         .filter({ hasText: `Source ${notes}` })
         .waitFor();
-    await bo.call('notes.delete', { note: beside, ...patiently });
+    await bo.call('notes.delete', { note: beside, ...longTimeout });
     if (isShown) await otherPane().getByTestId('note-gone').waitFor();
   },
   async 'the leader changes'() {
@@ -113,7 +119,7 @@ const outsideEvents: Readonly<Record<string, (note: string) => Promise<unknown>>
 
 /** Waits until the window has rendered the group's latest state. */
 async function untilDrawn(note: string, { holds, shownAs }: UnfinishedState): Promise<void> {
-  const { notes: lines } = await ana.call('notes.list', { linearizable: true, ...patiently });
+  const { notes: lines } = await ana.call('notes.list', { linearizable: true, ...longTimeout });
   const { text, title } = await ana.call('notes.read', { note, local: true });
   if ((await app.get('editor').count()) > 0) await app.untilText(shownAs?.(text) ?? text);
   if (holds !== 'list') {
@@ -163,10 +169,10 @@ async function tidyUp(note: string): Promise<void> {
   // If the deletion raced with the last keystroke on its way to the member or the log, the note would be restored.
   await expect.poll(memberHasShownText).toBe(true);
   await app.untilSaved();
-  await ana.call('notes.pin', { note, pinned: false, ...patiently });
-  await ana.call('notes.delete', { note, ...patiently });
+  await ana.call('notes.pin', { note, pinned: false, ...longTimeout });
+  await ana.call('notes.delete', { note, ...longTimeout });
   const { notes: deleted } = await bo.call('bin.list', {});
-  if (deleted.some((line) => line.note === beside)) await bo.call('bin.restore', { note: beside, ...patiently });
+  if (deleted.some((line) => line.note === beside)) await bo.call('bin.restore', { note: beside, ...longTimeout });
 }
 
 async function disturb(state: UnfinishedState): Promise<void> {
@@ -223,7 +229,7 @@ describe('when the focused control disappears, focus', () => {
       await app.page.locator('[data-note]').first().filter({ hasText: 'first' }).focus();
       await press(...keys);
       if (keys.length > 0) await app.page.locator(':is(dialog, [role=menu]) :focus').waitFor();
-      await bo.call('notes.delete', { note, ...patiently });
+      await bo.call('notes.delete', { note, ...longTimeout });
       await rowOf(note).waitFor({ state: 'detached' });
       await press(keys.length > 0 ? 'Escape' : 'ArrowDown');
       await focus().toBe(`button note-item ${next}`);
@@ -235,7 +241,7 @@ describe('when the focused control disappears, focus', () => {
     await app.get('nav-bin').click();
     await app.page.getByRole('button', { name: 'Restore Second' }).focus();
     const { note } = (await bo.call('bin.list', {})).notes.find(({ title }) => title === 'Second')!;
-    await bo.call('bin.restore', { note, ...patiently });
+    await bo.call('bin.restore', { note, ...longTimeout });
     await holder().waitFor();
     await press('Enter', 'ArrowDown');
     await focus().toMatch(/Restore First$/);
@@ -246,15 +252,15 @@ describe('when the focused control disappears, focus', () => {
   it("stays out of the text while a deleted note's title is disabled, and returns when the note is restored", async () => {
     const note = await openNewNote('');
     await press('F2');
-    await bo.call('notes.delete', { note, ...patiently });
+    await bo.call('notes.delete', { note, ...longTimeout });
     await holder().waitFor();
-    await bo.call('bin.restore', { note, ...patiently });
+    await bo.call('bin.restore', { note, ...longTimeout });
     await focus().toMatch(/^textarea note-title/);
   });
 
   it('returns to the editor after Restore, and to the note list after Undo in a notice reached with F6', async () => {
     const note = await openNewNote('');
-    await bo.call('notes.delete', { note, ...patiently });
+    await bo.call('notes.delete', { note, ...longTimeout });
     await app.get('restore-open').press('Enter');
     await focus().toMatch(/^div editor/);
 
@@ -284,7 +290,7 @@ describe('when the focused control disappears, focus', () => {
 
   it('does not land on the button that approves the next laptop', async () => {
     const newcomers = await Promise.all(['Chen', 'Dana'].map((name) => desktop.members.start({ name })));
-    await askAt(bo, ...newcomers);
+    await requestJoinAt(bo, ...newcomers);
     await app.get('join-request').nth(1).waitFor();
     await app.get('refuse').first().press('Enter');
     await app.get('join-request').nth(1).waitFor({ state: 'detached' });
@@ -306,7 +312,7 @@ it("the arrow keys step through the note list in order, even while a colleague's
     await rowOf(note).and(app.page.locator(':focus')).waitFor();
     await bo.call('notes.append', { note, text: 'More', ...asBo });
     // The new title proves that the window has the updated list.
-    await bo.call('notes.rename', { note, title: `Moved ${note}`, ...patiently });
+    await bo.call('notes.rename', { note, title: `Moved ${note}`, ...longTimeout });
     await expect.poll(() => app.get('note-title').inputValue()).toBe(`Moved ${note}`);
   }
 });

@@ -2,8 +2,8 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import type { ControlClient } from '../../member/support/harness.ts';
 import { expectAccessible } from '../support/appearance.ts';
-import { isMac, playsMac } from '../support/as-mac.ts';
-import { wordKey, type DesktopApp } from '../support/desktop.ts';
+import { isMac, simulatesMac } from '../support/as-mac.ts';
+import { wordModifierKey, type DesktopApp } from '../support/desktop.ts';
 import { dropFiles } from '../support/drop-files.ts';
 import { firstVisibleLine } from '../support/first-visible-line.ts';
 import { editorView } from '../support/phone.ts';
@@ -263,7 +263,7 @@ describe('the editor', () => {
     const lines = edges.map((edge, index) => `${edge} middle${index} ${edge}`);
     const text = `${lines.join('\n\n')}\n\n[^1]: Source`;
     await write('Edges', text);
-    const control = playsMac ? 'Meta' : 'Control';
+    const control = simulatesMac ? 'Meta' : 'Control';
     const [home, end] = isMac ? [`${control}+KeyA`, `${control}+KeyE`] : ['Home', 'End'];
     for (const line of lines) {
       const [from, to] = [text.indexOf(line), text.indexOf(line) + line.length];
@@ -389,7 +389,7 @@ describe('the editor', () => {
     await write('Links', 'the shop');
     const button = app.page.getByRole('button', { name: 'Link', exact: true });
     const field = app.page.getByRole('textbox', { name: 'Paste or type a URL' });
-    await press(`${wordKey}+Shift+ArrowLeft`);
+    await press(`${wordModifierKey}+Shift+ArrowLeft`);
     await button.click();
     await app.page.keyboard.type('example.com');
     expect(await app.page.locator('.cm-link-target').textContent()).toBe('shop');

@@ -1,14 +1,14 @@
 import type { CDPSession, Locator } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ControlClient } from '../../member/support/harness.ts';
-import { editedWords, type Sight } from '../../renderer/editor/support/hidden-text-faults.ts';
+import { editedWords, type EditorSnapshot } from '../../renderer/editor/support/hidden-text-faults.ts';
 import { commonKeys, editAtRandom, type EditorUnderTest } from '../../renderer/editor/support/random-editing.ts';
 import { fixedSeed } from '../../support/seeded-random.ts';
 import { expectAccessible } from '../support/appearance.ts';
 import { isMac } from '../support/as-mac.ts';
-import { wordKey, type DesktopApp } from '../support/desktop.ts';
+import { wordModifierKey, type DesktopApp } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';
-import { selectIn, sightOf } from '../support/sight.ts';
+import { selectIn, editorSnapshotOf } from '../support/sight.ts';
 
 /** Moves to the next thread. Returns its card, or null if the note has none. */
 async function nextCard(app: DesktopApp): Promise<Locator | null> {
@@ -76,8 +76,8 @@ class EditorInWindow implements EditorUnderTest {
     await this.#app.get('editor').focus();
   }
 
-  look(): Promise<Sight> {
-    return sightOf(this.#app.page);
+  look(): Promise<EditorSnapshot> {
+    return editorSnapshotOf(this.#app.page);
   }
 
   select(anchor: number, head: number): Promise<void> {
@@ -91,7 +91,11 @@ class EditorInWindow implements EditorUnderTest {
     if (key.startsWith('"')) return this.#write(() => keyboard.type(key.slice(1, -1)));
     const name = { Fold: 'Mod-j', Cut: 'Mod-x', Paste: 'Mod-v' }[key] ?? key;
     return keyboard.press(
-      name.replace('Word', wordKey).replace('Mod', 'ControlOrMeta').replace('Shift-z', 'Shift-Z').replaceAll('-', '+'),
+      name
+        .replace('Word', wordModifierKey)
+        .replace('Mod', 'ControlOrMeta')
+        .replace('Shift-z', 'Shift-Z')
+        .replaceAll('-', '+'),
     );
   }
 

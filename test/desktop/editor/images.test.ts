@@ -121,34 +121,38 @@ it('chosen, pasted and dropped images and files appear, and reach a laptop that 
   await bo.screenshot('images-history');
 });
 
-it('a laptop that joins later can save an attached PDF unchanged, and reveal a copy of it', { tags: 'electron' }, async () => {
-  await openNote('Offer', 'From the hotel:\n');
-  await dropFiles(ana, '.cm-line:last-child', [await file('Offer [v2] #final.pdf', offer)]);
-  const bo = await letBoJoin();
-  await bo.openNote('Offer');
-  const chip = bo
-    .get('editor')
-    .getByTestId('file-chip')
-    .filter({ has: bo.get('save-file') });
-  await bo.chooseInDialogs(desktop.file('saved.pdf'));
-  await chip.getByTestId('save-file').click();
-  await bo.page.getByText('Saved as saved.pdf').waitFor();
-  expect(offer.equals(await readFile(desktop.file('saved.pdf')))).toBe(true);
+it(
+  'a laptop that joins later can save an attached PDF unchanged, and reveal a copy of it',
+  { tags: 'electron' },
+  async () => {
+    await openNote('Offer', 'From the hotel:\n');
+    await dropFiles(ana, '.cm-line:last-child', [await file('Offer [v2] #final.pdf', offer)]);
+    const bo = await letBoJoin();
+    await bo.openNote('Offer');
+    const chip = bo
+      .get('editor')
+      .getByTestId('file-chip')
+      .filter({ has: bo.get('save-file') });
+    await bo.chooseInDialogs(desktop.file('saved.pdf'));
+    await chip.getByTestId('save-file').click();
+    await bo.page.getByText('Saved as saved.pdf').waitFor();
+    expect(offer.equals(await readFile(desktop.file('saved.pdf')))).toBe(true);
 
-  await bo.electron.evaluate(({ app, shell }, downloads) => {
-    app.setPath('downloads', downloads);
-    shell.showItemInFolder = (shown) => void Object.assign(globalThis, { shown });
-  }, desktop.file(''));
-  const untilCopy = (name: string) =>
-    expect.poll(() => bo.electron.evaluate('globalThis.shown'), patience).toBe(desktop.file(`Raftpad/${name}`));
-  await chip.getByTestId('show-file').click();
-  await untilCopy('Offer [v2] #final.pdf');
-  await file('Raftpad/Offer [v2] #final.pdf', 'signed by Bo');
-  await bo.get('editor').focus();
-  for (const key of ['ControlOrMeta+End', 'ArrowLeft', 'Shift+Alt+Enter']) await bo.page.keyboard.press(key);
-  await untilCopy('Offer [v2] #final (2).pdf');
-  expect(offer.equals(await readFile(desktop.file('Raftpad/Offer [v2] #final (2).pdf')))).toBe(true);
-});
+    await bo.electron.evaluate(({ app, shell }, downloads) => {
+      app.setPath('downloads', downloads);
+      shell.showItemInFolder = (shown) => void Object.assign(globalThis, { shown });
+    }, desktop.file(''));
+    const untilCopy = (name: string) =>
+      expect.poll(() => bo.electron.evaluate('globalThis.shown'), patience).toBe(desktop.file(`Raftpad/${name}`));
+    await chip.getByTestId('show-file').click();
+    await untilCopy('Offer [v2] #final.pdf');
+    await file('Raftpad/Offer [v2] #final.pdf', 'signed by Bo');
+    await bo.get('editor').focus();
+    for (const key of ['ControlOrMeta+End', 'ArrowLeft', 'Shift+Alt+Enter']) await bo.page.keyboard.press(key);
+    await untilCopy('Offer [v2] #final (2).pdf');
+    expect(offer.equals(await readFile(desktop.file('Raftpad/Offer [v2] #final (2).pdf')))).toBe(true);
+  },
+);
 
 /** Returns a noisy image with a black top left corner. */
 async function photo(type: string, width: number, height: number): Promise<Buffer> {

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { everyoneVotes, type MemberProcess } from '../../member/support/harness.ts';
-import { patiently, writeNote } from '../../member/support/notes.ts';
-import { untilDraft } from '../../member/support/until-draft.ts';
+import { longTimeout, writeNote } from '../../member/support/notes.ts';
+import { waitForDraft } from '../../member/support/wait-for-draft.ts';
 import { step, story } from '../../support/story.ts';
 import { checkScreen, expectAccessible, expectToFit } from '../support/appearance.ts';
 import { patienceMs, type DesktopApp } from '../support/desktop.ts';
@@ -35,7 +35,7 @@ describe('merge warnings', () => {
     ]);
     await ana.join(bo, 'Ana');
     await everyoneVotes([bo, chen], 3);
-    await bo.call('setVotes', { votes: 'keep', ...patiently });
+    await bo.call('setVotes', { votes: 'keep', ...longTimeout });
     note = await writeNote(bo, 'Rules', base);
     await ana.openNote('Rules');
     await ana.untilText(base);
@@ -43,13 +43,13 @@ describe('merge warnings', () => {
     const client = await ana.connectToMember();
     await replace(client, 'opened', 'kept shut');
     await replace(client, '[ ]', '[x]');
-    await untilDraft(client, note);
+    await waitForDraft(client, note);
     client.close();
     await ana.close();
     bo = await desktop.members.restart(bo);
     await replace(bo, 'may ', 'may not ');
     await replace(bo, 'Book', 'Cancel');
-    await untilDraft(bo, note);
+    await waitForDraft(bo, note);
     await ana.start();
     await ana.resize(1280, 800);
     await ana.openNote('Rules');
@@ -79,7 +79,7 @@ describe('merge warnings', () => {
       const sideOfBo = ana.get('doubt').first().getByTestId('doubt-side').filter({ hasText: 'may not be opened' });
       await sideOfBo.getByTestId('take-side').focus();
       for (const word of ['all', 'will', 'surely']) await replace(bo, 'arrive', `${word} arrive`);
-      await bo.call('notes.append', { note, text: 'More', committed: true, ...patiently });
+      await bo.call('notes.append', { note, text: 'More', committed: true, ...longTimeout });
       await ana.untilText(await textOfBo());
       await marked().toContain('The gate may not be kept shut.');
       await focused().toBe('take-side');

@@ -1,7 +1,7 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { reservePort } from '../../support/ports.ts';
 import { checkScreen } from '../support/appearance.ts';
-import { wordKey, type DesktopApp } from '../support/desktop.ts';
+import { wordModifierKey, type DesktopApp } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 
 describe('two people in one note', () => {
@@ -80,7 +80,7 @@ describe('two people in one note', () => {
     await ana.page.keyboard.type('!');
     await bo.untilText('Please: Bring the tents! and the stove.\nWe meet at nine.');
     await untilCursorBehind(bo, 'Ana', 'tents!');
-    for (let i = 0; i < 4; i += 1) await ana.page.keyboard.press(`${wordKey}+Shift+ArrowRight`);
+    for (let i = 0; i < 4; i += 1) await ana.page.keyboard.press(`${wordModifierKey}+Shift+ArrowRight`);
     await bo.page.locator('.cm-person-selection').first().waitFor();
     await bo.screenshot('presence');
   });

@@ -75,20 +75,23 @@ describe('unsent text', () => {
       client = await app.connectToMember();
     });
 
-    await step('sending a comment clears its draft, and deleting the note offers the remaining drafts in a notice', async () => {
-      await app.get('unsent-comment').last().click();
-      await app.get('send-comment').click();
-      await app.createNote('Packing');
-      await app.get('unsent-words').waitFor();
-      await client.call('notes.delete', { note });
-      expect(await app.get('notice').locator('blockquote').innerText()).toBe('Trip to the\n\nOr ten');
-      await checkScreen(app, 'unsent-words');
-      await app.get('nav-cluster').click();
-      await app.get('notice').waitFor({ state: 'detached' });
-      await app.openNote('Packing');
-      await app.get('discard-unsent').click();
-      await expect.poll(async () => (await client.call('unsent.read', {})).notes, patience).toEqual([]);
-      client.close();
-    });
+    await step(
+      'sending a comment clears its draft, and deleting the note offers the remaining drafts in a notice',
+      async () => {
+        await app.get('unsent-comment').last().click();
+        await app.get('send-comment').click();
+        await app.createNote('Packing');
+        await app.get('unsent-words').waitFor();
+        await client.call('notes.delete', { note });
+        expect(await app.get('notice').locator('blockquote').innerText()).toBe('Trip to the\n\nOr ten');
+        await checkScreen(app, 'unsent-words');
+        await app.get('nav-cluster').click();
+        await app.get('notice').waitFor({ state: 'detached' });
+        await app.openNote('Packing');
+        await app.get('discard-unsent').click();
+        await expect.poll(async () => (await client.call('unsent.read', {})).notes, patience).toEqual([]);
+        client.close();
+      },
+    );
   });
 });

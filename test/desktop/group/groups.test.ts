@@ -5,11 +5,17 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Notice } from '../../../src/api/contract.ts';
 import type { GroupFolder } from '../../../src/api/shell/groups.ts';
 import { markAsCopy } from '../../member/support/copied-directory.ts';
-import { addressOf, askAt, ControlClient, everyoneVotes, type MemberProcess } from '../../member/support/harness.ts';
+import {
+  addressOf,
+  requestJoinAt,
+  ControlClient,
+  everyoneVotes,
+  type MemberProcess,
+} from '../../member/support/harness.ts';
 import { writeFolder } from '../../member/support/folders.ts';
 import { addImage, png } from '../../member/support/images.ts';
 import { appendText, notesOf, writeNote } from '../../member/support/notes.ts';
-import { expectedOf, fixturePath } from '../../compatibility/support/fixtures.ts';
+import { readExpected, fixturePath } from '../../compatibility/support/fixtures.ts';
 import { checkScreen } from '../support/appearance.ts';
 import { Desktop, patienceMs, type DesktopApp } from '../support/desktop.ts';
 import { descendantsOf } from '../../support/processes.ts';
@@ -184,7 +190,7 @@ describe('a laptop in two groups', () => {
       expect(await app.get('process-banner').count()).toBe(0);
       await writeNote(team, 'Minutes', 'The member is back');
 
-      await askAt(team, chen!);
+      await requestJoinAt(team, chen!);
       const titles = (): Promise<string[]> => notifications.evaluate((all) => all.map(({ title }) => title));
       await expect.poll(titles, patiently).toEqual(['Chen wants to join · Team']);
       await app.page.locator('[data-testid=groups][data-needs-person=true]').waitFor();
@@ -363,7 +369,7 @@ describe('a profile from release 0.3', () => {
     const profile = desktop.dataFolder('Updated');
     await cp(fixturePath('0.3', 'chen'), join(profile, 'member'), { recursive: true });
     await cp(fixturePath('0.3', 'settings.json'), join(profile, 'settings.json'));
-    const { chen, settings } = expectedOf('0.3');
+    const { chen, settings } = readExpected('0.3');
     const app = await desktop.start('Updated', '--no-mdns');
     await app.get('editor').waitFor();
     expect(await app.page.locator('dialog[open]').count()).toBe(0);

@@ -1,10 +1,10 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ControlClient } from '../../member/support/harness.ts';
-import { missingOrDoubled, Writer } from '../../member/support/writer.ts';
+import { missingOrDuplicated, Writer } from '../../member/support/writer.ts';
 import { step, story } from '../../support/story.ts';
 import type { DesktopApp } from '../support/desktop.ts';
 import { transferLeadership } from '../support/leadership.ts';
-import { otherNoteTitle } from '../support/outside-edits.ts';
+import { otherNoteTitle } from '../support/external-edits.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 
 const laptopNames = { ana: 'Ana’s laptop', bo: 'Bo’s ThinkPad', chen: 'Chen’s Air', dana: 'Dana’s Framework' };
@@ -128,7 +128,7 @@ describe('while all members write', { tags: 'linux' }, () => {
         .toBe(0);
       for (const app of [ana, chen, dana]) {
         const { text } = await (await clientOf(app)).call('notes.read', { note, linearizable: true });
-        expect(missingOrDoubled(all, text)).toEqual([]);
+        expect(missingOrDuplicated(all, text)).toEqual([]);
         expect(text.trimEnd().endsWith(typed)).toBe(true);
         await app.openNote('Field trip');
         await app.get('editor').click();

@@ -5,7 +5,7 @@ import { createServer } from 'node:net';
 import type { Locator } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { MemberProcess } from '../../member/support/harness.ts';
-import { requireOwnNetwork } from '../../support/namespace.ts';
+import { requireIsolatedNetwork } from '../../support/namespace.ts';
 import { step, story } from '../../support/story.ts';
 import type { DesktopApp } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';
@@ -21,7 +21,7 @@ describe('“Find the others”', { tags: 'linux' }, () => {
   const onMdnsPort = createSocket('udp4');
 
   beforeAll(async () => {
-    requireOwnNetwork();
+    requireIsolatedNetwork();
     await Promise.all([
       once(onTcpPort.listen(47_101), 'listening'),
       new Promise<void>((resolve) => onMdnsPort.bind(5353, resolve)),

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { everyoneVotes, type MemberProcess } from '../../member/support/harness.ts';
 import { notesOf } from '../../member/support/notes.ts';
-import { ageSightings } from '../../member/support/sightings.ts';
+import { backdateLastSeen } from '../../member/support/sightings.ts';
 import { step, story } from '../../support/story.ts';
 import { checkScreen } from '../support/appearance.ts';
 import type { DesktopApp } from '../support/desktop.ts';
@@ -36,7 +36,7 @@ describe('in a group of five that the app created', () => {
       async () => {
         await ana.close();
         for (const member of others) await member.end('SIGTERM');
-        await ageSightings(`${ana.dataFolder}/member`, 15);
+        await backdateLastSeen(`${ana.dataFolder}/member`, 15);
         await Promise.all([ana.start(), desktop.members.restart(others[0]!)]);
         await ana.untilHere(2, 5);
         await ana.get('nav-cluster').click();

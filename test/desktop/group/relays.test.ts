@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { afterAll, describe, expect, it } from 'vitest';
 import { everyoneVotes, joinAt } from '../../member/support/harness.ts';
-import { requireOwnNetwork } from '../../support/namespace.ts';
+import { requireIsolatedNetwork } from '../../support/namespace.ts';
 import { reservePort } from '../../support/ports.ts';
 import { captureScreen, checkScreen } from '../support/appearance.ts';
 import { setUpDesktop } from '../support/set-up.ts';
@@ -14,7 +14,7 @@ describe('a laptop that can reach another only through a relay', { tags: 'linux'
   afterAll(() => nft('add table inet apart; delete table inet apart'));
 
   it('names the relay on the Laptops page and in the live view', async () => {
-    requireOwnNetwork();
+    requireIsolatedNetwork();
     nft('add table inet apart; add chain inet apart in { type filter hook input priority 0; }');
     nft(`add rule inet apart in tcp dport { ${anasPort}, ${bosPort} } drop`);
     const [ana, bo, shelf] = await Promise.all([

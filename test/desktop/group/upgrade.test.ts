@@ -2,7 +2,7 @@ import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { addressOf } from '../../member/support/harness.ts';
-import { fixturePath, startFrom } from '../../compatibility/support/fixtures.ts';
+import { fixturePath, startFromFixture } from '../../compatibility/support/fixtures.ts';
 import { checkScreen } from '../support/appearance.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 
@@ -13,7 +13,7 @@ describe('after upgrading a group from 0.1', () => {
     await cp(fixturePath('0.1', 'chen'), join(desktop.dataFolder('Updated'), 'member'), { recursive: true });
     const [app, ana] = await Promise.all([
       desktop.start('Updated', '--no-mdns'),
-      startFrom(desktop.members, '0.1', 'ana'),
+      startFromFixture(desktop.members, '0.1', 'ana'),
     ]);
     await app.openNote('Plan');
     await app.untilText('Monday, Tuesday, Chen’s Friday and Saturday');

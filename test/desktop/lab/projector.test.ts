@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { patiently, writeNote } from '../../member/support/notes.ts';
+import { longTimeout, writeNote } from '../../member/support/notes.ts';
 import { step } from '../../support/story.ts';
 import { checkScreen } from '../support/appearance.ts';
 import { setUpDesktop } from '../support/set-up.ts';
@@ -14,7 +14,7 @@ describe('projector mode', () => {
       desktop.members.start({ name: 'Gus' }),
     ]);
     const marks = await writeNote(dean!, 'Secret marks', 'Draft');
-    await app.startAgain((await dean!.call('createInvite', patiently)).link);
+    await app.startAgain((await dean!.call('createInvite', longTimeout)).link);
     await app.get('invited-laptop-name').fill('Ito');
     await app.get('confirm-button').click();
     await app.get('note-item').filter({ hasText: 'Secret marks' }).waitFor();
@@ -33,12 +33,12 @@ describe('projector mode', () => {
     await app.get('live-present').click();
 
     await step('mentions and notices are held back', async () => {
-      await dean!.call('notes.append', { note: marks, text: '@Ito please decide', committed: true, ...patiently });
+      await dean!.call('notes.append', { note: marks, text: '@Ito please decide', committed: true, ...longTimeout });
       await guest.call('joinByInvite', {
         link: (await dean!.call('createInvite', { room: true, guestsVote: false })).link,
       });
-      const { notes } = await guest.call('notes.list', { linearizable: true, named: 'Secret answers', ...patiently });
-      await guest.call('notes.delete', { note: notes[0]!.note, ...patiently });
+      const { notes } = await guest.call('notes.list', { linearizable: true, named: 'Secret answers', ...longTimeout });
+      await guest.call('notes.delete', { note: notes[0]!.note, ...longTimeout });
       await app.page.locator('[data-testid=note-item]', { hasText: 'Secret answers' }).waitFor({ state: 'detached' });
       await expectNoTitle();
     });

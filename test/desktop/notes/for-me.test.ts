@@ -114,15 +114,22 @@ describe('a user in a team', () => {
       writeComment({ name, time: '2026-03-14T09:30:00Z', thread: 'k3f9x2' }, text);
     const reply = ana.get('mentions').getByTestId('mention').filter({ hasText: 'Ten suits me' });
 
-    await step('while she is in her private notes, a reply increments the unread count and flags its group', async () => {
-      await ana.get('group-menu').click();
-      await ana.get('group-item').filter({ hasText: 'Private' }).click();
-      await ana.get('nav-people').filter({ hasText: 'Private' }).waitFor();
-      const thread = `{==nine==}${signed('Ana', 'Too early?')}${signed('Bo Berg', 'Ten suits me')}`;
-      await writeNote(bo, 'Trip', `${'A long day.\n\n'.repeat(2_000)}@Bo and @Bob meet Xiaoyu at ${thread}, teh end.`);
-      await newCount().toEqual(['1']);
-      expect(await ana.get('groups').getAttribute('data-needs-person')).toBe('true');
-    });
+    await step(
+      'while she is in her private notes, a reply increments the unread count and flags its group',
+      async () => {
+        await ana.get('group-menu').click();
+        await ana.get('group-item').filter({ hasText: 'Private' }).click();
+        await ana.get('nav-people').filter({ hasText: 'Private' }).waitFor();
+        const thread = `{==nine==}${signed('Ana', 'Too early?')}${signed('Bo Berg', 'Ten suits me')}`;
+        await writeNote(
+          bo,
+          'Trip',
+          `${'A long day.\n\n'.repeat(2_000)}@Bo and @Bob meet Xiaoyu at ${thread}, teh end.`,
+        );
+        await newCount().toEqual(['1']);
+        expect(await ana.get('groups').getAttribute('data-needs-person')).toBe('true');
+      },
+    );
 
     await step('she marks the reply as done, then undoes that', async () => {
       await ana.get('nav-for-me').click();

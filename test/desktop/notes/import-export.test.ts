@@ -176,7 +176,10 @@ describe('notes as files', () => {
       for (const format of ['html', 'pdf']) {
         await runCommand('Export all notes');
         await exportAs(format, `all.${format}`);
-        await copyFile(desktop.file(`all.${format}`), join(import.meta.dirname, `../../../test-results/export.${format}`));
+        await copyFile(
+          desktop.file(`all.${format}`),
+          join(import.meta.dirname, `../../../test-results/export.${format}`),
+        );
       }
       const html = await readFile(desktop.file('all.html'), 'utf8');
       expect(html).toContain(`<img src="data:image/png;base64,${icon.toString('base64')}"`);

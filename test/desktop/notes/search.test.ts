@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ControlClient } from '../../member/support/harness.ts';
 import { checkScreen } from '../support/appearance.ts';
 import type { DesktopApp } from '../support/desktop.ts';
-import { otherNoteTitle } from '../support/outside-edits.ts';
+import { otherNoteTitle } from '../support/external-edits.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 
 const paragraph = 'Check the tents for holes and count the pegs. Then call the others about the boats.\n\n';

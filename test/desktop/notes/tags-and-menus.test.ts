@@ -2,7 +2,7 @@
 import { beforeAll, expect, it } from 'vitest';
 import { writeFolder } from '../../member/support/folders.ts';
 import type { MemberProcess } from '../../member/support/harness.ts';
-import { patiently, writeNote } from '../../member/support/notes.ts';
+import { longTimeout, writeNote } from '../../member/support/notes.ts';
 import { expectAccessible } from '../support/appearance.ts';
 import type { DesktopApp } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';
@@ -76,7 +76,7 @@ it('properties are folded until the cursor enters them', async () => {
 
 it('a note that a colleague moved to another group is labelled as moved, including in the bin', async () => {
   const note = await open('Leaving', 'Boats');
-  await bo.call('notes.delete', { note, moved: true, ...patiently });
+  await bo.call('notes.delete', { note, moved: true, ...longTimeout });
   await app.get('note-gone').getByText('Bo moved it to another group').waitFor();
   await app.get('nav-bin').click();
   await app.get('bin-item').getByText('Bo moved it out of these notes').waitFor();

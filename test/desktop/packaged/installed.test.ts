@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { buildDeb } from '../../../build/installers/linux-packages.ts';
 import { appVersion } from '../../../build/project.ts';
 import { displayServer } from '../../../build/runtime/system-packages.ts';
-import { requireOwnNetwork } from '../../support/namespace.ts';
+import { requireIsolatedNetwork } from '../../support/namespace.ts';
 import { step, story } from '../../support/story.ts';
 import { rendererPid } from '../support/renderer-pid.ts';
 import { ThrowawaySystem } from './support/throwaway-system.ts';
@@ -20,7 +20,7 @@ describe(`the installed .deb on ${displayServer}`, () => {
   let bo: UserSession;
 
   beforeAll(async () => {
-    requireOwnNetwork();
+    requireIsolatedNetwork();
     // An invite needs an address that other laptops could reach.
     execFileSync('sh', [
       '-ec',

@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { wordFileOf } from '../../../src/word/word-file.ts';
+import { buildWordFile } from '../../../src/word/word-file.ts';
 import { countingServer } from '../support/counting-server.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 
@@ -26,7 +26,7 @@ it('the packaged app imports a Word file, although its worker is inside the arch
   const notes = [{ note: 'plan', title: 'Plan', text: 'Bring **two** tents.' }];
   const source = { title: 'Plan', notes, targets: notes, pictures: new Map(), diagrams: new Map(), hasComments: false };
   const path = join(dirname(app.dataFolder), 'Plan.docx');
-  await writeFile(path, (await wordFileOf(source)).bytes);
+  await writeFile(path, (await buildWordFile(source)).bytes);
 
   const member = await app.connectToMember();
   await member.call('notes.import', { path });

@@ -77,7 +77,7 @@ const notes: readonly PastNote[] = [
 ];
 
 /** Yields backdated commands, as if one member had written these notes over the past few days. */
-export function* pastWriting(): Generator<Command> {
+export function* generateNoteHistory(): Generator<Command> {
   const timeOf = ({ hoursAgo }: PastEdit): number => Date.now() - Math.round(hoursAgo * hourMs);
   for (const { note, title, edits } of notes) {
     yield { type: 'create-note', note, title, atMs: timeOf(edits[0]) };

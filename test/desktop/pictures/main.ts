@@ -7,7 +7,7 @@ import { appendText, readText } from '../../member/support/notes.ts';
 import { Desktop, type DesktopApp } from '../support/desktop.ts';
 import { takeGuidePictures, takePicture } from './camera.ts';
 import { recordFailover } from './failover.ts';
-import { labels, lodging, meeting, pastWriting, report, trip } from './field-notes.ts';
+import { labels, lodging, meeting, generateNoteHistory, report, trip } from './field-notes.ts';
 
 interface Team {
   readonly ana: DesktopApp;
@@ -52,7 +52,7 @@ async function gather(): Promise<Team> {
   const founder = await desktop.members.start({ name: 'Bo' });
   await founder.call('create', { clusterName: 'Field team' });
   await founder.end('SIGTERM');
-  await fill(founder, pastWriting());
+  await fill(founder, generateNoteHistory());
   const [ana, bo, chen] = await Promise.all([
     // The welcome screen should be shown searching for groups, but mDNS is only enabled on Linux, where this script has
     // a private network.

@@ -9,7 +9,7 @@ import type { Notification } from 'electron';
 import { _electron, type JSHandle } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { appVersion } from '../../../build/project.ts';
-import { askAt, everyoneVotes, idOf, type MemberProcess } from '../../member/support/harness.ts';
+import { requestJoinAt, everyoneVotes, idOf, type MemberProcess } from '../../member/support/harness.ts';
 import { writeNote } from '../../member/support/notes.ts';
 import { step, stepWith, story } from '../../support/story.ts';
 import { checkScreen } from '../support/appearance.ts';
@@ -89,7 +89,7 @@ describe('the app', () => {
     await step(
       'shows notifications for a join request and a newer member, and opens the window when one is clicked',
       async () => {
-        await askAt(boris, chenxi);
+        await requestJoinAt(boris, chenxi);
         await expect.poll(notified, patiently).toEqual(['Chenxi wants to join']);
         await boris.call('approve', { members: [idOf(chenxi)] });
         await expect.poll(notified, patiently).toEqual(['Chenxi wants to join', 'Raftpad 7.1.0 is available']);
@@ -166,14 +166,17 @@ describe('the app', () => {
       await everyoneVotes([boris], 3);
     });
 
-    await step('closes its window without asking again, and gives up its vote before the system shuts down', async () => {
-      await Promise.all([app.page.waitForEvent('close'), app.closeWindow()]);
-      await Promise.all([
-        app.electron.evaluate(({ powerMonitor }) => void setTimeout(() => powerMonitor.emit('shutdown'))),
-        app.ended(),
-      ]);
-      await untilResting();
-    });
+    await step(
+      'closes its window without asking again, and gives up its vote before the system shuts down',
+      async () => {
+        await Promise.all([app.page.waitForEvent('close'), app.closeWindow()]);
+        await Promise.all([
+          app.electron.evaluate(({ powerMonitor }) => void setTimeout(() => powerMonitor.emit('shutdown'))),
+          app.ended(),
+        ]);
+        await untilResting();
+      },
+    );
 
     await stepWith('linux', 'starts at login without a window, and opens one when launched again', async () => {
       const home = path.dirname(app.dataFolder);

@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { addressOf, askAt, everyoneVotes, idOf, type MemberProcess } from '../../member/support/harness.ts';
+import { addressOf, requestJoinAt, everyoneVotes, idOf, type MemberProcess } from '../../member/support/harness.ts';
 import { step, stepWith, story } from '../../support/story.ts';
 import type { DesktopApp } from '../support/desktop.ts';
 import { transferLeadership } from '../support/leadership.ts';
@@ -108,7 +108,7 @@ describe('screens are accessible:', () => {
       const newcomers = await Promise.all(
         ['Emil’s laptop', '范文的电脑'].map((name) => desktop.members.start({ name })),
       );
-      await askAt(ana, ...newcomers);
+      await requestJoinAt(ana, ...newcomers);
       await app.get('join-request').nth(1).waitFor();
       await app.get('compared').first().check();
       await check('join-requests');

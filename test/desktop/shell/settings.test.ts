@@ -32,26 +32,30 @@ describe('the settings', () => {
     await app.get('own-fingerprint').waitFor({ state: 'hidden' });
   });
 
-  it('make no internet requests, and neither do startup, spell checking or PDF export', { tags: 'electron' }, async () => {
-    // The update check uses a session like this one, with no page.
-    await app.electron.evaluate(({ session }) => void session.fromPartition('without-a-page'));
-    await app.createNote('Letter');
-    await app.openNote('Letter');
-    await app.type('A mesage ');
-    if (process.platform !== 'darwin') await app.page.locator('.cm-misspelled').waitFor();
+  it(
+    'make no internet requests, and neither do startup, spell checking or PDF export',
+    { tags: 'electron' },
+    async () => {
+      // The update check uses a session like this one, with no page.
+      await app.electron.evaluate(({ session }) => void session.fromPartition('without-a-page'));
+      await app.createNote('Letter');
+      await app.openNote('Letter');
+      await app.type('A mesage ');
+      if (process.platform !== 'darwin') await app.page.locator('.cm-misspelled').waitFor();
 
-    await app.chooseInDialogs(desktop.file('letter.pdf'));
-    await app.page.keyboard.press('ControlOrMeta+k');
-    await app.page.getByRole('option', { name: 'Export all notes' }).click();
-    await app.get('format-pdf').press('Space');
-    await app.get('confirm-button').press('Enter');
-    await expect.poll(() => existsSync(desktop.file('letter.pdf'))).toBe(true);
+      await app.chooseInDialogs(desktop.file('letter.pdf'));
+      await app.page.keyboard.press('ControlOrMeta+k');
+      await app.page.getByRole('option', { name: 'Export all notes' }).click();
+      await app.get('format-pdf').press('Space');
+      await app.get('confirm-button').press('Enter');
+      await expect.poll(() => existsSync(desktop.file('letter.pdf'))).toBe(true);
 
-    // Chromium logs every request it starts, and finalises the log when the app exits.
-    await app.close();
-    onTestFinished(async () => (await app.start()).get('nav-settings').click());
-    const log = readFileSync(requestLog, 'utf8');
-    expect(log).toContain('"events"');
-    expect(new Set(log.match(/(?<="url":")(?:http|ws)s?:[^"]*/g))).toEqual(new Set());
-  });
+      // Chromium logs every request it starts, and finalises the log when the app exits.
+      await app.close();
+      onTestFinished(async () => (await app.start()).get('nav-settings').click());
+      const log = readFileSync(requestLog, 'utf8');
+      expect(log).toContain('"events"');
+      expect(new Set(log.match(/(?<="url":")(?:http|ws)s?:[^"]*/g))).toEqual(new Set());
+    },
+  );
 });

@@ -29,7 +29,7 @@ export const asMacScript = `{
 }`;
 
 /** Whether this run simulates macOS in its pages. */
-export const playsMac = process.env['RAFTPAD_AS_MAC'] === 'true' && process.platform !== 'darwin';
+export const simulatesMac = process.env['RAFTPAD_AS_MAC'] === 'true' && process.platform !== 'darwin';
 
 /** Whether this run's pages behave as on macOS, real or simulated. */
-export const isMac = playsMac || process.platform === 'darwin';
+export const isMac = simulatesMac || process.platform === 'darwin';

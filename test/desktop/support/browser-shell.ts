@@ -10,13 +10,13 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { chromium, type BrowserContext, type Page } from 'playwright-core';
 import { appVersion, outputDirectory } from '../../../build/project.ts';
-import { answerRequest } from '../../../electron/window/app-files.ts';
-import { answerCall, type ShellHandlers } from '../../../electron/ipc.ts';
+import { handleAppRequest } from '../../../electron/window/app-files.ts';
+import { handleShellCall, type ShellHandlers } from '../../../electron/ipc.ts';
 import { SettingsStore } from '../../../electron/settings.ts';
 import { memberPortMessage, shellMethods } from '../../../src/api/shell/shell.ts';
 import { controlSocketPath } from '../../../src/system/control-socket-path.ts';
 import { MemberProcess } from '../../member/support/harness.ts';
-import { asMacScript, playsMac } from './as-mac.ts';
+import { asMacScript, simulatesMac } from './as-mac.ts';
 
 /** A secure context, like the app's own scheme. No request reaches the network. */
 const origin = 'http://raftpad.localhost';
@@ -56,7 +56,7 @@ export class BrowserShell {
     context.on('page', (tab) => void tab.close().catch(() => undefined));
     await serveFiles(context, member.dataDirectory);
     await shell.#bridge(shell.#handlers(profile, dataFolder));
-    if (playsMac) await context.addInitScript(asMacScript);
+    if (simulatesMac) await context.addInitScript(asMacScript);
     await shell.page.goto(`${origin}/index.html`);
     return shell;
   }
@@ -129,7 +129,7 @@ export class BrowserShell {
     });
     await page.exposeFunction('callShell', (method: string, params: unknown) => {
       if (!(method in handlers)) throw new Error(`Only Electron offers ${method}. Give the test the tag "electron".`);
-      return answerCall(handlers as ShellHandlers, method, params);
+      return handleShellCall(handlers as ShellHandlers, method, params);
     });
     await page.addInitScript(preloadScript);
   }
@@ -161,7 +161,7 @@ async function serveFiles(context: BrowserContext, dataDirectory: string): Promi
     const url = route.request().url().replace(origin, 'app://raftpad');
     // Unlike Electron, a browser asks for an icon.
     if (url.endsWith('/favicon.ico')) return route.fulfill({ status: 204 });
-    const response = await answerRequest(url, join(outputDirectory, 'renderer'), dataDirectory);
+    const response = await handleAppRequest(url, join(outputDirectory, 'renderer'), dataDirectory);
     const body = Buffer.from(await response.arrayBuffer());
     return route.fulfill({ status: response.status, headers: Object.fromEntries(response.headers), body });
   });

@@ -7,7 +7,7 @@ import { WebSocket } from 'ws';
 import { killTree } from '../../support/processes.ts';
 
 /** A common interface over WebDriver and WebDriver BiDi. Always `stop` it. */
-export interface DrivenBrowser {
+export interface BrowserDriver {
   open(url: string): Promise<unknown>;
   /** The result must be JSON-serialisable. */
   evaluate(expression: string): Promise<unknown>;
@@ -19,7 +19,7 @@ export interface DrivenBrowser {
 }
 
 /** Firefox speaks WebDriver BiDi natively. `profile` must be an empty folder. */
-export async function startFirefox(profile: string): Promise<DrivenBrowser> {
+export async function startFirefox(profile: string): Promise<BrowserDriver> {
   const options = ['--headless', '--no-remote', '--profile', profile, '--remote-debugging-port', '0'];
   const firefox = spawn('firefox', options, {
     env: { ...process.env, HOME: profile },
@@ -67,7 +67,7 @@ export async function startFirefox(profile: string): Promise<DrivenBrowser> {
 const webKitDriver = new URL('http://127.0.0.1:4444');
 
 /** Starts WebKitGTK's MiniBrowser, which uses Safari's engine. `home` must be an empty folder. */
-export async function startWebKit(home: string): Promise<DrivenBrowser> {
+export async function startWebKit(home: string): Promise<BrowserDriver> {
   const driver = spawn('WebKitWebDriver', [`--port=${webKitDriver.port}`], {
     env: { ...process.env, HOME: home },
     stdio: 'ignore',
@@ -91,7 +91,7 @@ export async function startWebKit(home: string): Promise<DrivenBrowser> {
   });
 }
 
-async function stoppingAfterError(child: ChildProcess, connect: () => Promise<DrivenBrowser>): Promise<DrivenBrowser> {
+async function stoppingAfterError(child: ChildProcess, connect: () => Promise<BrowserDriver>): Promise<BrowserDriver> {
   try {
     return await connect();
   } catch (error) {
@@ -101,7 +101,7 @@ async function stoppingAfterError(child: ChildProcess, connect: () => Promise<Dr
 }
 
 /** Waits for an element, and clicks near its right edge. */
-export async function click(browser: DrivenBrowser, selector: string): Promise<void> {
+export async function click(browser: BrowserDriver, selector: string): Promise<void> {
   const box = `document.querySelector(${JSON.stringify(selector)})?.getBoundingClientRect().toJSON() ?? null`;
   await expect.poll(() => browser.evaluate(box), { message: selector }).not.toBeNull();
   // The text shifts when its font loads.
@@ -112,7 +112,7 @@ export async function click(browser: DrivenBrowser, selector: string): Promise<v
   await browser.perform({ type: 'pointer', id: 'mouse', actions: [move, ...press] });
 }
 
-export async function typeKeys(browser: DrivenBrowser, text: string): Promise<void> {
+export async function typeKeys(browser: BrowserDriver, text: string): Promise<void> {
   const actions = Array.from(text).flatMap((value) => ['keyDown', 'keyUp'].map((type) => ({ type, value })));
   await browser.perform({ type: 'key', id: 'keyboard', actions });
 }

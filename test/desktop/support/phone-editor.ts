@@ -1,10 +1,10 @@
 import type { CDPSession } from 'playwright-core';
 import { expect } from 'vitest';
 import type { MemberProcess } from '../../member/support/harness.ts';
-import type { Sight } from '../../renderer/editor/support/hidden-text-faults.ts';
+import type { EditorSnapshot } from '../../renderer/editor/support/hidden-text-faults.ts';
 import type { EditorUnderTest } from '../../renderer/editor/support/random-editing.ts';
 import { editorView, type Phone } from './phone.ts';
-import { selectIn, sightOf } from './sight.ts';
+import { selectIn, editorSnapshotOf } from './sight.ts';
 import { addNote } from './visits.ts';
 
 const barButtons: Readonly<Record<string, string>> = {
@@ -22,7 +22,7 @@ const colleaguesLetter = 'ø';
  * Drives the visitor page for an all-notes link by touch, with a keyboard that composes every word. The host plays the
  * colleague.
  */
-export class EditorOnPhone implements EditorUnderTest {
+export class PhoneEditor implements EditorUnderTest {
   readonly keys = [
     ...['"ж"', '"ж"', '"soup"', '"hot tea"', '" "', '"```"', '"$$"'],
     ...['Enter', 'Enter', 'Backspace', 'Backspace', 'Mod-b', 'list', 'task'],
@@ -32,8 +32,8 @@ export class EditorOnPhone implements EditorUnderTest {
   readonly #keyboard: CDPSession;
   #note = '';
 
-  static async start(phone: Phone, host: MemberProcess): Promise<EditorOnPhone> {
-    return new EditorOnPhone(phone, host, await phone.context.newCDPSession(phone.page));
+  static async start(phone: Phone, host: MemberProcess): Promise<PhoneEditor> {
+    return new PhoneEditor(phone, host, await phone.context.newCDPSession(phone.page));
   }
 
   private constructor(phone: Phone, host: MemberProcess, keyboard: CDPSession) {
@@ -51,8 +51,8 @@ export class EditorOnPhone implements EditorUnderTest {
     await this.#phone.get('editor').focus();
   }
 
-  look(): Promise<Sight> {
-    return sightOf(this.#phone.page);
+  look(): Promise<EditorSnapshot> {
+    return editorSnapshotOf(this.#phone.page);
   }
 
   /** Taps nearby plain text, then drags the selection handles to the exact positions. */

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import type { Browser, BrowserContext, Locator, Page } from 'playwright-core';
-import { pathWithSystemPrograms, requireOwnNetwork } from '../../support/namespace.ts';
+import { pathWithSystemPrograms, requireIsolatedNetwork } from '../../support/namespace.ts';
 import { patienceMs } from './desktop.ts';
 
 /**
@@ -11,7 +11,7 @@ export const lanAddress = '192.168.77.1';
 
 /** Adds `lanAddress` to this process's network namespace. */
 export function addLanAddress(): void {
-  requireOwnNetwork();
+  requireIsolatedNetwork();
   const env = { ...process.env, PATH: pathWithSystemPrograms };
   execFileSync('ip', ['address', 'replace', `${lanAddress}/32`, 'dev', 'lo'], { env });
 }

@@ -1,11 +1,11 @@
 /** Inspects the editor in a window or on a phone, and sets its selection. */
 import type { Page } from 'playwright-core';
-import type { Sight } from '../../renderer/editor/support/hidden-text-faults.ts';
+import type { EditorSnapshot } from '../../renderer/editor/support/hidden-text-faults.ts';
 import { editorView } from './phone.ts';
 
 /** Reads the editor's text, selection and folds. CodeMirror lays out a heading and its folded text as one block. */
-export function sightOf(page: Page): Promise<Sight> {
-  return page.evaluate<Sight>(`(() => {
+export function editorSnapshotOf(page: Page): Promise<EditorSnapshot> {
+  return page.evaluate<EditorSnapshot>(`(() => {
     const view = ${editorView};
     const { doc, selection: { main } } = view.state;
     const folds = [];

@@ -4,7 +4,7 @@ import type { CDPSession, Locator } from 'playwright-core';
 import { expect } from 'vitest';
 import { quoteVersion } from '../../../src/notes/text/second-version.ts';
 import { reviewed, saveWordFile } from '../../word/support/reviewed.ts';
-import { wordKey, type DesktopApp } from './desktop.ts';
+import { wordModifierKey, type DesktopApp } from './desktop.ts';
 
 /** Ana's window, with the cursor at the end of a new note. */
 export interface Scene {
@@ -42,7 +42,7 @@ const twoVersions = ['At nine', ...quoteVersion(['At ten'], { name: 'Bo', time: 
 const untilNoteHas = ({ app }: Scene, part: string): Promise<void> => expect.poll(() => app.text()).toContain(part);
 const untilFocused = ({ app }: Scene, selector: string): Promise<void> =>
   app.page.locator(`:is(${selector}):focus`).waitFor();
-const selectWord = ({ press }: Scene): Promise<void> => press(`${wordKey}+Shift+ArrowLeft`);
+const selectWord = ({ press }: Scene): Promise<void> => press(`${wordModifierKey}+Shift+ArrowLeft`);
 
 async function middleOf(element: Locator): Promise<[x: number, y: number]> {
   const { x, y, width, height } = (await element.boundingBox())!;

@@ -57,7 +57,7 @@ export async function expireLinksSoon(dataDirectory: string): Promise<number> {
 }
 
 /** Types while everything the phone sends is dropped, then breaks the connection and lets the next one succeed. */
-export async function whileOffline(phone: Phone, text: string, meanwhile: () => Promise<unknown>): Promise<void> {
+export async function typeWhileOffline(phone: Phone, text: string, meanwhile: () => Promise<unknown>): Promise<void> {
   await phone.page.evaluate(`window.send = WebSocket.prototype.send;
     window.request = fetch;
     WebSocket.prototype.send = function () { window.cut = () => this.close(); };

@@ -3,7 +3,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { connect, createServer, type AddressInfo } from 'node:net';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { attachmentMarkdown } from '../../../src/api/attachments/attachments.ts';
-import { click, startFirefox, startWebKit, typeKeys, type DrivenBrowser } from '../support/other-browsers.ts';
+import { click, startFirefox, startWebKit, typeKeys, type BrowserDriver } from '../support/other-browsers.ts';
 import { addLanAddress, editorView, lanAddress } from '../support/phone.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 
@@ -19,7 +19,7 @@ describe('the visitor page supports reading, writing, ticking and undo', { tags:
 
   async function visitIn(
     name: string,
-    start: (folder: string) => Promise<DrivenBrowser>,
+    start: (folder: string) => Promise<BrowserDriver>,
     route = (url: string) => Promise.resolve(url),
   ): Promise<void> {
     const ana = (await desktop.members.clusterOf([{ name: 'Ana', listen: `${lanAddress}:0` }]))[0]!;
@@ -73,7 +73,7 @@ async function withoutWebSockets(link: string): Promise<string> {
   return url.href;
 }
 
-async function saveScreenshot(browser: DrivenBrowser, name: string): Promise<void> {
+async function saveScreenshot(browser: BrowserDriver, name: string): Promise<void> {
   await mkdir('test-results/screenshots', { recursive: true });
   await writeFile(`test-results/screenshots/visitor-${name}.png`, await browser.screenshot(), 'base64');
 }

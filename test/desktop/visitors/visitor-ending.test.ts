@@ -12,7 +12,7 @@ import {
   setUpPhones,
   share,
   textOf,
-  whileOffline,
+  typeWhileOffline,
 } from '../support/visits.ts';
 
 const upright = { width: 360, height: 740 };
@@ -67,7 +67,7 @@ describe('the end of a visit', { tags: ['browser', 'linux'] }, () => {
       expect(await mia.get('toast').count()).toBe(0);
       await mia.get('close-comments').tap();
       await mia.tapBehind('Agreed');
-      await whileOffline(mia, ' Monday', () => ana.call('notes.delete', { note }));
+      await typeWhileOffline(mia, ' Monday', () => ana.call('notes.delete', { note }));
       await expect.poll(unsentText).toMatch(/^Agreed: Monday[^#]*Too much$/);
       await photograph(mia, 'closed');
       await ana.call('bin.restore', { note });

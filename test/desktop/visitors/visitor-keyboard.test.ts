@@ -3,7 +3,7 @@ import type { MemberProcess } from '../../member/support/harness.ts';
 import { editAtRandom } from '../../renderer/editor/support/random-editing.ts';
 import { fixedSeed } from '../../support/seeded-random.ts';
 import { step, story } from '../../support/story.ts';
-import { EditorOnPhone } from '../support/phone-editor.ts';
+import { PhoneEditor } from '../support/phone-editor.ts';
 import { editorView, lanAddress, type Phone } from '../support/phone.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 import { checkPhone, screenshot, setUpPhones, share } from '../support/visits.ts';
@@ -42,7 +42,7 @@ describe('a phone keyboard', { tags: ['browser', 'linux'] }, () => {
   async function visit() {
     const mia = await startPhone();
     await mia.scan(url, 'Mia');
-    const editor = await EditorOnPhone.start(mia, ana);
+    const editor = await PhoneEditor.start(mia, ana);
     const open = async (picture: string): Promise<void> => {
       await editor.open(picture.replace('‸', ''));
       await editor.select(picture.indexOf('‸'), picture.indexOf('‸'));

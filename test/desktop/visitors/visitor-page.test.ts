@@ -7,7 +7,7 @@ import { transports } from '../../member/support/visitor-client.ts';
 import { step, story } from '../../support/story.ts';
 import { lanAddress, type Phone } from '../support/phone.ts';
 import { setUpDesktop } from '../support/set-up.ts';
-import { addNote, checkPhone, setUpPhones, share, textOf, whileOffline } from '../support/visits.ts';
+import { addNote, checkPhone, setUpPhones, share, textOf, typeWhileOffline } from '../support/visits.ts';
 import { isThorough } from '../../support/thorough.ts';
 
 // The stories are split between the two transports. Only the outage, where they differ most, runs over both.
@@ -341,7 +341,7 @@ describe('the visitor page on a phone', { tags: ['browser', 'linux'] }, () => {
       await step('text typed for a link that has since ended is shown for copying', async () => {
         await share(ana, { scope: { type: 'all' } }); // keeps the port open
         await mia.tapBehind('zebra');
-        await whileOffline(mia, ' three', () => ana.call('visits.end', { visit }));
+        await typeWhileOffline(mia, ' three', () => ana.call('visits.end', { visit }));
         await mia.get('ended').waitFor();
         expect(await mia.get('text-to-copy').inputValue()).toBe('Agreed: one zebra! three');
         expect(await textOf(ana, note)).toBe('Agreed: one zebra!');

@@ -7,7 +7,7 @@ import { eventTopics } from '../../../src/api/events.ts';
 import { controlSocketPath } from '../../../src/system/control-socket-path.ts';
 import { ControlClient, type MemberProcess } from '../../member/support/harness.ts';
 import { callExamples, type EventExample } from './api-page.ts';
-import { differences, differencesFromClosest, parseShown } from './shown-value.ts';
+import { differences, differencesFromClosest, parseExampleValue } from './shown-value.ts';
 
 /** Sends the examples of docs/api.md to real members, and compares the answers and events with the page. */
 export class ExampleRunner {
@@ -29,7 +29,7 @@ export class ExampleRunner {
     const answer = await this.#connectionTo(member).ask(method, { ...example.params, ...values });
     if ('error' in answer && !example.answer.startsWith('{"error"'))
       throw new Error(`The example of ${method} failed: ${JSON.stringify(answer.error)}`);
-    expect.soft(differences(method, parseShown(example.answer), answer)).toEqual([]);
+    expect.soft(differences(method, parseExampleValue(example.answer), answer)).toEqual([]);
     return answer.result as Results[M];
   }
 
@@ -49,7 +49,7 @@ export class ExampleRunner {
   }
 
   differencesFromEvents({ topic, params }: EventExample): string[] {
-    return differencesFromClosest(`event ${topic}`, parseShown(params), this.#events.get(topic) ?? []);
+    return differencesFromClosest(`event ${topic}`, parseExampleValue(params), this.#events.get(topic) ?? []);
   }
 
   /** Keeps one connection for each member, because an open note belongs to its connection. */

@@ -4,7 +4,7 @@
 const anyValue = '(any)';
 
 /** Parses JSON extended with two wildcards: a field without a value (`{"text"}`), and a type name (`[NoteLine]`). */
-export function parseShown(text: string): unknown {
+export function parseExampleValue(text: string): unknown {
   const tokens = text.match(/"(?:[^"\\]|\\.)*"|[\w.-]+|\S/g) ?? [];
   const openBrackets: string[] = [];
   const json = tokens.map((token, at) => {

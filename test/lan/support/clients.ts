@@ -5,7 +5,7 @@ import {
   checkHistory,
   type History,
   type Notes,
-  type RegisterUse,
+  type RegisterOperation,
   type Violation,
   type WrittenLine,
 } from './history-checker.ts';
@@ -113,7 +113,7 @@ async function allCommitted(member: MemberProcess): Promise<void> {
 class Client {
   readonly laptop: Laptop;
   readonly lines: WrittenLine[] = [];
-  readonly registers: RegisterUse[] = [];
+  readonly registers: RegisterOperation[] = [];
   readonly #note: string;
   readonly #random: () => number;
   readonly #done: Promise<void>;

@@ -4,9 +4,9 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect } from 'vitest';
-import { onPath, outputDirectory } from '../../../build/project.ts';
+import { findAllOnPath, outputDirectory } from '../../../build/project.ts';
 import { findProgram, powerShell } from '../../../build/runtime/test-programs.ts';
-import type { Ended } from '../../cli/support/shell.ts';
+import type { ExitResult } from '../../cli/support/shell.ts';
 import { memberNode } from '../../member/support/harness.ts';
 import { sessionLoops, ShellSession } from './shell-session.ts';
 import type { Machine } from './virtual-network.ts';
@@ -16,7 +16,7 @@ import { ProcessWatch } from '../../support/process-watch.ts';
  * How the CLI is used. With `PowerShell`, a user types commands into PowerShell, and also starts the member there. With
  * `service`, root types into `sh`, and the member runs like the systemd unit in docs/command.md.
  */
-export type Setting = 'PowerShell' | 'service';
+export type ShellSetup = 'PowerShell' | 'service';
 
 /** No account needs to exist for this ID. */
 const serviceId = 64_123;
@@ -35,11 +35,11 @@ const likeVersion5 = `$PSNativeCommandArgumentPassing = 'Legacy'; $OutputEncodin
  * installation, the home folder and the service's folders. Always `close` it.
  */
 export class Computer {
-  /** All lines that were run, for `untypedCalls`. */
+  /** All lines that were run, for `untestedCalls`. */
   readonly typed: string[] = [];
   /** The output of the member that started last. */
   log = '';
-  readonly #setting: Setting;
+  readonly #setting: ShellSetup;
   readonly #machine: Machine;
   readonly #folder: string;
   readonly #nodeFolder = path.resolve(
@@ -49,13 +49,13 @@ export class Computer {
   #session: ShellSession | null = null;
   #member: { readonly pid: number; readonly watch: ProcessWatch } | null = null;
 
-  private constructor(setting: Setting, machine: Machine, folder: string) {
+  private constructor(setting: ShellSetup, machine: Machine, folder: string) {
     this.#setting = setting;
     this.#machine = machine;
     this.#folder = folder;
   }
 
-  static async open(setting: Setting, machine: Machine): Promise<Computer> {
+  static async open(setting: ShellSetup, machine: Machine): Promise<Computer> {
     const computer = new Computer(setting, machine, await mkdtemp(path.join(tmpdir(), 'computer-')));
     await computer.#install();
     await computer.emptyMemberFolders();
@@ -67,7 +67,7 @@ export class Computer {
     return path.join(this.#folder, path.relative('/var/lib', path.resolve('/var/lib/home', file)));
   }
 
-  run(line: string): Promise<Ended> {
+  run(line: string): Promise<ExitResult> {
     this.typed.push(line.slice(line.indexOf('raftpad')));
     const loop = this.#setting === 'service' ? sessionLoops.sh : sessionLoops.powerShell;
     this.#session ??= new ShellSession(this.#start(this.#inShell(loop)));
@@ -135,7 +135,7 @@ export class Computer {
     for (const name of bundles) await cp(path.join(outputDirectory, name), at('package', 'out', name));
     await cp(path.join(outputDirectory, '..', 'package.json'), at('package', 'package.json'));
 
-    const npm = await realpath(process.env['npm_execpath'] ?? onPath('npm')[0]!);
+    const npm = await realpath(process.env['npm_execpath'] ?? findAllOnPath('npm')[0]!);
     const writeWrappers = createRequire(npm)('cmd-shim') as (program: string, wrapper: string) => Promise<void>;
     await writeWrappers(at('package', 'out', 'command.cjs'), at('bin', 'raftpad'));
     // PowerShell must find raftpad.ps1, as on Windows.

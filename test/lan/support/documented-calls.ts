@@ -23,7 +23,7 @@ export function callsIn(markdown: string): string[] {
 }
 
 /** Returns the calls on a page in `docs/` that are not a prefix of any typed line. */
-export function untypedCalls(page: string, typed: readonly string[]): string[] {
+export function untestedCalls(page: string, typed: readonly string[]): string[] {
   const calls = callsIn(readFileSync(path.join(projectDirectory, 'docs', page), 'utf8'));
   return calls.filter((each) => !typed.some((line) => beginsWith(line, each)));
 }

@@ -1,8 +1,8 @@
 /** The shared check that a group is fully usable, whatever its network topology. */
 import { expect } from 'vitest';
-import { addImage, png, untilImage } from '../../member/support/images.ts';
+import { addImage, png, waitForImage } from '../../member/support/images.ts';
 import { ControlClient } from '../../member/support/harness.ts';
-import { appendText, patiently, writeNote } from '../../member/support/notes.ts';
+import { appendText, longTimeout, writeNote } from '../../member/support/notes.ts';
 import type { Laptop } from './lan.ts';
 
 /** Start the laptops with these options, so that a newcomer needs a snapshot. */
@@ -23,7 +23,7 @@ interface Invite {
 export async function expectEverythingWorks(laptops: readonly Laptop[], invite: Invite): Promise<void> {
   await expectAllConnected(laptops);
   const note = await writeNote(invite.inviter.member, 'Minutes');
-  await expectTextPasses(laptops, note);
+  await expectTextReplicates(laptops, note);
   await expectCursorsPass(laptops, note);
   await expectFilesPass(laptops, note);
   await expectDeletionsPass(laptops);
@@ -45,7 +45,7 @@ export async function expectAllConnected(laptops: readonly Laptop[]): Promise<vo
 }
 
 /** Each laptop writes a line, and all get every line. */
-export async function expectTextPasses(laptops: readonly Laptop[], note: string): Promise<void> {
+export async function expectTextReplicates(laptops: readonly Laptop[], note: string): Promise<void> {
   for (const { member, name } of laptops) await appendText(member, note, `${name} was here\n`);
   const lines = laptops.map(({ name }) => `${name} was here\n`).join('');
   for (const laptop of laptops)
@@ -76,7 +76,7 @@ async function expectCursorsPass(laptops: readonly Laptop[], note: string): Prom
 async function expectFilesPass(laptops: readonly Laptop[], note: string): Promise<void> {
   const images = await Promise.all(laptops.map(({ member }) => addImage(member, png(4, 3, 150_000))));
   for (const [at, { member }] of laptops.entries()) await appendText(member, note, `${images[at]!.markdown}\n`);
-  for (const { member } of laptops) for (const image of images) await untilImage(member, image);
+  for (const { member } of laptops) for (const image of images) await waitForImage(member, image);
 }
 
 /** Each laptop deletes a note that all of them have received. */
@@ -85,7 +85,7 @@ async function expectDeletionsPass(laptops: readonly Laptop[]): Promise<void> {
   const listedAt = async ({ member }: Laptop): Promise<number> =>
     (await member.call('notes.list', {})).notes.filter(({ note }) => notes.includes(note)).length;
   for (const laptop of laptops) await expect.poll(() => listedAt(laptop), { message: laptop.name }).toBe(notes.length);
-  await Promise.all(laptops.map(({ member }, at) => member.call('notes.delete', { note: notes[at]!, ...patiently })));
+  await Promise.all(laptops.map(({ member }, at) => member.call('notes.delete', { note: notes[at]!, ...longTimeout })));
   for (const laptop of laptops) await expect.poll(() => listedAt(laptop), { message: laptop.name }).toBe(0);
 }
 
@@ -93,11 +93,11 @@ async function expectNewcomerJoins(laptops: readonly Laptop[], invite: Invite, n
   const { inviter, newcomer } = invite;
   for (const { member } of laptops)
     await member.until('it has taken a snapshot', ({ cluster }) => (cluster?.snapshotIndex ?? 0) > 0, patienceMs);
-  const { link } = await inviter.member.call('createInvite', patiently);
+  const { link } = await inviter.member.call('createInvite', longTimeout);
   await newcomer.member.call('joinByInvite', { link });
   await expectAllConnected([...laptops, newcomer]);
   await expect.poll(async () => (await newcomer.member.call('metrics', {})).snapshots.installed).toBeGreaterThan(0);
-  await expectTextPasses([newcomer, inviter], note);
+  await expectTextReplicates([newcomer, inviter], note);
 }
 
 async function textAt({ member }: Laptop, note: string): Promise<string> {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkHistory, type History, type Notes, type RegisterUse, type WrittenLine } from './history-checker.ts';
+import { checkHistory, type History, type Notes, type RegisterOperation, type WrittenLine } from './history-checker.ts';
 
 const line = (client: string, count: number, acknowledged = true): WrittenLine => ({
   client,
@@ -49,19 +49,19 @@ test('different texts at two members are a violation', () => {
   expect(checkHistory(history, members)).toEqual([{ type: 'members-differ', note: 'n', members: ['Ana', 'Bo'] }]);
 });
 
-const set = (value: string, invokedAt: number, returnedAt: number): RegisterUse => ({
+const set = (value: string, invokedAt: number, returnedAt: number): RegisterOperation => ({
   register: 'r',
   invokedAt,
   returnedAt,
   action: { type: 'set', value },
 });
-const read = (value: string | null, invokedAt: number, returnedAt: number): RegisterUse => ({
+const read = (value: string | null, invokedAt: number, returnedAt: number): RegisterOperation => ({
   register: 'r',
   invokedAt,
   returnedAt,
   action: { type: 'read', value },
 });
-const registers = (...uses: RegisterUse[]): unknown[] =>
+const registers = (...uses: RegisterOperation[]): unknown[] =>
   checkHistory({ lines: [], registers: uses }, new Map([['Ana', new Map()]]));
 
 test('a register passes if every read sees all earlier acknowledged writes', () => {

@@ -10,14 +10,14 @@ export interface WrittenLine {
 }
 
 /** An operation of a client on a register. All clients use the same clock. */
-export interface RegisterUse extends Operation {
+export interface RegisterOperation extends Operation {
   readonly register: string;
 }
 
 export interface History {
   /** Each client's lines are in the order they were written. */
   readonly lines: readonly WrittenLine[];
-  readonly registers: readonly RegisterUse[];
+  readonly registers: readonly RegisterOperation[];
 }
 
 /** The final text of each note at one member. */
@@ -96,7 +96,7 @@ function checkNote(note: string, text: string, written: readonly WrittenLine[]):
   return violations;
 }
 
-function* checkRegisters(uses: readonly RegisterUse[]): Iterable<Violation> {
+function* checkRegisters(uses: readonly RegisterOperation[]): Iterable<Violation> {
   for (const register of new Set(uses.map((use) => use.register))) {
     if (!isLinearizable(uses.filter((use) => use.register === register))) yield { type: 'not-linearizable', register };
   }

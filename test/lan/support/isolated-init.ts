@@ -3,9 +3,9 @@
  * either the command or the caller of `runIsolated` does. The kernel then kills every other process in the namespaces.
  */
 import { execFileSync, spawn } from 'node:child_process';
-import { requireOwnNetwork } from '../../support/namespace.ts';
+import { requireIsolatedNetwork } from '../../support/namespace.ts';
 
-requireOwnNetwork();
+requireIsolatedNetwork();
 execFileSync('mount', ['-t', 'tmpfs', '-o', 'mode=700', 'tmpfs', process.env['TMPDIR'] ?? '']);
 execFileSync('ip', ['link', 'set', 'lo', 'up']);
 

@@ -139,7 +139,7 @@ export function membersOf(laptops: readonly Laptop[]): MemberProcess[] {
  */
 export async function joinNearby(approver: Laptop, ...joiners: readonly Laptop[]): Promise<void> {
   await Promise.all(joiners.map((joiner) => requestJoinNearby(approver, joiner)));
-  await requestsArrive(approver, ...joiners);
+  await waitForJoinRequests(approver, ...joiners);
   await approver.member.call('approve', { members: joiners.map(({ id }) => id) });
   await Promise.all(
     joiners.map(({ member }) => member.until('it is a member', ({ phase }) => phase.type === 'member', patienceMs)),
@@ -159,12 +159,12 @@ export async function joinAsObservers(host: Laptop, ...guests: readonly Laptop[]
 export async function requestJoinNearby(member: Laptop, joiner: Laptop): Promise<void> {
   const clusterId = member.member.status.cluster?.id;
   if (clusterId === undefined) throw new Error(`${member.name} is in no cluster`);
-  await discovers(joiner, 'the cluster', ({ clusters }) => clusters.some(({ id }) => id === clusterId));
+  await waitForDiscovery(joiner, 'the cluster', ({ clusters }) => clusters.some(({ id }) => id === clusterId));
   await joiner.member.call('requestJoin', { clusterId });
 }
 
 /** Resolves when `approver` shows the join requests of all `joiners`. */
-export async function requestsArrive(approver: Laptop, ...joiners: readonly Laptop[]): Promise<void> {
+export async function waitForJoinRequests(approver: Laptop, ...joiners: readonly Laptop[]): Promise<void> {
   await approver.member.until(
     'the join requests arrive',
     ({ joinRequests }) => joiners.every((joiner) => joinRequests.some(({ member }) => member === joiner.id)),
@@ -176,7 +176,11 @@ type Nearby = Awaited<ReturnType<typeof nearbyOf>>;
 const nearbyOf = ({ member }: Laptop) => member.call('nearby', {});
 
 /** Resolves when the list of nearby laptops and clusters at `laptop` meets the condition. */
-export async function discovers(laptop: Laptop, what: string, holds: (nearby: Nearby) => boolean): Promise<void> {
+export async function waitForDiscovery(
+  laptop: Laptop,
+  what: string,
+  holds: (nearby: Nearby) => boolean,
+): Promise<void> {
   await laptop.member.client.call('subscribe', { topics: ['status', 'notice', 'nearby'] });
   await new Promise<void>((resolve, reject) => {
     let last: Nearby | null = null;
@@ -206,7 +210,7 @@ export async function leaderAmong(laptops: readonly Laptop[]): Promise<Laptop> {
  * Makes a laptop the leader. Retries, because a transfer is abandoned after one election timeout, which is too short on
  * a busy machine.
  */
-export async function letLead({ member, id }: Laptop): Promise<void> {
+export async function makeLeader({ member, id }: Laptop): Promise<void> {
   const deadlineMs = performance.now() + patienceMs;
   while ((await member.now()).cluster?.role !== 'leader') {
     if (performance.now() > deadlineMs) throw new Error(`${member.options.name} has not become the leader`);

@@ -2,7 +2,7 @@ import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
-import type { Ended } from '../../cli/support/shell.ts';
+import type { ExitResult } from '../../cli/support/shell.ts';
 
 /**
  * The loops that a shell runs for a `ShellSession`. Command lines arrive on file descriptor 3, so that no command can
@@ -42,7 +42,7 @@ export class ShellSession {
     this.#stderr = linesOf(shell.stderr);
   }
 
-  async run(line: string): Promise<Ended> {
+  async run(line: string): Promise<ExitResult> {
     this.#lines.write(`${line}\n`);
     const [stdout, stderr] = await Promise.all([nextOutput(this.#stdout), nextOutput(this.#stderr)]);
     return { status: stdout.status, stdout: stdout.text, stderr: stderr.text };

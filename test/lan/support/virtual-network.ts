@@ -1,7 +1,7 @@
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { promisify } from 'node:util';
-import { requireOwnNetwork } from '../../support/namespace.ts';
+import { requireIsolatedNetwork } from '../../support/namespace.ts';
 import { WireFilter, type LinkFaults } from './wire-filter.ts';
 
 /**
@@ -20,7 +20,7 @@ export class VirtualNetwork {
   }
 
   static async open(): Promise<VirtualNetwork> {
-    requireOwnNetwork();
+    requireIsolatedNetwork();
     return new VirtualNetwork(await Namespace.open());
   }
 

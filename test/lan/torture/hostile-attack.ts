@@ -29,7 +29,7 @@ export interface AttackOptions {
   readonly leaderlessMs: number;
 }
 
-export interface AttackFigures {
+export interface AttackStats {
   readonly rounds: number;
   readonly frames: number;
   readonly committed: number;
@@ -62,7 +62,7 @@ const checkMs = 250;
 export async function attackHonestMembers(
   { seed, totalMs, roundMs, leaderlessMs }: AttackOptions,
   log: (line: string) => void,
-): Promise<AttackFigures> {
+): Promise<AttackStats> {
   const random = seededRandom(seed);
   const laptops = new Laptops();
   let [rounds, frames, committed, removedAfterSilence] = [0, 0, 0, 0];

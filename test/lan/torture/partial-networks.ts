@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Laptop } from '../support/lan.ts';
-import { allCommit, arrange, shapes } from '../support/shapes.ts';
+import { commitOnAll, applyTopology, topologies } from '../support/topologies.ts';
 
-export interface PartialFigures {
+export interface PartialNetworkStats {
   readonly shapes: number;
   /** The longest time from a topology change until every laptop had committed a write. Excludes chain topologies. */
   readonly longestWaitMs: number;
@@ -19,20 +19,20 @@ const shapeNames = ['star', 'one link cut', 'chain', 'random links'] as const;
  *
  * @throws if a laptop cannot commit for a minute, even though all laptops share a neighbour
  */
-export async function changeShapes(
+export async function churnTopology(
   laptops: readonly Laptop[],
   random: () => number,
   endMs: number,
   log: (line: string) => void,
-): Promise<PartialFigures> {
-  let figures: PartialFigures = { shapes: 0, longestWaitMs: 0 };
+): Promise<PartialNetworkStats> {
+  let figures: PartialNetworkStats = { shapes: 0, longestWaitMs: 0 };
   while (performance.now() < endMs) {
     const name = shapeNames[Math.floor(random() * shapeNames.length)] ?? 'star';
     const order = shuffled(laptops, random);
     const holdMs = shortestHoldMs + random() * (longestHoldMs - shortestHoldMs);
     const startMs = performance.now();
-    await arrange(order, name === 'random links' ? randomLinks(order.length, random) : shapes[name]);
-    if (name !== 'chain') await allCommit(order);
+    await applyTopology(order, name === 'random links' ? randomLinks(order.length, random) : topologies[name]);
+    if (name !== 'chain') await commitOnAll(order);
     const waitMs = Math.round(performance.now() - startMs);
     const crashes = random() < 0.5;
     log(
@@ -44,14 +44,14 @@ export async function changeShapes(
     await order[0]?.kill();
     await order[0]?.restart();
   }
-  await arrange(laptops, shapes.whole);
+  await applyTopology(laptops, topologies.whole);
   return figures;
 }
 
 /** Returns a star topology plus a random half of the remaining links. */
 function randomLinks(size: number, random: () => number): (first: number, second: number) => boolean {
   const isLinked = Array.from({ length: size * size }, () => random() < 0.5);
-  return (first, second) => shapes.star(first) || isLinked[first * size + second] === true;
+  return (first, second) => topologies.star(first) || isLinked[first * size + second] === true;
 }
 
 export function shuffled<T>(items: readonly T[], random: () => number): readonly T[] {

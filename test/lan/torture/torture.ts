@@ -6,8 +6,8 @@ import { seededRandom } from '../../support/seeded-random.ts';
 import { Clients } from '../support/clients.ts';
 import { membersOf, type Lan, type Laptop } from '../support/lan.ts';
 import { faults, gracefulFaults, Outage, type Fault } from './faults.ts';
-import { Minorities, type MinorityFigures } from './minorities.ts';
-import { changeShapes, shuffled, type PartialFigures } from './partial-networks.ts';
+import { MinorityPartitions, type MinorityStats } from './minority-partitions.ts';
+import { churnTopology, shuffled, type PartialNetworkStats } from './partial-networks.ts';
 import { currentVoters, WritePauses, type Pause } from './write-pauses.ts';
 import { throwIfCrashed } from '../../support/process-watch.ts';
 
@@ -42,7 +42,7 @@ export interface TortureOptions {
   readonly observers: readonly Laptop[];
 }
 
-export interface TortureFigures {
+export interface TortureStats {
   readonly counts: Readonly<Record<Fault, number>>;
   readonly rounds: number;
   /** Lines that were acknowledged as committed. */
@@ -52,8 +52,8 @@ export interface TortureFigures {
   readonly longestPauseMs: Readonly<Record<FaultRoundKind, number>>;
   readonly longest: Pause | null;
   readonly longestWithoutLineMs: number;
-  readonly minorities: MinorityFigures;
-  readonly partial: PartialFigures;
+  readonly minorities: MinorityStats;
+  readonly partial: PartialNetworkStats;
   readonly longestThrottledPauseMs: number;
 }
 
@@ -74,7 +74,7 @@ export async function torture(
   voters: readonly Laptop[],
   { seed, totalMs, roundMs, kinds, observers }: TortureOptions,
   log: (line: string) => void,
-): Promise<TortureFigures> {
+): Promise<TortureStats> {
   const laptops = [...voters, ...observers];
   await allRecovered(laptops, observers);
   const random = seededRandom(seed);
@@ -84,15 +84,17 @@ export async function torture(
   let [rounds, committed, persisted, longestWithoutLineMs] = [0, 0, 0, 0];
   let longestThrottledPauseMs = 0;
   let longest: Pause | null = null;
-  let minorities: MinorityFigures = { splits: 0, lines: 0, repeatedLines: 0, longestAgreementMs: 0 };
-  let partial: PartialFigures = { shapes: 0, longestWaitMs: 0 };
+  let minorities: MinorityStats = { splits: 0, lines: 0, repeatedLines: 0, longestAgreementMs: 0 };
+  let partial: PartialNetworkStats = { shapes: 0, longestWaitMs: 0 };
   while (performance.now() < endMs) {
     const kind = kinds[rounds % kinds.length] ?? 'anything';
     const votes = Math.floor(rounds / kinds.length) % 2 === 0 ? 'shrink' : 'keep';
     await laptops[0]!.member.call('setVotes', { votes, timeoutMs: recoveryMs });
     rounds += 1;
     if (kind === 'minorities') {
-      const found = await new Minorities(lan, laptops, random).run(Math.min(endMs, performance.now() + roundMs));
+      const found = await new MinorityPartitions(lan, laptops, random).run(
+        Math.min(endMs, performance.now() + roundMs),
+      );
       await allRecovered(laptops, observers);
       await expectNoDivergence(laptops);
       minorities = sumOf(minorities, found);
@@ -111,7 +113,7 @@ export async function torture(
       await expectNoDivergence(laptops);
     };
     if (kind === 'partial') {
-      const { shapes, longestWaitMs } = await changeShapes(laptops, random, roundEndMs, log);
+      const { shapes, longestWaitMs } = await churnTopology(laptops, random, roundEndMs, log);
       const wholeAtMs = performance.now();
       await allRecovered(laptops, observers);
       const direct = `all direct after ${Math.round(performance.now() - wholeAtMs)} ms`;
@@ -166,7 +168,7 @@ export async function torture(
   };
 }
 
-function sumOf(a: MinorityFigures, b: MinorityFigures): MinorityFigures {
+function sumOf(a: MinorityStats, b: MinorityStats): MinorityStats {
   return {
     splits: a.splits + b.splits,
     lines: a.lines + b.lines,

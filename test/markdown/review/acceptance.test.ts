@@ -8,18 +8,18 @@ import { rebaseOver } from '../../../src/notes/text/rebase.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
 import { suggestionsAmong, writeRewording } from '../../../src/notes/text/suggestions.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
-import { Keyboard, stopTheClock } from '../../renderer/editor/support/keyboard.ts';
+import { Keyboard, freezeTime } from '../../renderer/editor/support/keyboard.ts';
 import { seeds } from '../../support/seeded-random.ts';
-import { comment, randomReport, spliced, withThreads, wordsIn } from './support/reports.ts';
+import { comment, randomReport, applySplices, withThreads, wordsIn } from './support/reports.ts';
 
-stopTheClock();
+freezeTime();
 
 function acceptance(text: string): Splice[] {
   const note = ParsedNote.of(text);
   return acceptSuggestions(suggestionsAmong(threadsOf(criticMarksOf(note)).threads, note), note);
 }
 
-const accepted = (text: string): string => spliced(text, acceptance(text));
+const accepted = (text: string): string => applySplices(text, acceptance(text));
 const head = '| x | y | z |\n| - | - | - |\n';
 
 it.each([
@@ -133,7 +133,7 @@ it.each(seeds(20))('accepting a suggestion has the same result as typing it in t
     const last = Math.min(words.length - 1, first + Math.floor(random.mostlySmall(0, 40)));
     const [from, to, after] = [words[first]!.from, words[last]!.to, random.pick(['', '', 'new words', '新词'])];
     const before = text.slice(from, to);
-    const marked = spliced(
+    const marked = applySplices(
       text,
       threadSplices(from, before, '00000a', comment('a', writeRewording({ before, after }))),
     );

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import { restoredVersion } from '../../../src/markdown/review/restored-version.ts';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
-import { finish } from '../../../src/notes/text/finish.ts';
+import { runToCompletion } from '../../../src/notes/text/run-to-completion.ts';
 import type { ClosedThread } from '../../../src/notes/types.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
 import { seeds } from '../../support/seeded-random.ts';
-import { comment, randomlyEdited, randomReport, spliced, withThreads, wordsIn } from './support/reports.ts';
+import { comment, randomlyEdited, randomReport, applySplices, withThreads, wordsIn } from './support/reports.ts';
 
 const restored = (current: string, version: string, closed: ClosedThread[] = [], isComplete = true): string =>
-  finish(restoredVersion(withThreads(current), withThreads(version), { closed, isComplete }));
+  runToCompletion(restoredVersion(withThreads(current), withThreads(version), { closed, isComplete }));
 
 const [vote, roof] = ['The vote is on Monday in the hall.', 'The roof costs 4000 euros this year.'];
 const onRoof = roof.replace('4000', '«4000»');
@@ -40,11 +40,14 @@ const record: ClosedThread = {
   comments: [comment('c', 'Why?'), reply],
 };
 
-it.each([roof, onRoof])('restoring %j brings back a deleted thread with its replies, but not a resolved one', (line) => {
-  const version = `${vote}\n\n${line}`;
-  expect(restored(vote, version, [record])).toBe(withThreads(`${vote}\n\n${onRoof.replace('»', `»${reply}`)}`));
-  expect(restored(vote, version, [{ ...record, outcome: 'resolved' }], false)).toBe(`${vote}\n\n${roof}`);
-});
+it.each([roof, onRoof])(
+  'restoring %j brings back a deleted thread with its replies, but not a resolved one',
+  (line) => {
+    const version = `${vote}\n\n${line}`;
+    expect(restored(vote, version, [record])).toBe(withThreads(`${vote}\n\n${onRoof.replace('»', `»${reply}`)}`));
+    expect(restored(vote, version, [{ ...record, outcome: 'resolved' }], false)).toBe(`${vote}\n\n${roof}`);
+  },
+);
 
 it('a deleted thread does not attach to the same figure in another sentence', () => {
   expect(restored(vote, `${vote}\n\nWe lent 4000 books.`, [record])).toBe(`${vote}\n\nWe lent 4000 books.`);
@@ -59,7 +62,7 @@ it.each(seeds(60))('the text is restored exactly, and an unchanged line keeps it
   const version = randomReport(random);
   const edited = randomlyEdited(random, version);
   const word = random.pick(wordsIn(edited));
-  const current = spliced(edited, [{ ...word, insert: `«${edited.slice(word.from, word.to)}»` }]);
+  const current = applySplices(edited, [{ ...word, insert: `«${edited.slice(word.from, word.to)}»` }]);
   const result = restored(current, version);
   const line = withThreads(current.split('\n').find((each) => each.includes('«'))!);
   expect(withoutCriticMarks(result)).toBe(version);

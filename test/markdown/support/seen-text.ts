@@ -52,4 +52,4 @@ export function exportedText(markdown: string): string {
  * Normalises legitimate differences between the editor and the export: whitespace, bullets, and the delimiter after a
  * list number.
  */
-export const comparable = (text: string): string => text.replace(/(?<=\d)\)/g, '.').replace(/[\s•]/g, '');
+export const normalizeText = (text: string): string => text.replace(/(?<=\d)\)/g, '.').replace(/[\s•]/g, '');

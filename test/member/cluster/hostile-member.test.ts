@@ -10,7 +10,7 @@ import { raftpad } from '../../../src/wire/generated/raftpad.js';
 import { step, story } from '../../support/story.ts';
 import { idOf, joinAt, Laptops, leaderOf, type MemberProcess } from '../support/harness.ts';
 import { HostileMember } from '../support/hostile-member.ts';
-import { notesHere, writeNote } from '../support/notes.ts';
+import { localNotesOf, writeNote } from '../support/notes.ts';
 
 /** Nothing that a hostile member appends may stop the others, make their notes diverge, or prevent a restart. */
 describe('log entries from a hostile member', () => {
@@ -54,7 +54,7 @@ describe('log entries from a hostile member', () => {
     }
     await one.call('notes.list', { linearizable: true });
     await other.call('notes.list', { linearizable: true });
-    expect(await notesHere(one)).toEqual(await notesHere(other));
+    expect(await localNotesOf(one)).toEqual(await localNotesOf(other));
   }
 
   it('leave the others working, even after a restart', story, async () => {

@@ -83,20 +83,23 @@ describe('startup', () => {
     [/visits\.json$/, 'EBUSY', 'Another program'],
     [/found\/\w+\.json$/, 'EACCES', 'owner'],
     [/state\/\w+\.json$/, 'EIO', 'Check the disk'],
-  ])('fails with advice if reading %s fails with %s, and succeeds once the file is readable', async (file, code, advice) => {
-    await member.stop();
-    for (const name of ['sharing.json', 'visits.json']) await writeFile(join(root, 'data', name), '{}');
-    const found = await FoundTextStore.open(join(root, 'data', 'found'));
-    const text = { note: 'n', title: 'Lost', text: 'tents', isWhole: true, clusterName: 'Camp', atMs: 1 };
-    await found.put({ ...text, id: 'f'.repeat(32) });
+  ])(
+    'fails with advice if reading %s fails with %s, and succeeds once the file is readable',
+    async (file, code, advice) => {
+      await member.stop();
+      for (const name of ['sharing.json', 'visits.json']) await writeFile(join(root, 'data', name), '{}');
+      const found = await FoundTextStore.open(join(root, 'data', 'found'));
+      const text = { note: 'n', title: 'Lost', text: 'tents', isWhole: true, clusterName: 'Camp', atMs: 1 };
+      await found.put({ ...text, id: 'f'.repeat(32) });
 
-    failReads(file, code);
-    await expect(start()).rejects.toThrow(advice);
-    allowReads();
-    await start();
-    expect(member.noteLines()).toMatchObject([{ title: 'Plan' }]);
-    expect(await readdir(join(root, 'data'))).not.toContain('damaged');
-  });
+      failReads(file, code);
+      await expect(start()).rejects.toThrow(advice);
+      allowReads();
+      await start();
+      expect(member.noteLines()).toMatchObject([{ title: 'Plan' }]);
+      expect(await readdir(join(root, 'data'))).not.toContain('damaged');
+    },
+  );
 
   it('does not show the notes from a damaged log if reading the snapshot failed', async () => {
     await member.stop();

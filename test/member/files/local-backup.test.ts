@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { withLocalChanges } from '../../../src/member/files/local-backup.ts';
 import { systemClock } from '../../../src/system/clock.ts';
-import { stepsBack } from '../../../src/notes/revisions/versions.ts';
+import { walkRevisions } from '../../../src/notes/revisions/versions.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
 import { asLogIndex, asMemberId } from '../../../src/raft/types.ts';
 import { testDocuments } from '../support/documents.ts';
@@ -33,6 +33,6 @@ it('at feature level 1, a local backup includes pending edits and new notes, wit
   expect(source.waiting).toBe(0);
   expect(source.notes.note(plan)?.text).toBe('Monday\n');
   expect(source.notes.note(book)).toMatchObject({ title: 'Book', text: long });
-  expect([...stepsBack(source.notes.past(plan)!)]).toHaveLength(1);
+  expect([...walkRevisions(source.notes.past(plan)!)]).toHaveLength(1);
   expect(notes.texts().map(({ text }) => text.length)).toEqual([0]);
 });

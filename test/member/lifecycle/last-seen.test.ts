@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
 import { idOf, Laptops, type MemberProcess } from '../support/harness.ts';
-import { ageSightings } from '../support/sightings.ts';
+import { backdateLastSeen } from '../support/sightings.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());
@@ -14,12 +14,12 @@ it('a member reports laptops not seen for two weeks, unless they wrote while it 
   await chen.end('SIGTERM');
   await bo.end('SIGTERM');
 
-  await ageSightings(ana.dataDirectory, 13);
+  await backdateLastSeen(ana.dataDirectory, 13);
   let back = await laptops.restart(ana);
   expect(back.status.unseen).toEqual([]);
   await back.end('SIGTERM');
 
-  await ageSightings(ana.dataDirectory, 15);
+  await backdateLastSeen(ana.dataDirectory, 15);
   back = await laptops.restart(ana);
   expect(back.status.unseen.map(({ member }) => member).sort()).toEqual([idOf(bo), idOf(chen)].sort());
   await laptops.restart(bo);

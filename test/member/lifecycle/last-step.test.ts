@@ -107,7 +107,11 @@ const operations: Record<string, Operation> = {
     harmless: 8,
   },
   leaving: { from: 'sound', run: (member) => member.lifecycle.leaving.leave(departure), harmless: 1 },
-  'starting a new cluster from corrupt files': { from: 'damaged', run: (member) => member.backups.startAnew('Anew'), harmless: 8 },
+  'starting a new cluster from corrupt files': {
+    from: 'damaged',
+    run: (member) => member.backups.startAnew('Anew'),
+    harmless: 8,
+  },
 };
 
 /** True if the titles are in the notes of the member or in one of its archived copies. */

@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { restartAsCopy } from '../support/copied-directory.ts';
 import { addressOf, Laptops } from '../support/harness.ts';
-import { addImage, untilImage } from '../support/images.ts';
+import { addImage, waitForImage } from '../support/images.ts';
 import { appendText, notesOf, writeNote } from '../support/notes.ts';
 
 const laptops = new Laptops();
@@ -36,5 +36,5 @@ it('the notes of a copied directory are restored with their history and images',
   await moved.call('backup.restoreCopied', { clusterName: 'Private' });
   expect(await notesOf(moved)).toEqual([['Monday', `Rain ${image.markdown}`]]);
   expect((await moved.call('history.list', { note })).versions).toHaveLength(versions.length);
-  await untilImage(moved, image);
+  await waitForImage(moved, image);
 });

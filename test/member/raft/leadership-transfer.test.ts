@@ -8,7 +8,7 @@ import { readLog } from '../../../src/storage/log/log-reader.ts';
 import { systemClock } from '../../../src/system/clock.ts';
 import { CallError, everyoneVotes, idOf, Laptops, leaderOf, type MemberProcess } from '../support/harness.ts';
 import { VirtualLaptops } from '../support/virtual-laptops.ts';
-import { missingOrDoubled, Writer } from '../support/writer.ts';
+import { missingOrDuplicated, Writer } from '../support/writer.ts';
 
 type Reason = Extract<TransferOutcome, { type: 'refused' }>['reason'];
 
@@ -212,7 +212,7 @@ async function expectAllWritten(
 ): Promise<void> {
   for (const member of members) {
     const { text } = await member.call('notes.read', { note, linearizable: true });
-    expect(missingOrDoubled(writers, text)).toEqual([]);
+    expect(missingOrDuplicated(writers, text)).toEqual([]);
   }
 }
 

@@ -4,7 +4,15 @@ import { ApiError } from '../../../src/member/errors.ts';
 import { MembershipChanges } from '../../../src/member/raft/membership-changes.ts';
 import { asLogIndex, asMemberId, type ChangeOutcome, type ConfigurationChange } from '../../../src/raft/types.ts';
 import { systemClock } from '../../../src/system/clock.ts';
-import { askAt, everyoneVotes, idOf, joinAt, Laptops, leaderOf, type MemberProcess } from '../support/harness.ts';
+import {
+  requestJoinAt,
+  everyoneVotes,
+  idOf,
+  joinAt,
+  Laptops,
+  leaderOf,
+  type MemberProcess,
+} from '../support/harness.ts';
 import { VirtualLaptops } from '../support/virtual-laptops.ts';
 
 const add = (member: string): ConfigurationChange => ({ type: 'add-learner', member: asMemberId(member) });
@@ -192,7 +200,7 @@ describe('in a running cluster', () => {
   it('several laptops are admitted by one change, and all get a vote', async () => {
     const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
     const others = await Promise.all(['Bo', 'Chen', 'Dana'].map((name) => laptops.start({ name })));
-    await askAt(ana, ...others);
+    await requestJoinAt(ana, ...others);
     const members = others.map(idOf);
     expect(await ana.call('approve', { members })).toEqual({ approved: members });
     await everyoneVotes([ana, ...others]);
@@ -211,7 +219,7 @@ describe('in a running cluster', () => {
   it('a laptop that two members approve at the same time is admitted once', async () => {
     const [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
     const chen = await laptops.start({ name: 'Chen' });
-    await askAt(ana, chen);
+    await requestJoinAt(ana, chen);
     await bo.until('Bo sees it', ({ joinRequests }) => joinRequests.length === 1);
     const approvals = await Promise.allSettled(
       [ana, bo, bo].map((member) => member.call('approve', { members: [idOf(chen)] })),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ApiError } from '../../../src/member/errors.ts';
-import { answer, type Client, type Handlers } from '../../../src/member/server/rpc.ts';
+import { handleRequest, type Client, type Handlers } from '../../../src/member/server/rpc.ts';
 import { methods, type EventTopic, type MemberStatus, type Method } from '../../../src/api/contract.ts';
 
 const client: Client = {
@@ -26,13 +26,13 @@ function handlers(some: Partial<Handlers>): Handlers {
 const request = (method: string, params?: unknown): unknown => ({ jsonrpc: '2.0', id: 1, method, params });
 
 async function codeOf(message: unknown, some: Partial<Handlers> = {}): Promise<string | undefined> {
-  const response = await answer(handlers(some), client, message);
+  const response = await handleRequest(handlers(some), client, message);
   return response !== null && 'error' in response ? response.error.data.code : undefined;
 }
 
 describe('The API', () => {
   it('rejects an unknown method, and points to the documentation', async () => {
-    const response = await answer(handlers({}), client, request('notes.format'));
+    const response = await handleRequest(handlers({}), client, request('notes.format'));
     expect(response).toMatchObject({ id: 1, error: { code: -32601, data: { code: 'unknown-method' } } });
     expect(JSON.stringify(response)).toContain('docs/api.md');
   });
@@ -83,7 +83,7 @@ describe('The API', () => {
 
   it('passes validated and trimmed parameters to the handler', async () => {
     const seen: unknown[] = [];
-    const response = await answer(
+    const response = await handleRequest(
       handlers({ setName: (params) => (seen.push(params), {}) }),
       client,
       request('setName', { name: '  Ana ' }),
@@ -96,7 +96,7 @@ describe('The API', () => {
     const refusing = (): never => {
       throw new ApiError('no-majority', 'Nobody leads.');
     };
-    expect(await answer(handlers({ status: refusing }), client, request('status'))).toMatchObject({
+    expect(await handleRequest(handlers({ status: refusing }), client, request('status'))).toMatchObject({
       error: { message: 'Nobody leads.', data: { code: 'no-majority' } },
     });
     const failing = (): never => {
@@ -123,12 +123,12 @@ describe('The API', () => {
       topics: new Set(topics),
       notify: (topic, params) => told.push(`${topic} ${JSON.stringify(params)}`),
     });
-    const asked = answer(some, following('status'), request('setName', { name: 'Bo' }));
+    const asked = handleRequest(some, following('status'), request('setName', { name: 'Bo' }));
     expect(told).toEqual([]);
     await Promise.resolve(asked).then(() => told.push('answer'));
     expect(told).toEqual(['status {"name":"Bo"}', 'answer']);
-    await answer(some, following('log'), request('setName', { name: 'Chen' }));
-    await answer(some, following('status'), request('registers.set', { name: 'x', value: '' }));
+    await handleRequest(some, following('log'), request('setName', { name: 'Chen' }));
+    await handleRequest(some, following('status'), request('registers.set', { name: 'x', value: '' }));
     expect(told).toHaveLength(2);
   });
 
@@ -136,7 +136,7 @@ describe('The API', () => {
     const names: string[] = [];
     const some = handlers({ setName: ({ name }) => (names.push(name), Promise.resolve({})) });
     const notify = (method: string, params: unknown): unknown =>
-      answer(some, client, { jsonrpc: '2.0', method, params });
+      handleRequest(some, client, { jsonrpc: '2.0', method, params });
     expect(await notify('setName', { name: 'Bo' })).toBeNull();
     expect(await notify('setName', { name: '' })).toBeNull();
     expect(await notify('notes.format', {})).toBeNull();
@@ -144,7 +144,11 @@ describe('The API', () => {
   });
 
   it('answers a request whose id is null', async () => {
-    const response = await answer(handlers({ wake: () => ({}) }), client, { jsonrpc: '2.0', id: null, method: 'wake' });
+    const response = await handleRequest(handlers({ wake: () => ({}) }), client, {
+      jsonrpc: '2.0',
+      id: null,
+      method: 'wake',
+    });
     expect(response).toEqual({ jsonrpc: '2.0', id: null, result: {} });
   });
 });

@@ -13,7 +13,7 @@ export interface RelayCut {
  * Proxies `talk` to `target` through a loopback port, and cuts all its connections at the given packet. Returns false
  * if `talk` succeeds before that packet.
  */
-export async function talkUntilCut(
+export async function proxyUntilCut(
   target: NetConnectOpts,
   { at, share, how }: RelayCut,
   talk: (port: number) => Promise<unknown>,

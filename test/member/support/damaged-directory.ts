@@ -127,12 +127,12 @@ export type Outcome =
   | { readonly type: 'repairable' | 'alone'; readonly file: string | null; readonly others: readonly string[] }
   | {
       readonly type: 'started';
-      readonly kept: Kept;
+      readonly kept: RequiredData;
       readonly outbox: readonly (readonly [string, string])[] | 'set-aside';
     };
 
 /** The data that a member must have if it takes part. */
-export interface Kept {
+export interface RequiredData {
   readonly self: string;
   readonly record: object;
   readonly session: number;
@@ -163,7 +163,7 @@ export async function start(root: string, identityOf: (key: Uint8Array) => Membe
       if (entry.kind === 'command')
         state.notes.apply(commandAt(entry.index), { index: entry.index, member: entry.member });
     }
-    const kept: Kept = {
+    const kept: RequiredData = {
       self: identityOf(opened.privateKey),
       record: { formatVersion, ...record },
       session,

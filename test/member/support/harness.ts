@@ -23,7 +23,7 @@ import { ProcessWatch } from '../../support/process-watch.ts';
 
 /** The member bundle from this checkout, unless the environment overrides it. */
 const memberBundle = process.env['RAFTPAD_MEMBER'] ?? join(import.meta.dirname, '../../../out/member.cjs');
-/** The Node executable that members run on. `runMembersOnUsersNode` overrides it through the environment. */
+/** The Node executable that members run on. `useElectronNodeForMembers` overrides it through the environment. */
 export const memberNode = process.env['RAFTPAD_NODE'] ?? process.execPath;
 
 /** Windows has no signal for a graceful shutdown, so closing a member's stdin emulates SIGTERM there. */
@@ -334,13 +334,13 @@ export class Laptops {
 
 /** Sends a join request from each joiner to `approver`, which approves them together. */
 export async function joinAt(approver: MemberProcess, ...joiners: MemberProcess[]): Promise<void> {
-  await askAt(approver, ...joiners);
+  await requestJoinAt(approver, ...joiners);
   await approver.call('approve', { members: joiners.map(idOf) });
   await Promise.all(joiners.map((joiner) => joiner.until('it is in', ({ phase }) => phase.type === 'member')));
 }
 
 /** Sends a join request from each joiner to `asked`, and waits until it shows them all. */
-export async function askAt(asked: MemberProcess, ...joiners: MemberProcess[]): Promise<void> {
+export async function requestJoinAt(asked: MemberProcess, ...joiners: MemberProcess[]): Promise<void> {
   await Promise.all(joiners.map((joiner) => joiner.call('requestJoin', { address: addressOf(asked) })));
   await asked.until('the requests show', ({ joinRequests }) =>
     joiners.every((joiner) => joinRequests.some(({ member }) => member === idOf(joiner))),

@@ -46,7 +46,7 @@ export async function addImage(member: MemberProcess, image = png()): Promise<Te
   return image;
 }
 
-export async function untilImage(
+export async function waitForImage(
   member: MemberProcess,
   image: TestImage,
   expected: Partial<ImageLine> = { here: true },

@@ -1,7 +1,7 @@
 import type { MemberProcess } from './harness.ts';
 
 /** A longer timeout for API calls. The default is ten seconds, and an election on a stalled machine can take longer. */
-export const patiently = { timeoutMs: 45_000 } as const;
+export const longTimeout = { timeoutMs: 45_000 } as const;
 
 /** Creates a note and inserts the texts one after the other, each at the start. */
 export async function writeNote(
@@ -15,7 +15,7 @@ export async function writeNote(
       note,
       splices: [{ from: 0, to: 0, insert: text }],
       committed: true,
-      ...patiently,
+      ...longTimeout,
     });
   }
   return note;
@@ -27,7 +27,7 @@ export function notesOf(member: MemberProcess): Promise<[string, string][]> {
 }
 
 /** Like `notesOf`, but reads locally, without consulting the other members. */
-export function notesHere(member: MemberProcess): Promise<[string, string][]> {
+export function localNotesOf(member: MemberProcess): Promise<[string, string][]> {
   return notesBy(member, {});
 }
 
@@ -43,7 +43,7 @@ export async function expectSameNotes(members: readonly MemberProcess[]): Promis
     members.map(async (member) => {
       const { notes } = await member.call('notes.list', { linearizable: true });
       const texts = await Promise.all(
-        notes.map(({ note }) => member.call('notes.read', { note, linearizable: true, ...patiently })),
+        notes.map(({ note }) => member.call('notes.read', { note, linearizable: true, ...longTimeout })),
       );
       return JSON.stringify(texts.sort((a, b) => (a.note < b.note ? -1 : 1)));
     }),
@@ -52,15 +52,15 @@ export async function expectSameNotes(members: readonly MemberProcess[]): Promis
 }
 
 export async function readText(member: MemberProcess, note: string): Promise<string> {
-  return (await member.call('notes.read', { note, linearizable: true, ...patiently })).text;
+  return (await member.call('notes.read', { note, linearizable: true, ...longTimeout })).text;
 }
 
 export async function appendText(member: MemberProcess, note: string, insert: string): Promise<void> {
-  const { text } = await member.call('notes.read', { note, local: true, linearizable: true, ...patiently });
+  const { text } = await member.call('notes.read', { note, local: true, linearizable: true, ...longTimeout });
   await member.call('notes.edit', {
     note,
     splices: [{ from: text.length, to: text.length, insert }],
     committed: true,
-    ...patiently,
+    ...longTimeout,
   });
 }

@@ -8,7 +8,7 @@ import type { MemberProcess } from './harness.ts';
  * Waits until the member's commit index would survive a kill. The index is written shortly after a commit, and there is
  * no event for it.
  */
-export async function untilCommitsAreStored(member: MemberProcess): Promise<void> {
+export async function waitForStoredCommits(member: MemberProcess): Promise<void> {
   const { cluster } = await member.now();
   if (cluster === null) return;
   const untilMs = performance.now() + 45_000;

@@ -6,7 +6,7 @@ import type { SimulatedDisk } from '../../storage/support/simulated-disk.ts';
 import { diskFrom } from '../../virtual/support/disk-image.ts';
 import { MemoryNetwork } from '../../virtual/support/memory-network.ts';
 import { ProcessClock } from '../../virtual/support/process-clock.ts';
-import { RunningTime } from '../../virtual/support/running-time.ts';
+import { AutoAdvancingTime } from '../../virtual/support/auto-advancing-time.ts';
 import { Trace } from '../../virtual/support/trace.ts';
 import { Laptops, type MemberOptions, type MemberProcess } from './harness.ts';
 import { VirtualMember } from './virtual-member.ts';
@@ -78,7 +78,7 @@ export class VirtualLaptops extends Laptops {
 }
 
 function emptyRoom() {
-  const [time, random] = [new RunningTime(), new Random(fixedSeed(1))];
+  const [time, random] = [new AutoAdvancingTime(), new Random(fixedSeed(1))];
   const network = new MemoryNetwork(time, random.fork(), new Trace(time));
   return { time, random, network, disks: new Map<string, SimulatedDisk>(), members: [] as VirtualMember[] };
 }

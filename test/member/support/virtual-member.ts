@@ -5,10 +5,10 @@ import { defaultSnapshotPolicy } from '../../../src/member/disk/snapshots.ts';
 import { lanTiming } from '../../../src/raft/types.ts';
 import { GreetingEndpoint } from '../../virtual/support/greeting-endpoint.ts';
 import { MemberProcess as ProcessInMemory, type ProcessOptions } from '../../virtual/support/member-process.ts';
-import type { RunningTime } from '../../virtual/support/running-time.ts';
+import type { AutoAdvancingTime } from '../../virtual/support/auto-advancing-time.ts';
 import { CallError, MemberProcess, type ControlClient, type MemberOptions } from './harness.ts';
 
-type Machine = Pick<ProcessOptions, 'clock' | 'random' | 'disk' | 'network'> & { readonly time: RunningTime };
+type Machine = Pick<ProcessOptions, 'clock' | 'random' | 'disk' | 'network'> & { readonly time: AutoAdvancingTime };
 
 /** One run of a member in virtual time. It has no `child` and no `output`, and its `client` has only `call` and `on`. */
 export class VirtualMember extends MemberProcess {

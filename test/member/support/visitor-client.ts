@@ -13,9 +13,9 @@ import {
 } from '../../../src/api/contract.ts';
 import { rebaseAll, type Edit } from '../../../src/notes/text/rebase.ts';
 import type { VisitorBatch, VisitSocket } from '../../../src/visit/channel.ts';
-import { channelUrl, enterVisit, type EnteredVisit } from '../../../src/visit/enter-visit.ts';
+import { channelUrl, openVisitSession, type VisitSession } from '../../../src/visit/open-visit-session.ts';
 import { linkKeys, type LinkKeys } from '../../../src/visit/link-keys.ts';
-import { RequestSocket } from '../../../src/visit/request-socket.ts';
+import { LongPollClientSocket } from '../../../src/visit/long-poll-client-socket.ts';
 import { CallError } from './harness.ts';
 
 export const transports = ['a WebSocket', 'plain requests'] as const;
@@ -25,7 +25,7 @@ export type Transport = (typeof transports)[number];
 export function connectOver(transport: Transport, link: string, keys: LinkKeys): VisitSocket {
   const { host, origin } = new URL(link);
   if (transport === 'plain requests')
-    return new RequestSocket(host, keys, (url, options) => fetch(url, { ...options, headers: { origin } }));
+    return new LongPollClientSocket(host, keys, (url, options) => fetch(url, { ...options, headers: { origin } }));
   // Deliver each message in a separate event loop turn, as a browser does.
   return new WebSocket(channelUrl(host, keys), { origin, allowSynchronousEvents: false });
 }
@@ -46,7 +46,7 @@ const silenceLimitMs = 120_000;
 export class VisitorClient {
   /** All responses and events so far. */
   readonly messages: VisitorBatch[number][] = [];
-  readonly visit: EnteredVisit;
+  readonly visit: VisitSession;
   readonly device: string;
   /** Whether to record `messages`. Turn this off in long runs to save memory. */
   keepsMessages = true;
@@ -55,7 +55,7 @@ export class VisitorClient {
   #nextId = 1;
   #end: string | null = null;
 
-  private constructor(visit: EnteredVisit, device: string) {
+  private constructor(visit: VisitSession, device: string) {
     this.visit = visit;
     this.device = device;
     visit.listen((message) => this.#receive(message));
@@ -70,7 +70,7 @@ export class VisitorClient {
     const { name = 'Mia', device = randomBytes(16).toString('hex'), transport = 'a WebSocket' } = options;
     const keys = await linkKeys(new URL(link).hash.slice(1));
     const socket = options.socket ?? connectOver(transport, link, keys);
-    const client = new VisitorClient(await enterVisit(socket, keys, { name, device }, silenceLimitMs), device);
+    const client = new VisitorClient(await openVisitSession(socket, keys, { name, device }, silenceLimitMs), device);
     await client.call('subscribe', { topics: [...eventTopics] });
     return client;
   }

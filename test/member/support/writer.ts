@@ -1,5 +1,5 @@
 import type { CallError, ControlClient } from './harness.ts';
-import { patiently } from './notes.ts';
+import { longTimeout } from './notes.ts';
 
 /** Keeps writing words to a note, waiting for each to commit before writing the next. */
 export class Writer {
@@ -47,7 +47,7 @@ export class Writer {
       for (let count = 1; !this.#stopped; count++) {
         const word = `${this.#name}${count}.`;
         const splices = [{ from: 0, to: 0, insert: `${word}\n` }];
-        await this.#client.call('notes.edit', { note: this.#note, splices, committed: true, ...patiently });
+        await this.#client.call('notes.edit', { note: this.#note, splices, committed: true, ...longTimeout });
         this.acknowledged.push(word);
         const nowMs = performance.now();
         this.longestGapMs = Math.max(this.longestGapMs, nowMs - sinceMs);
@@ -68,7 +68,7 @@ export class Writer {
 }
 
 /** Returns the acknowledged words that `text` does not contain exactly once. */
-export function missingOrDoubled(writers: readonly Writer[], text: string): string[] {
+export function missingOrDuplicated(writers: readonly Writer[], text: string): string[] {
   const times = new Map<string, number>();
   for (const word of text.split(/\s+/)) times.set(word, (times.get(word) ?? 0) + 1);
   return writers.flatMap(({ acknowledged }) => acknowledged.filter((word) => times.get(word) !== 1));

@@ -11,14 +11,14 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, vi } 
 import { WebSocket } from 'ws';
 import { visitLimits, visitRefusals } from '../../../src/api/visits/visitor.ts';
 import { channelPath, maxPieceBytes } from '../../../src/visit/channel.ts';
-import { channelUrl, enterVisit } from '../../../src/visit/enter-visit.ts';
+import { channelUrl, openVisitSession } from '../../../src/visit/open-visit-session.ts';
 import { linkKeys } from '../../../src/visit/link-keys.ts';
-import { closedStatus } from '../../../src/visit/piece-socket.ts';
-import { RequestSocket } from '../../../src/visit/request-socket.ts';
+import { closedStatus } from '../../../src/visit/long-poll-socket.ts';
+import { LongPollClientSocket } from '../../../src/visit/long-poll-client-socket.ts';
 import { Laptops, type MemberProcess } from '../support/harness.ts';
 import { readText, writeNote } from '../support/notes.ts';
 import { connectOver, transports, VisitorClient } from '../support/visitor-client.ts';
-import { endLinks, insertion, localText, share, type SharedLink } from './support.ts';
+import { revokeLinks, insertion, localText, share, type SharedLink } from './support.ts';
 
 const laptops = new Laptops();
 const ignore = (): void => undefined;
@@ -44,7 +44,7 @@ beforeEach(async () => {
   note = await writeNote(ana, 'Plan', 'Tents');
   link = await share(ana, { type: 'note', note });
 });
-afterEach(() => endLinks(ana));
+afterEach(() => revokeLinks(ana));
 afterAll(() => laptops.close());
 
 async function get(
@@ -124,7 +124,9 @@ describe('the visitor port rejects', () => {
     const wrong = new URL(`#${randomBytes(16).toString('base64url')}`, link.url).href;
     await expect(VisitorClient.enter(wrong, { transport })).rejects.toMatchObject({ reason: 'ended' });
     const keys = { ...(await keysOf(link.url)), visitor: (await keysOf(wrong)).visitor };
-    await expect(enterVisit(connectOver(transport, link.url, keys), keys, greeting, 120_000)).rejects.toMatchObject({
+    await expect(
+      openVisitSession(connectOver(transport, link.url, keys), keys, greeting, 120_000),
+    ).rejects.toMatchObject({
       reason: 'ended',
     });
   });
@@ -173,7 +175,7 @@ describe('the visitor port rejects', () => {
       () => new WebSocket(channelUrl(new URL(url).host, keys), { origin: new URL(url).origin }),
     );
     let isDeaf = false;
-    const deafRequests = new RequestSocket(host, keys, (address, options) =>
+    const deafRequests = new LongPollClientSocket(host, keys, (address, options) =>
       isDeaf && address.endsWith('/receive')
         ? new Promise(ignore)
         : fetch(address, { ...options, headers: { origin } }),
@@ -260,7 +262,7 @@ it.each(transports)(
   'a visitor over %s learns that the last link has ended before the port closes',
   async (transport) => {
     const mia = await VisitorClient.enter(link.url, { transport });
-    await endLinks(ana);
+    await revokeLinks(ana);
     expect(await mia.visit.ended).toBe('ended');
   },
 );
@@ -269,14 +271,14 @@ it('a visitor learns that the last link has ended even if its last call finds th
   const { host, origin, hash } = new URL(link.url);
   const calls = new EventEmitter();
   const failedCall = once(calls, 'failed');
-  const socket = new RequestSocket(host, await linkKeys(hash.slice(1)), async (url, options) => {
+  const socket = new LongPollClientSocket(host, await linkKeys(hash.slice(1)), async (url, options) => {
     const request = fetch(url, { ...options, headers: { origin } });
     request.catch(() => setImmediate(() => calls.emit('failed')));
     if ((await request).status === closedStatus) await failedCall;
     return request;
   });
   const mia = await VisitorClient.enter(link.url, { socket });
-  await endLinks(ana);
+  await revokeLinks(ana);
   mia.request('status', {}).catch(ignore);
   expect(await mia.visit.ended).toBe('ended');
 });
@@ -284,7 +286,7 @@ it('a visitor learns that the last link has ended even if its last call finds th
 it('the last handshake message and the greeting can arrive in the same request', async () => {
   const { host, origin, hash } = new URL(link.url);
   const joined: Uint8Array[] = [];
-  const socket = new RequestSocket(host, await linkKeys(hash.slice(1)), (url, options) =>
+  const socket = new LongPollClientSocket(host, await linkKeys(hash.slice(1)), (url, options) =>
     fetch(url, { ...options, headers: { origin } }),
   );
   const send = socket.send.bind(socket);
@@ -294,42 +296,54 @@ it('the last handshake message and the greeting can arrive in the same request',
   expect((await VisitorClient.enter(link.url, { socket })).visit.welcome.name).toBe('Mia');
 });
 
-it.each(transports)("a visitor's traffic over %s reveals neither note text nor the link's secret", async (transport) => {
-  const target = new URL(link.url);
-  const [sent, received]: [Buffer[], Buffer[]] = [[], []];
-  const relay = createServer((phone) => {
-    const member = connect(Number(target.port), target.hostname);
-    phone
-      .on('data', (bytes: Buffer) => sent.push(bytes))
-      .on('error', () => member.destroy())
-      .pipe(member);
-    member
-      .on('data', (bytes: Buffer) => received.push(bytes))
-      .on('error', () => phone.destroy())
-      .pipe(phone);
-  });
-  await once(relay.listen(0, '127.0.0.1'), 'listening');
-  const host = `127.0.0.1:${(relay.address() as AddressInfo).port}`;
-  const keys = await linkKeys(target.hash.slice(1));
-  // WebSocket masking would hide plaintext from this test, but not from an eavesdropper.
-  const unmasked = { origin: `http://${host}`, generateMask: (mask: Buffer) => void mask.fill(0) };
-  const socket =
-    transport === 'a WebSocket'
-      ? new WebSocket(channelUrl(host, keys), unmasked)
-      : connectOver(transport, `http://${host}`, keys);
-  const mia = await VisitorClient.enter(link.url, { name: 'Mia Wallace', socket });
-  const editor = await mia.open(note);
-  await editor.type('Paddles and ');
-  expect(editor.text).toBe('Paddles and Tents');
-  mia.close();
-  relay.close();
+it.each(transports)(
+  "a visitor's traffic over %s reveals neither note text nor the link's secret",
+  async (transport) => {
+    const target = new URL(link.url);
+    const [sent, received]: [Buffer[], Buffer[]] = [[], []];
+    const relay = createServer((phone) => {
+      const member = connect(Number(target.port), target.hostname);
+      phone
+        .on('data', (bytes: Buffer) => sent.push(bytes))
+        .on('error', () => member.destroy())
+        .pipe(member);
+      member
+        .on('data', (bytes: Buffer) => received.push(bytes))
+        .on('error', () => phone.destroy())
+        .pipe(phone);
+    });
+    await once(relay.listen(0, '127.0.0.1'), 'listening');
+    const host = `127.0.0.1:${(relay.address() as AddressInfo).port}`;
+    const keys = await linkKeys(target.hash.slice(1));
+    // WebSocket masking would hide plaintext from this test, but not from an eavesdropper.
+    const unmasked = { origin: `http://${host}`, generateMask: (mask: Buffer) => void mask.fill(0) };
+    const socket =
+      transport === 'a WebSocket'
+        ? new WebSocket(channelUrl(host, keys), unmasked)
+        : connectOver(transport, `http://${host}`, keys);
+    const mia = await VisitorClient.enter(link.url, { name: 'Mia Wallace', socket });
+    const editor = await mia.open(note);
+    await editor.type('Paddles and ');
+    expect(editor.text).toBe('Paddles and Tents');
+    mia.close();
+    relay.close();
 
-  const traffic = Buffer.concat([...sent, ...received]);
-  expect(traffic.includes(keys.id)).toBe(true);
-  const secret = target.hash.slice(1);
-  const hidden = ['Tents', 'Paddles', 'Wallace', 'jsonrpc', note, mia.device, secret, Buffer.from(secret, 'base64url')];
-  expect(hidden.filter((each) => traffic.includes(each))).toEqual([]);
-});
+    const traffic = Buffer.concat([...sent, ...received]);
+    expect(traffic.includes(keys.id)).toBe(true);
+    const secret = target.hash.slice(1);
+    const hidden = [
+      'Tents',
+      'Paddles',
+      'Wallace',
+      'jsonrpc',
+      note,
+      mia.device,
+      secret,
+      Buffer.from(secret, 'base64url'),
+    ];
+    expect(hidden.filter((each) => traffic.includes(each))).toEqual([]);
+  },
+);
 
 it('thirty visitors on both transports converge without an election, a reconnecting device replaces itself, and the limit is forty', async () => {
   const { term } = (await ana.now()).cluster!;

@@ -4,10 +4,10 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { fileMarkdown } from '../../../src/api/attachments/attachments.ts';
 import { methods, type SharedScope } from '../../../src/api/contract.ts';
 import { ControlClient, idOf, Laptops, type CallError, type MemberProcess } from '../support/harness.ts';
-import { addImage, png, untilImage } from '../support/images.ts';
+import { addImage, png, waitForImage } from '../support/images.ts';
 import { appendText, readText, writeNote } from '../support/notes.ts';
 import { transports, VisitorClient, type VisitorOptions } from '../support/visitor-client.ts';
-import { addInPieces, endLinks, insertion, localText, share } from './support.ts';
+import { uploadInChunks, revokeLinks, insertion, localText, share } from './support.ts';
 
 /** Lets a member show its cursor in a note. */
 async function lookAt(member: MemberProcess, note: string): Promise<ControlClient> {
@@ -25,7 +25,7 @@ describe.each(transports)('over %s', (transport) => {
   beforeAll(async () => {
     [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
   });
-  afterEach(() => Promise.all([ana, bo].map(endLinks)));
+  afterEach(() => Promise.all([ana, bo].map(revokeLinks)));
   afterAll(() => laptops.close());
 
   const enter = (url: string, options?: VisitorOptions): Promise<VisitorClient> =>
@@ -237,14 +237,14 @@ describe.each(transports)('over %s', (transport) => {
     it('can add a photo, which reaches every laptop but cannot be used through other links', async () => {
       const [note, photo] = [await writeNote(ana, 'Plan', ''), png(4, 3, 500_000)];
       const [mia, noor] = [await visit({ type: 'note', note }), await visit({ type: 'all' })];
-      expect(await addInPieces(mia, photo.content)).toBe(photo.name);
+      expect(await uploadInChunks(mia, photo.content)).toBe(photo.name);
       await expect(noor.call('files.read', { name: photo.name })).rejects.toMatchObject({ code: 'file-unreadable' });
       const other = await noor.open(await writeNote(ana, 'Other', ''));
       await other.type(photo.markdown);
       const editor = await mia.open(note);
       await editor.type(photo.markdown);
       expect([other.refusals, editor.refusals]).toEqual([['not-for-visitors'], []]);
-      await untilImage(bo, photo);
+      await waitForImage(bo, photo);
     });
 
     it('causes the text before their first edit to be saved in the history', async () => {

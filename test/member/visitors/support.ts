@@ -21,7 +21,7 @@ export async function visit(host: MemberProcess, scope: SharedScope, options?: V
   return VisitorClient.enter((await share(host, scope)).url, options);
 }
 
-export async function endLinks(host: MemberProcess): Promise<void> {
+export async function revokeLinks(host: MemberProcess): Promise<void> {
   for (const { visit } of (await host.call('visits.list', {})).visits) await host.call('visits.end', { visit });
 }
 
@@ -40,7 +40,7 @@ export function insertion(
 }
 
 /** Uploads an image in chunks, and returns its attachment name. */
-export async function addInPieces(visitor: Pick<VisitorClient, 'call'>, image: Buffer): Promise<string> {
+export async function uploadInChunks(visitor: Pick<VisitorClient, 'call'>, image: Buffer): Promise<string> {
   const { pieceBytes } = attachmentLimits;
   for (let offset = 0; ; offset += pieceBytes) {
     const content = image.toString('base64', offset, offset + pieceBytes);

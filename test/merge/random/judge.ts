@@ -2,7 +2,7 @@
  * Tracks the words that people type and delete, and checks the final text against them. It knows nothing about stamps,
  * and shares no code with the merge.
  */
-import { countedWord, smallWords } from './phrases.ts';
+import { countedWord, smallWords } from './phrase-generator.ts';
 
 export interface Judgement {
   readonly lost: readonly string[];

@@ -2,8 +2,8 @@
 import { readCommandLine } from '../../fuzz/command-line.ts';
 import { reportSections } from '../../notes/support/sections.ts';
 import { playOwnSections } from './own-sections.ts';
-import { play, retell } from './play.ts';
-import { maxMendedShare, storyOf, type Shape } from './story.ts';
+import { play, describeMinimalStory } from './play.ts';
+import { maxRepairRate, storyOf, type Shape } from './story.ts';
 
 const { seeds, values } = readCommandLine('1..30000', {
   'own-sections': { type: 'boolean', help: 'each person edits only their own section, so the result must be exact' },
@@ -18,7 +18,8 @@ function reportStories(): void {
     const story = storyOf(seed);
     const { faults, hasUnmarkedRepetition, isMended, trace } = play(story);
     if (seeds.isReplay) console.log(trace.join('\n'));
-    if (faults.length > 0) console.log(`\nSeed ${seed} fails: ${retell(story, (ending) => ending.faults.length > 0)}`);
+    if (faults.length > 0)
+      console.log(`\nSeed ${seed} fails: ${describeMinimalStory(story, (ending) => ending.faults.length > 0)}`);
     const total = totals.get(story.shape) ?? { cases: 0, failed: 0, repeated: 0, mended: 0 };
     total.cases += 1;
     total.failed += Number(faults.length > 0);
@@ -39,7 +40,7 @@ function reportStories(): void {
   });
   console.table(rows);
   const mended = [...totals.values()].reduce((sum, total) => sum + total.mended, 0);
-  const hidesBrokenRule = mended > Math.ceil(maxMendedShare * seeds.count);
+  const hidesBrokenRule = mended > Math.ceil(maxRepairRate * seeds.count);
   if (hidesBrokenRule) console.log('The gate steps in too often. A rule of the merge may be broken.');
   if (hidesBrokenRule || rows.some(({ failed }) => failed > 0)) process.exitCode = 1;
 }

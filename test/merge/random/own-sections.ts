@@ -4,23 +4,23 @@ import { mergeNotes } from '../../../src/merge/merge-notes.ts';
 import { nextStamp } from '../../../src/notes/stamps/version-vector.ts';
 import { applyStep } from '../../../src/notes/stamps/steps.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
-import { noteOfSections, sectionOf, type SectionsResult } from '../../notes/support/sections.ts';
-import { editsOf, everydayDeeds, mechanicalDeeds, reshapingDeeds } from './deeds.ts';
-import { Phrases } from './phrases.ts';
+import { sectionedNote, sectionOf, type SectionsResult } from '../../notes/support/sections.ts';
+import { editsOf, everydayEdits, mechanicalEdits, structuralEdits } from './edit-kinds.ts';
+import { PhraseGenerator } from './phrase-generator.ts';
 import { committed, firstVersion, log, mergeContext } from './play.ts';
 
 /** Ana's edits go directly to the log. */
 const names = ['Ana', 'Bo', 'Chen'];
 /** In each plan, a single initial means that the person edits, and a pair means that those two laptops merge. */
 const plans = ['A B AB', 'A B C BC AB', 'A B C AB AC', 'B C BC B AC A AB', 'A B C BC B C AB A B AC AB'];
-const deeds = [...everydayDeeds, ...reshapingDeeds].filter((deed) => !mechanicalDeeds.includes(deed));
+const deeds = [...everydayEdits, ...structuralEdits].filter((deed) => !mechanicalEdits.includes(deed));
 
 export function playOwnSections(seed: number): SectionsResult {
   const random = new Random(seed);
-  const phrases = new Phrases(seed % 7 === 0 ? 'Chinese' : 'Latin', random, new Set());
+  const phrases = new PhraseGenerator(seed % 7 === 0 ? 'Chinese' : 'Latin', random, new Set());
   const blocks = (): string => Array.from({ length: 2 + random.below(2) }, () => phrases.block()).join('\n\n');
   const sections = new Map(names.map((name) => [name, blocks()]));
-  const start = firstVersion(noteOfSections(sections));
+  const start = firstVersion(sectionedNote(sections));
   const notes = new Map(names.map((name) => [name, start]));
   const trace = [`All have ${JSON.stringify(start.text.toString())}`];
   let sequence = 0;

@@ -6,12 +6,12 @@ import { mechanicalSequence } from '../../../src/notes/stamps/lines.ts';
 import { linesOf, newNote, type StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../../src/notes/stamps/steps.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
-import { editsOf, mechanicalDeeds, type DeedName } from './deeds.ts';
+import { editsOf, mechanicalEdits, type EditKind } from './edit-kinds.ts';
 import { Judge } from './judge.ts';
-import { countedWord, Phrases } from './phrases.ts';
+import { countedWord, PhraseGenerator } from './phrase-generator.ts';
 import { people, shrink, type Person, type RandomStory } from './story.ts';
 
-export interface StoryEnding {
+export interface StoryOutcome {
   readonly faults: readonly string[];
   readonly hasUnmarkedRepetition: boolean;
   /** Whether the gate had to correct the merge. */
@@ -21,7 +21,7 @@ export interface StoryEnding {
 
 export const log = logWriter(1);
 
-export function play(story: RandomStory, merge = mergeNotes): StoryEnding {
+export function play(story: RandomStory, merge = mergeNotes): StoryOutcome {
   const group = new Group(story, merge);
   for (const step of story.steps) {
     if (step.type === 'edit') group.edit(step.who, step.deed, step.seed);
@@ -32,7 +32,11 @@ export function play(story: RandomStory, merge = mergeNotes): StoryEnding {
 }
 
 /** Shrinks a story for as long as its outcome satisfies `endsSo`, and returns the resulting trace. */
-export function retell(story: RandomStory, endsSo: (ending: StoryEnding) => boolean, merge = mergeNotes): string {
+export function describeMinimalStory(
+  story: RandomStory,
+  endsSo: (ending: StoryOutcome) => boolean,
+  merge = mergeNotes,
+): string {
   const short = shrink(story, (each) => endsSo(play(each, merge)));
   const { trace, faults } = play(short, merge);
   return [`${story.shape}, ${story.kind}`, ...trace, ...faults].join('\n');
@@ -61,10 +65,10 @@ class Group {
     this.#record('All have', start);
   }
 
-  edit(who: Person, deed: DeedName, seed: number): void {
+  edit(who: Person, deed: EditKind, seed: number): void {
     const before = this.#notes[who];
-    const phrases = new Phrases(this.#story.script, new Random(seed), this.#usedWords);
-    const isMechanical = mechanicalDeeds.includes(deed);
+    const phrases = new PhraseGenerator(this.#story.script, new Random(seed), this.#usedWords);
+    const isMechanical = mechanicalEdits.includes(deed);
     let note = before;
     this.#nowMs += 5_000;
     for (const splices of editsOf(deed, seed, before.text, phrases)) {
@@ -92,7 +96,7 @@ class Group {
     this.#record(`${who} meets ${other}${isMended ? ' (gate)' : ''}`, result);
   }
 
-  ending(): StoryEnding {
+  ending(): StoryOutcome {
     const { text, doubts } = this.#notes.Ana;
     const shownDoubts = doubts.filter(({ from }) => from !== null).map((doubt) => doubt.text);
     const { lost, invented, repeated } = this.#judge.read(text.toString(), shownDoubts);

@@ -6,24 +6,25 @@ import { seeds } from '../../support/seeded-random.ts';
 import { brokenMerger, type Damage } from '../broken-merger.ts';
 import { Judge } from './judge.ts';
 import { playOwnSections } from './own-sections.ts';
-import { countedWord } from './phrases.ts';
-import { play, retell, type StoryEnding } from './play.ts';
-import { maxMendedShare, shrink, storyOf } from './story.ts';
+import { countedWord } from './phrase-generator.ts';
+import { play, describeMinimalStory, type StoryOutcome } from './play.ts';
+import { maxRepairRate, shrink, storyOf } from './story.ts';
 import { sampleSize } from '../../support/thorough.ts';
 
-const fails = ({ faults }: StoryEnding): boolean => faults.length > 0;
+const fails = ({ faults }: StoryOutcome): boolean => faults.length > 0;
 
 it('random stories never lose or invent words, whoever merges, and rarely need the gate', () => {
   const mended: number[] = [];
   const sample = seeds(sampleSize(2_400));
   for (const seed of sample) {
     const ending = play(storyOf(seed));
-    if (fails(ending)) expect.fail(`npm run fuzz -- merges --seeds ${seed}\n${retell(storyOf(seed), fails)}`);
+    if (fails(ending))
+      expect.fail(`npm run fuzz -- merges --seeds ${seed}\n${describeMinimalStory(storyOf(seed), fails)}`);
     if (ending.isMended) mended.push(seed);
   }
   // The typical rate is about one in 800.
   expect(mended.length, `The gate has stepped in for the seeds ${mended.join()}`).toBeLessThanOrEqual(
-    Math.ceil(maxMendedShare * sample.length),
+    Math.ceil(maxRepairRate * sample.length),
   );
 });
 

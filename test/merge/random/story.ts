@@ -1,14 +1,14 @@
 /** A random story is plain data, so that it can be shrunk: any of its lines and steps may be left out. */
 import { Random } from '../../../src/simulation/shared/random.ts';
-import { everydayDeeds, reshapingDeeds, type DeedName } from './deeds.ts';
-import { Phrases, type Script } from './phrases.ts';
+import { everydayEdits, structuralEdits, type EditKind } from './edit-kinds.ts';
+import { PhraseGenerator, type Script } from './phrase-generator.ts';
 
 /** Ana's edits go directly to the log, unless the story's shape is `rooms`. */
 export const people = ['Ana', 'Bo', 'Chen', 'Dee'] as const;
 export type Person = (typeof people)[number];
 
 export type StoryStep =
-  | { readonly type: 'edit'; readonly who: Person; readonly deed: DeedName; readonly seed: number }
+  | { readonly type: 'edit'; readonly who: Person; readonly deed: EditKind; readonly seed: number }
   /** `who` performs the merge, and both laptops adopt the result. */
   | { readonly type: 'meet'; readonly who: Person; readonly other: Person };
 
@@ -47,7 +47,7 @@ const noteKinds = ['ordinary', 'Chinese', 'reshaped', 'twice', 'few words', 'res
 type NoteKind = (typeof noteKinds)[number];
 
 /** The fraction of stories that the gate may correct. Any more suggests that it is masking a broken rule. */
-export const maxMendedShare = 0.005;
+export const maxRepairRate = 0.005;
 
 /** Any 30 consecutive seeds cover every combination of shape and note kind. */
 export function storyOf(seed: number): RandomStory {
@@ -56,11 +56,11 @@ export function storyOf(seed: number): RandomStory {
   const script = kind === 'Chinese' ? 'Chinese' : 'Latin';
   const isReshaped = kind.startsWith('reshaped');
 
-  const phrases = new Phrases(script, random, new Set(), kind === 'few words' ? 12 : Infinity);
+  const phrases = new PhraseGenerator(script, random, new Set(), kind === 'few words' ? 12 : Infinity);
   const text = Array.from({ length: isReshaped ? 2 : 2 + random.below(3) }, () => phrases.block()).join('\n\n');
   const lines = (kind.endsWith('twice') ? `${text}\n\n# 2025\n\n${text}\n` : `${text}\n`).split('\n');
 
-  const deeds = isReshaped ? [...everydayDeeds, ...reshapingDeeds] : everydayDeeds;
+  const deeds = isReshaped ? [...everydayEdits, ...structuralEdits] : everydayEdits;
   const work: Work = (who, least = 1) =>
     Array.from({ length: least + random.below(isReshaped || least > 0 ? 3 : 2) }, () => ({
       type: 'edit',

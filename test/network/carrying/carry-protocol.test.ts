@@ -8,7 +8,15 @@ import { RelayFallback } from '../../../src/network/peers/relay-fallback.ts';
 import { exchangeFrames } from '../../../src/network/transport/framing.ts';
 import { protocols } from '../../../src/network/types.ts';
 import { asLogIndex } from '../../../src/raft/types.ts';
-import { makeMembers, someFrame, startApp, startPair, stopAllApps, stopApp, untilConnected } from '../support/apps.ts';
+import {
+  makeMembers,
+  sampleFrame,
+  startApp,
+  startPair,
+  stopAllApps,
+  stopApp,
+  waitUntilConnected,
+} from '../support/apps.ts';
 import type { App } from '../support/apps.ts';
 import { HostilePeer } from '../support/hostile-peer.ts';
 
@@ -43,7 +51,7 @@ async function keptApart(relayCount = 1): Promise<readonly [ana: App, bo: App, .
   const relays = (await Promise.all(Array.from({ length: relayCount }, () => startApp()))) as [App, ...App[]];
   for (const app of pair) closedPorts.add(portOf(app));
   makeMembers([...pair, ...relays]);
-  await untilConnected([...pair, ...relays]);
+  await waitUntilConnected([...pair, ...relays]);
   return [...pair, ...relays];
 }
 
@@ -74,7 +82,7 @@ test('two members that cannot dial each other exchange frames through a third, u
   expect([ana.network.relayOf(bo.self), bo.network.relayOf(ana.self)]).toEqual([shelf.self, shelf.self]);
   expect(ana.network.relayOf(shelf.self)).toBeNull();
 
-  const frames = [0, 1024 * 1024, 10, 2 * 1024 * 1024, 0].map((bytes, round) => someFrame(round, bytes));
+  const frames = [0, 1024 * 1024, 10, 2 * 1024 * 1024, 0].map((bytes, round) => sampleFrame(round, bytes));
   const bytesOf = (all: typeof frames): Buffer => Buffer.concat(all.map(encodePeerFrame));
   for (const frame of frames) expect(ana.network.send(bo.self, frame) && bo.network.send(ana.self, frame)).toBe(true);
   for (const app of [ana, bo]) {
@@ -97,11 +105,11 @@ test('two members that cannot dial each other exchange frames through a third, u
 test('a relay replaces a silently cut stream before the stream times out', async () => {
   const [ana, bo] = await startPair();
   makeMembers([ana, bo]);
-  await untilConnected([ana, bo]);
+  await waitUntilConnected([ana, bo]);
   const direct = [...sockets];
   const shelf = await startApp();
   makeMembers([ana, bo, shelf]);
-  await untilConnected([ana, bo, shelf]);
+  await waitUntilConnected([ana, bo, shelf]);
 
   // Disable the relay search that only starts once the stream has closed.
   vi.spyOn(RelayFallback.prototype, 'dialing').mockReturnValue();
@@ -128,7 +136,7 @@ test('another relay takes over when the first one stops', async () => {
 test('a relay serves only members, and only towards members', async () => {
   const [bo, shelf] = await startPair();
   makeMembers([bo, shelf]);
-  await untilConnected([bo, shelf]);
+  await waitUntilConnected([bo, shelf]);
   const toBo = { type: 'to', member: bo.self } as const;
 
   const stranger = await HostilePeer.start();
@@ -153,7 +161,7 @@ test('a relay serves only members, and only towards members', async () => {
 test('a member has at most one relayed stream to another, and a newer one closes the older', async () => {
   const [bo, shelf] = await startPair();
   makeMembers([bo, shelf]);
-  await untilConnected([bo, shelf]);
+  await waitUntilConnected([bo, shelf]);
   const mallory = await hostileMember(shelf, [bo]);
   const older = (await ask(mallory, shelf, { type: 'to', member: bo.self }))!;
   const closed = once(older, 'close');

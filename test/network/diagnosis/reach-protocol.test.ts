@@ -9,7 +9,7 @@ import {
 } from '../../../src/network/diagnosis/reach-codec.ts';
 import { DecodeError } from '../../../src/wire/checks.ts';
 import type { App } from '../support/apps.ts';
-import { makeMembers, startApp, startPair, stopAllApps, stopApp, untilConnected } from '../support/apps.ts';
+import { makeMembers, startApp, startPair, stopAllApps, stopApp, waitUntilConnected } from '../support/apps.ts';
 
 const servers: Server[] = [];
 afterEach(async () => {
@@ -50,7 +50,7 @@ test('a connection test to a reachable member completes every step, and the memb
   const apps = await startPair();
   const [a, b] = apps;
   makeMembers(apps);
-  await untilConnected(apps);
+  await waitUntilConnected(apps);
   for (const [app, other] of [
     [a, b],
     [b, a],
@@ -134,7 +134,7 @@ test('while the network page is open, connected laptops dial back, and the repor
   const [a, b] = apps;
   const startedAtMs = performance.now();
   makeMembers(apps);
-  await untilConnected(apps);
+  await waitUntilConnected(apps);
   a.network.diagnosis.facts();
   await expect.poll(() => a.network.diagnosis.facts().peers[0]?.reach?.outcome).toBe('connected');
   const { port, peers, mdns } = a.network.diagnosis.facts();
@@ -160,7 +160,7 @@ test("the network report keeps the time of a member's last message after it disc
   const apps = await startPair();
   const [a, b] = apps;
   makeMembers(apps);
-  await untilConnected(apps);
+  await waitUntilConnected(apps);
   const connectedAtMs = performance.now();
   const factsOfB = () => a.network.diagnosis.facts().peers[0]!;
   const heardAtMs = (): number => performance.now() - factsOfB().heardAgoMs!;

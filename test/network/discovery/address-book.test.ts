@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test } from 'vitest';
 import { AddressBook, forgetAfterMs, maxAddresses } from '../../../src/network/discovery/address-book.ts';
 import type { AddressStore, RememberedMember } from '../../../src/network/types.ts';
 import { asMemberId } from '../../../src/raft/types.ts';
-import { makeMembers, startApp, startPair, stopAllApps, untilConnected } from '../support/apps.ts';
+import { makeMembers, startApp, startPair, stopAllApps, waitUntilConnected } from '../support/apps.ts';
 
 const bo = asMemberId('Bo');
 const at = (host: string): string => `/ip4/${host}/tcp/47101`;
@@ -29,12 +29,15 @@ test('an address that a member no longer advertises survives a restart', async (
   expect(restarted.of(bo, 'told')).toEqual([at('10.1.0.3'), at('10.1.0.2'), vpn]);
 });
 
-test.each(['worked', 'told', 'hint'] as const)('a new "%s" address every day does not evict the VPN address', (source) => {
-  book.add(bo, source, [vpn]);
-  for (let day = 1; day <= 100; day += 1) book.add(bo, source, [at(`10.1.${day % 3}.${day}`)]);
-  expect(book.of(bo, source)).toHaveLength(maxAddresses[source]);
-  expect(book.of(bo, source)).toEqual(expect.arrayContaining([vpn, at('10.1.1.100')]));
-});
+test.each(['worked', 'told', 'hint'] as const)(
+  'a new "%s" address every day does not evict the VPN address',
+  (source) => {
+    book.add(bo, source, [vpn]);
+    for (let day = 1; day <= 100; day += 1) book.add(bo, source, [at(`10.1.${day % 3}.${day}`)]);
+    expect(book.of(bo, source)).toHaveLength(maxAddresses[source]);
+    expect(book.of(bo, source)).toEqual(expect.arrayContaining([vpn, at('10.1.1.100')]));
+  },
+);
 
 test('address hints neither evict nor refresh an address that worked', () => {
   book.add(bo, 'worked', [vpn]);
@@ -69,7 +72,7 @@ test('a known address is written to the disk at most once a day', () => {
 test("two members that lack each other's addresses connect after a hint from a neighbour", async () => {
   const [ana, bo, chen] = await Promise.all([startApp(), startApp(), startApp()]);
   makeMembers([ana, bo, chen], (_app, other) => other === ana);
-  await untilConnected([ana, bo]);
+  await waitUntilConnected([ana, bo]);
   chen.network.takeHints([{ member: bo.self, name: 'Bo', addresses: ana.network.knownAddresses(bo.self) }]);
   const connection = () => chen.network.diagnosis.facts().peers.find(({ peer }) => peer === bo.self)?.connection;
   await expect.poll(connection).toEqual({ address: expect.any(String), direction: expect.any(String), isStream: true });

@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import type { HelloInfo, NearbyPeer } from '../../../src/network/types.ts';
-import { makeMembers, startApp, startPair, stopAllApps, untilConnected } from '../support/apps.ts';
+import { makeMembers, startApp, startPair, stopAllApps, waitUntilConnected } from '../support/apps.ts';
 import type { App } from '../support/apps.ts';
 
 afterEach(async () => {
@@ -16,7 +16,7 @@ async function startRoom(): Promise<readonly [App, App, App]> {
   const [[a, b], stranger] = await Promise.all([startPair(), startApp()]);
   for (const app of [a, b]) app.info = { ...app.info, cluster };
   makeMembers([a, b], (app) => app === a);
-  await untilConnected([a, b]);
+  await waitUntilConnected([a, b]);
   for (const app of [a, b]) {
     // Otherwise advancing the clock could trigger the connection's idle timeout.
     stranger.memberships.set(app.self, { type: 'member' });

@@ -12,7 +12,7 @@ import { joinFrames } from '../../../src/network/transport/framing.ts';
 import { networkLimits, protocols } from '../../../src/network/types.ts';
 import { asMemberId } from '../../../src/raft/types.ts';
 import type { App } from '../support/apps.ts';
-import { newKey, makeMembers, someFrame, startApp, stopAllApps, untilConnected } from '../support/apps.ts';
+import { newKey, makeMembers, sampleFrame, startApp, stopAllApps, waitUntilConnected } from '../support/apps.ts';
 
 const never = new AbortController().signal;
 let app: App;
@@ -50,8 +50,8 @@ async function stillServes(): Promise<void> {
   const other = await startApp({ name: 'other' });
   expect((await other.network.hello(app.network.addresses()[0]!, never)).name).toBe('victim');
   makeMembers([app, other]);
-  await untilConnected([app, other]);
-  other.network.send(app.self, someFrame(1));
+  await waitUntilConnected([app, other]);
+  other.network.send(app.self, sampleFrame(1));
   await app.until(() => app.frames.some(({ from }) => from === other.self), 'a frame of another member arrives');
 }
 function letIn(): void {
@@ -135,7 +135,7 @@ test.each([{ protocol: protocols.raft }, { protocol: protocols.snapshot }, { pro
 test('a stranger cannot deliver a frame', async () => {
   const stream = await open(protocols.raft);
   try {
-    stream.send(joinFrames([encodePeerFrame(someFrame(1))]));
+    stream.send(joinFrames([encodePeerFrame(sampleFrame(1))]));
   } catch {
     // The stream is already reset.
   }
@@ -151,7 +151,7 @@ test('a second stream from a member replaces the first', async () => {
   const second = await open(protocols.raft);
   await closed(first);
   await app.until(() => app.connected.length === 2, 'the second is open');
-  second.send(joinFrames([encodePeerFrame(someFrame(5))]));
+  second.send(joinFrames([encodePeerFrame(sampleFrame(5))]));
   await app.until(() => app.frames.length === 1, 'a frame on the second arrives');
   expect(app.disconnected).toEqual([rogueId()]);
 });

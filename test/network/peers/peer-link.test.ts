@@ -2,7 +2,7 @@ import type { Connection, Stream } from '@libp2p/interface';
 import type { Uint8ArrayList } from 'uint8arraylist';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { PeerLink, type PeerLinkListener } from '../../../src/network/peers/peer-link.ts';
-import { someFrame } from '../support/apps.ts';
+import { sampleFrame } from '../support/apps.ts';
 
 /** Connects both ends of one stream without a network. */
 const wire = { isCut: false, writes: 0, held: [] as [StreamEnd, Uint8Array][] };
@@ -84,7 +84,7 @@ test('links stagger their first dials when there are many, but one with a frame 
   const many = [1, 2].map(() => new PeerLink('opens-stream', dialer, deafListener, () => 38));
   random.mockRestore();
   links.push(...many);
-  many[0]!.send(someFrame(1));
+  many[0]!.send(sampleFrame(1));
   await vi.advanceTimersByTimeAsync(4_499);
   expect(connect).toHaveBeenCalledTimes(1);
   await vi.advanceTimersByTimeAsync(1);
@@ -93,7 +93,7 @@ test('links stagger their first dials when there are many, but one with a frame 
 
 test("an idle leader's infrequent heartbeats do not wake an idle stream", async () => {
   for (let beat = 0; beat < 60; beat += 1) {
-    for (const link of links) link.send(someFrame(beat));
+    for (const link of links) link.send(sampleFrame(beat));
     if (beat === 20) wire.writes = 0;
     await vi.advanceTimersByTimeAsync(5_050);
   }
@@ -138,7 +138,7 @@ test('a dead idle stream is closed within 20 s, or within 3 s if it is probed', 
 test('a dead idle stream is closed within 6 s once it has frames to send', async () => {
   await vi.advanceTimersByTimeAsync(90_000);
   wire.isCut = true;
-  for (const round of [1, 2]) links[0]!.send(someFrame(round));
+  for (const round of [1, 2]) links[0]!.send(sampleFrame(round));
   await vi.advanceTimersByTimeAsync(6_100);
   expect(links[0]!.connected).toBe(false);
 });
@@ -147,7 +147,7 @@ test('a cut stream that has been idle for minutes is overdue 3 s after a write, 
   await vi.advanceTimersByTimeAsync(600_000);
   wire.isCut = true;
   await vi.advanceTimersByTimeAsync(2_000);
-  for (const round of [1, 2]) links[0]!.send(someFrame(round));
+  for (const round of [1, 2]) links[0]!.send(sampleFrame(round));
   await vi.advanceTimersByTimeAsync(3_000);
   expect(overdue).toEqual([true, false]);
   expect(areConnected()).toEqual([true, true]);
@@ -171,7 +171,7 @@ test('a stream survives a four-second stall, and is not replaced by a relay that
 test('a frame that needs ten seconds on a slow link does not make its stream overdue', async () => {
   await vi.advanceTimersByTimeAsync(10_500);
   wire.isCut = true;
-  links[0]!.send(someFrame(1, 10_000));
+  links[0]!.send(sampleFrame(1, 10_000));
   await vi.advanceTimersByTimeAsync(1);
   const [end, data] = wire.held[0]!;
   for (let from = 0; from < 10_000; from += 1_000) {
@@ -199,7 +199,7 @@ test('in a large cluster, a liveness check closes a dead stream within 6 s, and 
 
 test("a liveness check also wakes the peer if only the peer's end of the stream is idle", async () => {
   for (let round = 0; round < 100; round += 1) {
-    links[0]!.send(someFrame(round));
+    links[0]!.send(sampleFrame(round));
     await vi.advanceTimersByTimeAsync(500);
   }
   wire.isCut = true;
@@ -212,7 +212,7 @@ test('a cut stream in a large cluster does not become overdue, even with frames 
   linkCount = 39;
   wire.isCut = true;
   for (let round = 0; round < 9; round += 1) {
-    links[0]!.send(someFrame(round));
+    links[0]!.send(sampleFrame(round));
     await vi.advanceTimersByTimeAsync(500);
   }
   expect([overdue[0], links[0]!.connected]).toEqual([false, true]);

@@ -6,12 +6,12 @@ import { asLogIndex, asMemberId } from '../../../src/raft/types.ts';
 import {
   makeMembers,
   newKey,
-  someFrame,
+  sampleFrame,
   startApp,
   startPair,
   stopAllApps,
   stopApp,
-  untilConnected,
+  waitUntilConnected,
 } from '../support/apps.ts';
 
 afterEach(stopAllApps);
@@ -19,14 +19,14 @@ afterEach(stopAllApps);
 test('two members that know each other exchange frames in order', async () => {
   const [a, b] = await startPair();
   makeMembers([a, b]);
-  await untilConnected([a, b]);
+  await waitUntilConnected([a, b]);
   for (let round = 1; round <= 500; round += 1) {
-    expect(a.network.send(b.self, someFrame(round))).toBe(true);
-    expect(b.network.send(a.self, someFrame(round))).toBe(true);
+    expect(a.network.send(b.self, sampleFrame(round))).toBe(true);
+    expect(b.network.send(a.self, sampleFrame(round))).toBe(true);
   }
   await a.until(() => a.frames.length === 500, 'a received all');
   await b.until(() => b.frames.length === 500, 'b received all');
-  const expected = Array.from({ length: 500 }, (_, index) => someFrame(index + 1));
+  const expected = Array.from({ length: 500 }, (_, index) => sampleFrame(index + 1));
   expect(a.frames.map(({ frame }) => frame)).toEqual(expected);
   expect(b.frames.map(({ frame }) => frame)).toEqual(expected);
   expect(a.frames.every(({ from }) => from === b.self)).toBe(true);
@@ -38,11 +38,11 @@ test('two members that know each other exchange frames in order', async () => {
 test('sending a frame takes one socket write, and triggers no write in response', async () => {
   const [a, b] = await startPair();
   makeMembers([a, b]);
-  await untilConnected([a, b]);
+  await waitUntilConnected([a, b]);
   const write = vi.spyOn(Socket.prototype, 'write');
   try {
     for (let round = 1; round <= 100; round += 1) {
-      a.network.send(b.self, someFrame(round));
+      a.network.send(b.self, sampleFrame(round));
       await b.until(() => b.frames.length === round, 'the frame arrived');
     }
     expect(write.mock.calls.length).toBeGreaterThanOrEqual(100);
@@ -56,9 +56,9 @@ test('sending a frame takes one socket write, and triggers no write in response'
 test('a stream can carry many times its flow-control window, even with fewer window updates', async () => {
   const [a, b] = await startPair();
   makeMembers([a, b]);
-  await untilConnected([a, b]);
+  await waitUntilConnected([a, b]);
   for (let round = 1; round <= 40; round += 1) {
-    expect(a.network.send(b.self, someFrame(round, 100 * 1024))).toBe(true);
+    expect(a.network.send(b.self, sampleFrame(round, 100 * 1024))).toBe(true);
     if (round % 20 === 0) await b.until(() => b.frames.length === round, 'all arrived');
   }
 });
@@ -66,13 +66,13 @@ test('a stream can carry many times its flow-control window, even with fewer win
 test('two members connect if only the greater PeerId knows an address', async () => {
   const [smaller, larger] = await startPair();
   makeMembers([smaller, larger], (app) => app === larger);
-  await untilConnected([smaller, larger]);
+  await waitUntilConnected([smaller, larger]);
 });
 
 test('two members connect if only the smaller PeerId knows an address', async () => {
   const [smaller, larger] = await startPair();
   makeMembers([smaller, larger], (app) => app === smaller);
-  await untilConnected([smaller, larger]);
+  await waitUntilConnected([smaller, larger]);
 });
 
 test('two members connect as soon as each considers the other a member', async () => {
@@ -83,25 +83,25 @@ test('two members connect as soon as each considers the other a member', async (
   await new Promise((resolve) => setTimeout(resolve, 300));
   expect(a.network.isConnected(b.self)).toBe(false);
   makeMembers([a, b]);
-  await untilConnected([a, b]);
+  await waitUntilConnected([a, b]);
 });
 
 test('five members are all connected to each other', async () => {
   const apps = await Promise.all([1, 2, 3, 4, 5].map((number) => startApp({ name: `laptop ${number}` })));
   makeMembers(apps);
-  await untilConnected(apps);
+  await waitUntilConnected(apps);
 });
 
 test('a peer notices immediately when a member stops', async () => {
   const [a, b] = await startPair();
   makeMembers([a, b]);
-  await untilConnected([a, b]);
+  await waitUntilConnected([a, b]);
   // Freeze the timers, so that only the closed connection can reveal the disconnect, not a timeout.
   vi.useFakeTimers({ toFake: ['setTimeout', 'setInterval'] });
   const stopping = stopApp(b);
   await a.until(() => a.disconnected.includes(b.self), 'a misses b').finally(() => vi.useRealTimers());
   expect(a.network.isConnected(b.self)).toBe(false);
-  expect(a.network.send(b.self, someFrame(1))).toBe(false);
+  expect(a.network.send(b.self, sampleFrame(1))).toBe(false);
   await stopping;
 });
 
@@ -110,20 +110,20 @@ test('a stopped member reconnects when it returns on another port', async () => 
   const privateKey = await newKey();
   const b = await startApp({ privateKey });
   makeMembers([a, b]);
-  await untilConnected([a, b]);
+  await waitUntilConnected([a, b]);
   await stopApp(b);
   await a.until(() => a.disconnected.includes(b.self), 'a misses b');
 
   const again = await startApp({ privateKey });
   again.memberships.set(a.self, { type: 'member' });
   again.network.setMembers(new Map([[a.self, a.network.addresses()]]));
-  await untilConnected([a, again]);
+  await waitUntilConnected([a, again]);
 });
 
 test('a removed member is disconnected', async () => {
   const [a, b] = await startPair();
   makeMembers([a, b]);
-  await untilConnected([a, b]);
+  await waitUntilConnected([a, b]);
   a.network.setMembers(new Map([[a.self, []]]));
   await a.until(() => a.disconnected.includes(b.self), 'a told');
   await b.until(() => b.disconnected.includes(a.self), 'b told');
@@ -142,15 +142,15 @@ test('a removed member learns about the removal from the first member that it re
 test('frames of a megabyte arrive intact, and the queue is bounded', async () => {
   const [a, b] = await startPair();
   makeMembers([a, b]);
-  await untilConnected([a, b]);
+  await waitUntilConnected([a, b]);
   let sent = 0;
-  while (a.network.send(b.self, someFrame(sent, 1024 * 1024))) sent += 1;
+  while (a.network.send(b.self, sampleFrame(sent, 1024 * 1024))) sent += 1;
   expect(sent).toBe(7);
   await b.until(() => b.frames.length === sent, 'b received all');
-  const asSent = Array.from({ length: sent }, (_, round) => encodePeerFrame(someFrame(round, 1024 * 1024)));
+  const asSent = Array.from({ length: sent }, (_, round) => encodePeerFrame(sampleFrame(round, 1024 * 1024)));
   expect(b.frames.every(({ frame }, at) => Buffer.compare(encodePeerFrame(frame), asSent[at]!) === 0)).toBe(true);
-  expect(a.network.send(b.self, someFrame(1, 1024 * 1024))).toBe(true);
-  expect(a.network.send(b.self, someFrame(1, 5 * 1024 * 1024))).toBe(false);
+  expect(a.network.send(b.self, sampleFrame(1, 1024 * 1024))).toBe(true);
+  expect(a.network.send(b.self, sampleFrame(1, 5 * 1024 * 1024))).toBe(false);
 });
 
 // A log can contain a member with an invalid ID.
@@ -165,13 +165,13 @@ test.each(['1111111111', '12D3KooWBoBoBoBoBoBoBoBo', '/', ''])(
       app.memberships.set(strange, { type: 'member' });
       app.network.setMembers(new Map([[strange, addresses]]));
     }
-    expect(a.network.send(strange, someFrame(1))).toBe(false);
+    expect(a.network.send(strange, sampleFrame(1))).toBe(false);
     await expect(
       a.network.askForRepair({ member: strange, name: '', addresses }, 'c'.repeat(32), signal),
     ).rejects.toThrow(UnreachableError);
     for (const app of [a, b])
       app.memberships.set(strange, { type: 'removed', by: 'Ana', atMs: 0, index: asLogIndex(7) });
     makeMembers([a, b]);
-    await untilConnected([a, b]);
+    await waitUntilConnected([a, b]);
   },
 );

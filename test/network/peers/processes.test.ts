@@ -3,12 +3,12 @@ import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
-import { inOwnNetwork } from '../../support/namespace.ts';
+import { inNetworkNamespace } from '../../support/namespace.ts';
 
 const driver = fileURLToPath(new URL('../support/two-processes.ts', import.meta.url));
 
 async function holds(claim: string): Promise<void> {
-  const [file = '', ...args] = inOwnNetwork([process.execPath, driver, claim]);
+  const [file = '', ...args] = inNetworkNamespace([process.execPath, driver, claim]);
   const { stderr } = await promisify(execFile)(file, args, { timeout: 55_000 });
   expect(stderr).toBe('');
 }

@@ -101,7 +101,11 @@ function takeIntoSink(write: () => Promise<void> = () => Promise.resolve()): { r
 test.each([
   { name: 'the end marker too early', bytes: [kilobytes(100), endOfData], reason: 'the end came too early' },
   { name: 'more data than it offered', bytes: [kilobytes(200), kilobytes(200)], reason: 'more data than was offered' },
-  { name: 'a frame after the end marker', bytes: [kilobytes(200), kilobytes(100), endOfData, endOfData], reason: 'after' },
+  {
+    name: 'a frame after the end marker',
+    bytes: [kilobytes(200), kilobytes(100), endOfData, endOfData],
+    reason: 'after',
+  },
 ])('a sender that sends $name is disconnected and reported, and the writer is aborted', async ({ bytes, reason }) => {
   const { ended } = takeIntoSink(() => new Promise((resolve) => setTimeout(resolve, 20)));
   const sender = await openSnapshot();

@@ -12,7 +12,15 @@ import type {
 import type { MemberId } from '../../../src/raft/types.ts';
 import { asLogIndex, asTerm } from '../../../src/raft/types.ts';
 import type { App } from '../support/apps.ts';
-import { makeMembers, someFrame, startApp, startPair, stopAllApps, stopApp, untilConnected } from '../support/apps.ts';
+import {
+  makeMembers,
+  sampleFrame,
+  startApp,
+  startPair,
+  stopAllApps,
+  stopApp,
+  waitUntilConnected,
+} from '../support/apps.ts';
 
 afterEach(stopAllApps);
 
@@ -83,7 +91,7 @@ const accept = (sink: SnapshotWriter): SnapshotReception => ({ type: 'accepted',
 async function connectedPair(): Promise<readonly [App, App]> {
   const pair = await startPair();
   makeMembers(pair);
-  await untilConnected(pair);
+  await waitUntilConnected(pair);
   return pair;
 }
 
@@ -134,12 +142,12 @@ test('a snapshot does not affect the raft stream, even when its connection close
   const [a, b] = await connectedPair();
   const sink = new MemorySink();
   sink.beforeWrite = () => {
-    a.network.send(b.self, someFrame(1));
+    a.network.send(b.self, sampleFrame(1));
     return Promise.resolve();
   };
   b.onSnapshot = () => Promise.resolve(accept(sink));
   await send(a, b.self, megabytes(3));
-  a.network.send(b.self, someFrame(2));
+  a.network.send(b.self, sampleFrame(2));
   await b.until(() => b.frames.length === sink.written.length + 1, 'all frames arrive');
   for (const app of [a, b]) {
     expect(app.connected).toHaveLength(1);
@@ -294,7 +302,7 @@ test('a newer attempt replaces the current one, and starts after its writer was 
 test('two members can receive snapshots at the same time', async () => {
   const apps = [await startApp(), await startApp(), await startApp()] as const;
   makeMembers(apps);
-  await untilConnected(apps);
+  await waitUntilConnected(apps);
   const [from, ...others] = apps;
   const data = megabytes(4);
   const transfers = others.map(async (to) => {
@@ -352,8 +360,8 @@ test('a transfer to an unreachable member throws UnreachableError', async () => 
 
 async function roundTrip(a: App, b: App): Promise<void> {
   const [atA, atB] = [a.frames.length, b.frames.length];
-  a.network.send(b.self, someFrame(1));
+  a.network.send(b.self, sampleFrame(1));
   await b.until(() => b.frames.length > atB, 'there');
-  b.network.send(a.self, someFrame(1));
+  b.network.send(a.self, sampleFrame(1));
   await a.until(() => a.frames.length > atA, 'and back');
 }

@@ -12,7 +12,7 @@ import type {
   NetworkObserver,
   PeerFrame,
   MembershipStatus,
-  Removed,
+  RemovalRecord,
   RequestHandler,
   SignedAdmission,
 } from '../../../src/network/types.ts';
@@ -37,7 +37,7 @@ export interface App {
   readonly siblings: Set<MemberId>;
   ownAdmissions: readonly SignedAdmission[];
   readonly admissions: { readonly peer: MemberId; readonly admissions: readonly SignedAdmission[] }[];
-  readonly removals: { readonly peer: MemberId; readonly removal: Removed }[];
+  readonly removals: { readonly peer: MemberId; readonly removal: RemovalRecord }[];
   nearby: readonly NearbyPeer[];
   /** Waits for `condition`, which is checked at every event. */
   until(condition: () => boolean, what: string): Promise<void>;
@@ -158,7 +158,7 @@ export function makeMembers(apps: readonly App[], knows: (app: App, other: App) 
   }
 }
 
-export async function untilConnected(apps: readonly App[]): Promise<void> {
+export async function waitUntilConnected(apps: readonly App[]): Promise<void> {
   for (const app of apps) {
     for (const other of apps) {
       if (app !== other) await app.until(() => app.network.isConnected(other.self), 'the raft stream opened');
@@ -178,7 +178,7 @@ export async function newKey(): Promise<Uint8Array> {
   return privateKeyToProtobuf(await generateKeyPair('Ed25519'));
 }
 
-export function someFrame(round: number, payloadBytes = 0): PeerFrame {
+export function sampleFrame(round: number, payloadBytes = 0): PeerFrame {
   const term = asTerm(1);
   const zero = asLogIndex(0);
   const header = { epoch: 0, event: asEventId(1) };

@@ -3,7 +3,7 @@ import { inviteKey } from '../../../src/network/invite/invite-proof.ts';
 import type { protocols, RequestStream } from '../../../src/network/types.ts';
 import { asLogIndex, asTerm } from '../../../src/raft/types.ts';
 import { raftpad } from '../../../src/wire/generated/raftpad.js';
-import { makeMembers, someFrame, untilConnected, type App, type AppOptions } from './apps.ts';
+import { makeMembers, sampleFrame, waitUntilConnected, type App, type AppOptions } from './apps.ts';
 
 /** Sets up the apps, and returns a function that runs the exchange. */
 type Conversation = (start: StartApp) => Promise<() => Promise<unknown>>;
@@ -80,15 +80,15 @@ async function throughRelay(start: StartApp): ReturnType<Conversation> {
 async function members(start: StartApp): Promise<readonly [App, App]> {
   const pair = [await start(), await start()] as const;
   makeMembers(pair);
-  await untilConnected(pair);
+  await waitUntilConnected(pair);
   return pair;
 }
 
 async function connectAndSend(ana: App, bo: App, ...others: App[]): Promise<void> {
   makeMembers([ana, bo, ...others]);
-  await untilConnected([ana, bo, ...others]);
+  await waitUntilConnected([ana, bo, ...others]);
   const losses = ana.disconnected.length;
-  if (!ana.network.send(bo.self, someFrame(1))) return;
+  if (!ana.network.send(bo.self, sampleFrame(1))) return;
   await Promise.race([
     bo.until(() => bo.frames.length > 0, 'the frame arrived'),
     ana.until(() => ana.disconnected.length > losses, 'the frame was lost'),

@@ -21,7 +21,7 @@ interface ConnectionInternals {
 }
 
 /** Reports the steps on all connections that open from now on, until the mocks are restored. */
-export function followStreams(onStep: (step: StreamStep) => void): void {
+export function observeStreams(onStep: (step: StreamStep) => void): void {
   const watch = Reflect.get(ConnectionLimiter.prototype, 'watch');
   vi.spyOn(ConnectionLimiter.prototype, 'watch').mockImplementation(function (this: ConnectionLimiter, connection) {
     watch.call(this, connection);

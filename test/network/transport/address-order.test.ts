@@ -1,11 +1,11 @@
 import { multiaddr } from '@multiformats/multiaddr';
 import { expect, test } from 'vitest';
-import { advertisedAddresses, bestFirst, dialOrder } from '../../../src/network/transport/address-order.ts';
+import { advertisedAddresses, rankAddresses, dialOrder } from '../../../src/network/transport/address-order.ts';
 import {
   isInSubnet,
   multicastAddresses,
   type InterfaceAddress,
-} from '../../../src/network/transport/interface-watch.ts';
+} from '../../../src/network/transport/interface-watcher.ts';
 
 const at = (name: string, address: string, prefixLength: number, isLoopback = false): InterfaceAddress => ({
   name,
@@ -37,7 +37,7 @@ test('real networks and VPNs come before IPv6, containers and virtual machines',
   const interfaces = [lo, at('eth1', '169.254.0.9', 16), ...[...best].reverse(), machines];
   const hosts = interfaces.map(({ address }) => address);
   const expected = [...best, machines].map(({ address }) => address);
-  expect(bestFirst(hosts, interfaces)).toEqual([...expected, '169.254.0.9', '127.0.0.1']);
+  expect(rankAddresses(hosts, interfaces)).toEqual([...expected, '169.254.0.9', '127.0.0.1']);
 });
 
 test('addresses on local subnets are dialled first, and Docker bridges and loopback last', () => {

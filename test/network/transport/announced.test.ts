@@ -3,7 +3,7 @@ import { connect, type Socket } from 'node:net';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { connectionLimits } from '../../../src/network/transport/connection-limiter.ts';
 import { asLogIndex } from '../../../src/raft/types.ts';
-import { makeMembers, startApp, stopAllApps, untilConnected, type App } from '../support/apps.ts';
+import { makeMembers, startApp, stopAllApps, waitUntilConnected, type App } from '../support/apps.ts';
 
 const never = new AbortController().signal;
 const announce = '/ip4/127.0.0.1/tcp/1';
@@ -69,7 +69,7 @@ test('a member can connect while silent strangers occupy every handshake slot', 
 
 test('a member can reconnect while strangers share its address', async () => {
   makeMembers([shelf, bo], (app) => app === bo);
-  await untilConnected([shelf, bo]);
+  await waitUntilConnected([shelf, bo]);
   await connectSilently('127.0.0.1', 2 * connectionLimits.allHandshakes);
   let lastSteps: readonly unknown[] = [];
   await bo.network.diagnosis.test({ address }, { signal: never, onSteps: (steps) => (lastSteps = steps) });

@@ -4,7 +4,7 @@ import { protocols } from '../../../src/network/types.ts';
 import { oneSeed, seededRandom } from '../../support/seeded-random.ts';
 import { startApp, stopAllApps, stopApp, type App } from '../support/apps.ts';
 import { conversations } from '../support/conversations.ts';
-import { followStreams, type StreamStep } from '../support/stream-steps.ts';
+import { observeStreams, type StreamStep } from '../support/stream-steps.ts';
 
 type ProtocolName = keyof typeof protocols;
 type Layer = (typeof layers)[number];
@@ -24,7 +24,7 @@ const closedPorts = new Set<number>();
 
 beforeEach(() => {
   process.on('uncaughtException', record).on('unhandledRejection', record);
-  followStreams((step) => listeners.get(step.connection.remotePeer.toString())?.(step));
+  observeStreams((step) => listeners.get(step.connection.remotePeer.toString())?.(step));
   const { connect } = net;
   const connectUnlessClosed = (options: net.TcpNetConnectOpts): net.Socket =>
     closedPorts.has(options.port) ? new net.Socket() : connect(options);

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { reasonOf } from '../../../src/network/errors.ts';
-import { DialRace, shortDial } from '../../../src/network/transport/dialing.ts';
+import { DialRace, shortDialTimeouts } from '../../../src/network/transport/dialing.ts';
 import { startPair, stopAllApps } from '../support/apps.ts';
 
 const servers: Server[] = [];
@@ -72,7 +72,7 @@ test('a member is reached even if earlier addresses accept the connection and th
 
 describe('racing dials to several addresses', () => {
   /** Each address behaves as its name says. `works` accepts the connection at once, and needs 300 ms for the handshake. */
-  function raceOf(addresses: readonly string[], timeouts = shortDial) {
+  function raceOf(addresses: readonly string[], timeouts = shortDialTimeouts) {
     vi.useFakeTimers();
     const signals = new Map<string, AbortSignal>();
     const dial = (address: string, signal: AbortSignal, onReached: () => void): Promise<string> =>

@@ -11,7 +11,7 @@ import type { Host } from '../../../src/network/transport/host.ts';
 import { decodeInviteReply } from '../../../src/network/invite/invite-frame-codec.ts';
 import { InviteProtocol } from '../../../src/network/invite/invite-protocol.ts';
 import { JoinResponder } from '../../../src/network/join/join-responder.ts';
-import { Notices } from '../../../src/network/shared/notices.ts';
+import { MisbehaviourReporter } from '../../../src/network/shared/misbehaviour-reporter.ts';
 import { decodeReachAnswer, encodeReachAsk } from '../../../src/network/diagnosis/reach-codec.ts';
 import { ReachProtocol } from '../../../src/network/diagnosis/reach-protocol.ts';
 import { networkLimits, protocols, type LocalMember } from '../../../src/network/types.ts';
@@ -62,7 +62,7 @@ class OpenedStream extends EventTarget {
   }
 }
 
-const notices = new Notices({ onNotice: () => undefined });
+const notices = new MisbehaviourReporter({ onNotice: () => undefined });
 const self = asMemberId('12D3KooWEyoppNCUx8Yx66oV9fJnriXwCcXwDDUA2kj6vnc6iDEp');
 /** A fake connection with the properties that the limits use. */
 const from = (peer: string, host: string): Connection =>

@@ -3,12 +3,12 @@ import { expect, it } from 'vitest';
 import { NotePage } from '../../../renderer/screens/files/export/note-page.ts';
 import { plainPreview } from '../../../renderer/screens/notes/plain-preview.ts';
 import { commentHashes } from '../../../src/member/cluster/catalog/comment-hashes.ts';
-import { withSpelledOutComments } from '../../../src/markdown/note-comments.ts';
+import { inlineCommentsAsText } from '../../../src/markdown/note-comments.ts';
 import { tagsAndLinksOf } from '../../../src/markdown/note-contents.ts';
 import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
-import { placesOf } from '../../../src/markdown/places.ts';
+import { linkAnchorsOf } from '../../../src/markdown/places.ts';
 import { SearchedText } from '../../../src/search/searched-text.ts';
-import { sieveParts, WordSieve } from '../../../src/search/word-sieve.ts';
+import { prefilterTerms, WordPrefilter } from '../../../src/search/word-prefilter.ts';
 import { changeBetweenTexts } from '../../../src/notes/stamps/difference.ts';
 import { previewOf } from '../../../src/notes/state/note.ts';
 import { criticMarksIn, writeComment } from '../../../src/notes/text/critic-marks.ts';
@@ -25,11 +25,11 @@ it('previews, tags, links and heading names exclude comments', () => {
   expect(plainPreview(previewOf(textOf(source)))).toBe('会议纪要安排 #trip at nine');
   expect(previewOf(textOf(`{==a==}${by('Ana', 'long '.repeat(200))}`))).toBe('a');
   expect(tagsAndLinksOf(source)).toEqual({ tags: ['trip'], tagNames: ['trip'], links: [] });
-  expect(placesOf(ParsedNote.of(source)).map(({ name }) => name)).toEqual(['会议纪要安排']);
+  expect(linkAnchorsOf(ParsedNote.of(source)).map(({ name }) => name)).toEqual(['会议纪要安排']);
 });
 
 it('the version history shows comments inline, with their authors', () => {
-  expect(editorText(withSpelledOutComments(source))).toContain(
+  expect(editorText(inlineCommentsAsText(source))).toContain(
     '会议纪要〔Ana: Too <early>? #no [[No]]〕〔Bo: fine〕安排',
   );
 });
@@ -39,7 +39,7 @@ it("search finds words across marks, and matches a comment's text but not its si
     for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value;
   };
   const find = (word: string) =>
-    new WordSieve(source.toLowerCase()).mayContain(sieveParts([word]))
+    new WordPrefilter(source.toLowerCase()).mayContain(prefilterTerms([word]))
       ? result(SearchedText.of(textOf(source))).find([word])
       : null;
   expect(find('会议纪要安排')?.context).toBe('会议纪要安排');

@@ -2,14 +2,21 @@
 import { describe, expect, it } from 'vitest';
 import { cardsOf } from '../../../renderer/editor/comments/threads.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
-import { begin, cardTexts, edit, remove, resolve, say } from '../../renderer/editor/support/commenting.ts';
-import { Keyboard, stopTheClock } from '../../renderer/editor/support/keyboard.ts';
+import {
+  openCommentField,
+  cardTexts,
+  edit,
+  remove,
+  resolve,
+  postComment,
+} from '../../renderer/editor/support/commenting.ts';
+import { Keyboard, freezeTime } from '../../renderer/editor/support/keyboard.ts';
 import { Office } from '../../sync/laptop/support/office.ts';
 import type { TestLaptop } from '../../sync/laptop/support/test-laptop.ts';
 import { editorText } from '../../markdown/support/seen-text.ts';
 import { note } from '../support/commands.ts';
 
-stopTheClock();
+freezeTime();
 
 /** Runs `action` in an editor on the laptop's current text, and submits the resulting edit. */
 function act(office: Office, laptop: TestLaptop, action: (keys: Keyboard) => void): void {
@@ -36,7 +43,7 @@ function move(office: Office, ...rooms: string[]): void {
 }
 
 const thread = '000000';
-const reply = (text: string) => (keys: Keyboard) => say(keys, thread, text);
+const reply = (text: string) => (keys: Keyboard) => postComment(keys, thread, text);
 const replace =
   (words: string, ...pressed: string[]) =>
   (keys: Keyboard) =>
@@ -44,7 +51,8 @@ const replace =
 const resolved = (keys: Keyboard): void => resolve(keys, thread);
 const edited = (text: string) => (keys: Keyboard) => edit(keys, thread, 'Why?', text);
 const deleted = (keys: Keyboard): void => remove(keys, thread, 'Why?');
-const comment = (words: string, text: string) => (keys: Keyboard) => say(keys, begin(selected(keys, words))!, text);
+const comment = (words: string, text: string) => (keys: Keyboard) =>
+  postComment(keys, openCommentField(selected(keys, words))!, text);
 
 describe.each([
   ['at the same time', ['ABC']],
@@ -120,9 +128,9 @@ function commentedOffice(featureLevel = 2): Office {
   const office = new Office({ laptops: 3, text: 'We meet at nine sharp. Bring tea.', featureLevel });
   move(office, 'ABC');
   act(office, office.laptop('A'), (keys) =>
-    say(
+    postComment(
       keys,
-      begin(selected(keys, 'at nine'), () => 0)!,
+      openCommentField(selected(keys, 'at nine'), () => 0)!,
       'Why?',
     ),
   );
@@ -134,7 +142,7 @@ it.each([1, 2])('at feature level %i, a conflict on a passage shows one thread w
   const office = commentedOffice(level);
   move(office, 'AC');
   for (const [name, word] of Object.entries({ A: 'ten', B: 'six' }))
-    act(office, office.laptop(name), (keys) => say(selected(keys, 'nine').press(`"${word}"`), thread, word));
+    act(office, office.laptop(name), (keys) => postComment(selected(keys, 'nine').press(`"${word}"`), thread, word));
   office.wait(5_000);
   move(office, 'ABC');
   const keys = new Keyboard(office.laptop('C').text(note)!);
@@ -145,7 +153,7 @@ it.each([1, 2])('at feature level %i, a conflict on a passage shows one thread w
 
 it.each([2, 3])('at feature level %i, two draft edits to a comment are both kept, ahead of its reply', (level) => {
   const office = commentedOffice(level);
-  act(office, office.laptop('B'), (keys) => say(keys, thread, 'The bus', 'Bo', '2026-03-14T09:41:07Z'));
+  act(office, office.laptop('B'), (keys) => postComment(keys, thread, 'The bus', 'Bo', '2026-03-14T09:41:07Z'));
   office.wait(1_000);
   move(office, 'AC');
   act(office, office.laptop('A'), edited('Why not?'));
@@ -198,9 +206,9 @@ it.each(seeds)('under shifting partitions, no reply is lost and no mark becomes 
     const dice = random.next();
     if (card === undefined || dice < 0.15) {
       select(40);
-      const key = begin(keys, random.next);
-      if (key !== null) say(keys, key, words);
-    } else if (dice < 0.4) say(keys, card.key, words);
+      const key = openCommentField(keys, random.next);
+      if (key !== null) postComment(keys, key, words);
+    } else if (dice < 0.4) postComment(keys, card.key, words);
     else if (dice < 0.52) edit(keys, card.key, random.pick(card.comments).text, words);
     else if (dice < 0.57) remove(keys, card.key, random.pick(card.comments).text);
     else if (dice < 0.63) resolve(keys, card.key);

@@ -2,9 +2,9 @@ import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import { ByteReader } from '../../../src/notes/encoding/byte-reader.ts';
 import { ByteWriter } from '../../../src/notes/encoding/byte-writer.ts';
-import { countPlaces, readOrigin, readRecord, writeEdit } from '../../../src/notes/recent-edits/edit-record.ts';
+import { countRecordRanges, readOrigin, readRecord, writeEdit } from '../../../src/notes/recent-edits/edit-record.ts';
 import { EditWindow } from '../../../src/notes/recent-edits/edit-window.ts';
-import { changedPlaces } from '../../../src/notes/text/change-json.ts';
+import { countChangedRanges } from '../../../src/notes/text/change-json.ts';
 
 describe('an edit window', () => {
   const recordOf = (version: number): Uint8Array => new Uint8Array(1 + (version % 7)).fill(version % 256);
@@ -61,7 +61,7 @@ describe('an encoded edit', () => {
     const writer = new ByteWriter();
     writeEdit(writer, { author: 3, sequence: 200, continues: true, changes });
     const record = readRecord(new ByteReader(writer.view()));
-    expect(countPlaces(record)).toBe(changedPlaces(changes));
+    expect(countRecordRanges(record)).toBe(countChangedRanges(changes));
     expect(readOrigin(record)).toEqual({ author: 3, sequence: 200, continues: true, isEmpty: changes.empty });
   });
 });

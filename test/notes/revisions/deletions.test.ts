@@ -3,10 +3,10 @@ import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { rulesOf, supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
 import { NoteSession } from '../../../src/sync/session/note-session.ts';
-import { stepsBack } from '../../../src/notes/revisions/versions.ts';
+import { walkRevisions } from '../../../src/notes/revisions/versions.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';
 import { changesToJson } from '../../../src/notes/text/change-json.ts';
-import { byVisitor, joinedAuthors } from '../../../src/notes/text/edit-authors.ts';
+import { byVisitor, composeAuthors } from '../../../src/notes/text/edit-authors.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
 import { limits } from '../../../src/notes/types.ts';
 import { type Machine, machineWithNote, note, raiseLevel } from '../support/commands.ts';
@@ -32,7 +32,7 @@ class Writing {
 
   /** The text of each version, oldest first. */
   get versions(): string[] {
-    return [...stepsBack(this.machine.past(note)!)].map(({ after }) => after.toString()).reverse();
+    return [...walkRevisions(this.machine.past(note)!)].map(({ after }) => after.toString()).reverse();
   }
 
   edit(member: string, ...splices: Splice[]): void {
@@ -193,7 +193,7 @@ it('a maximum-size text stays in the history after being overwritten, 100 days o
     writing.replaceAll('ben', `${minutes}${day}`);
   }
   const restored = restoreState(writing.machine.capture().chunks());
-  const versions = [...stepsBack(restored.past(note)!)].map(({ after }) => after.toString());
+  const versions = [...walkRevisions(restored.past(note)!)].map(({ after }) => after.toString());
   expect(texts.map((text) => versions.includes(text))).toEqual([true, true]);
 });
 
@@ -218,7 +218,8 @@ it('the rules of level 2 apply from the entry that raises the level', () => {
 });
 
 describe('a restored version', () => {
-  const kindsOf = ({ machine }: Writing) => [...stepsBack(machine.past(note)!)].map(({ revision }) => revision.kind);
+  const kindsOf = ({ machine }: Writing) =>
+    [...walkRevisions(machine.past(note)!)].map(({ revision }) => revision.kind);
 
   it('remains a version when its author keeps typing, even if it was queued and sent in parts', () => {
     const writing = withMinutes();
@@ -272,7 +273,7 @@ describe('words that another person deletes', () => {
     const typed = (visitor: string, changes: ChangeSet) => ({ changes, ...byVisitor(visitor, changes) });
     const words = typed('Mia', ChangeSet.of({ from: 0, insert: 'Tents' }, 0));
     const areJoined = ['Mia', 'Leo'].map(
-      (name) => joinedAuthors(words, typed(name, ChangeSet.of({ from: 4, to: 5 }, 5))) !== null,
+      (name) => composeAuthors(words, typed(name, ChangeSet.of({ from: 4, to: 5 }, 5))) !== null,
     );
     expect(areJoined).toEqual([true, false]);
   });

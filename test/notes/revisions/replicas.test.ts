@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { ChangeSet } from '@codemirror/state';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { rulesOf } from '../../../src/notes/feature-levels.ts';
-import { earlierPassages, stepsBack } from '../../../src/notes/revisions/versions.ts';
+import { earlierPassages, walkRevisions } from '../../../src/notes/revisions/versions.ts';
 import type { StateCapture } from '../../../src/notes/state/state-capture.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';
@@ -220,7 +220,7 @@ const textBefore = ({ texts }: ModelNote, index: number) => texts.filter((each) 
 
 /** Most revisions are evicted before the run ends, so also check each one while it is the newest. */
 function checkNewest(state: NotesState, note: ModelNote): void {
-  const [step] = stepsBack(state.past(note.id)!);
+  const [step] = walkRevisions(state.past(note.id)!);
   if (step !== undefined) assert.equal(step.before.toString(), textBefore(note, step.revision.index));
 }
 
@@ -229,7 +229,7 @@ function checkNote(state: NotesState, note: ModelNote): void {
   if (!state.isDeleted(note.id)) assert.equal(state.summary(note.id)?.pinned, note.pinned);
   const present = imagesIn(past.text.toString());
   const images = new Set(present);
-  for (const { revision, before } of stepsBack(past)) {
+  for (const { revision, before } of walkRevisions(past)) {
     assert.equal(before.toString(), textBefore(note, revision.index));
     const first = note.texts.find(({ index }) => index === revision.index);
     if (revision.kind === 'writing' && first !== undefined)

@@ -2,7 +2,7 @@ import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import { NoteSession } from '../../../src/sync/session/note-session.ts';
 import { describeRevision } from '../../../src/notes/history/describe-revision.ts';
-import { stepsBack } from '../../../src/notes/revisions/versions.ts';
+import { walkRevisions } from '../../../src/notes/revisions/versions.ts';
 import { changesToJson } from '../../../src/notes/text/change-json.ts';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import { comment } from '../../markdown/review/support/reports.ts';
@@ -22,7 +22,7 @@ function write(machine: Machine, member: string, minute: number, insert: string,
   expect(outcome.type).toBe('edited');
 }
 
-const stepsOf = (machine: Machine) => [...stepsBack(machine.past(note)!)].reverse();
+const stepsOf = (machine: Machine) => [...walkRevisions(machine.past(note)!)].reverse();
 const versionsOf = (machine: Machine) => stepsOf(machine).map(({ after }) => after.toString());
 
 it('a revision lists all its authors, and ends after a five-minute pause', () => {

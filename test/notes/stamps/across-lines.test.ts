@@ -1,6 +1,6 @@
 import { Text } from '@codemirror/state';
 import { expect, it } from 'vitest';
-import { acrossLines } from '../../../src/notes/stamps/across-lines.ts';
+import { refineAcrossLines } from '../../../src/notes/stamps/across-lines.ts';
 import { changeBetweenTexts } from '../../../src/notes/stamps/difference.ts';
 import { seeds } from '../../support/seeded-random.ts';
 import { Random } from '../support/random.ts';
@@ -10,7 +10,7 @@ const textOf = (text: string): Text => Text.of(text.split('\n'));
 /** Returns the new text, with the old text's cursor (`|`) mapped into it. */
 function cursorAfter(before: string, after: string): string {
   const old = textOf(before.replace('|', ''));
-  const changes = acrossLines(changeBetweenTexts(old, textOf(after)), old);
+  const changes = refineAcrossLines(changeBetweenTexts(old, textOf(after)), old);
   expect(changes.apply(old).toString()).toBe(after);
   const at = changes.mapPos(before.indexOf('|'), -1);
   return `${after.slice(0, at)}|${after.slice(at)}`;
@@ -49,7 +49,7 @@ it.each(seeds(1))('a change refined across lines produces the same text as the l
       textOf(parts.join('')),
       textOf(parts.map((part) => (random.chance(0.8) ? part : '') + words(5)).join('')),
     ];
-    const changes = acrossLines(changeBetweenTexts(before, after), before);
+    const changes = refineAcrossLines(changeBetweenTexts(before, after), before);
     expect(changes.apply(before).toString()).toBe(after.toString());
   }
 });

@@ -6,7 +6,7 @@ import { expect, it } from 'vitest';
 import { changeBetween } from '../../../src/notes/stamps/difference.ts';
 import { decodeDraft, encodeDraft } from '../../../src/notes/stamps/encoding.ts';
 import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
-import { stepsBack } from '../../../src/notes/revisions/versions.ts';
+import { walkRevisions } from '../../../src/notes/revisions/versions.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
 import { note } from '../support/commands.ts';
 import { Random, seeds } from '../support/random.ts';
@@ -57,7 +57,7 @@ class Weeks {
       if (this.#random.chance(0.2)) this.#restartLog();
     }
     this.#meet(all);
-    expect([...stepsBack(this.#log.past(note)!)].at(-1)!.before.length).toBe(0);
+    expect([...walkRevisions(this.#log.past(note)!)].at(-1)!.before.length).toBe(0);
     const words = this.#log.text.split(/\s/).filter((word) => word !== '#');
     const lost = [...this.#wanted].filter((word) => !words.includes(word));
     return { lost, extra: words.length - (this.#wanted.size - lost.length) };

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
-import { contextOf, drafts, fitted, ids } from '../support/random-commands.ts';
+import { contextOf, drafts, toValidCommand, ids } from '../support/random-commands.ts';
 import { seeds } from '../support/random.ts';
 import { snapshotOf } from '../support/snapshots.ts';
 
@@ -15,7 +15,7 @@ describe('applying random commands', () => {
         for (const state of [one, two]) state.configured(['m', 'ann']);
         const commands: unknown[] = [...ids.map((note) => ({ type: 'create-note', note, title: '' })), ...chosen];
         commands.forEach((draft, i) => {
-          const command = fitted(draft, one);
+          const command = toValidCommand(draft, one);
           const context = contextOf(draft, i + 1);
           const result = one.apply(command, context);
           expect(two.apply(command, context)).toEqual(result);

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { decodeCommand, encodeCommand } from '../../../src/member/raft/command-codec.ts';
-import { stepsBack } from '../../../src/notes/revisions/versions.ts';
+import { walkRevisions } from '../../../src/notes/revisions/versions.ts';
 import { linesOf } from '../../../src/notes/stamps/stamped-note.ts';
 import type { LinksCommand } from '../../../src/notes/state/link-update.ts';
 import { linkOwners } from '../../../src/notes/text/link-owners.ts';
@@ -42,7 +42,7 @@ it("a link update does not affect the note's last change, authors or version cou
     log.summary(note)!.changedIndex,
     log.summary(note)!.changedBy,
     linesOf(log.committed).map(({ edit }) => edit),
-    Array.from(stepsBack(log.past(note)!), ({ revision, before }) => [revision.authors, before.toString()]),
+    Array.from(walkRevisions(log.past(note)!), ({ revision, before }) => [revision.authors, before.toString()]),
     log.titlesOf(otherNote),
   ];
   const before = facts();

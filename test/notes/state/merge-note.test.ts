@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { decodeCommand, encodeCommand } from '../../../src/member/raft/command-codec.ts';
-import { stepsBack } from '../../../src/notes/revisions/versions.ts';
+import { walkRevisions } from '../../../src/notes/revisions/versions.ts';
 import { covers } from '../../../src/notes/stamps/version-vector.ts';
 import { linesOf, newNote } from '../../../src/notes/stamps/stamped-note.ts';
 import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
@@ -21,7 +21,7 @@ const minutes = 60_000;
 
 function versionsOf(log: StampedLog): { text: string; authors: string[]; atMs: number }[] {
   const past = log.past(note)!;
-  const steps = [...stepsBack(past)].reverse();
+  const steps = [...walkRevisions(past)].reverse();
   expect(new Set(steps.map(({ revision }) => revision.index)).size).toBe(steps.length);
   return steps.map(({ revision: { authors, atMs }, after }) => {
     return { text: after.toString(), authors: authors.map(({ editor }) => past.editors[editor]!), atMs };

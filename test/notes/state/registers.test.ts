@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { ownRegisters } from '../../../src/notes/state/registers.ts';
-import { finish } from '../../../src/notes/text/finish.ts';
+import { runToCompletion } from '../../../src/notes/text/run-to-completion.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';
 import { limits } from '../../../src/notes/types.ts';
 import { Machine, noEffect } from '../support/commands.ts';
@@ -50,7 +50,7 @@ describe('registers', () => {
     set(bytes(1));
     const late = machine.captureDigest().steps();
     set(bytes(3));
-    expect(finish(late)).toBe(expected);
+    expect(runToCompletion(late)).toBe(expected);
     expect(machine.digest()).toBe(restoreState(machine.capture().chunks()).digest());
   });
 

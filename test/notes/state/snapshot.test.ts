@@ -2,14 +2,14 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { chunkLength } from '../../../src/notes/state/state-capture.ts';
 import { SnapshotError } from '../../../src/notes/encoding/snapshot-error.ts';
-import { stepsBack } from '../../../src/notes/revisions/versions.ts';
-import { finish } from '../../../src/notes/text/finish.ts';
+import { walkRevisions } from '../../../src/notes/revisions/versions.ts';
+import { runToCompletion } from '../../../src/notes/text/run-to-completion.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
 import { restoreState, StateRestorer } from '../../../src/notes/state/state-restorer.ts';
 import type { ApplyContext, Command } from '../../../src/notes/types.ts';
 import { limits } from '../../../src/notes/types.ts';
 import { Machine, machineWithNote, note, noEffect, otherNote } from '../support/commands.ts';
-import { contextOf, drafts, fitted, ids } from '../support/random-commands.ts';
+import { contextOf, drafts, toValidCommand, ids } from '../support/random-commands.ts';
 import { seeds } from '../support/random.ts';
 import { bytesOf, snapshotOf } from '../support/snapshots.ts';
 
@@ -63,7 +63,7 @@ describe('a restored state', () => {
               capture = original.capture();
               bytesThen = bytesOf(capture);
             }
-            const command = fitted(draft, original);
+            const command = toValidCommand(draft, original);
             const context = contextOf(draft, i + 1);
             const result = original.apply(command, context);
             if (capture !== null) after.push({ command, context, result });
@@ -193,7 +193,7 @@ describe('a snapshot', () => {
         expect(digests.size).toBe(restoredCount + 1);
         // A restored state never makes `apply` throw.
         for (const { note: id, version, title } of restored.notes()) {
-          expect([...stepsBack(restored.past(id)!)].length).toBeLessThanOrEqual(2);
+          expect([...walkRevisions(restored.past(id)!)].length).toBeLessThanOrEqual(2);
           expect(title.length).toBeLessThanOrEqual(limits.titleLength);
           for (let from = 0; from <= version && version < 100; from += 1) {
             const since = restored.history(id, from);
@@ -258,14 +258,15 @@ describe('the digest', () => {
         const go = (all: boolean): void => {
           for (const capture of [...underWay]) {
             capture.due -= 1;
-            const step = capture.due > 0 && !all ? capture.steps.next() : { done: true, value: finish(capture.steps) };
+            const step =
+              capture.due > 0 && !all ? capture.steps.next() : { done: true, value: runToCompletion(capture.steps) };
             if (step.done !== true) continue;
             expect(step.value).toBe(capture.expected);
             underWay.splice(underWay.indexOf(capture), 1);
           }
         };
         commands.forEach((draft, i) => {
-          const command = fitted(draft, state);
+          const command = toValidCommand(draft, state);
           for (const each of [state, twin]) each.apply(command, contextOf(draft, i + 1));
           const due = delays[i % delays.length]!;
           const steps = state.captureDigest().steps();
@@ -290,7 +291,7 @@ describe('the digest', () => {
     const late = machine.captureDigest().steps();
     late.next();
     for (let n = limits.historyLength; n < limits.historyLength + 600; n += 1) edit(n);
-    expect(finish(late)).toBe(expected);
+    expect(runToCompletion(late)).toBe(expected);
     expect(machine.digest()).toBe(restoreState(machine.capture().chunks()).digest());
   });
 });

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest';
 import { Hasher } from '../../../src/notes/encoding/hash128.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
-import { finish } from '../../../src/notes/text/finish.ts';
+import { runToCompletion } from '../../../src/notes/text/run-to-completion.ts';
 
 it('several pending digests share their work, hashing each version of a note only once', () => {
   const state = new NotesState();
@@ -12,7 +12,7 @@ it('several pending digests share their work, hashing each version of a note onl
   captures.push(state.captureDigest(), state.captureDigest());
 
   using hashText = vi.spyOn(Hasher.prototype, 'text');
-  const digests = captures.map((capture) => finish(capture.steps()));
+  const digests = captures.map((capture) => runToCompletion(capture.steps()));
   const [before, after] = [digests[0], state.digest()];
   expect(digests).toEqual([before, before, after, after]);
   expect(after).not.toBe(before);

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { stepsBack } from '../../../src/notes/revisions/versions.ts';
+import { walkRevisions } from '../../../src/notes/revisions/versions.ts';
 import { lineAuthors } from '../../../src/notes/stamps/line-authors.ts';
 import type { NotesState } from '../../../src/notes/state/state-machine.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';
-import { authorWithId } from '../../../src/notes/text/author-ids.ts';
+import { parseAuthorId } from '../../../src/notes/text/author-ids.ts';
 import { limits, type EditAuthor } from '../../../src/notes/types.ts';
 import { machineWithNote, note, type Machine } from '../support/commands.ts';
 import { snapshotOf } from '../support/snapshots.ts';
@@ -18,11 +18,11 @@ function addLine(machine: Machine, authors?: readonly EditAuthor[]): void {
 
 function visitorsIn(state: NotesState) {
   const past = state.past(note)!;
-  const [newest] = stepsBack(past);
+  const [newest] = walkRevisions(past);
   return {
     lastChange: state.summary(note)!.changedByVisitor,
     firstLine: lineAuthors(state.stamped(note)!, 0, 0)[0]!.by?.visitor,
-    revision: newest!.revision.authors.map(({ editor }) => authorWithId(past.editors[editor]!).visitor),
+    revision: newest!.revision.authors.map(({ editor }) => parseAuthorId(past.editors[editor]!).visitor),
   };
 }
 

@@ -16,7 +16,7 @@ import { testDocuments } from '../../member/support/documents.ts';
 import { note } from './commands.ts';
 import type { Random } from './random.ts';
 
-export interface Logged {
+export interface LoggedCommand {
   readonly command: Command;
   readonly member: string;
 }
@@ -24,7 +24,7 @@ export interface Logged {
 /** The simulated environment: the shared log, and how members propose to it. */
 export interface World {
   readonly random: Random;
-  readonly log: readonly Logged[];
+  readonly log: readonly LoggedCommand[];
   /** The cluster's members. Only needed if the log raises the feature level. */
   readonly configuration?: readonly string[];
   propose(command: Command, member: string): void;
@@ -264,6 +264,6 @@ export class TestWindow implements Member, Editor {
 }
 
 /** Resolves once all pending microtasks have run. */
-export function endOfTurn(): Promise<void> {
+export function flushPromises(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }

@@ -1,7 +1,7 @@
 import { decodeCommand, encodeCommand } from '../../../src/member/raft/command-codec.ts';
 import type { Command } from '../../../src/notes/types.ts';
-import { endOfTurn, TestMember, TestWindow } from './app-parts.ts';
-import type { Logged, World } from './app-parts.ts';
+import { flushPromises, TestMember, TestWindow } from './app-parts.ts';
+import type { LoggedCommand, World } from './app-parts.ts';
 import { note } from './commands.ts';
 import type { Random } from './random.ts';
 
@@ -11,7 +11,7 @@ import type { Random } from './random.ts';
  */
 export class AppSimulation implements World {
   readonly random: Random;
-  readonly log: Logged[];
+  readonly log: LoggedCommand[];
   readonly members: readonly TestMember[];
   readonly people: readonly Person[];
   /**
@@ -21,7 +21,7 @@ export class AppSimulation implements World {
    */
   hasCrashedWithTwoWindows = false;
   /** Proposals that are not in the log yet. */
-  #proposals: Logged[] = [];
+  #proposals: LoggedCommand[] = [];
 
   /** @param sharing the number of people who write on the first laptop, each in a separate window */
   constructor(random: Random, text: string, agendas: readonly (readonly Task[])[], sharing: number) {
@@ -54,13 +54,13 @@ export class AppSimulation implements World {
   async write(): Promise<void> {
     while (this.people.some((person) => !person.isDone)) {
       this.#step();
-      await endOfTurn();
+      await flushPromises();
     }
     for (let quiet = 0; quiet < 3; quiet += 1) {
       for (const each of [...this.people, ...this.members]) if (each.takeSome()) quiet = 0;
       if (this.#proposals.length > 0) quiet = 0;
       this.log.push(...this.#proposals.splice(0));
-      await endOfTurn();
+      await flushPromises();
     }
     for (const person of this.people) person.session.close();
     for (const member of this.members) member.documents.stop();

@@ -1,6 +1,6 @@
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
 import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
-import type { Applied } from '../../../src/notes/state/applied.ts';
+import type { ApplyResult } from '../../../src/notes/state/apply-result.ts';
 import type { ChangeJson, Command, NoEffectReason } from '../../../src/notes/types.ts';
 
 export const note = 'a'.repeat(32);
@@ -10,17 +10,17 @@ export const otherNote = 'b'.repeat(32);
 export class Machine extends NotesState {
   #index = 0;
 
-  run(command: Command, member = 'ann'): Applied {
+  run(command: Command, member = 'ann'): ApplyResult {
     this.#index += 1;
     return this.apply(command, { index: this.#index, member });
   }
 
-  edit(editor: string, sequence: number, base: number, changes: ChangeJson, id = note): Applied {
+  edit(editor: string, sequence: number, base: number, changes: ChangeJson, id = note): ApplyResult {
     return this.run({ type: 'edit-note', note: id, base, sequence, changes }, editor);
   }
 
   /** Deletes a note. `base` is the version that `member` has seen, by default the current one. */
-  delete(id = note, member = 'ann', base = this.document(id)?.version ?? 0): Applied {
+  delete(id = note, member = 'ann', base = this.document(id)?.version ?? 0): ApplyResult {
     return this.run({ type: 'delete-note', note: id, base, sequence: this.lastSequence(id, member) + 1 }, member);
   }
 
@@ -44,6 +44,6 @@ export function machineWithNote(title = 'Plan', level = supportedFeatureLevel): 
   return machine;
 }
 
-export function noEffect(reason: NoEffectReason): Applied {
+export function noEffect(reason: NoEffectReason): ApplyResult {
   return { outcome: { type: 'no-effect', reason }, events: [] };
 }

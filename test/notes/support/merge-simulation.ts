@@ -1,6 +1,11 @@
 import { ChangeSet, EditorState } from '@codemirror/state';
 import type { ChangeSpec, Text } from '@codemirror/state';
-import { confirmOwn, progressOf, receive, synchronization } from '../../../renderer/editor/synchronization.ts';
+import {
+  confirmLocalEdit,
+  syncProgressOf,
+  receive,
+  synchronization,
+} from '../../../renderer/editor/synchronization.ts';
 import { NoteSession } from '../../../src/sync/session/note-session.ts';
 import type { DocumentChange } from '../../../src/sync/session/document-change.ts';
 import type { LostEdits } from '../../../src/sync/session/saved-session.ts';
@@ -10,7 +15,7 @@ import type { Random } from './random.ts';
 
 export const noteId = '0123456789abcdef0123456789abcdef';
 
-export interface Logged {
+export interface LoggedCommand {
   readonly command: Command;
   readonly member: string;
 }
@@ -21,11 +26,11 @@ export interface Logged {
  */
 export class MergeSimulation {
   readonly random: Random;
-  readonly log: Logged[] = [{ command: { type: 'create-note', note: noteId, title: 'Note' }, member: 'L0' }];
+  readonly log: LoggedCommand[] = [{ command: { type: 'create-note', note: noteId, title: 'Note' }, member: 'L0' }];
   readonly tokens: Tokens;
   readonly laptops: Laptop[];
   /** Proposals that are not in the log yet. */
-  #proposals: Logged[] = [];
+  #proposals: LoggedCommand[] = [];
 
   constructor(random: Random, laptops: number) {
     this.random = random;
@@ -35,7 +40,7 @@ export class MergeSimulation {
 
   propose(command: Command, member: string): void {
     // Converted to JSON and back, like a real message.
-    const logged: Logged = { command: JSON.parse(JSON.stringify(command)), member };
+    const logged: LoggedCommand = { command: JSON.parse(JSON.stringify(command)), member };
     if (this.random.chance(0.25)) return; // lost
     this.#proposals.push(logged);
     if (this.random.chance(0.3)) this.#proposals.push(logged);
@@ -165,7 +170,7 @@ export class Laptop {
   }
 
   #push(window: Window): void {
-    const { version, unconfirmed } = progressOf(window.state);
+    const { version, unconfirmed } = syncProgressOf(window.state);
     if (unconfirmed.length === 0) return;
     const pushed = unconfirmed.map(({ changes, continues }) => ({
       clientId: window.clientId,
@@ -249,7 +254,7 @@ export class Window {
   }
 
   get idle(): boolean {
-    return this.inbox.length === 0 && progressOf(this.state).unconfirmed.length === 0;
+    return this.inbox.length === 0 && syncProgressOf(this.state).unconfirmed.length === 0;
   }
 
   /** Marks all typed characters as saved by the member. */
@@ -291,9 +296,9 @@ export class Window {
   receive(count: number): void {
     for (const { fromVersion, updates } of this.inbox.splice(0, count)) {
       updates.forEach(({ clientId, changes, continues }, i) => {
-        if (fromVersion + i < progressOf(this.state).version) return;
+        if (fromVersion + i < syncProgressOf(this.state).version) return;
         const edit = { changes: ChangeSet.fromJSON(changes), continues };
-        this.state = (clientId === this.clientId ? confirmOwn(this.state) : receive(this.state, edit)).state;
+        this.state = (clientId === this.clientId ? confirmLocalEdit(this.state) : receive(this.state, edit)).state;
       });
     }
   }

@@ -13,7 +13,7 @@ const bytes = fc.uint8Array({ maxLength: 3 });
 const number = fc.oneof({ weight: 10, arbitrary: fc.nat(6) }, { weight: 1, arbitrary: fc.double() });
 const part = fc.oneof(number, fc.tuple(number, text), fc.tuple(number, text, text));
 /**
- * A random edit command. If `fit` is set, `fitted` replaces its random values with ones that are valid in the current
+ * A random edit command. If `fit` is set, `toValidCommand` replaces its random values with ones that are valid in the current
  * state.
  */
 const edit = fc.record({
@@ -79,7 +79,7 @@ export function contextOf(draft: unknown, index: number): ApplyContext {
 }
 
 /** Makes most edits valid: the right sequence number and length, with a recent base version. */
-export function fitted(draft: unknown, state: NotesState): Command {
+export function toValidCommand(draft: unknown, state: NotesState): Command {
   const { fit, editor, ...command } = draft as {
     type: string;
     note: string;

@@ -1,7 +1,7 @@
 /** A note in which each person has a section of their own, and the runner for random tests on such notes. */
 import type { SeedRange } from '../../fuzz/command-line.ts';
 
-export function noteOfSections(sections: ReadonlyMap<string, string>): string {
+export function sectionedNote(sections: ReadonlyMap<string, string>): string {
   return Array.from(sections, ([name, text]) => `# ${name}\n${text}\nEnd of ${name}`).join('\n\n');
 }
 

@@ -1,10 +1,10 @@
 import { ChangeSet } from '@codemirror/state';
 import type { ChangeSpec } from '@codemirror/state';
 import { decodeCommand, encodeCommand } from '../../../src/member/raft/command-codec.ts';
-import type { Applied } from '../../../src/notes/state/applied.ts';
+import type { ApplyResult } from '../../../src/notes/state/apply-result.ts';
 import { mergeCommands } from '../../../src/notes/state/merge-commands.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';
-import type { EditName } from '../../../src/notes/stamps/lines.ts';
+import type { EditRef } from '../../../src/notes/stamps/lines.ts';
 import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { changesToJson } from '../../../src/notes/text/change-json.ts';
 import type { Command } from '../../../src/notes/types.ts';
@@ -25,12 +25,12 @@ export class StampedLog extends Machine {
     return this.stamped(note)!;
   }
 
-  nextEdit(editor: string): EditName {
+  nextEdit(editor: string): EditRef {
     return { editor, sequence: this.lastSequence(note, editor) + 1, atMs: 1 };
   }
 
   /** Returns the command for an edit to the current text. */
-  editing({ sequence, atMs }: EditName, spec: ChangeSpec): Command {
+  editing({ sequence, atMs }: EditRef, spec: ChangeSpec): Command {
     const { version, text } = this.document(note)!;
     return {
       type: 'edit-note',
@@ -42,7 +42,7 @@ export class StampedLog extends Machine {
     };
   }
 
-  type(editor: string, spec: ChangeSpec): Applied {
+  type(editor: string, spec: ChangeSpec): ApplyResult {
     return this.run(this.editing(this.nextEdit(editor), spec), editor);
   }
 
@@ -52,11 +52,11 @@ export class StampedLog extends Machine {
   }
 
   /** Applies the commands in order, and returns the last result. */
-  runAll(commands: readonly Command[], member = 'chen'): Applied {
+  runAll(commands: readonly Command[], member = 'chen'): ApplyResult {
     return commands.map((command) => this.run(command, member)).at(-1)!;
   }
 
-  bring(draft: StampedNote, member = 'chen'): Applied {
+  bring(draft: StampedNote, member = 'chen'): ApplyResult {
     return this.runAll(this.bringing(draft), member);
   }
 

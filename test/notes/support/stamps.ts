@@ -3,7 +3,7 @@ import type { ChangeSpec } from '@codemirror/state';
 import { Text } from '@codemirror/state';
 import { logWriter } from '../../../src/notes/stamps/version-vector.ts';
 import type { Stamp } from '../../../src/notes/stamps/version-vector.ts';
-import type { EditName } from '../../../src/notes/stamps/lines.ts';
+import type { EditRef } from '../../../src/notes/stamps/lines.ts';
 import { mergeVersions } from '../../../src/notes/stamps/merge.ts';
 import { stampWhole } from '../../../src/notes/stamps/stamped-note.ts';
 import type { StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
@@ -30,7 +30,7 @@ export class Laptop {
 
   readonly nextStamp = (): Stamp => ({ writer: this.name, step: ++this.#step });
 
-  nextEdit(): EditName {
+  nextEdit(): EditRef {
     return { editor: this.name, sequence: 2 ** 32 + ++this.#step, atMs: this.nowMs };
   }
 
@@ -42,7 +42,7 @@ export class Laptop {
     return this.edit(note, appending(note, insert));
   }
 
-  repeat(note: StampedNote, changes: ChangeSpec, edit: EditName, wasProposed = false): StampedNote {
+  repeat(note: StampedNote, changes: ChangeSpec, edit: EditRef, wasProposed = false): StampedNote {
     return repeatEdit(note, ChangeSet.of(changes, note.text.length), this.nextStamp(), edit, wasProposed);
   }
 

@@ -1,6 +1,6 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import { doubtLimits, followDoubts, joinDoubts, type Doubt } from '../../../src/notes/text/doubts.ts';
+import { doubtLimits, mapDoubts, joinDoubts, type Doubt } from '../../../src/notes/text/doubts.ts';
 import { takeSide } from '../../../src/notes/text/take-side.ts';
 
 const sideOf = (editor: string) => ({ editor, atMs: 0, text: '' });
@@ -18,7 +18,7 @@ function placeAfter(marked: string, ...edits: [after: string, old: string, inser
     const from = text.toString().indexOf(after + old) + after.length;
     const changes = ChangeSet.of({ from, to: from + old.length, insert }, text.length);
     text = changes.apply(text);
-    doubts = followDoubts(doubts, changes, text);
+    doubts = mapDoubts(doubts, changes, text);
   }
   const { from = null, text: place = '' } = doubts[0] ?? {};
   return from === null

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { fold, unfoldRange } from '../../../src/notes/text/fold.ts';
 import { FoldedText } from '../../../src/search/folded-text.ts';
 import { SearchCache } from '../../../src/search/search-cache.ts';
-import { finish } from '../../../src/notes/text/finish.ts';
+import { runToCompletion } from '../../../src/notes/text/run-to-completion.ts';
 
 /** Returns the part of `text` that a search for `word` matches, or null. */
 function match(text: string, word: string): string | null {
@@ -63,7 +63,7 @@ it('every position in folded text maps back to the characters it came from', () 
 
 it('maps a position in a long text that was folded in chunks', () => {
   const text = `${'😀 ße\u0301'.repeat(10_000)} umbrella`;
-  const folded = finish(FoldedText.of(Text.of([text])));
+  const folded = runToCompletion(FoldedText.of(Text.of([text])));
   expect(folded.folded).toBe(fold(text));
   const from = folded.folded.indexOf('umbrella');
   expect(text.slice(...folded.unfold([from, from + 8]))).toBe('umbrella');
@@ -72,7 +72,7 @@ it('maps a position in a long text that was folded in chunks', () => {
 it('the cache tracks edits and stays within its limit', () => {
   const { sieves } = new SearchCache(10);
   const has = (note: string, text: string, word: string): boolean =>
-    finish(sieves.get(note, Text.of([text]))).mayContain([word]);
+    runToCompletion(sieves.get(note, Text.of([text]))).mayContain([word]);
   expect(has('a', 'Tent', 'tent')).toBe(true);
   expect(has('a', 'Boats', 'tent')).toBe(false);
   expect(sieves.length).toBe(5);
@@ -82,6 +82,6 @@ it('the cache tracks edits and stays within its limit', () => {
   expect(sieves.length).toBe(0);
 
   const { texts } = new SearchCache(160);
-  for (const text of ['Tent', 'Boats', 'Map']) finish(texts.get(text, Text.of([text])));
+  for (const text of ['Tent', 'Boats', 'Map']) runToCompletion(texts.get(text, Text.of([text])));
   expect(texts.length).toBe('BoatsMap'.length);
 });

@@ -2,7 +2,7 @@ import { ChangeSet, Text } from '@codemirror/state';
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { mergeLines } from '../../../src/notes/text/merge-lines.ts';
-import { keepVersion, versionsAt } from '../../../src/notes/text/second-version.ts';
+import { keepVersion, conflictAt } from '../../../src/notes/text/second-version.ts';
 
 const heading = '> **Ana · 2026-03-14 09:30**';
 /** `|` separates lines. */
@@ -60,6 +60,6 @@ it.each([
   ['both', 'a|x|y|> z||w|> b'],
 ] as const)('resolving a conflict with "%s" removes all its quote markup', (choice, expected) => {
   const both = text(merged('a|old|> b', 'a|x|y|> b', 'a|> z||w|> b'));
-  const change = keepVersion(versionsAt(both, both.line(4))!, choice);
+  const change = keepVersion(conflictAt(both, both.line(4))!, choice);
   expect(ChangeSet.of(change, both.length).apply(both).toJSON().join('|')).toBe(expected);
 });

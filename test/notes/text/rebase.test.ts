@@ -1,7 +1,7 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import type { ChangeSpec } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import { joinEdits, OwnText } from '../../../src/notes/text/own-text.ts';
+import { joinEdits, RecentInsertions } from '../../../src/notes/text/recent-insertions.ts';
 import { rebaseAll, rebaseOver } from '../../../src/notes/text/rebase.ts';
 import type { Edit } from '../../../src/notes/text/rebase.ts';
 import { Random, seeds } from '../support/random.ts';
@@ -79,7 +79,7 @@ describe('two concurrent edits', () => {
 });
 
 describe('the text that an editor has just typed', () => {
-  const typed = OwnText.empty.afterOwn(ChangeSet.of({ from: 4, insert: 'mil' }, 4));
+  const typed = RecentInsertions.empty.afterOwn(ChangeSet.of({ from: 4, insert: 'mil' }, 4));
 
   it('is continued only by insertions inside it or directly after it', () => {
     const isContinued = (from: number, to = from): boolean =>
@@ -111,7 +111,7 @@ describe('the text that an editor has just typed', () => {
     const text = Text.of(['Back on Monday']);
     const deletion = edit({ from: 8, to: 14 }, text);
     const word = ChangeSet.of({ from: 8, insert: 'Friday' }, 8);
-    const continues = OwnText.empty.afterOwn(deletion.changes).isContinuedBy(word);
+    const continues = RecentInsertions.empty.afterOwn(deletion.changes).isContinuedBy(word);
     const colleague = edit({ from: 14, insert: '\nBring soup' }, text);
     const { edits } = rebaseAll([deletion, { changes: word, continues }], colleague);
     const result = edits.reduce((sum, { changes }) => changes.apply(sum), colleague.changes.apply(text));

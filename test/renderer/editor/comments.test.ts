@@ -8,22 +8,22 @@ import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import { randomNote } from '../../markdown/support/random-notes.ts';
 import { editorText } from '../../markdown/support/seen-text.ts';
 import {
-  begin,
+  openCommentField,
   cardTexts,
   edit,
   remove,
   resolve,
   rewrite,
   save,
-  say,
+  postComment,
   send,
   time,
   write,
 } from './support/commenting.ts';
-import { Keyboard, stopTheClock } from './support/keyboard.ts';
+import { Keyboard, freezeTime } from './support/keyboard.ts';
 import { fixedSeed } from '../../support/seeded-random.ts';
 
-stopTheClock();
+freezeTime();
 const seed = fixedSeed(28);
 
 /** In these tests, `⟦` stands for the start of a commented passage, and `⟧` for its end and the comment. */
@@ -49,7 +49,7 @@ describe('A new comment', () => {
     ['‸# Title\n```\nco‸de\n```', '# ⟦Title⟧‸\n```\ncode\n```'],
   ])('on %j gives %j', (before, after) => {
     const keys = editorWith(before);
-    say(keys, begin(keys)!, 'Why?');
+    postComment(keys, openCommentField(keys)!, 'Why?');
     expect(short(keys.text)).toBe(after);
   });
 
@@ -57,7 +57,7 @@ describe('A new comment', () => {
     'is refused in %j, and typing the comment anyway overwrites nothing',
     (text) => {
       const keys = editorWith(text);
-      expect(begin(keys)).toBeNull();
+      expect(openCommentField(keys)).toBeNull();
       expect(keys.press('"?"').state.doc.toString().replace('?', '')).toBe(text.replaceAll('‸', ''));
     },
   );
@@ -90,8 +90,8 @@ describe('A new comment', () => {
       for (const [start, length, words] of all) {
         const anchor = start % keys.state.doc.length;
         keys.dispatch({ selection: { anchor, head: Math.min(keys.state.doc.length, anchor + 1 + length) } });
-        const key = begin(keys, () => (written.size + 1) / 10);
-        if (key !== null) say(keys, key, words, words);
+        const key = openCommentField(keys, () => (written.size + 1) / 10);
+        if (key !== null) postComment(keys, key, words, words);
         if (key !== null) written.set(key, words);
       }
       expect(markdownToHtml(keys.state.doc.toString())).toBe(markdownToHtml(source));
@@ -110,11 +110,11 @@ describe('A new comment', () => {
 
   it('can overlap another passage, and each thread is resolved independently', () => {
     const keys = editorWith('‸one two‸ three');
-    const first = begin(keys)!;
-    say(keys, first, 'First');
+    const first = openCommentField(keys)!;
+    postComment(keys, first, 'First');
     const text = keys.state.doc.toString();
     keys.dispatch({ selection: { anchor: text.indexOf('two'), head: text.length } });
-    say(keys, begin(keys)!, 'Second');
+    postComment(keys, openCommentField(keys)!, 'Second');
     expect(cardTexts(keys)).toEqual([
       ['one two', 'First'],
       ['two three', 'Second'],
@@ -131,7 +131,7 @@ describe('A new comment', () => {
     ['‸b‸', '\n\n{>>…<<}', 0, 1],
   ])('is kept if someone deletes its passage in %j meanwhile', (before, after, from, to) => {
     const keys = editorWith(before);
-    const key = begin(keys)!;
+    const key = openCommentField(keys)!;
     write(keys, key, 'Why?');
     keys.dispatch({ changes: { from, to } });
     send(keys, key);
@@ -158,7 +158,7 @@ describe('A comment with a reply', () => {
   const key = 'k3f9x2';
   function answered(): Keyboard {
     const keys = editorWith('at ⟦nine⟧‸.');
-    say(keys, key, 'The bus', 'Bo');
+    postComment(keys, key, 'The bus', 'Bo');
     return keys;
   }
 
@@ -220,7 +220,7 @@ it('CriticMarkup from other apps keeps its text, and accepts replies', () => {
   const text = '{==a==}{>>Check<<} b{>>Check<<} {==c==} {++d++} {--e--} {>>never closed\n\n`{>>code<<}`';
   const keys = new Keyboard(text);
   expect(editorText(text)).toBe('a b c {++d++} {--e--} {>>never closed\n\n{>>code<<}');
-  say(keys, cardsOf(keys.state)[1]!.key, 'Done');
+  postComment(keys, cardsOf(keys.state)[1]!.key, 'Done');
   expect(cardTexts(keys)).toEqual([
     ['a', 'Check'],
     ['', 'Check', 'Done'],

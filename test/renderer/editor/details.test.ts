@@ -1,10 +1,10 @@
 import { Text } from '@codemirror/state';
 import { expect, it } from 'vitest';
-import { rangeBelow } from '../../../renderer/editor/outline/sections.ts';
+import { foldableRangeBelow } from '../../../renderer/editor/outline/sections.ts';
 import { noteParser } from '../../../src/markdown/grammar/note-parser.ts';
-import { Keyboard, stopTheClock } from './support/keyboard.ts';
+import { Keyboard, freezeTime } from './support/keyboard.ts';
 
-stopTheClock();
+freezeTime();
 
 it.each([
   ['<details><summary>A</summary>\n\nb\n</details>\nc', '\n\nb\n</details>'],
@@ -12,7 +12,7 @@ it.each([
   ['<details><summary>A</summary>\n\nnever closed', null],
 ])('the summary in %j folds %j', (text, folded) => {
   const doc = Text.of(text.split('\n'));
-  const range = rangeBelow(noteParser.parse(text), doc, doc.line(1));
+  const range = foldableRangeBelow(noteParser.parse(text), doc, doc.line(1));
   expect(range && text.slice(range.from, range.to)).toBe(folded);
 });
 

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { folding, toggleFold } from '../../../renderer/editor/outline/folding.ts';
 import { cursorInText } from '../../../renderer/editor/marks/cursor.ts';
 import { headingsOf } from '../../../renderer/editor/outline/sections.ts';
-import { wholeTree } from '../../../renderer/editor/syntax/whole-tree.ts';
+import { fullSyntaxTree } from '../../../renderer/editor/syntax/full-syntax-tree.ts';
 import { noteLanguage } from '../../../renderer/editor/syntax/markdown-language.ts';
 
 /** Folds at the cursor, which is written as `|`. */
@@ -31,7 +31,7 @@ describe('the outline', () => {
   it('lists the headings of a long note, except those in front matter, code or quotes', () => {
     const text = `|---\na: b\n---\n# One\n\`\`\`\n# code\n\`\`\`\n> # quote\n\n${'Text\n\n'.repeat(5_000)}Two\n---`;
     const state = folded(text);
-    const headings = [...headingsOf(wholeTree(state))];
+    const headings = [...headingsOf(fullSyntaxTree(state))];
     expect(headings.map(({ level, from }) => [level, state.doc.lineAt(from).text])).toEqual([
       [1, '# One'],
       [2, 'Two'],
@@ -55,7 +55,11 @@ describe('a fold', () => {
   it.each<[string, TransactionSpec, string]>([
     ['stays closed while its heading is extended', { changes: { from: 6, insert: '!' } }, 'x\n# Aa!…\n# D'],
     ['stays closed while the line above changes', { changes: { from: 1, insert: '\ny' } }, 'x\ny\n# Aa…\n# D'],
-    ['stays closed while others write in it', { changes: { from: 8, insert: '\n!' }, annotations: remote }, 'x\n# Aa…\n# D'],
+    [
+      'stays closed while others write in it',
+      { changes: { from: 8, insert: '\n!' }, annotations: remote },
+      'x\n# Aa…\n# D',
+    ],
     [
       'stays closed while others write at its end',
       { changes: { from: 12, insert: '!' }, annotations: remote },

@@ -16,9 +16,9 @@ import {
   resetPictureSize,
   textBar,
 } from './support/formats.ts';
-import { Keyboard, stopTheClock } from './support/keyboard.ts';
+import { Keyboard, freezeTime } from './support/keyboard.ts';
 
-stopTheClock();
+freezeTime();
 
 const formats = formatsOf(formattingEn);
 const picture = `attachments/${'a'.repeat(64)}.png`;

@@ -7,11 +7,11 @@ import { expect, it } from 'vitest';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { fixedSeed } from '../../support/seeded-random.ts';
 import { commands, FullKeyboard } from './support/every-command.ts';
-import type { Sight } from './support/hidden-text-faults.ts';
-import { stopTheClock } from './support/keyboard.ts';
+import type { EditorSnapshot } from './support/hidden-text-faults.ts';
+import { freezeTime } from './support/keyboard.ts';
 import { commonKeys, editAtRandom, type EditorUnderTest } from './support/random-editing.ts';
 
-stopTheClock();
+freezeTime();
 
 class HeadlessTestEditor implements EditorUnderTest {
   readonly keys = [
@@ -31,7 +31,7 @@ class HeadlessTestEditor implements EditorUnderTest {
     this.#keyboard = Object.assign(new FullKeyboard(text), { clipboard: 'a\nb' });
   }
 
-  async look(): Promise<Sight> {
+  async look(): Promise<EditorSnapshot> {
     const { state } = this.#keyboard;
     const folds: SourceRange[] = [];
     foldedRanges(state).between(0, state.doc.length, (from, to) => void folds.push({ from, to }));

@@ -75,7 +75,11 @@ describe('pasted lists', () => {
       '<ul><li>food<ul><li>cheese</li></ul></li><li><p>tents</p></li></ul>',
       '- food\n  - cheese\n- tents',
     ],
-    ['nested directly in a list', docs('<ol><li>Pack</li><ol><li>Tent</li></ol><li>Go</li></ol>'), '1. Pack\n   1. Tent\n2. Go'],
+    [
+      'nested directly in a list',
+      docs('<ol><li>Pack</li><ol><li>Tent</li></ol><li>Go</li></ol>'),
+      '1. Pack\n   1. Tent\n2. Go',
+    ],
     ['with a gap in the numbering', '<ol start="3"><li>three</li><li value="7">seven</li></ol>', '3. three\n7) seven'],
     [
       'from Word',

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { persistCommentDrafts, unsentComments } from '../../../renderer/editor/comments/kept-drafts.ts';
 import { cardsOf } from '../../../renderer/editor/comments/threads.ts';
-import { begin, cardTexts, resolve, rewrite, save, say, send, write } from './support/commenting.ts';
-import { Keyboard, stopTheClock } from './support/keyboard.ts';
+import { openCommentField, cardTexts, resolve, rewrite, save, postComment, send, write } from './support/commenting.ts';
+import { Keyboard, freezeTime } from './support/keyboard.ts';
 
-stopTheClock();
+freezeTime();
 
 /** Opens `text` in a new editor, with the drafts of an earlier one. */
 function reopened({ state }: Keyboard, text = state.doc.toString()): Keyboard {
@@ -24,7 +24,7 @@ describe('An unsent comment', () => {
     ['the note was emptied', '[]'],
   ])('is reattached to its passage when %s', (_name, expected) => {
     const before = Keyboard.at('Bus: 800\nThe hall costs ‸800‸ a day\nBring tents');
-    write(before, begin(before)!, 'With tax?');
+    write(before, openCommentField(before)!, 'With tax?');
     const card = cardsOf(reopened(before, expected.replace(/[[\]]/g, '')).state).at(-1);
     expect(card).toMatchObject({ from: expected.indexOf('['), to: expected.indexOf(']') - 1, draft: 'With tax?' });
   });
@@ -32,15 +32,15 @@ describe('An unsent comment', () => {
   it('stays on its own line among identical ones', () => {
     const lines = '- [ ] tents\n'.repeat(20);
     const before = Keyboard.at(`${lines}- [ ] ‸tents‸\n${lines}`);
-    write(before, begin(before)!, 'Mine');
+    write(before, openCommentField(before)!, 'Mine');
     expect(cardsOf(reopened(before).state)).toEqual(cardsOf(before.state));
   });
 
   it('is not kept if it is empty or has been sent', () => {
     const keys = Keyboard.at('at ‸nine‸');
-    const key = begin(keys)!;
+    const key = openCommentField(keys)!;
     expect(unsentComments(keys.state)).toEqual([]);
-    say(keys, key, 'Why?');
+    postComment(keys, key, 'Why?');
     rewrite(keys, key, 'Why?', 'Why?');
     expect(unsentComments(keys.state)).toEqual([]);
   });
@@ -48,8 +48,8 @@ describe('An unsent comment', () => {
 
 it('an unsent reply and edit are restored after someone has resolved their thread', () => {
   const before = Keyboard.at('We meet at ‸nine‸ by the lake');
-  const key = begin(before)!;
-  say(before, key, 'Why?');
+  const key = openCommentField(before)!;
+  postComment(before, key, 'Why?');
   write(before, key, 'Or ten');
   rewrite(before, key, 'Why?', 'Why so early?');
   const colleague = new Keyboard(before.state.doc.toString());

@@ -4,13 +4,13 @@ import { editorKeys } from '../../../renderer/editor/marks/editor-keys.ts';
 import { insertBlock, quote } from '../../../renderer/editor/commands/formatting.ts';
 import { linkTo } from '../../../renderer/editor/commands/link-commands.ts';
 import { beginComposition } from '../../../renderer/editor/marks/composition.ts';
-import { progressOf, receive, synchronization } from '../../../renderer/editor/synchronization.ts';
-import { completeAddress } from '../../../src/markdown/addresses.ts';
+import { syncProgressOf, receive, synchronization } from '../../../renderer/editor/synchronization.ts';
+import { addUrlScheme } from '../../../src/markdown/addresses.ts';
 import { hasLostCell } from '../../../renderer/editor/tables/lost-cell.ts';
 import { runTableCommand, tableCommandsAt } from '../../../renderer/editor/tables/table-commands.ts';
-import { Keyboard, stopTheClock } from './support/keyboard.ts';
+import { Keyboard, freezeTime } from './support/keyboard.ts';
 
-stopTheClock();
+freezeTime();
 
 type Case = readonly [claim: string, before: string, keys: string, after: string];
 
@@ -76,7 +76,12 @@ describe('typing', () => {
     ['after a horizontal rule formats only the new text', '> ***‸', 'Mod-b "a"', '> ***\n> **a‸**'],
     ['keeps a code fence intact', '```\na\n```‸', '"b"', '```\na\n```\nb‸'],
     ['can create a code block', '‸', '"```js" Enter "a" Enter "```" Enter "b"', '```js\na\n```\nb‸'],
-    ['can create a table', '‸', '"| a | b |" Enter "| - | -- |" Enter "| c | d |"', '| a | b |\n| - | -- |\n| c | d |‸'],
+    [
+      'can create a table',
+      '‸',
+      '"| a | b |" Enter "| - | -- |" Enter "| c | d |"',
+      '| a | b |\n| - | -- |\n| c | d |‸',
+    ],
     ['keeps front matter at the start of the note', '‸---\na: b\n---', '"x"', '---\na: b\n---\nx‸'],
     ['over a selection keeps partly selected formatting', '**a ‸b** c [d‸ e](x.org)', '"x"', '**a x‸**[ e](x.org)'],
     ['over a whole item keeps the next one', '‸- a\n‸- b', '"x"', '- x‸\n- b'],
@@ -236,7 +241,12 @@ describe('Tab', () => {
     ['nests an item under a numbered one', '1. one\n2. two‸', 'Tab', '1. one\n   1. two‸'],
     ['keeps the number of an item that joins a sub-list', '1. a\n   1. b\n2. c‸', 'Tab', '1. a\n   1. b\n   2. c‸'],
     ['renumbers only the first moved item', '9. a\n10. ‸b\n11. c‸\n12. d', 'Tab', '9. a\n   1. ‸b\n   11. c‸\n12. d'],
-    ['indents sub-items with their parent', '- a\n- b‸\n  - c\n\n    d\n- e', 'Tab', '- a\n  - b‸\n    - c\n\n      d\n- e'],
+    [
+      'indents sub-items with their parent',
+      '- a\n- b‸\n  - c\n\n    d\n- e',
+      'Tab',
+      '- a\n  - b‸\n    - c\n\n      d\n- e',
+    ],
     ['indents selected sub-items only once', '- a\n- ‸b\n  - c\n  - d‸', 'Tab', '- a\n  - ‸b\n    - c\n    - d‸'],
     ['indents items within a quote', '> - a\n> - b‸\n>   - c', 'Tab', '> - a\n>   - b‸\n>     - c'],
     ['indents selected text without turning it into code', 'o‸ne\ntw‸o', 'Tab Tab', '  o‸ne\n  tw‸o'],
@@ -244,7 +254,12 @@ describe('Tab', () => {
     ['leaves the first item where it is', '- one‸', 'Tab', '- one‸'],
     ['inserts spaces in other text', 'one‸', 'Tab', 'one  ‸'],
     ['with Shift outdents a nested item', '- a\n  - b‸\n    - c', 'Shift-Tab', '- a\n- b‸\n  - c'],
-    ["with Shift continues the outer list's numbering", '9. a\n   1. b‸\n      - c', 'Shift-Tab', '9. a\n10. b‸\n    - c'],
+    [
+      "with Shift continues the outer list's numbering",
+      '9. a\n   1. b‸\n      - c',
+      'Shift-Tab',
+      '9. a\n10. b‸\n    - c',
+    ],
     ['with Shift keeps a sub-list that starts at 2', '- a\n  1. b‸\n     2. c', 'Shift-Tab', '- a\n- b‸\n   1. c'],
     ['with Shift outdents selected text', '  o‸ne\n  tw‸o', 'Shift-Tab', 'o‸ne\ntw‸o'],
   ]);
@@ -314,7 +329,11 @@ describe("a link's URL", () => {
     ['is inserted after the selected text, which stays selected', 'the ‸shop‸', 'the [‸shop‸](https://example.org)'],
     ['turns the word at the cursor into a link', 'the sh‸op', 'the [shop](https://example.org)‸'],
     ['is inserted on its own if there is no text to link', 'see ‸', 'see https://example.org‸'],
-    ['applies only to the first line of the selection', 'the ‸shop\n\nEnd‸', 'the [‸shop‸](https://example.org)\n\nEnd'],
+    [
+      'applies only to the first line of the selection',
+      'the ‸shop\n\nEnd‸',
+      'the [‸shop‸](https://example.org)\n\nEnd',
+    ],
     ['replaces an existing URL', 'the [sh‸op](a.b)', 'the [sh‸op](https://example.org)'],
   ])('%s', (_claim, before, after) => {
     const keyboard = Keyboard.at(before);
@@ -338,7 +357,7 @@ describe("a link's URL", () => {
     ['www.example.md', 'https://www.example.md'],
     ['', ''],
   ])('“%s” becomes “%s”', (typed, expected) => {
-    expect(completeAddress(typed)).toBe(expected);
+    expect(addUrlScheme(typed)).toBe(expected);
   });
 });
 
@@ -346,7 +365,12 @@ describe('in a table', () => {
   const head = '| What | Price |\n| --- | --- |\n';
   const rows: readonly Case[] = [
     ['Enter moves to the cell below', '| Tea‸ | 2 |\n| Milk | 1 |', 'Enter', '| Tea | 2 |\n| Milk‸ | 1 |'],
-    ['Enter in the last column moves to the start of the next row', '| a | 2‸ |\n| b | 1 |', 'Enter', '| a | 2 |\n| b‸ | 1 |'],
+    [
+      'Enter in the last column moves to the start of the next row',
+      '| a | 2‸ |\n| b | 1 |',
+      'Enter',
+      '| a | 2 |\n| b‸ | 1 |',
+    ],
     ['Enter in the last cell begins a new row', '| Tea | 2‸ |', 'Enter', '| Tea | 2 |\n| ‸ |  |'],
     ['Enter in an empty last row leaves the table', '| Tea | 2 |\n| ‸ |  |', 'Enter', '| Tea | 2 |\n\n‸'],
     ['Shift+Enter inserts a line break in the cell', '| a‸ | 2 |', 'Shift-Enter', '| a<br>‸ | 2 |'],
@@ -416,7 +440,7 @@ describe('in a table', () => {
     ana.dispatch({ effects: StateEffect.appendConfig.of(synchronization(0)) });
     const bo = new Keyboard('Plan\n\n#one', 0, 0, synchronization(0));
     bo.dispatch({ changes: { from: bo.state.doc.length, insert: ' #new\n' }, filter: false });
-    ana.dispatch(receive(ana.state, progressOf(bo.state).unconfirmed[0]!));
+    ana.dispatch(receive(ana.state, syncProgressOf(bo.state).unconfirmed[0]!));
     expect(ana.press('"ab"').text).toBe('Plan\n\n#one #new\nab‸\n');
   });
 
@@ -437,7 +461,7 @@ describe('in a table', () => {
     const ana = new Keyboard(bo.state.doc.toString(), bo.text.indexOf(column));
     ana.dispatch({ effects: StateEffect.appendConfig.of(synchronization(0)) });
     runTableCommand(ana.view, 'addColumn');
-    bo.dispatch(receive(bo.state, progressOf(ana.state).unconfirmed[0]!));
+    bo.dispatch(receive(bo.state, syncProgressOf(ana.state).unconfirmed[0]!));
     expect(bo.text.split('\n')[2]).toBe(after);
   });
 });

@@ -4,16 +4,16 @@ import { describe, expect, it } from 'vitest';
 import { misspellingsIn } from '../../../renderer/editor/spelling/misspellings.ts';
 import { formattingEn } from '../../../renderer/i18n/en/formatting.ts';
 import { GroupNames } from '../../../src/markdown/agenda/mentions.ts';
-import { agendaInSteps } from '../../../src/markdown/agenda/note-agenda.ts';
+import { buildAgendaIncrementally } from '../../../src/markdown/agenda/note-agenda.ts';
 import { bodyParser } from '../../../src/markdown/grammar/note-parser.ts';
 import { nodeKinds, type NodeName } from '../../../src/markdown/node-kinds.ts';
 import { tagsAndLinksOf } from '../../../src/markdown/note-contents.ts';
 import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
-import { finish } from '../../../src/notes/text/finish.ts';
+import { runToCompletion } from '../../../src/notes/text/run-to-completion.ts';
 import { isLiteralAt } from '../../../src/markdown/typing/nodes.ts';
-import { Keyboard, stopTheClock } from './support/keyboard.ts';
+import { Keyboard, freezeTime } from './support/keyboard.ts';
 
-stopTheClock();
+freezeTime();
 
 // These modules need DOM types, which the tests are compiled without, so hide the imports from the compiler.
 const load = (file: string) => import(['../../../renderer/editor/', file, '.ts'].join(''));
@@ -75,7 +75,7 @@ async function whatWorks(example: string): Promise<string> {
     if (found !== null && found.options.length > 0) works.push(typed);
   }
   const group = new GroupNames([{ name: 'Ana' }]);
-  const { tasks, mentions } = finish(agendaInSteps(text('@Ana'), { name: 'Ana', group }));
+  const { tasks, mentions } = runToCompletion(buildAgendaIncrementally(text('@Ana'), { name: 'Ana', group }));
   if (mentions.length + tasks.flatMap(({ people }) => people).length > 0) works.push('mention');
   const marked = mentionsWithin(stateAfter('@Ana'), { from: 0, to: text('@Ana').length }, group);
   expect(marked).toHaveLength(works.includes('mention') ? 1 : 0);

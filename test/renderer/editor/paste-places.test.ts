@@ -3,10 +3,10 @@ import type { Content } from '../../../src/markdown/writing/content.ts';
 import { readClipboardHtml, toMarkdown } from '../../../renderer/editor/paste/html-to-markdown.ts';
 import { dropPosition } from '../../../renderer/editor/paste/drop-position.ts';
 import { insertPasted } from '../../../renderer/editor/paste/insertion.ts';
-import { cellsInText } from '../../../renderer/editor/paste/pasted-cells.ts';
-import { Keyboard, stopTheClock } from './support/keyboard.ts';
+import { parseCells } from '../../../renderer/editor/paste/pasted-cells.ts';
+import { Keyboard, freezeTime } from './support/keyboard.ts';
 
-stopTheClock();
+freezeTime();
 
 const cells = '<table><tr><td>Item<td>Euro<tr><td>Boat<td>240</table>';
 const table = '| Item | Euro |\n| --- | --- |\n| Boat | 240 |';
@@ -16,7 +16,12 @@ it.each([
   ['a pasted table does not absorb the following line', '‸Pay', cells, `${table}\n\n‸Pay`],
   ['a pasted table is separated from the surrounding lines', 'one\n‸\ntwo', cells, `one\n\n${table}\n‸\ntwo`],
   ['a pasted table splits bold text', '**one‸two**', cells, `**one**\n\n${table}\n\n**‸two**`],
-  ['a table pasted into a quote stays inside it', '> one\n>\n> ‸', cells, `> one\n>\n> ${table.replaceAll('\n', '\n> ')}‸`],
+  [
+    'a table pasted into a quote stays inside it',
+    '> one\n>\n> ‸',
+    cells,
+    `> one\n>\n> ${table.replaceAll('\n', '\n> ')}‸`,
+  ],
   ['a pasted list does not absorb the following line', '‸\nPay', list, '- a\n- b\n‸\nPay'],
   ['a list pasted into an empty item continues the list', '- one\n- ‸\n- two', list, '- one\n- a\n- b‸\n- two'],
   ['a list pasted after an item continues the list', '- one‸\n- two', list, '- one\n- a\n- b‸\n- two'],
@@ -42,15 +47,15 @@ it.each([
 });
 
 it('pasted plain text is split into cells only if it is a table', () => {
-  expect(cellsInText('a|b\t1\r\n\t2\r\n')).toEqual([
+  expect(parseCells('a|b\t1\r\n\t2\r\n')).toEqual([
     ['a\\|b', '1'],
     ['', '2'],
   ]);
-  expect(cellsInText(table)).toEqual([
+  expect(parseCells(table)).toEqual([
     ['Item', 'Euro'],
     ['Boat', '240'],
   ]);
-  expect(['\tindented', 'a\tb\nc', `${table}\n\nEnd`].map(cellsInText)).toEqual([null, null, null]);
+  expect(['\tindented', 'a\tb\nc', `${table}\n\nEnd`].map(parseCells)).toEqual([null, null, null]);
 });
 
 it.each([

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { cellsInText, pasteCells } from '../../../renderer/editor/paste/pasted-cells.ts';
+import { parseCells, pasteCells } from '../../../renderer/editor/paste/pasted-cells.ts';
 import { beginPaste, carriedReferences } from '../../../renderer/editor/paste/references/carried-references.ts';
 import { readPassage, writePassage } from '../../../renderer/editor/paste/references/copied-passage.ts';
 import { withInlineReferences } from '../../../renderer/editor/paste/references/inline-references.ts';
-import { Keyboard, stopTheClock } from './support/keyboard.ts';
+import { Keyboard, freezeTime } from './support/keyboard.ts';
 
-stopTheClock();
+freezeTime();
 
 const editor = (title: string, text: string): Keyboard =>
   Keyboard.at(text, carriedReferences({ origin: () => ({ group: 'member', note: title, title }) }));
@@ -28,7 +28,12 @@ const copy = (source: string, key = 'Copy'): string => editor('Source', source).
 describe('a passage pasted from another note', () => {
   it.each([
     ['brings its footnote', '‸a[^1]‸\n\n[^1]: A', '‸', 'a[^1]‸\n\n[^1]: A'],
-    ['gets an unused footnote label', '‸a[^1]‸\n\n[^1]: A', '‸ b[^1]\n\n[^1]: B\n', 'a[^2]‸ b[^1]\n\n[^1]: B\n\n[^2]: A\n'],
+    [
+      'gets an unused footnote label',
+      '‸a[^1]‸\n\n[^1]: A',
+      '‸ b[^1]\n\n[^1]: B\n',
+      'a[^2]‸ b[^1]\n\n[^1]: B\n\n[^2]: A\n',
+    ],
     ['reuses an identical footnote', '‸a[^1]‸\n\n[^1]: A', '‸ b[^x]\n\n[^x]: A', 'a[^x]‸ b[^x]\n\n[^x]: A'],
     ['ignores the case of labels', '‸a[^X] c[^x]‸\n\n[^x]: A', '‸\n\n[^X]: B', 'a[^1] c[^1]‸\n\n[^X]: B\n\n[^1]: A'],
     [
@@ -91,7 +96,7 @@ describe('a passage pasted from another note', () => {
     const cells = copy('‸| a[^1] |\n|-|‸\n\n[^1]: A');
     const keys = editor('Target', '| ‸b |\n|-|');
     beginPaste(clipboardWith(cells));
-    pasteCells(keys, () => cellsInText(cells));
+    pasteCells(keys, () => parseCells(cells));
     expect(keys.text).toBe('| a[^1]‸ |\n|-|\n\n[^1]: A');
   });
 

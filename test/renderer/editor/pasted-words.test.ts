@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { readClipboardHtml, toMarkdown } from '../../../renderer/editor/paste/html-to-markdown.ts';
 import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
-import { ShownText } from '../../../src/markdown/shown-text.ts';
+import { VisibleText } from '../../../src/markdown/visible-text.ts';
 import { fixedSeed, seededRandom } from '../../support/seeded-random.ts';
 
 const firstSeed = fixedSeed(1);
@@ -108,7 +108,7 @@ it(`pasted HTML shows the same words in the same order, and each value under its
     const content = readClipboardHtml(`${page.blocks(2)}<hr>`);
     const { markdown } = toMarkdown(content as Exclude<typeof content, string>);
     const note = ParsedNote.of(markdown);
-    const shown = new ShownText(note).text.replace(/\b[78]\d\d[.)] /g, '');
+    const shown = new VisibleText(note).text.replace(/\b[78]\d\d[.)] /g, '');
     const words = (text: string): string[] => text.split(/\s+/).filter((word) => word !== '');
     expect(words(shown), `seed ${seed}:\n${markdown}`).toEqual(words(page.words.join(' ')));
 
@@ -118,7 +118,7 @@ it(`pasted HTML shows the same words in the same order, and each value under its
         if (name !== 'TableRow') return;
         const heads = node.parent!.getChild('TableHeader')!.getChildren('TableCell');
         for (const [column, cell] of node.getChildren('TableCell').entries())
-          for (const [word] of new ShownText(note, cell).text.matchAll(/w\d+w/g))
+          for (const [word] of new VisibleText(note, cell).text.matchAll(/w\d+w/g))
             headings.set(word, note.textOf(heads[column]!));
       },
     });

@@ -12,17 +12,17 @@ import { isolateHistory } from '@codemirror/commands';
 import type { EditorState } from '@codemirror/state';
 import { expect, it } from 'vitest';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
-import { ShownText } from '../../../src/markdown/shown-text.ts';
-import { frameAt, textsOfLine } from '../../../src/markdown/typing/frames.ts';
+import { VisibleText } from '../../../src/markdown/visible-text.ts';
+import { frameAt, editableRangesOf } from '../../../src/markdown/typing/frames.ts';
 import { lineMarksAt, linesBetween } from '../../../src/markdown/typing/line-marks.ts';
 import { contains, isInCode, nodeAround } from '../../../src/markdown/typing/nodes.ts';
 import { pairsAround, pairsAt, textOf } from '../../../src/markdown/typing/pairs.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { fixedSeed, seededRandom } from '../../support/seeded-random.ts';
-import { Keyboard, stopTheClock } from './support/keyboard.ts';
-import { appendix, NotesToEdit } from './support/notes-to-edit.ts';
+import { Keyboard, freezeTime } from './support/keyboard.ts';
+import { appendix, RandomNoteGenerator } from './support/random-note-generator.ts';
 
-stopTheClock();
+freezeTime();
 
 const keys = [
   ...['"x"', '"字"', '" "', '","', 'Paste', 'Cut', 'Enter', 'Enter', 'Shift-Enter', 'Tab', 'Shift-Tab'],
@@ -35,7 +35,7 @@ it('a keystroke changes the visible text only at the cursor, exposes no marks, a
   const first = fixedSeed(1);
   for (let seed = first; seed < first + Number(process.env['RAFTPAD_RUNS'] ?? 200); seed += 1) {
     const random = seededRandom(seed);
-    const notes = new NotesToEdit(random);
+    const notes = new RandomNoteGenerator(random);
     const keyboard = new Keyboard(notes.note());
     for (let step = 0; step < 12; step += 1) {
       if (step === 0 || random() < 0.5) {
@@ -128,7 +128,7 @@ interface Letter extends SourceRange {
 /** The visible characters, with their source positions. */
 function lettersOf(state: EditorState): Letter[] {
   const note = parsedNoteOf(state);
-  const shown = new ShownText(note, note.tree.topNode, [
+  const shown = new VisibleText(note, note.tree.topNode, [
     'CodeInfo',
     'CalloutMark',
     'ListMark',
@@ -153,7 +153,7 @@ function lettersOf(state: EditorState): Letter[] {
 function placesOf(state: EditorState): number[] {
   const lines = linesBetween(state, 0, state.doc.length).filter((line) => {
     const frame = frameAt(state, line.from);
-    return frame?.name !== 'Table' || textsOfLine(state, frame, line).length > 0;
+    return frame?.name !== 'Table' || editableRangesOf(state, frame, line).length > 0;
   });
   const end = endOf(state);
   const places = [...lettersOf(state), ...lines].flatMap(({ from, to }) => [from, to]);

@@ -1,11 +1,11 @@
 import { foldedRanges } from '@codemirror/language';
 import { describe, expect, it } from 'vitest';
 import { queryOf, replaceAll } from '../../../renderer/editor/find/find-commands.ts';
-import { countHits } from '../../../renderer/editor/find/hits.ts';
+import { countMatches } from '../../../renderer/editor/find/matches.ts';
 import { cardTexts, resolve } from './support/commenting.ts';
-import { Keyboard, stopTheClock } from './support/keyboard.ts';
+import { Keyboard, freezeTime } from './support/keyboard.ts';
 
-stopTheClock();
+freezeTime();
 
 const address = `attachments/${'20'.repeat(32)}.png`;
 const comment = '{>>Bo · 2026-03-14T09:30:00Z · k3f9x2: Which 20?<<}';
@@ -87,7 +87,7 @@ describe('find', () => {
     ["^ at the start of each block's text", '- **a**\n\n# a b a', 'Pattern:"^a"', 2],
   ])('matches %s', (_claim, text, query, total) => {
     const { state } = after(`‸${text}`, query);
-    expect(countHits(state, queryOf(state)).total).toBe(total);
+    expect(countMatches(state, queryOf(state)).total).toBe(total);
   });
 });
 

@@ -1,20 +1,20 @@
 import { redo, undo } from '@codemirror/commands';
 import { Transaction, type StateCommand, type TransactionSpec } from '@codemirror/state';
 import { expect, it } from 'vitest';
-import { ChangesOfOthers } from '../../../renderer/screens/shared/differences/changes-of-others.ts';
+import { RemoteChanges } from '../../../renderer/screens/shared/differences/remote-changes.ts';
 import { wordDifferences } from '../../../src/notes/text/word-diff.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
 import { randomlyEdited, randomReport, withThreads } from '../../markdown/review/support/reports.ts';
 import { seeds } from '../../support/seeded-random.ts';
-import { Keyboard, stopTheClock } from './support/keyboard.ts';
+import { Keyboard, freezeTime } from './support/keyboard.ts';
 
-stopTheClock();
+freezeTime();
 
 const annotations = [Transaction.remote.of(true), Transaction.addToHistory.of(false)];
 
 function visit(seen: string | null, doc: string) {
   let { state } = new Keyboard(doc);
-  const changes = new ChangesOfOthers(state.doc, seen);
+  const changes = new RemoteChanges(state.doc, seen);
   function dispatch(transaction: Transaction): string {
     changes.follow(transaction);
     ({ state } = transaction);

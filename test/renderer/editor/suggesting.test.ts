@@ -1,20 +1,20 @@
 import { describe, expect, it, vi } from 'vitest';
-import { decide } from '../../../renderer/editor/comments/decisions.ts';
+import { decideSuggestionByKey } from '../../../renderer/editor/comments/decisions.ts';
 import { readableComment } from '../../../renderer/editor/comments/readable-text.ts';
 import { cardsOf } from '../../../renderer/editor/comments/threads.ts';
 import { packEditor, unpackEditor } from '../../../renderer/editor/packed-editor.ts';
 import { publish } from '../../../renderer/editor/suggesting/mode-commands.ts';
 import { hasUnpublished } from '../../../renderer/editor/suggesting/mode-state.ts';
-import { progressOf } from '../../../renderer/editor/synchronization.ts';
+import { syncProgressOf } from '../../../renderer/editor/synchronization.ts';
 import { sizeLimit, textLimit } from '../../../renderer/editor/text-limit.ts';
 import { replySplices } from '../../../src/notes/text/comment-threads.ts';
 import { writeComment } from '../../../src/notes/text/critic-marks.ts';
 import { writeRewording } from '../../../src/notes/text/suggestions.ts';
-import { begin, cardTexts, say, time } from './support/commenting.ts';
-import { Keyboard, stopTheClock } from './support/keyboard.ts';
+import { openCommentField, cardTexts, postComment, time } from './support/commenting.ts';
+import { Keyboard, freezeTime } from './support/keyboard.ts';
 import { select, SuggestingEditor } from './support/suggesting.ts';
 
-stopTheClock();
+freezeTime();
 
 const corrected = (): SuggestingEditor => new SuggestingEditor('At ‸nine‸ today.').press('"ten"').pause();
 const keyOf = ({ suggestions }: SuggestingEditor): string => suggestions[0]!.thread.key;
@@ -108,7 +108,7 @@ describe('an empty table cell', () => {
     const mia = new SuggestingEditor(`${table} |\n${row}`).press('"4"');
     const { text } = mia;
     mia.switchTo('editing');
-    decide(mia.keys.view, keyOf(mia), 'accepted');
+    decideSuggestionByKey(mia.keys.view, keyOf(mia), 'accepted');
     expect(mia.receive(mia.decision('accept')).text).toBe(text);
   });
 
@@ -240,17 +240,20 @@ describe('undo', () => {
     expect(keys.press('Mod-z').state.doc.toString()).toBe('At nine today.');
   });
 
-  it.each(['accept', 'reject'] as const)('does not duplicate text after a colleague has chosen to %s the suggestion', (kind) => {
-    const mia = corrected();
-    expect([mia.receive(mia.decision(kind)).press('Mod-z').textAfter('accept'), mia.leaks]).toEqual([
-      'At nine today.',
-      0,
-    ]);
-  });
+  it.each(['accept', 'reject'] as const)(
+    'does not duplicate text after a colleague has chosen to %s the suggestion',
+    (kind) => {
+      const mia = corrected();
+      expect([mia.receive(mia.decision(kind)).press('Mod-z').textAfter('accept'), mia.leaks]).toEqual([
+        'At nine today.',
+        0,
+      ]);
+    },
+  );
 
   it('removes a comment that was written while suggesting, and redo restores the typing after it', () => {
     const mia = corrected().clickAfter('tod');
-    say(mia.keys, begin(mia.keys)!, 'Sure?', 'Mia');
+    postComment(mia.keys, openCommentField(mia.keys)!, 'Sure?', 'Mia');
     mia.clickAfter('At').press('" about"').pause();
     const all = cardTexts(mia.keys);
     expect(cardTexts(mia.press('Mod-z', 'Mod-z').keys)).toEqual([['ten', '"nine" → "ten"']]);
@@ -285,12 +288,12 @@ describe('undo', () => {
     const mia = corrected().switchTo('editing').switchTo('suggesting').press('"ish"').switchTo('editing');
     mia.receive(mia.decision(kind));
     for (const key of ['Mod-z', 'Mod-z', 'Mod-Shift-z', 'Mod-Shift-z']) expect(mia.press(key).text).toBe(text);
-    expect(progressOf(mia.keys.state).unconfirmed).toEqual([]);
+    expect(syncProgressOf(mia.keys.state).unconfirmed).toEqual([]);
   });
 
   it('reverts accepting a suggestion in suggesting mode', () => {
     const mia = corrected();
-    decide(mia.keys.view, keyOf(mia), 'accepted');
+    decideSuggestionByKey(mia.keys.view, keyOf(mia), 'accepted');
     expect(mia.pause().shared.toString()).toBe('At ten today.');
     expect(mia.press('Mod-z').pause().wordings).toEqual([['nine', 'ten']]);
   });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { isReviewer } from '../../../renderer/editor/comments/commands.ts';
-import { acceptAll, decide, nextSuggestion } from '../../../renderer/editor/comments/decisions.ts';
+import { acceptAll, decideSuggestionByKey, nextSuggestion } from '../../../renderer/editor/comments/decisions.ts';
 import { persistCommentDrafts, unsentComments } from '../../../renderer/editor/comments/kept-drafts.ts';
 import { activeField, cardsOf } from '../../../renderer/editor/comments/threads.ts';
 import type { UnsentComment } from '../../../src/api/notes/unsent.ts';
@@ -8,19 +8,19 @@ import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
 import { randomlyEdited, randomReport } from '../../markdown/review/support/reports.ts';
 import { seeds } from '../../support/seeded-random.ts';
-import { begin, cardTexts, say, send, write } from './support/commenting.ts';
-import { Keyboard, stopTheClock } from './support/keyboard.ts';
+import { openCommentField, cardTexts, postComment, send, write } from './support/commenting.ts';
+import { Keyboard, freezeTime } from './support/keyboard.ts';
 import { SuggestingEditor } from './support/suggesting.ts';
 
-stopTheClock();
+freezeTime();
 
 const textOf = (keys: Keyboard): string => keys.state.doc.toString();
 
 function suggest(keys: Keyboard, before: string, after: string): string {
   const anchor = textOf(keys).indexOf(before);
   keys.dispatch({ selection: { anchor, head: anchor + before.length } });
-  const key = begin(keys)!;
-  say(keys, key, `"${before}" → "${after}"`);
+  const key = openCommentField(keys)!;
+  postComment(keys, key, `"${before}" → "${after}"`);
   return key;
 }
 
@@ -54,8 +54,8 @@ it('corrections from one selection are decided separately, even after another wo
   const keys = reworded('Teh cat sat on teh mat.', 'The cat sat on the mat.');
   keys.dispatch({ changes: { from: textOf(keys).indexOf(' sat '), insert: 's' } });
   const [first, second] = cardsOf(keys.state);
-  decide(keys.view, second!.key, 'accepted');
-  decide(keys.view, first!.key, 'rejected');
+  decideSuggestionByKey(keys.view, second!.key, 'accepted');
+  decideSuggestionByKey(keys.view, first!.key, 'rejected');
   expect(textOf(keys)).toBe('Teh cats sat on the mat.');
 });
 
@@ -73,7 +73,7 @@ it.each(seeds(30))('the parts of a reworded report, accepted in any order, give 
   expect(withoutCriticMarks(textOf(keys))).toBe(before);
   if (!after.includes(report)) expect(cardsOf(keys.state).length).toBeGreaterThan(1);
   while (cardsOf(keys.state).length > 0)
-    expect(decide(keys.view, random.pick(cardsOf(keys.state)).key, 'accepted')).toBe(true);
+    expect(decideSuggestionByKey(keys.view, random.pick(cardsOf(keys.state)).key, 'accepted')).toBe(true);
   expect(textOf(keys)).toBe(after);
 });
 
@@ -86,7 +86,7 @@ it('shortcuts step through the suggestions, and Accept all is a single step that
   expect(visited).toEqual([all[0], all[1], all[0], all[2]]);
   keys.dispatch({ selection: { anchor: textOf(keys).indexOf('two') + 1 } });
   const before = textOf(keys.press('"-"'));
-  expect(decide(keys.view, all[1]!, 'accepted')).toBe(false);
+  expect(decideSuggestionByKey(keys.view, all[1]!, 'accepted')).toBe(false);
   expect(acceptAll(keys.view)).toEqual({ accepted: 2, remaining: 1 });
   expect(textOf(keys)).toMatch(/^ONE \{==t-wo==\}.+ THREE$/);
   expect(textOf(keys.press('Mod-z'))).toBe(before);
@@ -100,7 +100,7 @@ it.each([
   const keys = new Keyboard('at nine today');
   const key = suggest(keys, 'nine', words);
   write(keys, key, 'Why?');
-  decide(keys.view, key, decision);
+  decideSuggestionByKey(keys.view, key, decision);
   send(keys, key);
   expect(textOf(keys)).toContain('Why?');
   expect(textOf(keys).includes('→')).toBe(returns);
@@ -142,5 +142,8 @@ it.each([
 it('a reviewer can suggest, but not accept or reject', () => {
   const { keys } = new SuggestingEditor('‸nine‸', isReviewer.of(true)).press('"ten"').pause();
   const { key } = cardsOf(keys.state)[0]!;
-  expect([decide(keys.view, key, 'accepted'), acceptAll(keys.view)]).toEqual([false, { accepted: 0, remaining: 1 }]);
+  expect([decideSuggestionByKey(keys.view, key, 'accepted'), acceptAll(keys.view)]).toEqual([
+    false,
+    { accepted: 0, remaining: 1 },
+  ]);
 });

@@ -1,7 +1,7 @@
 import { history, undo } from '@codemirror/commands';
 import { ChangeSet, EditorState } from '@codemirror/state';
 import { expect, test } from 'vitest';
-import { progressOf, receive, restart, synchronization } from '../../../renderer/editor/synchronization.ts';
+import { syncProgressOf, receive, resync, synchronization } from '../../../renderer/editor/synchronization.ts';
 
 const open = (doc: string): EditorState =>
   EditorState.create({ doc, selection: { anchor: doc.length }, extensions: [synchronization(0), history()] });
@@ -10,7 +10,7 @@ const fromOthers = (state: EditorState, from: number, insert: string, continues 
   receive(state, { changes: ChangeSet.of({ from, insert }, state.doc.length), continues }).state;
 
 test('the cursor stays after the last typed character when others type at the same position', () => {
-  const typed = restart(type(open('- '), 'mi'), { version: 1, unconfirmed: [], difference: ChangeSet.empty(4) }).state;
+  const typed = resync(type(open('- '), 'mi'), { version: 1, unconfirmed: [], difference: ChangeSet.empty(4) }).state;
   expect(type(fromOthers(typed, 4, '\n- tea'), 'lk').doc.toString()).toBe('- milk\n- tea');
 });
 
@@ -30,8 +30,8 @@ test('a cursor follows its line when a merge moves the line', () => {
 
 test("undo reverts only the user's own text, even after the member restarts", () => {
   const typed = type(open('base'), ' mine');
-  const { unconfirmed } = progressOf(typed);
-  let state = restart(typed, {
+  const { unconfirmed } = syncProgressOf(typed);
+  let state = resync(typed, {
     version: 9,
     unconfirmed,
     difference: ChangeSet.of({ from: 4, insert: ' theirs' }, 4),

@@ -1,7 +1,7 @@
 import { history, isolateHistory } from '@codemirror/commands';
 import { EditorState, type ChangeSpec } from '@codemirror/state';
 import { expect, it } from 'vitest';
-import { confirmOwn, receive, synchronization } from '../../../renderer/editor/synchronization.ts';
+import { confirmLocalEdit, receive, synchronization } from '../../../renderer/editor/synchronization.ts';
 import { undoOnce } from '../../../renderer/editor/undo-once.ts';
 
 type Step = 'undo' | readonly ['types' | 'gets', ChangeSpec];
@@ -14,7 +14,8 @@ function after(...steps: readonly Step[]): string {
   for (const step of steps) {
     if (step === 'undo') undoOnce({ state, dispatch: (transaction) => ({ state } = transaction) });
     else if (step[0] === 'gets') ({ state } = receive(state, { changes: state.changes(step[1]), continues: false }));
-    else ({ state } = confirmOwn(state.update({ changes: step[1], annotations: isolateHistory.of('full') }).state));
+    else
+      ({ state } = confirmLocalEdit(state.update({ changes: step[1], annotations: isolateHistory.of('full') }).state));
   }
   return state.doc.toString();
 }

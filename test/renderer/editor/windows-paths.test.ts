@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { withLiteralPaths } from '../../../renderer/editor/paste/windows-paths.ts';
+import { escapeWindowsPaths } from '../../../renderer/editor/paste/windows-paths.ts';
 
 const { raw } = String;
 
@@ -18,13 +18,13 @@ it.each([
   raw`HKLM\Software\{1234}`,
   'C:\\Temp\\',
 ])('the pasted path %s is formatted as inline code', (path) => {
-  expect(withLiteralPaths(path)).toBe(`\`${path}\``);
-  expect(withLiteralPaths(`See "${path}", or\n- ${path} today`)).toBe(`See "\`${path}\`", or\n- \`${path}\` today`);
+  expect(escapeWindowsPaths(path)).toBe(`\`${path}\``);
+  expect(escapeWindowsPaths(`See "${path}", or\n- ${path} today`)).toBe(`See "\`${path}\`", or\n- \`${path}\` today`);
 });
 
 it('two pasted paths in a sentence become separate code spans, excluding the punctuation', () => {
-  expect(withLiteralPaths(raw`From \\a\b to \\c\d.`)).toBe('From `\\\\a\\b` to `\\\\c\\d`.');
-  expect(withLiteralPaths(raw`文件在\\a\b。`)).toBe('文件在`\\\\a\\b`。');
+  expect(escapeWindowsPaths(raw`From \\a\b to \\c\d.`)).toBe('From `\\\\a\\b` to `\\\\c\\d`.');
+  expect(escapeWindowsPaths(raw`文件在\\a\b。`)).toBe('文件在`\\\\a\\b`。');
 });
 
 it.each([
@@ -37,5 +37,5 @@ it.each([
   '```\n\\\\nas\\team\n```',
   'A hard break:\\\nnext',
 ])('the pasted Markdown %j is unchanged', (text) => {
-  expect(withLiteralPaths(text)).toBe(text);
+  expect(escapeWindowsPaths(text)).toBe(text);
 });

@@ -2,17 +2,22 @@ import { describe, expect, it } from 'vitest';
 import { checkedEn } from '../../../renderer/i18n/en/checked.ts';
 import { en } from '../../../renderer/i18n/en/index.ts';
 import { callsUntil } from '../../../renderer/lab/checked/run-calls.ts';
-import { RunReplay, shownMsOf } from '../../../renderer/lab/checked/run-replay.ts';
-import { causeOf, effectOf, faultsAfter, findingsOf } from '../../../renderer/lab/checked/step-sentences.ts';
+import { RunReplay, displayTimeMs } from '../../../renderer/lab/checked/run-replay.ts';
+import {
+  describeCause,
+  describeEffect,
+  describeFaultsAfter,
+  findingsOf,
+} from '../../../renderer/lab/checked/step-sentences.ts';
 import { memberFacts } from '../../../renderer/lab/inspector/facts.ts';
 import { placeBeside } from '../../../renderer/lab/inspector/place-beside.ts';
-import { looksIn } from '../../../renderer/lab/legend.ts';
+import { messageStylesIn } from '../../../renderer/lab/legend.ts';
 import { exampleRun } from '../../api/checked-run/example-run.ts';
 import type { CheckedRun, CheckedState } from '../../../src/api/checked-run/checked-run.ts';
 
 const replay = new RunReplay(exampleRun);
 const sentencesOf = ({ steps }: RunReplay): string[] =>
-  steps.slice(3).map((step) => checkedEn.sentences(causeOf(step, checkedEn), effectOf(step, checkedEn)));
+  steps.slice(3).map((step) => checkedEn.sentences(describeCause(step, checkedEn), describeEffect(step, checkedEn)));
 const withSteps = (...steps: CheckedRun['steps']): RunReplay => new RunReplay({ ...exampleRun, steps });
 
 describe('a run of a student’s program', () => {
@@ -28,7 +33,7 @@ describe('a run of a student’s program', () => {
   });
 
   it('shows both leaders of a term with their votes', () => {
-    const { members } = replay.view(shownMsOf(7));
+    const { members } = replay.view(displayTimeMs(7));
     expect(members.map(({ role, votes }) => `${role} ${votes.join()}`)).toEqual([
       'leader 0,1',
       'follower ',
@@ -38,7 +43,7 @@ describe('a run of a student’s program', () => {
 
   it('keeps a late message in flight until its step, and marks one that never arrives as lost', () => {
     const flightsAt = (step: number) =>
-      replay.view(shownMsOf(step)).messages.map(({ from, to, fate }) => `${from}>${to} ${fate}`);
+      replay.view(displayTimeMs(step)).messages.map(({ from, to, fate }) => `${from}>${to} ${fate}`);
     expect([2, 5, 7].map(flightsAt)).toEqual([['0>1 arrives', '2>0 lost', '2>1 arrives'], ['2>1 arrives'], []]);
   });
 
@@ -64,7 +69,7 @@ describe('a run of a student’s program', () => {
       'Ana crashes and restarts. Ana deletes entries 2 to 3 and appends entry 2.',
       'Ana’s heartbeat timer fires. The program did not give a valid answer.',
     ]);
-    expect([1, 3].map((step) => run.view(shownMsOf(step)).members[0])).toMatchObject([
+    expect([1, 3].map((step) => run.view(displayTimeMs(step)).members[0])).toMatchObject([
       { applied: ['tea'], lastIndex: 3 },
       { applied: [], lastIndex: 2 },
     ]);
@@ -83,14 +88,14 @@ describe('a manually played run', () => {
       ],
     });
   const pictureOf = (run: RunReplay, step: number) => {
-    const { members, links, messages } = run.view(shownMsOf(step));
+    const { members, links, messages } = run.view(displayTimeMs(step));
     return [members[1]?.power, links.length, messages.map(({ from, to }) => `${from}>${to}`)];
   };
 
   it('shows the latest injected faults, and leaves undelivered messages in flight', () => {
     expect(pictureOf(played(1), 1)).toEqual(['off', 4, ['0>2']]);
     expect(pictureOf(played(2), 2)).toEqual(['off', 4, ['0>2', '2>0']]);
-    expect(faultsAfter(played(1).steps.at(-1)!, checkedEn)).toEqual([
+    expect(describeFaultsAfter(played(1).steps.at(-1)!, checkedEn)).toEqual([
       'Bo crashes.',
       'The links Ana–Bo and Bo–Chen are cut.',
     ]);
@@ -111,7 +116,7 @@ describe('a run from the later stages', () => {
   it('labels a log entry with its client request, and groups a retry with that request and both responses', () => {
     const responses = ['Tea', 'TeaTea'].map((value) => ({ client: 1, number: 1, value }));
     const run = withSteps(called, { ...called, responses });
-    expect(run.view(shownMsOf(1)).members[0]?.log).toMatchObject([{ text: 'Tea' }]);
+    expect(run.view(displayTimeMs(1)).members[0]?.log).toMatchObject([{ text: 'Tea' }]);
     expect([1, 2].map((step) => callsUntil(run.run, step))).toMatchObject([
       [{ response: null }],
       [{ step: 1, response: { step: 2, values: new Set(['Tea', 'TeaTea']) } }],
@@ -122,7 +127,7 @@ describe('a run from the later stages', () => {
     const snapshot = { lastIncludedIndex: 1, lastIncludedTerm: 1 };
     const applied = [{ index: 1, command: null, isSnapshot: true }];
     const run = withSteps({ ...start, state: { ...state, snapshot }, applied });
-    expect(run.view(shownMsOf(1)).members[0]).toMatchObject({ snapshotIndex: 1, applied: [log[0]!.command] });
+    expect(run.view(displayTimeMs(1)).members[0]).toMatchObject({ snapshotIndex: 1, applied: [log[0]!.command] });
     expect(sentencesOf(run)).toEqual([
       'Ana crashes and restarts. Ana has a snapshot up to entry 1 and restores its state machine up to entry 1.',
     ]);
@@ -131,7 +136,7 @@ describe('a run from the later stages', () => {
   it('shows the key–value store if the program reports it, and otherwise does not guess it after a retry', () => {
     const retried = { ...called, applied: [1, 2].map((index) => ({ index, command: log[0]!.command })) };
     const factsAfter = (step: CheckedRun['steps'][number]) =>
-      memberFacts(withSteps(step).view(shownMsOf(1)).members[0]!, en.lab, en.stage.facts)
+      memberFacts(withSteps(step).view(displayTimeMs(1)).members[0]!, en.lab, en.stage.facts)
         .slice(4)
         .map(Object.values);
     const commands = ['Applied commands', 'Tea · Tea'];
@@ -148,7 +153,7 @@ describe('a run from the later stages', () => {
     ['persistence', 'change stored request vote refusal beat'],
     ['clients', 'change stored request vote refusal beat snapshot'],
   ] as const)('lists only the messages used in stage %s', (stage, looks) => {
-    expect(looksIn(new RunReplay({ ...exampleRun, stage }).legend).join(' ')).toBe(looks);
+    expect(messageStylesIn(new RunReplay({ ...exampleRun, stage }).legend).join(' ')).toBe(looks);
   });
 
   it('has a finding for each violated rule', () => {

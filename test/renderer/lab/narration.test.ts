@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { en } from '../../../renderer/i18n/en/index.ts';
 import { raftTerms } from '../../../renderer/i18n/terms/index.ts';
 import { withTerms } from '../../../renderer/i18n/vocabulary.ts';
-import { eventSentence, sentenceFor, shownRole } from '../../../renderer/lab/sentence.ts';
+import { eventSentence, sentenceFor, displayRole } from '../../../renderer/lab/sentence.ts';
 import { Lab } from '../../../src/simulation/lab/lab.ts';
 import { allExtensions, noExtensions } from '../../../src/simulation/lab/moment.ts';
 import { isRefusal } from '../../../src/simulation/lab/view/view.ts';
@@ -169,7 +169,7 @@ function hasTrueLabel(number: number, { members }: LabView, actions: readonly La
   const did = (type: LabAction['type']): boolean =>
     actions.some((action) => action.type === type && 'member' in action && action.member === number);
   const { voters, votersOutgoing, learners } = member.group;
-  const label = shownRole(number, member);
+  const label = displayRole(number, member);
   if (label === 'off') return did('stop');
   if (label === 'paused') return did('pause');
   if (label === 'erased') return did('erase') && member.log.length === 0;
@@ -200,7 +200,7 @@ it(`Sentences and labels agree with the state of the members in ${runs} runs wit
       check(message.end?.outcome ?? '', hasTrueOutcome(message, lab), message.sentAtMs);
     const actions = lab.moment().actions.map(({ action }) => action);
     end.members.forEach((member, number) =>
-      check(shownRole(number, member), hasTrueLabel(number, end, actions), end.atMs),
+      check(displayRole(number, member), hasTrueLabel(number, end, actions), end.atMs),
     );
   }
   expect(wrong).toEqual([]);

@@ -4,8 +4,8 @@ import { labEn } from '../../../renderer/i18n/en/lab.ts';
 import { arrowOf, distanceTo, lanesOf } from '../../../renderer/lab/time/diagram-layout.ts';
 import { memberFacts } from '../../../renderer/lab/inspector/facts.ts';
 import { namedMembers } from '../../../renderer/lab/time/lanes.ts';
-import { cellWidthFor, contradictions, logRows } from '../../../renderer/lab/logs/log-rows.ts';
-import { centreOf, labelHeight, ringOf } from '../../../renderer/lab/ring-layout.ts';
+import { cellWidthFor, conflictingIndexes, logRows } from '../../../renderer/lab/logs/log-rows.ts';
+import { centreOf, labelHeight, layOutRing } from '../../../renderer/lab/ring-layout.ts';
 import { tallyOf } from '../../../renderer/lab/ring/tally.ts';
 import type { MemberView, PastMessage } from '../../../src/simulation/lab/view/view.ts';
 
@@ -60,7 +60,7 @@ describe('the tally in the ring', () => {
 describe('the logs', () => {
   it('flag an index only if members have committed different entries there', () => {
     const members = [member([1, 2, 2], { commitIndex: 3 }), member([1, 3, 3], { commitIndex: 2 })];
-    expect([...contradictions(members)]).toEqual([2]);
+    expect([...conflictingIndexes(members)]).toEqual([2]);
   });
 
   it('show all twelve columns of figure 7 in a small pane, and scroll longer logs', () => {
@@ -89,7 +89,7 @@ describe('the ring', () => {
 
   it.each(sizes)('keeps the labels of up to nine laptops apart and inside %i × %i pixels', (width, height) => {
     for (const count of range(9).map((number) => number + 1)) {
-      const ring = ringOf(count, width, height);
+      const ring = layOutRing(count, width, height);
       const { seats, radius } = ring;
       const labels = seats.map(({ x, y, label }) => {
         if (label.type !== 'lines') throw new Error('A small group has labels with two lines.');
@@ -122,7 +122,7 @@ describe('the ring', () => {
     [400, 400, 17],
     [535, 360, 19],
   ])('leaves room for the name of each of 40 laptops in %i × %i pixels', (width, height, room) => {
-    const { seats, radius } = ringOf(40, width, height);
+    const { seats, radius } = layOutRing(40, width, height);
     const gaps = seats.map(({ x, y }, seat) => Math.hypot(x - seats.at(seat - 1)!.x, y - seats.at(seat - 1)!.y));
     expect(Math.min(...gaps)).toBeGreaterThan(Math.max(room, 2 * radius));
   });

@@ -1,10 +1,10 @@
 import { describe, expect, it, vi } from 'vitest';
 import { faultPage } from '../../../renderer/lab/inspector/fault-items.ts';
 import { sentenceFor } from '../../../renderer/lab/sentence.ts';
-import { LabSession, updatedView, type LabFrame, type LabRequest } from '../../../renderer/lab/practice/session.ts';
+import { LabSession, applyFrame, type LabFrame, type LabRequest } from '../../../renderer/lab/practice/session.ts';
 import { labEn } from '../../../renderer/i18n/en/lab.ts';
 import { labZhCN } from '../../../renderer/i18n/zh-CN/lab.ts';
-import { translated } from '../../../renderer/lab/practice/translated.ts';
+import { translateView } from '../../../renderer/lab/practice/translate-view.ts';
 import type { LabAction } from '../../../src/simulation/lab/actions.ts';
 import { Lab } from '../../../src/simulation/lab/lab.ts';
 import { labForTask } from '../../../src/simulation/lab/lessons/lesson.ts';
@@ -33,7 +33,7 @@ describe("a window's practice lab", () => {
     let view: LabView | null = null;
     const handle = (request: LabRequest): LabFrame => {
       const frame = session.handle(request);
-      view = updatedView(view, frame);
+      view = applyFrame(view, frame);
       return frame;
     };
     handle({ type: 'begin', from: 'leader-crash' });
@@ -57,10 +57,10 @@ describe("a window's practice lab", () => {
 
   it('can share a link that reproduces the exact state after each step', () => {
     const session = new LabSession(cores);
-    let view = updatedView(null, session.handle({ type: 'begin', from: 'leader-crash' }));
+    let view = applyFrame(null, session.handle({ type: 'begin', from: 'leader-crash' }));
     for (let step = 0; step < 10; step += 1) {
       const frame = session.handle({ type: 'step', isBack: false });
-      view = updatedView(view, frame);
+      view = applyFrame(view, frame);
       expect(new Lab(core, decodeMoment(frame.moment!)!).view()).toEqual(view);
     }
   });
@@ -132,10 +132,10 @@ describe('a lesson', () => {
     for (const seed of [0, 1, 2]) {
       const random = new Random(seed);
       const session = new LabSession(cores);
-      let view = updatedView(null, session.handle({ type: 'begin', from: id }));
+      let view = applyFrame(null, session.handle({ type: 'begin', from: id }));
       const handle = (request: LabRequest): LabFrame => {
         const frame = session.handle(request);
-        view = updatedView(view, frame);
+        view = applyFrame(view, frame);
         return frame;
       };
       for (const [position, { begin, solution, statements }] of tasks.entries()) {
@@ -208,7 +208,7 @@ describe('a lesson', () => {
 
   it('shows its example words in Chinese', () => {
     for (const { id } of lessons) {
-      const { members } = translated(updatedView(null, play(id)), labZhCN.examples);
+      const { members } = translateView(applyFrame(null, play(id)), labZhCN.examples);
       const texts = members.flatMap(({ log, applied }) => [...log.map(({ text }) => text), ...applied!]);
       expect(texts.join(''), id).not.toMatch(/[a-z]/);
     }

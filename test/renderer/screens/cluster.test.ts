@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { logSentence } from '../../../renderer/screens/group/log-sentence.ts';
 import { writeBlockerOf, spareVoters } from '../../../renderer/client/quorum.ts';
-import { shortened } from '../../../renderer/lab/names.ts';
+import { shortenName } from '../../../renderer/lab/names.ts';
 import { en } from '../../../renderer/i18n/en/index.ts';
 import { writeComment } from '../../../src/notes/text/critic-marks.ts';
 import { describeEdit } from '../../../src/notes/text/describe.ts';
@@ -63,7 +63,7 @@ test.each([
 });
 
 test('names are truncated by display width', () => {
-  expect(['Dana’s laptop', 'Dana’s Framework 13', '张伟的第二台笔记本电脑'].map(shortened)).toEqual([
+  expect(['Dana’s laptop', 'Dana’s Framework 13', '张伟的第二台笔记本电脑'].map(shortenName)).toEqual([
     'Dana’s laptop',
     'Dana’s Frame…',
     '张伟的第二台笔…',

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { flagsOf, shortWidth } from '../../../renderer/editor/people/flags.ts';
+import { layOutFlags, shortWidth } from '../../../renderer/editor/people/flags.ts';
 import * as en from '../../../renderer/i18n/en/grammar.ts';
 import * as zhCN from '../../../renderer/i18n/zh-CN/grammar.ts';
 import { distinctInitials, initialsOfNames } from '../../../renderer/ui/people/initials.ts';
-import { inOrder, nextColor } from '../../../renderer/ui/people/person.ts';
+import { sortPeople, nextColor } from '../../../renderer/ui/people/person.ts';
 
 const person = (name: string, color: number, number: number) => ({
   member: `member ${number}`,
@@ -38,7 +38,7 @@ describe('a group with more people than colours', () => {
   const people = Array.from({ length: 11 }, (_, number) => person(`Seat ${11 - number}`, number % 9, number));
 
   it('is listed by name, with this laptop first', () => {
-    const names = inOrder(people.map((each) => ({ ...each, self: each.name === 'Seat 7' }))).map(({ name }) => name);
+    const names = sortPeople(people.map((each) => ({ ...each, self: each.name === 'Seat 7' }))).map(({ name }) => name);
     expect(names).toEqual([7, 1, 2, 3, 4, 5, 6, 8, 9, 10, 11].map((number) => `Seat ${number}`));
   });
 
@@ -56,7 +56,7 @@ it('a sentence names up to four people, or three and a count of the rest', () =>
 
 describe('cursor labels', () => {
   const flags = (...places: (readonly [left: number, top: number])[]) =>
-    flagsOf(
+    layOutFlags(
       places.map(([left, top]) => ({ name: 'Maximiliane', left, top })),
       800,
     ).map(({ isShort, shift }) => (isShort ? shift : 'name'));

@@ -4,7 +4,7 @@ import type { SimulatedMember } from '../../../src/simulation/members/member.ts'
 import type { CloseLaptop } from '../../../src/simulation/faults/actions.ts';
 
 /** How often a laptop that is shutting down checks whether it may stop. */
-export const checkEveryMs = 5;
+export const checkIntervalMs = 5;
 
 /** A user closes a laptop, and opens it again after a while. */
 export function closeLaptop(
@@ -19,7 +19,7 @@ export function closeLaptop(
   const deadlineMs = cluster.nowMs + patienceMs;
   const check = (): void => {
     if (member.run !== run || member.isPaused) return;
-    if (!mayStop(cluster, member) && cluster.nowMs < deadlineMs) return cluster.scheduleFault(checkEveryMs, check);
+    if (!mayStop(cluster, member) && cluster.nowMs < deadlineMs) return cluster.scheduleFault(checkIntervalMs, check);
     if (then === 'shuts-down') shutDown(cluster, member);
     else if (then === 'sleeps') member.pause(true);
     cluster.scheduleFault(durationMs, () => {

@@ -1,5 +1,5 @@
 import { isQuorum, membersOf } from '../../../src/simulation/invariants/quorums.ts';
-import { isIn } from '../../../src/simulation/faults/actions.ts';
+import { isInMask } from '../../../src/simulation/faults/actions.ts';
 import { recoverFromLostMajority } from './recovery.ts';
 import type { ConfigurationChange } from '../../../src/raft/types.ts';
 import type { SimulatedCluster } from '../../../src/simulation/members/cluster.ts';
@@ -43,7 +43,7 @@ function loseMembers(
 ): SimulatedMember[] | null {
   const configurations = cluster.invariants.configurationsInForce();
   const others = cluster.all.filter((member) => member !== survivor && member.epoch === cluster.invariants.newestEpoch);
-  const lost = new Set(others.filter((member) => isIn(action.lost, member)));
+  const lost = new Set(others.filter((member) => isInMask(action.lost, member)));
   const isLeft = (member: SimulatedMember): boolean => !lost.has(member) && !member.isGone;
   const hasQuorum = (): boolean =>
     configurations.every((configuration) => isQuorum(configuration, (id) => isLeft(cluster.member(id))));
@@ -51,7 +51,7 @@ function loseMembers(
   if (hasQuorum()) return null;
   for (const member of lost) {
     member.crashAnywhere();
-    if (!action.oldEpochContinues && isIn(action.gone, member)) member.isGone = true;
+    if (!action.oldEpochContinues && isInMask(action.gone, member)) member.isGone = true;
   }
   return [...lost];
 }

@@ -3,7 +3,7 @@ import type { SimulatedCluster } from '../../../src/simulation/members/cluster.t
 import type { SimulatedMember } from '../../../src/simulation/members/member.ts';
 
 /** Cuts every one-way link that matches the condition, and restores them after `durationMs`. */
-export function cutFor(
+export function partitionFor(
   cluster: SimulatedCluster,
   durationMs: number,
   isNoticed: boolean,
@@ -35,7 +35,7 @@ export function cutOffLeader(cluster: SimulatedCluster, keeps: number, durationM
   cluster.coverage.count('leaders cut off from the majority');
   const follower = others[keeps % others.length];
   const isCutOff = (member: SimulatedMember): boolean => member === leader || member === follower;
-  cutFor(cluster, durationMs, false, (from, to) => isCutOff(from) !== isCutOff(to));
+  partitionFor(cluster, durationMs, false, (from, to) => isCutOff(from) !== isCutOff(to));
   const write = (turn: number): void => {
     for (const member of [leader, follower, others[(keeps + 1 + turn) % others.length]])
       if (member !== undefined) burst(cluster, member, 1 + (turn % 3));

@@ -1,10 +1,10 @@
-import { isIn } from '../../../src/simulation/faults/actions.ts';
+import { isInMask } from '../../../src/simulation/faults/actions.ts';
 import { burst, edit, useRegister } from '../../../src/simulation/faults/client-operations.ts';
 import { closeLaptop } from './closing.ts';
 import { impossibleNumbers, sendImpossibleNumber } from './impossible-numbers.ts';
 import { loseMajority } from './lost-majority.ts';
 import { addObservers, change, rejoin, replace, transfer } from '../../../src/simulation/faults/membership-changes.ts';
-import { cutFor, cutOffLeader } from './network-faults.ts';
+import { partitionFor, cutOffLeader } from './network-faults.ts';
 import { restoreDirectory } from '../../../src/simulation/faults/restored-directory.ts';
 import type { SimulatedCluster } from '../../../src/simulation/members/cluster.ts';
 import type { SimulatedMember } from '../../../src/simulation/members/member.ts';
@@ -66,28 +66,28 @@ export function perform(cluster: SimulatedCluster, action: Action): void {
     case 'partition': {
       coverage.count('partitions');
       const isCut = (from: SimulatedMember, to: SimulatedMember): boolean =>
-        isIn(action.sides, from) !== isIn(action.sides, to);
-      return cutFor(cluster, action.durationMs, action.isNoticed, isCut);
+        isInMask(action.sides, from) !== isInMask(action.sides, to);
+      return partitionFor(cluster, action.durationMs, action.isNoticed, isCut);
     }
     case 'one-way': {
       const sender = cluster.target(action.from);
       const receiver = cluster.numbered(action.to);
       if (sender === receiver) return;
       coverage.count('one-way cuts');
-      return cutFor(cluster, action.durationMs, false, (from, to) => from === sender && to === receiver);
+      return partitionFor(cluster, action.durationMs, false, (from, to) => from === sender && to === receiver);
     }
     case 'bridge': {
       coverage.count('bridges');
       const bridge = cluster.target(action.over);
       const isCut = (from: SimulatedMember, to: SimulatedMember): boolean =>
-        from !== bridge && to !== bridge && isIn(action.sides, from) !== isIn(action.sides, to);
-      return cutFor(cluster, action.durationMs, false, isCut);
+        from !== bridge && to !== bridge && isInMask(action.sides, from) !== isInMask(action.sides, to);
+      return partitionFor(cluster, action.durationMs, false, isCut);
     }
     case 'isolate': {
       coverage.count('isolations');
       const member = cluster.target(action.member);
       const isCut = (from: SimulatedMember, to: SimulatedMember): boolean => (from === member) !== (to === member);
-      return cutFor(cluster, action.durationMs, action.isNoticed, isCut);
+      return partitionFor(cluster, action.durationMs, action.isNoticed, isCut);
     }
     case 'disconnect': {
       const member = cluster.target(action.member);

@@ -1,6 +1,6 @@
-import { checkEveryMs, mayStop, shutDown } from '../faults/closing.ts';
+import { checkIntervalMs, mayStop, shutDown } from '../faults/closing.ts';
 import { violated } from '../../../src/simulation/shared/violation.ts';
-import { hasConverged, isVoterEverywhere, writes } from './progress.ts';
+import { hasConverged, isVoterEverywhere, proposeWrites } from './progress.ts';
 import type { SimulatedCluster } from '../../../src/simulation/members/cluster.ts';
 import type { SimulatedMember } from '../../../src/simulation/members/member.ts';
 import type { Random } from '../../../src/simulation/shared/random.ts';
@@ -24,10 +24,10 @@ export function closeAllLaptops(cluster: SimulatedCluster, random: Random): void
     const names = next.map(({ id }) => id).join(' and ');
     for (const member of next) member.setResting(true);
     const mayAllStop = (): boolean => next.every((member) => mayStop(cluster, member));
-    if (!cluster.runUntil(mayAllStop, 30 * electionTimeoutMs, checkEveryMs))
+    if (!cluster.runUntil(mayAllStop, 30 * electionTimeoutMs, checkIntervalMs))
       violated('graceful-shutdown', `${names} cannot give up their votes`);
     for (const member of next) shutDown(cluster, member);
-    if (!writes(cluster, [last], 30 * electionTimeoutMs))
+    if (!proposeWrites(cluster, [last], 30 * electionTimeoutMs))
       violated('graceful-shutdown', `no write of ${last.id} succeeds after ${names} closed`);
   }
   cluster.coverage.count('clusters shut down to one member');
@@ -46,7 +46,7 @@ export function closeAllLaptops(cluster: SimulatedCluster, random: Random): void
 function loseMember(cluster: SimulatedCluster, random: Random, lost: SimulatedMember, writer: SimulatedMember): void {
   const { electionTimeoutMs, awayMs } = cluster.settings;
   lost.crash(0);
-  if (!writes(cluster, [writer], 60 * electionTimeoutMs))
+  if (!proposeWrites(cluster, [writer], 60 * electionTimeoutMs))
     violated('graceful-shutdown', `no write succeeds without ${lost.id}`);
   if (!random.chance(0.5)) return;
   const isDemoted = (): boolean => cluster.leader()?.status?.configuration.voters.includes(lost.id) === false;

@@ -1,7 +1,7 @@
 import { read } from '../../../src/simulation/faults/client-operations.ts';
 import { membersOf } from '../../../src/simulation/invariants/quorums.ts';
 import { violated } from '../../../src/simulation/shared/violation.ts';
-import { hasConverged, isQuorumWithout, isUnreachable, isVoterEverywhere, writes } from './progress.ts';
+import { hasConverged, isQuorumWithout, isUnreachable, isVoterEverywhere, proposeWrites } from './progress.ts';
 import { checkUnderLoad } from './under-load.ts';
 import type { SimulatedCluster } from '../../../src/simulation/members/cluster.ts';
 import type { SimulatedMember } from '../../../src/simulation/members/member.ts';
@@ -34,7 +34,7 @@ export function checkRecoveryFromFaults(cluster: SimulatedCluster, random: Rando
   }
   for (const member of cluster.all) {
     if (!isVoterEverywhere(cluster, member) || member.run === null) continue;
-    if (!writes(cluster, [member], 40 * electionTimeoutMs))
+    if (!proposeWrites(cluster, [member], 40 * electionTimeoutMs))
       violated('serves-after-faults', `no write of ${member.id} succeeds`);
   }
   if (!cluster.runUntil(() => hasConverged(cluster), convergenceMs))
@@ -66,7 +66,7 @@ export function checkRecoveryWithoutExtensions(cluster: SimulatedCluster, random
   checkRead(cluster, random, 'after the faults');
   checkStates(cluster);
   const writers = cluster.all.filter((member) => member.run !== null && isVoterEverywhere(cluster, member));
-  const succeeds = (): boolean => writes(cluster, writers, 4 * electionTimeoutMs);
+  const succeeds = (): boolean => proposeWrites(cluster, writers, 4 * electionTimeoutMs);
   if (writers.length > 0 && !Array.from({ length: 10 }).some(succeeds))
     violated('serves-after-faults', 'no write succeeds');
 }

@@ -1,6 +1,6 @@
 import { idleTiming } from '../../../src/simulation/shared/settings.ts';
 import { violated } from '../../../src/simulation/shared/violation.ts';
-import { hasConverged, isQuorumWithout, isVoterEverywhere, writes } from './progress.ts';
+import { hasConverged, isQuorumWithout, isVoterEverywhere, proposeWrites } from './progress.ts';
 import type { SimulatedCluster } from '../../../src/simulation/members/cluster.ts';
 import type { Random } from '../../../src/simulation/shared/random.ts';
 
@@ -23,7 +23,7 @@ export function loseLeaderOfIdleCluster(cluster: SimulatedCluster, random: Rando
   cluster.runFor(random.between(0, idleHeartbeatMs));
   // In a cluster of four, several elections in a row may end with a split vote.
   const withinMs = 12 * electionTimeoutMs * (1 + drift);
-  if (!writes(cluster, [writer], withinMs))
+  if (!proposeWrites(cluster, [writer], withinMs))
     violated('serves-after-faults', `no write of ${writer.id} succeeds within ${withinMs} ms`);
   cluster.coverage.count('leaders lost in an idle cluster');
 }

@@ -1,8 +1,8 @@
-import { checkEveryMs, mayStop, shutDown } from '../faults/closing.ts';
+import { checkIntervalMs, mayStop, shutDown } from '../faults/closing.ts';
 import { membersOf, staysLearner } from '../../../src/simulation/invariants/quorums.ts';
 import { violated } from '../../../src/simulation/shared/violation.ts';
 import { shuffled } from './closing-down.ts';
-import { hasConverged, isUnreachable, writes } from './progress.ts';
+import { hasConverged, isUnreachable, proposeWrites } from './progress.ts';
 import type { SimulatedCluster } from '../../../src/simulation/members/cluster.ts';
 import type { SimulatedMember } from '../../../src/simulation/members/member.ts';
 import type { Random } from '../../../src/simulation/shared/random.ts';
@@ -30,7 +30,7 @@ export function checkNextMorning(cluster: SimulatedCluster, random: Random): voi
   const returning = shuffled(all, random).slice(0, Math.floor(all.length / 2) + 1);
   for (const member of returning) member.start();
   const names = returning.map(({ id }) => id).join(', ');
-  if (!writes(cluster, returning, 60 * electionTimeoutMs))
+  if (!proposeWrites(cluster, returning, 60 * electionTimeoutMs))
     violated('majority-commits', `${names} are a majority of ${all.length} members, and cannot write`);
   cluster.coverage.count('majorities that wrote the next morning');
   for (const member of all) member.start();
@@ -80,7 +80,7 @@ function settle(cluster: SimulatedCluster, when: string): SimulatedMember {
 function close(cluster: SimulatedCluster, member: SimulatedMember): void {
   member.setResting(true);
   const mayClose = (): boolean => mayStop(cluster, member) || cluster.leader() === null;
-  if (!cluster.runUntil(mayClose, 30 * cluster.settings.electionTimeoutMs, checkEveryMs))
+  if (!cluster.runUntil(mayClose, 30 * cluster.settings.electionTimeoutMs, checkIntervalMs))
     violated('graceful-shutdown', `${member.id} cannot close`);
   shutDown(cluster, member);
 }

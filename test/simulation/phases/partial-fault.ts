@@ -1,6 +1,6 @@
 import { isJoint, isQuorum } from '../../../src/simulation/invariants/quorums.ts';
 import { violated } from '../../../src/simulation/shared/violation.ts';
-import { isQuorumEverywhere, isVoterEverywhere, writes } from './progress.ts';
+import { isQuorumEverywhere, isVoterEverywhere, proposeWrites } from './progress.ts';
 import type { RaftStatus } from '../../../src/raft/types.ts';
 import type { SimulatedCluster } from '../../../src/simulation/members/cluster.ts';
 import type { SimulatedMember } from '../../../src/simulation/members/member.ts';
@@ -26,7 +26,7 @@ export function checkPartialFault(cluster: SimulatedCluster, random: Random): vo
   const isHeard = (member: SimulatedMember): boolean =>
     cluster.invariants.newestEpoch === 0 ? !unheard.has(member) && !member.isGone : healthy.includes(member);
   if (writers.length === 0 || !isQuorumEverywhere(cluster, isHeard)) return;
-  if (!writes(cluster, writers, 60 * electionTimeoutMs))
+  if (!proposeWrites(cluster, writers, 60 * electionTimeoutMs))
     violated('progress-in-partial-fault', 'no write succeeds, but a quorum is healthy and connected');
   cluster.coverage.count('partial faults with progress');
 

@@ -5,7 +5,11 @@ import type { SimulatedCluster } from '../../../src/simulation/members/cluster.t
 import type { SimulatedMember } from '../../../src/simulation/members/member.ts';
 
 /** Proposes a command on each of these members. Returns true when one member has applied its own command. */
-export function writes(cluster: SimulatedCluster, members: readonly SimulatedMember[], withinMs: number): boolean {
+export function proposeWrites(
+  cluster: SimulatedCluster,
+  members: readonly SimulatedMember[],
+  withinMs: number,
+): boolean {
   const waiting = new Set<SimulatedMember>();
   const isDone = (): boolean =>
     members.some((member) => {

@@ -4,13 +4,13 @@ import { openLogStore } from '../../../src/storage/log/log-store.ts';
 import type { OpenedLog } from '../../../src/storage/log/log-store.ts';
 import type { LogContents, LogStore, LogWrite } from '../../../src/storage/types.ts';
 import {
-  afterWrites,
+  applyWrites,
   append,
   command,
   emptyLog,
   hardState,
   noWrite,
-  plain,
+  toPlainEntries,
   reset,
   truncateThenAppend,
 } from './log-helpers.ts';
@@ -96,7 +96,7 @@ async function play(store: LogStore, run: Run, steps = script): Promise<void> {
 function expectFits(run: Run, found: LogContents, start = emptyLog): void {
   const prefixes = run.issued.map((_, count) => count + 1).concat(0);
   const matches = prefixes.filter((count) => {
-    const expected = afterWrites(start, run.issued.slice(0, count));
+    const expected = applyWrites(start, run.issued.slice(0, count));
     const { base } = found;
     if (JSON.stringify(expected.hardState) !== JSON.stringify(found.hardState)) return false;
     // Only compacted entries may be missing.
@@ -108,8 +108,8 @@ function expectFits(run: Run, found: LogContents, start = emptyLog): void {
   });
   const best = Math.max(-1, ...matches);
   if (best >= run.acknowledged) return;
-  expect({ acknowledged: run.acknowledged, matches, ...found, entries: plain(found.entries) }).toEqual(
-    afterWrites(start, run.issued),
+  expect({ acknowledged: run.acknowledged, matches, ...found, entries: toPlainEntries(found.entries) }).toEqual(
+    applyWrites(start, run.issued),
   );
 }
 
@@ -154,19 +154,19 @@ async function dieAt(at: number, end: 'power-cut' | 'killed', seed: number): Pro
     if (random() < 0.3) disk.dieAfter(Math.floor(random() * 12));
     const again = await openOrDie(disk);
     if (again === null) continue;
-    const found = { ...again.restored, entries: plain(again.restored.entries) };
+    const found = { ...again.restored, entries: toPlainEntries(again.restored.entries) };
     expectFits(run, found);
     // The restored content must survive another power cut, and the log must continue.
     disk.restartProcess();
     disk.cutPower();
     const third = await openLogStore('/log', { ...options, files: disk });
-    expect({ ...third.restored, entries: plain(third.restored.entries) }).toEqual(found);
+    expect({ ...third.restored, entries: toPlainEntries(third.restored.entries) }).toEqual(found);
     const last = found.entries[found.entries.length - 1] ?? found.base;
     const next = entry(last.index + 1, Math.max(last.term, found.hardState.term, 1));
     await third.store.write(append(next));
     disk.cutPower();
     const fourth = await openLogStore('/log', { ...options, files: disk });
-    expect(plain(fourth.restored.entries)).toEqual([...found.entries, next]);
+    expect(toPlainEntries(fourth.restored.entries)).toEqual([...found.entries, next]);
     return true;
   }
 }

@@ -3,7 +3,16 @@ import { asLogIndex } from '../../../src/raft/types.ts';
 import { LogDamagedError } from '../../../src/storage/errors.ts';
 import { salvageLog } from '../../../src/storage/log/log-salvage.ts';
 import { openLogStore } from '../../../src/storage/log/log-store.ts';
-import { append, command, hardState, noWrite, plain, plainContents, truncateThenAppend, vote } from './log-helpers.ts';
+import {
+  append,
+  command,
+  hardState,
+  noWrite,
+  toPlainEntries,
+  plainContents,
+  truncateThenAppend,
+  vote,
+} from './log-helpers.ts';
 import { failure, SimulatedDisk } from '../support/simulated-disk.ts';
 import { oneSeed, seededRandom } from '../../support/seeded-random.ts';
 
@@ -191,7 +200,7 @@ describe('salvaging a log', () => {
     const torn = await diskWith(new Map([...contents, ['/log/00000001.log', bytes]]));
     await expect(openLogStore('/log', { files: torn })).rejects.toThrow(LogDamagedError);
     const salvaged = await salvageLog('/log', torn);
-    const readable = plain(salvaged.entries);
+    const readable = toPlainEntries(salvaged.entries);
     expect(readable.length).toBeGreaterThanOrEqual(6);
     expect(readable.length).toBeLessThan(8);
     for (const entry of readable) expect(entry).toEqual(entries[entry.index - 1]);
@@ -203,7 +212,7 @@ describe('salvaging a log', () => {
 
   it('returns all entries of a valid log', async () => {
     const { entries, hardState: state, problems } = await salvageLog('/log', await diskWith(files));
-    expect(plain(entries)).toEqual(whole.entries);
+    expect(toPlainEntries(entries)).toEqual(whole.entries);
     expect(state).toEqual(whole.hardState);
     expect(problems).toEqual([]);
   });

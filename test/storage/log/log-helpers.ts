@@ -3,7 +3,7 @@ import type { CommandEntry, HardState, LogEntry } from '../../../src/raft/types.
 import type { LogContents, LogWrite } from '../../../src/storage/types.ts';
 
 /** Copies entries to plain objects, because restored commands are views of their segment. */
-export function plain(entries: Iterable<LogEntry>): LogEntry[] {
+export function toPlainEntries(entries: Iterable<LogEntry>): LogEntry[] {
   return [...entries].map((entry) => {
     if (entry.kind !== 'command') return entry;
     const { kind, index, term, member, sequence, payload } = entry;
@@ -17,7 +17,7 @@ interface PlainEntries {
 
 /** Copies the content of a log to plain objects. */
 export function plainContents({ base, hardState: state, entries }: LogContents): LogContents & PlainEntries {
-  return { base, hardState: state, entries: plain(entries) };
+  return { base, hardState: state, entries: toPlainEntries(entries) };
 }
 
 export const noWrite: LogWrite = { resetTo: null, truncateFrom: null, entries: [], hardState: null, mustSync: true };
@@ -60,7 +60,7 @@ export function reset(index: number, term: number, ...entries: LogEntry[]): LogW
 }
 
 /** Returns the content of a log after these writes. Deliberately simpler than the store. */
-export function afterWrites(start: LogContents, writes: readonly LogWrite[]): LogContents {
+export function applyWrites(start: LogContents, writes: readonly LogWrite[]): LogContents {
   let { base, hardState: state, entries } = start;
   for (const write of writes) {
     if (write.resetTo !== null) [base, entries] = [write.resetTo, []];

@@ -3,7 +3,7 @@ import { StorageFailedError } from '../../../src/storage/errors.ts';
 import { openLogStore } from '../../../src/storage/log/log-store.ts';
 import type { OpenedLog } from '../../../src/storage/log/log-store.ts';
 import type { SpaceState } from '../../../src/storage/types.ts';
-import { append, command, plain, reset, vote } from './log-helpers.ts';
+import { append, command, toPlainEntries, reset, vote } from './log-helpers.ts';
 import { SimulatedDisk } from '../support/simulated-disk.ts';
 
 const entry = (index: number, size = 100): ReturnType<typeof command> => command(index, 1, 'x'.repeat(size));
@@ -24,7 +24,7 @@ async function open(disk: SimulatedDisk, seen: SpaceState[] = [], segmentBytes =
 async function entriesAfterPowerCut(disk: SimulatedDisk): Promise<number[]> {
   disk.cutPower();
   const { restored } = await openLogStore('/log', { files: disk });
-  return plain(restored.entries).map(({ index }) => index);
+  return toPlainEntries(restored.entries).map(({ index }) => index);
 }
 
 describe('a full disk', () => {

@@ -14,7 +14,7 @@ import {
   emptyLog,
   hardState,
   noWrite,
-  plain,
+  toPlainEntries,
   plainContents,
   reset,
   truncateThenAppend,
@@ -179,7 +179,7 @@ describe('a reopened log', () => {
     stores.push(opened.store);
     const [entry] = opened.restored.entries;
     expect(entry).toMatchObject({ index: 1, term: 7, kind: 'command', member: 'A', sequence: 1 });
-    expect(plain([entry!])).toEqual([command(1, 7, 'text')]);
+    expect(toPlainEntries([entry!])).toEqual([command(1, 7, 'text')]);
   });
 });
 
@@ -226,7 +226,11 @@ describe('a compacted log', () => {
     await store.compact(asLogIndex(3));
     await store.close();
     const found = await restored();
-    expect(plain(found.entries).slice(-3)).toEqual([command(2, 2, 'B'), command(3, 2, 'C'), command(4, 2, 'D')]);
+    expect(toPlainEntries(found.entries).slice(-3)).toEqual([
+      command(2, 2, 'B'),
+      command(3, 2, 'C'),
+      command(4, 2, 'D'),
+    ]);
   });
 
   it('continues after an installed snapshot', async () => {

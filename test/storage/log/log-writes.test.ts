@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { StorageFailedError } from '../../../src/storage/errors.ts';
 import { openLogStore } from '../../../src/storage/log/log-store.ts';
 import type { LogWrite } from '../../../src/storage/types.ts';
-import { append, command, hardState, noWrite, plain, reset, truncateThenAppend, vote } from './log-helpers.ts';
+import { append, command, hardState, noWrite, toPlainEntries, reset, truncateThenAppend, vote } from './log-helpers.ts';
 import { failure, SimulatedDisk } from '../support/simulated-disk.ts';
 
 describe('queued writes', () => {
@@ -79,7 +79,7 @@ describe('queued writes', () => {
     await store.close();
     const { base, entries } = (await openLogStore('/log', { files: disk })).restored;
     expect(base).toMatchObject({ index: 50, term: 1 });
-    expect(plain(entries)).toEqual(plain([command(51, 1, 'b'), command(52, 1, 'c')]));
+    expect(toPlainEntries(entries)).toEqual(toPlainEntries([command(51, 1, 'b'), command(52, 1, 'c')]));
   });
 });
 

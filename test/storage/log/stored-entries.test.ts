@@ -9,7 +9,7 @@ import { SegmentImage } from '../../../src/storage/log/segment-image.ts';
 import { mask, padOf, segmentHeaderBytes } from '../../../src/storage/log/segment-format.ts';
 import { StoredEntries } from '../../../src/storage/log/stored-entries.ts';
 import { oneSeed, seededRandom } from '../../support/seeded-random.ts';
-import { append, command, plain } from './log-helpers.ts';
+import { append, command, toPlainEntries } from './log-helpers.ts';
 
 /** Creates a segment in memory and returns the offsets of its entries. */
 function segmentOf(number: number, entries: readonly LogEntry[]): { image: SegmentImage; offsets: number[] } {
@@ -75,7 +75,7 @@ describe('log entries backed by their segments', () => {
           const from = below(expected.length + 1);
           const to = from + below(expected.length - from + 1);
           const part = run.slice(from, to);
-          expect(plain(part), `seed ${seed}`).toEqual(expected.slice(from, to));
+          expect(toPlainEntries(part), `seed ${seed}`).toEqual(expected.slice(from, to));
           if (kind === 7) {
             run = part;
             expected = expected.slice(from, to);
@@ -86,9 +86,11 @@ describe('log entries backed by their segments', () => {
         const position = below(expected.length + 4) - 2;
         const found = run.at(position);
         const wanted = position < 0 ? undefined : expected[position];
-        expect(found === undefined ? [] : plain([found]), `seed ${seed}`).toEqual(wanted === undefined ? [] : [wanted]);
+        expect(found === undefined ? [] : toPlainEntries([found]), `seed ${seed}`).toEqual(
+          wanted === undefined ? [] : [wanted],
+        );
       }
-      expect(plain(run), `seed ${seed}`).toEqual(expected);
+      expect(toPlainEntries(run), `seed ${seed}`).toEqual(expected);
     }
   });
 
@@ -97,6 +99,6 @@ describe('log entries backed by their segments', () => {
     await new Promise((resolve) => setImmediate(resolve)); // a new WeakRef keeps its target alive until the end of the turn
     collectGarbage();
     expect(images.map((image) => image.deref() !== undefined)).toEqual([false, true, false]);
-    expect(plain(part)).toEqual([command(2, 1, '2')]);
+    expect(toPlainEntries(part)).toEqual([command(2, 1, '2')]);
   });
 });

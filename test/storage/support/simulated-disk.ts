@@ -1,6 +1,6 @@
 import { dirname } from 'node:path/posix';
 import type { FileAccess, FileLayer, OpenFile } from '../../../src/storage/files/file-layer.ts';
-import { SimulatedFile, someSectors } from './simulated-file.ts';
+import { SimulatedFile, randomSectorPrefix } from './simulated-file.ts';
 
 /** Thrown by every operation after a simulated crash. */
 export class ProcessDied extends Error {}
@@ -318,7 +318,10 @@ export class SimulatedDisk implements FileLayer {
           },
           // A killed process may have written only some of the bytes.
           () =>
-            write(bytes.subarray(0, someSectors(bytes.length, position, this.#random, this.#sectorBytes)), position),
+            write(
+              bytes.subarray(0, randomSectorPrefix(bytes.length, position, this.#random, this.#sectorBytes)),
+              position,
+            ),
         ),
       truncate: (length) =>
         operate('truncate', () => {

@@ -45,7 +45,7 @@ export class SimulatedFile {
       if (change.type === 'truncate') {
         if (random() < 0.5) content = applied(content, change);
       } else if (style < 0.25) {
-        const length = someSectors(change.bytes.length, change.position, random, sectorBytes);
+        const length = randomSectorPrefix(change.bytes.length, change.position, random, sectorBytes);
         content = applied(content, { ...change, bytes: change.bytes.subarray(0, length) });
       } else if (style < 0.8) {
         // Each sector is kept or lost independently. The new length may survive without the content.
@@ -73,7 +73,12 @@ export class SimulatedFile {
 }
 
 /** Returns the length of a random prefix that ends with a complete sector. */
-export function someSectors(length: number, position: number, random: () => number, sectorBytes: number): number {
+export function randomSectorPrefix(
+  length: number,
+  position: number,
+  random: () => number,
+  sectorBytes: number,
+): number {
   const end = position + Math.floor(random() * (length + sectorBytes));
   return Math.max(0, Math.min(length, Math.floor(end / sectorBytes) * sectorBytes - position));
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { messageOf } from '../../../src/member/errors.ts';
-import { maxRepeatedShare, runDay } from './support/office-day.ts';
+import { maxDuplicateRate, runDay } from './support/office-day.ts';
 
 /** Fixed seeds, because the rate of duplicated words is noisy over so few days. The `drafts` fuzz target runs others. */
 const usualSeeds = Array.from({ length: 300 }, (_, i) => i + 1);
@@ -17,5 +17,5 @@ it('laptops under shifting partitions lose no words, converge, and go idle', () 
   });
   const rough = days.filter(({ kind }) => kind === 'rough');
   const sum = (key: 'words' | 'repeated'): number => rough.reduce((total, day) => total + day[key], 0);
-  expect(sum('repeated')).toBeLessThanOrEqual(maxRepeatedShare * sum('words'));
+  expect(sum('repeated')).toBeLessThanOrEqual(maxDuplicateRate * sum('words'));
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { OwnWriter } from '../../../src/sync/drafts/own-writer.ts';
+import { LocalWriter } from '../../../src/sync/drafts/local-writer.ts';
 import { note } from '../../notes/support/commands.ts';
 import { Office, type OfficeOptions } from './support/office.ts';
 import type { TestLaptop } from './support/test-laptop.ts';
@@ -197,7 +197,7 @@ describe('a shared draft', () => {
 
 it('the largest possible draft sequence number can be encoded in a message', () => {
   expect(
-    new OwnWriter(
+    new LocalWriter(
       () => 1 - Number.EPSILON,
       () => ({}),
     ).newSequences() +

@@ -193,20 +193,23 @@ describe.each([1, 2, 3])('a word typed during a two-second outage, at feature le
 it.each([
   [0, 1],
   [1, 0],
-])('the tag list merges if laptop %i adds a tag, laptop %i removes one, and both reconnect at once', (typist, remover) => {
-  const text = '---\ntags: [food, winter]\n---\n';
-  const office = new Office({ laptops: 2, text });
-  move(office, 'AB');
-  move(office, 'A', 'B');
-  const [ana, bo] = [office.laptops[typist]!, office.laptops[remover]!];
-  change(ana, 'winter', '', ', soup');
-  const [session, from] = [bo.session(note), text.indexOf('food')];
-  bo.local.editMechanically(session, [{ from, to: from + 'food, '.length, insert: '' }], office.nowMs);
-  bo.local.changed(session);
-  office.wait(3_000);
-  move(office, 'AB');
-  expect(ana.text(note)).toBe('---\ntags: [winter, soup]\n---\n');
-});
+])(
+  'the tag list merges if laptop %i adds a tag, laptop %i removes one, and both reconnect at once',
+  (typist, remover) => {
+    const text = '---\ntags: [food, winter]\n---\n';
+    const office = new Office({ laptops: 2, text });
+    move(office, 'AB');
+    move(office, 'A', 'B');
+    const [ana, bo] = [office.laptops[typist]!, office.laptops[remover]!];
+    change(ana, 'winter', '', ', soup');
+    const [session, from] = [bo.session(note), text.indexOf('food')];
+    bo.local.editMechanically(session, [{ from, to: from + 'food, '.length, insert: '' }], office.nowMs);
+    bo.local.changed(session);
+    office.wait(3_000);
+    move(office, 'AB');
+    expect(ana.text(note)).toBe('---\ntags: [winter, soup]\n---\n');
+  },
+);
 
 describe('an in-flight edit whose line is deleted concurrently', () => {
   function afterBoth(anas: [old: string, insert: string], bos: [old: string, insert: string]): string {
@@ -276,16 +279,19 @@ describe('a deletion', () => {
   it.each([
     ['the sequencer', 'A', 'B'],
     ['its neighbour', 'B', 'A'],
-  ])('by %s is overridden by a concurrent edit, even one that the deleting laptop forwards to the log', (_name, deleterName, writerName) => {
-    const { office } = officeIn([]);
-    const [deleter, writer] = [office.laptop(deleterName), office.laptop(writerName)];
-    remove(deleter);
-    change(writer, 'Catering ', '800', '950');
-    move(office, 'AB');
-    expect(deleter.notices).toContainEqual({ type: 'returned', note, title: 'Plan', changedBy: writerName });
-    move(office, `${deleterName}CD`);
-    expect(office.laptop('C').notes.note(note)?.text).toContain('Catering 950');
-  });
+  ])(
+    'by %s is overridden by a concurrent edit, even one that the deleting laptop forwards to the log',
+    (_name, deleterName, writerName) => {
+      const { office } = officeIn([]);
+      const [deleter, writer] = [office.laptop(deleterName), office.laptop(writerName)];
+      remove(deleter);
+      change(writer, 'Catering ', '800', '950');
+      move(office, 'AB');
+      expect(deleter.notices).toContainEqual({ type: 'returned', note, title: 'Plan', changedBy: writerName });
+      move(office, `${deleterName}CD`);
+      expect(office.laptop('C').notes.note(note)?.text).toContain('Catering 950');
+    },
+  );
 
   it('is overridden by a concurrent rename', () => {
     const { office, ana, bo } = officeIn(['ACD']);

@@ -1,6 +1,12 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { limits, type Command } from '../../../src/notes/types.ts';
-import { endOfTurn, TestMember, TestWindow, type Logged, type World } from '../../notes/support/app-parts.ts';
+import {
+  flushPromises,
+  TestMember,
+  TestWindow,
+  type LoggedCommand,
+  type World,
+} from '../../notes/support/app-parts.ts';
 import { note } from '../../notes/support/commands.ts';
 import { Random, seeds } from '../../notes/support/random.ts';
 
@@ -17,13 +23,13 @@ afterEach(() => {
 /** Ana and Bo write using the real window and member code, on laptops that can disconnect. */
 class TwoLaptops implements World {
   readonly random: Random;
-  readonly log: Logged[];
+  readonly log: LoggedCommand[];
   readonly configuration = ['Ana', 'Bo'];
   readonly ana: TestMember;
   readonly bo: TestMember;
   /** Every typed character (each is unique), keyed by the first word of its line. */
   readonly typed = { Ana: '', Bo: '', Shared: '' };
-  #proposals: Logged[] = [];
+  #proposals: LoggedCommand[] = [];
   #character = 0x4e00;
 
   constructor(seed: number, level = 2) {
@@ -33,7 +39,7 @@ class TwoLaptops implements World {
       { type: 'create-note', note, title: 'Plan' },
       { type: 'edit-note', note, base: 0, sequence: 1, changes: [[0, 'Ana:', 'Shared:', 'Bo:']] },
     ];
-    const introductions = this.configuration.map((member): Logged => ({
+    const introductions = this.configuration.map((member): LoggedCommand => ({
       command: { type: 'introduce-member', member, name: member, addresses: [], featureLevel: level },
       member,
     }));
@@ -84,7 +90,7 @@ class TwoLaptops implements World {
       else if (dice < 0.985) ana.restart();
       else if (snapshots) ana.installSnapshot();
       vi.advanceTimersByTime(stepMs);
-      await endOfTurn();
+      await flushPromises();
     }
   }
 
@@ -93,7 +99,7 @@ class TwoLaptops implements World {
     const parts = [this.ana, this.bo].flatMap((member) => [member, ...member.windows]);
     for (let quiet = 0; quiet < 3; quiet += 1) {
       if ([this.#commit(), ...parts.map((part) => part.takeSome())].includes(true)) quiet = 0;
-      await endOfTurn();
+      await flushPromises();
     }
     return this.bo.windows[0]!.text;
   }
@@ -111,7 +117,7 @@ class TwoLaptops implements World {
     return this.settle();
   }
 
-  #arrives({ member }: Logged): boolean {
+  #arrives({ member }: LoggedCommand): boolean {
     return (member === 'Ana' ? this.ana : this.bo).isConnected;
   }
 
@@ -120,7 +126,7 @@ class TwoLaptops implements World {
     if (arriving.length === 0) return false;
     const picked = this.random.pick(arriving);
     // The parts of a merge arrive in the order in which they were proposed.
-    const isMergeOfPicked = ({ command, member }: Logged): boolean =>
+    const isMergeOfPicked = ({ command, member }: LoggedCommand): boolean =>
       command.type === 'merge-note' && member === picked.member;
     const next = isMergeOfPicked(picked) ? arriving.find(isMergeOfPicked)! : picked;
     this.#proposals = this.#proposals.filter((each) => each !== next);

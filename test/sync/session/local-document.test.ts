@@ -2,7 +2,12 @@ import { history, redo, undo } from '@codemirror/commands';
 import { ChangeSet, EditorState, Text } from '@codemirror/state';
 import type { StateCommand } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import { confirmOwn, progressOf, receive, synchronization } from '../../../renderer/editor/synchronization.ts';
+import {
+  confirmLocalEdit,
+  syncProgressOf,
+  receive,
+  synchronization,
+} from '../../../renderer/editor/synchronization.ts';
 import { LocalDocument } from '../../../src/sync/session/local-document.ts';
 import type { LocalUpdate } from '../../../src/sync/session/local-document.ts';
 import { Random, seeds } from '../../notes/support/random.ts';
@@ -68,7 +73,7 @@ describe('the local text', () => {
     let editor = EditorState.create({ doc: 'ab', extensions: [history(), synchronization(0)] });
     for (const insert of ['c', 'x'.repeat(1_000_000), 'd'])
       editor = editor.update({ changes: { from: editor.doc.length, insert } }).state;
-    const pushed = progressOf(editor).unconfirmed.map((edit) => ({
+    const pushed = syncProgressOf(editor).unconfirmed.map((edit) => ({
       ...edit,
       clientId: 'w',
       changes: edit.changes.toJSON(),
@@ -81,9 +86,9 @@ describe('the local text', () => {
       [3, [0, 'd']],
     ]);
     for (const update of result.updates)
-      editor = (update.clientId === 'w' ? confirmOwn(editor) : receive(editor, update)).state;
+      editor = (update.clientId === 'w' ? confirmLocalEdit(editor) : receive(editor, update)).state;
     expect([local.text().toString(), editor.doc.toString()]).toEqual(['abcd', 'abcd']);
-    expect(progressOf(editor).unconfirmed).toEqual([]);
+    expect(syncProgressOf(editor).unconfirmed).toEqual([]);
   });
 
   it('a lone surrogate before an oversized paste does not shift later updates', () => {
@@ -133,10 +138,10 @@ describe('the local text', () => {
     let window = EditorState.create({ doc: 'base', extensions: [synchronization(0), history()] });
     const run = (command: StateCommand): void => void command({ state: window, dispatch: (tr) => (window = tr.state) });
     const take = (update: LocalUpdate): void => {
-      window = (update.clientId === 'w' ? confirmOwn(window) : receive(window, update)).state;
+      window = (update.clientId === 'w' ? confirmLocalEdit(window) : receive(window, update)).state;
     };
     const sync = (): void => {
-      const pushed = progressOf(window).unconfirmed.map(({ changes, continues }) => ({
+      const pushed = syncProgressOf(window).unconfirmed.map(({ changes, continues }) => ({
         clientId: 'w',
         changes: changes.toJSON() as unknown,
         continues,

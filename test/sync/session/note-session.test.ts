@@ -4,7 +4,7 @@ import type { DocumentChange } from '../../../src/sync/session/document-change.t
 import { NoteSession } from '../../../src/sync/session/note-session.ts';
 import { limits } from '../../../src/notes/types.ts';
 import type { Command, NotesEvent } from '../../../src/notes/types.ts';
-import { pieceLength, PendingCommands } from '../../../src/sync/session/pending-commands.ts';
+import { maxPieceLength, PendingCommands } from '../../../src/sync/session/pending-commands.ts';
 import type { Machine } from '../../notes/support/commands.ts';
 import { machineWithNote, note } from '../../notes/support/commands.ts';
 
@@ -223,7 +223,7 @@ describe('pending edits', () => {
   it('are split if they are too large for one command', () => {
     const machine = machineWithNote();
     const session = open(machine);
-    const text = `${'x'.repeat(pieceLength - 1)}😀${'y'.repeat(pieceLength)}\nend`;
+    const text = `${'x'.repeat(maxPieceLength - 1)}😀${'y'.repeat(maxPieceLength)}\nend`;
     type(session, 0, text);
     let batches = 0;
     for (let command = session.log.takeForSending(); command !== null; command = session.log.takeForSending()) {

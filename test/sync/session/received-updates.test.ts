@@ -1,12 +1,15 @@
 import { ChangeSet } from '@codemirror/state';
 import { expect, it } from 'vitest';
 import { visitorPrefix } from '../../../src/sync/session/client-ids.ts';
-import { receivedAfter, type ReceivedUpdates } from '../../../src/sync/session/received-updates.ts';
+import { recordReceivedUpdate, type ReceivedUpdates } from '../../../src/sync/session/received-updates.ts';
 
 function remembered(clientIds: readonly string[]): string[] {
   const changes = ChangeSet.of({ from: 0, to: 1, insert: 'a' }, 1);
   return clientIds
-    .reduce<readonly ReceivedUpdates[]>((received, clientId) => receivedAfter(received, { clientId, changes }), [])
+    .reduce<readonly ReceivedUpdates[]>(
+      (received, clientId) => recordReceivedUpdate(received, { clientId, changes }),
+      [],
+    )
     .map(({ clientId }) => clientId);
 }
 

@@ -6,7 +6,7 @@ import type { Laptop } from '../support/laptop.ts';
 import { Office } from '../support/office.ts';
 import { loads } from './loads.ts';
 import { RadioNetwork } from './radio-network.ts';
-import { calmRadio } from './radio.ts';
+import { idealRadio } from './radio.ts';
 
 export interface ClassRun {
   readonly laptops: number;
@@ -86,7 +86,7 @@ class Lesson {
 
     const leader = laptops.find((laptop) => raftOf(laptop).role === 'leader')!;
     const [firstTerm, firstPacket, endMs] = [raftOf(leader).term, radio.packets, time.nowMs + loadMs];
-    radio.conditions = { ...calmRadio, ...loads[load]({ time, laptops, leader, random: this.#random.fork(), endMs }) };
+    radio.conditions = { ...idealRadio, ...loads[load]({ time, laptops, leader, random: this.#random.fork(), endMs }) };
     await this.#pass(loadMs, 'typing');
     const packetsPerSecond = Math.round((1_000 * (radio.packets - firstPacket)) / loadMs);
     this.#relax();
@@ -144,7 +144,7 @@ class Lesson {
   }
 
   #relax(): void {
-    this.#network.radio.conditions = calmRadio;
+    this.#network.radio.conditions = idealRadio;
     for (const { hardware } of this.#office.laptops)
       Object.assign(hardware, { throttle: 1, syncMs: () => usualSyncMs });
   }

@@ -9,11 +9,11 @@ export interface RadioConditions {
   readonly cutUntilMs: (a: string, b: string) => number;
 }
 
-export const calmRadio: RadioConditions = { packetsPerSecond: 50_000, extraMs: () => 0, cutUntilMs: () => 0 };
+export const idealRadio: RadioConditions = { packetsPerSecond: 50_000, extraMs: () => 0, cutUntilMs: () => 0 };
 
 /** A Wi-Fi channel shared by all laptops, modelled as a single lossless packet queue. */
 export class Radio {
-  conditions = calmRadio;
+  conditions = idealRadio;
   packets = 0;
   readonly time: VirtualTime;
   readonly #random: Random;

@@ -1,7 +1,7 @@
-import { countOf, readVersions, wordsIn } from '../support/versions.ts';
+import { countOf, parseConflicts, wordsIn } from '../support/versions.ts';
 
 /** The share of all words that may be repeated without a conflict or merge warning. */
-export const maxRepeatedShare = 0.001;
+export const maxDuplicateRate = 0.001;
 
 export interface Audit {
   readonly problems: readonly string[];
@@ -32,7 +32,7 @@ export class Ledger {
   }
 
   audit(texts: readonly string[]): Audit {
-    const read = texts.map(readVersions);
+    const read = texts.map(parseConflicts);
     const plain = wordsIn(read.flatMap((text) => text.plain));
     const all = [...plain, ...wordsIn(read.flatMap((text) => text.quoted))];
     const startsOneOf = (words: ReadonlySet<string>, part: string): boolean =>

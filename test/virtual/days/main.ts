@@ -1,7 +1,7 @@
 /** Plays random days of editing on complete members, in virtual time. */
 import { readCommandLine } from '../../fuzz/command-line.ts';
 import { reportSections } from '../../notes/support/sections.ts';
-import { maxRepeatedShare } from './ledger.ts';
+import { maxDuplicateRate } from './ledger.ts';
 import { playSectionsDay } from './own-sections/play-day.ts';
 import { playRandomStory } from './random-story.ts';
 
@@ -38,5 +38,5 @@ async function reportDays(): Promise<void> {
   console.log(`${shareOf(totals.repeated - totals.unmarked)} are repeated, and a doubt or two versions point to them.`);
   console.log(`${shareOf(totals.unmarked)} are repeated without any mark.`);
   console.log(`The gate stepped in on ${totals.mended} days.`);
-  if (totals.failed > 0 || totals.unmarked / totals.words >= maxRepeatedShare) process.exitCode = 1;
+  if (totals.failed > 0 || totals.unmarked / totals.words >= maxDuplicateRate) process.exitCode = 1;
 }

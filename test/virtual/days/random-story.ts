@@ -1,13 +1,13 @@
 import { Random } from '../../../src/simulation/shared/random.ts';
 import { hasSameLines } from '../stories/judge.ts';
-import { calmOrder, orders } from '../stories/orders.ts';
+import { defaultOrder, orders } from '../stories/orders.ts';
 import { playStory } from '../stories/play-story.ts';
 import { textAfter, type Action } from '../stories/story.ts';
 import { wordsIn } from '../support/versions.ts';
 import type { DayResult } from './day-result.ts';
-import { intentionFor } from './intentions.ts';
+import { planEdit } from './planned-edits.ts';
 import { Ledger, unmarkedWords } from './ledger.ts';
-import { Words } from './words.ts';
+import { WordGenerator } from './word-generator.ts';
 
 /**
  * Two people make random changes while partitioned. Bo reconnects in a random event order, which must give the same
@@ -15,19 +15,19 @@ import { Words } from './words.ts';
  */
 export async function playRandomStory(seed: number): Promise<DayResult> {
   const random = new Random(seed);
-  const words = new Words(random);
+  const words = new WordGenerator(random);
   const ledger = new Ledger(2);
   const base = words.note();
   ledger.acknowledge(wordsIn([base]));
   const [a, b] = [randomActions(base, words, ledger, random), randomActions(base, words, ledger, random)];
-  const order = random.pick(orders.filter((each) => each !== calmOrder));
+  const order = random.pick(orders.filter((each) => each !== defaultOrder));
   const ending = await playStory({ base, a, b }, order, seed);
   const audit = ledger.audit([ending.text]);
   const problems = ending.fault === null ? [...audit.problems] : [ending.fault];
   const texts = { base, Ana: textAfter(base, a), Bo: textAfter(base, b), result: ending.text };
   const trace = [...ending.trace, ...Object.entries(texts).map(([name, text]) => `--- ${name}\n${text}`)];
   if (order.meetsHalfWord !== true && order.joinsEdits !== true && ending.fault === null) {
-    const calm = await playStory({ base, a, b }, calmOrder, seed);
+    const calm = await playStory({ base, a, b }, defaultOrder, seed);
     if (!hasSameLines(ending.text, calm.text, base)) problems.push(calm.fault ?? 'the calm return gives other lines');
     trace.push(`--- calm return\n${calm.text}`);
   }
@@ -35,10 +35,10 @@ export async function playRandomStory(seed: number): Promise<DayResult> {
   return { ...audit, problems, unmarked, isMended: ending.isMended, description: `two sides, ${order.name}`, trace };
 }
 
-function randomActions(base: string, words: Words, ledger: Ledger, random: Random): Action[] {
+function randomActions(base: string, words: WordGenerator, ledger: Ledger, random: Random): Action[] {
   const actions: Action[] = [];
   for (let left = 1 + random.below(3); left > 0 || textAfter(base, actions) === base;) {
-    const intention = intentionFor(textAfter(base, actions), words, random);
+    const intention = planEdit(textAfter(base, actions), words, random);
     if (intention === null) continue;
     actions.push(...intention.actions);
     ledger.acknowledge(intention.written);

@@ -102,25 +102,28 @@ it('neither side offers to rejoin an epoch announced only by a laptop that it ha
   expect(group.laptops.flatMap((laptop) => clusterOf(laptop).elsewhere)).toEqual([]);
 });
 
-it.each(['approval', 'invite'])('a removed laptop that is readmitted by %s does not carry over its revocations or purges', async (way) => {
-  const { group, note } = await hotel();
-  const [ana, bo, chen] = group.laptops;
-  await group.remove(chen, bo);
-  await group.purge(chen, note);
-  await group.remove(ana, chen);
-  await group.arrange('ABC');
-  if (way === 'invite') {
-    const { link } = await group.call(ana, 'createInvite', {});
-    await group.call(chen, 'joinByInvite', { link, merge: true });
-  } else {
-    await group.beginRejoin(chen);
+it.each(['approval', 'invite'])(
+  'a removed laptop that is readmitted by %s does not carry over its revocations or purges',
+  async (way) => {
+    const { group, note } = await hotel();
+    const [ana, bo, chen] = group.laptops;
+    await group.remove(chen, bo);
+    await group.purge(chen, note);
+    await group.remove(ana, chen);
     await group.arrange('ABC');
-    await group.call(ana, 'approve', { members: [chen.member.self] });
-  }
-  await group.rejoined(chen);
-  expect([membersOn(ana), clusterOf(ana).proposedRemovals]).toEqual([['Ana', 'Bo', 'Chen'], undefined]);
-  expect(notesOn(ana).deletedNotes()).toMatchObject([{ note }]);
-});
+    if (way === 'invite') {
+      const { link } = await group.call(ana, 'createInvite', {});
+      await group.call(chen, 'joinByInvite', { link, merge: true });
+    } else {
+      await group.beginRejoin(chen);
+      await group.arrange('ABC');
+      await group.call(ana, 'approve', { members: [chen.member.self] });
+    }
+    await group.rejoined(chen);
+    expect([membersOn(ana), clusterOf(ana).proposedRemovals]).toEqual([['Ana', 'Bo', 'Chen'], undefined]);
+    expect(notesOn(ana).deletedNotes()).toMatchObject([{ note }]);
+  },
+);
 
 it('lines that a removed laptop wrote in the abandoned epoch are offered as recovered text, not merged', async () => {
   const { group, note } = await hotel(5);

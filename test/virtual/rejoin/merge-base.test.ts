@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { foldersWith } from '../support/decoded-files.ts';
-import { readWhole } from '../../../src/storage/files/file-layer.ts';
+import { readWholeFile } from '../../../src/storage/files/file-layer.ts';
 import { writeFileDurably } from '../../../src/storage/files/durable-file.ts';
 import { Reader } from '../visitors/reader.ts';
 import { mergeBasesOn, SplitGroup, textsOn } from './split-group.ts';
@@ -66,7 +66,7 @@ describe('The merge base', () => {
   it('is redacted at startup if an earlier release has emptied the bin', async () => {
     const { group, ana, chen, secret, expectMerged } = await split();
     const path = mergeBasesOn(chen)[0]!;
-    const unredacted = await readWhole(path, chen.disk);
+    const unredacted = await readWholeFile(path, chen.disk);
     await group.purge(chen, secret);
     await group.compact(ana);
     await group.restart(chen, () => writeFileDurably(path, unredacted, chen.disk));

@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest';
 import { everydayStories } from '../stories/everyday-stories.ts';
-import { faultStories } from '../stories/fault-stories.ts';
+import { regressionStories } from '../stories/regression-stories.ts';
 import { hasSameLines } from '../stories/judge.ts';
 import { plainStories } from '../stories/plain-stories.ts';
 import { textAfter } from '../stories/story.ts';
 import type { Laptop } from '../support/laptop.ts';
 import { SplitGroup } from './split-group.ts';
 
-const stories = [...plainStories, ...faultStories, ...everydayStories];
+const stories = [...plainStories, ...regressionStories, ...everydayStories];
 
 const directions = ['the traveller returns', 'the team follows', 'both sides have recovered'] as const;
 type Direction = (typeof directions)[number];
@@ -72,9 +72,12 @@ it('the offline stories give the same results across a recovery', async () => {
   expect(await differingFromOffline('recovered')).toEqual([]);
 });
 
-it.each(directions)('the offline stories give the same results after a purge on both sides, when %s', async (direction) => {
-  expect(await differingFromOffline('compacted', direction)).toEqual([]);
-});
+it.each(directions)(
+  'the offline stories give the same results after a purge on both sides, when %s',
+  async (direction) => {
+    expect(await differingFromOffline('compacted', direction)).toEqual([]);
+  },
+);
 
 it('without a merge base, the offline stories give the same results or become recovered text', async () => {
   // Text identical to the group's is not offered as recovered text, so identical additions appear only once.

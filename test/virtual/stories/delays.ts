@@ -1,5 +1,5 @@
 /** Delays that are too short for a draft. Ana and Bo type at the same time, and the log or a sequencer gets their edits late. */
-import type { Order } from './orders.ts';
+import type { ReconnectOrder } from './orders.ts';
 import type { TwoSidedDay } from './two-sided-day.ts';
 
 /** Short enough for the streams to stay open, and then deliver everything that was sent. */
@@ -8,7 +8,7 @@ const stallMs = 4_500;
 const neighbourStallMs = 2_200;
 const syncMs = 2_000;
 
-export const delays: readonly Order[] = [
+export const delays: readonly ReconnectOrder[] = [
   { name: 'delay: everyone stalls', isDelay: true, play: (day) => stall(day) },
   {
     name: 'delay: everyone stalls again',

@@ -1,6 +1,6 @@
-import { countOf, readVersions, wordsIn } from '../support/versions.ts';
-import type { Order } from './orders.ts';
-import type { Ending } from './play-story.ts';
+import { countOf, parseConflicts, wordsIn } from '../support/versions.ts';
+import type { ReconnectOrder } from './orders.ts';
+import type { StoryOutcome } from './play-story.ts';
 import { keysOf, textAfter, type Story } from './story.ts';
 
 export type Verdict =
@@ -12,7 +12,7 @@ export type Verdict =
   | { readonly type: 'wrong'; readonly problem: string };
 
 /** Decides whether a person would accept the ending. `calm` is the same story's ending in the `calm` order. */
-export function judge(story: Story, order: Order, ending: Ending, calm: Ending): Verdict {
+export function judge(story: Story, order: ReconnectOrder, ending: StoryOutcome, calm: StoryOutcome): Verdict {
   if (ending.fault !== null) return { type: 'wrong', problem: ending.fault };
   if (order.isDelay === true) return judgeDelay(story, ending);
   if (ending.isMended) return { type: 'wrong', problem: 'the gate has stepped in, so a rule is broken' };
@@ -29,8 +29,8 @@ export function judge(story: Story, order: Order, ending: Ending, calm: Ending):
 }
 
 /** The log mixes late edits character by character, so any text passes if it is flagged. */
-function judgeDelay(story: Story, { text, doubts, isTold }: Ending): Verdict {
-  if (doubts.length > 0 || readVersions(text).secondVersions > 0)
+function judgeDelay(story: Story, { text, doubts, isTold }: StoryOutcome): Verdict {
+  if (doubts.length > 0 || parseConflicts(text).secondVersions > 0)
     return isTold ? { type: 'marked' } : { type: 'wrong', problem: 'nobody was told' };
   return isRightText(story, text) ? { type: 'right' } : { type: 'wrong', problem: 'it is silently wrong' };
 }
@@ -41,7 +41,7 @@ function isRightText({ right }: Story, text: string): boolean {
 
 /** Only the order of conflicting versions and of new lines may differ. The lines of `base` must keep their order. */
 export function hasSameLines(text: string, other: string, base = ''): boolean {
-  const [a, b] = [readVersions(text), readVersions(other)];
+  const [a, b] = [parseConflicts(text), parseConflicts(other)];
   const sorted = ({ plain, quoted }: typeof a): string =>
     [...plain, ...quoted]
       .filter((line) => line !== '')
@@ -54,8 +54,8 @@ export function hasSameLines(text: string, other: string, base = ''): boolean {
 }
 
 /** Checks a text that is not one of the expected results. Notices are transient, so they do not count as flagging it. */
-function damageIn(story: Story, order: Order, { text, isTold, doubts }: Ending): string | null {
-  const { plain, quoted, secondVersions, hasNestedVersions } = readVersions(text);
+function damageIn(story: Story, order: ReconnectOrder, { text, isTold, doubts }: StoryOutcome): string | null {
+  const { plain, quoted, secondVersions, hasNestedVersions } = parseConflicts(text);
   if (secondVersions === 0 && doubts.length === 0) return 'it has neither two versions nor a doubt';
   if (!isTold) return 'nobody was told';
   if (hasNestedVersions) return 'versions nest';
@@ -70,7 +70,7 @@ function damageIn(story: Story, order: Order, { text, isTold, doubts }: Ending):
  * A conflict may contain each word at most as often as the two people had it. A half-typed word can appear in a third
  * version.
  */
-function surplusWord({ base, a, b }: Story, order: Order, words: readonly string[]): string | null {
+function surplusWord({ base, a, b }: Story, order: ReconnectOrder, words: readonly string[]): string | null {
   const finished = wordsIn([textAfter(base, a), textAfter(base, b)]);
   const halfTyped = order.meetsHalfWord === true ? wordsIn(keysOf(base, a).map(({ text }) => text)) : [];
   const baseWords = wordsIn([base]);

@@ -1,7 +1,7 @@
 /** Plays the stories on complete members, and prints each failure and a summary table. */
 import { ScriptError } from '../../../build/project.ts';
 import { readCommandLine } from '../../fuzz/command-line.ts';
-import { failuresIn, returnsOf, stories } from './all-returns.ts';
+import { failuresIn, playReconnections, stories } from './all-returns.ts';
 import { delays } from './delays.ts';
 import type { Verdict } from './judge.ts';
 import { orders } from './orders.ts';
@@ -26,7 +26,7 @@ const emptyRow: Record<Verdict['type'], number> = {
 const table = Object.fromEntries(chosenOrders.map(({ name }) => [name, { ...emptyRow }]));
 for (const story of chosenStories)
   for (let seed = seeds.first; seed <= seeds.last; seed++) {
-    const returns = await returnsOf(story, seed, chosenOrders);
+    const returns = await playReconnections(story, seed, chosenOrders);
     for (const { order, bosSide, ending, verdict } of returns) {
       table[order.name]![verdict.type] += 1;
       if (values.trace)

@@ -4,7 +4,7 @@ import type { Laptop } from '../support/laptop.ts';
 import type { Office } from '../support/office.ts';
 import type { TwoSidedDay } from './two-sided-day.ts';
 
-export interface Order {
+export interface ReconnectOrder {
   readonly name: string;
   readonly snapshots?: SnapshotPolicy;
   /** Set if a merge can encounter a half-typed word. The result may then be flagged, and may differ from the `calm` one. */
@@ -26,10 +26,10 @@ const pauseMs = 3_500;
 /** Long enough for neighbours to exchange their drafts. */
 const visitMs = 8_000;
 
-export const calmOrder: Order = { name: 'calm', play: workApart };
+export const defaultOrder: ReconnectOrder = { name: 'calm', play: workApart };
 
-export const orders: readonly Order[] = [
-  calmOrder,
+export const orders: readonly ReconnectOrder[] = [
+  defaultOrder,
   {
     name: 'after a restart',
     async play(day) {

@@ -1,10 +1,10 @@
 import type { Laptop } from '../support/laptop.ts';
-import { Office, type ShownNote } from '../support/office.ts';
-import type { Order } from './orders.ts';
+import { Office, type VisibleNote } from '../support/office.ts';
+import type { ReconnectOrder } from './orders.ts';
 import { keysOf, type Story } from './story.ts';
 import { Typist } from './two-sided-day.ts';
 
-export interface Ending {
+export interface StoryOutcome {
   readonly text: string;
   /** True if somebody got a notice about the merge. */
   readonly isTold: boolean;
@@ -18,10 +18,14 @@ export interface Ending {
 }
 
 /** Plays a story in which Ana performs the actions `a`, and Bo performs `b`. */
-export async function playStory(story: Pick<Story, 'base' | 'a' | 'b'>, order: Order, seed: number): Promise<Ending> {
+export async function playStory(
+  story: Pick<Story, 'base' | 'a' | 'b'>,
+  order: ReconnectOrder,
+  seed: number,
+): Promise<StoryOutcome> {
   const { base, a, b } = story;
   const office = await Office.open({ laptops: 5, seed, ...(order.snapshots && { snapshots: order.snapshots }) });
-  const ending = (shown: ShownNote | null, fault: string | null): Ending => ({
+  const ending = (shown: VisibleNote | null, fault: string | null): StoryOutcome => ({
     text: shown?.text ?? '',
     fault,
     isMended: office.isMended,

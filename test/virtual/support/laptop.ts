@@ -12,7 +12,7 @@ import { ProcessClock } from './process-clock.ts';
 import type { Trace } from './trace.ts';
 import type { VirtualTime } from './virtual-time.ts';
 
-export interface Surroundings {
+export interface LaptopEnvironment {
   readonly time: VirtualTime;
   /** The date at virtual time 0. */
   readonly firstDateMs: number;
@@ -35,7 +35,7 @@ export class Laptop implements ProcessListener {
   dateErrorMs = 0;
   /** Receives the events of all topics that a test has subscribed to. */
   observer: Pick<ProcessListener, 'onEvent'> | null = null;
-  readonly #surroundings: Surroundings;
+  readonly #surroundings: LaptopEnvironment;
   readonly #random: Random;
   readonly #windows = new Map<string, NoteWindow>();
   #windowCount = 0;
@@ -43,7 +43,7 @@ export class Laptop implements ProcessListener {
   #clock: ProcessClock | null = null;
   #process: MemberProcess | null = null;
 
-  constructor(name: string, disk: SimulatedDisk, random: Random, surroundings: Surroundings) {
+  constructor(name: string, disk: SimulatedDisk, random: Random, surroundings: LaptopEnvironment) {
     this.name = name;
     this.disk = disk;
     this.#random = random;

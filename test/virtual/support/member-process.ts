@@ -3,10 +3,10 @@ import { MemberError } from '../../../renderer/client/rpc.ts';
 import type { EventTopic, Method, Params, Results } from '../../../src/api/contract.ts';
 import { defaultDigestPolicy } from '../../../src/member/cluster/divergence/divergence.ts';
 import type { SnapshotPolicy } from '../../../src/member/disk/snapshots.ts';
-import { eventsTo, handlersFor } from '../../../src/member/handlers.ts';
+import { forwardEvents, handlersFor } from '../../../src/member/handlers.ts';
 import { Member, type MemberOptions } from '../../../src/member/member.ts';
 import type { MemberPorts } from '../../../src/member/ports.ts';
-import { answer, type Client, type Handlers } from '../../../src/member/server/rpc.ts';
+import { handleRequest, type Client, type Handlers } from '../../../src/member/server/rpc.ts';
 import { MemberRecord } from '../../../src/member/shared/member-record.ts';
 import type { Random } from '../../../src/simulation/shared/random.ts';
 import { pathsIn, type DataDirectory } from '../../../src/storage/data-directory.ts';
@@ -64,7 +64,7 @@ export class MemberProcess {
       notify: (topic, event) => clock.afterTurn(() => listener.onEvent(topic, event)),
       isBehind: () => false,
     };
-    eventsTo(member, this.#client);
+    forwardEvents(member, this.#client);
     member.events.halted.listen((error) => listener.onHalt(error));
   }
 
@@ -76,7 +76,12 @@ export class MemberProcess {
     return new Promise((resolve, reject) => {
       this.#openCalls.add(reject);
       const run = async (): Promise<void> => {
-        const response = (await answer(this.#handlers, this.#client, { jsonrpc: '2.0', id: 1, method, params }))!;
+        const response = (await handleRequest(this.#handlers, this.#client, {
+          jsonrpc: '2.0',
+          id: 1,
+          method,
+          params,
+        }))!;
         this.#clock.afterTurn(() => {
           this.#openCalls.delete(reject);
           if ('error' in response) reject(new MemberError(response.error.data.code, response.error.message));

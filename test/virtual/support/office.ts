@@ -23,7 +23,7 @@ export interface OfficeOptions {
   readonly snapshots?: SnapshotPolicy;
 }
 
-export interface ShownNote {
+export interface VisibleNote {
   readonly note: string;
   readonly title: string;
   readonly text: string;
@@ -36,7 +36,7 @@ const workDateMs = Date.UTC(2026, 2, 14, 9);
 const restLimitMs = 120_000;
 
 /** Notices that must never occur in a normal run. */
-export const alarms: ReadonlySet<Notice['type']> = new Set<Notice['type']>([
+export const forbiddenNotices: ReadonlySet<Notice['type']> = new Set<Notice['type']>([
   ...(['edit-lost', 'peer-misbehaves', 'storage-failed', 'repaired', 'set-aside'] as const),
   ...(['notes-differ', 'own-notes-differ', 'notes-disputed'] as const),
 ]);
@@ -144,13 +144,13 @@ export class Office {
    *
    * @throws if the laptops or their windows differ, or if a member has raised an alarm
    */
-  async gather(): Promise<readonly ShownNote[]> {
+  async gather(): Promise<readonly VisibleNote[]> {
     this.arrange(names.map((name) => name.charAt(0)).join(''));
     await this.#comeToRest();
     const views = await this.time.finish(Promise.all(this.laptops.map(notesOn)));
     const notes = views[0]!;
     for (const [position, laptop] of this.laptops.entries()) {
-      const alarm = laptop.notices.find(({ type }) => alarms.has(type));
+      const alarm = laptop.notices.find(({ type }) => forbiddenNotices.has(type));
       if (alarm !== undefined) throw new Error(`${laptop.name} was told ${JSON.stringify(alarm)}`);
       if (JSON.stringify(views[position]) !== JSON.stringify(notes))
         throw new Error(`${laptop.name} has other notes than Ana.`);
@@ -210,7 +210,7 @@ function isAtRest(laptop: Laptop, lastIndex: number): boolean {
   return leader !== null && appliedIndex === lastIndex && !isWaiting && laptop.hasSettledWindows;
 }
 
-async function notesOn(laptop: Laptop): Promise<readonly ShownNote[]> {
+async function notesOn(laptop: Laptop): Promise<readonly VisibleNote[]> {
   const { notes } = await laptop.call('notes.list', {});
   const ids = notes.map(({ note }) => note).sort();
   const read = await Promise.all(ids.map((note) => laptop.call('notes.read', { note, local: true })));

@@ -1,6 +1,6 @@
 /** Parses the conflicts in a merged text as a reader would, independently of the code that wrote them. */
 
-export interface ReadText {
+export interface ParsedConflicts {
   /** The lines that are not in a conflict's quoted version. */
   readonly plain: readonly string[];
   /** The lines of all quoted conflict versions, without their `>` markers. */
@@ -12,7 +12,7 @@ export interface ReadText {
 const heading = /\*\*\w+ · \d{4}-\d\d-\d\d \d\d:\d\d\*\*/;
 
 /** Nobody writes block quotes in these tests, so every quote is the second version of a conflict. */
-export function readVersions(text: string): ReadText {
+export function parseConflicts(text: string): ParsedConflicts {
   const all = text.split('\n');
   const lines = all.filter((line) => !heading.test(line));
   return {

@@ -1,10 +1,10 @@
 import type { Member } from '../../../src/member/member.ts';
 import type { MemberEvents } from '../../../src/member/shared/member-events.ts';
 import type { VisitorSocket } from '../../../src/member/visitors/serving/guarded-socket.ts';
-import { Reception, type ReceptionOptions } from '../../../src/member/visitors/serving/reception.ts';
+import { VisitorGateway, type VisitorGatewayOptions } from '../../../src/member/visitors/serving/visitor-gateway.ts';
 import type { VisitPort } from '../../../src/member/visitors/serving/visit-server.ts';
 import type { LaptopClock } from '../../../src/system/clock.ts';
-import type { ChannelEnd, ChannelMessage } from '../../../src/visit/channel.ts';
+import type { ChannelCloseReason, ChannelMessage } from '../../../src/visit/channel.ts';
 
 const ports = new WeakMap<MemberEvents, MemoryVisitPort>();
 
@@ -13,15 +13,15 @@ export class MemoryVisitPort implements VisitPort {
   readonly address = '127.0.0.1';
   readonly port = 47_151;
   readonly changed: VisitPort['changed'];
-  readonly #reception: Reception;
+  readonly #reception: VisitorGateway;
   readonly #clock: LaptopClock;
 
   static of(member: Member): MemoryVisitPort {
     return ports.get(member.events)!;
   }
 
-  constructor(options: ReceptionOptions) {
-    this.#reception = new Reception(options);
+  constructor(options: VisitorGatewayOptions) {
+    this.#reception = new VisitorGateway(options);
     this.#clock = options.clock;
     this.changed = this.#reception.changed;
     ports.set(options.events, this);
@@ -42,7 +42,7 @@ export class MemoryVisitPort implements VisitPort {
 
 export class PlainSocket implements VisitorSocket {
   /** Why the connection ended, or null while it is open. */
-  end: ChannelEnd | null = null;
+  end: ChannelCloseReason | null = null;
   readonly channel: VisitorSocket['channel'];
   readonly #clock: LaptopClock;
   readonly #receive: (json: string) => void;
@@ -51,7 +51,7 @@ export class PlainSocket implements VisitorSocket {
   constructor(clock: LaptopClock, receive: (json: string) => void) {
     this.#clock = clock;
     this.#receive = receive;
-    let reportEnd: (end: ChannelEnd) => void;
+    let reportEnd: (end: ChannelCloseReason) => void;
     const isOpen = (): boolean => this.end === null;
     this.channel = {
       get isOpen() {
@@ -60,7 +60,7 @@ export class PlainSocket implements VisitorSocket {
       ended: new Promise((resolve) => (reportEnd = resolve)),
       secure: () => Promise.resolve(),
       listen: (take) => void (this.#take = take),
-      close: (reason?: ChannelEnd) => reportEnd((this.end ??= reason ?? 'lost')),
+      close: (reason?: ChannelCloseReason) => reportEnd((this.end ??= reason ?? 'lost')),
     };
   }
 

@@ -2,7 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { ScriptError } from '../../../build/project.ts';
 import { parseChoice, parseCount, readCommandLine } from '../../fuzz/command-line.ts';
-import { maxRepeatedShare } from '../days/ledger.ts';
+import { maxDuplicateRate } from '../days/ledger.ts';
 import { faults } from './actions/faults.ts';
 import { features, type Fault, type Feature } from './actions/features.ts';
 import { coverage } from './coverage.ts';
@@ -69,7 +69,7 @@ async function sweep(): Promise<boolean> {
     console.log(`${totals.recovered} had a recovery, and ${totals.recoveredTwice} had several.`);
   console.log(`${totals.repeated} of ${totals.words} words were repeated without a warning.`);
   if (unreached.size > 0) console.log(`These methods never succeeded: ${[...unreached].join(', ')}.`);
-  return totals.failed === 0 && totals.repeated < maxRepeatedShare * Math.max(totals.words, wordsForRate);
+  return totals.failed === 0 && totals.repeated < maxDuplicateRate * Math.max(totals.words, wordsForRate);
 }
 
 function reportFailure(plan: Plan, result: RunResult): void {

@@ -1,7 +1,7 @@
 import { format, inspect } from 'node:util';
 import type { Method } from '../../../src/api/contract.ts';
 import { useVirtualTimers } from '../classroom/node-timers.ts';
-import { alarms } from '../support/office.ts';
+import { forbiddenNotices } from '../support/office.ts';
 import { faults } from './actions/faults.ts';
 import { actions } from './actions/features.ts';
 import { loadLazyModules } from './actions/files.ts';
@@ -64,6 +64,6 @@ function checkAlarms(world: World): void {
   for (const { name, halts, notices } of world.laptops) {
     for (const halt of halts) world.fail('halt', `${name}: ${inspect(halt)}`);
     for (const notice of notices)
-      if (alarms.has(notice.type)) world.fail(notice.type, `${name}: ${JSON.stringify(notice)}`);
+      if (forbiddenNotices.has(notice.type)) world.fail(notice.type, `${name}: ${JSON.stringify(notice)}`);
   }
 }

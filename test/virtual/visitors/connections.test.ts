@@ -3,15 +3,15 @@ import type { SharedScope } from '../../../src/api/contract.ts';
 import { visitDurationsMs } from '../../../src/api/visits/visits.ts';
 import { visitLimits, visitWarningMs } from '../../../src/api/visits/visitor.ts';
 import { writeFileDurably } from '../../../src/storage/files/durable-file.ts';
-import { readWhole } from '../../../src/storage/files/file-layer.ts';
+import { readWholeFile } from '../../../src/storage/files/file-layer.ts';
 import { dataPath } from '../support/member-process.ts';
 import { MemoryVisitPort } from '../support/visit-port.ts';
 import { Reader } from './reader.ts';
-import { sharedWork } from './scene.ts';
+import { setUpSharedTag } from './scene.ts';
 
 describe('a link', () => {
   it('that expired during sleep serves nothing, even before its timer fires', async () => {
-    const { office, time, ana, offer, visit, mia, call } = await sharedWork();
+    const { office, time, ana, offer, visit, mia, call } = await setUpSharedTag();
     for (const laptop of office.laptops) laptop.closeLid();
     await time.pass(visitDurationsMs.hour);
     mia.received.length = 0;
@@ -25,7 +25,7 @@ describe('a link', () => {
   });
 
   it('is delisted together with the port if it was the last one, even while the disk is busy', async () => {
-    const { time, ana, visit, call } = await sharedWork();
+    const { time, ana, visit, call } = await setUpSharedTag();
     let releaseDisk = (): void => undefined;
     vi.spyOn(ana.disk, 'removeTree').mockReturnValue(new Promise((resolve) => (releaseDisk = resolve)));
     const ending = ana.call('visits.end', { visit });
@@ -36,7 +36,7 @@ describe('a link', () => {
   });
 
   it('that expires while its extension is being saved stays ended', async () => {
-    const { time, ana, visit } = await sharedWork();
+    const { time, ana, visit } = await setUpSharedTag();
     const { clock } = ana.member.lifecycle.requireCluster().parts;
     const uptimeMs = clock.uptimeMs() + visitDurationsMs.hour;
     const rename = ana.disk.rename.bind(ana.disk);
@@ -48,7 +48,7 @@ describe('a link', () => {
   });
 
   it('warns before it expires, and an extension reaches the visitors and the group, and survives a restart', async () => {
-    const { office, time, ana, bo, visit, mia, call, restart } = await sharedWork();
+    const { office, time, ana, bo, visit, mia, call, restart } = await setUpSharedTag();
     const link = async () => (await call(ana, 'visits.list', {})).visits[0]!;
     const sleep = async (durationMs: number): Promise<void> => {
       for (const laptop of office.laptops) laptop.closeLid();
@@ -77,7 +77,7 @@ describe('a link', () => {
   });
 
   it('can be extended to at most a week, only by its host, and not once it has ended or if the disk fails', async () => {
-    const { time, ana, bo, visit, call } = await sharedWork();
+    const { time, ana, bo, visit, call } = await setUpSharedTag();
     const endOfLink = async () => (await call(ana, 'visits.list', {})).visits[0]!.expiresAtMs;
     const before = await endOfLink();
     await expect(call(bo, 'visits.extend', { visit })).rejects.toMatchObject({ code: 'refused' });
@@ -93,7 +93,7 @@ describe('a link', () => {
   });
 
   it('disconnects its visitors when it is ended, and no others', async () => {
-    const { time, ana, visit, mia, call } = await sharedWork();
+    const { time, ana, visit, mia, call } = await setUpSharedTag();
     const noor = new Reader(ana, (await call(ana, 'visits.create', { scope: { type: 'all' } })).visit, 'Noor');
     await time.finish(noor.connect());
     await call(ana, 'visits.end', { visit });
@@ -101,7 +101,7 @@ describe('a link', () => {
   });
 
   it('stays ended after a restart, even if no new file could be written', async () => {
-    const { time, ana, visit, call } = await sharedWork();
+    const { time, ana, visit, call } = await setUpSharedTag();
     await call(ana, 'visits.create', { scope: { type: 'all' } });
     await time.pass(1_000);
     const logged = vi.spyOn(console, 'error').mockImplementation(() => undefined);
@@ -115,9 +115,9 @@ describe('a link', () => {
   });
 
   it('is saved without its keys, and ends if its secret is damaged', async () => {
-    const { time, ana, call } = await sharedWork();
+    const { time, ana, call } = await setUpSharedTag();
     const [path, files] = [`${dataPath}/visits.json`, ana.disk.forThisProcess(() => Promise.resolve())];
-    const json = Buffer.from(await readWhole(path, files)).toString();
+    const json = Buffer.from(await readWholeFile(path, files)).toString();
     expect(json).not.toContain('keys');
     await writeFileDurably(path, Buffer.from(json.replace(/(?<="secret":")[^"]+/, '')), files);
     const logged = vi.spyOn(console, 'error').mockImplementation(() => undefined);
@@ -128,7 +128,7 @@ describe('a link', () => {
   });
 
   it('does not appear ended to the group while its host restarts', async () => {
-    const { time, ana, bo, mia, restart } = await sharedWork();
+    const { time, ana, bo, mia, restart } = await setUpSharedTag();
     const { links } = bo.member.lifecycle.requireNotes().parts.sharing;
     const before = links.reportOf(ana.member.self).version;
     await restart(ana);
@@ -137,7 +137,7 @@ describe('a link', () => {
   });
 
   it('can only be created with a valid note or tag, a free link slot and a running member', async () => {
-    const { time, ana, call } = await sharedWork();
+    const { time, ana, call } = await setUpSharedTag();
     const create = (scope: SharedScope) => call(ana, 'visits.create', { scope });
     await expect(create({ type: 'note', note: '0'.repeat(32) })).rejects.toMatchObject({ code: 'unknown-note' });
     await expect(create({ type: 'tag', tag: 'a b' })).rejects.toMatchObject({ code: 'invalid-request' });
@@ -151,7 +151,7 @@ describe('a link', () => {
 
 describe('a connection', () => {
   it('is accepted only for a link that shares notes, and with a short, valid and timely greeting', async () => {
-    const { time, ana, visit, call } = await sharedWork();
+    const { time, ana, visit, call } = await setUpSharedTag();
     const lab = await call(ana, 'visits.create', { scope: { type: 'lab' } });
     const connect = (id: string) => MemoryVisitPort.of(ana.member).connect(id, () => undefined);
     const sockets = ['0'.repeat(32), lab.visit, visit, visit, visit].map(connect);
@@ -162,7 +162,7 @@ describe('a connection', () => {
   });
 
   it('replaces an earlier one from the same device, and is refused once forty are open', async () => {
-    const { time, ana, visit, mia, call } = await sharedWork();
+    const { time, ana, visit, mia, call } = await setUpSharedTag();
     const first = mia.socket;
     await time.finish(mia.connect());
     const sockets = Array.from({ length: visitLimits.visitors }, (_, index) => {
@@ -178,7 +178,7 @@ describe('a connection', () => {
   });
 
   it('rate-limits calls, and is closed by a flood of them', async () => {
-    const { time, mia } = await sharedWork();
+    const { time, mia } = await setUpSharedTag();
     const flood = (calls: number) => Promise.all(Array.from({ length: calls }, () => mia.call('status', {})));
     const beganAtMs = time.nowMs;
     await time.finish(flood(80));
@@ -189,14 +189,14 @@ describe('a connection', () => {
   });
 
   it('is closed by a few calls whose combined size is too large', async () => {
-    const { time, mia } = await sharedWork();
+    const { time, mia } = await setUpSharedTag();
     for (let count = 0; count < 5; count++) mia.socket.sendToHost('a'.repeat(visitLimits.callBytes - 10));
     await time.pass(100);
     expect(mia.socket.end).toBe('too-fast');
   });
 
   it('gets no error details, and is closed by a call with too many values', async () => {
-    const { time, salaries, mia } = await sharedWork();
+    const { time, salaries, mia } = await setUpSharedTag();
     await time.finish(mia.call('notes.open', { note: salaries }).catch(() => undefined));
     expect(mia.received.at(-1)).toContain('"The call failed: unknown-note."');
     mia.socket.sendToHost(Array.from({ length: visitLimits.callValues + 1 }, () => 0));

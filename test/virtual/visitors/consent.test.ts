@@ -119,10 +119,13 @@ it('every API method is classified by whether it shares a note immediately', () 
   expect([...Object.keys(rows), ...others.trim().split(/\s+/)].sort()).toEqual(Object.keys(methods).sort());
 });
 
-it.each(Object.entries(rows))('%s either shares a newly tagged note at once or waits, as classified', async (_method, { sharesAtOnce, play }) => {
-  const { notes, waiting = [] } = (await play()).visits[0]!;
-  expect([notes.length, waiting.length]).toEqual(sharesAtOnce ? [1, 0] : [0, 1]);
-});
+it.each(Object.entries(rows))(
+  '%s either shares a newly tagged note at once or waits, as classified',
+  async (_method, { sharesAtOnce, play }) => {
+    const { notes, waiting = [] } = (await play()).visits[0]!;
+    expect([notes.length, waiting.length]).toEqual(sharesAtOnce ? [1, 0] : [0, 1]);
+  },
+);
 
 async function suggestTag({ call, note }: Parameters<Step>[0]): Promise<{ note: string; suggestion: string }> {
   const { suggestion } = await call('suggestions.add', { note, from: 0, to: 3, insert: 'Pay #work' });

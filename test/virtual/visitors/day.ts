@@ -8,7 +8,7 @@ import { Random } from '../../../src/simulation/shared/random.ts';
 import type { Laptop } from '../support/laptop.ts';
 import { Office } from '../support/office.ts';
 import { Reader } from './reader.ts';
-import { ReturningTag, waysBack } from './returning-tag.ts';
+import { ReturningTag, tagRestoreMethods } from './returning-tag.ts';
 import { Typist } from './typist.ts';
 
 export interface SharingDay {
@@ -80,7 +80,7 @@ class Day {
         this.#notes.push({ note, owner, isMeant, early: isMeant ? null : [title] });
       }
     }
-    const way = this.#morning.pick(waysBack);
+    const way = this.#morning.pick(tagRestoreMethods);
     const owner = this.#morning.pick(this.#office.laptops);
     this.#office.trace.add(`${owner.name} meets: ${way}`);
     const returning = await ReturningTag.prepare(this.#office, way, owner, this.#newWord(true));

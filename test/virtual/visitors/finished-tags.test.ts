@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Laptop } from '../support/laptop.ts';
 import { Reader } from './reader.ts';
-import { sharedWork } from './scene.ts';
+import { setUpSharedTag } from './scene.ts';
 
 const both = ['Offer', 'Salaries'];
 
@@ -9,7 +9,7 @@ describe('a typed tag', () => {
   it.each(['ana', 'bo'] as const)(
     'shares nothing while it is the prefix of a longer one, even if %s pauses',
     async (name) => {
-      const scene = await sharedWork();
+      const scene = await setUpSharedTag();
       const { time, salaries, mia } = scene;
       const typist = await scene.type(scene[name], salaries, '#work');
       await time.pass(15_000);
@@ -22,7 +22,7 @@ describe('a typed tag', () => {
   );
 
   it('shares its note ten seconds after the last cursor leaves it, and shows as waiting on every laptop until then', async () => {
-    const { time, bo, chen, offer, salaries, mia, type, call } = await sharedWork();
+    const { time, bo, chen, offer, salaries, mia, type, call } = await setUpSharedTag();
     await type(bo, salaries, '#work ');
     const second = await type(chen, salaries, '');
     await time.finish(second.moveTo(second.window.text.length - 3));
@@ -37,7 +37,7 @@ describe('a typed tag', () => {
   });
 
   it('is not shared until a writer whose laptop slept mid-tag returns, even across a host restart', async () => {
-    const { time, ana, bo, salaries, mia, type, restart } = await sharedWork();
+    const { time, ana, bo, salaries, mia, type, restart } = await setUpSharedTag();
     const typist = await type(bo, salaries, '#work');
     bo.closeLid();
     await time.pass(20_000);
@@ -51,7 +51,7 @@ describe('a typed tag', () => {
   });
 
   it('waits for a writer whom the host has never seen, until any member shares the note', async () => {
-    const { time, ana, bo, chen, salaries, mia, type, call } = await sharedWork();
+    const { time, ana, bo, chen, salaries, mia, type, call } = await setUpSharedTag();
     ana.closeLid();
     await time.pass(6_000);
     await type(bo, salaries, '#work');
@@ -65,7 +65,7 @@ describe('a typed tag', () => {
   });
 
   it('waits for a writer who was away when the link was made', async () => {
-    const { office, time, ana, bo, salaries, type, call } = await sharedWork();
+    const { office, time, ana, bo, salaries, type, call } = await setUpSharedTag();
     office.arrange('A', 'BC');
     await time.pass(7_000);
     await call(ana, 'visits.create', { scope: { type: 'tag', tag: 'plan' } });
@@ -78,7 +78,7 @@ describe('a typed tag', () => {
   });
 
   it('waits while the host knows that the writer kept typing, but does not have that text yet', async () => {
-    const { office, time, ana, bo, chen, salaries, mia, type, call } = await sharedWork();
+    const { office, time, ana, bo, chen, salaries, mia, type, call } = await setUpSharedTag();
     await call(ana, 'handOver', { to: bo.member.self }).catch(() => undefined); // Bo may lead already
     const typist = await type(bo, salaries, '#work');
     office.arrange('A', 'BC');
@@ -92,7 +92,7 @@ describe('a typed tag', () => {
   });
 
   it('does not wait for a writer who finished it before leaving', async () => {
-    const { time, bo, salaries, mia, type } = await sharedWork();
+    const { time, bo, salaries, mia, type } = await setUpSharedTag();
     await type(bo, salaries, '#work and');
     bo.closeLid();
     await time.pass(12_000);
@@ -100,7 +100,7 @@ describe('a typed tag', () => {
   });
 
   it('waits again if it was removed and retyped, even if the host never saw the removal', async () => {
-    const { office, time, bo, offer, mia, type } = await sharedWork();
+    const { office, time, bo, offer, mia, type } = await setUpSharedTag();
     office.arrange('AC', 'B');
     const typist = await type(bo, offer, '');
     await time.finish(typist.backspace('#work'.length));
@@ -111,7 +111,7 @@ describe('a typed tag', () => {
   });
 
   it('waits again if a single edit deletes it and inserts text that ends with it', async () => {
-    const { time, bo, offer, mia, type } = await sharedWork();
+    const { time, bo, offer, mia, type } = await setUpSharedTag();
     const typist = await type(bo, offer, '');
     await time.finish(typist.replace(/#work/, 'discount #work'));
     await time.pass(15_000);
@@ -121,7 +121,7 @@ describe('a typed tag', () => {
 
 describe('an API call', () => {
   it('that adds a whole tag shares immediately, even from another laptop, and reports the note', async () => {
-    const { office, time, bo, salaries, mia, call } = await sharedWork();
+    const { office, time, bo, salaries, mia, call } = await setUpSharedTag();
     const plan = await office.createNote('', 'Plan');
     expect(await call(bo, 'tags.add', { tag: 'work/pay', notes: [salaries] })).toMatchObject({ shared: [salaries] });
     expect(await call(bo, 'notes.append', { note: plan, text: '#Work' })).toMatchObject({ shared: [plan] });
@@ -131,7 +131,7 @@ describe('an API call', () => {
   });
 
   it('that adds part of a tag is treated like typing, however fast', async () => {
-    const { time, ana, offer, mia, call } = await sharedWork();
+    const { time, ana, offer, mia, call } = await setUpSharedTag();
     await call(ana, 'notes.edit', { note: offer, splices: [{ from: 7, to: 12, insert: 'discount #wor' }] });
     const last = await call(ana, 'notes.edit', { note: offer, splices: [{ from: 20, to: 20, insert: 'k' }] });
     await time.pass(9_000);
@@ -139,7 +139,7 @@ describe('an API call', () => {
   });
 
   it('confirms a typed tag only by adding that tag, not by changing something else', async () => {
-    const { time, bo, chen, salaries, mia, type, call } = await sharedWork();
+    const { time, bo, chen, salaries, mia, type, call } = await setUpSharedTag();
     await type(bo, salaries, '#pay #work');
     await call(chen, 'tags.rename', { tag: 'pay', to: 'money' });
     await call(chen, 'notes.edit', { note: salaries, splices: [{ from: 0, to: 0, insert: '#new ' }] });
@@ -150,7 +150,7 @@ describe('an API call', () => {
   });
 
   it('does not share previously deleted words, even if the host was asleep at the time', async () => {
-    const { time, ana, bo, offer, mia, call } = await sharedWork();
+    const { time, ana, bo, offer, mia, call } = await setUpSharedTag();
     ana.closeLid();
     await time.pass(6_000);
     await call(bo, 'notes.edit', { note: offer, splices: [{ from: 7, to: 12, insert: 'discount' }], committed: true });
@@ -161,7 +161,7 @@ describe('an API call', () => {
   });
 
   it('does not share words whose deletion is waiting for a majority', async () => {
-    const { office, time, ana, salaries, mia, call } = await sharedWork();
+    const { office, time, ana, salaries, mia, call } = await setUpSharedTag();
     office.arrange();
     await call(ana, 'notes.edit', { note: salaries, splices: [{ from: 0, to: 16, insert: '#work' }] });
     await time.pass(1_000);
@@ -169,7 +169,7 @@ describe('an API call', () => {
   });
 
   it('does not share words that were briefly in the note while it was untagged', async () => {
-    const { time, ana, offer, mia, call } = await sharedWork();
+    const { time, ana, offer, mia, call } = await setUpSharedTag();
     await call(ana, 'notes.edit', { note: offer, splices: [{ from: 7, to: 12, insert: 'discount' }] });
     await call(ana, 'notes.edit', { note: offer, splices: [{ from: 7, to: 15, insert: '#work' }] });
     await time.pass(1_000);
@@ -178,7 +178,7 @@ describe('an API call', () => {
 });
 
 it('a host shares no deleted words if the decision to share reaches it before the deletion', async () => {
-  const { office, time, ana, salaries, type, call } = await sharedWork();
+  const { office, time, ana, salaries, type, call } = await setUpSharedTag();
   const { cluster } = await call(ana, 'status', {});
   const leader = office.laptops.find(({ member }) => member.self === cluster?.leader)!;
   const [host, writer] = office.laptops.filter((laptop) => laptop !== leader) as [Laptop, Laptop];

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { SharingStep } from '../../../src/api/contract.ts';
 import { dataPath } from '../support/member-process.ts';
-import { readWhole } from '../../../src/storage/files/file-layer.ts';
+import { readWholeFile } from '../../../src/storage/files/file-layer.ts';
 import { writeFileDurably } from '../../../src/storage/files/durable-file.ts';
-import { sharedWork } from './scene.ts';
+import { setUpSharedTag } from './scene.ts';
 
 describe("a colleague of a link's host", () => {
   it('sees the link with its host and visitors, but not its secret', async () => {
-    const { ana, bo, offer, visit, call } = await sharedWork();
+    const { ana, bo, offer, visit, call } = await setUpSharedTag();
     const [own] = (await call(ana, 'visits.list', {})).visits;
     const list = await call(bo, 'visits.list', {});
     expect(list).toMatchObject({
@@ -28,7 +28,7 @@ describe("a colleague of a link's host", () => {
   });
 
   it("remembers an offline host's link until it expires, even across a restart", async () => {
-    const { office, time, ana, bo, chen, offer, call, restart } = await sharedWork();
+    const { office, time, ana, bo, chen, offer, call, restart } = await setUpSharedTag();
     office.arrange();
     await time.pass(7_000);
     await restart(bo);
@@ -41,7 +41,7 @@ describe("a colleague of a link's host", () => {
   });
 
   it('learns from a third laptop that a link was made or ended', async () => {
-    const { office, time, ana, bo, salaries, visit, call } = await sharedWork();
+    const { office, time, ana, bo, salaries, visit, call } = await setUpSharedTag();
     office.arrange('AC', 'B');
     await time.pass(7_000);
     await call(ana, 'visits.end', { visit });
@@ -53,7 +53,7 @@ describe("a colleague of a link's host", () => {
   });
 
   it('must confirm a rename that would share more notes', async () => {
-    const { time, bo, salaries, visit, mia, call } = await sharedWork();
+    const { time, bo, salaries, visit, mia, call } = await setUpSharedTag();
     await call(bo, 'tags.add', { tag: 'staff', notes: [salaries] });
     const merge = { tag: 'staff', to: 'work' };
     expect(await call(bo, 'visits.previewRename', merge)).toEqual({ notes: [salaries], visits: [visit] });
@@ -66,7 +66,7 @@ describe("a colleague of a link's host", () => {
   });
 
   it('is told which notes any other action would share beforehand, and which it did share afterwards', async () => {
-    const { time, bo, offer, salaries, call } = await sharedWork();
+    const { time, bo, offer, salaries, call } = await setUpSharedTag();
     const titles = async (step: SharingStep): Promise<string[]> =>
       (await call(bo, 'visits.preview', { step })).notes.map(({ title }) => title);
     expect(await titles({ type: 'add-tag', tag: 'Work/pay', notes: [offer, salaries] })).toEqual(['Salaries']);
@@ -90,7 +90,7 @@ describe("a colleague of a link's host", () => {
   });
 
   it('is told which notes of a backup an import would share', async () => {
-    const { bo, call } = await sharedWork();
+    const { bo, call } = await setUpSharedTag();
     const path = '/backups/office.raftpad';
     await bo.disk.makeDirectory('/backups');
     await call(bo, 'backup.save', { path });
@@ -99,7 +99,7 @@ describe("a colleague of a link's host", () => {
   });
 
   it('is told that an all-notes link includes every new note', async () => {
-    const { time, ana, bo, call } = await sharedWork();
+    const { time, ana, bo, call } = await setUpSharedTag();
     const { visit } = await call(ana, 'visits.create', { scope: { type: 'all' } });
     await time.pass(100);
     const step = { type: 'new-notes', notes: [{ title: 'Plan', text: '' }] } satisfies SharingStep;
@@ -113,7 +113,7 @@ describe("a colleague of a link's host", () => {
 });
 
 it('a move to a shared tag needs consent, and a move away from it closes the note', async () => {
-  const { office, time, bo, mia, offer, call } = await sharedWork();
+  const { office, time, bo, mia, offer, call } = await setUpSharedTag();
   const note = await office.createNote('Tents\n\n#home\n', 'Plan');
   await time.pass(1_000);
   const move = { tag: 'home', to: 'work/new', notes: [note] };
@@ -128,13 +128,13 @@ it('a move to a shared tag needs consent, and a move away from it closes the not
 });
 
 it('a link from release 0.4 keeps its notes after the update, and gains none from the new tag parsing until its host agrees', async () => {
-  const { office, time, ana, bo, mia, call, restart } = await sharedWork();
+  const { office, time, ana, bo, mia, call, restart } = await setUpSharedTag();
   const broken = '---\ntitle: Q1: bonuses\ntags: [work]\n---\n';
   const bonuses = await office.createNote(broken, 'Bonuses');
   await time.pass(1_000);
   const files = ana.disk.forThisProcess(() => Promise.resolve());
   const path = `${dataPath}/visits.json`;
-  const { port, links } = JSON.parse(Buffer.from(await readWhole(path, files)).toString());
+  const { port, links } = JSON.parse(Buffer.from(await readWholeFile(path, files)).toString());
   await writeFileDurably(path, Buffer.from(JSON.stringify({ port, links })), files);
   await files.removeTree(`${dataPath}/sharing.json`);
   await restart(ana);

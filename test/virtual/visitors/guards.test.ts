@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import type { Method, Params, Results, SharedScope, VisitAccess } from '../../../src/api/contract.ts';
 import type { ImageLine } from '../../../src/api/attachments/images.ts';
 import { visitLimits } from '../../../src/api/visits/visitor.ts';
-import { answer } from '../../../src/member/server/rpc.ts';
+import { handleRequest } from '../../../src/member/server/rpc.ts';
 import { Emitter } from '../../../src/member/shared/emitter.ts';
 import { SerialQueue } from '../../../src/member/shared/serial-queue.ts';
 import type { VisitLink } from '../../../src/member/visitors/links/links-file.ts';
@@ -19,14 +19,14 @@ import { Lifetime, Stopwatch } from '../../../src/system/durations.ts';
 import type { LinkKeys } from '../../../src/visit/link-keys.ts';
 import { png } from '../../member/support/images.ts';
 import { insertion } from '../../member/visitors/support.ts';
-import { sharedWork } from './scene.ts';
+import { setUpSharedTag } from './scene.ts';
 
 /**
  * Another of Ana's visitors, with no connection. The test pulls each batch itself, and can act before each access
  * check.
  */
 async function stagedVisit(access: VisitAccess = 'write', scopeOf?: (offer: string) => SharedScope) {
-  const scene = await sharedWork();
+  const scene = await setUpSharedTag();
   const { time, ana, visit, offer } = scene;
   const { member } = ana;
   const { parts } = member.lifecycle.requireNotes();
@@ -59,7 +59,7 @@ async function stagedVisit(access: VisitAccess = 'write', scopeOf?: (offer: stri
   const handlers = visitorHandlers(view, events);
   const ask = async <M extends Method>(method: M, params: Params<M>): Promise<string> =>
     JSON.stringify(
-      await time.finish(Promise.resolve(answer(handlers, view, { jsonrpc: '2.0', id: 1, method, params }))),
+      await time.finish(Promise.resolve(handleRequest(handlers, view, { jsonrpc: '2.0', id: 1, method, params }))),
     );
   await ask('subscribe', { topics: ['notes', 'document', 'presence', 'images', 'log'] });
   return {

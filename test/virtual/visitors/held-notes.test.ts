@@ -1,11 +1,11 @@
 import { describe, expect, it, vi } from 'vitest';
 import { Reader } from './reader.ts';
 import { ReturningTag } from './returning-tag.ts';
-import { sharedWork } from './scene.ts';
+import { setUpSharedTag } from './scene.ts';
 
 describe.each([{ type: 'tag', tag: 'work' }, { type: 'all' }] as const)('a link with the scope $type', (scope) => {
   it('needs confirmation to share a note that was deleted before the link existed and then restored by a merge', async () => {
-    const { office, time, ana, chen, mia, call, restart } = await sharedWork();
+    const { office, time, ana, chen, mia, call, restart } = await setUpSharedTag();
     const tender = await time.finish(ReturningTag.prepare(office, 'bin', ana, 'We would take 9,000.'));
     const { visit } = await call(ana, 'visits.create', { scope });
     await restart(ana);
@@ -24,30 +24,33 @@ describe.each([{ type: 'tag', tag: 'work' }, { type: 'all' }] as const)('a link 
     expect((await call(ana, 'visits.list', {})).visits[0]).not.toHaveProperty('held');
   });
 
-  it.each(['before', 'after'])('withholds a rescued note if the bin is emptied %s the link is created', async (when) => {
-    const { office, time, ana, bo, mia, call, restart } = await sharedWork();
-    await time.finish(ReturningTag.prepare(office, 'bin', ana, ''));
-    const invite = async () => new Reader(ana, (await call(ana, 'visits.create', { scope })).visit, 'Noor');
-    if (when === 'before') await call(ana, 'bin.empty', {});
-    const noor = await invite();
-    if (when === 'after') await call(ana, 'bin.empty', {});
-    await time.pass(1_000);
-    for (const laptop of [ana, bo]) await restart(laptop);
-    await time.finish(noor.connect());
-    const { note } = (await office.gather()).find(({ title }) => title === 'Tender')!;
-    await time.pass(30_000);
-    const latecomer = await invite();
-    await time.finish(latecomer.connect());
-    expect([mia, noor, latecomer].map(({ titles }) => titles.includes('Tender'))).toEqual([true, false, true]);
-    expect(noor.hasSeen('Tender')).toBe(false);
+  it.each(['before', 'after'])(
+    'withholds a rescued note if the bin is emptied %s the link is created',
+    async (when) => {
+      const { office, time, ana, bo, mia, call, restart } = await setUpSharedTag();
+      await time.finish(ReturningTag.prepare(office, 'bin', ana, ''));
+      const invite = async () => new Reader(ana, (await call(ana, 'visits.create', { scope })).visit, 'Noor');
+      if (when === 'before') await call(ana, 'bin.empty', {});
+      const noor = await invite();
+      if (when === 'after') await call(ana, 'bin.empty', {});
+      await time.pass(1_000);
+      for (const laptop of [ana, bo]) await restart(laptop);
+      await time.finish(noor.connect());
+      const { note } = (await office.gather()).find(({ title }) => title === 'Tender')!;
+      await time.pass(30_000);
+      const latecomer = await invite();
+      await time.finish(latecomer.connect());
+      expect([mia, noor, latecomer].map(({ titles }) => titles.includes('Tender'))).toEqual([true, false, true]);
+      expect(noor.hasSeen('Tender')).toBe(false);
 
-    await call(bo, 'visits.shareNow', { notes: [note] });
-    await time.pass(1_000);
-    expect(noor.hasSeen('13,000')).toBe(true);
-  });
+      await call(bo, 'visits.shareNow', { notes: [note] });
+      await time.pass(1_000);
+      expect(noor.hasSeen('13,000')).toBe(true);
+    },
+  );
 
   it.each(['the host alone', 'an older laptop'])('shares a note that someone restores on %s', async (where) => {
-    const { office, time, ana, bo, offer, call } = await sharedWork();
+    const { office, time, ana, bo, offer, call } = await setUpSharedTag();
     await call(ana, 'notes.delete', { note: offer });
     const noor = new Reader(ana, (await call(ana, 'visits.create', { scope })).visit, 'Noor');
     await time.finish(noor.connect());

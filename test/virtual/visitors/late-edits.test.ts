@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { keysOf, type Action } from '../stories/story.ts';
 import { Typist } from '../stories/two-sided-day.ts';
 import { VisitorPage } from './page.ts';
-import { sharedWork } from './scene.ts';
+import { setUpSharedTag } from './scene.ts';
 
 const base = '- [ ] Buy bread\n\nWe leave. Bring 10 cups.\n\n#work';
 const replaceTask = { after: '] ', remove: 'Buy bread', type: 'Pay the rent' };
@@ -10,7 +10,7 @@ const tick = { after: '- [', remove: ' ', paste: 'x' };
 
 /** Mia visits Ana's laptop, and edits one note together with a member. */
 async function visit(colleague: 'ana' | 'bo' = 'bo') {
-  const scene = await sharedWork('write');
+  const scene = await setUpSharedTag('write');
   const { office, time, mia } = scene;
   const note = await office.createNote(base);
   await time.pass(5_000);

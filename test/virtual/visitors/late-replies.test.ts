@@ -6,7 +6,7 @@ import { describe, expect, it } from 'vitest';
 import { visitorMarks } from '../../../src/api/visits/visitor.ts';
 import { writeComment } from '../../../src/notes/text/critic-marks.ts';
 import { VisitorPage } from './page.ts';
-import { sharedWork } from './scene.ts';
+import { setUpSharedTag } from './scene.ts';
 
 const comment = (name: string, text: string): string =>
   writeComment({ name, time: '2026-03-14T09:30:00Z', thread: 'k3f9x2' }, text);
@@ -24,7 +24,7 @@ describe('a reply that races with the deletion of its line leaves the next headi
     ['replies', reply, deletion],
     ['deletes', deletion, reply],
   ])('if an editor %s just after a script on its laptop', async (_action, ofEditor, ofScript) => {
-    const { office, time, ana } = await sharedWork();
+    const { office, time, ana } = await setUpSharedTag();
     const note = await office.createNote(base);
     const window = await time.finish(ana.open(note));
     const edited = ana.call('notes.edit', { note, splices: [ofScript] });
@@ -40,7 +40,7 @@ describe('a reply that races with the deletion of its line leaves the next headi
       ['a writer has replied', 'write', reply, deletion],
       ['a writer has deleted the line', 'write', deletion, reply],
     ] as const)('%s', async (_action, access, ofVisitor, ofMember) => {
-      const { office, time, bo, mia, call } = await sharedWork(access);
+      const { office, time, bo, mia, call } = await setUpSharedTag(access);
       const note = await office.createNote(base);
       await time.pass(5_000);
       const page = new VisitorPage(mia, note);

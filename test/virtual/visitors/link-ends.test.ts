@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Laptop } from '../support/laptop.ts';
-import { sharedWork } from './scene.ts';
+import { setUpSharedTag } from './scene.ts';
 
 const minuteMs = 60_000;
 const yearMs = 365 * 24 * 60 * minuteMs;
@@ -12,7 +12,7 @@ describe.each([
   it.each(['ana', 'bo'] as const)(
     "on %s's laptop, a link lasts its full duration, and everyone lists it",
     async (name) => {
-      const scene = await sharedWork();
+      const scene = await setUpSharedTag();
       const { office, time, ana, mia, visit, call, restart } = scene;
       const sleep = async (minutes: number): Promise<number[][]> => {
         for (const laptop of office.laptops) laptop.closeLid();
@@ -32,7 +32,7 @@ describe.each([
   );
 
   it('while the host is off, its link expires, because the jump exceeds the time left', async () => {
-    const { time, ana, bo } = await sharedWork();
+    const { time, ana, bo } = await setUpSharedTag();
     ana.crash();
     ana.setDate(errorMs);
     await time.finish(ana.start());
@@ -41,7 +41,7 @@ describe.each([
   });
 
   it('while a colleague is off, that laptop still lists the link of a host who is away', async () => {
-    const { office, time, bo, restart } = await sharedWork();
+    const { office, time, bo, restart } = await setUpSharedTag();
     office.arrange('BC');
     await time.pass(1_000);
     bo.dateErrorMs = errorMs;
@@ -54,13 +54,16 @@ describe.each([
 it.each([
   [10_000, 60],
   [10 * minuteMs, 50],
-])('setting the clock back by %i ms while the host is off shortens its link by only that much', async (stepMs, minutes) => {
-  const { time, ana } = await sharedWork();
-  ana.crash();
-  ana.setDate(-stepMs);
-  await time.finish(ana.start());
-  expect(await time.finish(minutesLeft(ana))).toEqual([minutes]);
-});
+])(
+  'setting the clock back by %i ms while the host is off shortens its link by only that much',
+  async (stepMs, minutes) => {
+    const { time, ana } = await setUpSharedTag();
+    ana.crash();
+    ana.setDate(-stepMs);
+    await time.finish(ana.start());
+    expect(await time.finish(minutesLeft(ana))).toEqual([minutes]);
+  },
+);
 
 async function minutesLeft(laptop: Laptop): Promise<number[]> {
   const { visits, elsewhere = [] } = await laptop.call('visits.list', {});

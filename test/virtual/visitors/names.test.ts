@@ -4,14 +4,14 @@ import type { AuthorLine } from '../../../src/api/contract.ts';
 import { visitorNamesLevel } from '../../../src/api/visits/visitor.ts';
 import { rulesOf } from '../../../src/notes/feature-levels.ts';
 import type { Laptop } from '../support/laptop.ts';
-import { sharedWork } from './scene.ts';
+import { setUpSharedTag } from './scene.ts';
 import { Writer } from './writer.ts';
 
 const nameOf = (author: AuthorLine | null): string => [author?.visitor ?? [], author?.name ?? []].flat().join(' via ');
 
 /** Ana shares a note of three lines. */
 async function sharedPlan(laptops = 3) {
-  const scene = await sharedWork('read', laptops);
+  const scene = await setUpSharedTag('read', laptops);
   const { office, time, ana, call } = scene;
   const note = await office.createNote('Tents\nBoats\nMaps');
   const { visit } = await call(ana, 'visits.create', { scope: { type: 'note', note }, access: 'write' });

@@ -3,11 +3,11 @@ import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { attachmentLimits } from '../../../src/api/attachments/attachments.ts';
 import { visitLimits } from '../../../src/api/visits/visitor.ts';
 import { identifyImage } from '../../../src/member/cluster/images/identify-image.ts';
-import { ImagePieces } from '../../../src/member/cluster/images/image-pieces.ts';
+import { ImageAssembler } from '../../../src/member/cluster/images/image-assembler.ts';
 import { png } from '../../member/support/images.ts';
-import { addInPieces } from '../../member/visitors/support.ts';
+import { uploadInChunks } from '../../member/visitors/support.ts';
 import type { VirtualTime } from '../support/virtual-time.ts';
-import { sharedWork } from './scene.ts';
+import { setUpSharedTag } from './scene.ts';
 import { Writer } from './writer.ts';
 
 beforeAll(async () => void (await identifyImage(png().content)));
@@ -20,11 +20,11 @@ async function withRealTurns<Result>(time: VirtualTime, work: Promise<Result>): 
 }
 
 async function writingVisit() {
-  const scene = await sharedWork('write');
+  const scene = await setUpSharedTag('write');
   const { time, ana, visit } = scene;
   const noor = new Writer(ana, visit, 'Noor');
   await time.finish(noor.connect());
-  return { ...scene, noor, add: (content: Buffer, by = noor) => withRealTurns(time, addInPieces(by, content)) };
+  return { ...scene, noor, add: (content: Buffer, by = noor) => withRealTurns(time, uploadInChunks(by, content)) };
 }
 
 function limitTo(limits: Partial<Record<'photoBytes' | 'photos', number>>): void {
@@ -73,7 +73,7 @@ describe("a visitor's photo", () => {
     const { time, mia, noor } = await writingVisit();
     const results = await withRealTurns(
       time,
-      Promise.allSettled([mia, noor].map((each) => addInPieces(each, png().content))),
+      Promise.allSettled([mia, noor].map((each) => uploadInChunks(each, png().content))),
     );
     expect(results.map(({ status }) => status).sort()).toEqual(['fulfilled', 'rejected']);
   });
@@ -87,14 +87,14 @@ describe('the chunks of an image upload', () => {
     ['a change in the declared size', piece(3, 7)],
     ['too many bytes', piece(0, 2)],
   ])('are discarded after %s', (_, wrong) => {
-    const [pieces, client] = [new ImagePieces(), {}];
+    const [pieces, client] = [new ImageAssembler(), {}];
     pieces.add(client, piece(0));
     expect(() => pieces.add(client, wrong)).toThrow('does not continue');
     expect(() => pieces.add(client, piece(3))).toThrow('does not continue');
   });
 
   it('cannot exhaust memory, and are freed when their client leaves', () => {
-    const [pieces, first, second] = [new ImagePieces(), {}, {}];
+    const [pieces, first, second] = [new ImageAssembler(), {}, {}];
     for (let count = 0; count < 160 * 1024; count += 1) pieces.add(first, piece(3 * count, 1e6));
     expect(() => pieces.add(second, piece(0))).toThrow('Too many images');
     pieces.forget(first);

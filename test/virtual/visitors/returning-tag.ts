@@ -1,9 +1,9 @@
-import { isVersionHeading, keepVersion, versionsAt } from '../../../src/notes/text/second-version.ts';
+import { isConflictHeading, keepVersion, conflictAt } from '../../../src/notes/text/second-version.ts';
 import type { Laptop } from '../support/laptop.ts';
 import type { Office } from '../support/office.ts';
 
-export const waysBack = ['doubt', 'two versions', 'history', 'bin'] as const;
-type WayBack = (typeof waysBack)[number];
+export const tagRestoreMethods = ['doubt', 'two versions', 'history', 'bin'] as const;
+type WayBack = (typeof tagRestoreMethods)[number];
 
 /** After a shorter outage, edits would merge by position. */
 const offlineMs = 8_000;
@@ -74,7 +74,7 @@ export class ReturningTag {
   async #keepOldVersion(): Promise<void> {
     const window = await this.#owner.open(this.note);
     const { doc } = window.state;
-    const versions = versionsAt(doc, doc.line(doc.toJSON().findIndex(isVersionHeading) + 1))!;
+    const versions = conflictAt(doc, doc.line(doc.toJSON().findIndex(isConflictHeading) + 1))!;
     window.replace(keepVersion(versions, window.text.indexOf('13,000') < versions.firstTo ? 'first' : 'second'));
   }
 

@@ -4,14 +4,14 @@ import type { Change, VisitAccess } from '../../../src/api/contract.ts';
 import { criticMarksOf } from '../../../src/markdown/note-comments.ts';
 import { tagsAndLinksOf } from '../../../src/markdown/note-contents.ts';
 import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
-import { BareText } from '../../../src/notes/text/bare-text.ts';
+import { CommentFreeText } from '../../../src/notes/text/comment-free-text.ts';
 import { marksOfPlace, threadSplices, threadsOf } from '../../../src/notes/text/comment-threads.ts';
 import { newThreadId, withoutCriticMarks, writeComment } from '../../../src/notes/text/critic-marks.ts';
 import { writeRewording } from '../../../src/notes/text/suggestions.ts';
 import { editorText } from '../../markdown/support/seen-text.ts';
 import { Random, seeds } from '../../notes/support/random.ts';
 import { moveStrandedComments } from '../../../src/sync/session/stranded-comments.ts';
-import { sharedWork } from './scene.ts';
+import { setUpSharedTag } from './scene.ts';
 
 const ownName = 'Mia (visitor)';
 const comment = (text: string, thread = 'mmmmmm', name = ownName): string =>
@@ -51,7 +51,7 @@ $$
 #work`;
 
 async function review(access: VisitAccess = 'suggest') {
-  const scene = await sharedWork(access);
+  const scene = await setUpSharedTag(access);
   const { office, time, mia, bo, call } = scene;
   const note = await office.createNote(report, 'Report');
   await time.pass(500);
@@ -127,7 +127,7 @@ it.each(seeds(Number(process.env['RAFTPAD_RUNS'] ?? 3)))(
 
     function randomEdit(text: string): ChangeSpec {
       const marks = criticMarksOf(ParsedNote.of(text));
-      const bare = new BareText(text, marks);
+      const bare = new CommentFreeText(text, marks);
       const at = random.below(bare.text.length);
       const from = random.chance(0.1) ? random.below(text.length) : bare.sourceOf(at);
       const to = Math.max(from, bare.sourceOf(Math.min(bare.text.length, at + random.pick([0, 1, 4, 9, 60]))));
@@ -176,7 +176,7 @@ it.each(seeds(Number(process.env['RAFTPAD_RUNS'] ?? 3)))(
           .filter(({ signature }) => signature?.name !== ownName)
           .map(({ source }) => [withoutCriticMarks(text.slice(from, to)), source]),
       );
-      const [source, shown] = [new BareText(text, marks).text, editorText(text)];
+      const [source, shown] = [new CommentFreeText(text, marks).text, editorText(text)];
       return {
         source,
         shown,

@@ -6,7 +6,7 @@ import { Reader } from './reader.ts';
 import { Typist } from './typist.ts';
 
 /** Ana shares `#work` with Mia. "Offer" has the tag, and "Salaries" does not. Bo and Chen are Ana's colleagues. */
-export async function sharedWork(access: VisitAccess = 'read', laptops = 3) {
+export async function setUpSharedTag(access: VisitAccess = 'read', laptops = 3) {
   const office = await Office.open({ laptops });
   onTestFinished(() => office.close());
   const { time } = office;

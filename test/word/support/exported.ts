@@ -1,5 +1,5 @@
 import type { WordSource } from '../../../src/word/types.ts';
-import { wordFileOf } from '../../../src/word/word-file.ts';
+import { buildWordFile } from '../../../src/word/word-file.ts';
 import { elementsIn, paragraphsIn, partsOf, valuesIn } from './word-parts.ts';
 
 /** Exports a single text as a note titled "Plan", or several texts keyed by title. */
@@ -10,7 +10,7 @@ export async function exported(texts: string | Record<string, string>, more: Par
     text,
   }));
   const source = { title: 'Camp', notes, targets: notes, pictures: new Map(), diagrams: new Map(), hasComments: false };
-  const { bytes, losses } = await wordFileOf({ ...source, ...more });
+  const { bytes, losses } = await buildWordFile({ ...source, ...more });
   const parts = await partsOf(bytes);
   const body = parts['word/document.xml']!;
   return {

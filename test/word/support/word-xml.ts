@@ -1,5 +1,5 @@
 /** Builds the XML of small Word documents. */
-import { noteOfDocument } from '../../../src/word/word-note.ts';
+import { documentToNote } from '../../../src/word/word-note.ts';
 import { documentOf, withBody } from './reviewed.ts';
 import type { WordParts } from './word-parts.ts';
 
@@ -19,8 +19,8 @@ export const instruction = (text: string): string => `<w:r><w:instrText>${text}<
  * Imports a document with this body XML as a new note. `parts` overrides the file's other parts, which come from an
  * export.
  */
-export async function converted(body: string, parts: WordParts = {}) {
-  const { text, simplified } = noteOfDocument(
+export async function importBody(body: string, parts: WordParts = {}) {
+  const { text, simplified } = documentToNote(
     await documentOf({ ...(await withBody(body)), ...parts }),
     'Plan',
     new Date(),

@@ -27,11 +27,11 @@ export class ListCounter {
     const indent = Number(/\bql-indent-(\d)/.exec(classesOf(item))?.[1] ?? 0);
     const isNumbered = this.#isNumbered && (attribute(item, 'data-list') ?? 'ordered') === 'ordered';
     const level = named === null ? this.level + indent : named - 1;
-    return { number: isNumbered ? number : null, isTicked: tickOf(item), level };
+    return { number: isNumbered ? number : null, isTicked: checkboxStateOf(item), level };
   }
 }
 
-export function tickOf(item: HtmlElement): boolean | null {
+export function checkboxStateOf(item: HtmlElement): boolean | null {
   const state = ['aria-checked', 'data-checked', 'data-list'].map((name) => attribute(item, name)).join(' ');
   if (/\b(?:true|checked|false|unchecked)\b/.test(state)) return /\b(?:true|checked)\b/.test(state);
   const box = ownCheckbox(item);

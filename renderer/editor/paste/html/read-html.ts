@@ -1,15 +1,15 @@
 /** Interprets clipboard HTML as a browser would display it. */
 import { followsReference, hasWriterComments, isFootnoteNumber, isOfficeComment } from './annotations.ts';
 import { codeOf } from './code.ts';
-import type { Block, Content, Look, Loss, Picture, Run } from '../../../../src/markdown/writing/content.ts';
-import { nestItems, openableAddress } from '../../../../src/markdown/writing/content.ts';
+import type { Block, Content, TextStyle, Loss, Picture, Run } from '../../../../src/markdown/writing/content.ts';
+import { nestItems, toOpenableUrl } from '../../../../src/markdown/writing/content.ts';
 import { attribute, childrenOf, classesOf, integerAttribute, isElement, parseHtml, textOf } from './elements.ts';
 import type { HtmlElement, HtmlNode } from './elements.ts';
-import { Flow, type Border } from './flow.ts';
+import { TextFlow, type FlowBoundary } from './text-flow.ts';
 import { formulaOf } from './formulas.ts';
-import { ListCounter, tickOf, WordLists } from './lists.ts';
-import { isHidden, keepsSpaces, looksLikeCode, marksIn, StyleSheet, type Style } from './styles.ts';
-import { isLayout, tableOf, withoutTitle } from './tables.ts';
+import { ListCounter, checkboxStateOf, WordLists } from './lists.ts';
+import { isHidden, preservesWhitespace, looksLikeCode, marksIn, StyleSheet, type Style } from './styles.ts';
+import { isLayoutTable, tableOf, splitTableTitle } from './tables.ts';
 
 /** Throws RangeError if the HTML is too large or too deep. */
 export function readHtml(html: string): Content {
@@ -31,7 +31,7 @@ export function readHtml(html: string): Content {
 }
 
 /** The properties that an element inherits. */
-interface Context extends Look {
+interface Context extends TextStyle {
   readonly isCode: boolean;
   readonly keepsSpaces: boolean;
   readonly isInHeading: boolean;
@@ -56,12 +56,12 @@ class Reader {
   }
 
   blocksOf(nodes: readonly HtmlNode[], context: Context): Block[] {
-    const flow = new Flow();
+    const flow = new TextFlow();
     for (const node of nodes) this.#read(node, context, flow);
     return nestItems(flow.end());
   }
 
-  #read(node: HtmlNode, outer: Context, flow: Flow): void {
+  #read(node: HtmlNode, outer: Context, flow: TextFlow): void {
     if (!isElement(node)) return flow.text(textOf(node), outer);
     const style = this.#sheet.styleOf(node);
     if (this.#isLeftOut(node, style, outer)) return;
@@ -84,14 +84,14 @@ class Reader {
     return {
       ...outer,
       marks: marksIn(element, style, outer.marks),
-      link: element.tagName === 'a' ? openableAddress(attribute(element, 'href') ?? '') : outer.link,
+      link: element.tagName === 'a' ? toOpenableUrl(attribute(element, 'href') ?? '') : outer.link,
       isCode: outer.isCode || /^(?:code|kbd|samp|tt)$/.test(element.tagName),
-      keepsSpaces: keepsSpaces(style, outer.keepsSpaces),
+      keepsSpaces: preservesWhitespace(style, outer.keepsSpaces),
     };
   }
 
   /** Reads an element that becomes a run or a block of its own. Returns false for all others. */
-  #readWhole(element: HtmlElement, style: Style, context: Context, flow: Flow): boolean {
+  #readWhole(element: HtmlElement, style: Style, context: Context, flow: TextFlow): boolean {
     const { tagName } = element;
     const inner = (changes: Partial<Context> = {}): Block[] =>
       this.blocksOf(element.childNodes, { ...context, list: null, ...changes });
@@ -109,13 +109,13 @@ class Reader {
     else if (tagName === 'blockquote') flow.add({ type: 'quote', blocks: inner() });
     else if (marker !== null) flow.add({ type: 'item', ...marker, blocks: inner() });
     else if (level !== null) flow.add(...asHeading(level, inner({ isInHeading: true })));
-    else if (tagName === 'table' && !isLayout(element)) flow.add(...this.#table(element, context));
+    else if (tagName === 'table' && !isLayoutTable(element)) flow.add(...this.#table(element, context));
     else return false;
     return true;
   }
 
   /** Reads an element whose content joins the content around it. */
-  #readAround(element: HtmlElement, style: Style, outer: Context, flow: Flow): void {
+  #readAround(element: HtmlElement, style: Style, outer: Context, flow: TextFlow): void {
     const { tagName } = element;
     const isList = /^(?:ul|ol|menu)$/.test(tagName);
     const context = isList ? { ...outer, list: new ListCounter(element, outer.list) } : outer;
@@ -129,12 +129,12 @@ class Reader {
     flow.finish(border, before);
   }
 
-  #readFootnoteNumber(element: HtmlElement, context: Context, flow: Flow): void {
+  #readFootnoteNumber(element: HtmlElement, context: Context, flow: TextFlow): void {
     flow.text(textOf(element), raised(context));
     flow.text(' ', context);
   }
 
-  #readPicture(element: HtmlElement, style: Style, context: Context, flow: Flow): void {
+  #readPicture(element: HtmlElement, style: Style, context: Context, flow: TextFlow): void {
     const description = (attribute(element, 'alt') ?? '').replace(/\s+/g, ' ').trim();
     const source = (attribute(element, 'src') ?? '').trim();
     const width =
@@ -161,16 +161,16 @@ class Reader {
         return { blocks, alignment: this.#sheet.styleOf(cell).get('text-align') ?? attribute(cell, 'align') ?? '' };
       },
     });
-    return [...caption, ...withoutTitle(grid, table)];
+    return [...caption, ...splitTableTitle(grid, table)];
   }
 }
 
-const lookOf = ({ marks, link }: Look): Look => ({ marks, link });
+const lookOf = ({ marks, link }: TextStyle): TextStyle => ({ marks, link });
 
 const raised = (context: Context): Context => ({ ...context, marks: [...context.marks, 'raised'] });
 
 const markerOf = (item: HtmlElement, list: ListCounter | null): ReturnType<ListCounter['markerOf']> =>
-  list?.markerOf(item) ?? { number: null, isTicked: tickOf(item), level: 0 };
+  list?.markerOf(item) ?? { number: null, isTicked: checkboxStateOf(item), level: 0 };
 
 function lossOf(element: HtmlElement): Loss | null {
   if (element.tagName === 'svg') return (integerAttribute(element, 'width') ?? 0) > 2 * iconSize ? 'pictures' : null;
@@ -189,7 +189,7 @@ function asHeading(level: number, blocks: readonly Block[]): Block[] {
   return blocks.map((block) => ('runs' in block ? { type: 'heading', level, runs: block.runs.map(plain) } : block));
 }
 
-function borderOf(element: HtmlElement, style: Style): Border | null {
+function borderOf(element: HtmlElement, style: Style): FlowBoundary | null {
   const display = style.get('display') ?? '';
   if (display.startsWith('inline')) return null;
   if (paragraphs.test(element.tagName) || attribute(element, 'data-stringify-type') === 'paragraph-break')

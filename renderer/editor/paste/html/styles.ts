@@ -113,7 +113,7 @@ export const isHidden = (element: HtmlElement, style: Style): boolean =>
   style.get('mso-hide') === 'all';
 
 /** Whether a style preserves whitespace, defaulting to `outer`. */
-export function keepsSpaces(style: Style, outer: boolean): boolean {
+export function preservesWhitespace(style: Style, outer: boolean): boolean {
   const value = style.get('white-space') ?? style.get('white-space-collapse');
   return value === undefined ? outer : /^(?:pre|break-spaces)/.test(value);
 }

@@ -15,7 +15,7 @@ export interface CellReader {
 const maxCells = 300_000;
 
 /** Whether a table is only used for layout, as in a newsletter. */
-export function isLayout(table: HtmlElement): boolean {
+export function isLayoutTable(table: HtmlElement): boolean {
   const cells = groupsOf(table).flatMap((rows) => rows.flatMap((row) => childrenOf(row, 'td', 'th')));
   if (cells.length < 2 || attribute(table, 'role') === 'presentation') return true;
   const isGrid =
@@ -63,7 +63,7 @@ export function tableOf(table: HtmlElement, reader: CellReader): Table {
 }
 
 /** Treats a first row with a single merged cell as a title, and the next row as the column headers. */
-export function withoutTitle(table: Table, element: HtmlElement): Block[] {
+export function splitTableTitle(table: Table, element: HtmlElement): Block[] {
   const [cell, other] = groupsOf(element)
     .flat()
     .slice(0, 1)

@@ -16,11 +16,11 @@ import { EditorView } from '@codemirror/view';
 import { attachmentsIn } from '../../../../src/api/attachments/attachments.ts';
 import { labelsOf } from '../../../../src/markdown/labels.ts';
 import { ParsedNote, type SourceRange } from '../../../../src/markdown/parsed-note.ts';
-import { editsOf, isBareCopy } from '../../comments/bare-copy.ts';
+import { editsOf, isCommentFreeCopy } from '../../comments/comment-free-copy.ts';
 import { contains } from '../../../../src/markdown/typing/nodes.ts';
-import { wholeTree } from '../../syntax/whole-tree.ts';
+import { fullSyntaxTree } from '../../syntax/full-syntax-tree.ts';
 import { readPassage, recordCopy, type ClipboardData, type CopiedPassage, type NoteOrigin } from './copied-passage.ts';
-import { linksToSource } from './heading-links.ts';
+import { retargetHeadingLinks } from './heading-links.ts';
 import { relabel } from './relabelling.ts';
 
 export interface ReferenceHost {
@@ -43,7 +43,7 @@ export function carriedReferences(host: ReferenceHost): Extension {
     return text;
   });
   const adjustReferences = EditorState.transactionFilter.of((transaction) => {
-    if (!isPaste(transaction) || isBareCopy(transaction.startState)) return transaction;
+    if (!isPaste(transaction) || isCommentFreeCopy(transaction.startState)) return transaction;
     if (!insertedText(transaction).includes('[')) return transaction;
     const { definitions = '', title = '', note } = arriving ?? {};
     const isFromOtherNote = note !== undefined && note !== host.origin().note;
@@ -77,10 +77,10 @@ function withDefinitions(paste: Transaction, carried: string, isFromOtherNote: b
 }
 
 function withLinksTo(paste: Transaction, title: string): Transaction {
-  return followedBy(paste, linksToSource(noteAfter(paste), insertedBy(paste.changes), title));
+  return followedBy(paste, retargetHeadingLinks(noteAfter(paste), insertedBy(paste.changes), title));
 }
 
-const noteAfter = ({ state }: Transaction): ParsedNote => new ParsedNote(wholeTree(state), state.doc);
+const noteAfter = ({ state }: Transaction): ParsedNote => new ParsedNote(fullSyntaxTree(state), state.doc);
 
 function followedBy(paste: Transaction, changes: ChangeSpec): Transaction {
   return paste.startState.update(paste, { changes, sequential: true, filter: false });

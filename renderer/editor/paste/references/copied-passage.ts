@@ -5,7 +5,7 @@ import { definitionsByKey, definitionsNeededBy, labelsOf } from '../../../../src
 import { ParsedNote, type SourceRange } from '../../../../src/markdown/parsed-note.ts';
 import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
 import { contains } from '../../../../src/markdown/typing/nodes.ts';
-import { wholeTree } from '../../syntax/whole-tree.ts';
+import { fullSyntaxTree } from '../../syntax/full-syntax-tree.ts';
 import { mayHaveHeadingLinks } from './heading-links.ts';
 
 export interface NoteOrigin {
@@ -75,7 +75,7 @@ function definitionsForSelection(state: EditorState): string {
   if (!doc.toString().includes(']:')) return '';
   // Without a selection, the editor copies the line.
   const copied = selection.main.empty ? doc.lineAt(selection.main.head) : selection.main;
-  const { references, definitions } = labelsOf(new ParsedNote(wholeTree(state), doc));
+  const { references, definitions } = labelsOf(new ParsedNote(fullSyntaxTree(state), doc));
   const used = references.filter(({ node }) => node.from < copied.to && copied.from < node.to);
   return definitionsNeededBy(used, definitionsByKey(definitions))
     .filter((definition) => !contains(copied, definition))

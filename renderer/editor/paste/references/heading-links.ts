@@ -1,18 +1,22 @@
 /** Links to a heading or block of the same note: `[[#Costs]]` and `[the costs](#costs)`. */
 import type { ChangeSpec } from '@codemirror/state';
 import { linkTextOf, type ParsedNote, type SourceRange } from '../../../../src/markdown/parsed-note.ts';
-import { findPlace, placeInAddress, placesOf } from '../../../../src/markdown/places.ts';
-import { ShownText } from '../../../../src/markdown/shown-text.ts';
+import { findLinkAnchor, urlFragmentOf, linkAnchorsOf } from '../../../../src/markdown/places.ts';
+import { VisibleText } from '../../../../src/markdown/visible-text.ts';
 import { mayHaveCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
 import { titleInLink } from '../../../../src/notes/text/tags-and-links.ts';
 
 export const mayHaveHeadingLinks = (text: string): boolean => /(?:\[\[|\][(:]) ?<?#/.test(text);
 
 /** Points pasted links at the note called `title`, unless their heading was pasted with them. */
-export function linksToSource(note: ParsedNote, isPasted: (range: SourceRange) => boolean, title: string): ChangeSpec {
-  const places = placesOf(note).filter(({ from }) => isPasted({ from, to: from + 1 }));
+export function retargetHeadingLinks(
+  note: ParsedNote,
+  isPasted: (range: SourceRange) => boolean,
+  title: string,
+): ChangeSpec {
+  const places = linkAnchorsOf(note).filter(({ from }) => isPasted({ from, to: from + 1 }));
   const isLeftBehind = (place: string | null): place is string =>
-    place !== null && findPlace(places, place) === undefined;
+    place !== null && findLinkAnchor(places, place) === undefined;
   const changes: ChangeSpec[] = [];
   note.tree.iterate({
     enter({ name, from, to, node }) {
@@ -21,11 +25,11 @@ export function linksToSource(note: ParsedNote, isPasted: (range: SourceRange) =
         if (link?.title === '' && isLeftBehind(link.heading))
           changes.push({ from: link.from + '[['.length, insert: titleInLink(title) });
       } else if ((name === 'Link' || name === 'Reference') && isPasted(node)) {
-        const place = placeInAddress(note.destinationOf(node)?.address ?? '');
+        const place = urlFragmentOf(note.destinationOf(node)?.address ?? '');
         const text = note.textOf(linkTextOf(node));
         // The label of a link to a note cannot hold an image or a comment.
         if (!isLeftBehind(place) || /[[\]\n]/.test(text) || mayHaveCriticMarks(text)) return;
-        const label = new ShownText(note, node).text;
+        const label = new VisibleText(note, node).text;
         changes.push({ from, to, insert: `[[${titleInLink(title)}#${titleInLink(place)}|${label}]]` });
       }
     },

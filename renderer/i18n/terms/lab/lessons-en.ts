@@ -1,7 +1,7 @@
-import type { AllLessonWords } from '../../en/lessons.ts';
+import type { AllLessonStrings } from '../../en/lessons.ts';
 import type { Terms } from '../../vocabulary.ts';
 
-export const lessonTermsEn: Terms<AllLessonWords> = {
+export const lessonTermsEn: Terms<AllLessonStrings> = {
   'first-election': {
     title: 'First election',
     tasks: {

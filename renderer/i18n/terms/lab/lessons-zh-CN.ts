@@ -1,7 +1,7 @@
-import type { AllLessonWords } from '../../en/lessons.ts';
+import type { AllLessonStrings } from '../../en/lessons.ts';
 import type { Terms } from '../../vocabulary.ts';
 
-export const lessonTermsZhCN: Terms<AllLessonWords> = {
+export const lessonTermsZhCN: Terms<AllLessonStrings> = {
   'first-election': {
     title: '第一次选举',
     tasks: {

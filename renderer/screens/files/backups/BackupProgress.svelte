@@ -3,13 +3,13 @@
   import type { BackupWork } from '../../../../src/api/contract.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { Steady } from '../../../ui/steady.svelte.ts';
+  import { DelayedFlag } from '../../../ui/delayed-flag.svelte.ts';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
 
   const app = useApp();
   const t = $derived(i18n.messages);
   const work = $derived(app.member.status?.backup ?? null);
-  const shown = new Steady(() => work !== null, 400);
+  const shown = new DelayedFlag(() => work !== null, 400);
 
   function words({ type, done, total }: BackupWork): string {
     switch (type) {

@@ -9,7 +9,7 @@
   import type { ExportFormat } from '../../../state/files/files-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import ExportFindings from './ExportFindings.svelte';
-  import { exportNotes, exportTitle, findUnsettled, type ExportOutcome } from './exporting.ts';
+  import { exportNotes, exportTitle, findUnresolved, type ExportOutcome } from './exporting.ts';
   import ExportReport from './ExportReport.svelte';
 
   /** `notes` is null to export all notes. `format` is preselected. */
@@ -27,7 +27,7 @@
   });
 
   let unsettled = $state.raw<readonly UnsettledNote[]>([]);
-  const checked = untrack(() => findUnsettled(app, notes, closed.signal)).then((found) => (unsettled = found));
+  const checked = untrack(() => findUnresolved(app, notes, closed.signal)).then((found) => (unsettled = found));
   const warnings = $derived(
     openQuestionKinds.flatMap((kind) => {
       const affected = unsettled.filter((note) => note[kind] > 0);

@@ -6,12 +6,12 @@ import {
   type CommentPart,
 } from '../../../../src/markdown/note-comments.ts';
 import type { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
-import { ShownText } from '../../../../src/markdown/shown-text.ts';
+import { VisibleText } from '../../../../src/markdown/visible-text.ts';
 import { threadsOf } from '../../../../src/notes/text/comment-threads.ts';
 import type { NoteComment } from '../../../../src/notes/text/critic-marks.ts';
-import { completeAddress } from '../../../../src/markdown/addresses.ts';
+import { addUrlScheme } from '../../../../src/markdown/addresses.ts';
 
-export interface CommentWords {
+export interface CommentStrings {
   readonly heading: string;
   time(atMs: number): string;
 }
@@ -23,10 +23,10 @@ export interface ExportedComments {
 }
 
 /** Renders threads as numbered endnotes, because a printed page has no room for cards. */
-export function exportedComments(note: ParsedNote, words: CommentWords): ExportedComments {
+export function exportedComments(note: ParsedNote, words: CommentStrings): ExportedComments {
   const { threads } = threadsOf(criticMarksOf(note));
   if (threads.length === 0) return { comment: () => '', list: '' };
-  const shown = new ShownText(note);
+  const shown = new VisibleText(note);
   const numbers = new Map<number | undefined, string>();
   const items = threads.map(({ comments, places }, index) => {
     for (const { tail } of places)
@@ -41,7 +41,7 @@ export function exportedComments(note: ParsedNote, words: CommentWords): Exporte
   };
 }
 
-function paragraphOf({ signature, text }: NoteComment, words: CommentWords): string {
+function paragraphOf({ signature, text }: NoteComment, words: CommentStrings): string {
   const atMs = Date.parse(signature?.time ?? '');
   const time = atMs > 0 ? ` <small>${escapeHtml(words.time(atMs))}</small>` : '';
   const head = signature === null ? '' : `<strong>${escapeHtml(signature.name)}</strong>${time}<br>`;
@@ -50,5 +50,5 @@ function paragraphOf({ signature, text }: NoteComment, words: CommentWords): str
 
 function htmlOf({ text, isAddress }: CommentPart): string {
   const html = escapeHtml(text).replaceAll('\n', '<br>');
-  return isAddress ? `<a href="${escapeHtml(completeAddress(text))}" rel="noreferrer">${html}</a>` : html;
+  return isAddress ? `<a href="${escapeHtml(addUrlScheme(text))}" rel="noreferrer">${html}</a>` : html;
 }

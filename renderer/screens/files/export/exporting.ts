@@ -42,8 +42,8 @@ export async function exportNotes(
   }
   const name = exportTitle(app, chosen);
   if (format === 'docx') {
-    const { makeWordFile } = await import('./word-export.ts');
-    const file = await makeWordFile(app, { title: name, chosen: chosen ?? allNotes(app), hasComments }, signal);
+    const { createWordFile } = await import('./word-export.ts');
+    const file = await createWordFile(app, { title: name, chosen: chosen ?? allNotes(app), hasComments }, signal);
     if (file === null) return null;
     const saved = await app.shell.saveWordFile({ name, bytes: file.bytes }).catch(throwUnwritable);
     return saved === null ? null : { sentence: t.files.saved(saved), losses: file.losses };
@@ -59,7 +59,7 @@ export async function printNotes(app: AppState, chosen: readonly string[] | null
   const t = i18n.messages;
   try {
     if (chosen?.length !== 1) app.toast.show(t.files.preparing);
-    const unsettled = await findUnsettled(app, chosen);
+    const unsettled = await findUnresolved(app, chosen);
     const html = await render(app, chosen, maxLength.pdf);
     if (unsettled.length > 0) app.toast.show(t.files.unsettledNotes(unsettled.length));
     await app.shell.printPage(html);
@@ -72,7 +72,7 @@ export async function printNotes(app: AppState, chosen: readonly string[] | null
 const notesCheckedAtOnce = 16;
 
 /** Finds open suggestions, conflicts and merge warnings. Skips a note that cannot be read, which the export itself reports. */
-export async function findUnsettled(
+export async function findUnresolved(
   app: AppState,
   chosen: readonly string[] | null,
   signal?: AbortSignal,

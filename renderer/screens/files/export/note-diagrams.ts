@@ -1,17 +1,21 @@
 import { diagramSourcesIn } from '../../../../src/markdown/diagrams.ts';
 import { escapeHtml } from '../../../../src/markdown/html.ts';
 import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
-import { descriptionOf, problemSentence, type DiagramWords } from '../../../editor/diagrams/diagram-words.ts';
+import {
+  descriptionOf,
+  describeDiagramProblem,
+  type DiagramStrings,
+} from '../../../editor/diagrams/diagram-strings.ts';
 import type { Drawing } from '../../../editor/diagrams/drawing.ts';
 import type { DiagramPainter } from '../../../editor/diagrams/painter.ts';
 
 /** The diagrams of an exported note. Each is an image within the page, so it runs no script and loads nothing. */
 export class NoteDiagrams {
   readonly #painter: Pick<DiagramPainter, 'draw'>;
-  readonly #words: DiagramWords;
+  readonly #words: DiagramStrings;
   readonly #drawings = new Map<string, Drawing | null>();
 
-  constructor(painter: Pick<DiagramPainter, 'draw'>, words: DiagramWords) {
+  constructor(painter: Pick<DiagramPainter, 'draw'>, words: DiagramStrings) {
     this.#painter = painter;
     this.#words = words;
   }
@@ -28,7 +32,7 @@ export class NoteDiagrams {
   html(source: string, code: string): string {
     const drawing = this.#drawings.get(source) ?? { type: 'failed' };
     if (drawing.type !== 'picture')
-      return `<p class="diagram-problem">${escapeHtml(problemSentence(drawing, this.#words))}</p>\n${code}`;
+      return `<p class="diagram-problem">${escapeHtml(describeDiagramProblem(drawing, this.#words))}</p>\n${code}`;
     const { encodedSvg, width, height, background } = drawing;
     const description = escapeHtml(descriptionOf(source, this.#words));
     const look = `width="${width}" height="${height}" style="background: ${background}"`;

@@ -5,10 +5,10 @@ import { shownTypeOf } from '../../../../src/api/attachments/file-kinds.ts';
 import { directionControls } from '../../../../src/markdown/direction.ts';
 import { escapeHtml, noteHtml } from '../../../../src/markdown/html.ts';
 import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
-import { findPlace, placesOf, type LinkPlace } from '../../../../src/markdown/places.ts';
+import { findLinkAnchor, linkAnchorsOf, type LinkAnchor } from '../../../../src/markdown/places.ts';
 import { titleKey } from '../../../../src/notes/text/tags-and-links.ts';
-import { drawableTex, katexOptions } from '../../../../src/markdown/formulas.ts';
-import { exportedComments, type CommentWords } from './exported-comments.ts';
+import { prepareTex, katexOptions } from '../../../../src/markdown/formulas.ts';
+import { exportedComments, type CommentStrings } from './exported-comments.ts';
 import type { NoteDiagrams } from './note-diagrams.ts';
 import { standaloneHtml } from './note-markdown.ts';
 
@@ -23,7 +23,7 @@ const pending = '\0';
 /** An HTML page with one note, or with several notes and a table of contents. */
 export class NotePage {
   readonly #notesByTitle = new Map<string, string>();
-  readonly #places = new Map<string, readonly LinkPlace[]>();
+  readonly #places = new Map<string, readonly LinkAnchor[]>();
   readonly #links: { readonly note: string; readonly heading: string }[] = [];
   readonly #isSingle: boolean;
   readonly #formulaWidth: (tex: string) => number;
@@ -54,10 +54,10 @@ export class NotePage {
   }
 
   /** Without `commentWords`, the comments are left out. */
-  add({ note, title }: TitledNote, text: string, commentWords: CommentWords | null = null): void {
+  add({ note, title }: TitledNote, text: string, commentWords: CommentStrings | null = null): void {
     const heading = escapeHtml(title.replaceAll(pending, ' '));
     const parsed = ParsedNote.of(text.replaceAll(pending, '\ufffd'));
-    const places = placesOf(parsed);
+    const places = linkAnchorsOf(parsed);
     this.#places.set(note, places);
     const comments = commentWords && exportedComments(parsed, commentWords);
     const body = noteHtml(
@@ -106,13 +106,13 @@ export class NotePage {
   /** A link to a missing heading falls back to its note. */
   #idOf(link: number): string {
     const { note = '', heading = '' } = this.#links[link] ?? {};
-    const place = findPlace(this.#places.get(note) ?? [], heading);
+    const place = findLinkAnchor(this.#places.get(note) ?? [], heading);
     return place === undefined ? note : this.#idPrefix(note) + place.anchor;
   }
 
   #formula(source: string, displayMode: boolean): string {
     try {
-      const tex = drawableTex(source);
+      const tex = prepareTex(source);
       if (tex === null) return standaloneHtml.formula(source, displayMode);
       const html = katex.renderToString(tex, katexOptions(displayMode));
       this.#hasFormulas = true;

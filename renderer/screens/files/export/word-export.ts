@@ -13,11 +13,11 @@ import {
   type WordSource,
 } from '../../../../src/word/types.ts';
 import { MemberError } from '../../../client/rpc.ts';
-import { descriptionOf } from '../../../editor/diagrams/diagram-words.ts';
+import { descriptionOf } from '../../../editor/diagrams/diagram-strings.ts';
 import { painter } from '../../../editor/diagrams/window-painter.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
-import type { WordWorkerAnswer } from './word-worker.ts';
+import type { WordWorkerResponse } from './word-worker.ts';
 import WordWorker from './word-worker.ts?worker';
 
 interface WordChoice {
@@ -32,7 +32,7 @@ const maxSidePixels = 3_500;
 const diagramScale = 3;
 
 /** Returns null if `signal` aborts the work. Throws MemberError. */
-export async function makeWordFile(
+export async function createWordFile(
   { connection }: AppState,
   { title, chosen, hasComments }: WordChoice,
   signal: AbortSignal,
@@ -91,8 +91,8 @@ async function pixelsOf(
 
 async function inWorker(source: WordSource, signal: AbortSignal): Promise<WordFile | null> {
   const worker = new WordWorker();
-  const answer = await new Promise<WordWorkerAnswer | null>((resolve) => {
-    worker.onmessage = ({ data }: MessageEvent<WordWorkerAnswer>) => resolve(data);
+  const answer = await new Promise<WordWorkerResponse | null>((resolve) => {
+    worker.onmessage = ({ data }: MessageEvent<WordWorkerResponse>) => resolve(data);
     worker.onerror = () => resolve('failed');
     signal.addEventListener('abort', () => resolve(null), { once: true });
     worker.postMessage(source);

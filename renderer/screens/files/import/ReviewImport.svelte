@@ -4,10 +4,10 @@
   import { onDestroy, onMount } from 'svelte';
   import type { ReviewReport } from '../../../../src/api/contract.ts';
   import type { ChosenFile } from '../../../../src/api/shell/shell.ts';
-  import { finish } from '../../../../src/notes/text/finish.ts';
+  import { runToCompletion } from '../../../../src/notes/text/run-to-completion.ts';
   import { rebaseReview } from '../../../../src/word/review/review-edit.ts';
-  import { applyStep, commentStep } from '../../../editor/comments/commands.ts';
-  import { onSharedText } from '../../../editor/suggesting/mode-commands.ts';
+  import { applyStep, commentTransaction } from '../../../editor/comments/commands.ts';
+  import { runOnSharedText } from '../../../editor/suggesting/mode-commands.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { Action } from '../../../ui/action.svelte.ts';
@@ -41,13 +41,13 @@
   async function addReview(): Promise<ReviewReport | 'changed'> {
     const opened = editor();
     if (opened === null) return 'changed';
-    const text = onSharedText(opened, () => opened.state.doc.toString());
+    const text = runOnSharedText(opened, () => opened.state.doc.toString());
     const plan = await app.connection.call('reviews.plan', { note, text, path: source.ticket });
     if (plan.splices.length === 0) return plan;
     const view = editor();
     if (view === null) return 'changed';
     const isApplied = applyStep(view, (state) =>
-      commentStep(state, finish(rebaseReview(text, state.doc.toString(), plan.splices)) ?? []),
+      commentTransaction(state, runToCompletion(rebaseReview(text, state.doc.toString(), plan.splices)) ?? []),
     );
     return isApplied ? plan : 'changed';
   }

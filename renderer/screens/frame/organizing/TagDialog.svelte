@@ -4,12 +4,12 @@
   import { tagKey } from '../../../../src/notes/text/tags-and-links.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import type { TagQuestion } from '../../../state/organizing/tags-state.svelte.ts';
+  import type { TagPrompt } from '../../../state/organizing/tags-state.svelte.ts';
   import { Action } from '../../../ui/action.svelte.ts';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
-  import { goneTag, tagForm } from './tag-forms.ts';
+  import { missingTag, tagForm } from './tag-forms.ts';
 
-  let props: { question: TagQuestion } = $props();
+  let props: { question: TagPrompt } = $props();
   const question = untrack(() => props.question);
   const { tags, listFilter, connection } = useApp();
   const t = $derived(i18n.messages.tags);
@@ -25,7 +25,7 @@
   const form = $derived(tagForm(question, name, tags, present));
   const suggestions = $derived(form.choices.filter(({ tag }) => tag.includes(tagKey(name))).slice(0, maxSuggestions));
   const refusal = $derived(hasTried ? form.refusal : null);
-  const gone = $derived(goneTag(question, tags));
+  const gone = $derived(missingTag(question, tags));
   const problem = $derived(gone === null ? refusal : t.gone(gone));
 
   $effect(() => input.select());

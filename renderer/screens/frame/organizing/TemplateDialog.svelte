@@ -3,13 +3,13 @@
   import { onDestroy, tick } from 'svelte';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import { continueInText } from '../../../state/new-notes.ts';
+  import { focusEditorWhenReady } from '../../../state/new-notes.ts';
   import { NoteQuery } from '../../../state/notes/note-query.svelte.ts';
   import { TitleOrder } from '../../../state/notes/title-order.ts';
-  import { futureNote } from '../../../state/notes/unsent-words.ts';
+  import { placeholderNoteId } from '../../../state/notes/unsent-input.ts';
   import { allBranches } from '../../../state/organizing/tag-rows.ts';
   import {
-    firstGapIn,
+    firstBlankIn,
     templateTagsAmong,
     textFromTemplate,
     titleFromTemplate,
@@ -30,7 +30,7 @@
   const offered = 'minutes';
   let chosen = $state<string | null>(null);
   /** Null if the user has kept the suggested title. */
-  const typed = $derived(app.unsent.typedTitle(futureNote));
+  const typed = $derived(app.unsent.typedTitle(placeholderNoteId));
   let form = $state.raw<HTMLElement | null>(null);
 
   const templates = $derived(
@@ -71,11 +71,11 @@
     // The editor can only take focus once the dialog has closed.
     await tick();
     app.showNote(note);
-    continueInText(app, note, { cursor: firstGapIn(text) });
+    focusEditorWhenReady(app, note, { cursor: firstBlankIn(text) });
   }
 
   function close(): void {
-    app.unsent.discard(futureNote);
+    app.unsent.discard(placeholderNoteId);
     app.isChoosingTemplate = false;
   }
 
@@ -118,7 +118,7 @@
         maxlength="200"
         autocomplete="off"
         data-testid="title-from-template"
-        bind:value={() => title, (value: string) => app.unsent.keepTitle(futureNote, value)}
+        bind:value={() => title, (value: string) => app.unsent.keepTitle(placeholderNoteId, value)}
       />
     </div>
     <p class="hint">{t.templates.hint}</p>

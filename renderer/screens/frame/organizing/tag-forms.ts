@@ -3,7 +3,7 @@ import type { TagBranch } from '../../../../src/api/contract.ts';
 import { isWithin, isWritableTag } from '../../../../src/markdown/tags/tag-names.ts';
 import { tagKey } from '../../../../src/notes/text/tags-and-links.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
-import type { TagQuestion, TagsState } from '../../../state/organizing/tags-state.svelte.ts';
+import type { TagPrompt, TagsState } from '../../../state/organizing/tags-state.svelte.ts';
 import { isMac } from '../../../ui/input/shortcuts.ts';
 
 export interface TagForm {
@@ -18,7 +18,7 @@ export interface TagForm {
 
 /** `name` is the entered name. `present` holds the tag keys of the affected notes, or null until they have loaded. */
 export function tagForm(
-  question: TagQuestion,
+  question: TagPrompt,
   name: string,
   tags: TagsState,
   present: readonly string[] | null,
@@ -82,14 +82,14 @@ export function tagForm(
 }
 
 /** Returns the tag that a question is about, if a colleague has renamed or removed it meanwhile. */
-export function goneTag(question: TagQuestion, tags: TagsState): string | null {
+export function missingTag(question: TagPrompt, tags: TagsState): string | null {
   const subject = subjectOf(question);
   if (subject === null || tags.tree?.isComplete !== true) return null;
   const key = tagKey(subject);
   return tags.branches.some(({ tag }) => tag === key) ? null : subject;
 }
 
-function subjectOf(question: TagQuestion): string | null {
+function subjectOf(question: TagPrompt): string | null {
   switch (question.type) {
     case 'add':
     case 'remove':

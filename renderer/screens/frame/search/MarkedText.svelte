@@ -1,12 +1,12 @@
 <!-- Text with search matches highlighted. -->
 <script lang="ts">
   import type { MatchRange } from '../../../../src/api/contract.ts';
-  import { highlighted } from './highlighted.ts';
+  import { splitByMatches } from './split-by-matches.ts';
 
   let { text, matches }: { text: string; matches: readonly MatchRange[] } = $props();
 </script>
 
-{#each highlighted(text, matches) as part, index (index)}{#if part.isMatch}<mark>{part.text}</mark
+{#each splitByMatches(text, matches) as part, index (index)}{#if part.isMatch}<mark>{part.text}</mark
     >{:else}{part.text}{/if}{/each}
 
 <style>

@@ -2,13 +2,13 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import type { SearchHit } from '../../../../src/api/contract.ts';
-  import { SearchElsewhere } from '../../../state/group/search-elsewhere.svelte.ts';
+  import { CrossGroupSearch } from '../../../state/group/cross-group-search.svelte.ts';
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
   import Icon from '../../../ui/Icon.svelte';
   import { opensToSide, isShortcut, shortcutName } from '../../../ui/input/shortcuts.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { applies, commandOfKey } from '../../commands/commands.ts';
+  import { isApplicable, commandForKey } from '../../commands/commands.ts';
   import { isName } from './command-words.ts';
   import { commandsFor } from './palette-commands.ts';
   import { previewBelowTitle } from '../../notes/plain-preview.ts';
@@ -25,7 +25,7 @@
   const prompt = $derived(app.search.isBeside ? t.panes.choose : t.search.placeholder);
   const isQuery = $derived(answer.query.trim() !== '');
   const commands = $derived(app.search.isOpen ? commandsFor(app, answer.query) : []);
-  const elsewhere = new SearchElsewhere(app.groups);
+  const elsewhere = new CrossGroupSearch(app.groups);
   const offersElsewhere = $derived(
     isQuery &&
       !app.search.isBeside &&
@@ -70,7 +70,7 @@
     else if (isShortcut(event, allHitsKey)) void showAllHits();
     else if (event.key === 'Enter') void runSoon(() => selected, opensToSide(event));
     else if (event.key === 'Escape') app.search.close();
-    else if (commandOfKey(event) === 'new-note' && applies(app, 'new-note'))
+    else if (commandForKey(event) === 'new-note' && isApplicable(app, 'new-note'))
       void runSoon(() => answer.hits.length + commands.findIndex(({ id }) => id === 'new-note'));
     else return;
     event.preventDefault();

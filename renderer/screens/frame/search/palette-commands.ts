@@ -3,33 +3,33 @@ import { appCommandIds, appCommands, type AppCommandId } from '../../../../src/a
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import { createNote, createUntitledNote } from '../../../state/new-notes.ts';
-import { applies, command, type ShownCommand } from '../../commands/commands.ts';
+import { isApplicable, command, type CommandView } from '../../commands/commands.ts';
 import { matchesWordPrefixes, isName } from './command-words.ts';
 
 const aboutOtherLaptops: readonly AppCommandId[] = ['people', 'laptops', 'network'];
 
 /** Returns the commands for a query: those that it names, then a new note with this title, then similar ones. */
-export function commandsFor(app: AppState, query: string): readonly ShownCommand[] {
+export function commandsFor(app: AppState, query: string): readonly CommandView[] {
   const title = query.trim();
   if (app.search.isBeside) return [newNoteCommand(app, title)];
   const all = appCommandIds
-    .filter((id) => appCommands[id].inPalette !== false && applies(app, id))
+    .filter((id) => appCommands[id].inPalette !== false && isApplicable(app, id))
     .filter((id) => !(app.groups.isPrivate && aboutOtherLaptops.includes(id)))
     .map((id) => command(app, id));
   if (title === '') return all;
-  const keywords = ({ id }: ShownCommand): string => `${appCommands[id].name.en} ${appCommands[id].keywords ?? ''}`;
+  const keywords = ({ id }: CommandView): string => `${appCommands[id].name.en} ${appCommands[id].keywords ?? ''}`;
   const others = all.filter(({ id }) => id !== 'new-note');
   const ranked = [
     ...all.filter(({ label }) => isName(title, label)),
     ...others.filter(({ label }) => matchesWordPrefixes(title, label)),
     ...others.filter((each) => matchesWordPrefixes(title, `${each.label} ${keywords(each)}`)),
-    ...(applies(app, 'new-note') ? [newNoteCommand(app, title)] : []),
+    ...(isApplicable(app, 'new-note') ? [newNoteCommand(app, title)] : []),
     ...fuzzysort.go(title, others, { keys: [({ label }) => label, keywords], threshold: 0.3 }).map(({ obj }) => obj),
   ];
   return ranked.filter(({ id }, index) => ranked.findIndex((each) => each.id === id) === index);
 }
 
-function newNoteCommand(app: AppState, title: string): ShownCommand {
+function newNoteCommand(app: AppState, title: string): CommandView {
   const { isBeside } = app.search;
   const usual = command(app, 'new-note');
   if (title === '') return { ...usual, run: () => void app.toasting(() => createUntitledNote(app, { isBeside })) };

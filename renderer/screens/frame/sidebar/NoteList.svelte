@@ -6,7 +6,7 @@
   import { isOwnChange } from '../../../state/notes/own-change.ts';
   import type { NoteGroup } from '../../../state/notes/note-list.ts';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
-  import { aiming } from '../../../ui/input/aiming.ts';
+  import { trackPointerIntent } from '../../../ui/input/track-pointer-intent.ts';
   import { rowAfterKey } from '../../../ui/input/list-keys.ts';
   import { opensToSide, hasModKey, isShortcut } from '../../../ui/input/shortcuts.ts';
   import { menuPositionOf, type MenuPosition } from '../../../ui/menus/menu-keys.ts';
@@ -154,7 +154,7 @@
 </script>
 
 <div class="room">
-  <section aria-label={t.notes.list} bind:this={list} {@attach aiming((isAiming) => shown.hold(isAiming))}>
+  <section aria-label={t.notes.list} bind:this={list} {@attach trackPointerIntent((isAiming) => shown.hold(isAiming))}>
     {#if filter !== null || groups.length > 0}<ListBar />{/if}
     {#if failure !== null}<p class="message error" role="alert">{t.failures[failure]}</p>{/if}
     {#if notes === null && source.failure !== null}

@@ -9,7 +9,7 @@
   import Icon from '../../../ui/Icon.svelte';
   import Faces from '../../../ui/people/Faces.svelte';
   import { previewBelowTitle } from '../../notes/plain-preview.ts';
-  import { nearFirstMatch } from '../search/highlighted.ts';
+  import { trimToFirstMatch } from '../search/split-by-matches.ts';
   import MarkedText from '../search/MarkedText.svelte';
 
   interface Props extends HTMLButtonAttributes {
@@ -70,7 +70,7 @@
     <time>{time}</time>
   {/if}
   {#if hit?.match}
-    <span><MarkedText {...nearFirstMatch(hit.match.context, hit.match.contextMatches)} /></span>
+    <span><MarkedText {...trimToFirstMatch(hit.match.context, hit.match.contextMatches)} /></span>
   {:else}
     <span>{firstWords || t.notes.noText}</span>
   {/if}

@@ -13,7 +13,7 @@
   import ContextMenu from '../../../ui/menus/ContextMenu.svelte';
   import { menuPositionOf, type MenuPosition } from '../../../ui/menus/menu-keys.ts';
   import { VirtualList } from '../../../ui/virtual-list.svelte.ts';
-  import { beginDrag, carries, droppedNotes, hasCopyModifier } from './dragging.ts';
+  import { beginDrag, hasDragPayload, droppedNotes, hasCopyModifier } from './dragging.ts';
 
   interface TreeRow {
     /** The key of the tag, or `allNotes` or `untagged`. */
@@ -153,13 +153,13 @@
   /** Returns what dropping on a row would do, or null. Notes lose the tag whose list they were dragged from. */
   function dropOn(event: DragEvent, { id, branch }: TreeRow): Drop | null {
     const [moved, from] = [dragged, app.listFilter.tag];
-    if (moved !== null && carries(event, 'tag')) {
+    if (moved !== null && hasDragPayload(event, 'tag')) {
       const parent = branch?.name ?? null;
       const staysAsItIs = tagKey(nestedTag(moved.name, parent)) === moved.tag;
       if (id === untagged || staysAsItIs || isWithin(id, moved.tag)) return null;
       return { effect: 'move', run: () => tags.nest(moved.name, parent) };
     }
-    if (branch === null || !carries(event, 'notes') || id === shownId) return null;
+    if (branch === null || !hasDragPayload(event, 'notes') || id === shownId) return null;
     if (from === null || hasCopyModifier(event))
       return { effect: 'copy', run: () => tags.add(branch.name, droppedNotes(event)) };
     return { effect: 'move', run: () => tags.move(from, branch.name, droppedNotes(event)) };

@@ -11,7 +11,7 @@ export function beginDrag({ dataTransfer }: DragEvent, load: Load, names: readon
   dataTransfer.effectAllowed = 'all';
 }
 
-export function carries({ dataTransfer }: DragEvent, load: Load): boolean {
+export function hasDragPayload({ dataTransfer }: DragEvent, load: Load): boolean {
   return dataTransfer?.types.includes(dataTypes[load]) === true;
 }
 

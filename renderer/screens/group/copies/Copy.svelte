@@ -11,7 +11,7 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import NoteRows from '../read-only/NoteRows.svelte';
   import ReadOnlySection from '../read-only/ReadOnlySection.svelte';
-  import type { ReadNote } from '../read-only/read-note.ts';
+  import type { ReadOnlyNote } from '../read-only/read-only-note.ts';
   import { originOf } from './copy-words.ts';
   import DeleteCopy from './DeleteCopy.svelte';
 
@@ -35,7 +35,7 @@
   const phase = $derived(app.member.status?.phase);
   const hasJustMoved = $derived(phase?.type === 'copied' && phase.copy === copy);
   const nearby = $derived(app.member.nearby?.clusters.find(({ id }) => id === line.clusterId) ?? null);
-  const read: ReadNote = (note) => app.connection.call('copies.read', { copy, note });
+  const read: ReadOnlyNote = (note) => app.connection.call('copies.read', { copy, note });
 
   onMount(() => load());
 

@@ -6,7 +6,7 @@
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { Steady } from '../../../ui/steady.svelte.ts';
+  import { DelayedFlag } from '../../../ui/delayed-flag.svelte.ts';
 
   interface Props {
     line: CopyLine;
@@ -20,7 +20,7 @@
   const app = useApp();
   const words = $derived(i18n.messages.copies);
   const deleting = new Action();
-  const isSlow = new Steady(() => deleting.busy, 400);
+  const isSlow = new DelayedFlag(() => deleting.busy, 400);
   let isAsked = $state(false);
 
   function ask(): void {

@@ -3,14 +3,14 @@
   import type { ClusterStatus } from '../../../../src/api/contract.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import { guestsInTheWay } from '../../../state/group/guests.ts';
+  import { findBlockingGuests } from '../../../state/group/guests.ts';
   import Offer from '../Offer.svelte';
   import RemoveDialog from './RemoveDialog.svelte';
 
   let { cluster }: { cluster: ClusterStatus } = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
-  const guests = $derived(guestsInTheWay(cluster));
+  const guests = $derived(findBlockingGuests(cluster));
   /** Captured on click, so that the user confirms exactly the names shown. */
   let asked = $state.raw<readonly string[] | null>(null);
 </script>

@@ -4,11 +4,11 @@
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import type { Opened } from '../../../state/group/invitations-state.svelte.ts';
+  import type { OpenedInvite } from '../../../state/group/invitations-state.svelte.ts';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import Face from '../../../ui/people/Face.svelte';
 
-  let { opened, status }: { opened: Opened; status: MemberStatus } = $props();
+  let { opened, status }: { opened: OpenedInvite; status: MemberStatus } = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
   const joining = new Action();

@@ -3,7 +3,7 @@
   import type { Snippet } from 'svelte';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import { endInvites, openInvites, type Audience } from '../../../state/group/guests.ts';
+  import { revokeInvites, openInvites, type Audience } from '../../../state/group/guests.ts';
   import { Action } from '../../../ui/action.svelte.ts';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import EndInvites from './EndInvites.svelte';
@@ -27,7 +27,7 @@
 
   async function remove(): Promise<void> {
     const isDone = await removal.run(async () => {
-      await endInvites(app.connection, invites, endedAudiences);
+      await revokeInvites(app.connection, invites, endedAudiences);
       await app.connection.call('remove', { members: [...members] });
     });
     if (isDone) onclose();

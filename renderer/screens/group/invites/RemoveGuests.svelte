@@ -4,7 +4,7 @@
   import type { GroupFolder } from '../../../../src/api/shell/groups.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import { endInvites, guestsOf, openInvites, removeGuests, type Audience } from '../../../state/group/guests.ts';
+  import { revokeInvites, guestsOf, openInvites, removeGuests, type Audience } from '../../../state/group/guests.ts';
   import { Action } from '../../../ui/action.svelte.ts';
   import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
@@ -39,7 +39,7 @@
     confirmed = shown;
     const member = folder === null ? app.connection : app.groups.memberOf(folder);
     const isDone = await removal.run(async () => {
-      await endInvites(member, otherInvites, endedAudiences);
+      await revokeInvites(member, otherInvites, endedAudiences);
       staying = await removeGuests(member, shown);
     });
     if (isDone && staying === 0) (onproceed ?? onclose)();

@@ -1,6 +1,6 @@
 <script lang="ts">
   import type { ClusterStatus, MemberStatus } from '../../../../src/api/contract.ts';
-  import { observes } from '../../../client/quorum.ts';
+  import { isLocalObserver } from '../../../client/quorum.ts';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
@@ -18,7 +18,7 @@
     // Without a majority, there is no point in waiting for the removal.
     const timeoutMs = cluster.lostMajority === null ? 10_000 : 500;
     // An observer needs no majority, and a call that specifies `force` is sent even without one.
-    const params = force || observes(cluster) ? { force, timeoutMs } : { timeoutMs };
+    const params = force || isLocalObserver(cluster) ? { force, timeoutMs } : { timeoutMs };
     await leaving.run(async () => {
       const { keptIn } = await app.connection.call('leave', params);
       app.notices.add({ type: 'left', keptIn });
@@ -41,7 +41,7 @@
   {:else}
     {#if cluster.members.length === 1}
       <p>{t.cluster.leaveLast}</p>
-    {:else if observes(cluster)}
+    {:else if isLocalObserver(cluster)}
       <p>{t.observers.leaveText}</p>
     {:else if cluster.members.every(({ self, observer }) => self || observer)}
       <p>{t.observers.leaveHost}</p>

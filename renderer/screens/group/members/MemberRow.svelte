@@ -4,7 +4,7 @@
   import Face from '../../../ui/people/Face.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { mayLead, observes } from '../../../client/quorum.ts';
+  import { mayLead, isLocalObserver } from '../../../client/quorum.ts';
 
   interface Props {
     cluster: ClusterStatus;
@@ -113,7 +113,7 @@
         {member.self ? t.cluster.takeOver : t.cluster.handOver}
       </button>
     {/if}
-    {#if !member.self && !observes(cluster)}
+    {#if !member.self && !isLocalObserver(cluster)}
       <button
         type="button"
         class="button quiet"

@@ -6,7 +6,7 @@
   import { protectionsLevel } from '../../../../src/api/visits/visitor.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { offlineMembers } from './offline-members.ts';
-  import { writeBlockerOf, loneVoter, observes, spareVoters } from '../../../client/quorum.ts';
+  import { writeBlockerOf, soleVoter, isLocalObserver, spareVoters } from '../../../client/quorum.ts';
 
   let { cluster }: { cluster: ClusterStatus } = $props();
   const app = useApp();
@@ -18,7 +18,7 @@
   const voters = $derived(cluster.members.filter((each) => each.vote).length);
   // With an even number of voters, one can still give up its vote gracefully.
   const keepsVotes = $derived(cluster.votes === 'keep' && voters % 2 === 1);
-  const lone = $derived(loneVoter(cluster.members));
+  const lone = $derived(soleVoter(cluster.members));
   const away = $derived(offlineMembers(cluster.members, (member) => app.member.nameOf(member)));
   const blocker = $derived(writeBlockerOf(cluster));
   const outdated = $derived(cluster.featureLevel.heldBackBy.map(({ member }) => app.member.nameOf(member)));
@@ -45,7 +45,7 @@
   {/if}
 </p>
 {#if observers > 0}
-  <p data-testid="cluster-observers">{observes(cluster) ? t.observers.self : t.observers.others(observers)}</p>
+  <p data-testid="cluster-observers">{isLocalObserver(cluster) ? t.observers.self : t.observers.others(observers)}</p>
 {/if}
 {#if away.resting.length + away.silent.length + away.missing.length > 0}
   <p data-testid="cluster-attendance">

@@ -3,7 +3,7 @@
   import type { ClusterStatus } from '../../../../src/api/contract.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { observes } from '../../../client/quorum.ts';
+  import { isLocalObserver } from '../../../client/quorum.ts';
   import RemoveDialog from '../invites/RemoveDialog.svelte';
   import Offer from '../Offer.svelte';
 
@@ -17,7 +17,7 @@
 </script>
 
 <!-- Without a leader, it may be this laptop that has been out of touch. -->
-{#if members.length > 0 && cluster.writable && !observes(cluster)}
+{#if members.length > 0 && cluster.writable && !isLocalObserver(cluster)}
   <Offer
     title={t.unseen(names)}
     text={t.unseenText}

@@ -12,7 +12,7 @@
   import { NetworkState } from './network-state.svelte.ts';
   import Peers from './Peers.svelte';
   import Situation from './Situation.svelte';
-  import { situationOf } from './situation.ts';
+  import { connectivityStatusOf } from './connectivity-status.ts';
 
   let { status }: { status: MemberStatus } = $props();
   const app = useApp();
@@ -23,7 +23,7 @@
   const ownName = $derived(self.name === '' ? (app.settings.info?.defaultName ?? '') : self.name);
   const others = $derived.by(() => {
     if (report === null) return [];
-    const { finding } = situationOf(report);
+    const { finding } = connectivityStatusOf(report);
     return report.findings.filter((each) => each !== finding);
   });
   const isJoining = $derived(status.phase.type === 'asking' || status.phase.type === 'joining');

@@ -2,7 +2,7 @@
 <script lang="ts">
   import Icon from '../../../ui/Icon.svelte';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import type { Link } from './situation.ts';
+  import type { Link } from './connectivity-status.ts';
 
   let { links }: { links: readonly [Link, Link] } = $props();
   const t = $derived(i18n.messages.network);

@@ -5,7 +5,7 @@
   import JoinByAddress from '../welcome/JoinByAddress.svelte';
   import CommandLine from './CommandLine.svelte';
   import Route from './Route.svelte';
-  import { situationOf } from './situation.ts';
+  import { connectivityStatusOf } from './connectivity-status.ts';
 
   interface Props {
     report: NetworkReport;
@@ -16,7 +16,7 @@
   }
   let { report, newcomer, isChecking, oncheck }: Props = $props();
   const t = $derived(i18n.messages.network);
-  const situation = $derived(situationOf(report));
+  const situation = $derived(connectivityStatusOf(report));
   const { finding, links, commands } = $derived(situation);
   const isSearching = $derived(isChecking || links[1] === 'searching');
   const canUseInvite = $derived(newcomer !== null && situation.inviteHelps);

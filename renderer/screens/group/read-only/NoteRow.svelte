@@ -4,9 +4,13 @@
   import Icon from '../../../ui/Icon.svelte';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { pieces, type ReadNote } from './read-note.ts';
+  import { splitByPending, type ReadOnlyNote } from './read-only-note.ts';
 
-  let { line, read, isOpen = $bindable() }: { line: NoteLine; read: ReadNote; isOpen: boolean | undefined } = $props();
+  let {
+    line,
+    read,
+    isOpen = $bindable(),
+  }: { line: NoteLine; read: ReadOnlyNote; isOpen: boolean | undefined } = $props();
   const t = $derived(i18n.messages);
 </script>
 
@@ -21,7 +25,7 @@
     {#await read(line.note)}
       <Spinner label={t.app.loadingShort} />
     {:then note}
-      {@const shown = pieces(note)}
+      {@const shown = splitByPending(note)}
       {@const waiting = shown.filter(({ waits }) => waits).map(({ text }) => text)}
       {#if waiting.length > 0}<p class="hint" data-testid="text-waiting">{t.copies.textWaiting}</p>{/if}
       <div class="text" data-testid="read-only-text">

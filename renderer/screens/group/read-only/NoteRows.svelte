@@ -3,13 +3,13 @@
   import type { NoteLine } from '../../../../src/api/contract.ts';
   import { VirtualList } from '../../../ui/virtual-list.svelte.ts';
   import NoteRow from './NoteRow.svelte';
-  import type { ReadNote } from './read-note.ts';
+  import type { ReadOnlyNote } from './read-only-note.ts';
 
   interface Props {
     notes: readonly NoteLine[];
     /** Shown if there are no notes. */
     none: string;
-    read: ReadNote;
+    read: ReadOnlyNote;
   }
   let { notes, none, read }: Props = $props();
   const virtual = new VirtualList({ items: () => notes, keyOf: ({ note }) => note, estimatedRowPx: 66 });

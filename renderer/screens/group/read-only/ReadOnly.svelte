@@ -14,14 +14,14 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import NoteRows from './NoteRows.svelte';
   import ReadOnlySection from './ReadOnlySection.svelte';
-  import type { ReadText } from './read-note.ts';
+  import type { ReadOnlyText } from './read-only-note.ts';
 
   let { phase }: { phase: Extract<Phase, { type: 'read-only' }> } = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
   const words = $derived(t.readOnly);
   const { damage, completeUpTo, reached } = $derived(phase);
-  const read = async (note: string): Promise<ReadText> => {
+  const read = async (note: string): Promise<ReadOnlyText> => {
     const { text } = await app.connection.call('notes.read', { note });
     return { text, pending: [] };
   };

@@ -5,7 +5,7 @@
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { waitsAfterUpdate } from './after-update.ts';
+  import { isWaitingAfterUpdate } from './after-update.ts';
 
   let { cluster, elsewhere }: { cluster: ClusterStatus; elsewhere: RecoveredElsewhere } = $props();
   const app = useApp();
@@ -22,7 +22,7 @@
 
 <SoloScreen>
   <section data-testid="elsewhere" data-type={elsewhere.type}>
-    {#if waitsAfterUpdate(cluster)}
+    {#if isWaitingAfterUpdate(cluster)}
       <h1 class="title">{words.update.elsewhere(elsewhere.by)}</h1>
       <p class="lead">{words.update.elsewhereText}</p>
     {:else}

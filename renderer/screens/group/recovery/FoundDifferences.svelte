@@ -2,7 +2,7 @@
 <script lang="ts">
   import { EditorState, Text } from '@codemirror/state';
   import { EditorView } from '@codemirror/view';
-  import { differences } from '../../shared/differences/differences.ts';
+  import { highlightDifferences } from '../../shared/differences/differences.ts';
 
   let { title, recovered, present }: { title: string; recovered: string; present: string } = $props();
   let parent: HTMLDivElement;
@@ -13,7 +13,7 @@
       parent,
       doc,
       extensions: [
-        differences(present, doc).marks,
+        highlightDifferences(present, doc).marks,
         EditorView.lineWrapping,
         EditorState.readOnly.of(true),
         EditorView.contentAttributes.of({ 'aria-label': title, tabindex: '0' }),

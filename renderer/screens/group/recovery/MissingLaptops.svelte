@@ -1,12 +1,12 @@
 <!-- Shown when there is no majority. The user can wait for the missing laptops, or continue without them. -->
 <script lang="ts">
   import type { ClusterStatus } from '../../../../src/api/contract.ts';
-  import { observes } from '../../../client/quorum.ts';
+  import { isLocalObserver } from '../../../client/quorum.ts';
   import Faces from '../../../ui/people/Faces.svelte';
   import SoloScreen from '../../shared/SoloScreen.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { waitsAfterUpdate } from './after-update.ts';
+  import { isWaitingAfterUpdate } from './after-update.ts';
   import AfterUpdate from './AfterUpdate.svelte';
   import FormerLaptops from './FormerLaptops.svelte';
   import LaptopList from './LaptopList.svelte';
@@ -32,7 +32,7 @@
       .map(({ member }) => app.member.nameOf(member)),
   );
   const neighbour = $derived(lost?.neighbourWithLeader);
-  const isAfterUpdate = $derived(waitsAfterUpdate(cluster));
+  const isAfterUpdate = $derived(isWaitingAfterUpdate(cluster));
   let isAsked = $state(false);
 </script>
 
@@ -51,7 +51,7 @@
       <h2>{neighbour === undefined ? words.gone : words.worksElsewhere}</h2>
       {#if neighbour !== undefined}
         <p data-testid="group-still-works">{words.worksElsewhereText(neighbour)}</p>
-      {:else if observes(cluster)}
+      {:else if isLocalObserver(cluster)}
         <p>{t.observers.own.text}</p>
         <OwnGroup {cluster} />
       {:else}

@@ -4,7 +4,7 @@
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { waitsAfterUpdate } from './after-update.ts';
+  import { isWaitingAfterUpdate } from './after-update.ts';
 
   interface Props {
     cluster: ClusterStatus;
@@ -17,7 +17,7 @@
   let { cluster, names, here, onclose }: Props = $props();
   const app = useApp();
   const t = $derived(i18n.messages.recovery);
-  const isAfterUpdate = $derived(waitsAfterUpdate(cluster));
+  const isAfterUpdate = $derived(isWaitingAfterUpdate(cluster));
   const words = $derived(isAfterUpdate ? t.update : here.length === 0 ? t : { ...t, ...t.together });
   const recovering = new Action();
   const inputId = $props.id();

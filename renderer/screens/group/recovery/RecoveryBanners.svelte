@@ -6,8 +6,8 @@
   import Banner from '../../../ui/feedback/Banner.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { Steady } from '../../../ui/steady.svelte.ts';
-  import { waitsAfterUpdate } from './after-update.ts';
+  import { DelayedFlag } from '../../../ui/delayed-flag.svelte.ts';
+  import { isWaitingAfterUpdate } from './after-update.ts';
 
   const app = useApp();
   const t = $derived(i18n.messages.recovery);
@@ -19,7 +19,7 @@
   // Do not suggest a recovery to someone who disconnected the laptop as an experiment.
   const isLost = $derived((cluster?.lostMajority ?? null) !== null && app.member.status?.unpluggedUntilMs === null);
   // Ignore the brief gap during an election.
-  const lost = new Steady(() => isLost, 3_000);
+  const lost = new DelayedFlag(() => isLost, 3_000);
   const missing = $derived((cluster?.lostMajority?.missing ?? []).map(({ member }) => app.member.nameOf(member)));
   const isTogether = $derived(
     cluster !== null && app.member.laptopsHere > 1 && rulesOf(cluster.featureLevel.current).hasDrafts,
@@ -43,7 +43,7 @@
       const title = t.elsewhere[elsewhere.type](elsewhere.by);
       return { type: 'elsewhere', title, text: '', label: t.decide, open: () => app.decideOn(elsewhere.epoch) };
     }
-    if (waitsAfterUpdate(cluster)) {
+    if (isWaitingAfterUpdate(cluster)) {
       if (app.screen === 'missing') return null;
       const { banner: title, bannerText: text, bannerMore: label } = t.update;
       return { type: 'update', title, text, label, open: () => app.show('missing') };

@@ -5,7 +5,7 @@ import {
   type TracedState,
   type TraceLine,
 } from '../../../../src/api/cluster/trace.ts';
-import { survivedLosses } from './survived-losses.ts';
+import { transientDisconnects } from './transient-disconnects.ts';
 
 /** The window adds `unwatched` when it stops watching. Until the next `state`, only roles and votes are known. */
 export type RecordedLine = TraceLine | (Omit<TraceLine, 'event'> & { readonly event: { readonly type: 'unwatched' } });
@@ -50,7 +50,7 @@ export function initialState(ids: readonly string[], lines: readonly RecordedLin
   return {
     members,
     group: first !== undefined && 'voters' in first ? first : { voters: ids, votersOutgoing: [], learners: [] },
-    survived: survivedLosses(lines),
+    survived: transientDisconnects(lines),
   };
 }
 
@@ -78,7 +78,7 @@ function withPreVote(state: ClusterState, voter: string, vote: { candidate: stri
   return { ...state, members: state.members.map((member) => (member === asker ? granted : member)) };
 }
 
-export const isOutOfReach = ({ contact }: ReplayedMember): boolean => contact === 'lost' || contact === 'cut-off';
+export const isUnreachable = ({ contact }: ReplayedMember): boolean => contact === 'lost' || contact === 'cut-off';
 
 export function memberIn({ members }: ClusterState, id: string): ReplayedMember | undefined {
   return members.find((member) => member.id === id);

@@ -1,6 +1,6 @@
 import { tracedEntries, type TracedGroup } from '../../../../src/api/cluster/trace.ts';
 import type { EntryView, GroupView, LabView, MemberView } from '../../../../src/simulation/lab/view/view.ts';
-import { isOutOfReach, type ClusterState, type ReplayedMember } from './cluster-state.ts';
+import { isUnreachable, type ClusterState, type ReplayedMember } from './cluster-state.ts';
 
 /** The group's members at one moment, in the form that the lab's components use. `ids` are in ring order. */
 export type LiveMembers = Pick<LabView, 'members' | 'links'> & { readonly ids: readonly string[] };
@@ -30,7 +30,7 @@ export function liveMembers(state: ClusterState, textOf: EntryText = () => ''): 
     group,
   }));
   const links = shown.flatMap((member, other) =>
-    isOutOfReach(member)
+    isUnreachable(member)
       ? ([
           { from: 0, to: other, fault: 'cut' },
           { from: other, to: 0, fault: 'cut' },

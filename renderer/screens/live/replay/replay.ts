@@ -1,9 +1,9 @@
 import type { LabTimeline } from '../../../../src/simulation/lab/view/view.ts';
 import { initialState, stateAfter, type ClusterState, type RecordedLine } from './cluster-state.ts';
 import { countUntil } from './search.ts';
-import { Flights } from './flights.ts';
+import { MessageTimeline } from './message-timeline.ts';
 import { Measurements } from './measurements.ts';
-import { Story } from './story.ts';
+import { EventTimeline } from './event-timeline.ts';
 
 /** Storing a state for every line would take several times as much memory as the lines. */
 const checkpointLines = 256;
@@ -14,8 +14,8 @@ const maxCommitDots = 120;
 /** Reconstructs the cluster at any point in a sequence of events. Times are in milliseconds since 1970. */
 export class Replay {
   readonly lines: RecordedLine[] = [];
-  readonly story: Story;
-  readonly flights = new Flights();
+  readonly story: EventTimeline;
+  readonly flights = new MessageTimeline();
   readonly measurements = new Measurements();
   readonly #checkpoints: ClusterState[];
   #last: ClusterState;
@@ -27,7 +27,7 @@ export class Replay {
     this.#last = initialState(ids, sorted);
     this.#checkpoints = [this.#last];
     this.#shown = { count: 0, state: this.#last };
-    this.story = new Story(this.#last, sorted[0]?.atMs ?? 0);
+    this.story = new EventTimeline(this.#last, sorted[0]?.atMs ?? 0);
     for (const line of sorted) this.add(line);
   }
 

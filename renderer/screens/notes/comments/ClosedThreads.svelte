@@ -6,13 +6,13 @@
   import { readComment } from '../../../../src/notes/text/critic-marks.ts';
   import { readRewording } from '../../../../src/notes/text/suggestions.ts';
   import { reopenThread } from '../../../editor/comments/reopen-thread.ts';
-  import { onSharedText } from '../../../editor/suggesting/mode-commands.ts';
+  import { runOnSharedText } from '../../../editor/suggesting/mode-commands.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { Query } from '../../../state/query.svelte.ts';
   import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
   import { plainPreview } from '../plain-preview.ts';
-  import { shownName } from '../author-name.ts';
+  import { displayName } from '../author-name.ts';
   import { useCommentHost } from './comment-host.ts';
   import CommentByline from './CommentByline.svelte';
   import CommentText from './CommentText.svelte';
@@ -58,7 +58,7 @@
     isOpen = false;
     await tick();
     view.focus();
-    onSharedText(view, () => reopenThread(view, thread));
+    runOnSharedText(view, () => reopenThread(view, thread));
   }
 </script>
 
@@ -89,7 +89,7 @@
           {/each}
           <footer>
             <span class="hint"
-              >{t.by[outcome](shownName(host.names.presentName(by)))} ·
+              >{t.by[outcome](displayName(host.names.presentName(by)))} ·
               <time title={i18n.time(atMs)}>{i18n.shortTime(atMs)}</time></span
             >
             {#if mayReopen && outcome !== 'accepted'}

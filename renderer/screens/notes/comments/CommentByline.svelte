@@ -3,7 +3,7 @@
   import type { CommentSignature } from '../../../../src/notes/text/critic-marks.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import PersonName from '../../../ui/people/PersonName.svelte';
-  import { shownName } from '../author-name.ts';
+  import { displayName } from '../author-name.ts';
   import { useCommentHost } from './comment-host.ts';
   import CommentAuthor from './CommentAuthor.svelte';
 
@@ -15,7 +15,7 @@
   <span class="hint">{i18n.messages.comments.unsigned}</span>
 {:else}
   {@const atMs = Date.parse(signature.time)}
-  {@const name = shownName(host.names.presentName(signature.name))}
+  {@const name = displayName(host.names.presentName(signature.name))}
   <CommentAuthor {name} />
   <b><PersonName {name} /></b>
   {#if atMs > 0}

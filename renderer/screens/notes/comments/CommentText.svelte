@@ -1,7 +1,7 @@
 <!-- A comment's plain text, with clickable URLs and highlighted mentions. -->
 <script lang="ts">
   import { partsOfComment } from '../../../../src/markdown/note-comments.ts';
-  import { completeAddress } from '../../../../src/markdown/addresses.ts';
+  import { addUrlScheme } from '../../../../src/markdown/addresses.ts';
   import { useCommentHost } from './comment-host.ts';
 
   let { text, isShortened }: { text: string; isShortened: boolean } = $props();
@@ -27,7 +27,7 @@
 <p dir="auto" class:shortened={isShortened}>
   {#each partsOfComment(text) as part, index (index)}
     {#if part.isAddress}
-      {@const address = completeAddress(part.text)}
+      {@const address = addUrlScheme(part.text)}
       <a href={address} draggable="false" onclick={(event) => open(event, address)}>{part.text}</a>
     {:else}
       {#each splitAtMentions(part.text) as { words, name }, at (at)}

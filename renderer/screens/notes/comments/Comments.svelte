@@ -13,7 +13,7 @@
   import { cardAnchorSelector, watchCards } from '../../../editor/comments/decorations.ts';
   import { questionAt, questionsOf } from '../../../editor/comments/questions.ts';
   import {
-    activate,
+    setActiveThread,
     activeField,
     cardsOf,
     isQuestion,
@@ -21,7 +21,7 @@
     mayHaveCards,
     type MarginCard,
   } from '../../../editor/comments/threads.ts';
-  import { foundPoint, showFoundText } from '../../../editor/found-text.ts';
+  import { revealedPosition, setRevealedRange } from '../../../editor/revealed-range-highlight.ts';
   import { isSuggesting } from '../../../editor/suggesting/mode-state.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
@@ -118,7 +118,7 @@
   }
 
   function turnTo(key: string | null, wantsFocus: boolean): void {
-    view.dispatch({ effects: activate.of({ key, wantsFocus }) });
+    view.dispatch({ effects: setActiveThread.of({ key, wantsFocus }) });
   }
 
   function closeSheet(): void {
@@ -134,14 +134,14 @@
       // The marks of an empty passage are not part of any visible range.
       (from === to && view.viewport.from <= from && from <= view.viewport.to);
     const effects = update?.transactions.flatMap((transaction) => transaction.effects) ?? [];
-    const request = effects.find((effect) => effect.is(activate))?.value;
-    const found = effects.find((effect) => effect.is(showFoundText))?.value;
+    const request = effects.find((effect) => effect.is(setActiveThread))?.value;
+    const found = effects.find((effect) => effect.is(setRevealedRange))?.value;
     // “Show in note” also opens the card with each side's text.
     const foundQuestion = found && questionAt(state, found);
     if (foundQuestion) return turnTo(foundQuestion.key, false);
     // “For me” jumps to the end of a passage. Its card may only appear later, for example in a long note.
     if (found !== undefined) hasOpenedFound = false;
-    const foundCard = hasOpenedFound ? undefined : all.find(({ to }) => to === foundPoint(state));
+    const foundCard = hasOpenedFound ? undefined : all.find(({ to }) => to === revealedPosition(state));
     hasOpenedFound ||= foundCard !== undefined;
     if (foundCard !== undefined) return turnTo(foundCard.key, false);
     const threads = cardsOf(state).filter(

@@ -1,7 +1,7 @@
 <!-- Switches a writer between editing and suggesting. -->
 <script lang="ts">
   import type { EditorView } from '@codemirror/view';
-  import { switchSuggesting } from '../../../editor/suggesting/mode-commands.ts';
+  import { setSuggesting } from '../../../editor/suggesting/mode-commands.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
 
@@ -10,7 +10,7 @@
   const label = $derived(isOn ? t.toEditing : t.toSuggesting);
 
   function toggle(): void {
-    switchSuggesting(view, !isOn);
+    setSuggesting(view, !isOn);
     view.focus();
   }
 </script>

@@ -2,11 +2,11 @@
 <script lang="ts">
   import type { EditorView } from '@codemirror/view';
   import { on } from 'svelte/events';
-  import { activate } from '../../../editor/comments/threads.ts';
+  import { setActiveThread } from '../../../editor/comments/threads.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
   import CommentAuthor from './CommentAuthor.svelte';
-  import { ownWords } from './own-words.ts';
+  import { markUniqueWords } from './mark-unique-words.ts';
 
   interface Answer {
     readonly testId: string;
@@ -41,13 +41,13 @@
   /** Clicking a button does not activate the card, because it would then move out from under the pointer. */
   function turnTo({ target }: Event): void {
     if (isActive || (target instanceof Element && target.closest('button') !== null)) return;
-    view.dispatch({ effects: activate.of({ key, wantsFocus: false }) });
+    view.dispatch({ effects: setActiveThread.of({ key, wantsFocus: false }) });
   }
 
   function leaveOnEscape(event: KeyboardEvent): void {
     if (event.key !== 'Escape') return;
     event.stopPropagation();
-    view.dispatch({ effects: activate.of({ key: null, wantsFocus: false }) });
+    view.dispatch({ effects: setActiveThread.of({ key: null, wantsFocus: false }) });
     view.focus();
   }
 </script>
@@ -86,7 +86,7 @@
         <p class="hint">{absence}</p>
       {:else}
         <p class="written" dir="auto">
-          {#each ownWords(text, other) as part, i (i)}
+          {#each markUniqueWords(text, other) as part, i (i)}
             {#if part.isOwn}<strong>{part.text}</strong>{:else}{part.text}{/if}
           {/each}
         </p>

@@ -1,8 +1,13 @@
 <!-- Accepts or rejects the suggestion of a card. -->
 <script lang="ts">
   import type { EditorView } from '@codemirror/view';
-  import { acceptableKeys, acceptAll, decide, type Decision } from '../../../editor/comments/decisions.ts';
-  import { sendReasons } from '../../../editor/comments/send-reasons.ts';
+  import {
+    acceptableKeys,
+    acceptAll,
+    decideSuggestionByKey,
+    type Decision,
+  } from '../../../editor/comments/decisions.ts';
+  import { sendPendingReplies } from '../../../editor/comments/send-pending-replies.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useCommentHost } from './comment-host.ts';
 
@@ -17,13 +22,13 @@
   const t = $derived(i18n.messages.comments.suggestions);
 
   function choose(decision: Decision): void {
-    sendReasons(view, [key], host);
-    if (decide(view, key, decision)) host.announceStep(t[decision]);
+    sendPendingReplies(view, [key], host);
+    if (decideSuggestionByKey(view, key, decision)) host.announceStep(t[decision]);
     view.focus();
   }
 
   function chooseAll(): void {
-    sendReasons(view, acceptableKeys(view.state), host);
+    sendPendingReplies(view, acceptableKeys(view.state), host);
     const { accepted, remaining } = acceptAll(view);
     if (accepted > 0) host.announceStep(t.acceptedAll(accepted, remaining));
     view.focus();

@@ -14,8 +14,8 @@
     sendDraft,
   } from '../../../editor/comments/commands.ts';
   import { suggestionWithKey } from '../../../editor/comments/decisions.ts';
-  import { sendReasons } from '../../../editor/comments/send-reasons.ts';
-  import { activate, dropDraft, type CommentCard, type CommentEdit } from '../../../editor/comments/threads.ts';
+  import { sendPendingReplies } from '../../../editor/comments/send-pending-replies.ts';
+  import { setActiveThread, dropDraft, type CommentCard, type CommentEdit } from '../../../editor/comments/threads.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
   import type { IconName } from '../../../ui/icons.ts';
@@ -56,7 +56,7 @@
   function turnTo({ target }: Event): void {
     if (isActive || (target instanceof Element && target.closest('button, a') !== null)) return;
     const isSelecting = document.getSelection()?.isCollapsed === false;
-    view.dispatch({ effects: activate.of({ key: card.key, wantsFocus: !isSelecting }) });
+    view.dispatch({ effects: setActiveThread.of({ key: card.key, wantsFocus: !isSelecting }) });
   }
 
   function send(): void {
@@ -72,12 +72,12 @@
   /** Keeps any draft text, which only the Cancel button discards. */
   function leave(): void {
     if (card.draft === '') discard();
-    view.dispatch({ effects: activate.of({ key: null, wantsFocus: false }) });
+    view.dispatch({ effects: setActiveThread.of({ key: null, wantsFocus: false }) });
     view.focus();
   }
 
   function beginEdit(comment: NoteComment): void {
-    const focus = activate.of({ key: card.key, wantsFocus: true });
+    const focus = setActiveThread.of({ key: card.key, wantsFocus: true });
     view.dispatch(editDraft(card, { edit: { comment, text: comment.text } }), { effects: focus });
   }
 
@@ -91,7 +91,7 @@
   }
 
   function resolve(): void {
-    sendReasons(view, [card.key], host);
+    sendPendingReplies(view, [card.key], host);
     remove((state) => resolveThread(state, card.key), 'resolved');
   }
 

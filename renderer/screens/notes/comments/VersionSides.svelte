@@ -4,15 +4,15 @@
   import { untrack } from 'svelte';
   import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
   import { versionAuthorOf, type VersionChoice } from '../../../../src/notes/text/second-version.ts';
-  import { keepVersionAt, versionsField, type VersionsCard } from '../../../editor/comments/two-versions.ts';
-  import { onSharedText } from '../../../editor/suggesting/mode-commands.ts';
+  import { resolveConflictAt, conflictsField, type ConflictCard } from '../../../editor/comments/two-versions.ts';
+  import { runOnSharedText } from '../../../editor/suggesting/mode-commands.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useCommentHost } from './comment-host.ts';
   import Question from './Question.svelte';
 
   interface Props {
     view: EditorView;
-    card: VersionsCard;
+    card: ConflictCard;
     isActive: boolean;
     mayChoose: boolean;
   }
@@ -41,12 +41,12 @@
   }
 
   function answerFor(choice: VersionChoice): { testId: string; choose: () => void } {
-    return { testId: `keep-${choice}`, choose: () => onSharedText(view, () => keep(choice)) };
+    return { testId: `keep-${choice}`, choose: () => runOnSharedText(view, () => keep(choice)) };
   }
 
   function keep(choice: VersionChoice): void {
-    const current = view.state.field(versionsField).find(({ key }) => key === card.key);
-    if (current !== undefined) keepVersionAt(view, current.versions.heading.from, choice);
+    const current = view.state.field(conflictsField).find(({ key }) => key === card.key);
+    if (current !== undefined) resolveConflictAt(view, current.versions.heading.from, choice);
   }
 </script>
 

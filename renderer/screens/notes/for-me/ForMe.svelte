@@ -10,7 +10,7 @@
   import Spinner from '../../../ui/feedback/Spinner.svelte';
   import Icon from '../../../ui/Icon.svelte';
   import type { IconName } from '../../../ui/icons.ts';
-  import { aiming } from '../../../ui/input/aiming.ts';
+  import { trackPointerIntent } from '../../../ui/input/track-pointer-intent.ts';
   import { command } from '../../commands/commands.ts';
   import { authorName } from '../author-name.ts';
   import { plainPreview } from '../plain-preview.ts';
@@ -144,7 +144,7 @@
 
 <main class="screen" data-testid="for-me" aria-busy={page.isReading}>
   <div class="sheet">
-    <div {@attach aiming((aims) => (isAiming = aims && !page.isReading))}>
+    <div {@attach trackPointerIntent((aims) => (isAiming = aims && !page.isReading))}>
       <h1 class="title">{command(app, 'for-me').label}</h1>
       {#each page.failed as folder (folder)}
         <p class="error" role="alert">{t.forMe.noAnswer(app.groups.nameOf(folder))}</p>

@@ -10,7 +10,7 @@
   import { isUnhandledEscape } from '../../../ui/input/unhandled-escape.ts';
   import { editorKeys } from '../../../editor/marks/editor-keys.ts';
   import { isShortcut, shortcutName } from '../../../ui/input/shortcuts.ts';
-  import { Steady } from '../../../ui/steady.svelte.ts';
+  import { DelayedFlag } from '../../../ui/delayed-flag.svelte.ts';
   import { HistoryState } from './history-state.svelte.ts';
   import { changedSinceSeen } from './last-seen.svelte.ts';
   import PersonName from '../../../ui/people/PersonName.svelte';
@@ -29,7 +29,7 @@
   const { versions, position, shown, failure } = $derived(history);
   const line = $derived(app.notes.find(note));
   const lastChange = $derived(JSON.stringify([line?.version, line?.changedAtMs, line?.waiting, line?.draftHolders]));
-  const waiting = new Steady(() => line?.waiting === true, 2_000);
+  const waiting = new DelayedFlag(() => line?.waiting === true, 2_000);
   const restoring = new Action();
   const lastSeen = $derived(changedSinceSeen.get(note));
   const sinceSeen = $derived(lastSeen?.shown ?? null);

@@ -10,7 +10,7 @@
   import { plainPreview } from '../plain-preview.ts';
   import type { HistoryState } from './history-state.svelte.ts';
   import { authorName, authorWithHost } from '../author-name.ts';
-  import { authorNames, changedWords, decisionWords } from './version-words.ts';
+  import { authorNames, describeChange, describeDecision } from './version-words.ts';
 
   interface Props {
     history: HistoryState;
@@ -77,13 +77,13 @@
         <small>
           {#if marksWaiting && version.waiting}{t.history.waitingVersion}{/if}
           {#if what.type === 'changed'}
-            {decisionWords(what)}
+            {describeDecision(what)}
             {#if what.sameText}
               {#if what.closed === undefined}{t.comments.closed.inHistory.sameText}{/if}
             {:else}
               {#if what.heading !== ''}{t.history.below(plainPreview(what.heading))}{/if}
-              {#if what.removed.lines > 0}<del>−&nbsp;{changedWords(what.removed)}</del>{/if}
-              {#if what.added.lines > 0}<ins>+&nbsp;{changedWords(what.added)}</ins>{/if}
+              {#if what.removed.lines > 0}<del>−&nbsp;{describeChange(what.removed)}</del>{/if}
+              {#if what.added.lines > 0}<ins>+&nbsp;{describeChange(what.added)}</ins>{/if}
               {#if what.added.lines + what.removed.lines === 0}{t.history.spacing}{/if}
               {#if what.otherPlaces > 0}{t.history.otherPlaces(what.otherPlaces)}{/if}
             {/if}

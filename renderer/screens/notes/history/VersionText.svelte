@@ -2,7 +2,7 @@
 <script lang="ts">
   import { EditorState, Text } from '@codemirror/state';
   import { EditorView } from '@codemirror/view';
-  import { withSpelledOutComments } from '../../../../src/markdown/note-comments.ts';
+  import { inlineCommentsAsText } from '../../../../src/markdown/note-comments.ts';
   import type { Difference } from '../../../../src/notes/text/word-diff.ts';
   import { diagrams } from '../../../editor/preview/diagrams.ts';
   import { formattedText } from '../../../editor/editor.ts';
@@ -13,20 +13,20 @@
   import { referenceHost } from '../images/reference-host.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { differences } from '../../shared/differences/differences.ts';
-  import type { ShownVersion } from './history-state.svelte.ts';
+  import { highlightDifferences } from '../../shared/differences/differences.ts';
+  import type { VersionView } from './history-state.svelte.ts';
 
   interface Props {
     note: string;
     title: string;
-    shown: Pick<ShownVersion, 'text' | 'other'>;
+    shown: Pick<VersionView, 'text' | 'other'>;
     restoreChange?: (difference: Difference) => void;
   }
   let { note, title, shown, restoreChange }: Props = $props();
 
   // Derived, so that the view keeps its scroll position when an edit reloads identical text.
-  const text = $derived(withSpelledOutComments(shown.text));
-  const other = $derived(withSpelledOutComments(shown.other));
+  const text = $derived(inlineCommentsAsText(shown.text));
+  const other = $derived(inlineCommentsAsText(shown.other));
   const app = useApp();
   let sheet: HTMLDivElement;
   let parent: HTMLDivElement;
@@ -41,7 +41,7 @@
 
   $effect(() => {
     const doc = Text.of(text.split('\n'));
-    const { marks, first } = differences(other, doc, restoreChange && restoreHere);
+    const { marks, first } = highlightDifferences(other, doc, restoreChange && restoreHere);
     const view = new EditorView({
       parent,
       doc,

@@ -5,7 +5,7 @@ import type { FailureCode, MemberConnection } from '../../../client/rpc.ts';
 /** What to compare against. A number is a version's `index`. */
 export type Comparison = 'previous' | 'nothing' | number;
 
-export interface ShownVersion {
+export interface VersionView {
   readonly line: VersionLine;
   readonly text: string;
   /** The text to compare with. */
@@ -19,7 +19,7 @@ export class HistoryState {
   #versions = $state.raw<readonly VersionLine[] | null>(null);
   #selected = $state<number | null>(null);
   #comparison = $state<Comparison>('previous');
-  #shown = $state.raw<ShownVersion | null>(null);
+  #shown = $state.raw<VersionView | null>(null);
   #failure = $state.raw<FailureCode | null>(null);
   #isListOutdated = false;
   #isOutdated = false;
@@ -52,7 +52,7 @@ export class HistoryState {
   }
 
   /** The displayed version, which lags behind the selection until its text has loaded. */
-  get shown(): ShownVersion | null {
+  get shown(): VersionView | null {
     return this.#selected === null ? null : this.#shown;
   }
 
@@ -97,7 +97,7 @@ export class HistoryState {
     this.#shown = line === undefined ? null : await this.#textsOf(line);
   }
 
-  async #textsOf(line: VersionLine): Promise<ShownVersion> {
+  async #textsOf(line: VersionLine): Promise<VersionView> {
     const { comparison } = this;
     const otherIndex = comparison === 'previous' ? this.#versions?.[this.position + 1]?.index : comparison;
     const text = await this.#read(line.index);

@@ -7,7 +7,7 @@ import type { Difference } from '../../../../src/notes/text/word-diff.ts';
 import { applyStep } from '../../../editor/comments/commands.ts';
 import { sharedTextOf, sharedTransactionOf } from '../../../editor/suggesting/mode-state.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
-import { ChangesOfOthers, isByOthers, type SeenAndPresent } from '../../shared/differences/changes-of-others.ts';
+import { RemoteChanges, isRemoteChange, type SeenAndCurrentText } from '../../shared/differences/remote-changes.ts';
 
 /** The open notes with changes to show: edits that the user missed, or any deletion of text that they had seen. */
 export const changedSinceSeen = new SvelteMap<string, LastSeen>();
@@ -23,15 +23,15 @@ const catchUpMs = 3_000;
 
 class LastSeen {
   /** The diff shown over the editor. It does not update while people type. */
-  shown = $state.raw<SeenAndPresent | null>(null);
+  shown = $state.raw<SeenAndCurrentText | null>(null);
   readonly #app: AppState;
   readonly #note: string;
   readonly #view: EditorView;
   readonly #openedAtMs = performance.now();
   readonly #stops: readonly (() => void)[];
-  #changes: ChangesOfOthers;
+  #changes: RemoteChanges;
   /** The changes since the user last opened the comparison. Until then, the same object as `#changes`. */
-  #unread: ChangesOfOthers;
+  #unread: RemoteChanges;
   /** Whether any unread changes arrived while the note was closed, its window was hidden or the laptop was offline. */
   #hasMissed: boolean;
   #isUnsaved = false;
@@ -40,7 +40,7 @@ class LastSeen {
 
   constructor(app: AppState, note: string, view: EditorView) {
     [this.#app, this.#note, this.#view] = [app, note, view];
-    this.#changes = new ChangesOfOthers(sharedTextOf(view.state), app.seenTexts.textOf(note));
+    this.#changes = new RemoteChanges(sharedTextOf(view.state), app.seenTexts.textOf(note));
     this.#unread = this.#changes;
     this.#hasMissed = !this.#changes.isEmpty;
     // Closing or reloading the window does not destroy the editor, so save explicitly.
@@ -59,7 +59,7 @@ class LastSeen {
     if (this.#unread !== this.#changes) for (const transaction of transactions) this.#unread.follow(transaction);
     const textEdits = transactions.filter((transaction) => this.#changes.follow(transaction));
     if (!document.hidden) this.#see();
-    if (!textEdits.some(isByOthers)) return;
+    if (!textEdits.some(isRemoteChange)) return;
     const sinceMs = performance.now() - Math.max(this.#openedAtMs, this.#app.presence.reunitedAtMs);
     this.#hasMissed ||= document.hidden || sinceMs < catchUpMs;
     this.#compareSoon();
@@ -105,7 +105,7 @@ class LastSeen {
   }
 
   #markAsRead(): void {
-    this.#unread = new ChangesOfOthers(sharedTextOf(this.#view.state), null);
+    this.#unread = new RemoteChanges(sharedTextOf(this.#view.state), null);
     this.#hasMissed = false;
     this.#see();
   }

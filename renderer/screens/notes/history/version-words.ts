@@ -1,6 +1,6 @@
 import type { AuthorLine, ChangedText, ChangeSummary, VersionLine } from '../../../../src/api/contract.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
-import { authorName, shownName } from '../author-name.ts';
+import { authorName, displayName } from '../author-name.ts';
 import { plainExcerpt } from './plain-excerpt.ts';
 
 /** `self` is this laptop's member ID. */
@@ -19,12 +19,12 @@ export function versionName(version: VersionLine, self: string | null): string {
 }
 
 /** Quotes a short text, and counts the lines of a long one. */
-export function changedWords({ start, lines }: ChangedText): string {
+export function describeChange({ start, lines }: ChangedText): string {
   return lines > 2 ? i18n.messages.history.lines(lines) : plainExcerpt(start);
 }
 
 /** For example: “Rejected Bo’s suggestion.” */
-export function decisionWords({ closed = [] }: ChangeSummary): string {
+export function describeDecision({ closed = [] }: ChangeSummary): string {
   const words = i18n.messages.comments.closed.inHistory;
-  return closed.map(({ outcome, author, count }) => words[outcome](author && shownName(author), count)).join(' ');
+  return closed.map(({ outcome, author, count }) => words[outcome](author && displayName(author), count)).join(' ');
 }

@@ -2,11 +2,11 @@
 <script lang="ts">
   import type { AppState } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { Steady } from '../../../ui/steady.svelte.ts';
+  import { DelayedFlag } from '../../../ui/delayed-flag.svelte.ts';
 
   let { app, name }: { app: AppState; name: string } = $props();
   const isWaiting = $derived(app.images.stateOf(name)?.waiting ?? true);
-  const late = new Steady(() => isWaiting, 2_000);
+  const late = new DelayedFlag(() => isWaiting, 2_000);
 </script>
 
 {#if late.holds}<span data-testid="picture-state">{i18n.messages.images.waiting}</span>{/if}

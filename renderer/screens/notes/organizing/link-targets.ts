@@ -1,5 +1,5 @@
 import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
-import { findPlace, placesOf } from '../../../../src/markdown/places.ts';
+import { findLinkAnchor, linkAnchorsOf } from '../../../../src/markdown/places.ts';
 import { titleKey, type NoteLink } from '../../../../src/notes/text/tags-and-links.ts';
 import type { LinkTargets } from '../../../editor/preview/note-links.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
@@ -60,6 +60,6 @@ function offerNewNote(app: AppState, title: string, isBeside: boolean): void {
 }
 
 function placeOf(heading: string, text: string): Range | undefined {
-  const place = findPlace(placesOf(ParsedNote.of(text)), heading);
+  const place = findLinkAnchor(linkAnchorsOf(ParsedNote.of(text)), heading);
   return place === undefined ? undefined : [place.from, place.to];
 }

@@ -16,7 +16,7 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import type { DocumentSession } from '../../../state/sync/document-session.ts';
   import Face from '../../../ui/people/Face.svelte';
-  import { authorsSwitch } from '../../../state/notes/authors-switch.svelte.ts';
+  import { authorsToggle } from '../../../state/notes/authors-toggle.svelte.ts';
   import { authorName } from '../author-name.ts';
 
   let { note, view, session }: { note: string; view: EditorView; session: DocumentSession } = $props();
@@ -100,7 +100,7 @@
     class="link"
     data-testid="hide-authors"
     onclick={() => {
-      authorsSwitch.isOn = false;
+      authorsToggle.isOn = false;
       view.focus();
     }}>{t.hide}</button
   >

@@ -3,7 +3,7 @@ import type { Extension } from '@codemirror/state';
 import type { Shell } from '../../../../src/api/shell/shell.ts';
 import type { NoteSelection } from '../../../../src/api/contract.ts';
 import { newText, showNewText } from '../../../editor/people/new-text.ts';
-import { otherPeople } from '../../../editor/people/people-layer.ts';
+import { remoteCursorLayer } from '../../../editor/people/people-layer.ts';
 import type { PersonCursor } from '../../../editor/people/people.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { Member } from '../../../client/rpc.ts';
@@ -30,7 +30,7 @@ const catchUpMs = 10_000;
 
 /** Shows other people in a note, and tells them which part of it this window shows. */
 export function notePresence(options: NotePresenceOptions): Extension {
-  return [otherPeople, newText, ViewPlugin.define((view) => new NotePresence(view, options))];
+  return [remoteCursorLayer, newText, ViewPlugin.define((view) => new NotePresence(view, options))];
 }
 
 class NotePresence {

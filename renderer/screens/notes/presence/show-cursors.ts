@@ -1,6 +1,6 @@
 import type { EditorView } from '@codemirror/view';
-import { isReadingInput } from '../../../editor/composed-word.ts';
-import { peopleOf, showPeople, type PersonCursor } from '../../../editor/people/people.ts';
+import { hasPendingInput } from '../../../editor/composed-word.ts';
+import { remoteCursorsOf, setRemoteCursors, type PersonCursor } from '../../../editor/people/people.ts';
 import type { PresenceState } from '../../../state/notes/presence-state.svelte.ts';
 import type { DocumentSession } from '../../../state/sync/document-session.ts';
 
@@ -21,7 +21,7 @@ export function showCursors(
   session: Pick<DocumentSession, 'toEditor' | 'catchUp'>,
   presence: PresenceState,
 ): readonly PersonCursor[] | null {
-  if (isReadingInput(view)) return null;
+  if (hasPendingInput(view)) return null;
   if (performance.now() - (shownAtMs.get(view) ?? 0) > longestGapMs) session.catchUp();
   const cursors: PersonCursor[] = [];
   for (const { member, selection, ...line } of presence.lines) {
@@ -31,7 +31,7 @@ export function showCursors(
     cursors.push({ ...presence.person(member), ...shown });
   }
   shownAtMs.set(view, performance.now());
-  if (!isSame(cursors, peopleOf(view.state))) view.dispatch({ effects: showPeople.of(cursors) });
+  if (!isSame(cursors, remoteCursorsOf(view.state))) view.dispatch({ effects: setRemoteCursors.of(cursors) });
   return cursors;
 }
 

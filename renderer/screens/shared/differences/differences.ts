@@ -23,7 +23,7 @@ const changedLine = Decoration.line({ class: 'cm-changed' });
  *
  * @param restoreChange adds a button to each difference
  */
-export function differences(
+export function highlightDifferences(
   other: string,
   doc: Text,
   restoreChange?: (difference: Difference) => void,

@@ -14,7 +14,7 @@ const separator = /^$|[\s|，。]|(?![〇零一二两三四五六七八九十百
 const fewWords = 3;
 
 /** Returns the reverts after an edit of `text`. Undo keeps the earlier wording, so that an undone Restore is offered again. */
-export function afterOwnEdit(reverts: readonly Splice[], edit: Splice, text: Text, isUndo: boolean): Splice[] {
+export function updateReverts(reverts: readonly Splice[], edit: Splice, text: Text, isUndo: boolean): Splice[] {
   const growth = edit.insert.length - (edit.to - edit.from);
   const shifted = ({ from, to, insert }: Splice): Splice => ({ from: from + growth, to: to + growth, insert });
   const remaining = reverts.filter((revert) => !isPastedBack(revert, edit));

@@ -9,7 +9,7 @@ import { PlaySession, type PlayOptions } from '../../../check/play/play-session.
 import { SceneLessons } from '../../../check/play/scene-lessons.ts';
 import type { RaftProgram } from '../../../check/protocol/protocol.ts';
 import type { Terminal } from '../../shared/terminal.ts';
-import { reportWords } from '../words/report-words.ts';
+import { reportStrings } from '../words/report-strings.ts';
 import { codeVersion } from './code-version.ts';
 import { readPlayPage } from './play-page.ts';
 import { servePlay } from './play-server.ts';
@@ -39,7 +39,7 @@ export async function playProgram(
     failedRun: () => readRunFile(failedFile),
   });
   terminal.result({ address }, [address]);
-  terminal.remark(reportWords[language ?? 'en'].playing);
+  terminal.remark(reportStrings[language ?? 'en'].playing);
   if (process.stdout.isTTY) openInBrowser(address);
   await once(server, 'close');
 }

@@ -7,9 +7,9 @@ import {
   type DamageKind,
 } from '../../../api/checked-run/rules.ts';
 import type { SceneName } from '../../../api/checked-run/scenes.ts';
-import { counted } from '../../shared/terminal.ts';
+import { pluralize } from '../../shared/terminal.ts';
 
-export type ReportWords = typeof reportEn;
+export type ReportStrings = typeof reportEn;
 
 /** The text of the `raftpad check` report. The names of stages, rules and guarantees are the same in every language. */
 export const reportEn = {
@@ -20,7 +20,7 @@ export const reportEn = {
   playingScenes: 'Playing the prepared scenes…',
   running: (run: number, runs: number): string => `run ${run} of ${runs}`,
   shrinking: 'Looking for a short run that reproduces the failure…',
-  passed: (runs: number): string => `passed ${counted(runs, 'run')}`,
+  passed: (runs: number): string => `passed ${pluralize(runs, 'run')}`,
   failedInRun: (run: number): string => `FAILED in run ${run}`,
   failedInScene: (scene: SceneName): string => `FAILED in the scene "${scene}"`,
   foundEarly: (finding: string): string =>

@@ -2,9 +2,9 @@ import { findingInChinese } from '../../../api/checked-run/zh-CN/findings.ts';
 import { checkedRules, damageTitles, figure2Rules } from '../../../api/checked-run/rules.ts';
 import { damagesZhCN, limitTitleZhCN, rulesZhCN } from '../../../api/checked-run/zh-CN/rules.ts';
 import { sceneTitlesZhCN } from '../../../api/checked-run/zh-CN/scenes.ts';
-import type { ReportWords } from './en.ts';
+import type { ReportStrings } from './en.ts';
 
-export const reportZhCN: ReportWords = {
+export const reportZhCN: ReportStrings = {
   finding: findingInChinese,
   wrote: (file, command) => `已写出 ${file}。请补全其中的处理函数，然后运行：${command}`,
   playing: '请在这台电脑的浏览器里打开这个地址，手动操作你的 Raft。按 Ctrl+C 结束。',

@@ -6,7 +6,7 @@ import type { MatchRange } from '../../../api/notes/notes.ts';
 import { Hasher, hashToHex } from '../../../notes/encoding/hash128.ts';
 import { GroupNames } from '../../../markdown/agenda/mentions.ts';
 import {
-  agendaInSteps,
+  buildAgendaIncrementally,
   emptyAgenda,
   type AgendaComment,
   type AgendaReader,
@@ -15,7 +15,7 @@ import {
 } from '../../../markdown/agenda/note-agenda.ts';
 import type { SearchableNote } from '../../../search/search-notes.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
-import { numbering } from '../../../notes/text/comment-threads.ts';
+import { createUniqueNamer } from '../../../notes/text/comment-threads.ts';
 import type { ClosedThread, NoteId } from '../../../notes/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import { ApiError } from '../../errors.ts';
@@ -26,7 +26,7 @@ import type { ComparedLine } from './changed-lines.ts';
 import { outcomeLines } from './closed-thread-lines.ts';
 import { TopItems } from './top-items.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
-import { TimedNotes } from './timed-notes.ts';
+import { DeadlineNoteIterator } from './deadline-note-iterator.ts';
 import type { TimeLimit } from '../../shared/time-limits.ts';
 
 export interface AgendaOptions extends TextSources {
@@ -62,7 +62,7 @@ interface FoundTask {
  * A task, mention, reply or comment for the local user. Its key is a hash, with a counter to tell identical lines
  * apart.
  */
-export interface OwnLine extends ComparedLine {
+export interface InboxItem extends ComparedLine {
   readonly line: TaskLine | AddressedLine;
   readonly isTicked: boolean;
   /** The passage whose authors the line addresses, or null if it addresses the user directly. */
@@ -93,7 +93,7 @@ export class Agenda {
     const own = new TopItems(limit, byDate);
     const others = new TopItems(limit, byDate);
     const wanted = localTexts(this.#options).filter(({ note }) => (only.note ?? note) === note);
-    const notes = new TimedNotes(this.#options.clock, wanted, withinMs);
+    const notes = new DeadlineNoteIterator(this.#options.clock, wanted, withinMs);
     await this.#visit(notes, reader, (source, { tasks }) => {
       for (const task of tasks) {
         if (task.isDone) continue;
@@ -117,16 +117,16 @@ export class Agenda {
   async mentions({ limit, withinMs }: ListBounds): Promise<AgendaResults['mentions.list']> {
     const reader = this.reader();
     const found: AddressedLine[][] = [];
-    const notes = new TimedNotes(this.#options.clock, localTexts(this.#options), withinMs);
+    const notes = new DeadlineNoteIterator(this.#options.clock, localTexts(this.#options), withinMs);
     await this.#visit(notes, reader, (source, agenda) => found.push(mentionLines(source, agenda, reader)));
     const all = found.flat().filter(({ onMyText }) => onMyText === undefined);
     return { mentions: all.slice(0, limit), total: all.length, isComplete: notes.isComplete };
   }
 
   /** Returns the lines that may address the local user, by note. Omits notes without any. */
-  async ownLinesIn(notes: Iterable<InboxSource>): Promise<Map<SearchableNote, OwnLine[]>> {
+  async ownLinesIn(notes: Iterable<InboxSource>): Promise<Map<SearchableNote, InboxItem[]>> {
     const reader = this.reader();
-    const found = new Map<SearchableNote, OwnLine[]>();
+    const found = new Map<SearchableNote, InboxItem[]>();
     await this.#visit(notes, reader, (source, agenda) => {
       const lines = ownLines(source, agenda, this.#closedIn(source), reader);
       if (lines.length > 0) found.set(source, lines);
@@ -193,7 +193,7 @@ export class Agenda {
   *#agendaOf(text: Text, reader: OwnPerson): Generator<void, NoteAgenda> {
     const known = this.#known(text, reader);
     if (known !== null) return known;
-    const found = yield* agendaInSteps(text.toString(), reader);
+    const found = yield* buildAgendaIncrementally(text.toString(), reader);
     // Clone the result, because a substring would keep the whole text in memory.
     const agenda = found === emptyAgenda ? found : structuredClone(found);
     this.#read.set(text, { agenda, namesKey: reader.namesKey });
@@ -211,7 +211,7 @@ function ownLines(
   agenda: NoteAgenda,
   closed: readonly ClosedThread[],
   reader: OwnPerson,
-): OwnLine[] {
+): InboxItem[] {
   const tasks = agenda.tasks.filter(({ people }) => people.includes(reader.name)).slice(-maxOwnLines);
   const addressed = mentionLines(source, agenda, reader);
   const mentions = [
@@ -221,8 +221,8 @@ function ownLines(
   ];
   if (tasks.length + mentions.length === 0) return [];
 
-  const numbered = numbering();
-  const ownLine = (line: OwnLine['line'], signature: string, isTicked: boolean): OwnLine => {
+  const numbered = createUniqueNamer();
+  const ownLine = (line: InboxItem['line'], signature: string, isTicked: boolean): InboxItem => {
     const hash = hashToHex(hasher.text(signature).text(line.text).finish(), keyDigits);
     const passage = 'onMyText' in line ? line.place : null;
     return { key: numbered(hash).replace(' ', '.'), words: line.text, signature, line, isTicked, passage };

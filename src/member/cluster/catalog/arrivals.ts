@@ -8,10 +8,10 @@ import type { MemberId } from '../../../raft/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import type { ClusterEvents } from '../../shared/cluster-events.ts';
 import type { ClusterIdentity } from '../membership/peers/member-directory.ts';
-import type { OwnLine } from './agenda.ts';
+import type { InboxItem } from './agenda.ts';
 import { changedLines } from './changed-lines.ts';
 import { lineContentKey, type LineInNote, type OriginalLines } from './copied-lines.ts';
-import { firstMark, type InboxMark, type InboxMarks } from './inbox-marks.ts';
+import { defaultMark, type InboxMark, type InboxMarks } from './inbox-marks.ts';
 import type { NoteList } from './note-list.ts';
 import type { LastEdits, NoteVersions } from './note-versions.ts';
 
@@ -61,10 +61,10 @@ export class InboxArrivals {
   /** Compares the lines that address the user before and after some edits to a note, and returns the added ones. */
   edited(
     note: NoteId,
-    before: readonly OwnLine[],
-    after: readonly OwnLine[],
+    before: readonly InboxItem[],
+    after: readonly InboxItem[],
     reader: AgendaReader,
-  ): readonly OwnLine[] {
+  ): readonly InboxItem[] {
     const { marks } = this.#options;
     const mentionsIn = (words: string): number =>
       reader.group.mentionsIn(words).filter(({ name }) => name === reader.name).length;
@@ -88,17 +88,17 @@ export class InboxArrivals {
    * Handles newly added lines. Call `edited` for every changed note first, because a line may have been moved from any
    * of them.
    */
-  *added(source: SearchableNote, lines: readonly OwnLine[], originals: OriginalLines): Generator<void, void> {
+  *added(source: SearchableNote, lines: readonly InboxItem[], originals: OriginalLines): Generator<void, void> {
     const { clock, marks, versions } = this.#options;
     const { note } = source;
-    const news: OwnLine[] = [];
+    const news: InboxItem[] = [];
     for (const line of yield* versions.aboutOwnText(source, lines)) {
       if (this.#recognize(note, line)) continue;
       this.#arrived.push(this.#recent(note, line));
       const original = originals.originalOf(source, line);
       if (original === undefined) news.push(line);
       else if (marks.get(original.note, original.key)?.isDone === true)
-        marks.set({ ...firstMark(note, line.key, clock.dateMs()), isDone: true });
+        marks.set({ ...defaultMark(note, line.key, clock.dateMs()), isDone: true });
     }
     this.#markAsNew(note, news.filter(({ isTicked }) => !isTicked).slice(-maxNewLines));
   }
@@ -123,10 +123,10 @@ export class InboxArrivals {
    * Handles a removed line. We cannot tell which of two identical lines was deleted, so if only one was marked as done,
    * we keep the open one.
    */
-  #lose(note: NoteId, lost: OwnLine, remaining: readonly OwnLine[]): void {
+  #lose(note: NoteId, lost: InboxItem, remaining: readonly InboxItem[]): void {
     const { key, words, signature } = lost;
     const { clock, marks } = this.#options;
-    const mark = marks.take(note, key) ?? firstMark(note, key, clock.dateMs());
+    const mark = marks.take(note, key) ?? defaultMark(note, key, clock.dateMs());
     const twin = remaining.find((line) => line.words === words && line.signature === signature);
     const twinMark = twin && marks.get(note, twin.key);
     const changesPlaces = twinMark?.isDone === true && !mark.isDone;
@@ -146,7 +146,7 @@ export class InboxArrivals {
   }
 
   /** Restores the mark of a line that has reappeared, in any note. Returns false if the line has no mark. */
-  #recognize(note: NoteId, line: OwnLine): boolean {
+  #recognize(note: NoteId, line: InboxItem): boolean {
     const { marks } = this.#options;
     const [{ key }, likeness] = [line, lineContentKey(line)];
     const returned =
@@ -158,7 +158,7 @@ export class InboxArrivals {
     return true;
   }
 
-  #recent(note: NoteId, line: OwnLine): RecentLine {
+  #recent(note: NoteId, line: InboxItem): RecentLine {
     return { note, key: line.key, likeness: lineContentKey(line), uptimeMs: this.#options.clock.uptimeMs() };
   }
 
@@ -167,7 +167,7 @@ export class InboxArrivals {
     return lines.filter(({ uptimeMs }) => nowMs - uptimeMs < returnMs).slice(-maxRecentLines);
   }
 
-  #markAsNew(note: NoteId, lines: readonly OwnLine[]): void {
+  #markAsNew(note: NoteId, lines: readonly InboxItem[]): void {
     const { clock, marks, noteList, versions, events } = this.#options;
     const noteLine = noteList.line(note);
     if (noteLine === null || this.#isOld(noteLine)) return;
@@ -175,7 +175,7 @@ export class InboxArrivals {
     for (const { key, line } of lines) {
       const origin = this.#otherOrigin(line, noteLine, lastEdits);
       if (origin === null) continue;
-      marks.set({ ...firstMark(note, key, clock.dateMs()), origin, seenAtMs: null });
+      marks.set({ ...defaultMark(note, key, clock.dateMs()), origin, seenAtMs: null });
       if ('type' in line && (line.type === 'reply' || line.onMyText !== undefined)) continue;
       this.latest = { ...origin, atMs: clock.dateMs(), title: noteLine.title };
       events.updateStatus();
@@ -193,7 +193,7 @@ export class InboxArrivals {
    * signatures are only trusted in lines that a member edited. An old comment in the user's own line must have been
    * copied there.
    */
-  #otherOrigin(line: OwnLine['line'], note: NoteLine, lastEdits: LastEdits): (LineOrigin & { by: string }) | null {
+  #otherOrigin(line: InboxItem['line'], note: NoteLine, lastEdits: LastEdits): (LineOrigin & { by: string }) | null {
     const { clock, self } = this.#options;
     if ('closed' in line && line.by !== null) return { by: line.by, atMs: line.atMs };
     const edit = lastEdits(line.place[1]);

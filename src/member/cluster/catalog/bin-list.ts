@@ -1,5 +1,5 @@
 import type { BinLine } from '../../../api/contract.ts';
-import { moveMark } from '../../../notes/state/bin.ts';
+import { movedFlag } from '../../../notes/state/bin.ts';
 import { previewOf } from '../../../notes/state/note.ts';
 import type { NoteListOptions } from './note-list.ts';
 
@@ -11,7 +11,7 @@ export function binLines({ self, notes, documents, directory, times }: NoteListO
     if (local === null || title === undefined) return [];
     const { text, changedAtMs } = local;
     const deletion = { deletedBy: self, deletedAtMs: changedAtMs ?? 0, bytes: Buffer.byteLength(text.toString()) };
-    return [{ note, title, preview: previewOf(text), ...deletion, ...moveMark({ moved: local.isMoved }) }];
+    return [{ note, title, preview: previewOf(text), ...deletion, ...movedFlag({ moved: local.isMoved }) }];
   });
   const others = notes.deletedNotes().filter(({ note }) => !documents.isArriving(note));
   return [...waiting.reverse(), ...others].map((each) => ({

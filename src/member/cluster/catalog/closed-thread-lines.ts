@@ -9,7 +9,7 @@ import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { readComment } from '../../../notes/text/critic-marks.ts';
 import { describeSuggestion } from '../../../notes/text/describe.ts';
 import { commentSources } from '../../../notes/text/removed-threads.ts';
-import { wholePairsLength } from '../../../notes/text/unicode.ts';
+import { surrogateSafeLength } from '../../../notes/text/unicode.ts';
 import type { ClosedThread, NoteId } from '../../../notes/types.ts';
 import type { Documents } from '../editing/documents.ts';
 import { localClosedThreads } from '../editing/thread-records.ts';
@@ -44,7 +44,7 @@ export function outcomeLines(
     const lastOwn = comments.map((comment) => isReader(comment.by)).lastIndexOf(true);
     const news = comments.slice(Math.min(lastOwn + 1, comments.length - 1));
     const words = news.map((comment) => comment.text.replace(/\s+/g, ' ')).join(' · ');
-    const excerpt = words.slice(0, wholePairsLength(words, maxInboxLength));
+    const excerpt = words.slice(0, surrogateSafeLength(words, maxInboxLength));
     return {
       note,
       title,

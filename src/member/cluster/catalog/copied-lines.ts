@@ -3,7 +3,7 @@ import { mayHaveMentionsOrComments } from '../../../markdown/agenda/note-agenda.
 import type { SearchableNote } from '../../../search/search-notes.ts';
 import { withoutCriticMarks } from '../../../notes/text/critic-marks.ts';
 import type { NoteId } from '../../../notes/types.ts';
-import type { OwnLine } from './agenda.ts';
+import type { InboxItem } from './agenda.ts';
 
 export interface LineInNote {
   readonly note: NoteId;
@@ -11,7 +11,7 @@ export interface LineInNote {
 }
 
 /** A key that identical lines share, even across notes. */
-export const lineContentKey = ({ key, isTicked }: OwnLine): string => `${key.replace(/\.\d+$/, '')} ${isTicked}`;
+export const lineContentKey = ({ key, isTicked }: InboxItem): string => `${key.replace(/\.\d+$/, '')} ${isTicked}`;
 
 /**
  * Recognises lines that were copied from another note. Matching text is not enough, because `@Ana please review this`
@@ -21,14 +21,14 @@ export const lineContentKey = ({ key, isTicked }: OwnLine): string => `${key.rep
 export class OriginalLines {
   readonly #lines = new Map<string, LineInNote>();
 
-  add({ note, text }: SearchableNote, lines: readonly OwnLine[]): void {
+  add({ note, text }: SearchableNote, lines: readonly InboxItem[]): void {
     for (const line of lines)
       for (const context of contextsOf(line, text))
         if (!this.#lines.has(context)) this.#lines.set(context, { note, key: line.key });
   }
 
   /** Returns the line in another note that `line` was copied from, if any. */
-  originalOf({ note, text }: SearchableNote, line: OwnLine): LineInNote | undefined {
+  originalOf({ note, text }: SearchableNote, line: InboxItem): LineInNote | undefined {
     const equals = contextsOf(line, text).flatMap((context) => this.#lines.get(context) ?? []);
     return equals.find((each) => each.note !== note);
   }
@@ -39,7 +39,7 @@ const maxSearchedLines = 50;
 const maxSearchedWords = 12;
 
 /** Returns a test that rules out, without parsing, most texts that contain no original of any of the lines. */
-export function mayContainOriginals(lines: readonly Pick<OwnLine, 'words'>[]): (text: Text) => boolean {
+export function mayContainOriginals(lines: readonly Pick<InboxItem, 'words'>[]): (text: Text) => boolean {
   if (lines.length > maxSearchedLines) return () => true;
   const wordsByLine = lines.map(({ words }) => words.match(/[\p{L}\p{N}]+/gu)?.slice(0, maxSearchedWords) ?? []);
   const hasWordsOfLine = (block: string): boolean => {
@@ -53,7 +53,7 @@ export function mayContainOriginals(lines: readonly Pick<OwnLine, 'words'>[]): (
 const comparedLength = 200;
 const maxEmptyLines = 5;
 
-function contextsOf(line: OwnLine, text: Text): string[] {
+function contextsOf(line: InboxItem, text: Text): string[] {
   const neighbours =
     line.signature === '' ? [-1, 1].flatMap((step) => neighbourOf(line.line.line, step, text) ?? []) : [];
   return (neighbours.length === 0 ? [''] : neighbours).map((neighbour) => `${lineContentKey(line)} ${neighbour}`);

@@ -1,4 +1,4 @@
-import { moveMark } from '../../../notes/state/bin.ts';
+import { movedFlag } from '../../../notes/state/bin.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import { asMemberId, type MemberId } from '../../../raft/types.ts';
@@ -32,7 +32,7 @@ export class GuestDeletions {
     const deletion = {
       deletedBy: directory.nameOf(by),
       deletedByMember: by,
-      ...moveMark({ moved: notes.isMoved(note) }),
+      ...movedFlag({ moved: notes.isMoved(note) }),
     };
     events.notice({ type: 'deleted-by-guest', note, title, ...deletion });
   }

@@ -5,7 +5,7 @@ import { fileError } from '../../shared/file-errors.ts';
 /** The local state of an inbox line. */
 export interface InboxMark {
   readonly note: NoteId;
-  /** The `OwnLine.key` of the line's current text. */
+  /** The `InboxItem.key` of the line's current text. */
   readonly key: string;
   /** Stable across edits to the line. */
   readonly id: string;
@@ -109,7 +109,7 @@ export class InboxMarks {
 }
 
 /** Returns the default mark for a line. */
-export function firstMark(note: NoteId, key: string, nowMs: number): InboxMark {
+export function defaultMark(note: NoteId, key: string, nowMs: number): InboxMark {
   return { note, key, id: `${key}-${nowMs}`, origin: null, seenAtMs: 0, isDone: false };
 }
 

@@ -5,13 +5,13 @@ import type { NoteId } from '../../../notes/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import { ApiError } from '../../errors.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
-import type { Agenda, OwnLine } from './agenda.ts';
+import type { Agenda, InboxItem } from './agenda.ts';
 import type { ChangeTimes } from './change-times.ts';
-import { firstMark, type InboxMark, type InboxMarks } from './inbox-marks.ts';
+import { defaultMark, type InboxMark, type InboxMarks } from './inbox-marks.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
-import type { MentionWatch } from './mention-watch.ts';
+import type { MentionWatcher } from './mention-watcher.ts';
 import type { LastEdits, NoteVersions } from './note-versions.ts';
-import { TimedNotes } from './timed-notes.ts';
+import { DeadlineNoteIterator } from './deadline-note-iterator.ts';
 
 export interface InboxOptions extends TextSources {
   readonly clock: LaptopClock;
@@ -19,7 +19,7 @@ export interface InboxOptions extends TextSources {
   readonly agenda: Pick<Agenda, 'ownLinesIn' | 'reader'>;
   readonly versions: Pick<NoteVersions, 'lastEdits' | 'aboutOwnText'>;
   readonly marks: InboxMarks;
-  readonly mentionWatch: Pick<MentionWatch, 'lookNow'>;
+  readonly mentionWatch: Pick<MentionWatcher, 'lookNow'>;
 }
 
 interface InboxRequest {
@@ -50,7 +50,7 @@ export class Inbox {
   async list({ limit, withinMs, newSinceMs, groupsReviews }: InboxRequest): Promise<InboxResults['inbox.list']> {
     const { clock, agenda, mentionWatch } = this.#options;
     await mentionWatch.lookNow();
-    const notes = new TimedNotes(clock, localTexts(this.#options), withinMs);
+    const notes = new DeadlineNoteIterator(clock, localTexts(this.#options), withinMs);
     const found = await agenda.ownLinesIn(notes);
     const all: InboxLines = { tasks: [], mentions: [], done: [] };
     await runInSlices(clock, this.#sortInto(all, found, newSinceMs), sliceMs, {});
@@ -81,14 +81,14 @@ export class Inbox {
     ).values();
     const line = lines.find(({ key }) => key === mention || marks.get(note, key)?.id === mention);
     if (line === undefined) throw unknownMentionError();
-    const mark = marks.get(note, line.key) ?? firstMark(note, line.key, clock.dateMs());
+    const mark = marks.get(note, line.key) ?? defaultMark(note, line.key, clock.dateMs());
     marks.set({ ...mark, isDone, seenAtMs: mark.seenAtMs ?? clock.dateMs() });
     await marks.save();
   }
 
   *#sortInto(
     all: InboxLines,
-    found: ReadonlyMap<SearchableNote, readonly OwnLine[]>,
+    found: ReadonlyMap<SearchableNote, readonly InboxItem[]>,
     newSinceMs: number,
   ): Generator<void, void> {
     const { clock, agenda, marks, versions } = this.#options;
@@ -124,7 +124,7 @@ export class Inbox {
   }
 }
 
-function originInText(line: OwnLine['line'], lastEdits: LastEdits): LineOrigin {
+function originInText(line: InboxItem['line'], lastEdits: LastEdits): LineOrigin {
   if ('type' in line && line.type !== 'text') return { by: line.by, atMs: line.atMs };
   const edit = lastEdits(line.place[1]);
   return { by: edit?.name ?? null, visitor: edit?.visitor, atMs: edit?.atMs ?? null };

@@ -1,10 +1,10 @@
 import type { DoubtLine, DoubtResults, DoubtSideLine } from '../../../api/notes/doubts.ts';
 import type { SearchableNote } from '../../../search/search-notes.ts';
-import { carryDoubts, unseenDoubts } from '../../../notes/stamps/draft-doubts.ts';
+import { transferDoubts, unseenDoubts } from '../../../notes/stamps/draft-doubts.ts';
 import { newNote } from '../../../notes/stamps/stamped-note.ts';
 import { applyChanges } from '../../../notes/text/apply-changes.ts';
 import { reasonOf } from '../../../notes/text/doubt-reasons.ts';
-import { followDoubts, joinDoubts, locateDoubts, type Doubt, type DoubtSide } from '../../../notes/text/doubts.ts';
+import { mapDoubts, joinDoubts, locateDoubts, type Doubt, type DoubtSide } from '../../../notes/text/doubts.ts';
 import { takeSide } from '../../../notes/text/take-side.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import { ApiError } from '../../errors.ts';
@@ -102,13 +102,13 @@ export class NoteDoubts {
     if (draft !== null) {
       const committed = notes.stamped(note) ?? newNote('', null);
       const own = unseenDoubts(draft.version.doubts, committed.clock);
-      doubts = joinDoubts(carryDoubts(doubts, committed, draft.version), own);
+      doubts = joinDoubts(transferDoubts(doubts, committed, draft.version), own);
     }
     let text = draft?.version.text ?? base?.text ?? localText;
     doubts = locateDoubts(doubts, text);
     for (const { changes } of waitingEdits) {
       text = applyChanges(changes, text);
-      doubts = followDoubts(doubts, changes, text);
+      doubts = mapDoubts(doubts, changes, text);
     }
     return doubts.filter(({ id }) => !settledDoubts.includes(id));
   }

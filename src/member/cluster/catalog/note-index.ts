@@ -2,14 +2,14 @@ import type { Text } from '@codemirror/state';
 import type { Backlink, MatchRange } from '../../../api/notes/notes.ts';
 import type { TagBranch, TagCount, TagResults } from '../../../api/notes/tags.ts';
 import type { SearchableNote } from '../../../search/search-notes.ts';
-import { tagsAndLinksInSteps } from '../../../markdown/note-contents.ts';
+import { findTagsAndLinksIncrementally } from '../../../markdown/note-contents.ts';
 import { hasTag } from '../../../markdown/tags/tag-names.ts';
 import { tagKey, titleKey, withParentTags } from '../../../notes/text/tags-and-links.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
-import { TimedNotes } from './timed-notes.ts';
+import { DeadlineNoteIterator } from './deadline-note-iterator.ts';
 
 interface IndexEntry {
   /** The keys of all tags as they are written. */
@@ -34,7 +34,7 @@ interface TagTally {
 }
 
 /** Whether a tag should count even though it is only ever used as a colour. */
-export type ColourTest = (tag: string) => boolean;
+export type ColourTagPredicate = (tag: string) => boolean;
 
 type NoteVisitor = (note: SearchableNote, entry: IndexEntry) => void;
 
@@ -56,7 +56,7 @@ export class NoteIndex {
   }
 
   /** Returns the tags used in `among` (all notes by default), most used first. */
-  async tags(countsColour: ColourTest, among?: ReadonlySet<NoteId>): Promise<TagCount[]> {
+  async tags(countsColour: ColourTagPredicate, among?: ReadonlySet<NoteId>): Promise<TagCount[]> {
     const notes = localTexts(this.#options).filter(({ note }) => among?.has(note) ?? true);
     const { branches } = await this.#countTags(notes, countsColour);
     return Array.from(branches.values(), ({ tag, notes }) => ({ tag, notes }))
@@ -65,8 +65,8 @@ export class NoteIndex {
   }
 
   /** Scans the most recently changed notes first, and stops at the next note once `withinMs` has elapsed. */
-  async tree(withinMs: number, countsColour: ColourTest): Promise<TagResults['tags.tree']> {
-    const notes = new TimedNotes(this.#options.clock, localTexts(this.#options), withinMs);
+  async tree(withinMs: number, countsColour: ColourTagPredicate): Promise<TagResults['tags.tree']> {
+    const notes = new DeadlineNoteIterator(this.#options.clock, localTexts(this.#options), withinMs);
     const { branches, untagged } = await this.#countTags(notes, countsColour);
     const tags: TagBranch[] = [];
     for (const branch of branches.values()) {
@@ -81,7 +81,7 @@ export class NoteIndex {
     return (await this.withTags((tags) => hasTag(tags, key))).map(({ note }) => note);
   }
 
-  async untagged(countsColour: ColourTest): Promise<NoteId[]> {
+  async untagged(countsColour: ColourTagPredicate): Promise<NoteId[]> {
     return (await this.#countTags(localTexts(this.#options), countsColour)).untagged;
   }
 
@@ -108,7 +108,7 @@ export class NoteIndex {
     return found;
   }
 
-  async #countTags(notes: Iterable<SearchableNote>, countsColour: ColourTest): Promise<TagTally> {
+  async #countTags(notes: Iterable<SearchableNote>, countsColour: ColourTagPredicate): Promise<TagTally> {
     const branches = new Map<string, CountedTag>();
     const folders = new Set<string>();
     const withoutFolder: { readonly note: NoteId; readonly tags: readonly string[] }[] = [];
@@ -143,7 +143,7 @@ export class NoteIndex {
 }
 
 function* entryOf(text: Text): Generator<void, IndexEntry> {
-  const { tags, tagNames, colours, links } = yield* tagsAndLinksInSteps(text.toString());
+  const { tags, tagNames, colours, links } = yield* findTagsAndLinksIncrementally(text.toString());
   const places = links.map(({ title, from, to }) => [titleKey(title), [from, to]] as const);
   const counted = new Map(firstTagsWithParents(tagNames).map((name) => [tagKey(name), name]));
   // Clone the result, because a substring would keep the whole text in memory.

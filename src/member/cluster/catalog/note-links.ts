@@ -1,14 +1,14 @@
 import type { Backlink } from '../../../api/notes/notes.ts';
 import { linkTitlesIn } from '../../../markdown/link-titles.ts';
-import { tagsAndLinksInSteps, tagsAndLinksOf } from '../../../markdown/note-contents.ts';
+import { findTagsAndLinksIncrementally, tagsAndLinksOf } from '../../../markdown/note-contents.ts';
 import type { SearchableNote } from '../../../search/search-notes.ts';
-import type { Applied } from '../../../notes/state/applied.ts';
-import { isByPerson, type LinksCommand } from '../../../notes/state/link-update.ts';
+import type { ApplyResult } from '../../../notes/state/apply-result.ts';
+import { isUserEdit, type LinksCommand } from '../../../notes/state/link-update.ts';
 import type { NoteDocument } from '../../../notes/state/notebook.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { linkOwners, outdatedTitles, type NoteTitles } from '../../../notes/text/link-owners.ts';
 import { titleKey, type NoteLink } from '../../../notes/text/tags-and-links.ts';
-import { limits, type Command, type HeldTitle, type NoteId } from '../../../notes/types.ts';
+import { limits, type Command, type TitleRecord, type NoteId } from '../../../notes/types.ts';
 import { type LaptopClock } from '../../../system/clock.ts';
 import { logger } from '../../../system/logger.ts';
 import { ApiError } from '../../errors.ts';
@@ -18,7 +18,7 @@ import { runInSlices } from '../../shared/time-slices.ts';
 import type { Documents } from '../editing/documents.ts';
 import { localTexts, sliceMs } from './local-texts.ts';
 import type { NoteIndex } from './note-index.ts';
-import { afterLimit, type ProgressClock, type TimeLimit } from '../../shared/time-limits.ts';
+import { scheduleTimeout, type ProgressClock, type TimeLimit } from '../../shared/time-limits.ts';
 
 export interface NoteLinksOptions {
   readonly clock: LaptopClock;
@@ -81,7 +81,7 @@ export class NoteLinks {
     const index = await documents.rename(note, title, limit);
     if (index === null) return null;
     await new Promise<void>((resolve) => {
-      const timer = afterLimit(clock, limit, resolve, beganAtMs);
+      const timer = scheduleTimeout(clock, limit, resolve, beganAtMs);
       void this.#updates.idle().then(() => {
         timer.cancel();
         resolve();
@@ -94,7 +94,7 @@ export class NoteLinks {
    * Call this immediately after applying each of this member's commands, because the next one may give the old title to
    * another note.
    */
-  applied(command: Command, { events }: Applied): void {
+  applied(command: Command, { events }: ApplyResult): void {
     const { notes } = this.#options;
     if (!notes.rules.hasStamps || (command.type !== 'rename-note' && command.type !== 'merge-note')) return;
     // A note from a draft can be new and have former titles.
@@ -106,7 +106,7 @@ export class NoteLinks {
       );
     // A draft may link to titles that changed while its authors were offline. The check reads every note's titles, so
     // skip it for tag renames, which cause hundreds of merges but add no links.
-    const hasWriting = events.some((event) => event.type === 'note-edited' && isByPerson({ ...event, isEmpty: false }));
+    const hasWriting = events.some((event) => event.type === 'note-edited' && isUserEdit({ ...event, isEmpty: false }));
     const text = hasWriting ? notes.document(command.note)?.text : undefined;
     if (text?.toString().includes('[[') === true) this.#update(null, [command.note]);
   }
@@ -129,7 +129,7 @@ export class NoteLinks {
   /** Includes uncommitted local titles. At feature level 1, all titles are equally old. */
   #titlesOf({ note, title }: SearchableNote): NoteTitles {
     const titles = this.#options.notes.titlesOf(note);
-    const waiting = (each: string): HeldTitle => ({ title: each, index: Number.MAX_SAFE_INTEGER });
+    const waiting = (each: string): TitleRecord => ({ title: each, index: Number.MAX_SAFE_INTEGER });
     const isUnlogged = (each: string): boolean => each !== title && !titles.some((held) => held.title === each);
     const former = (this.#options.documents.local(note)?.titles ?? []).filter(isUnlogged).map(waiting);
     const all = titles.at(-1)?.title === title ? titles : [...titles, waiting(title)];
@@ -169,7 +169,7 @@ export class NoteLinks {
     const commands: LinksCommand[] = [];
     for (const { note, text, version: base } of documents.filter((each) => linking.has(each.note))) {
       const source = text.toString();
-      const contents = await runInSlices(this.#options.clock, tagsAndLinksInSteps(source), sliceMs, {});
+      const contents = await runInSlices(this.#options.clock, findTagsAndLinksIncrementally(source), sliceMs, {});
       for (const replacement of replacementsIn(source, contents?.links ?? [], newTitles).slice(0, maxUpdatesOfNote))
         commands.push({ type: 'update-links', note, sequence: 0, base, ...replacement });
     }

@@ -1,6 +1,6 @@
 import type { SearchHit } from '../../../api/contract.ts';
 import { hasTag } from '../../../markdown/tags/tag-names.ts';
-import { isEmptyQuery, plainQuery, queryWithOperators, type SearchQuery } from '../../../search/query.ts';
+import { isEmptyQuery, plainQuery, parseQuery, type SearchQuery } from '../../../search/query.ts';
 import { SearchCache } from '../../../search/search-cache.ts';
 import { prepareSearch, searchNotes, type SearchableNote } from '../../../search/search-notes.ts';
 import { wordRanges } from '../../../search/words.ts';
@@ -63,7 +63,7 @@ export class NoteSearch {
     const all = localTexts(this.#options);
     this.#texts.retain(all);
     const notes = among === undefined ? all : all.filter(({ note }) => among.has(note));
-    const query = operators ? queryWithOperators(text) : plainQuery(text);
+    const query = operators ? parseQuery(text) : plainQuery(text);
     const current = limit === Infinity ? this.#current.all : this.#current.best;
     current.set(client, query);
     const steps: Generator<void, SearchHit[]> = isEmptyQuery(query)

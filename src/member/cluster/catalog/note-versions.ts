@@ -4,17 +4,23 @@ import type { AuthorLine, LineAuthors } from '../../../api/notes/history.ts';
 import { restoredVersion } from '../../../markdown/review/restored-version.ts';
 import { describeRevision } from '../../../notes/history/describe-revision.ts';
 import { Restorations } from '../../../notes/history/restorations.ts';
-import { canKeep } from '../../../notes/revisions/revisions.ts';
-import { stepsBack, type NotePast, type RevisionStep } from '../../../notes/revisions/versions.ts';
+import { fitsBudget } from '../../../notes/revisions/revisions.ts';
+import { walkRevisions, type VersionHistory, type RevisionStep } from '../../../notes/revisions/versions.ts';
 import { lineAuthors } from '../../../notes/stamps/line-authors.ts';
 import { newNote, type StampedNote } from '../../../notes/stamps/stamped-note.ts';
-import { authorId, authorWithId, type Author } from '../../../notes/text/author-ids.ts';
+import { authorId, parseAuthorId, type Author } from '../../../notes/text/author-ids.ts';
 import type { Splice } from '../../../notes/text/splices.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import { ApiError } from '../../errors.ts';
 import { noEffectError } from '../../raft/proposals.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
-import { changesOf, firstLocalIndex, localPast, localVersions, type LocalVersion } from '../editing/local-versions.ts';
+import {
+  changesOf,
+  firstLocalIndex,
+  localHistory,
+  localVersions,
+  type LocalVersion,
+} from '../editing/local-versions.ts';
 import type { DuplicateRestoreWatcher } from '../editing/duplicate-restore-watcher.ts';
 import { splicesBetween } from '../editing/replacement.ts';
 import { localClosedThreads } from '../editing/thread-records.ts';
@@ -67,7 +73,7 @@ export class NoteVersions {
     changes.iterChangedRanges((fromBefore, toBefore, from, to) => {
       splices.push({ from, to, insert: before.sliceString(fromBefore, toBefore) });
     });
-    const authors = [...new Set(edits.map(authorId))].map((id) => this.#authorLine(authorWithId(id)));
+    const authors = [...new Set(edits.map(authorId))].map((id) => this.#authorLine(parseAuthorId(id)));
     const [startMs, endMs] = [edits[0]?.atMs ?? 0, edits.at(-1)?.atMs ?? 0];
     const periods = authors.map((author) => ({ author, startMs, endMs }));
     return {
@@ -85,7 +91,7 @@ export class NoteVersions {
 
   #localVersions(note: NoteId): LocalVersion[] {
     const session = this.#options.documents.local(note);
-    return session?.isWaiting === true ? localVersions(localPast(session, this.#options.notes)) : [];
+    return session?.isWaiting === true ? localVersions(localHistory(session, this.#options.notes)) : [];
   }
 
   async #listCommitted(note: NoteId, decisions: VersionDecisions): Promise<VersionLine[]> {
@@ -101,7 +107,7 @@ export class NoteVersions {
         const id = past.editors[editor];
         return id === undefined
           ? []
-          : { author: this.#authorLine(authorWithId(id)), startMs, endMs: startMs + durationMs };
+          : { author: this.#authorLine(parseAuthorId(id)), startMs, endMs: startMs + durationMs };
       });
       const closed = decisions.take({ ...step, changes: step.back.invertedDesc }, periods);
       lines.push({
@@ -114,7 +120,7 @@ export class NoteVersions {
       restorations.follow(step);
       oldestText = step.before;
     };
-    await runInSlices(this.#options.clock, stepsBack(past), sliceMs, { each });
+    await runInSlices(this.#options.clock, walkRevisions(past), sliceMs, { each });
     for (const [at, line] of lines.entries())
       if (restorations.has(line.index) && !('sameText' in line.what))
         lines[at] = { ...line, what: { type: 'restored' } };
@@ -138,7 +144,7 @@ export class NoteVersions {
 
   async #readCommitted(note: NoteId, index: number): Promise<string | undefined> {
     let text: string | undefined;
-    await runInSlices(this.#options.clock, stepsBack(this.#pastOf(note)), sliceMs, {
+    await runInSlices(this.#options.clock, walkRevisions(this.#pastOf(note)), sliceMs, {
       each: ({ revision, after, before }) => {
         if (index === revision.index) text = after.toString();
         if (index === revision.index - 1) text = before.toString();
@@ -174,7 +180,7 @@ export class NoteVersions {
     const splices = splicesBetween(present, documents.withChangesSince(note, seen, wanted));
     if (splices.length === 0) return null;
     const textBytes = splices.reduce((sum, { from, to }) => sum + Buffer.byteLength(present.slice(from, to)), 0);
-    if (!canKeep({ splices, textBytes }, notes.rules)) {
+    if (!fitsBudget({ splices, textBytes }, notes.rules)) {
       throw new ApiError(
         'too-large',
         'The history has no space for the text that this version would replace. Nothing was changed. Update Raftpad on all laptops, or copy the version into a new note.',
@@ -230,14 +236,16 @@ export class NoteVersions {
   #stamped(note: NoteId): StampedNote {
     const { notes, documents } = this.#options;
     const session = documents.local(note);
-    return (session?.isWaiting === true ? localPast(session, notes).local : notes.stamped(note)) ?? newNote('', null);
+    return (
+      (session?.isWaiting === true ? localHistory(session, notes).local : notes.stamped(note)) ?? newNote('', null)
+    );
   }
 
   #authorLine({ editor: member, visitor }: Author): AuthorLine {
     return { member, name: this.#options.directory.nameOf(member), ...(visitor !== undefined && { visitor }) };
   }
 
-  #pastOf(note: NoteId): NotePast {
+  #pastOf(note: NoteId): VersionHistory {
     const past = this.#options.notes.past(note);
     if (past === null) throw noEffectError('unknown-note');
     return past;

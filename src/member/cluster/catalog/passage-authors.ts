@@ -2,10 +2,10 @@
 import type { ChangeDesc, Text } from '@codemirror/state';
 import type { MatchRange } from '../../../api/notes/notes.ts';
 import { typistsOf } from '../../../notes/revisions/revision-record.ts';
-import { stepsBack, type NotePast } from '../../../notes/revisions/versions.ts';
+import { walkRevisions, type VersionHistory } from '../../../notes/revisions/versions.ts';
 import { changeBetweenTexts } from '../../../notes/stamps/difference.ts';
 import { authorId } from '../../../notes/text/author-ids.ts';
-import { BareText } from '../../../notes/text/bare-text.ts';
+import { CommentFreeText } from '../../../notes/text/comment-free-text.ts';
 import type { EditorId } from '../../../notes/types.ts';
 import { changesOf, type LocalVersion } from '../editing/local-versions.ts';
 
@@ -26,7 +26,7 @@ interface WritingStep {
 export function* writingSteps(
   self: EditorId,
   local: readonly LocalVersion[],
-  past: NotePast | null,
+  past: VersionHistory | null,
 ): Generator<WritingStep> {
   for (const version of local) {
     const isOwn = (): boolean => version.edits.some((edit) => authorId(edit) === self);
@@ -34,7 +34,7 @@ export function* writingSteps(
   }
   if (past === null) return;
   const number = past.editors.indexOf(self);
-  for (const { revision, before, after, back } of stepsBack(past)) {
+  for (const { revision, before, after, back } of walkRevisions(past)) {
     const isOwn = (from: number, to: number): boolean =>
       revision.authors.some(({ editor }) => editor === number) &&
       typistsOf(revision).some((typed) => typed.from < to && from < typed.to && (typed.by ?? number) === number);
@@ -59,7 +59,7 @@ export function* ownPassages(
   let traced: TracedWords[] = [];
   for (const passage of passages) {
     const [start, end] = passage;
-    for (const { from, to } of new BareText(text.sliceString(start, end)).parts.slice(0, maxParts))
+    for (const { from, to } of new CommentFreeText(text.sliceString(start, end)).parts.slice(0, maxParts))
       traced.push({ passage, from: start + from, to: start + to });
     yield;
   }

@@ -1,10 +1,10 @@
 /** Lists the conflicts in the local texts. See `doubts.versions`. */
 import type { DoubtResults, TwoVersionsLine } from '../../../api/notes/doubts.ts';
-import { openVersionsIn } from '../../../markdown/open-versions.ts';
+import { openConflictsIn } from '../../../markdown/open-versions.ts';
 import type { SearchableNote } from '../../../search/search-notes.ts';
-import { withoutCriticMarks, withoutCutComment } from '../../../notes/text/critic-marks.ts';
+import { withoutCriticMarks, stripTruncatedComment } from '../../../notes/text/critic-marks.ts';
 import { versionAuthorOf } from '../../../notes/text/second-version.ts';
-import { wholePairsLength } from '../../../notes/text/unicode.ts';
+import { surrogateSafeLength } from '../../../notes/text/unicode.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import { noEffectError } from '../../raft/proposals.ts';
@@ -41,7 +41,7 @@ function* linesOf(
   const lines: TwoVersionsLine[] = [];
   for (const { note, title, text } of notes) {
     const lastEdits = versions.lastEdits(note);
-    for (const { from, firstTo, heading, second } of openVersionsIn(text)) {
+    for (const { from, firstTo, heading, second } of openConflictsIn(text)) {
       const sides = [
         {
           name: lastEdits(from)?.name ?? null,
@@ -59,6 +59,6 @@ function* linesOf(
 }
 
 function excerptOf(source: string): string {
-  const length = wholePairsLength(source, Math.min(source.length, longestSide));
-  return withoutCriticMarks(withoutCutComment(source.slice(0, length)));
+  const length = surrogateSafeLength(source, Math.min(source.length, longestSide));
+  return withoutCriticMarks(stripTruncatedComment(source.slice(0, length)));
 }

@@ -24,7 +24,7 @@ export interface DigestPolicy {
 export const defaultDigestPolicy: DigestPolicy = { everyCommands: 1_000, everyMs: 5 * 60_000, atMostEveryMs: 10_000 };
 
 /** Evidence that this member's notes differ from the majority's. */
-export interface WrongDigest {
+export interface DigestMismatch {
   /** The log index of the mark at which they differ. */
   readonly mark: number;
   /** The digest of the majority. */
@@ -55,7 +55,7 @@ const sliceMs = 2;
  */
 export class Divergence {
   /** Emitted once if this member's notes have diverged. */
-  readonly diverged = new Emitter<WrongDigest>();
+  readonly diverged = new Emitter<DigestMismatch>();
   /** Emitted once this member has diverged and its report is committed, so that the others know. */
   readonly selfReported = new Emitter<void>();
 
@@ -115,7 +115,7 @@ export class Divergence {
   }
 
   /** The members that reported the majority's digest at the mark. */
-  holdersOf({ mark, digest }: WrongDigest): readonly MemberId[] {
+  holdersOf({ mark, digest }: DigestMismatch): readonly MemberId[] {
     const reports = this.#tallies.get(mark)?.reports ?? [];
     return [...reports].filter(([, reported]) => reported === digest).map(([member]) => member);
   }

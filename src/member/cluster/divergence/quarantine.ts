@@ -7,7 +7,7 @@ import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import type { Consensus } from '../../raft/consensus.ts';
 import { Emitter } from '../../shared/emitter.ts';
 import type { Snapshots } from '../../disk/snapshots.ts';
-import type { Divergence, WrongDigest } from './divergence.ts';
+import type { Divergence, DigestMismatch } from './divergence.ts';
 
 export interface QuarantineOptions {
   readonly clock: LaptopClock;
@@ -39,7 +39,7 @@ export class Quarantine {
 
   readonly #options: QuarantineOptions;
   /** Null unless the notes have diverged. */
-  #wrong: WrongDigest | null = null;
+  #wrong: DigestMismatch | null = null;
   #mayReload = false;
   #reloadSoon: Timer | null = null;
   #stopped = false;
@@ -56,12 +56,12 @@ export class Quarantine {
   }
 
   /** Called at startup if the notes diverged during an earlier run. */
-  resume(wrong: WrongDigest): void {
+  resume(wrong: DigestMismatch): void {
     this.#options.divergence.resumeDiverged();
     this.#begin(wrong);
   }
 
-  begin(wrong: WrongDigest): void {
+  begin(wrong: DigestMismatch): void {
     this.#begin(wrong);
     if (this.#options.connected.size > 0) this.peerConnected();
   }
@@ -87,7 +87,7 @@ export class Quarantine {
     this.#stopAsking();
   }
 
-  #begin(wrong: WrongDigest): void {
+  #begin(wrong: DigestMismatch): void {
     this.#wrong = wrong;
     this.#options.snapshots.distrust();
     this.began.emit();
@@ -110,7 +110,7 @@ export class Quarantine {
   }
 
   /** Asks each member in turn for a snapshot, until one arrives. */
-  #ask(wrong: WrongDigest): void {
+  #ask(wrong: DigestMismatch): void {
     const { snapshots, network } = this.#options;
     if (this.#asked === null || !this.#isReceivingFrom(this.#asked)) {
       const candidates = this.#candidates(wrong);
@@ -151,7 +151,7 @@ export class Quarantine {
    * Returns the members to ask for a snapshot. Prefers those with the correct digest, and followers over the busier
    * leader. Observers are never asked, because a snapshot also defines the membership.
    */
-  #candidates(wrong: WrongDigest): readonly MemberId[] {
+  #candidates(wrong: DigestMismatch): readonly MemberId[] {
     const { consensus, divergence, connected } = this.#options;
     const { leader, configuration } = consensus.status();
     const holders = divergence.holdersOf(wrong);

@@ -4,7 +4,7 @@ import { groupCount, type DraftEdit, type DraftMessage, type NoteMessage } from 
 import { stepRulesIn } from '../../../notes/stamps/steps.ts';
 import { isWriter } from '../../../notes/stamps/version-vector.ts';
 import { limits } from '../../../notes/types.ts';
-import { DecodeError, decoding, required, wholeNumber } from '../../../wire/checks.ts';
+import { DecodeError, guardDecode, required, wholeNumber } from '../../../wire/checks.ts';
 import { raftpad } from '../../../wire/generated/raftpad.js';
 import { authorsFromWire, authorsToWire, changePartFromWire, changePartToWire } from '../../raft/command-codec.ts';
 
@@ -32,7 +32,7 @@ const countLimits = {
 
 /** Throws DecodeError. */
 export function decodeDraftMessage(bytes: Uint8Array): DraftMessage {
-  return decoding('draft', () => {
+  return guardDecode('draft', () => {
     const wire = raftpad.DraftMessage.decode(bytes, { limits: countLimits });
     if (wire.apart) {
       const { sequencer, hops, parent } = wire.apart;

@@ -1,7 +1,7 @@
 import type { NoteId } from '../../../notes/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import type { ApiError } from '../../errors.ts';
-import { afterLimit, type TimeLimit } from '../../shared/time-limits.ts';
+import { scheduleTimeout, type TimeLimit } from '../../shared/time-limits.ts';
 
 interface CommitWaiter {
   /** The command's number within its note's session. */
@@ -33,7 +33,7 @@ export class CommitWaiters {
           else resolve(result);
         },
       };
-      const timer = afterLimit(this.#clock, limit, () => waiter.settle(null));
+      const timer = scheduleTimeout(this.#clock, limit, () => waiter.settle(null));
       this.#waiters.set(note, waiters.add(waiter));
     });
   }

@@ -2,7 +2,7 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { changeBetweenTexts } from '../../../notes/stamps/difference.ts';
 import { draftVersions } from '../../../notes/stamps/draft-versions.ts';
-import { derivedId, type EditName } from '../../../notes/stamps/lines.ts';
+import { derivedId, type EditRef } from '../../../notes/stamps/lines.ts';
 import { newNote, stampWhole, type StampedNote } from '../../../notes/stamps/stamped-note.ts';
 import { applyStep } from '../../../notes/stamps/steps.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
@@ -11,7 +11,7 @@ import { authorsIn } from '../../../notes/text/edit-authors.ts';
 import type { LocalNote } from './documents.ts';
 
 /** A point-in-time view of a note's local and committed state, unaffected by later changes. */
-export interface LocalPast {
+export interface LocalHistory {
   /** The local text. Its stamps must never be sent to another laptop. */
   readonly local: StampedNote;
   /** Null if the note is new. */
@@ -22,7 +22,7 @@ export interface LocalVersion {
   /** A synthetic index for this version. It is greater than any log index, and stays the same while people keep typing. */
   readonly index: number;
   /** Each author's first edit, plus the last edit overall. */
-  readonly edits: readonly EditName[];
+  readonly edits: readonly EditRef[];
   readonly before: Text;
   readonly after: Text;
 }
@@ -34,7 +34,7 @@ const localIndexes = 2 ** 48;
  * Applies the pending edits as steps to a copy of the draft. Feature level 1 has no stamps, so there the whole text
  * gets a single one.
  */
-export function localPast(session: LocalNote, notes: Pick<NotesState, 'stamped' | 'past'>): LocalPast {
+export function localHistory(session: LocalNote, notes: Pick<NotesState, 'stamped' | 'past'>): LocalHistory {
   const whole = (text: Text): StampedNote => stampWhole('', text, { writer: 'confirmed', step: 1 });
   const text = session.base?.text ?? notes.past(session.note)?.text;
   const stamped = notes.stamped(session.note);
@@ -49,7 +49,7 @@ export function localPast(session: LocalNote, notes: Pick<NotesState, 'stamped' 
 }
 
 /** Returns the versions as they will be committed, newest first. */
-export function localVersions({ local, committed }: LocalPast): LocalVersion[] {
+export function localVersions({ local, committed }: LocalHistory): LocalVersion[] {
   const versions: LocalVersion[] = [];
   const drafted = draftVersions(local, committed);
   let after = local.text;

@@ -1,7 +1,7 @@
 import type { Text } from '@codemirror/state';
 import type { InsertedText, NoteSelection, PersonLine } from '../../../api/contract.ts';
 import type { Network } from '../../../network/network.ts';
-import type { NotePlace, PeerPresence, VisitorPlace } from '../../../network/types.ts';
+import type { SharedSelection, PeerPresence, VisitorPresence } from '../../../network/types.ts';
 import { insertedRanges } from '../../../notes/text/inserted-ranges.ts';
 import { sanitizeName } from '../../../notes/text/names.ts';
 import type { TextSelection } from '../../../notes/text/selections.ts';
@@ -11,9 +11,9 @@ import { ApiError } from '../../errors.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import { Emitter, Throttle } from '../../shared/emitter.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';
-import { NotePlaces, type NotePlacesOptions } from './note-places.ts';
+import { SelectionMapper, type SelectionMapperOptions } from './selection-mapper.ts';
 
-export interface PresenceOptions extends NotePlacesOptions {
+export interface PresenceOptions extends SelectionMapperOptions {
   readonly clock: LaptopClock;
   readonly self: MemberId;
   readonly connected: Pick<ConnectedPeers, 'broadcast' | 'areMany' | 'pace'>;
@@ -27,7 +27,7 @@ type NamedVisitor = NonNullable<PersonLine['visitor']>;
 interface RemotePerson {
   readonly member: MemberId;
   readonly visitor?: NamedVisitor;
-  readonly place: NotePlace | null;
+  readonly place: SharedSelection | null;
 }
 
 /** The person at this laptop, or one of its visitors. */
@@ -55,7 +55,7 @@ const receiveIntervalMs = 50;
 /**
  * Every cursor list includes everyone and is sent to everyone, so updates are throttled when there are many visitors.
  */
-export const crowd = { visitors: 8, pauseMsPerVisitor: 25 };
+export const crowdThresholds = { visitors: 8, pauseMsPerVisitor: 25 };
 
 /**
  * Tracks which notes people are viewing, and their selections. Members exchange this directly, outside the log, and
@@ -70,7 +70,7 @@ export class Presence {
   /** See `tagsOfOthers`. */
   readonly tagsChanged = new Emitter<void>();
   readonly #options: PresenceOptions;
-  readonly #places: NotePlaces;
+  readonly #places: SelectionMapper;
   /** Keyed by `keyOf`. */
   readonly #others = new Map<string, RemotePerson>();
   /** Received places that are not in `#others` yet. */
@@ -95,7 +95,7 @@ export class Presence {
   constructor(options: PresenceOptions) {
     const { clock, connected, memberEvents } = options;
     this.#options = options;
-    this.#places = new NotePlaces(options);
+    this.#places = new SelectionMapper(options);
     this.#receiving = new Throttle(clock, receiveIntervalMs, () => this.#takeReceived());
     this.#announcing = new Throttle(
       clock,
@@ -117,7 +117,7 @@ export class Presence {
   get crowdPauseMs(): number {
     const visitors =
       this.#visitors.size + [...this.#others.values()].filter(({ visitor }) => visitor !== undefined).length;
-    return visitors < crowd.visitors ? 0 : visitors * crowd.pauseMsPerVisitor;
+    return visitors < crowdThresholds.visitors ? 0 : visitors * crowdThresholds.pauseMsPerVisitor;
   }
 
   /** Records the selection in `client`'s window. Null means that no note is open. */
@@ -140,7 +140,7 @@ export class Presence {
     this.#announcing.ask();
   }
 
-  /** Announces the tags shared by this laptop's links to members running 0.4, which don't understand `SharingNews`. */
+  /** Announces the tags shared by this laptop's links to members running 0.4, which don't understand `SharingUpdate`. */
   announceSharedTags(tags: readonly string[]): void {
     this.#ownTags = tags;
     this.#sending.ask();
@@ -321,7 +321,7 @@ export class Presence {
   }
 
   #upToDate({ place, visitors, sharedTags }: Required<PeerPresence>): Required<PeerPresence> {
-    const moved = (each: NotePlace): NotePlace => this.#places.upToDate(this.#options.self, each);
+    const moved = (each: SharedSelection): SharedSelection => this.#places.upToDate(this.#options.self, each);
     return {
       place: place && moved(place),
       visitors: visitors.map((visitor) => ({ ...visitor, place: moved(visitor.place) })),
@@ -331,7 +331,7 @@ export class Presence {
 
   /** A cursor that cannot be mapped stays at its `known` place until its editor reopens the note. */
   #ownPresence(known: Required<PeerPresence>): Required<PeerPresence> {
-    const placeOf = (person: LocalPerson): NotePlace | null =>
+    const placeOf = (person: LocalPerson): SharedSelection | null =>
       this.#catchUp(person) ? this.#places.placeOf(person.selection) : null;
     const visitors = [...this.#visitors].flatMap(([id, person]) => {
       const place = placeOf(person) ?? known.visitors.find((each) => each.id === id)?.place;
@@ -369,12 +369,12 @@ function frameOf({
   };
 }
 
-function isSameVisitors(a: readonly VisitorPlace[], b: readonly VisitorPlace[]): boolean {
-  const isSame = ({ id, name, place }: VisitorPlace, other: VisitorPlace | undefined): boolean =>
+function isSameVisitors(a: readonly VisitorPresence[], b: readonly VisitorPresence[]): boolean {
+  const isSame = ({ id, name, place }: VisitorPresence, other: VisitorPresence | undefined): boolean =>
     id === other?.id && name === other.name && isSamePlace(place, other.place);
   return a.length === b.length && a.every((visitor, index) => isSame(visitor, b[index]));
 }
 
-function isSamePlace(a: NotePlace | null, b: NotePlace | null): boolean {
+function isSamePlace(a: SharedSelection | null, b: SharedSelection | null): boolean {
   return a?.note === b?.note && a?.draft === b?.draft && a?.anchor === b?.anchor && a?.head === b?.head;
 }

@@ -3,14 +3,14 @@ import { ChangeSet, type Text } from '@codemirror/state';
 import { Hasher, hashToHex } from '../../../notes/encoding/hash128.ts';
 import type { DocumentChange } from '../../../sync/session/document-change.ts';
 import type { NoteSession } from '../../../sync/session/note-session.ts';
-import { pieceLength } from '../../../sync/session/pending-commands.ts';
+import { maxPieceLength } from '../../../sync/session/pending-commands.ts';
 import { applyThreadChanges, lengthOfThreads } from '../../../notes/state/closed-threads.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
-import { BareText } from '../../../notes/text/bare-text.ts';
+import { CommentFreeText } from '../../../notes/text/comment-free-text.ts';
 import { onlyInserts } from '../../../notes/text/change-json.ts';
 import type { NoteComment } from '../../../notes/text/critic-marks.ts';
 import { threadRemovals, type EditIntent, type ThreadRemoval } from '../../../notes/text/removed-threads.ts';
-import { wholePairsLength } from '../../../notes/text/unicode.ts';
+import { surrogateSafeLength } from '../../../notes/text/unicode.ts';
 import { limits, type ClosedThread, type NoteId } from '../../../notes/types.ts';
 
 /** The person who makes an edit. */
@@ -72,7 +72,7 @@ export function recordClosedThreads(notes: NotesState, session: NoteSession, edi
   for (const retracted of inBatches(obsolete, ({ length }) => length))
     session.recordThreads({ closed: [], retracted }, atMs);
 
-  const bare = new BareText(before.toString());
+  const bare = new CommentFreeText(before.toString());
   const closed = removals
     .filter((removal) => !isRetraction(removal) && !isTakenBack(removal))
     .slice(-limits.closedThreads)
@@ -84,7 +84,7 @@ export function recordClosedThreads(notes: NotesState, session: NoteSession, edi
 /** Splits the threads into commands that are small enough for a slow network. The state machine rejoins the parts of a thread. */
 export function queueClosedThreads(session: NoteSession, threads: readonly ClosedThread[], atMs: number): void {
   const parts = threads.flatMap((thread) =>
-    lengthOfThreads([thread]) <= pieceLength
+    lengthOfThreads([thread]) <= maxPieceLength
       ? thread
       : thread.comments.map((source) => ({ ...thread, comments: [source] })),
   );
@@ -98,7 +98,7 @@ function* inBatches<Item>(items: readonly Item[], lengthOf: (item: Item) => numb
   for (const item of items) {
     batch.push(item);
     length += lengthOf(item);
-    if (length < pieceLength) continue;
+    if (length < maxPieceLength) continue;
     yield batch;
     [batch, length] = [[], 0];
   }
@@ -113,7 +113,7 @@ function memberAsCommenter(notes: NotesState, member: string): Commenter {
 function describeThread(
   { thread, outcome }: ThreadRemoval,
   text: Text,
-  bare: BareText,
+  bare: CommentFreeText,
 ): Omit<ClosedThread, 'by' | 'atMs'> {
   const [place] = thread.places;
   const from = bare.positionOf(place.from);
@@ -138,5 +138,5 @@ function storedSource({ source }: NoteComment): string {
 }
 
 function sliceWholePairs(text: string, from: number, to: number): string {
-  return text.slice(wholePairsLength(text, from), wholePairsLength(text, to));
+  return text.slice(surrogateSafeLength(text, from), surrogateSafeLength(text, to));
 }

@@ -5,7 +5,7 @@
 import { join } from 'node:path';
 import { z } from 'zod';
 import { writeFileDurably } from '../../../storage/files/durable-file.ts';
-import { readWhole, type FileLayer } from '../../../storage/files/file-layer.ts';
+import { readWholeFile, type FileLayer } from '../../../storage/files/file-layer.ts';
 import type { Attachment } from './identify-image.ts';
 
 export interface AttachmentMarks {
@@ -31,7 +31,7 @@ export async function readIndex(folder: string, files: FileLayer): Promise<Map<s
     releasedIndex: size.optional(),
   });
   try {
-    const text = Buffer.from(await readWhole(indexIn(folder), files)).toString('utf8');
+    const text = Buffer.from(await readWholeFile(indexIn(folder), files)).toString('utf8');
     const entries = z.array(entry).parse(JSON.parse(text));
     return new Map(entries.map((each) => [each.name, each]));
   } catch {

@@ -4,7 +4,7 @@ import { attachmentLimits, isAttachmentName, typeOfAttachment } from '../../../a
 import { listIfPresent } from '../../../storage/archive.ts';
 import { isDiskFull, nullIfMissing } from '../../../storage/errors.ts';
 import { makeDirectoryDurably, writeFileDurably } from '../../../storage/files/durable-file.ts';
-import { nodeFiles, readWhole, type FileLayer } from '../../../storage/files/file-layer.ts';
+import { nodeFiles, readWholeFile, type FileLayer } from '../../../storage/files/file-layer.ts';
 import { systemClock, type LaptopClock, type Timer } from '../../../system/clock.ts';
 import { logger } from '../../../system/logger.ts';
 import { ApiError, messageOf } from '../../errors.ts';
@@ -88,7 +88,9 @@ export class AttachmentStore {
    */
   async read(name: string): Promise<Uint8Array | null> {
     let content: Uint8Array | null = null;
-    const isIntact = await this.#verify(name, async (path) => hashOf((content = await readWhole(path, this.#files))));
+    const isIntact = await this.#verify(name, async (path) =>
+      hashOf((content = await readWholeFile(path, this.#files))),
+    );
     return isIntact ? content : null;
   }
 
@@ -137,7 +139,8 @@ export class AttachmentStore {
   /** Returns the unverified bytes of an interrupted transfer. */
   async readPartial(name: string): Promise<Uint8Array> {
     return (
-      (await readWhole(join(this.#folder, name + partialSuffix), this.#files).catch(nullIfMissing)) ?? new Uint8Array()
+      (await readWholeFile(join(this.#folder, name + partialSuffix), this.#files).catch(nullIfMissing)) ??
+      new Uint8Array()
     );
   }
 

@@ -20,8 +20,8 @@ import type { MemberDirectory } from '../membership/peers/member-directory.ts';
 import type { TrustedPeers } from '../membership/peers/trusted-peers.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import type { ImageUsage } from './image-usage.ts';
-import { collectReferences, referencesIn, referencesInPasts } from './references.ts';
-import { askAboutRelease, type ReleaseAnswer, type ReleaseQuestion } from './release-question.ts';
+import { collectReferences, referencesIn, referencesInVersionHistories } from './references.ts';
+import { sendReleaseRequest, type ReleaseResponse, type ReleaseRequest } from './release-request.ts';
 
 export interface ImageReleaseOptions {
   readonly clock: LaptopClock;
@@ -88,7 +88,11 @@ export class ImageRelease {
     this.#enqueue(async () => {
       await attachments.load();
       const stored = new Set(attachments.all().map(({ name }) => name));
-      const names = await collectReferences(clock, referencesInPasts(gone.flatMap(({ past }) => past ?? [])), stored);
+      const names = await collectReferences(
+        clock,
+        referencesInVersionHistories(gone.flatMap(({ past }) => past ?? [])),
+        stored,
+      );
       const kept = await this.#usage.committed(names);
       stopListening();
       for (const name of names)
@@ -134,7 +138,7 @@ export class ImageRelease {
     return { count: files.length, bytes: files.reduce((sum, { bytes }) => sum + bytes, 0), awaited };
   }
 
-  async answer(from: MemberId, { names, index, waivedIndex }: ReleaseQuestion): Promise<ReleaseAnswer> {
+  async answer(from: MemberId, { names, index, waivedIndex }: ReleaseRequest): Promise<ReleaseResponse> {
     const { consensus, trusted, divergence, events } = this.#options;
     const { appliedIndex } = consensus.status();
     if (waivedIndex > this.#waivedIndex && !trusted.isObserver(from)) {
@@ -166,7 +170,7 @@ export class ImageRelease {
       if (needed?.size !== 0) this.#objections.set(member, needed === null ? 'away' : 'needs');
 
     for (const { name, index: releasedIndex } of files) {
-      const agrees = (needed: ReleaseAnswer): boolean =>
+      const agrees = (needed: ReleaseResponse): boolean =>
         needed === null ? releasedIndex <= this.#waivedIndex : !needed.has(name);
       const isStillReleased = (): boolean => attachments.get(name)?.releasedIndex === releasedIndex;
       if (own !== null && [...answers.values()].every(agrees)) await attachments.remove(name, isStillReleased);
@@ -175,16 +179,16 @@ export class ImageRelease {
   }
 
   /** Asks the connected members. The result also has an entry for every offline one. */
-  async #askPresent(question: ReleaseQuestion): Promise<Map<MemberId, ReleaseAnswer>> {
+  async #askPresent(question: ReleaseRequest): Promise<Map<MemberId, ReleaseResponse>> {
     const others = this.#members().filter((member) => member !== this.#options.self);
     return new Map(await Promise.all(others.map(async (peer) => [peer, await this.#ask(peer, question)] as const)));
   }
 
-  async #ask(peer: MemberId, question: ReleaseQuestion): Promise<ReleaseAnswer> {
+  async #ask(peer: MemberId, question: ReleaseRequest): Promise<ReleaseResponse> {
     if (this.#absenceOf(peer) !== null) return null;
     try {
       const stream = await this.#options.network.requestImages(peer);
-      return await askAboutRelease(stream, question).finally(() => stream.close());
+      return await sendReleaseRequest(stream, question).finally(() => stream.close());
     } catch (error) {
       if (error instanceof UnreachableError) return null;
       throw error;

@@ -2,20 +2,20 @@
 import { typeOfAttachment } from '../../../api/attachments/attachments.ts';
 import { ProtocolError, UnreachableError } from '../../../network/errors.ts';
 import { networkLimits, type RequestResponder, type RequestStream } from '../../../network/types.ts';
-import { DecodeError, decoding, required, wholeNumber } from '../../../wire/checks.ts';
+import { DecodeError, guardDecode, required, wholeNumber } from '../../../wire/checks.ts';
 import { raftpad } from '../../../wire/generated/raftpad.js';
 import { delay, type LaptopClock } from '../../../system/clock.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import { identifyAs, type Attachment } from './identify-image.ts';
 import {
-  encodeReleaseAnswer,
-  releaseQuestionOf,
-  type ReleaseAnswer,
-  type ReleaseQuestion,
-} from './release-question.ts';
+  encodeReleaseResponse,
+  decodeReleaseRequest,
+  type ReleaseResponse,
+  type ReleaseRequest,
+} from './release-request.ts';
 import type { ProgressClock } from '../../shared/time-limits.ts';
 
-type NeedsOfLaptop = (question: ReleaseQuestion) => Promise<ReleaseAnswer>;
+type NeedsOfLaptop = (question: ReleaseRequest) => Promise<ReleaseResponse>;
 
 /** Answers the requests on one stream. An empty answer means that this laptop does not have the attachment. */
 export class ImageSender implements RequestResponder {
@@ -35,10 +35,10 @@ export class ImageSender implements RequestResponder {
   }
 
   async answer(request: Uint8Array): Promise<Uint8Array> {
-    const wire = decoding('image request', () => raftpad.ImageRequest.decode(request));
+    const wire = guardDecode('image request', () => raftpad.ImageRequest.decode(request));
     if (wire.release) {
-      const question = releaseQuestionOf(wire.release);
-      return encodeReleaseAnswer(question, await this.#needs(question));
+      const question = decodeReleaseRequest(wire.release);
+      return encodeReleaseResponse(question, await this.#needs(question));
     }
     const name = required(wire.name, 'name');
     const offset = wholeNumber(wire.offset, 'offset');

@@ -27,7 +27,7 @@ import { ImageRelease, type ImageReleaseOptions } from './image-release.ts';
 import { ImageUsage, type ImageUsageOptions } from './image-usage.ts';
 import { largestFiles } from './largest-files.ts';
 import { MissingImages } from './missing-images.ts';
-import { afterLimit, ProgressClock } from '../../shared/time-limits.ts';
+import { scheduleTimeout, ProgressClock } from '../../shared/time-limits.ts';
 
 export type ImagesOptions = ImageFetcherOptions &
   ImageUsageOptions &
@@ -161,7 +161,7 @@ export class Images {
         stopListening();
         resolve();
       };
-      const timer = afterLimit(this.#options.clock, this.sending.stallLimit(stallMs), end);
+      const timer = scheduleTimeout(this.#options.clock, this.sending.stallLimit(stallMs), end);
       const stopListening = this.#reported.listen(() => {
         if (!unsent.some(isOnlyHere)) end();
       });

@@ -1,7 +1,7 @@
 /** Finds the attachments that notes refer to. Results are cached by the immutable objects that they came from. */
 import type { Text } from '@codemirror/state';
 import { attachmentsIn, maxAddressLength } from '../../../api/attachments/attachments.ts';
-import { earlierPassages, type NotePast } from '../../../notes/revisions/versions.ts';
+import { earlierPassages, type VersionHistory } from '../../../notes/revisions/versions.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
@@ -13,7 +13,7 @@ export type ReferenceScan = Generator<readonly string[], void>;
 /** How long to run before yielding to heartbeats and keystrokes. */
 const sliceMs = 4;
 const none: readonly string[] = [];
-const cache = new WeakMap<Text | NotePast['revisions'], readonly string[]>();
+const cache = new WeakMap<Text | VersionHistory['revisions'], readonly string[]>();
 
 /** Runs a scan in time slices. Given `candidates`, looks only for those, and stops once it has found them all. */
 export async function collectReferences(
@@ -46,17 +46,17 @@ export function* referencesInTexts(state: NotesState): ReferenceScan {
 
 /** Scans every version of the given notes, as of the start of the scan. */
 export function* referencesInHistory(state: NotesState, notes: readonly { readonly note: NoteId }[]): ReferenceScan {
-  yield* referencesInPasts(notes.flatMap(({ note }) => state.past(note) ?? []));
+  yield* referencesInVersionHistories(notes.flatMap(({ note }) => state.past(note) ?? []));
 }
 
-export function* referencesInPasts(pasts: readonly NotePast[]): ReferenceScan {
+export function* referencesInVersionHistories(pasts: readonly VersionHistory[]): ReferenceScan {
   for (const past of pasts) {
     yield referencesIn(past.text);
     yield cache.get(past.revisions) ?? (yield* scanRevisions(past));
   }
 }
 
-function* scanRevisions(past: NotePast): Generator<readonly string[], readonly string[]> {
+function* scanRevisions(past: VersionHistory): Generator<readonly string[], readonly string[]> {
   const names = new Set<string>();
   for (const passage of earlierPassages(past, maxAddressLength)) {
     for (const name of attachmentsIn(passage)) names.add(name);
@@ -65,7 +65,7 @@ function* scanRevisions(past: NotePast): Generator<readonly string[], readonly s
   return remember(past.revisions, [...names]);
 }
 
-function remember(source: Text | NotePast['revisions'], names: readonly string[]): readonly string[] {
+function remember(source: Text | VersionHistory['revisions'], names: readonly string[]): readonly string[] {
   cache.set(source, names.length === 0 ? none : names);
   return names;
 }

@@ -4,7 +4,7 @@ import type {
   JoinAnswer,
   JoinRequest,
   PeerFrame,
-  Removed,
+  RemovalRecord,
   SignedAdmission,
   MembershipStatus,
 } from '../../../network/types.ts';
@@ -31,7 +31,7 @@ import type { Newcomers } from './peers/newcomers.ts';
 import { FormerMembers } from './recovery/former-members.ts';
 import { Readmissions } from './recovery/readmissions.ts';
 import { SuspendedInvites } from './recovery/suspended-invites.ts';
-import { leadsToMember, lineageOf, statementBytes, withAdmissions } from './joining/signed-admissions.ts';
+import { provesMembership, lineageOf, statementBytes, withAdmissions } from './joining/signed-admissions.ts';
 import { RejoinRecord } from './joining/rejoin-record.ts';
 
 export interface AdmissionsOptions {
@@ -157,7 +157,7 @@ export class Admissions {
   }
 
   /** Handles a peer's claim that this laptop has been removed. */
-  removalReported(from: MemberId, { by, atMs, index }: Removed): void {
+  removalReported(from: MemberId, { by, atMs, index }: RemovalRecord): void {
     const { network, notes, trusted } = this.#options;
     // A guest takes its host's word for it, because the other guests were removed too and no majority is left to
     // confirm it.
@@ -181,7 +181,7 @@ export class Admissions {
     // A former observer may have been readmitted as a full member, and may now be the leader.
     const isNews = trusted.membershipOf(peer).type !== 'member' || (trusted.isObserver(peer) && !own.isObserver);
     if (!isNews) return;
-    const isProven = leadsToMember(peer, admissions, identity.id, trusted);
+    const isProven = provesMembership(peer, admissions, identity.id, trusted);
     const members = [{ member: peer, name: fingerprint(peer), addresses: [] }];
     const observers = own.isObserver ? [peer] : [];
     if (isProven && trusted.introduced({ configurationIndex: own.index, members, observers })) streams.update();

@@ -4,7 +4,7 @@ import { Emitter } from '../../shared/emitter.ts';
 import type { TagLink } from './group-links.ts';
 
 type LinkName = Pick<TagLink, 'visit' | 'waits'>;
-/** `live` and `catch-up` decisions come from another member: see `SharingNews.isCatchUp`. */
+/** `live` and `catch-up` decisions come from another member: see `SharingUpdate.isCatchUp`. */
 type DecisionOrigin = 'here' | 'live' | 'catch-up';
 
 /** Rounds are 32-bit on the wire. */

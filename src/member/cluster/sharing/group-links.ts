@@ -6,7 +6,7 @@ import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { MemberId } from '../../../raft/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
-import { Lifetime, Stopwatch, timeSince, timeToSave, type SavedTime } from '../../../system/durations.ts';
+import { Lifetime, Stopwatch, timeSince, captureTime, type SavedTime } from '../../../system/durations.ts';
 import type { Consensus } from '../../raft/consensus.ts';
 import { Emitter } from '../../shared/emitter.ts';
 import type { Presence } from '../editing/presence.ts';
@@ -25,8 +25,8 @@ export interface GroupLinksOptions {
 
 type LinkTerms = Omit<AnnouncedLink, 'expiresInMs'>;
 type ReportWith<Link> = Omit<SharingReport, 'links'> & { readonly links: readonly Link[] };
-export type KeptLink = LinkTerms & { readonly lifetime: Lifetime };
-export type KeptReport = ReportWith<KeptLink>;
+export type StoredLink = LinkTerms & { readonly lifetime: Lifetime };
+export type StoredReport = ReportWith<StoredLink>;
 /** A report whose expiry times are on this laptop's wall clock. */
 type DatedReport = ReportWith<LinkTerms & { readonly expiresAtMs: number }>;
 
@@ -39,7 +39,7 @@ export interface SavedReports {
 /** A 0.4 host only reports its tags, so `access` and `lifetime` are null. */
 export interface GroupLink extends Omit<LinkTerms, 'access'> {
   readonly host: MemberId;
-  readonly access: KeptLink['access'] | null;
+  readonly access: StoredLink['access'] | null;
   readonly lifetime: Lifetime | null;
 }
 
@@ -56,9 +56,9 @@ const maxReports = 200;
 /** The latest report from each member, which lists its visitor links and the shared tags that its cursor is on. */
 export class GroupLinks {
   /** Emits a changed report. `isNewer` is false if only its visitors changed. */
-  readonly reported = new Emitter<{ readonly report: KeptReport; readonly isNewer: boolean }>();
+  readonly reported = new Emitter<{ readonly report: StoredReport; readonly isNewer: boolean }>();
   readonly #options: GroupLinksOptions;
-  readonly #reports: Map<MemberId, KeptReport>;
+  readonly #reports: Map<MemberId, StoredReport>;
   /** The members whose report has been received since startup. A saved report may miss the last changes before a crash. */
   readonly #heard = new Set<MemberId>();
 
@@ -98,15 +98,15 @@ export class GroupLinks {
     return this.reports().some(({ links }) => links.some((link) => link.visit === visit && isRunning(link)));
   }
 
-  reports(): KeptReport[] {
+  reports(): StoredReport[] {
     return [...this.#reports.values()];
   }
 
   toSave(): SavedReports {
-    return { reports: this.reports().map(withoutVisitors).map(dated), savedAt: timeToSave(this.#options.clock) };
+    return { reports: this.reports().map(withoutVisitors).map(dated), savedAt: captureTime(this.#options.clock) };
   }
 
-  reportOf(member: MemberId): KeptReport {
+  reportOf(member: MemberId): StoredReport {
     return (
       this.#reports.get(member) ?? {
         member,
@@ -144,7 +144,7 @@ export class GroupLinks {
   }
 
   /** Updates this laptop's report. */
-  report(changes: Partial<Pick<KeptReport, 'links' | 'watched' | 'cursors' | 'held'>>): void {
+  report(changes: Partial<Pick<StoredReport, 'links' | 'watched' | 'cursors' | 'held'>>): void {
     const { clock, self, consensus } = this.#options;
     const before = this.reportOf(self);
     const after = { ...before, ...changes };
@@ -155,7 +155,7 @@ export class GroupLinks {
     this.#put({ ...after, version, appliedIndex: consensus.status().appliedIndex }, true);
   }
 
-  /** @param isCatchUp see `SharingNews` */
+  /** @param isCatchUp see `SharingUpdate` */
   take(report: SharingReport, from: MemberId, isCatchUp: boolean): void {
     const { clock, self } = this.#options;
     const { member, version } = report;
@@ -176,7 +176,7 @@ export class GroupLinks {
   }
 
   /** Visitors are only included in the host's own report. */
-  forSending(report: KeptReport): SharingReport {
+  forSending(report: StoredReport): SharingReport {
     const { links } = report.member === this.#options.self ? report : withoutVisitors(report);
     return {
       ...report,
@@ -187,7 +187,7 @@ export class GroupLinks {
     };
   }
 
-  #put(report: KeptReport, isNewer: boolean): void {
+  #put(report: StoredReport, isNewer: boolean): void {
     this.#reports.set(report.member, report);
     this.reported.emit({ report, isNewer });
   }
@@ -222,14 +222,14 @@ export function asTagLink({ visit, host, scope, access }: GroupLink): TagLink | 
   return scope.type === 'tag' ? { visit, host, tag: scope.tag, waits: access !== null } : null;
 }
 
-function withoutVisitors(report: KeptReport): KeptReport {
+function withoutVisitors(report: StoredReport): StoredReport {
   return { ...report, links: report.links.map((link) => ({ ...link, visitors: [] })) };
 }
 
-const isRunning = ({ lifetime }: KeptLink): boolean => !lifetime.isOver;
-const isSame = (a: KeptReport, b: KeptReport): boolean => isDeepStrictEqual(dated(a), dated(b));
+const isRunning = ({ lifetime }: StoredLink): boolean => !lifetime.isOver;
+const isSame = (a: StoredReport, b: StoredReport): boolean => isDeepStrictEqual(dated(a), dated(b));
 
-function dated(report: KeptReport): DatedReport {
+function dated(report: StoredReport): DatedReport {
   const links = report.links.map(({ lifetime, ...link }) => ({ ...link, expiresAtMs: lifetime.dates.expiresAtMs }));
   return { ...report, links };
 }
@@ -238,8 +238,8 @@ function dated(report: KeptReport): DatedReport {
  * Restores a saved report's lifetimes. If the clock was set back, it is safer to list a link for too long than to hide
  * one that is still open.
  */
-function resumed(report: DatedReport, { savedAt }: SavedReports, clock: LaptopClock): KeptReport {
-  const then = savedAt ?? timeToSave(clock);
+function resumed(report: DatedReport, { savedAt }: SavedReports, clock: LaptopClock): StoredReport {
+  const then = savedAt ?? captureTime(clock);
   const watch = new Stopwatch(clock, timeSince(then, clock).passedMs, then.dateMs);
   const links = report.links.map(({ expiresAtMs, ...link }) => ({
     ...link,

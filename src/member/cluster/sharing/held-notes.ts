@@ -8,8 +8,8 @@ import { Emitter } from '../../shared/emitter.ts';
 import type { Documents } from '../editing/documents.ts';
 import { derivedNoteId } from '../editing/notes-driver.ts';
 import type { Decisions } from './decisions.ts';
-import type { EarlierLinks } from './earlier-links.ts';
-import type { GroupLinks, KeptLink } from './group-links.ts';
+import type { LegacyLinks } from './legacy-links.ts';
+import type { GroupLinks, StoredLink } from './group-links.ts';
 import type { TaggedNotes } from './tagged-notes.ts';
 
 export interface HeldNotesOptions {
@@ -18,7 +18,7 @@ export interface HeldNotesOptions {
   readonly documents: Pick<Documents, 'deletedNotes' | 'local'>;
   readonly links: GroupLinks;
   readonly decisions: Decisions;
-  readonly earlier: Pick<EarlierLinks, 'foundBefore'>;
+  readonly earlier: Pick<LegacyLinks, 'foundBefore'>;
   readonly tagged: Pick<TaggedNotes, 'textsOf'>;
 }
 
@@ -142,7 +142,10 @@ export class HeldNotes {
     }
   }
 
-  async #heldBy({ visit, scope }: KeptLink, byTag: ReadonlyMap<string, readonly SearchableNote[]>): Promise<NoteId[]> {
+  async #heldBy(
+    { visit, scope }: StoredLink,
+    byTag: ReadonlyMap<string, readonly SearchableNote[]>,
+  ): Promise<NoteId[]> {
     const { notes, decisions, earlier, tagged } = this.#options;
     if (scope.type === 'note') return [];
     if (scope.type === 'all')

@@ -1,6 +1,6 @@
 import { tagQuietMs } from '../../../api/visits/visits.ts';
 import type { Network } from '../../../network/network.ts';
-import { sharingLimits, type PeerFrame, type SharingDecision, type SharingNews } from '../../../network/types.ts';
+import { sharingLimits, type PeerFrame, type SharingDecision, type SharingUpdate } from '../../../network/types.ts';
 import type { MemberId } from '../../../raft/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import type { Disk } from '../../disk/disk.ts';
@@ -9,8 +9,8 @@ import { Throttle } from '../../shared/emitter.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import type { Decisions } from './decisions.ts';
-import type { AgreedNote, EarlierLinks } from './earlier-links.ts';
-import type { GroupLinks, KeptReport, SavedReports } from './group-links.ts';
+import type { AgreedNote, LegacyLinks } from './legacy-links.ts';
+import type { GroupLinks, StoredReport, SavedReports } from './group-links.ts';
 import type { HeldNotes, SavedHolds } from './held-notes.ts';
 
 export interface SavedSharing extends SavedReports {
@@ -28,7 +28,7 @@ export interface SharingExchangeOptions {
   readonly disk: Pick<Disk, 'status'>;
   readonly links: GroupLinks;
   readonly decisions: Decisions;
-  readonly earlier: EarlierLinks;
+  readonly earlier: LegacyLinks;
   readonly held: HeldNotes;
   /** Never rejects. */
   readonly save: (saved: SavedSharing) => Promise<void>;
@@ -71,7 +71,7 @@ export class SharingExchange {
     for (const news of [...reports, ...inFrames(decisions.all(), true)]) network.send(peer, this.#frameOf(news));
   }
 
-  received(from: MemberId, { report, decisions: heard, isCatchUp }: SharingNews): void {
+  received(from: MemberId, { report, decisions: heard, isCatchUp }: SharingUpdate): void {
     const { links, decisions } = this.#options;
     if (report !== undefined) links.take(report, from, isCatchUp);
     const running = new Set([...new Set(heard.map(({ visit }) => visit))].filter((visit) => links.knows(visit)));
@@ -113,7 +113,7 @@ export class SharingExchange {
     if (late.length > 0) {
       const share = (): void => decisions.take(late);
       clock.after(tagQuietMs, share).unref();
-      // A live decision has already waited for its text to commit (see `OwnEdits`). Without a majority, fall back on
+      // A live decision has already waited for its text to commit (see `LocalEditSharing`). Without a majority, fall back on
       // the timer.
       if (!isCatchUp) consensus.read(tagQuietMs).then(share, () => undefined);
     }
@@ -125,25 +125,25 @@ export class SharingExchange {
     if (!this.#isStopped) this.#saving.ask();
   }
 
-  #sendReport(report: KeptReport): void {
+  #sendReport(report: StoredReport): void {
     const { self, links } = this.#options;
     this.#broadcast({ report: links.forSending(report), decisions: [], isCatchUp: false }, report.member === self);
   }
 
   /** In a large cluster, second-hand news is only forwarded to hosts. */
-  #broadcast(news: SharingNews, isFirstHand: boolean): void {
+  #broadcast(news: SharingUpdate, isFirstHand: boolean): void {
     const { connected, links } = this.#options;
     const needsIt = (peer: MemberId): boolean =>
       isFirstHand || !connected.areMany || links.reportOf(peer).links.length > 0;
     if (!this.#isStopped) connected.broadcast(this.#frameOf(news), needsIt);
   }
 
-  #frameOf(sharing: SharingNews): PeerFrame {
+  #frameOf(sharing: SharingUpdate): PeerFrame {
     return { type: 'condition', disk: this.#options.disk.status().state, sharing };
   }
 }
 
-function inFrames(decisions: readonly SharingDecision[], isCatchUp: boolean): SharingNews[] {
+function inFrames(decisions: readonly SharingDecision[], isCatchUp: boolean): SharingUpdate[] {
   const size = sharingLimits.decisions;
   return Array.from({ length: Math.ceil(decisions.length / size) }, (_, index) => ({
     decisions: decisions.slice(index * size, (index + 1) * size),

@@ -7,13 +7,13 @@ import type { NoteListChanges } from '../editing/note-list-changes.ts';
 import type { Presence } from '../editing/presence.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import { Decisions } from './decisions.ts';
-import { EarlierLinks } from './earlier-links.ts';
+import { LegacyLinks } from './legacy-links.ts';
 import { GroupLinks, type GroupLinksOptions, type TagLink } from './group-links.ts';
 import { HeldNotes } from './held-notes.ts';
-import { OwnCursor } from './own-cursor.ts';
-import { OwnEdits } from './own-edits.ts';
+import { CursorTagReporter } from './cursor-tag-reporter.ts';
+import { LocalEditSharing } from './local-edit-sharing.ts';
 import { SharingExchange, type SavedSharing, type SharingExchangeOptions } from './sharing-exchange.ts';
-import { TagWatch, type TagWatchOptions } from './tag-watch.ts';
+import { TagWatcher, type TagWatcherOptions } from './tag-watcher.ts';
 import { TaggedNotes, type TaggedNotesOptions } from './tagged-notes.ts';
 
 export interface SharingFile extends Pick<SharingExchangeOptions, 'save'> {
@@ -25,7 +25,7 @@ export interface SharingOptions
     Pick<GroupLinksOptions, 'clock' | 'self' | 'trusted'>,
     Pick<SharingExchangeOptions, 'network' | 'disk'>,
     Pick<TaggedNotesOptions, 'noteIndex'>,
-    Pick<TagWatchOptions, 'noteList' | 'versions' | 'directory'> {
+    Pick<TagWatcherOptions, 'noteList' | 'versions' | 'directory'> {
   readonly notes: NotesState;
   readonly consensus: Pick<Consensus, 'status' | 'read'>;
   readonly documents: Documents;
@@ -42,21 +42,21 @@ export interface SharingOptions
 export class Sharing {
   readonly links: GroupLinks;
   readonly decisions: Decisions;
-  readonly earlier: EarlierLinks;
+  readonly earlier: LegacyLinks;
   readonly tagged: TaggedNotes;
   readonly held: HeldNotes;
-  readonly ownEdits: OwnEdits;
+  readonly ownEdits: LocalEditSharing;
   readonly exchange: SharingExchange;
   readonly #options: SharingOptions;
-  readonly #cursor: OwnCursor;
-  readonly #watch: TagWatch;
+  readonly #cursor: CursorTagReporter;
+  readonly #watch: TagWatcher;
 
   constructor(options: SharingOptions, { saved, save }: SharingFile) {
     const { documents, presence, noteListChanges } = options;
     this.#options = options;
     this.links = new GroupLinks(options, saved);
     this.decisions = new Decisions(saved?.decisions ?? []);
-    this.earlier = new EarlierLinks(options.clock, saved?.agreed ?? []);
+    this.earlier = new LegacyLinks(options.clock, saved?.agreed ?? []);
     this.tagged = new TaggedNotes(options);
     const parts = {
       ...options,
@@ -67,9 +67,9 @@ export class Sharing {
     };
     this.held = new HeldNotes(parts, saved?.holds);
     this.exchange = new SharingExchange({ ...parts, held: this.held, save });
-    this.#cursor = new OwnCursor(parts);
-    this.ownEdits = new OwnEdits({ ...parts, cursor: this.#cursor });
-    this.#watch = new TagWatch({ ...parts, held: this.held });
+    this.#cursor = new CursorTagReporter(parts);
+    this.ownEdits = new LocalEditSharing({ ...parts, cursor: this.#cursor });
+    this.#watch = new TagWatcher({ ...parts, held: this.held });
 
     documents.editedHere.listen((edit) => this.ownEdits.edited(edit));
     documents.noteChanged.listen(() => this.ownEdits.release());

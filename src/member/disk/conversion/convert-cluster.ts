@@ -11,7 +11,7 @@ import { openSnapshotStore } from '../../../storage/snapshot/snapshot-store.ts';
 import { FoundTextStore } from '../../../storage/found-text-store.ts';
 import { logger } from '../../../system/logger.ts';
 import { raftpad } from '../../../wire/generated/raftpad.js';
-import { readEarlierCluster, type EarlierCluster } from './earlier-cluster.ts';
+import { readLegacyCluster, type LegacyCluster } from './legacy-cluster.ts';
 import { convertEdits } from './earlier-outbox.ts';
 
 export interface ClusterConversion {
@@ -30,7 +30,7 @@ export interface ClusterConversion {
  * this like any other corruption.
  */
 export async function convertCluster(directory: DataDirectory, { from, to, left }: ClusterConversion): Promise<void> {
-  const earlier = await readEarlierCluster(from, directory.files, left?.appliedIndex ?? Infinity);
+  const earlier = await readLegacyCluster(from, directory.files, left?.appliedIndex ?? Infinity);
   for (const problem of earlier.problems) logger.warn(`${problem} The readable notes are converted.`);
   await writeNotes(directory, to, earlier, left === null && membersOf(earlier.configuration).length > 1);
   await writeEdits(directory, from, to, earlier);
@@ -46,7 +46,7 @@ export async function convertCluster(directory: DataDirectory, { from, to, left 
 async function writeNotes(
   { files, logSizes }: DataDirectory,
   to: string,
-  earlier: EarlierCluster,
+  earlier: LegacyCluster,
   hasOthers: boolean,
 ): Promise<void> {
   const { state, configuration, hardState, last, committed, problems } = earlier;
@@ -77,7 +77,7 @@ async function writeNotes(
   }
 }
 
-function withoutVoters({ configuration, last }: EarlierCluster, index: number): ConfigurationEntry {
+function withoutVoters({ configuration, last }: LegacyCluster, index: number): ConfigurationEntry {
   const learners = membersOf(configuration);
   const [requestedBy] = learners;
   if (requestedBy === undefined) throw new Error('a group has members');
@@ -95,7 +95,7 @@ async function writeEdits(
   { files, foundPath, path }: DataDirectory,
   from: string,
   to: string,
-  { state }: EarlierCluster,
+  { state }: LegacyCluster,
 ): Promise<void> {
   const atMs = Date.now();
   const { waiting, unplaced } = await convertEdits(join(from, 'outbox'), files, state, atMs);

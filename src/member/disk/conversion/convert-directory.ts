@@ -4,12 +4,12 @@
  */
 import { basename, join } from 'node:path';
 import { z } from 'zod';
-import { clusterPaths, exists, leftFolders, moveToArchive, unusedPath } from '../../../storage/archive.ts';
+import { clusterPaths, exists, listArchiveFolders, moveToArchive, unusedPath } from '../../../storage/archive.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
-import { convertedName, hasEarlierLog, originalsName, placeFileName } from '../../../storage/earlier-files.ts';
+import { convertedName, hasLegacyLog, originalsName, placeFileName } from '../../../storage/legacy-files.ts';
 import { crc32c } from '../../../storage/files/crc32c.ts';
 import { makeDirectoryDurably, writeFileDurably } from '../../../storage/files/durable-file.ts';
-import { readWhole, type FileLayer } from '../../../storage/files/file-layer.ts';
+import { readWholeFile, type FileLayer } from '../../../storage/files/file-layer.ts';
 import { parseMemberFile, readMemberFile, writeMemberFile } from '../../../storage/identity/member-file.ts';
 import type { MemberFile } from '../../../storage/types.ts';
 import { convertCluster, type ClusterConversion } from './convert-cluster.ts';
@@ -21,7 +21,7 @@ export async function convertDirectory(directory: DataDirectory): Promise<void> 
   const file = await readMemberFile(memberFilePath, files);
   if (file === null) return;
   await gatherFiles(directory, file);
-  for (const folder of await leftFolders(directory)) {
+  for (const folder of await listArchiveFolders(directory)) {
     const left = file.kept?.find((each) => each.folder === basename(folder)) ?? {};
     await convertFolder(directory, folder, left);
   }
@@ -36,7 +36,7 @@ export async function convertDirectory(directory: DataDirectory): Promise<void> 
 async function convertMemberFile(directory: DataDirectory): Promise<void> {
   const { memberFilePath, files } = directory;
   if (!(await exists(memberFilePath, files))) return;
-  const file = earlierMemberFile(Buffer.from(await readWhole(memberFilePath, files)).toString('utf8'));
+  const file = earlierMemberFile(Buffer.from(await readWholeFile(memberFilePath, files)).toString('utf8'));
   if (file === null) return;
   await copyOriginal(directory, basename(memberFilePath));
   await writeMemberFile(memberFilePath, file, files);
@@ -64,9 +64,9 @@ function earlierMemberFile(text: string): MemberFile | null {
 async function gatherFiles(directory: DataDirectory, file: MemberFile): Promise<void> {
   const { path, leftPath, damagedPath, memberFilePath, files } = directory;
   const moveBack = async (from: string, to: string): Promise<boolean> => {
-    const hasConvertedLog = (await exists(join(to, 'log'), files)) && !(await hasEarlierLog(to, files));
-    if (!hasConvertedLog && (await hasEarlierLog(from, files))) await replaceFiles(from, to, files);
-    return await hasEarlierLog(to, files);
+    const hasConvertedLog = (await exists(join(to, 'log'), files)) && !(await hasLegacyLog(to, files));
+    if (!hasConvertedLog && (await hasLegacyLog(from, files))) await replaceFiles(from, to, files);
+    return await hasLegacyLog(to, files);
   };
 
   let { repair } = file;
@@ -92,7 +92,7 @@ async function convertFolder(directory: DataDirectory, folder: string, left: Clu
   const { files } = directory;
   const converted = join(folder, convertedName);
   if (!(await exists(converted, files))) {
-    if (!(await hasEarlierLog(folder, files))) return;
+    if (!(await hasLegacyLog(folder, files))) return;
     const unfinished = join(folder, 'converting');
     await files.removeTree(unfinished);
     await makeDirectoryDurably(unfinished, files);
@@ -120,7 +120,7 @@ async function copyOriginal({ path, files }: DataDirectory, name: string): Promi
   const original = join(path, originalsName, name);
   await makeDirectoryDurably(join(path, originalsName), files);
   if (await exists(original, files)) await files.syncDirectory(join(path, originalsName));
-  else await writeFileDurably(original, await readWhole(join(path, name), files), files);
+  else await writeFileDurably(original, await readWholeFile(join(path, name), files), files);
 }
 
 async function keepOriginal(folder: string, name: string, files: FileLayer): Promise<void> {

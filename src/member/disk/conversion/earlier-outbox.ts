@@ -10,8 +10,8 @@ import type { NoteId } from '../../../notes/types.ts';
 import { exists } from '../../../storage/archive.ts';
 import { isOutboxIntact, salvageOutbox } from '../../../storage/edit-outbox.ts';
 import type { FileLayer } from '../../../storage/files/file-layer.ts';
-import type { EarlierNote } from './earlier-note.ts';
-import type { EarlierState } from './earlier-state.ts';
+import type { LegacyNote } from './legacy-note.ts';
+import type { LegacyState } from './legacy-state.ts';
 
 export interface ConvertedEdits {
   /** Outbox entries in the current format, which apply to the converted notes. */
@@ -23,7 +23,7 @@ export interface ConvertedEdits {
 export async function convertEdits(
   directory: string,
   files: FileLayer,
-  { notes }: EarlierState,
+  { notes }: LegacyState,
   nowMs: number,
 ): Promise<ConvertedEdits> {
   const waiting: PendingCommandsJson[] = [];
@@ -67,7 +67,7 @@ function editsOf({ inFlight, waiting }: SavedEdits): ChangeSet[] {
 }
 
 /** Returns the edits that the note lacks, rebased onto its current text, or null if they do not apply to it. */
-function unconfirmedEdits(saved: SavedEdits, note: EarlierNote): ChangeSet[] | null {
+function unconfirmedEdits(saved: SavedEdits, note: LegacyNote): ChangeSet[] | null {
   const missed = note.since(saved.version);
   const isOlderCopy = (note.editors.get(saved.editor)?.sequence ?? 0) > saved.sequence;
   if (missed === null || isOlderCopy) return null;

@@ -11,7 +11,7 @@ const sliceMs = 5;
  */
 export async function withFileLinks(text: string, stemOf: (title: string) => string | undefined): Promise<string> {
   if (!text.includes('[[')) return text;
-  const note = await parsedInSlices(text);
+  const note = await parseInSlices(text);
   let result = '';
   let end = 0;
   for (const reference of referencesIn(text, note ?? undefined)) {
@@ -23,7 +23,7 @@ export async function withFileLinks(text: string, stemOf: (title: string) => str
   return result + text.slice(end);
 }
 
-export function parsedInSlices(text: string): Promise<ParsedNote | null> {
+export function parseInSlices(text: string): Promise<ParsedNote | null> {
   return runInSlices(systemClock, ParsedNote.inSteps(text), sliceMs, {});
 }
 

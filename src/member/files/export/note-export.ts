@@ -8,10 +8,10 @@ import { mayHaveCriticMarks } from '../../../notes/text/critic-marks.ts';
 import { titleKey } from '../../../notes/text/tags-and-links.ts';
 import { errorCode } from '../../../storage/errors.ts';
 import { nodeFiles } from '../../../storage/files/file-layer.ts';
-import { temporaryIn } from '../../../storage/files/temporary-names.ts';
+import { temporaryPathIn } from '../../../storage/files/temporary-names.ts';
 import type { AttachmentReader } from '../../cluster/images/attachment-store.ts';
-import { parsedInSlices, withFileLinks } from './exported-links.ts';
-import { comparable, noteFileStem } from '../shared/file-names.ts';
+import { parseInSlices, withFileLinks } from './exported-links.ts';
+import { normalizeFileName, noteFileStem } from '../shared/file-names.ts';
 import { copyImages } from '../shared/image-copies.ts';
 import { writeUserFile } from '../shared/user-files.ts';
 
@@ -44,7 +44,7 @@ export async function exportNotes(
   notes: readonly ExportedNote[],
   { name, untitled, attachments, progress }: ExportOptions,
 ): Promise<Results['notes.export']> {
-  const temporary = temporaryIn(parent);
+  const temporary = temporaryPathIn(parent);
   await mkdir(temporary);
   try {
     const stems = fileStems(notes, untitled);
@@ -73,16 +73,16 @@ export async function exportNotes(
 }
 
 async function questionsOf({ note, title, doubts }: ExportedNote, text: string): Promise<UnsettledNote> {
-  const parsed = mayHaveCriticMarks(text) ? await parsedInSlices(text) : null;
+  const parsed = mayHaveCriticMarks(text) ? await parseInSlices(text) : null;
   return { note, title, doubts, ...openQuestionsIn(text, parsed) };
 }
 
 /** Renames the folder to the first unused name. */
 async function place(temporary: string, wanted: string): Promise<string> {
-  const taken = new Set((await nodeFiles.list(dirname(wanted))).map(comparable));
+  const taken = new Set((await nodeFiles.list(dirname(wanted))).map(normalizeFileName));
   for (let count = 1; ; count += 1) {
     const path = numbered(wanted, count);
-    if (taken.has(comparable(basename(path)))) continue;
+    if (taken.has(normalizeFileName(basename(path)))) continue;
     try {
       await nodeFiles.rename(temporary, path);
     } catch (error) {
@@ -103,8 +103,8 @@ function fileStems(notes: readonly ExportedNote[], untitled: string): Map<Export
   const stems = new Map<ExportedNote, string>();
   for (const { note, stem } of wanted) {
     let count = 1;
-    while (taken.has(comparable(numbered(stem, count)))) count += 1;
-    taken.add(comparable(numbered(stem, count)));
+    while (taken.has(normalizeFileName(numbered(stem, count)))) count += 1;
+    taken.add(normalizeFileName(numbered(stem, count)));
     stems.set(note, numbered(stem, count));
   }
   return stems;

@@ -5,8 +5,8 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import { ApiError, messageOf } from '../../errors.ts';
 import { committedIndex } from '../../raft/proposals.ts';
 import type { TimeLimit } from '../../shared/time-limits.ts';
-import { ExistingNotes, type SoughtNote } from './existing-notes.ts';
-import { anotherId, importedId } from './imported-ids.ts';
+import { ExistingNotes, type NoteLookup } from './existing-notes.ts';
+import { replacementId, importedId } from './imported-ids.ts';
 import { markedTitle, withLinkTitles } from './marked-titles.ts';
 import { TextBudget } from './text-budget.ts';
 
@@ -20,13 +20,13 @@ export interface ImportOptions {
   readonly signal?: AbortSignal;
 }
 
-export interface Imported {
+export interface ImportResult {
   readonly imported: number;
   /** The number of notes whose text already existed. */
   readonly skipped: number;
 }
 
-export interface IncomingNote extends SoughtNote {
+export interface IncomingNote extends NoteLookup {
   /** Defaults to now. */
   readonly dateMs?: number | undefined;
   /** Resolves to null to skip the note. */
@@ -49,7 +49,7 @@ export async function addNotes(
   cluster: Cluster,
   notes: readonly IncomingNote[],
   options: ImportOptions,
-): Promise<Imported> {
+): Promise<ImportResult> {
   // Checks for a majority, and finds notes that another laptop has just imported.
   await cluster.parts.consensus.read(options.timeoutMs);
   return await new NoteAdder(cluster, notes, options).run();
@@ -86,7 +86,7 @@ class NoteAdder {
     this.#existing = new ExistingNotes(cluster.parts, options.mark, this.#incomingKeys);
   }
 
-  async run(): Promise<Imported> {
+  async run(): Promise<ImportResult> {
     await this.#forEachNote((incoming) => this.#chooseTitle(incoming));
     await this.#forEachNote((incoming) => this.#add(incoming));
     if (this.#failure !== null) throw this.#errorOf(this.#failure);
@@ -181,7 +181,7 @@ class NoteAdder {
     if (outcome.type === 'no-effect' && (outcome.reason === 'note-exists' || outcome.reason === 'note-deleted')) {
       const known = notes.document(note);
       const isUntouched = known?.version === 0 && known.title === title && !documents.isWaiting(note);
-      return isUntouched ? note : await this.#create(anotherId(note, random), title, dateMs);
+      return isUntouched ? note : await this.#create(replacementId(note, random), title, dateMs);
     }
     committedIndex(created);
     return note;
@@ -191,7 +191,7 @@ class NoteAdder {
     return this.#counts.imported + this.#counts.skipped;
   }
 
-  #count(outcome: keyof Imported): void {
+  #count(outcome: keyof ImportResult): void {
     this.#counts[outcome] += 1;
     this.#options.progress(this.#done, this.#notes.length);
   }

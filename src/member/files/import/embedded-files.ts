@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { decodedAddress } from '../../../markdown/places.ts';
+import { decodeUrl } from '../../../markdown/places.ts';
 
 const dataUrl = /\bdata:\w{1,20}\/(\w{1,12})[\w+.;=-]{0,100}(?:;base64,[\w+/=%-]+|,[^\s()"<>]+)/gi;
 const placeholders = /embedded\/[0-9a-f]{32}\/\w+\.\w+/g;
@@ -42,6 +42,6 @@ export class EmbeddedFiles {
     const comma = url.indexOf(',');
     const isBase64 = /;base64$/i.test(url.slice(0, comma));
     const data = url.slice(comma + 1);
-    return Buffer.from(data.includes('%') ? decodedAddress(data) : data, isBase64 ? 'base64' : 'utf8');
+    return Buffer.from(data.includes('%') ? decodeUrl(data) : data, isBase64 ? 'base64' : 'utf8');
   }
 }

@@ -1,15 +1,15 @@
 import type { Text } from '@codemirror/state';
 import { attachmentsIn } from '../../../api/attachments/attachments.ts';
-import { pieceLength } from '../../../sync/session/pending-commands.ts';
+import { maxPieceLength } from '../../../sync/session/pending-commands.ts';
 import { titleKey } from '../../../notes/text/tags-and-links.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
-import type { EarlierImports } from './earlier-imports.ts';
-import { isAsImported, originIn, originOf, type TitledText } from './imported-ids.ts';
+import type { LegacyImports } from './legacy-imports.ts';
+import { isUnchangedSinceImport, originIn, originOf, type TitledText } from './imported-ids.ts';
 import { markedTitle, withUnmarkedLinks } from './marked-titles.ts';
 
 /** What an import uses to recognise an existing note. */
-export interface SoughtNote {
+export interface NoteLookup {
   readonly title: string;
   /** See `originOf`. */
   readonly origin: string;
@@ -20,7 +20,7 @@ export interface SoughtNote {
   /** The name of the file, if it is a Word document. */
   readonly wordFile?: string;
   /** How earlier releases may have imported the file. Absent for backups and Word documents. */
-  readonly earlier?: EarlierImports;
+  readonly earlier?: LegacyImports;
 }
 
 interface KnownNote {
@@ -56,12 +56,12 @@ export class ExistingNotes {
   }
 
   /** A quick check that needs no text. If it returns false, `find` would find nothing. */
-  mayHave(sought: SoughtNote): boolean {
+  mayHave(sought: NoteLookup): boolean {
     return sought.original !== undefined || this.#byOrigin.has(sought.origin) || this.#namesakes(sought).length > 0;
   }
 
   /** Returns the title that links should use for the existing note, or null if there is none. */
-  async find(sought: SoughtNote, text: string): Promise<string | null> {
+  async find(sought: NoteLookup, text: string): Promise<string | null> {
     const { title, original, origin, earlier } = sought;
     const forms = sought.forms?.(text) ?? [text];
     if (original !== undefined && this.#hasAny(original, forms)) return title;
@@ -74,12 +74,12 @@ export class ExistingNotes {
     for (const known of this.#byOrigin.get(origin) ?? []) {
       const content = this.#contentOf(known);
       // The origin hash does not cover attachments, so compare them separately.
-      if (isAsImported(known.note, content) && (await earlier.hasSameAttachments(content.text, text)))
+      if (isUnchangedSinceImport(known.note, content) && (await earlier.hasSameAttachments(content.text, text)))
         return known.title;
     }
     for (const known of namesakes) {
       const content = this.#contentOf(known);
-      if (!isAsImported(known.note, content) && (await earlier.made(content.text, text))) return known.title;
+      if (!isUnchangedSinceImport(known.note, content) && (await earlier.made(content.text, text))) return known.title;
     }
     return null;
   }
@@ -88,7 +88,7 @@ export class ExistingNotes {
    * Returns the title of a note that may have come from a Word file, although `find` cannot be sure. Either the note has been edited
    * since, or 0.7 imported it, which derived the origin from the converted text instead of the file.
    */
-  likelyImport(sought: SoughtNote, text: string): string | null {
+  likelyImport(sought: NoteLookup, text: string): string | null {
     const { origin, wordFile } = sought;
     if (wordFile === undefined) return null;
     const originOfText = (converted: string): string => originOf(wordFile, Buffer.from(converted));
@@ -104,11 +104,11 @@ export class ExistingNotes {
    * Looks for an earlier import that has since been renamed. Only checks notes of a similar length, because hashing
    * every note would block the member.
    */
-  #renamedImport({ title }: SoughtNote, text: string): KnownNote | undefined {
+  #renamedImport({ title }: NoteLookup, text: string): KnownNote | undefined {
     const distanceOf = ({ note }: KnownNote): number => Math.abs((this.#textOf(note)?.length ?? 0) - text.length);
     const all = [...this.#byTitle.values()].flat().map((known) => ({ known, distance: distanceOf(known) }));
     const closest = all.sort((a, b) => a.distance - b.distance).slice(0, maxRenamedCandidates);
-    return closest.find(({ known }) => isAsImported(known.note, { ...this.#contentOf(known), title }))?.known;
+    return closest.find(({ known }) => isUnchangedSinceImport(known.note, { ...this.#contentOf(known), title }))?.known;
   }
 
   /**
@@ -118,7 +118,9 @@ export class ExistingNotes {
   #unchangedImport(origin: string, text: string): KnownNote | undefined {
     return this.#byOrigin.get(origin)?.find((known) => {
       const content = this.#contentOf(known);
-      return isAsImported(known.note, content) && attachmentsIn(content.text).length >= attachmentsIn(text).length;
+      return (
+        isUnchangedSinceImport(known.note, content) && attachmentsIn(content.text).length >= attachmentsIn(text).length
+      );
     });
   }
 
@@ -137,14 +139,14 @@ export class ExistingNotes {
     if (document === null || documents.isWaiting(note)) return false;
     // An import's edits all have the maximum length, give or take half a surrogate pair. Anything shorter was typed by
     // someone.
-    if (document.text.length < document.version * (pieceLength - 1)) return false;
+    if (document.text.length < document.version * (maxPieceLength - 1)) return false;
     // The text may end within a link.
     const beginning = document.text.toString().replace(/\[\[[^\n\]]{0,600}\]?$/, '');
     return this.#unmarked(form).startsWith(this.#unmarked(beginning));
   }
 
   /** Returns the notes with this title or one that an earlier release would have chosen, with or without a mark. */
-  #namesakes({ title, earlier }: SoughtNote): KnownNote[] {
+  #namesakes({ title, earlier }: NoteLookup): KnownNote[] {
     // Skip titles that now belong to another file.
     const earlierTitles = earlier?.titles().filter((each) => !this.#incomingKeys.has(titleKey(each))) ?? [];
     const found = new Set<KnownNote>();

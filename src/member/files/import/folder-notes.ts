@@ -9,7 +9,7 @@ import { limits } from '../../../notes/types.ts';
 import { systemClock } from '../../../system/clock.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
-import { noteInBearAddress } from './apps/bear.ts';
+import { parseBearUrl } from './apps/bear.ts';
 import { findLogseqGraph, type LogseqGraph } from './apps/logseq.ts';
 import { completeTableOf, isNotionTable } from './apps/notion.ts';
 import { EmbeddedFiles } from './embedded-files.ts';
@@ -273,7 +273,7 @@ export class FolderNotes {
     const named = (name: string): LinkTarget | undefined =>
       this.#byTitle.get(titleKey(name)) ?? this.#byAlias.get(titleKey(name));
     const find = (name: string): string | null => this.#context.source.resolve(from, name);
-    const bearNote = noteInBearAddress(address);
+    const bearNote = parseBearUrl(address);
     if (bearNote !== null) return named(bearNote) ?? null;
     const page = named(path);
     if (linksByTitle && page !== undefined) return page;

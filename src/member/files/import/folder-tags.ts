@@ -1,11 +1,11 @@
 /** Raftpad has no folders, so an import can turn them into nested tags. */
-import { signInWord, tagAt } from '../../../markdown/grammar/tag-spelling.ts';
+import { inWordPunctuation, tagAt } from '../../../markdown/grammar/tag-spelling.ts';
 import { tagParagraph } from '../../../markdown/tags/tag-edits.ts';
-import { finish } from '../../../notes/text/finish.ts';
+import { runToCompletion } from '../../../notes/text/run-to-completion.ts';
 
 const maxTagLength = 99;
 const letter = String.raw`\p{L}\p{N}_\p{Extended_Pictographic}`;
-const word = new RegExp(String.raw`[${letter}](?:[${letter}\p{M}\u200d]|${signInWord})*`, 'gu');
+const word = new RegExp(String.raw`[${letter}](?:[${letter}\p{M}\u200d]|${inWordPunctuation})*`, 'gu');
 
 /** Converts a name or a path into a tag without `#`: `Work/Q1 plans` becomes `Work/Q1-plans`. Empty if nothing is left. */
 export function tagNameOf(path: string): string {
@@ -24,6 +24,6 @@ export function tagNameOf(path: string): string {
 
 export function withFolderTag(text: string, tag: string): string {
   if (tag === '') return text;
-  const { from, insert } = finish(tagParagraph(text, tag));
+  const { from, insert } = runToCompletion(tagParagraph(text, tag));
   return text.slice(0, from) + insert + text.slice(from);
 }

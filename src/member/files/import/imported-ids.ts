@@ -42,12 +42,12 @@ export function importedId(origin: string, content: TitledText, laptop: string):
 }
 
 /** Replaces an ID that belongs to a deleted or changed note. */
-export function anotherId(note: NoteId, random: Randomness): NoteId {
+export function replacementId(note: NoteId, random: Randomness): NoteId {
   return note.slice(0, -digits.laptop) + random.bytes(digits.laptop / 2).toString('hex');
 }
 
 /** True if an import gave the note exactly this content. False for the random IDs of releases up to 0.4. */
-export function isAsImported(note: NoteId, content: TitledText): boolean {
+export function isUnchangedSinceImport(note: NoteId, content: TitledText): boolean {
   return note.startsWith(contentDigits(content), digits.origin);
 }
 

@@ -7,7 +7,7 @@ import {
   isImageName,
 } from '../../../api/attachments/attachments.ts';
 import { ParsedNote, type SourceRange } from '../../../markdown/parsed-note.ts';
-import { ShownText } from '../../../markdown/shown-text.ts';
+import { VisibleText } from '../../../markdown/visible-text.ts';
 import { titleInLink, titleKey } from '../../../notes/text/tags-and-links.ts';
 import type { FileReference } from '../shared/references.ts';
 
@@ -61,15 +61,15 @@ export function linkToAttachment(reference: FileReference, written: string, name
 
 /** Returns a link's label as plain text, or '' if the label is kept next to the link instead. */
 function wordsOf({ label, content }: FileReference): string {
-  return content === undefined ? plainWords(label) : '';
+  return content === undefined ? toPlainLabel(label) : '';
 }
 
 /** Converts a label to a single line of plain text, which is all that a `[[link]]` can contain. */
-export function plainWords(label: string): string {
+export function toPlainLabel(label: string): string {
   const line = label.replace(/\n[\s>]*/g, ' ');
   if (!/[\\*_~=`<[&$]/.test(line)) return line;
   // The `a` stops the line from being parsed as a list or heading.
-  return new ShownText(ParsedNote.of(`a ${line}`), undefined, ['HTMLTag']).text
+  return new VisibleText(ParsedNote.of(`a ${line}`), undefined, ['HTMLTag']).text
     .slice('a '.length)
     .replace(/<\/\w+>/g, '');
 }

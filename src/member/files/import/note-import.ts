@@ -2,8 +2,8 @@ import type { ImportPreview, ImportReport } from '../../../api/contract.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { fileError } from '../../shared/file-errors.ts';
-import { addNotes, type Imported, type ImportOptions, type IncomingNote } from './add-notes.ts';
-import { EarlierImports } from './earlier-imports.ts';
+import { addNotes, type ImportResult, type ImportOptions, type IncomingNote } from './add-notes.ts';
+import { LegacyImports } from './legacy-imports.ts';
 import { FolderNotes, type FolderNote } from './folder-notes.ts';
 import { withFolderTag } from './folder-tags.ts';
 import { originOf } from './imported-ids.ts';
@@ -15,7 +15,7 @@ export interface FolderImportOptions extends ImportOptions {
 }
 
 /** Adds the notes of a backup, in the order of their last change. Throws like `addNotes`. */
-export function importNotes(cluster: Cluster, source: NotesState, options: ImportOptions): Promise<Imported> {
+export function importNotes(cluster: Cluster, source: NotesState, options: ImportOptions): Promise<ImportResult> {
   const notes = source.notes().map(({ note, title }) => ({
     title,
     origin: originOf(note),
@@ -73,7 +73,7 @@ export async function importFolder(
         dateMs,
         text: () => folder.textOf(file, cluster.parts.images),
         forms: (text) => (folderTags ? [withFolderTag(text, tag), text] : [text, withFolderTag(text, tag)]),
-        earlier: new EarlierImports(folder, note, options.mark),
+        earlier: new LegacyImports(folder, note, options.mark),
         created: (newTitle, isChanged) => {
           imported.push(newTitle);
           if (newTitle !== title) folder.remarks.add({ kind: 'renamed', file, detail: newTitle });

@@ -7,10 +7,10 @@ import type { NoteId } from '../../../notes/types.ts';
 import { isIoError, nullIfMissing } from '../../../storage/errors.ts';
 import { nodeFiles } from '../../../storage/files/file-layer.ts';
 import type { AttachmentReader } from '../../cluster/images/attachment-store.ts';
-import { comparable } from '../shared/file-names.ts';
+import { normalizeFileName } from '../shared/file-names.ts';
 import { copyImages } from '../shared/image-copies.ts';
 import type { MirrorLedger, MirrorSettings } from './mirror-ledger.ts';
-import { folderIdOf, mark } from './mirror-marker.ts';
+import { folderIdOf, ensureFolderId } from './mirror-marker.ts';
 import { maxNoteBytes, readUserFile, removeUnfinishedFiles, writeUserFile } from '../shared/user-files.ts';
 
 /**
@@ -36,7 +36,7 @@ export class MirrorFiles {
     this.#folderId = folderId;
     this.#ledger = ledger;
     for (const [name, { note }] of ledger.files) {
-      this.#takenNames.add(comparable(name));
+      this.#takenNames.add(normalizeFileName(name));
       if (note !== null) this.#nameOf.set(note, name);
     }
   }
@@ -65,7 +65,7 @@ export class MirrorFiles {
       const hashes = this.#ledger.files.get(name)?.hashes;
       if (hashes === undefined) continue;
       const found = await hashOfFile(join(this.#folder, name)).catch(nullIfMissing);
-      if (found !== null && hashes.includes(found)) return void (await mark(this.#folder, this.#folderId));
+      if (found !== null && hashes.includes(found)) return void (await ensureFolderId(this.#folder, this.#folderId));
     }
   }
 
@@ -126,11 +126,11 @@ export class MirrorFiles {
   async #addFile(note: NoteId, stem: string, hash: string): Promise<string> {
     for (let count = 1; ; count += 1) {
       const name = `${numbered(stem, count)}.md`;
-      if (this.#takenNames.has(comparable(name))) continue;
+      if (this.#takenNames.has(normalizeFileName(name))) continue;
       if ((await lstat(join(this.#folder, name)).catch(nullIfMissing)) !== null) continue;
       await this.requireFolder(); // on an unmounted disk, every name looks unused
       await this.#ledger.record(name, { note, stem, hashes: [hash] });
-      this.#takenNames.add(comparable(name));
+      this.#takenNames.add(normalizeFileName(name));
       this.#nameOf.set(note, name);
       return name;
     }
@@ -145,7 +145,7 @@ export class MirrorFiles {
       await nodeFiles.syncDirectory(this.#folder);
       await this.requireFolder(); // the disk may have been unplugged with the file still on it
       this.#changed.delete(name);
-      this.#takenNames.delete(comparable(name));
+      this.#takenNames.delete(normalizeFileName(name));
       await this.#ledger.forget(name);
     } else {
       this.#changed.add(name);

@@ -26,7 +26,7 @@ const fillingMs = 300;
 export async function claimFolder(folder: string, self: string, ledger: MirrorLedger | null): Promise<string> {
   // The prefix proves ownership even if we crash before the ID reaches the ledger.
   const prefix = `${createHash('sha256').update(self).digest('hex').slice(0, 16)}-`;
-  const id = await mark(folder, prefix + randomUUID());
+  const id = await ensureFolderId(folder, prefix + randomUUID());
   if (id.startsWith(prefix) || ledger?.knowsFolder(id) === true) return id;
   throw new ApiError(
     'refused',
@@ -35,7 +35,7 @@ export async function claimFolder(folder: string, self: string, ledger: MirrorLe
 }
 
 /** Returns a folder's ID, or assigns `newId` if it has none. If two laptops race, only one wins. */
-export async function mark(folder: string, newId: string): Promise<string> {
+export async function ensureFolderId(folder: string, newId: string): Promise<string> {
   const path = join(folder, markerName);
   try {
     await writeFile(path, `${newId}\n`, { flag: 'wx', flush: true });
@@ -47,7 +47,7 @@ export async function mark(folder: string, newId: string): Promise<string> {
   const found = (await folderIdOf(folder)) ?? (await delay(fillingMs).then(() => folderIdOf(folder)));
   if (found !== null) return found;
   await rm(path, { force: true }); // a crash left the marker empty
-  return await mark(folder, newId);
+  return await ensureFolderId(folder, newId);
 }
 
 /** Returns null if the folder or its marker is missing, or the marker is empty. */

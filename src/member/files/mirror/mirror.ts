@@ -3,7 +3,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { MirrorLine } from '../../../api/contract.ts';
-import { temporaryIn } from '../../../storage/files/temporary-names.ts';
+import { temporaryPathIn } from '../../../storage/files/temporary-names.ts';
 import { isIoError } from '../../../storage/errors.ts';
 import { logger } from '../../../system/logger.ts';
 import { messageOf } from '../../errors.ts';
@@ -50,7 +50,7 @@ export class Mirror {
     // Check for space first, or the ledger could block on a full disk after the previous mirror had been stopped.
     await this.#lifecycle.requireRoom();
     try {
-      const probe = temporaryIn(folder);
+      const probe = temporaryPathIn(folder);
       await requireOutsideDataDirectory(this.#dataDirectory, probe);
       await this.#switches.run(() => this.#openLedger());
       const folderId = await this.#claim(folder, parts.consensus.status().self);

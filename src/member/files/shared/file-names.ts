@@ -6,6 +6,6 @@ export function noteFileStem(title: string, untitled: string): string {
 }
 
 /** Folds case and Unicode normalisation, which some file systems ignore when comparing names. */
-export function comparable(name: string): string {
+export function normalizeFileName(name: string): string {
   return name.normalize('NFKC').toUpperCase().toLowerCase();
 }

@@ -3,9 +3,9 @@ import type { SyntaxNode } from '@lezer/common';
 import { decodeHTMLAttribute } from 'entities/decode';
 import { frontMatterOf } from '../../../markdown/grammar/front-matter.ts';
 import { isInTable } from '../../../markdown/hidden-marks.ts';
-import { headingNodes, isAmong } from '../../../markdown/node-kinds.ts';
-import { addressNodeOf, linkTextOf, ParsedNote, type SourceRange } from '../../../markdown/parsed-note.ts';
-import { decodedAddress } from '../../../markdown/places.ts';
+import { headingNodes, isOneOf } from '../../../markdown/node-kinds.ts';
+import { urlNodeOf, linkTextOf, ParsedNote, type SourceRange } from '../../../markdown/parsed-note.ts';
+import { decodeUrl } from '../../../markdown/places.ts';
 
 export interface FileReference extends SourceRange {
   /**
@@ -76,7 +76,7 @@ function targetOf(node: SyntaxNode, note: ParsedNote): ReferenceTarget | null {
     case 'Link':
     case 'Image':
     case 'LinkReference': {
-      const url = addressNodeOf(node);
+      const url = urlNodeOf(node);
       if (url === null) return null;
       const [written, meant] = [note.textOf(url), note.destinationOf(node)?.address];
       return node.name === 'LinkReference'
@@ -154,8 +154,8 @@ function fileAt(
   return {
     syntax,
     address,
-    path: decodedAddress(path),
-    heading: heading === '' ? null : decodedAddress(heading),
+    path: decodeUrl(path),
+    heading: heading === '' ? null : decodeUrl(heading),
     label,
   };
 }
@@ -163,7 +163,7 @@ function fileAt(
 function blockReferences(text: string, note: ParsedNote): FileReference[] {
   return [...text.matchAll(/\(\([0-9a-f-]{36}\)\)/g)].flatMap(({ 0: path, index: from }) => {
     const node = note.tree.resolveInner(from, 1);
-    if (!isAmong(node.name, ['Paragraph', 'Task', ...headingNodes])) return [];
+    if (!isOneOf(node.name, ['Paragraph', 'Task', ...headingNodes])) return [];
     const target = { syntax: 'block', address: path, path, heading: null, label: '' } as const;
     return { ...target, from, to: from + path.length, isEmbedded: false, place: 'text' as const };
   });

@@ -4,7 +4,7 @@ import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { limits } from '../../../notes/types.ts';
 import { nodeFiles } from '../../../storage/files/file-layer.ts';
 import { replaceFile, type ReplaceOptions } from '../../../storage/files/replace-file.ts';
-import { isTemporaryName, temporaryIn } from '../../../storage/files/temporary-names.ts';
+import { isTemporaryName, temporaryPathIn } from '../../../storage/files/temporary-names.ts';
 import { ApiError } from '../../errors.ts';
 import { fileError } from '../../shared/file-errors.ts';
 
@@ -17,7 +17,7 @@ export function writeUserFile(
   content: string | Uint8Array,
   options: ReplaceOptions = {},
 ): Promise<boolean> {
-  return replaceFile(path, content, { ...options, temporary: temporaryIn(dirname(path)) });
+  return replaceFile(path, content, { ...options, temporary: temporaryPathIn(dirname(path)) });
 }
 
 /** Removes temporary files left by a crash in `writeUserFile`. Folders with such names are exports in progress. */

@@ -1,5 +1,5 @@
 import { basename, join } from 'node:path';
-import { copiedFolders, describeLeftFolder, exists } from '../../../storage/archive.ts';
+import { copiedFolders, parseArchiveFolderName, exists } from '../../../storage/archive.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
 import { readMemberFile } from '../../../storage/identity/member-file.ts';
 import type { KeptCopyRecord } from '../../../storage/types.ts';
@@ -38,6 +38,6 @@ async function copiesNamedIn(path: string, directory: DataDirectory): Promise<re
   if (cluster === null) return earlier;
   const folder = basename(path);
   const damaged = repair?.damage ? basename(repair.keptIn) : undefined;
-  const atMs = describeLeftFolder(folder).copiedAtMs ?? 0;
+  const atMs = parseArchiveFolderName(folder).copiedAtMs ?? 0;
   return [...earlier, { folder, damaged, clusterName: cluster.name, by: null, atMs }];
 }

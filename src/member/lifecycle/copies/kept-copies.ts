@@ -5,7 +5,7 @@ import { unsentText } from '../../../sync/session/saved-session.ts';
 import { previewOf } from '../../../notes/state/note.ts';
 import type { NoteId, NoteSummary } from '../../../notes/types.ts';
 import { asMemberId } from '../../../raft/types.ts';
-import { describeLeftFolder } from '../../../storage/archive.ts';
+import { parseArchiveFolderName } from '../../../storage/archive.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
 import { errorCode } from '../../../storage/errors.ts';
 import { salvageLog } from '../../../storage/log/log-salvage.ts';
@@ -171,7 +171,7 @@ export class KeptCopies {
 
   #line({ folder, cameOver = false, damaged, clusterName, by, atMs }: KeptCopyRecord): CopyLine {
     const { leftPath, damagedPath } = this.#options.directory;
-    const { clusterId, copiedAtMs } = describeLeftFolder(folder);
+    const { clusterId, copiedAtMs } = parseArchiveFolderName(folder);
     const alsoIn = damaged === undefined ? null : join(damagedPath, damaged);
     return {
       copy: folder,

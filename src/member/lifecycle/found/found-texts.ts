@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { attachmentsIn, typeOfAttachment } from '../../../api/attachments/attachments.ts';
 import type { FoundTextLine } from '../../../api/contract.ts';
 import { limits } from '../../../notes/types.ts';
-import { wholePairsLength } from '../../../notes/text/unicode.ts';
+import { surrogateSafeLength } from '../../../notes/text/unicode.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
 import type { FoundTextRecord, FoundTextStore } from '../../../storage/found-text-store.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
@@ -61,7 +61,7 @@ export class FoundTexts {
     const images = new AttachmentStore(this.#imagesPath, this.#options.directory.files, this.#options.clock);
     await copyAttachments(text, images, cluster.parts.attachments);
     const chosen = title ?? own;
-    const fitting = chosen.slice(0, wholePairsLength(chosen, Math.min(limits.titleLength, chosen.length)));
+    const fitting = chosen.slice(0, surrogateSafeLength(chosen, Math.min(limits.titleLength, chosen.length)));
     const create = { type: 'create-note', note: id, title: fitting, atMs: this.#options.clock.dateMs() } as const;
     const created = await cluster.run(create, 'A note', limit);
     const isThere = created.outcome.type === 'no-effect' && created.outcome.reason === 'note-exists';

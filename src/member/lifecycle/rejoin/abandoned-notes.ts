@@ -6,21 +6,21 @@ import {
   withoutLinkUpdates,
   withoutProposals,
 } from '../../../sync/drafts/abandoned-version.ts';
-import { OwnWriter } from '../../../sync/drafts/own-writer.ts';
+import { LocalWriter } from '../../../sync/drafts/local-writer.ts';
 import { NoteSession } from '../../../sync/session/note-session.ts';
 import { covers, hasSeen, type VersionVector } from '../../../notes/stamps/version-vector.ts';
 import { withFormerTitles } from '../../../notes/stamps/former-titles.ts';
-import { derivedId, mechanicalSequence, type EditName } from '../../../notes/stamps/lines.ts';
+import { derivedId, mechanicalSequence, type EditRef } from '../../../notes/stamps/lines.ts';
 import { newNote, type StampedNote } from '../../../notes/stamps/stamped-note.ts';
-import { authorWithId } from '../../../notes/text/author-ids.ts';
+import { parseAuthorId } from '../../../notes/text/author-ids.ts';
 import type { ClosedThread, NoteId } from '../../../notes/types.ts';
-import type { SeenNote } from '../../cluster/catalog/mention-watch.ts';
+import type { SeenNote } from '../../cluster/catalog/mention-watcher.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import { localClosedThreads } from '../../cluster/editing/thread-records.ts';
 import type { AbandonedEpoch } from './abandoned-epoch.ts';
-import { excludedIn } from './carry-revocations.ts';
-import { lastWriting } from './last-writing.ts';
-import { canTranslateStamps, hasDisputedEdits, loggedVersion, translated } from './stamp-translation.ts';
+import { excludedMembersIn } from './replay-revocations.ts';
+import { lastUserEdit } from './last-user-edit.ts';
+import { canTranslateStamps, hasDisputedEdits, loggedVersion, translateVersion } from './stamp-translation.ts';
 
 type AbandonedNotesParts = Pick<ClusterParts, 'notes' | 'self'>;
 
@@ -51,8 +51,8 @@ export class AbandonedNotes {
   constructor(abandoned: AbandonedEpoch, surviving: AbandonedNotesParts) {
     this.#abandoned = abandoned;
     this.#surviving = surviving;
-    const excludedHere = excludedIn(abandoned.notes);
-    this.#removed = new Set(excludedIn(surviving.notes).filter((laptop) => !excludedHere.includes(laptop)));
+    const excludedHere = excludedMembersIn(abandoned.notes);
+    this.#removed = new Set(excludedMembersIn(surviving.notes).filter((laptop) => !excludedHere.includes(laptop)));
   }
 
   /** Includes the notes in the bin, and those that exist only in the outbox. Least recently changed first. */
@@ -119,7 +119,7 @@ export class AbandonedNotes {
     // A second attempt after a crash must produce the same stamps, or it would insert the text twice.
     let draws = 0;
     const seed = [this.#surviving.self, basename(folder), session.note];
-    const writer = new OwnWriter(
+    const writer = new LocalWriter(
       () => (derivedId(...seed, draws++) % 2 ** 32) / 2 ** 32,
       () => this.#abandoned.notes.rules,
     );
@@ -140,11 +140,11 @@ export class AbandonedNotes {
   }
 
   /** The log does not record who deleted a line, so the deletion is attributed to the note's last author. */
-  #deleter(note: NoteId): EditName {
+  #deleter(note: NoteId): EditRef {
     const { notes, commonIndex } = this.#abandoned;
     const { self } = this.#surviving;
-    const { changedBy = self, changedAtMs = 0, changedIndex = 0 } = lastWriting(notes, note) ?? {};
-    const { editor } = authorWithId(changedBy);
+    const { changedBy = self, changedAtMs = 0, changedIndex = 0 } = lastUserEdit(notes, note) ?? {};
+    const { editor } = parseAuthorId(changedBy);
     // A line that left with its tag must not bring a deleted note back, but one that a person deleted must.
     const sequence = changedIndex > commonIndex ? mechanicalSequence + 1 : mechanicalSequence;
     return { editor: this.#removed.has(editor) ? self : editor, sequence, atMs: changedAtMs };
@@ -179,7 +179,7 @@ export class AbandonedNotes {
   }
 
   #translated(note: NoteId, version: StampedNote): StampedNote {
-    return translated(note, version, this.#abandoned, this.#surviving.notes);
+    return translateVersion(note, version, this.#abandoned, this.#surviving.notes);
   }
 
   #hasLinesOfRemoved({ title, runs }: StampedNote, known: VersionVector): boolean {

@@ -1,4 +1,4 @@
-import type { RejoinTerms } from '../../../storage/types.ts';
+import type { RejoinLimits } from '../../../storage/types.ts';
 import { backgroundDelay } from '../../../system/clock.ts';
 import { logger } from '../../../system/logger.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
@@ -9,10 +9,10 @@ import { storeFoundTexts } from '../found/save-found-texts.ts';
 import { readAbandonedEpoch, type AbandonedEpoch } from './abandoned-epoch.ts';
 import { AbandonedNotes } from './abandoned-notes.ts';
 import { NoteReplayer } from './note-replayer.ts';
-import { awaitRevocations, carryRevocations } from './carry-revocations.ts';
+import { awaitRevocations, replayRevocations } from './replay-revocations.ts';
 import { NoteDelivery } from './note-delivery.ts';
 import { PermanentDeletions } from './permanent-deletions.ts';
-import { carryRemovedTags } from './removed-tags.ts';
+import { replayTagRemovals } from './removed-tags.ts';
 
 const retryMs = 3_000;
 
@@ -26,7 +26,7 @@ export async function mergeAbandonedEpoch(
   parts: MemberParts,
   cluster: Cluster,
   folder: string,
-  terms: RejoinTerms,
+  terms: RejoinLimits,
 ): Promise<number | null> {
   const { clock, directory } = parts;
   const { events, mergeBaseTransfers } = cluster.parts;
@@ -51,12 +51,12 @@ async function merge(
   parts: MemberParts,
   cluster: Cluster,
   abandoned: AbandonedEpoch,
-  { needsApproval, skipsMerge }: RejoinTerms,
+  { needsApproval, skipsMerge }: RejoinLimits,
 ): Promise<number> {
   const { notes, consensus, commitProgress, admissions, sharing, mentionWatch } = cluster.parts;
   const isTrusted = needsApproval !== true && !cluster.isObserver();
   await consensus.read(commitProgress.stallLimit());
-  if (isTrusted) await carryRevocations(abandoned, cluster);
+  if (isTrusted) await replayRevocations(abandoned, cluster);
   const maySendText = skipsMerge !== true && (isTrusted || (await awaitRevocations(abandoned, cluster)));
   cluster.restoreEdits();
   const delivery = new NoteDelivery(cluster.parts, abandoned.folder, parts.directory.files);
@@ -69,7 +69,7 @@ async function merge(
   const origin = { clusterName: cluster.name, nowMs: parts.clock.dateMs() };
   const present = { notes, commonIndex: abandoned.commonIndex };
   const texts = textsOnlyIn(abandoned, present, origin).filter(({ note }) => unmerged?.has(note) ?? true);
-  if (skipsMerge !== true) await carryRemovedTags(texts, abandoned, cluster.parts);
+  if (skipsMerge !== true) await replayTagRemovals(texts, abandoned, cluster.parts);
   sharing.held.keepWithdrawn(texts.map(({ note }) => note));
   await sharing.exchange.save();
   const count = await storeFoundTexts(parts, abandoned.folder, texts);

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { StampedNote } from '../../../notes/stamps/stamped-note.ts';
-import { isByPerson } from '../../../notes/state/link-update.ts';
+import { isUserEdit } from '../../../notes/state/link-update.ts';
 import { limits, type AcceptedEdit, type ClosedThread, type NoteId } from '../../../notes/types.ts';
 import type { FileLayer } from '../../../storage/files/file-layer.ts';
 import { logger } from '../../../system/logger.ts';
@@ -16,7 +16,7 @@ type NoteDeliveryParts = Pick<
 >;
 
 /** Everything about a note that a rejoin carries, apart from its deletion. */
-export interface NoteWork {
+export interface ReplayableChanges {
   readonly drafts: readonly StampedNote[];
   readonly closedThreads: readonly ClosedThread[];
   /** Undefined leaves the pin as it is. */
@@ -37,7 +37,7 @@ export class NoteDelivery {
   }
 
   /** Returns false if the drafts could not be merged into the note. */
-  async deliver(note: NoteId, { drafts, closedThreads, pinned }: NoteWork): Promise<boolean> {
+  async deliver(note: NoteId, { drafts, closedThreads, pinned }: ReplayableChanges): Promise<boolean> {
     const { documents, commitProgress } = this.#surviving;
     const isMerged = await this.#bring(note, drafts);
     await this.#addClosedThreads(note, closedThreads);
@@ -108,7 +108,7 @@ export class NoteDelivery {
 }
 
 function isWriting(edit: AcceptedEdit): boolean {
-  return isByPerson({ ...edit, isEmpty: edit.changes.every((part) => typeof part === 'number') });
+  return isUserEdit({ ...edit, isEmpty: edit.changes.every((part) => typeof part === 'number') });
 }
 
 /** Returns the threads with a comment that `known` lacks. */

@@ -4,10 +4,10 @@ import type { NoteId } from '../../../notes/types.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import { logOf, type AbandonedEpoch } from './abandoned-epoch.ts';
 import { AbandonedNotes, type AbandonedNote } from './abandoned-notes.ts';
-import { writtenIndex } from './last-writing.ts';
+import { lastUserEditIndex } from './last-user-edit.ts';
 import type { NoteDelivery } from './note-delivery.ts';
 import { isPurged, type PermanentDeletions } from './permanent-deletions.ts';
-import { pinsToCarry } from './pins-to-carry.ts';
+import { pinsToReplay } from './pins-to-replay.ts';
 import { mayHaveBeenRestored } from './unseen-changes.ts';
 
 type NoteReplayerParts = Pick<ClusterParts, 'consensus' | 'directory' | 'events' | 'notes' | 'recovery' | 'self'>;
@@ -37,7 +37,7 @@ export class NoteReplayer {
   /** Carries text, titles, attachments, closed threads, pins and the bin. Returns the notes that could not be merged. Throws ApiError. */
   async carryChanges(): Promise<Set<NoteId>> {
     const notes = new AbandonedNotes(this.#abandoned, this.#surviving);
-    const pins = pinsToCarry(this.#abandoned, { ...logOf(this.#surviving), notes: this.#surviving.notes });
+    const pins = pinsToReplay(this.#abandoned, { ...logOf(this.#surviving), notes: this.#surviving.notes });
     const unmerged = new Set<NoteId>();
     for (const note of notes.ids()) {
       await this.#delivery.committed(note);
@@ -87,7 +87,7 @@ export class NoteReplayer {
   #hasUnseenChange({ note, drafts }: AbandonedNote): boolean {
     const { notes } = this.#surviving;
     const theirs = notes.document(note);
-    if (theirs === null || writtenIndex(notes, note) <= this.#abandoned.commonIndex) return false;
+    if (theirs === null || lastUserEditIndex(notes, note) <= this.#abandoned.commonIndex) return false;
     const clock = notes.clock(note) ?? new Map<string, number>();
     const includesTheirs = (own: StampedNote): boolean =>
       covers(own.clock, clock) || (own.text.eq(theirs.text) && own.title.text === theirs.title);

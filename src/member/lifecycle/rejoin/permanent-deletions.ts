@@ -3,18 +3,18 @@ import { rescuedVersion } from '../../../sync/drafts/rescued-version.ts';
 import type { StampedNote } from '../../../notes/stamps/stamped-note.ts';
 import { covers } from '../../../notes/stamps/version-vector.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
-import { containedEdit, encodeTombstone } from '../../../notes/state/tombstone.ts';
+import { tombstoneCoversEdit, encodeTombstone } from '../../../notes/state/tombstone.ts';
 import type { ClosedThread, NoteId } from '../../../notes/types.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import { derivedNoteId } from '../../cluster/editing/notes-driver.ts';
 import { heldNoteId } from '../../cluster/sharing/held-notes.ts';
 import type { AbandonedEpoch } from './abandoned-epoch.ts';
 import type { AbandonedNote } from './abandoned-notes.ts';
-import { writtenIndex } from './last-writing.ts';
-import { threadsNotIn, type NoteDelivery, type NoteWork } from './note-delivery.ts';
+import { lastUserEditIndex } from './last-user-edit.ts';
+import { threadsNotIn, type NoteDelivery, type ReplayableChanges } from './note-delivery.ts';
 import { canStampsCollide } from './stamp-translation.ts';
 import {
-  carriedTombstone,
+  translateTombstone,
   hasUnseenAbandonedChange,
   hasUnseenSurvivingChange,
   mayHaveBeenRestored,
@@ -53,7 +53,7 @@ export class PermanentDeletions {
     }
     const atFork = { index: commonIndex, notes: base };
     // An earlier laptop from this epoch may have done the rescue.
-    if (isUnseen || writtenIndex(notes, note) > commonIndex || mayHaveBeenRestored(note, notes, atFork, base))
+    if (isUnseen || lastUserEditIndex(notes, note) > commonIndex || mayHaveBeenRestored(note, notes, atFork, base))
       this.#reportRescue(note);
     return true;
   }
@@ -69,7 +69,7 @@ export class PermanentDeletions {
       await this.#delivery.committed(note);
       if (!(await this.#moveToBin(note)) || !mayPurge || !notes.rules.purgesById) continue;
       const upTo = notes.deletedIndex(note) ?? 0;
-      const tombstone = encodeTombstone(carriedTombstone(note, this.#abandoned));
+      const tombstone = encodeTombstone(translateTombstone(note, this.#abandoned));
       await consensus.run(
         { type: 'empty-bin', upTo, only: note, tombstone },
         'A permanent deletion',
@@ -84,7 +84,7 @@ export class PermanentDeletions {
     return (
       isPurged(notes, note) &&
       covers(theirs.clock, own.clock) &&
-      own.lastEdits.every((edit) => containedEdit(theirs, edit))
+      own.lastEdits.every((edit) => tombstoneCoversEdit(theirs, edit))
     );
   }
 
@@ -113,7 +113,7 @@ export class PermanentDeletions {
   }
 
   /** Continues a note as a new one. Returns false if that is impossible. */
-  async #rescue(note: NoteId, work: NoteWork, isDeleted: boolean): Promise<boolean> {
+  async #rescue(note: NoteId, work: ReplayableChanges, isDeleted: boolean): Promise<boolean> {
     const { notes } = this.#surviving;
     const successor = this.#successorOf(note);
     const isInUse = notes.document(successor) !== null;

@@ -1,5 +1,5 @@
 import { taggedLines } from '../../../markdown/tags/tagged-lines.ts';
-import { stepsBack } from '../../../notes/revisions/versions.ts';
+import { walkRevisions } from '../../../notes/revisions/versions.ts';
 import { linesOf } from '../../../notes/stamps/stamped-note.ts';
 import { hasSeen } from '../../../notes/stamps/version-vector.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
@@ -7,10 +7,10 @@ import type { NoteId } from '../../../notes/types.ts';
 import type { FoundTextRecord } from '../../../storage/found-text-store.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import type { AbandonedEpoch } from './abandoned-epoch.ts';
-import { loggedVersion, translated } from './stamp-translation.ts';
+import { loggedVersion, translateVersion } from './stamp-translation.ts';
 
 /** Removing a tag can hide a note from visitors, so it carries over even if the rest of the text becomes recovered text. */
-export async function carryRemovedTags(
+export async function replayTagRemovals(
   unmerged: readonly Pick<FoundTextRecord, 'note' | 'text' | 'isWhole'>[],
   abandoned: AbandonedEpoch,
   { notes, tagEditor }: Pick<ClusterParts, 'notes' | 'tagEditor'>,
@@ -34,7 +34,7 @@ function removedTags(note: NoteId, ownText: string, abandoned: AbandonedEpoch, s
 function tagsInSeenLines(note: NoteId, abandoned: AbandonedEpoch, surviving: NotesState): string[] {
   const [own, theirs] = [loggedVersion(note, abandoned), surviving.stamped(note)];
   if (own === null || theirs === null) return [];
-  const { clock } = translated(note, own, abandoned, surviving);
+  const { clock } = translateVersion(note, own, abandoned, surviving);
   const tagged = taggedLines(theirs.text.toJSON());
   return linesOf(theirs).flatMap(({ stamp }, i) => (hasSeen(clock, stamp) ? (tagged[i]?.tags ?? []) : []));
 }
@@ -43,7 +43,7 @@ function tagsInHistory(note: NoteId, notes: NotesState): string[] {
   const past = notes.past(note);
   return past === null
     ? []
-    : [past.text, ...Array.from(stepsBack(past), ({ before }) => before)].flatMap((text) => tagsIn(text.toJSON()));
+    : [past.text, ...Array.from(walkRevisions(past), ({ before }) => before)].flatMap((text) => tagsIn(text.toJSON()));
 }
 
 function tagsIn(lines: readonly string[]): string[] {

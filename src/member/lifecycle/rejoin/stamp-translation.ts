@@ -40,7 +40,7 @@ export function loggedVersion(note: NoteId, abandoned: AbandonedEpoch): StampedN
 }
 
 /** Translates a version from the abandoned epoch to the stamps that its changes have in the surviving one. */
-export function translated(
+export function translateVersion(
   note: NoteId,
   version: StampedNote,
   abandoned: AbandonedEpoch,

@@ -7,17 +7,17 @@ import type { StampedNote } from '../../../notes/stamps/stamped-note.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import {
   blankTombstone,
-  containedEdit,
-  containedVersion,
-  joinTombstones,
+  tombstoneCoversEdit,
+  tombstoneCoversVersion,
+  mergeTombstones,
   tombstoneOf,
   type Tombstone,
 } from '../../../notes/state/tombstone.ts';
-import { authorWithId } from '../../../notes/text/author-ids.ts';
+import { parseAuthorId } from '../../../notes/text/author-ids.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { AbandonedEpoch, LogPrefix } from './abandoned-epoch.ts';
 import type { AbandonedNote } from './abandoned-notes.ts';
-import { lastWriting, writtenIndex } from './last-writing.ts';
+import { lastUserEdit, lastUserEditIndex } from './last-user-edit.ts';
 import { logClock } from './stamp-translation.ts';
 
 /** Whether the abandoned side made an unseen change to a note that the surviving side permanently deleted. */
@@ -27,15 +27,15 @@ export function hasUnseenAbandonedChange(
   surviving: NotesState,
 ): boolean {
   const knownIndex = abandoned.delivered.index;
-  const isLogKnown = writtenIndex(abandoned.notes, note) <= knownIndex;
+  const isLogKnown = lastUserEditIndex(abandoned.notes, note) <= knownIndex;
   if (isLogKnown && !session.hasOwnChanges) return false;
   const known = logClock(abandoned, knownIndex);
   if (drafts === null || known === null) return true;
-  const tombstone = joinTombstones(surviving.tombstone(note), { clock: known, lastEdits: [] });
+  const tombstone = mergeTombstones(surviving.tombstone(note), { clock: known, lastEdits: [] });
   // A line that the log has deleted leaves no stamp, so the remaining lines are not proof enough.
   const isLogSeen = isLogKnown || containedLastChange(tombstone, abandoned.notes, note);
   return !drafts.every(
-    (draft) => covers(tombstone.clock, draft.clock) || (isLogSeen && containedVersion(tombstone, draft)),
+    (draft) => covers(tombstone.clock, draft.clock) || (isLogSeen && tombstoneCoversVersion(tombstone, draft)),
   );
 }
 
@@ -44,9 +44,9 @@ export function hasUnseenAbandonedChange(
  * missed the deletion may have carried over changes that the deleter had already seen.
  */
 export function hasUnseenSurvivingChange(note: NoteId, abandoned: AbandonedEpoch, surviving: NotesState): boolean {
-  if (writtenIndex(surviving, note) <= abandoned.commonIndex) return false;
-  const [version, tombstone] = [surviving.stamped(note), carriedTombstone(note, abandoned)];
-  if (version === null || !containedVersion(tombstone, version)) return true;
+  if (lastUserEditIndex(surviving, note) <= abandoned.commonIndex) return false;
+  const [version, tombstone] = [surviving.stamped(note), translateTombstone(note, abandoned)];
+  if (version === null || !tombstoneCoversVersion(tombstone, version)) return true;
   // A link update restamps a line but keeps its edit name, which then proves nothing.
   if (
     version.runs.slice().some(({ stamp }) => stamp.writer === surviving.logWriter && !hasSeen(tombstone.clock, stamp))
@@ -86,19 +86,19 @@ export function commandsSinceEditing(note: NoteId, notes: NotesState, earlier: N
 }
 
 /** Returns a tombstone of the abandoned log, with the stamps that its changes get in the surviving one. */
-export function carriedTombstone(note: NoteId, abandoned: AbandonedEpoch): Tombstone {
+export function translateTombstone(note: NoteId, abandoned: AbandonedEpoch): Tombstone {
   const ofLog = logClock(abandoned, abandoned.committed);
   if (ofLog === null) return blankTombstone;
   const { clock, lastEdits } = abandoned.notes.tombstone(note);
   const atFork = { clock: abandoned.base?.clock(note) ?? blankTombstone.clock, lastEdits: [] };
-  return joinTombstones(atFork, { clock: new Map([...clock, ...ofLog]), lastEdits });
+  return mergeTombstones(atFork, { clock: new Map([...clock, ...ofLog]), lastEdits });
 }
 
 /** Whether someone's last edit of the surviving note is newer than all of their edits in the deleted one. */
 function hasEditAfter(tombstone: Tombstone, note: NoteId, surviving: NotesState, base: NotesState | null): boolean {
   const atFork = changesIn(base, note);
   return changesIn(surviving, note).lastEdits.some((edit) => {
-    if (containedEdit(atFork, edit) || containedEdit(tombstone, edit)) return false;
+    if (tombstoneCoversEdit(atFork, edit) || tombstoneCoversEdit(tombstone, edit)) return false;
     const { editor, atMs } = edit;
     // Rejoins only bring drafts, so a direct edit was made here, whatever its author's clock said.
     if (base !== null && surviving.lastAccepted(note, editor) > base.lastAccepted(note, editor)) return true;
@@ -112,10 +112,10 @@ function changesIn(notes: NotesState | null, note: NoteId): Tombstone {
 }
 
 function containedLastChange({ lastEdits }: Tombstone, notes: NotesState, note: NoteId): boolean {
-  const last = lastWriting(notes, note);
+  const last = lastUserEdit(notes, note);
   if (last === null) return false;
   return lastEdits.some(
-    ({ editor, atMs }) => editor === authorWithId(last.changedBy).editor && atMs === last.changedAtMs,
+    ({ editor, atMs }) => editor === parseAuthorId(last.changedBy).editor && atMs === last.changedAtMs,
   );
 }
 

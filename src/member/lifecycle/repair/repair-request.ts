@@ -1,13 +1,13 @@
 import type { RepairStep } from '../../../api/contract.ts';
 import type { Network } from '../../../network/network.ts';
-import type { JoinAnswer, KnownMember, Removed } from '../../../network/types.ts';
+import type { JoinAnswer, KnownMember, RemovalRecord } from '../../../network/types.ts';
 import { sanitizeName } from '../../../notes/text/names.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import { type Approval, pause } from '../joining/join-by-request.ts';
 import { fingerprint } from '../../shared/names.ts';
 
 export type RepairOutcome =
-  { readonly type: 'approved'; readonly approval: Approval } | Removed | { readonly type: 'cancelled' };
+  { readonly type: 'approved'; readonly approval: Approval } | RemovalRecord | { readonly type: 'cancelled' };
 
 interface RepairTarget {
   readonly clusterId: string;

@@ -4,7 +4,7 @@ import type { Configuration, MemberId } from '../../../raft/types.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import type { Randomness } from '../../../system/randomness.ts';
-import { isDamage } from '../../disk/diagnose-damage.ts';
+import { isDamageError } from '../../disk/diagnose-damage.ts';
 import { openCluster } from '../../disk/open-cluster.ts';
 import type { MemberRecord } from '../../shared/member-record.ts';
 import { recoverOnDisk } from './recover-on-disk.ts';
@@ -38,7 +38,7 @@ async function configurationOnDisk(directory: DataDirectory): Promise<Configurat
     await store.close();
     return new Log(log.entries, state.snapshot).configuration;
   } catch (error) {
-    if (isDamage(error)) return emptyConfiguration;
+    if (isDamageError(error)) return emptyConfiguration;
     throw error;
   }
 }

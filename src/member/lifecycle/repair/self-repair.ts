@@ -3,10 +3,10 @@ import type { Damage, Phase, RecoveredElsewhere, RepairStep } from '../../../api
 import type { Network } from '../../../network/network.ts';
 import { asMemberId } from '../../../raft/types.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
-import { moveToArchive, unusedDamagedPath, unusedLeftPath } from '../../../storage/archive.ts';
-import type { KeptCopyRecord, MemberAddress, MemberFile, RejoinTerms, RepairRecord } from '../../../storage/types.ts';
-import type { DiskWait } from '../../disk/disk-wait.ts';
-import { requireRoom } from '../../disk/disk-trial.ts';
+import { moveToArchive, unusedDamagedPath, unusedArchivePath } from '../../../storage/archive.ts';
+import type { KeptCopyRecord, MemberAddress, MemberFile, RejoinLimits, RepairRecord } from '../../../storage/types.ts';
+import type { DiskRetry } from '../../disk/disk-retry.ts';
+import { requireDiskSpace } from '../../disk/disk-trial.ts';
 import { linkAttachments } from '../../disk/link-attachments.ts';
 import { ApiError } from '../../errors.ts';
 import type { Approval } from '../joining/join-by-request.ts';
@@ -18,7 +18,7 @@ import { ApprovalRequest, type ApprovalRequestOptions, type TargetEpoch } from '
 import { RepairRequest, type RepairOutcome } from './repair-request.ts';
 
 /** Another epoch of the cluster. `by` is the name of the laptop that recovered it. */
-export interface RejoinTarget extends RejoinTerms {
+export interface RejoinTarget extends RejoinLimits {
   readonly epoch: number;
   readonly by: string;
   readonly laptops: readonly { readonly member: string; readonly name: string }[];
@@ -26,7 +26,7 @@ export interface RejoinTarget extends RejoinTerms {
 
 export interface SelfRepairOptions extends ApprovalRequestOptions {
   readonly directory: DataDirectory;
-  readonly diskWait: Pick<DiskWait, 'retry'>;
+  readonly diskWait: Pick<DiskRetry, 'retry'>;
   readonly record: MemberRecord;
   readonly network: Pick<Network, 'askForRepair' | 'join' | 'hello' | 'nearby'>;
   readonly events: Pick<MemberEvents, 'updateStatus'>;
@@ -117,7 +117,7 @@ export class SelfRepair {
     ];
     const targets = laptops.map(({ member, name }) => ({ member, name, addresses: [...addressesOf(member)] }));
     const sinceMs = this.#options.clock.dateMs();
-    const keptIn = repair?.keptIn ?? (await unusedLeftPath(directory, cluster.id, sinceMs));
+    const keptIn = repair?.keptIn ?? (await unusedArchivePath(directory, cluster.id, sinceMs));
     const damage = repair?.damage ?? null;
     // A rejoin that changes its target keeps the archive that it has already made.
     const { from = cluster.name, decided = false } = repair?.over ?? {};
@@ -194,7 +194,7 @@ export class SelfRepair {
     const { repair: before } = requireRepair(record.file);
     if (before.over?.decided === false) {
       // Check the disk space again, because approval can come hours after the request.
-      await requireRoom(directory);
+      await requireDiskSpace(directory);
       await record.save({ repair: { ...before, over: { ...before.over, decided: true } } });
     }
     const { repair } = requireRepair(record.file);

@@ -1,15 +1,15 @@
 import type { ClusterStatus, MetricsReport } from '../../../api/contract.ts';
 import type { TraceEvent } from '../../../raft/types.ts';
-import { Durations } from './durations.ts';
+import { DurationHistogram } from './duration-histogram.ts';
 
 /** The most uncommitted appends to track. A leader without a majority soon steps down anyway. */
 const maxWaiting = 10_000;
 
 /** This member's event counters, which survive closing and reopening the cluster. */
 export class MemberMetrics {
-  readonly diskWrites = new Durations();
+  readonly diskWrites = new DurationHistogram();
   readonly #startedAtMs = Date.now();
-  readonly #timeToMajority = new Durations();
+  readonly #timeToMajority = new DurationHistogram();
   readonly #elections = { started: 0, won: 0, leaders: 0 };
   readonly #snapshots = { taken: 0, sent: 0, installed: 0 };
   #commands = 0;

@@ -9,7 +9,7 @@ import { defaultPort } from '../../../network/transport/addresses.ts';
 import { BadAddressError } from '../../../network/errors.ts';
 import type { Network } from '../../../network/network.ts';
 import type { MemberLine } from '../../../api/contract.ts';
-import type { NetworkFacts, PeerFacts } from '../../../network/diagnosis/network-diagnosis.ts';
+import type { NetworkObservations, PeerFacts } from '../../../network/diagnosis/network-diagnosis.ts';
 import type { Greeting, PeerTestStep, PeerTestTarget } from '../../../network/diagnosis/peer-test.ts';
 import type { Route } from '../../../network/diagnosis/routes.ts';
 import { sanitizeName } from '../../../notes/text/names.ts';
@@ -110,7 +110,7 @@ export class NetworkReports {
     return result;
   }
 
-  #facts(facts: NetworkFacts): ReportFacts {
+  #facts(facts: NetworkObservations): ReportFacts {
     const members = new Map(this.#members().map(({ member, name }) => [member, name]));
     const { watchedMs, mdns, port, interfaces, routes, othersHeardAgoMs, announcedAgoMs } = facts;
     const peers = facts.peers.map((peer) => peerLine(peer, members));
@@ -185,7 +185,7 @@ function greetingLine({ name, appVersion: version, roundTripMs }: Extract<Greeti
   } as const;
 }
 
-function interfaceOf(route: Route | null, interfaces: NetworkFacts['interfaces']): string | null {
+function interfaceOf(route: Route | null, interfaces: NetworkObservations['interfaces']): string | null {
   if (route?.type !== 'from') return null;
   const found = interfaces.find(({ addresses }) => addresses.some(({ address }) => address === route.address));
   return found?.name ?? null;

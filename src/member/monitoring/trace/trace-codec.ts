@@ -8,8 +8,8 @@ import type {
   TracedRole,
 } from '../../../api/cluster/trace.ts';
 import { tracedEntries } from '../../../api/cluster/trace.ts';
-import { inverse, maxMembers, memberId } from '../../../network/codec/entry-codec.ts';
-import { DecodeError, decoding, known, required, wholeNumber } from '../../../wire/checks.ts';
+import { invertTable, maxMembers, memberId } from '../../../network/codec/entry-codec.ts';
+import { DecodeError, guardDecode, lookUpEnum, required, wholeNumber } from '../../../wire/checks.ts';
 import { raftpad } from '../../../wire/generated/raftpad.js';
 import type { RecordedEvent } from './recorded-event.ts';
 
@@ -45,7 +45,7 @@ export function encodeTraceAsk({ afterMs }: TraceAsk): Uint8Array {
 }
 
 export function decodeTraceAsk(bytes: Uint8Array): TraceAsk {
-  return decoding('trace request', () => {
+  return guardDecode('trace request', () => {
     const { afterMs } = raftpad.TraceAsk.decode(bytes);
     return { afterMs: afterMs === undefined ? null : time(afterMs, 'afterMs') };
   });
@@ -67,7 +67,7 @@ const answerLimits = {
 };
 
 export function decodeTraceAnswer(bytes: Uint8Array): TraceAnswer {
-  return decoding('trace', () => {
+  return guardDecode('trace', () => {
     const wire = raftpad.TraceAnswer.decode(bytes, { limits: answerLimits });
     const members = wire.members.map((member) => memberId(member, 'members'));
     return {
@@ -91,14 +91,14 @@ const roles = {
   candidate: raftpad.TracedRole.TRACED_CANDIDATE,
   leader: raftpad.TracedRole.TRACED_LEADER,
 } as const satisfies Record<TracedRole, string>;
-const roleNames = inverse(roles);
+const roleNames = invertTable(roles);
 
 const entryKinds = {
   command: raftpad.TracedEntry.TRACED_COMMAND_ENTRY,
   'no-op': raftpad.TracedEntry.TRACED_NO_OP,
   configuration: raftpad.TracedEntry.TRACED_CONFIGURATION,
 } as const satisfies Record<TracedEntryKind, string>;
-const entryKindNames = inverse(entryKinds);
+const entryKindNames = invertTable(entryKinds);
 
 const messageKinds = {
   entries: raftpad.TracedMessage.TRACED_ENTRIES,
@@ -114,14 +114,14 @@ const messageKinds = {
   'campaign-now': raftpad.TracedMessage.TRACED_CAMPAIGN_NOW,
   other: raftpad.TracedMessage.TRACED_OTHER,
 } as const satisfies Record<TracedMessageKind, string>;
-const messageKindNames = inverse(messageKinds);
+const messageKindNames = invertTable(messageKinds);
 
 const reasons = {
   'disk-stalled': raftpad.TracedStepDown.TRACED_DISK_STALLED,
   'no-quorum': raftpad.TracedStepDown.TRACED_NO_QUORUM,
   removed: raftpad.TracedStepDown.TRACED_REMOVED,
 } as const satisfies Record<Extract<TracedEvent, { type: 'stepped-down' }>['reason'], string>;
-const reasonNames = inverse(reasons);
+const reasonNames = invertTable(reasons);
 
 type Event = RecordedEvent['event'];
 
@@ -194,7 +194,7 @@ function eventFromWire(wire: raftpad.TracedEvent, members: readonly string[]): E
   const memberOrNull = (position: number | undefined, field: string): string | null =>
     position === undefined ? null : memberAt(position, field);
   const roleFromWire = (role: raftpad.TracedEvent.Role) => ({
-    role: known(roleNames, role.role, 'role'),
+    role: lookUpEnum(roleNames, role.role, 'role'),
     term: wholeNumber(role.term, 'role.term'),
     leader: memberOrNull(role.leader, 'role.leader'),
   });
@@ -208,7 +208,7 @@ function eventFromWire(wire: raftpad.TracedEvent, members: readonly string[]): E
       type: 'sent',
       id: wholeNumber(wire.sent.id, 'sent.id'),
       to: memberAt(wire.sent.to, 'sent.to'),
-      kind: known(messageKindNames, wire.sent.kind, 'sent.kind'),
+      kind: lookUpEnum(messageKindNames, wire.sent.kind, 'sent.kind'),
       term: wholeNumber(wire.sent.term, 'sent.term'),
       index: wholeNumber(wire.sent.index, 'sent.index'),
     };
@@ -264,7 +264,7 @@ function eventFromWire(wire: raftpad.TracedEvent, members: readonly string[]): E
     return { type: 'snapshot-sent', index: wholeNumber(index, 'snapshotSent.index'), to: memberAt(to, 'snapshotSent') };
   }
   if (wire.steppedDown !== undefined) {
-    return { type: 'stepped-down', reason: known(reasonNames, wire.steppedDown, 'steppedDown') };
+    return { type: 'stepped-down', reason: lookUpEnum(reasonNames, wire.steppedDown, 'steppedDown') };
   }
   throw new DecodeError('unknown kind of event');
 }
@@ -278,6 +278,6 @@ function entriesFromWire({ from, to, term, kind }: raftpad.TracedEvent.Appended)
     from: wholeNumber(from, 'entries.from'),
     to: wholeNumber(to, 'entries.to'),
     term: wholeNumber(term, 'entries.term'),
-    kind: known(entryKindNames, kind, 'entries.kind'),
+    kind: lookUpEnum(entryKindNames, kind, 'entries.kind'),
   };
 }

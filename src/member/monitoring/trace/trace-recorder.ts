@@ -3,11 +3,11 @@ import type { TracedEntries, TracedEvent, TracedGroup } from '../../../api/clust
 import type { Raft } from '../../../raft/raft.ts';
 import { asLogIndex } from '../../../raft/types.ts';
 import type { Configuration, Effect, Input, LogEntry, MemberId, Message, TraceEvent } from '../../../raft/types.ts';
-import { CommandSample } from './command-sample.ts';
-import { KeptEvents, type KeptEvent } from './kept-events.ts';
+import { CommandSampler } from './command-sampler.ts';
+import { RetainedEvents, type RetainedEvent } from './retained-events.ts';
 import { eventTimeMs, type RecordedEvent } from './recorded-event.ts';
 import { TraceFeed } from './trace-feed.ts';
-import { Confirmations, describeMessage, isHeartbeat } from './traced-message.ts';
+import { HeartbeatAckDetector, describeMessage, isHeartbeat } from './traced-message.ts';
 
 type TracedWrite = Extract<Effect, { type: 'persist' }>;
 
@@ -20,15 +20,15 @@ const heartbeatIntervalMs = 100;
  */
 export class TraceRecorder {
   readonly #raft: Pick<Raft, 'status' | 'electionStatus' | 'entries'>;
-  readonly #kept = new KeptEvents();
+  readonly #kept = new RetainedEvents();
   readonly #feeds = new Set<TraceFeed>();
-  readonly #sentConfirmations = new Confirmations();
-  readonly #receivedConfirmations = new Confirmations();
+  readonly #sentConfirmations = new HeartbeatAckDetector();
+  readonly #receivedConfirmations = new HeartbeatAckDetector();
   /** When each peer last disconnected, while someone was watching. */
   readonly disconnectedAtMs = new Map<MemberId, number>();
   #heartbeatAtMs = -Infinity;
   /** Null if the cluster is small or nobody is watching. */
-  #sample: CommandSample | null = null;
+  #sample: CommandSampler | null = null;
 
   constructor(raft: Pick<Raft, 'status' | 'electionStatus' | 'entries'>) {
     this.#raft = raft;
@@ -54,7 +54,7 @@ export class TraceRecorder {
   }
 
   /** Returns up to `count` kept events that come after event `number`, and after the time `afterMs`. */
-  kept(number: number, afterMs: number, count: number): readonly KeptEvent[] {
+  kept(number: number, afterMs: number, count: number): readonly RetainedEvent[] {
     return this.#kept.after(number, afterMs, count, eventTimeMs());
   }
 
@@ -151,7 +151,7 @@ export class TraceRecorder {
   #fitSample(group: TracedGroup): void {
     this.#publish(this.#sample?.release() ?? []);
     const isNeeded = this.#feeds.size > 0 && traceDelayMs(sizeOf(group)) > 0;
-    this.#sample = isNeeded ? (this.#sample ?? new CommandSample()) : null;
+    this.#sample = isNeeded ? (this.#sample ?? new CommandSampler()) : null;
   }
 
   #state(): RecordedEvent {

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { RequestResponder } from '../../../network/types.ts';
-import type { KeptEvent } from './kept-events.ts';
+import type { RetainedEvent } from './retained-events.ts';
 import { eventTimeMs, type RecordedEvent } from './recorded-event.ts';
 import { decodeTraceAsk, encodeTraceAnswer, maxEvents, maxPastEventsInAnswer } from './trace-codec.ts';
 import type { TraceFeed } from './trace-feed.ts';
@@ -51,7 +51,7 @@ export class TraceSender implements RequestResponder {
    * In a large cluster, only one batch of the latest roles and votes is sent. The watcher already has the
    * configurations.
    */
-  #nextPast(afterMs: number): readonly KeptEvent[] {
+  #nextPast(afterMs: number): readonly RetainedEvent[] {
     if (this.#recorder.delayMs() === 0) return this.#recorder.kept(this.#lastNumber, afterMs, maxPastEventsInAnswer);
     const kept = this.#recorder.kept(this.#lastNumber, afterMs, Infinity);
     return kept.filter(({ event }) => event.type !== 'group').slice(-maxPastEventsInAnswer);

@@ -44,7 +44,7 @@ export function isHeartbeat(message: Message): boolean {
  * Identifies heartbeat responses, which acknowledge no new entries. Sender and receiver apply the same rule, so a
  * message is traced by both or neither.
  */
-export class Confirmations {
+export class HeartbeatAckDetector {
   readonly #lastIndexes = new Map<MemberId, number>();
 
   isRepeated(peer: MemberId, message: Message): boolean {

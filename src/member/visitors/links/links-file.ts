@@ -20,7 +20,7 @@ const savedLink = z.object({
   access: visitAccess,
   createdAtMs: z.number(),
   expiresAtMs: z.number(),
-  /** Set if the link was created by 0.4: see `EarlierLinks`. */
+  /** Set if the link was created by 0.4: see `LegacyLinks`. */
   isEarlier: z.literal(true).optional(),
   /** The photos that visitors have uploaded. They count towards the budget, and visitors may refer to them in notes. */
   photos: z.array(z.object({ name: z.string(), bytes: z.number() })).default(() => []),

@@ -1,7 +1,7 @@
 /** Previews which notes an action (a `SharingStep`) would expose to any member's visitors. */
 import type { Text } from '@codemirror/state';
 import type { GroupVisitLine, SharingPreview, SharingStep } from '../../../api/contract.ts';
-import { tagsAndLinksInSteps } from '../../../markdown/note-contents.ts';
+import { findTagsAndLinksIncrementally } from '../../../markdown/note-contents.ts';
 import { hasTag, isWithin, renamedTag } from '../../../markdown/tags/tag-names.ts';
 import { tagKey } from '../../../notes/text/tags-and-links.ts';
 import type { NoteId } from '../../../notes/types.ts';
@@ -142,7 +142,7 @@ async function* fromBackup({ storage, clock }: SharingPreviewParts, path: string
 
 async function tagsOf({ clock }: SharingPreviewParts, text: Text | string): Promise<readonly string[]> {
   await nextTurn(clock); // let heartbeats run between notes
-  const contents = await runInSlices(clock, tagsAndLinksInSteps(text.toString()), sliceMs, {});
+  const contents = await runInSlices(clock, findTagsAndLinksIncrementally(text.toString()), sliceMs, {});
   // Clone the tags, because a substring would keep the whole text in memory.
   return structuredClone(contents?.tags ?? []);
 }

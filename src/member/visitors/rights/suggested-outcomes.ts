@@ -6,14 +6,14 @@ import { ChangeSet, Text } from '@codemirror/state';
 import { visitLimits, visitorMarks } from '../../../api/visits/visitor.ts';
 import { commentedNote, type CommentedNote } from '../../../markdown/only-comments.ts';
 import type { ParsedNote } from '../../../markdown/parsed-note.ts';
-import { acceptInSteps, bareNoteOf } from '../../../markdown/review/acceptance.ts';
+import { acceptIncrementally, commentFreeNoteOf } from '../../../markdown/review/acceptance.ts';
 import { applyChanges } from '../../../notes/text/apply-changes.ts';
 import { mayHaveCriticMarks } from '../../../notes/text/critic-marks.ts';
 import type { Splice } from '../../../notes/text/splices.ts';
 import {
   acceptVerbatim,
   mayHaveSuggestions,
-  suggestionsInSteps,
+  findSuggestionsIncrementally,
   type Suggestion,
 } from '../../../notes/text/suggestions.ts';
 
@@ -49,12 +49,12 @@ function* outcomesOf(
   note: Text,
   parsed: ParsedNote,
 ): Generator<void, SuggestedOutcome[]> {
-  const [source, bareNote] = [note.toString(), yield* bareNoteOf(parsed)];
+  const [source, bareNote] = [note.toString(), yield* commentFreeNoteOf(parsed)];
   const outcomes: SuggestedOutcome[] = [];
   const textAfter = (splices: readonly Splice[]): Text => applyChanges(ChangeSet.of(splices, note.length), note);
   function* compare(without: readonly Suggestion[], including: readonly Suggestion[]): Generator<void, void> {
-    const rejected = without.length === 0 ? note : textAfter(yield* acceptInSteps(without, bareNote));
-    const accepted = textAfter(yield* acceptInSteps(including, bareNote));
+    const rejected = without.length === 0 ? note : textAfter(yield* acceptIncrementally(without, bareNote));
+    const accepted = textAfter(yield* acceptIncrementally(including, bareNote));
     outcomes.push({ rejected, accepted });
     // The suggestions may be accepted on a laptop running 0.6.
     const verbatim = textAfter(acceptVerbatim(including, source));
@@ -92,7 +92,7 @@ function* suggestionsIn({ threads, bare, parsed }: CommentedNote): Generator<voi
     return bare.text.slice(Math.max(0, at - surroundingLength), at + surroundingLength);
   };
   const named = new Map<Suggestion, string>();
-  for (const suggestion of yield* suggestionsInSteps(threads, parsed)) {
+  for (const suggestion of yield* findSuggestionsIncrementally(threads, parsed)) {
     const { thread, changes } = suggestion;
     const [first] = thread.comments;
     // A member may suggest a shared tag, and that must not keep a visitor from typing beside it.

@@ -10,7 +10,7 @@ import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import { refusalError, type LocalNote } from '../../cluster/editing/documents.ts';
 import { localClosedThreads } from '../../cluster/editing/thread-records.ts';
 import { ApiError, messageOf } from '../../errors.ts';
-import type { Validated } from '../../server/rpc.ts';
+import type { ValidatedParams } from '../../server/rpc.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 import type { VisitLink } from '../links/links-file.ts';
@@ -28,7 +28,7 @@ export interface EditingVisitor {
   requireShared(note: NoteId): Promise<void>;
 }
 
-type PushParams = Validated<'notes.push'>;
+type PushParams = ValidatedParams<'notes.push'>;
 type PushAnswer = NoteResults['notes.push'];
 
 /** Checking a long note takes several event loop turns, and is retried if a member types in the meantime. */

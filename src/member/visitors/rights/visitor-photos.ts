@@ -1,6 +1,6 @@
 import { visitLimits } from '../../../api/visits/visitor.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
-import { ImagePieces, type ImagePiece } from '../../cluster/images/image-pieces.ts';
+import { ImageAssembler, type ImageChunk } from '../../cluster/images/image-assembler.ts';
 import { ApiError } from '../../errors.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { VisitLink } from '../links/links-file.ts';
@@ -14,7 +14,7 @@ interface SendingVisitor {
 /** Accepts visitors' photos, within each link's budget. */
 export class VisitorPhotos {
   readonly #saveLinks: () => Promise<void>;
-  readonly #pieces = new ImagePieces();
+  readonly #pieces = new ImageAssembler();
   /** Stops two concurrent uploads from both spending the last of a budget. */
   readonly #queue = new SerialQueue();
 
@@ -23,7 +23,7 @@ export class VisitorPhotos {
   }
 
   /** Returns the photo's name once it is complete, or null until then. Throws ApiError. */
-  async addPiece(visitor: SendingVisitor, piece: ImagePiece): Promise<string | null> {
+  async addPiece(visitor: SendingVisitor, piece: ImageChunk): Promise<string | null> {
     const content = this.#pieces.add(visitor, piece);
     try {
       requireBudget(visitor.link, piece.bytes);

@@ -31,7 +31,7 @@ export interface HostSocket extends VisitSocket {
   terminate(): void;
 }
 
-/** The parts of a connection that `Reception` and `Visitor` use. */
+/** The parts of a connection that `VisitorGateway` and `Visitor` use. */
 export interface VisitorSocket extends Pick<GuardedSocket, 'send' | 'checkAlive'> {
   readonly channel: Pick<Channel, 'isOpen' | 'ended' | 'secure' | 'listen' | 'close'>;
 }

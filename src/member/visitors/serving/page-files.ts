@@ -18,7 +18,7 @@ export interface PageRequest {
   readonly acceptsGzip: boolean;
 }
 
-export interface PageAnswer {
+export interface PageResponse {
   readonly headers: OutgoingHttpHeaders;
   readonly body: Buffer;
 }
@@ -64,11 +64,11 @@ export class PageFiles {
   }
 
   /** Resolves to null if there is no such file. */
-  answer(request: PageRequest): Promise<PageAnswer | null> {
+  answer(request: PageRequest): Promise<PageResponse | null> {
     return request.file === '' ? this.#page(request) : this.#asset(request);
   }
 
-  async #page({ page, host }: PageRequest): Promise<PageAnswer | null> {
+  async #page({ page, host }: PageRequest): Promise<PageResponse | null> {
     const file = await this.#load(join(page, 'index.html'));
     if (file === null) return null;
     const nonce = randomBytes(16).toString('base64');
@@ -81,7 +81,7 @@ export class PageFiles {
     return { headers, body: Buffer.from(file.plain.toString('utf8').replaceAll('%CSP_NONCE%', nonce)) };
   }
 
-  async #asset({ page, file, acceptsGzip }: PageRequest): Promise<PageAnswer | null> {
+  async #asset({ page, file, acceptsGzip }: PageRequest): Promise<PageResponse | null> {
     const name = (await this.#assetsOf(page)).find((each) => `assets/${each}` === file);
     if (name === undefined && /^assets\/[\w.-]+\.js$/.test(file))
       return {

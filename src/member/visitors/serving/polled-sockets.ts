@@ -1,10 +1,10 @@
-/** The member's end of long-polling connections. `src/visit/request-socket.ts` is the other end. */
+/** The member's end of long-polling connections. `src/visit/long-poll-client-socket.ts` is the other end. */
 import { randomBytes } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { visitRefusals } from '../../../api/visits/visitor.ts';
 import { channelPath, maxPieceBytes } from '../../../visit/channel.ts';
-import { closedStatus, PieceSocket, type SocketRequest } from '../../../visit/piece-socket.ts';
+import { closedStatus, LongPollSocket, type SocketRequest } from '../../../visit/long-poll-socket.ts';
 import { connectionLimits } from './address-limits.ts';
 import type { HostSocket } from './guarded-socket.ts';
 
@@ -69,7 +69,7 @@ interface RequestTarget {
   readonly kind: SocketRequest;
 }
 
-class PolledSocket extends PieceSocket implements HostSocket {
+class PolledSocket extends LongPollSocket implements HostSocket {
   readonly address: string | undefined;
   readonly readyState = 1;
   /** Resolves once the visitor has learned that the connection is closed, or has had time to. */

@@ -14,7 +14,7 @@ import { AddressLimits, connectionLimits } from './address-limits.ts';
 import { GuardedSocket, type HostSocket } from './guarded-socket.ts';
 import { PageFiles } from './page-files.ts';
 import { PolledSockets } from './polled-sockets.ts';
-import { Reception, type ReceptionOptions } from './reception.ts';
+import { VisitorGateway, type VisitorGatewayOptions } from './visitor-gateway.ts';
 
 const requestTimeoutMs = 10_000;
 /** Connections that neither send nor read are closed after this long. */
@@ -29,13 +29,13 @@ const fixedHeaders = {
 /** The server's public interface, as used by `Visits`. */
 export type VisitPort = Pick<VisitServer, keyof VisitServer>;
 
-/** The HTTP server for browsers. It serves the pages to anyone, and hands connections to `Reception`. */
+/** The HTTP server for browsers. It serves the pages to anyone, and hands connections to `VisitorGateway`. */
 export class VisitServer {
   /** Emitted when a visitor arrives, leaves or opens another note. */
   readonly changed: Emitter<void>;
-  readonly #clock: ReceptionOptions['clock'];
-  readonly #links: ReceptionOptions['links'];
-  readonly #reception: Reception;
+  readonly #clock: VisitorGatewayOptions['clock'];
+  readonly #links: VisitorGatewayOptions['links'];
+  readonly #reception: VisitorGateway;
   readonly #pages = new PageFiles(__dirname);
   readonly #polled = new PolledSockets((socket, linkId) => this.#admit(socket, linkId));
   #isClosing = false;
@@ -55,10 +55,10 @@ export class VisitServer {
     allowSynchronousEvents: false, // one message per event loop turn
   });
 
-  constructor(options: ReceptionOptions) {
+  constructor(options: VisitorGatewayOptions) {
     this.#clock = options.clock;
     this.#links = options.links;
-    this.#reception = new Reception(options);
+    this.#reception = new VisitorGateway(options);
     this.changed = this.#reception.changed;
     this.#http.maxConnections = connectionLimits.all;
     this.#http.timeout = idleTimeoutMs;

@@ -3,8 +3,8 @@ import { visitHeartbeatMs, visitLimits, type VisitorWelcome } from '../../../api
 import { delay } from '../../../system/clock.ts';
 import type { Lifetime } from '../../../system/durations.ts';
 import { logger } from '../../../system/logger.ts';
-import type { ChannelEnd, ChannelMessage, VisitorBatch } from '../../../visit/channel.ts';
-import { answer, type Handlers } from '../../server/rpc.ts';
+import type { ChannelCloseReason, ChannelMessage, VisitorBatch } from '../../../visit/channel.ts';
+import { handleRequest, type Handlers } from '../../server/rpc.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { VisitLink } from '../links/links-file.ts';
 import { VisitorEvents } from '../rights/visitor-events.ts';
@@ -68,7 +68,7 @@ export class Visitor {
   }
 
   /** Disconnects the visitor. Safe to call more than once. */
-  leave(reason?: ChannelEnd): void {
+  leave(reason?: ChannelCloseReason): void {
     this.#socket.channel.close(reason);
     this.#events.stop();
     this.#view.end();
@@ -140,7 +140,7 @@ export class Visitor {
   async #answer(request: unknown): Promise<void> {
     // Check the size first, because validating a million invalid values would take seconds.
     if (!hasFewValues(request)) return this.leave('too-large');
-    const response = await answer(this.#handlers, this.#view, request);
+    const response = await handleRequest(this.#handlers, this.#view, request);
     const responses = response === null ? [] : [withoutDetails(response)];
     if (!this.#events.hasOwnEdit) return this.#sendAny(responses);
     // Send events now, because an editor holds back further keystrokes until the previous ones are confirmed.

@@ -1,6 +1,6 @@
 import type { MemberId } from '../../../raft/types.ts';
 import type { KnownInstances } from './scheduler.ts';
-import { instanceName, knownForMs } from './packets.ts';
+import { instanceName, knownAnswerLifetimeMs } from './packets.ts';
 
 /** What mDNS needs to know about the laptops that we have already found. */
 export interface ConnectedApps {
@@ -53,7 +53,7 @@ export class KnownApps implements KnownInstances {
 
   known(): ReadonlySet<string> {
     if (this.#isObserved()) return this.heardSince(performance.now() - observedKnownForMs);
-    const names = this.heardSince(performance.now() - knownForMs);
+    const names = this.heardSince(performance.now() - knownAnswerLifetimeMs);
     for (const peer of this.#apps.connected()) names.add(instanceName(peer));
     return names;
   }

@@ -15,8 +15,8 @@ import {
   isInSubnet,
   multicastAddresses,
   multicastAddressesIPv6,
-} from '../../transport/interface-watch.ts';
-import type { InterfaceAddress } from '../../transport/interface-watch.ts';
+} from '../../transport/interface-watcher.ts';
+import type { InterfaceAddress } from '../../transport/interface-watcher.ts';
 import { InterfaceSocket } from './interface-socket.ts';
 import { KnownApps } from './known-apps.ts';
 import type { ConnectedApps } from './known-apps.ts';

@@ -7,9 +7,9 @@ export type Records = multicastDNS.ResponseOutgoingPacket['answers'];
 export const serviceTag = '_raftpad._udp.local';
 export const maxAddresses = 16;
 /** A record may be listed as a known answer during the first half of its TTL (section 7.1). */
-export const knownForMs = 60_000;
+export const knownAnswerLifetimeMs = 60_000;
 
-const ttlSeconds = (2 * knownForMs) / 1_000;
+const ttlSeconds = (2 * knownAnswerLifetimeMs) / 1_000;
 const maxPacketBytes = 1_400;
 const headerBytes = 12;
 /** The size of a DNS record's fixed fields: type, class, TTL and length. */

@@ -1,5 +1,5 @@
 /** Predicates and queries about a run, used to build the lessons' statements. */
-import { clientPatienceMs } from '../clients.ts';
+import { clientTimeoutMs } from '../clients.ts';
 import { leaderIn } from '../view/view.ts';
 import type { TaskHistory } from './lesson.ts';
 import type { EntryView, LabEvent, LabView, MemberView, MessageOutcome, PastMessage } from '../view/view.ts';
@@ -18,12 +18,12 @@ export function eventsOf<Type extends LabEvent['type']>(
   );
 }
 
-export function has(task: TaskHistory, type: LabEvent['type'], member?: number): boolean {
+export function hasEvent(task: TaskHistory, type: LabEvent['type'], member?: number): boolean {
   return eventsOf(task, type, member).length > 0;
 }
 
 /** Returns the view just before a time. */
-export function before(task: TaskHistory, atMs: number): LabView {
+export function viewBefore(task: TaskHistory, atMs: number): LabView {
   return task.at(Math.max(0, atMs - 0.001));
 }
 
@@ -43,7 +43,7 @@ export function hasOutcome(task: TaskHistory, from: number, to: number, outcome:
   return receivedBy(task, to).some((message) => message.from === from && message.end.outcome === outcome);
 }
 
-export function leads({ members }: LabView, member: number): boolean {
+export function isLeader({ members }: LabView, member: number): boolean {
   return members[member]?.role === 'leader' && members[member].power === 'on';
 }
 
@@ -115,6 +115,6 @@ export function hasGivenUp({ requests = [] }: LabView, text: string): boolean {
     (request) =>
       request.text === text &&
       request.state === 'unanswered' &&
-      request.endedAtMs === request.sentAtMs + clientPatienceMs,
+      request.endedAtMs === request.sentAtMs + clientTimeoutMs,
   );
 }

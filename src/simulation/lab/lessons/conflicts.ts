@@ -1,23 +1,23 @@
 import { leaderIn } from '../view/view.ts';
 import {
   allHaveLeadersLog,
-  before,
+  viewBefore,
   copiesOf,
   entryAt,
   eventsOf,
-  has,
+  hasEvent,
   hasGivenUp,
   hasLeadersLog,
   hasOutcome,
   hasRolledBack,
   isAppliedAnywhere,
   lastLogTerm,
-  leads,
+  isLeader,
   receivedBy,
 } from './conditions.ts';
-import { asksForVotes, isWonWith, refusesOldLog, shownVictory } from './election-conditions.ts';
+import { isRequestingVotes, isWonWith, rejectsStaleLog, displayedElectionWin } from './election-conditions.ts';
 import { ana, anaLeads, bo, chen, cuts, dee, eli, fay, gus, moment } from './set-ups.ts';
-import { doAt, healLinks } from './solutions.ts';
+import { memberAction, healLinks } from './solutions.ts';
 import type { Answer, Lesson, TaskHistory } from './lesson.ts';
 import type { LabMoment } from '../moment.ts';
 import type { LabView } from '../view/view.ts';
@@ -56,7 +56,8 @@ export const partition = {
         {
           id: 'old-leader-steps-down',
           isTrue: (task) =>
-            eventsOf(task, 'stepped-down', ana).some(({ reason }) => reason === 'newer-term') && !leads(task.now, ana),
+            eventsOf(task, 'stepped-down', ana).some(({ reason }) => reason === 'newer-term') &&
+            !isLeader(task.now, ana),
         },
         {
           id: 'conflict-rolled-back',
@@ -82,16 +83,16 @@ export const differentLogs = {
       id: 'long-log-asks',
       begin: figure7,
       prediction: 'no',
-      answer: (task) => (has(task, 'elected', gus) ? 'yes' : null),
-      solution: doAt(gus, 'time-out'),
+      answer: (task) => (hasEvent(task, 'elected', gus) ? 'yes' : null),
+      solution: memberAction(gus, 'time-out'),
       statements: [
         {
           id: 'all-refuse',
           isTrue: (task) =>
-            asksForVotes(task.now, gus) &&
+            isRequestingVotes(task.now, gus) &&
             lastLogTerm(task.now, gus) === 3 &&
             [ana, bo, chen, dee, eli, fay].every(
-              (voter) => refusesOldLog(task, voter, gus) && lastLogTerm(task.now, voter) > 3,
+              (voter) => rejectsStaleLog(task, voter, gus) && lastLogTerm(task.now, voter) > 3,
             ),
         },
       ],
@@ -101,14 +102,14 @@ export const differentLogs = {
       begin: figure7,
       prediction: 'yes',
       answer: isAnaElectedFirst,
-      solution: doAt(ana, 'time-out'),
+      solution: memberAction(ana, 'time-out'),
       statements: [
         {
           id: 'majority-is-enough',
           isTrue: (task) => {
-            const victory = shownVictory(task);
+            const victory = displayedElectionWin(task);
             const isWon = victory?.member === ana && victory.term === 8 && isWonWith(victory, 4, 7);
-            return isWon && [dee, eli].every((voter) => refusesOldLog(task, voter, ana));
+            return isWon && [dee, eli].every((voter) => rejectsStaleLog(task, voter, ana));
           },
         },
         { id: 'leader-steps-back', isTrue: hasSkippedBackForGus },
@@ -137,13 +138,13 @@ export const olderTerm = {
       begin: withoutAna(123),
       prediction: 'yes',
       answer: isRopeReplaced,
-      solution: doAt(eli, 'time-out'),
+      solution: memberAction(eli, 'time-out'),
       statements: [
         { id: 'newer-log-wins', isTrue: hasEliWonWithMap },
         {
           id: 'majority-entry-replaced',
           isTrue: (task) =>
-            leads(task.now, eli) &&
+            isLeader(task.now, eli) &&
             [bo, chen].every(
               (member) => hasRolledBack(task, member, 'rope') && entryAt(task.now, member, 2)?.text === 'map',
             ),
@@ -157,7 +158,7 @@ export const olderTerm = {
         {
           id: 'commits-in-own-term',
           isTrue: (task) =>
-            leads(task.now, ana) &&
+            isLeader(task.now, ana) &&
             task.now.members[ana]?.term === 4 &&
             eventsOf(task, 'committed', ana).some(({ text }) => text === 'rope'),
         },
@@ -167,14 +168,14 @@ export const olderTerm = {
       id: 'fail-to-replace',
       begin: withoutAna(215),
       prediction: 'no',
-      answer: (task) => (has(task, 'elected', eli) ? 'yes' : null),
-      solution: doAt(eli, 'time-out'),
+      answer: (task) => (hasEvent(task, 'elected', eli) ? 'yes' : null),
+      solution: memberAction(eli, 'time-out'),
       statements: [
         {
           id: 'no-majority',
           isTrue: (task) =>
-            asksForVotes(task.now, eli) &&
-            [bo, chen].every((voter) => refusesOldLog(task, voter, eli) && lastLogTerm(task.now, voter) === 4),
+            isRequestingVotes(task.now, eli) &&
+            [bo, chen].every((voter) => rejectsStaleLog(task, voter, eli) && lastLogTerm(task.now, voter) === 4),
         },
       ],
     },
@@ -184,7 +185,7 @@ export const olderTerm = {
 /** True while Ana leads with “soup” at index 6, and Chen with another entry there. */
 function areBothLeading(view: LabView): boolean {
   const [own, other] = [entryAt(view, ana, 6), entryAt(view, chen, 6)];
-  return leads(view, ana) && leads(view, chen) && own?.text === 'soup' && other !== undefined && other !== own;
+  return isLeader(view, ana) && isLeader(view, chen) && own?.text === 'soup' && other !== undefined && other !== own;
 }
 
 function isRopeReplaced({ now }: TaskHistory): Answer | null {
@@ -204,13 +205,15 @@ function hasSkippedBackForGus(task: TaskHistory): boolean {
     members[ana]?.peers?.find(({ member }) => member === gus)?.nextIndex ?? NaN;
   return receivedBy(task, ana).some(
     ({ from, end }) =>
-      from === gus && end.outcome === 'next-lowered' && nextIndexIn(before(task, end.atMs)) - nextIndexIn(task.now) > 1,
+      from === gus &&
+      end.outcome === 'next-lowered' &&
+      nextIndexIn(viewBefore(task, end.atMs)) - nextIndexIn(task.now) > 1,
   );
 }
 
 /** True if Eli has just won with a log that ended with term 3, and the logs of his voters end with earlier terms. */
 function hasEliWonWithMap(task: TaskHistory): boolean {
-  const victory = shownVictory(task);
+  const victory = displayedElectionWin(task);
   if (victory?.member !== eli) return false;
   const { votes = [], log = [] } = task.now.members[eli] ?? {};
   return log.at(-2)?.term === 3 && votes.every((voter) => voter === eli || lastLogTerm(task.now, voter) < 3);

@@ -11,7 +11,7 @@ import type { LabEvent, LabView } from '../view/view.ts';
  * Whether the member is requesting votes. A candidate only counts its own vote and sends its requests once its new term
  * is on disk.
  */
-export function asksForVotes({ members }: LabView, member: number, term = members[member]?.term): boolean {
+export function isRequestingVotes({ members }: LabView, member: number, term = members[member]?.term): boolean {
   const { power, role, votes = [], term: ownTerm } = members[member] ?? {};
   return power === 'on' && role === 'candidate' && ownTerm === term && votes.includes(member);
 }
@@ -19,17 +19,21 @@ export function asksForVotes({ members }: LabView, member: number, term = member
 /** Returns the campaigns that were started by a timeout and are still in progress. */
 export function openCampaigns(task: TaskHistory): EventOf<'campaign'>[] {
   return eventsOf(task, 'campaign').filter(
-    (campaign) => asksForVotes(task.now, campaign.member, campaign.term) && askerOf(task, campaign) === undefined,
+    (campaign) =>
+      isRequestingVotes(task.now, campaign.member, campaign.term) && campaignRequesterOf(task, campaign) === undefined,
   );
 }
 
 /** Returns the leader that requested this campaign, or undefined if a timeout started it. */
-export function askerOf(task: TaskHistory, { member, term }: EventOf<'campaign' | 'elected'>): number | undefined {
+export function campaignRequesterOf(
+  task: TaskHistory,
+  { member, term }: EventOf<'campaign' | 'elected'>,
+): number | undefined {
   return receivedBy(task, member).find((message) => message.kind === 'campaign-now' && message.term === term - 1)?.from;
 }
 
 /** Returns the election whose winning votes the ring shows now. */
-export function shownVictory(task: TaskHistory): EventOf<'elected'> | undefined {
+export function displayedElectionWin(task: TaskHistory): EventOf<'elected'> | undefined {
   const { members } = task.now;
   const victory = eventsOf(task, 'elected').at(-1);
   const winner = members[victory?.member ?? -1];
@@ -46,7 +50,7 @@ export function splitVotes(task: TaskHistory): EventOf<'not-elected'>[] {
 }
 
 /** Whether the ring shows the voter rejecting the candidate, in the candidate's term, because its log is behind. */
-export function refusesOldLog(task: TaskHistory, voter: number, candidate: number): boolean {
+export function rejectsStaleLog(task: TaskHistory, voter: number, candidate: number): boolean {
   const { members } = task.now;
   const { refused, votedFor, term } = members[voter] ?? {};
   if (refused !== candidate || votedFor !== null || term !== members[candidate]?.term) return false;

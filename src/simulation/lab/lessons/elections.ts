@@ -1,27 +1,27 @@
 import { leaderIn } from '../view/view.ts';
 import {
   allFollowLeader,
-  before,
+  viewBefore,
   eventsOf,
   followsLeader,
-  has,
+  hasEvent,
   hasLeadersLog,
   isOff,
   leaderState,
-  leads,
+  isLeader,
   receivedBy,
 } from './conditions.ts';
 import {
   areTimersChangedAfter,
-  askerOf,
-  asksForVotes,
+  campaignRequesterOf,
+  isRequestingVotes,
   isWonWith,
   openCampaigns,
-  shownVictory,
+  displayedElectionWin,
   splitVotes,
 } from './election-conditions.ts';
 import { ana, anaLeads, bo, moment } from './set-ups.ts';
-import { doAt } from './solutions.ts';
+import { memberAction } from './solutions.ts';
 import type { EventOf } from './conditions.ts';
 import type { Lesson, TaskHistory } from './lesson.ts';
 
@@ -32,10 +32,10 @@ export const firstElection = {
       id: 'watch-timeouts',
       // With this seed, Bo times out well before the others.
       begin: moment('paper;5;42;0'),
-      solution: doAt(bo, 'time-out'),
+      solution: memberAction(bo, 'time-out'),
       statements: [
         { id: 'follower-asks', isTrue: (task) => campaignsOfFollowers(task).length > 0 },
-        { id: 'majority-elects', isTrue: (task) => isWonWith(shownVictory(task), 3, 5) },
+        { id: 'majority-elects', isTrue: (task) => isWonWith(displayedElectionWin(task), 3, 5) },
         { id: 'heartbeats-reset-timeouts', isTrue: ({ now }) => allFollowLeader(now) },
       ],
     },
@@ -74,7 +74,7 @@ export const leaderCrash = {
     {
       id: 'stop-leader',
       begin: anaLeads('paper', 3),
-      solution: doAt(ana, 'stop'),
+      solution: memberAction(ana, 'stop'),
       statements: [
         {
           id: 'heartbeats-missing',
@@ -84,7 +84,10 @@ export const leaderCrash = {
               ({ atMs }) => isOff(task.at(atMs), ana) && leaderIn(task.at(atMs)) === null,
             ),
         },
-        { id: 'majority-elects', isTrue: (task) => leaderIn(task.now) !== ana && isWonWith(shownVictory(task), 3, 5) },
+        {
+          id: 'majority-elects',
+          isTrue: (task) => leaderIn(task.now) !== ana && isWonWith(displayedElectionWin(task), 3, 5),
+        },
         {
           id: 'committed-entries-kept',
           isTrue: ({ start, now }) => {
@@ -104,14 +107,16 @@ export const leaderCrash = {
       id: 'restart-old-leader',
       fits: ({ members }) => members[ana]?.term === 2,
       prediction: 'no',
-      answer: (task) => (has(task, 'elected', ana) ? 'yes' : null),
-      solution: doAt(ana, 'start'),
+      answer: (task) => (hasEvent(task, 'elected', ana) ? 'yes' : null),
+      solution: memberAction(ana, 'start'),
       statements: [
         { id: 'follows-new-leader', isTrue: ({ now }) => leaderIn(now) !== ana && followsLeader(now, ana) },
         {
           id: 'log-repaired',
           isTrue: (task) =>
-            !hasLeadersLog(task.start, ana) && hasLeadersLog(task.now, ana) && !has(task, 'snapshot-installed', ana),
+            !hasLeadersLog(task.start, ana) &&
+            hasLeadersLog(task.now, ana) &&
+            !hasEvent(task, 'snapshot-installed', ana),
         },
       ],
     },
@@ -125,21 +130,21 @@ export const quickReturn = {
       id: 'wake-leader',
       begin: anaLeads('paper', 3, 540, 'pause,0@470'),
       prediction: 'yes',
-      answer: (task) => (has(task, 'elected') ? 'no' : null),
-      solution: doAt(ana, 'resume'),
+      answer: (task) => (hasEvent(task, 'elected') ? 'no' : null),
+      solution: memberAction(ana, 'resume'),
       statements: [{ id: 'nobody-noticed', isTrue: hasReachedAllInHerTerm }],
     },
     {
       id: 'restart-leader',
       begin: anaLeads('paper', 3, 540, 'stop,0@470'),
       prediction: 'no',
-      solution: doAt(ana, 'start'),
+      solution: memberAction(ana, 'start'),
       statements: [
         {
           id: 'returns-as-follower',
           isTrue: (task) => task.now.members[ana]?.power === 'on' && isSameTerm(task) && leaderIn(task.now) === null,
         },
-        { id: 'election-follows', isTrue: (task) => shownVictory(task) !== undefined },
+        { id: 'election-follows', isTrue: (task) => displayedElectionWin(task) !== undefined },
       ],
     },
   ],
@@ -153,7 +158,7 @@ function hasReachedAllInHerTerm(task: TaskHistory): boolean {
   const hasHeard = (member: number): boolean =>
     member === ana ||
     receivedBy(task, member).some(({ from, sentAtMs }) => from === ana && sentAtMs >= task.start.atMs);
-  return leads(task.now, ana) && isSameTerm(task) && task.now.members.every((_, member) => hasHeard(member));
+  return isLeader(task.now, ana) && isSameTerm(task) && task.now.members.every((_, member) => hasHeard(member));
 }
 
 /** True once Ana has stopped and her last heartbeat has arrived, until the user adjusts the timers. */
@@ -164,20 +169,22 @@ function waitsForTimers(task: TaskHistory): boolean {
 }
 
 function campaignsOfFollowers(task: TaskHistory): EventOf<'campaign'>[] {
-  return openCampaigns(task).filter(({ member, atMs }) => before(task, atMs).members[member]?.role === 'follower');
+  return openCampaigns(task).filter(({ member, atMs }) => viewBefore(task, atMs).members[member]?.role === 'follower');
 }
 
 /** True if each candidate of a split vote among five shows its own vote. */
 function showsSplitVote(task: TaskHistory): boolean {
   const { now } = task;
   return splitVotes(task).some(({ candidates, term }) =>
-    candidates.every((member) => asksForVotes(now, member, term) && now.members[member]?.group.voters.length === 5),
+    candidates.every(
+      (member) => isRequestingVotes(now, member, term) && now.members[member]?.group.voters.length === 5,
+    ),
   );
 }
 
 /** Whether a candidate from a split vote has gone on to win through randomised timeouts alone. */
 function isWonAfterSplit(task: TaskHistory): boolean {
-  const victory = shownVictory(task);
+  const victory = displayedElectionWin(task);
   if (victory === undefined) return false;
   return splitVotes(task).some(
     (split) =>
@@ -187,8 +194,8 @@ function isWonAfterSplit(task: TaskHistory): boolean {
 
 /** Whether the winner timed out before every other candidate in its term. */
 function isWonByFirst(task: TaskHistory): boolean {
-  const victory = shownVictory(task);
-  if (victory === undefined || askerOf(task, victory) !== undefined) return false;
+  const victory = displayedElectionWin(task);
+  if (victory === undefined || campaignRequesterOf(task, victory) !== undefined) return false;
   const [first, second] = eventsOf(task, 'campaign').filter(({ term }) => term === victory.term);
   return first?.member === victory.member && (second === undefined || second.atMs >= first.atMs + 1);
 }

@@ -3,14 +3,14 @@ import {
   allFollowLeader,
   copiesOf,
   eventsOf,
-  has,
+  hasEvent,
   hasGivenUp,
   isAppliedAnywhere,
   isCutOff,
-  leads,
+  isLeader,
   receivedBy,
 } from './conditions.ts';
-import { areTimersChangedAfter, asksForVotes, shownVictory, splitVotes } from './election-conditions.ts';
+import { areTimersChangedAfter, isRequestingVotes, displayedElectionWin, splitVotes } from './election-conditions.ts';
 import { ana, anaLeads, bo, eli } from './set-ups.ts';
 import { cutOff, healLinks } from './solutions.ts';
 import type { LabAction } from '../actions.ts';
@@ -30,7 +30,7 @@ export const preVote = {
         {
           id: 'term-grows',
           isTrue: (task) =>
-            isCutOff(task.now, eli) && eventsOf(task, 'campaign', eli).length > 1 && asksForVotes(task.now, eli),
+            isCutOff(task.now, eli) && eventsOf(task, 'campaign', eli).length > 1 && isRequestingVotes(task.now, eli),
         },
       ],
     },
@@ -66,7 +66,7 @@ export const preVote = {
       statements: [
         {
           id: 'leader-stays',
-          isTrue: (task) => allFollowLeader(task.now) && leaderIn(task.now) === ana && !has(task, 'campaign'),
+          isTrue: (task) => allFollowLeader(task.now) && leaderIn(task.now) === ana && !hasEvent(task, 'campaign'),
         },
       ],
     },
@@ -85,7 +85,7 @@ export const checkQuorum = {
         {
           id: 'two-leaders',
           isTrue: (task) =>
-            leads(task.now, ana) && isCutOff(task.now, ana) && (shownVictory(task)?.member ?? ana) !== ana,
+            isLeader(task.now, ana) && isCutOff(task.now, ana) && (displayedElectionWin(task)?.member ?? ana) !== ana,
         },
       ],
     },
@@ -167,13 +167,13 @@ export const resending = {
 } as const satisfies Lesson;
 
 function hasAnaKeptLeading({ now }: TaskHistory): Answer | null {
-  return leads(now, ana) ? null : 'no';
+  return isLeader(now, ana) ? null : 'no';
 }
 
 /** Whether Ana has stepped down because of a term that only Eli could have started. */
 function isDeposedByEli(task: TaskHistory): boolean {
   const isDeposed = eventsOf(task, 'stepped-down', ana).some(({ reason }) => reason === 'newer-term');
-  return isDeposed && !leads(task.now, ana) && eventsOf(task, 'campaign').every(({ member }) => member === eli);
+  return isDeposed && !isLeader(task.now, ana) && eventsOf(task, 'campaign').every(({ member }) => member === eli);
 }
 
 /** True for a pre-candidate that is still in the term in which the task began. */
@@ -198,7 +198,7 @@ function retries(task: TaskHistory): Retry[] {
     const first = campaigns.find(({ term }) => term === split.term);
     const retry = campaigns.find(({ term }) => term > split.term);
     if (first === undefined || retry === undefined || areTimersChangedAfter(task, first)) return [];
-    if (!split.candidates.includes(retry.member) || !asksForVotes(task.now, retry.member, retry.term)) return [];
+    if (!split.candidates.includes(retry.member) || !isRequestingVotes(task.now, retry.member, retry.term)) return [];
     const wasRefused = receivedBy(task, retry.member).some(
       ({ kind, term }) => kind === 'no-vote' && term === split.term,
     );

@@ -1,5 +1,5 @@
 import { Lab } from '../lab.ts';
-import { slowMotion } from '../view/view.ts';
+import { slowMotionFactor } from '../view/view.ts';
 import type { LabAction } from '../actions.ts';
 import type { LabCores } from '../bugs.ts';
 import type { LabMoment } from '../moment.ts';
@@ -68,7 +68,7 @@ export interface TaskStart {
 }
 
 /** The time limit for a solution, which is one minute of playback. */
-export const patienceMs = 60_000 / slowMotion;
+export const patienceMs = 60_000 / slowMotionFactor;
 
 /** The user's progress through one task. Once a statement has been true, it stays done. */
 export class TaskProgress {

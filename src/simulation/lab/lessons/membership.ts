@@ -1,8 +1,8 @@
 import { leaderIn, votersIn } from '../view/view.ts';
-import { eventsOf, has, hasLeadersLog, leaderState } from './conditions.ts';
-import { askerOf } from './election-conditions.ts';
+import { eventsOf, hasEvent, hasLeadersLog, leaderState } from './conditions.ts';
+import { campaignRequesterOf } from './election-conditions.ts';
 import { ana, anaLeads, bo, fay, moment } from './set-ups.ts';
-import { doAt } from './solutions.ts';
+import { memberAction } from './solutions.ts';
 import type { Lesson, TaskHistory } from './lesson.ts';
 import type { GroupView, LabView } from '../view/view.ts';
 
@@ -17,7 +17,7 @@ export const newMembers = {
         '3;4;500',
         'time-out,0@1;add,3@150;pause,3@151;full-disk,1@220;full-disk,2@220;write,0,rope@225;add,4@230;resume,3@240',
       ),
-      solution: doAt(bo, 'normal-disk'),
+      solution: memberAction(bo, 'normal-disk'),
       statements: [
         {
           id: 'both-majorities',
@@ -34,7 +34,7 @@ export const newMembers = {
     {
       id: 'add-another',
       prediction: 'no',
-      solution: doAt(fay, 'add'),
+      solution: memberAction(fay, 'add'),
       statements: [
         { id: 'learns-first', isTrue: ({ now }) => leaderIn(now) === ana && isEmptyLearner(now, fay) },
         {
@@ -56,7 +56,7 @@ export const removedLeader = {
     {
       id: 'remove-leader',
       begin: anaLeads('', 8),
-      solution: doAt(ana, 'remove'),
+      solution: memberAction(ana, 'remove'),
       statements: [
         {
           id: 'leads-without-vote',
@@ -68,8 +68,8 @@ export const removedLeader = {
     {
       id: 'add-again',
       prediction: 'no',
-      answer: (task) => (has(task, 'elected', ana) ? 'yes' : null),
-      solution: doAt(ana, 'add'),
+      answer: (task) => (hasEvent(task, 'elected', ana) ? 'yes' : null),
+      solution: memberAction(ana, 'add'),
       statements: [
         { id: 'learns-first', isTrue: ({ now }) => isEmptyLearner(now, ana) },
         {
@@ -109,7 +109,7 @@ function isEmptyLearner(view: LabView, member: number): boolean {
 function hasHandedOver(task: TaskHistory): boolean {
   const end = eventsOf(task, 'stepped-down', ana).find(({ reason }) => reason === 'removed');
   const victory = eventsOf(task, 'elected').find(({ term }) => term - 1 === end?.term);
-  return victory !== undefined && askerOf(task, victory) === ana && leaderIn(task.now) === victory.member;
+  return victory !== undefined && campaignRequesterOf(task, victory) === ana && leaderIn(task.now) === victory.member;
 }
 
 /** True if everything in the leader's log is committed. Only then can the next change start. */

@@ -1,7 +1,7 @@
 import { leaderIn } from '../view/view.ts';
-import { eventsOf, has, hasLeadersLog, hasOutcome, isOff, leads, receivedBy } from './conditions.ts';
+import { eventsOf, hasEvent, hasLeadersLog, hasOutcome, isOff, isLeader, receivedBy } from './conditions.ts';
 import { ana, anaLeads, bo, cuts, dee, eli } from './set-ups.ts';
-import { doAt } from './solutions.ts';
+import { memberAction } from './solutions.ts';
 import type { Answer, Lesson, TaskHistory } from './lesson.ts';
 import type { LabMoment } from '../moment.ts';
 import type { ClientRequest } from '../view/view.ts';
@@ -28,8 +28,8 @@ export const replication = {
         {
           id: 'followers-apply',
           isTrue: (task) =>
-            !has(task, 'elected') &&
-            !has(task, 'snapshot-installed') &&
+            !hasEvent(task, 'elected') &&
+            !hasEvent(task, 'snapshot-installed') &&
             answeredCommits(task).some((index) =>
               task.now.members.every(({ appliedIndex = 0 }) => appliedIndex >= index),
             ),
@@ -55,7 +55,7 @@ export const replication = {
     {
       id: 'restart-follower',
       fits: (start) => !hasLeadersLog(start, dee),
-      solution: doAt(dee, 'start'),
+      solution: memberAction(dee, 'start'),
       statements: [
         {
           id: 'leader-retries',
@@ -63,7 +63,7 @@ export const replication = {
             leaderIn(task.now) === ana &&
             hasLeadersLog(task.now, dee) &&
             hasOutcome(task, ana, dee, 'entries-accepted') &&
-            !has(task, 'elected'),
+            !hasEvent(task, 'elected'),
         },
       ],
     },
@@ -95,7 +95,7 @@ export const snapshot = {
       id: 'start-lagging-member',
       prediction: 'no',
       answer: hasCaughtUpByEntries,
-      solution: doAt(eli, 'start'),
+      solution: memberAction(eli, 'start'),
       statements: [
         { id: 'snapshot-sent', isTrue: (task) => eventsOf(task, 'snapshot-sent', ana).some(({ to }) => to === eli) },
         {
@@ -127,7 +127,7 @@ export const latestText = {
       begin: deposedAna('unconfirmed-read;paper'),
       prediction: 'no',
       answer: hasAnaAnsweredSoup,
-      solution: doAt(ana, 'read'),
+      solution: memberAction(ana, 'read'),
       statements: [
         { id: 'old-answer', isTrue: (task) => eventsOf(task, 'answered', ana).some(({ text }) => text === 'bread') },
       ],
@@ -135,19 +135,19 @@ export const latestText = {
     {
       id: 'ask-cut-off-laptop',
       begin: deposedAna('paper'),
-      solution: doAt(ana, 'read'),
+      solution: memberAction(ana, 'read'),
       statements: [{ id: 'no-old-answer', isTrue: waitsUnheard }],
     },
     {
       id: 'ask-new-leader',
       begin: deposedAna('paper'),
-      solution: doAt(bo, 'read'),
+      solution: memberAction(bo, 'read'),
       statements: [
         { id: 'sends-round', isTrue: hasBoSentRound },
         {
           id: 'latest-answer',
           isTrue: (task) =>
-            leads(task.now, bo) &&
+            isLeader(task.now, bo) &&
             task.now.members[bo]?.lastIndex === task.start.members[bo]?.lastIndex &&
             eventsOf(task, 'answered', bo).some(({ text }) => text === 'soup'),
         },
@@ -174,7 +174,7 @@ function answeredCommits(task: TaskHistory): number[] {
 
 /** Another leader may still have the entries that Ana has deleted. */
 function hasCaughtUpByEntries(task: TaskHistory): Answer | null {
-  if (has(task, 'snapshot-installed', eli)) return 'no';
+  if (hasEvent(task, 'snapshot-installed', eli)) return 'no';
   return hasLeadersLog(task.now, eli) ? 'yes' : null;
 }
 
@@ -186,7 +186,7 @@ function hasAnaAnsweredSoup(task: TaskHistory): Answer | null {
 
 /** Returns the oldest read at this leader that has waited longer than this time. */
 function waitingRead({ now }: TaskHistory, leader: number, longerThanMs: number): ClientRequest | undefined {
-  if (!leads(now, leader)) return undefined;
+  if (!isLeader(now, leader)) return undefined;
   return now.requests?.find(
     ({ kind, member, state, sentAtMs }) =>
       kind === 'read' && member === leader && state === 'waiting' && now.atMs - sentAtMs > longerThanMs,

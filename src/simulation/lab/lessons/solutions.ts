@@ -3,7 +3,7 @@ import type { LabView } from '../view/view.ts';
 
 type Solution = (view: LabView) => readonly LabAction[];
 
-export function doAt(member: number, type: (typeof memberActions)[number]): Solution {
+export function memberAction(member: number, type: (typeof memberActions)[number]): Solution {
   return () => [{ type, member }];
 }
 

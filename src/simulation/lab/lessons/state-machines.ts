@@ -1,6 +1,6 @@
-import { has, isOff, leaderState } from './conditions.ts';
+import { hasEvent, isOff, leaderState } from './conditions.ts';
 import { anaLeads, bo, dee, eli } from './set-ups.ts';
-import { doAt } from './solutions.ts';
+import { memberAction } from './solutions.ts';
 import type { Lesson, TaskHistory } from './lesson.ts';
 import type { LabView } from '../view/view.ts';
 
@@ -24,11 +24,12 @@ export const sameOrder = {
       id: 'catch-up',
       // The same order in which the solution of the first task commits the words.
       begin: anaLeads('paper', 2, 650, 'stop,3@450;write,0,salt@460;write,0,soup@470'),
-      solution: doAt(dee, 'start'),
+      solution: memberAction(dee, 'start'),
       statements: [
         {
           id: 'same-log-same-result',
-          isTrue: (task) => areEqual(task.now, wordsOf(task.start).length) && !has(task, 'snapshot-installed', dee),
+          isTrue: (task) =>
+            areEqual(task.now, wordsOf(task.start).length) && !hasEvent(task, 'snapshot-installed', dee),
         },
       ],
     },

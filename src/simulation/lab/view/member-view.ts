@@ -2,7 +2,7 @@ import { emptyRestored } from '../../../raft/initial-state.ts';
 import { registerWrite } from '../../clients/simulated-notes.ts';
 import { ShadowLog } from '../../invariants/shadow-log.ts';
 import { memberNumber } from '../../members/member.ts';
-import { shownEntries } from './view.ts';
+import { maxVisibleEntries } from './view.ts';
 import type { Configuration, LogEntry, MemberId, SnapshotMetadata } from '../../../raft/types.ts';
 import type { SimulatedCluster } from '../../members/cluster.ts';
 import type { SimulatedMember } from '../../members/member.ts';
@@ -123,7 +123,7 @@ function viewTimer(
 
 function viewLog(log: ShadowLog, firstIndex: number, previous: readonly EntryView[] = []): readonly EntryView[] {
   const { lastIndex } = log;
-  const fromIndex = Math.max(firstIndex, lastIndex - shownEntries + 1);
+  const fromIndex = Math.max(firstIndex, lastIndex - maxVisibleEntries + 1);
   const entries: EntryView[] = [];
   for (let index = fromIndex; index <= lastIndex; index += 1) {
     const entry = log.at(index);

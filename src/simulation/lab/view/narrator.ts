@@ -10,7 +10,7 @@ export interface NarratedMember extends Pick<MemberView, 'role' | 'term' | 'vote
 }
 
 /** An event reported by a member's core. `text` is empty if unknown. */
-export type Happening = Readonly<
+export type CoreEvent = Readonly<
   /** `votes`: the number that a new leader has counted, if that is known. */
   | { type: 'role'; role: MemberView['role']; term: number; leader: number | null; votes?: number }
   | { type: 'vote'; term: number; candidate: number; granted: boolean; isPreVote: boolean }
@@ -31,7 +31,7 @@ export class Narrator {
   private readonly elections = new Map<number, Map<number, number>>();
 
   /** `members` is the state before the event. */
-  tell(member: number, happening: Happening, members: readonly NarratedMember[]): NarratedEvent[] {
+  tell(member: number, happening: CoreEvent, members: readonly NarratedMember[]): NarratedEvent[] {
     const before = members[member];
     if (before === undefined) return [];
     const told = toldOf(member, happening, before);
@@ -41,7 +41,7 @@ export class Narrator {
   }
 
   /** A vote is split only once no member can get a quorum in its term. */
-  private splitVotes(member: number, happening: Happening, members: readonly NarratedMember[]): NarratedEvent[] {
+  private splitVotes(member: number, happening: CoreEvent, members: readonly NarratedMember[]): NarratedEvent[] {
     if (happening.type !== 'role' && happening.type !== 'vote') return [];
     const { elections } = this;
     const { term } = happening;
@@ -52,7 +52,7 @@ export class Narrator {
     } else if (happening.role === 'candidate' && !hasLeader(members, term)) {
       elections.set(term, (elections.get(term) ?? new Map<number, number>()).set(member, member));
     }
-    const now = members.map((each, number) => (number === member ? after(member, each, happening) : each));
+    const now = members.map((each, number) => (number === member ? applyCoreEvent(member, each, happening) : each));
     return [...elections].flatMap(([electionTerm, ballots]) => {
       if (now.some((_, candidate) => canWin(candidate, electionTerm, ballots, now))) return [];
       elections.delete(electionTerm);
@@ -63,7 +63,7 @@ export class Narrator {
 }
 
 /** Returns a member's state after one of its own events. */
-export function after(member: number, before: NarratedMember, happening: Happening): NarratedMember {
+export function applyCoreEvent(member: number, before: NarratedMember, happening: CoreEvent): NarratedMember {
   if (happening.type === 'group') return { ...before, group: happening.group };
   if (happening.type === 'vote')
     return happening.granted && !happening.isPreVote ? { ...before, votedFor: happening.candidate } : before;
@@ -95,7 +95,7 @@ function canWin(
   });
 }
 
-function toldOf(member: number, happening: Happening, before: NarratedMember): NarratedEvent | null {
+function toldOf(member: number, happening: CoreEvent, before: NarratedMember): NarratedEvent | null {
   const isLeader = before.role === 'leader';
   switch (happening.type) {
     case 'role':
@@ -122,7 +122,7 @@ function toldOf(member: number, happening: Happening, before: NarratedMember): N
 
 function toldOfRole(
   member: number,
-  { role, term, leader, votes }: Extract<Happening, { type: 'role' }>,
+  { role, term, leader, votes }: Extract<CoreEvent, { type: 'role' }>,
   before: NarratedMember,
 ): NarratedEvent | null {
   if (role === 'leader')

@@ -1,5 +1,5 @@
 import { viewEntry } from './member-view.ts';
-import { shownEntries } from './view.ts';
+import { maxVisibleEntries } from './view.ts';
 import type { Effect } from '../../../raft/types.ts';
 import type { MemberRun } from '../../members/member-run.ts';
 
@@ -24,7 +24,7 @@ export class StateMachines {
       if (effect.type !== 'apply') continue;
       for (const { entry, disposition } of effect.entries) {
         if (entry.kind === 'command' && disposition === 'apply')
-          words = [...words.slice(1 - shownEntries), viewEntry(entry).text];
+          words = [...words.slice(1 - maxVisibleEntries), viewEntry(entry).text];
         this.atIndexes.set(entry.index, words);
       }
     }

@@ -1,7 +1,7 @@
 import { describeMessage } from './rpc.ts';
 import type { Effect, Message } from '../../../raft/types.ts';
 import type { Verdict } from '../../../raft/verdict.ts';
-import type { PoorLink } from '../../hardware/network.ts';
+import type { DegradedLink } from '../../hardware/network.ts';
 import type { SimulatedCluster } from '../../members/cluster.ts';
 import type { MessageInput } from '../../members/member-run.ts';
 import type { SentMessage } from '../../members/observer.ts';
@@ -26,7 +26,7 @@ const responses: Partial<Record<Message['type'], readonly Message['type'][]>> = 
 /** How long a lost message remains visible. */
 const lostMessageMs = 20;
 
-const poorLinks: Readonly<Record<Exclude<LinkFault, 'cut'>, PoorLink>> = {
+const poorLinks: Readonly<Record<Exclude<LinkFault, 'cut'>, DegradedLink>> = {
   slow: { slowness: 4, loss: 0 },
   lossy: { slowness: 1, loss: 0.5 },
 };

@@ -6,7 +6,7 @@ import type { Verdict } from '../../../raft/verdict.ts';
  * parts keep their object identity.
  *
  * Members are numbered from 0, in order around the ring. Times are virtual milliseconds since the start. Messages take
- * about 15 ms and election timeouts 180 to 360 ms, so the UI slows time by a factor of `slowMotion`.
+ * about 15 ms and election timeouts 180 to 360 ms, so the UI slows time by a factor of `slowMotionFactor`.
  *
  * The live view omits the optional fields that its trace does not provide.
  */
@@ -22,13 +22,13 @@ export interface LabView {
   /** The most recent client requests, oldest first. */
   readonly requests?: readonly ClientRequest[];
   /** The damage that a bug has done so far. */
-  readonly harms?: readonly Harm[];
+  readonly harms?: readonly SafetyViolation[];
   /** If set, the run stops here. */
   readonly broken: BrokenRule | null;
 }
 
 /** At the normal speed, one virtual millisecond takes this many real ones. */
-export const slowMotion = 25;
+export const slowMotionFactor = 25;
 
 export interface MemberView {
   /** A paused laptop sleeps: messages wait until it wakes. */
@@ -53,12 +53,12 @@ export interface MemberView {
   readonly durableIndex: number;
   /** The last entry covered by the latest snapshot, or 0 if there is none. */
   readonly snapshotIndex: number;
-  /** The latest `shownEntries` entries, the oldest first. */
+  /** The latest `maxVisibleEntries` entries, the oldest first. */
   readonly log: readonly EntryView[];
   /** The latest configuration in the log, which this member uses. */
   readonly group: GroupView;
   readonly appliedIndex?: number;
-  /** The state machine: the latest `shownEntries` applied texts, the oldest first. */
+  /** The state machine: the latest `maxVisibleEntries` applied texts, the oldest first. */
   readonly applied?: readonly string[];
   /** Only for a student's program, whose state does not follow from `applied`: the store that it reports, if any. */
   readonly reported?: ReportedStoreView;
@@ -103,7 +103,7 @@ export interface ClientRequest {
 }
 
 /** The number of log entries in `MemberView`. */
-export const shownEntries = 50;
+export const maxVisibleEntries = 50;
 
 export interface ElectionTimer {
   readonly setAtMs: number;
@@ -286,7 +286,7 @@ export const brokenGuarantees = {
 } as const;
 
 /** A violated guarantee. `index`, `term` and `text` describe the affected entry, and `index` is 0 if there is none. */
-export interface Harm extends Pick<EntryView, 'index' | 'term' | 'text'> {
+export interface SafetyViolation extends Pick<EntryView, 'index' | 'term' | 'text'> {
   readonly kind: keyof typeof brokenGuarantees;
   readonly atMs: number;
   readonly members: readonly number[];
@@ -294,7 +294,7 @@ export interface Harm extends Pick<EntryView, 'index' | 'term' | 'text'> {
 
 export interface BrokenRule {
   /** The bug's expected violation, or null if an internal check in the core or the simulation failed. */
-  readonly harm: Harm | null;
+  readonly harm: SafetyViolation | null;
   /** The failed check, in English, with the letters A, B, … for members. */
   readonly description: string;
 }

@@ -1,5 +1,5 @@
 /** Converts TeX to a Word equation, using only constructs that LibreOffice can also read. */
-import { mathmlOf, nothing, type MathNode } from './mathml.ts';
+import { mathmlOf, emptyMathNode, type MathNode } from './mathml.ts';
 import { element, elementWith, settingsOf, type OfficeMath } from './omml.ts';
 import { cellsOf, isLargeOperator, operandAt, rowOf } from './rows.ts';
 import { blank, emptyText, needsOperands, runsOf, spaceOf } from './signs.ts';
@@ -42,7 +42,7 @@ function writeRow(row: readonly MathNode[]): OfficeMath[] {
   const written: OfficeMath[] = [];
   let hasOperand = false;
   for (let index = 0; index < row.length; index += 1) {
-    const node = row[index] ?? nothing;
+    const node = row[index] ?? emptyMathNode;
     const operand = operandAt(row, index);
     index += operand.length;
     const parts = write(node, operand);
@@ -61,7 +61,7 @@ function write(node: MathNode, operand: readonly MathNode[]): OfficeMath[] {
 
 function writeAlone(node: MathNode): OfficeMath[] {
   const { name, attributes, children } = node;
-  const [first = nothing, second = nothing, third = nothing] = children;
+  const [first = emptyMathNode, second = emptyMathNode, third = emptyMathNode] = children;
   switch (name) {
     case 'mi':
     case 'mn':
@@ -122,7 +122,10 @@ function largeOperation({ name, children, text }: MathNode, operand: readonly Ma
 }
 
 /** Puts an accent, a line, a brace or a limit above or below a base. */
-function stacked(pos: 'top' | 'bot', { attributes, children: [base = nothing, mark = nothing] }: MathNode): OfficeMath {
+function stacked(
+  pos: 'top' | 'bot',
+  { attributes, children: [base = emptyMathNode, mark = emptyMathNode] }: MathNode,
+): OfficeMath {
   const accent = attributes.accent === 'true' ? accents[mark.text] : undefined;
   if (accent !== undefined) return elementWith('acc', { chr: accent }, argument('e', base));
   if (mark.text === '‾') return elementWith('bar', { pos }, argument('e', base));

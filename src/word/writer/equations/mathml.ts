@@ -1,6 +1,6 @@
 /** Parses TeX with the editor's parser, so that Word gets the same formulas that the editor renders. */
 import katex from 'katex';
-import { drawableTex, katexOptions } from '../../../markdown/formulas.ts';
+import { prepareTex, katexOptions } from '../../../markdown/formulas.ts';
 
 /** A MathML element, with either children or text. */
 export interface MathNode {
@@ -14,7 +14,7 @@ export function mathNode(name: string, parts: Partial<MathNode> = {}): MathNode 
   return { name, attributes: {}, children: [], text: '', ...parts };
 }
 
-export const nothing = mathNode('mrow');
+export const emptyMathNode = mathNode('mrow');
 /** The invisible function application character that follows a function's name. */
 export const functionApplication = '\u2061';
 
@@ -24,7 +24,7 @@ export const isEquationTag = (node: MathNode): boolean => node.attributes.mathco
 
 /** Returns null for a formula that the editor refuses to draw. Throws for invalid TeX. */
 export function mathmlOf(source: string): MathNode | null {
-  const tex = drawableTex(source);
+  const tex = prepareTex(source);
   if (tex === null) return null;
   const options = katexOptions(true);
   const markup = katex.renderToString(tex, {

@@ -1,5 +1,5 @@
 /** Infers structure that is implicit in TeX but required by Word: lines, bracket pairs, and the operands of sums. */
-import { functionApplication, isEquationTag, mathNode, nothing, type MathNode } from './mathml.ts';
+import { functionApplication, isEquationTag, mathNode, emptyMathNode, type MathNode } from './mathml.ts';
 
 const opening = ['(', '[', '{', '⟨', '⟦', '⌊', '⌈'];
 const closing = [')', ']', '}', '⟩', '⟧', '⌋', '⌉'];
@@ -35,7 +35,7 @@ export function cellsOf(row: MathNode): MathNode[][] {
 
 /** Returns the operand of the node at `index`: `a b` in `\sum a b + c`, and `x` in `\sin x \cos y`. */
 export function operandAt(row: readonly MathNode[], index: number): MathNode[] {
-  const node = row[index] ?? nothing;
+  const node = row[index] ?? emptyMathNode;
   if (!isLargeOperator(node) && !isFunction(node)) return [];
   const rest = row.slice(index + 1, index + 1 + longestOperand);
   const endsOperand = (next: MathNode, at: number) =>
@@ -59,7 +59,7 @@ function endsProduct(node: MathNode): boolean {
 
 /** Returns a node without its scripts: the `∑` of `\sum_i`. */
 function baseOf(node: MathNode): MathNode {
-  return scripts.includes(node.name) ? (node.children[0] ?? nothing) : node;
+  return scripts.includes(node.name) ? (node.children[0] ?? emptyMathNode) : node;
 }
 
 function ungrouped(node: MathNode): MathNode[] {
@@ -91,7 +91,7 @@ function isPair(open: string, close: string): boolean {
 }
 
 /** Returns a fence's bracket. Ignores explicitly sized ones such as `\bigl(`, whose matching bracket could be anywhere. */
-function fenceOf(node = nothing): string {
+function fenceOf(node = emptyMathNode): string {
   return node.attributes.fence === 'true' && node.attributes.minsize === undefined ? signOf(node) : '';
 }
 
@@ -137,7 +137,7 @@ function withPairs(nodes: readonly MathNode[]): MathNode[] {
       row.push(node);
       continue;
     }
-    const [open = nothing, ...children] = row.splice(start);
+    const [open = emptyMathNode, ...children] = row.splice(start);
     const attributes = { open: open.text, close: base.text, stretchy: open.attributes.stretchy };
     const pair = mathNode('mfenced', { attributes, children });
     row.push(base === node ? pair : { ...node, children: [pair, ...node.children.slice(1)] });

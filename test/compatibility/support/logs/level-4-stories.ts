@@ -1,7 +1,7 @@
 /** Logs that exercise the feature level 4 rules not covered by `randomDays`. */
 import { ChangeSet, type ChangeSpec } from '@codemirror/state';
 import { nextStamp } from '../../../../src/notes/stamps/version-vector.ts';
-import { mechanicalSequence, type EditName } from '../../../../src/notes/stamps/lines.ts';
+import { mechanicalSequence, type EditRef } from '../../../../src/notes/stamps/lines.ts';
 import type { StampedNote } from '../../../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../../../src/notes/stamps/steps.ts';
 import { doubtLimits } from '../../../../src/notes/text/doubts.ts';
@@ -171,7 +171,7 @@ function formerNames(log: LogAuthor): void {
 }
 
 /** Returns a draft in which Bo has made one edit. */
-function draftWith(log: LogAuthor, change: ChangeSpec, edit: Partial<EditName> = {}): StampedNote {
+function draftWith(log: LogAuthor, change: ChangeSpec, edit: Partial<EditRef> = {}): StampedNote {
   const committed = log.committed(note);
   const changes = ChangeSet.of(change, committed.text.length);
   return applyStep(committed, changes, nextStamp(committed.clock, 'bo'), { ...log.nextDraftEdit('bo'), ...edit });

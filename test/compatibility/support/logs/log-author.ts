@@ -2,7 +2,7 @@ import { ChangeSet, type ChangeSpec } from '@codemirror/state';
 import { encodeCommand } from '../../../../src/member/raft/command-codec.ts';
 import { supportedFeatureLevel } from '../../../../src/notes/feature-levels.ts';
 import { nextStamp } from '../../../../src/notes/stamps/version-vector.ts';
-import type { EditName } from '../../../../src/notes/stamps/lines.ts';
+import type { EditRef } from '../../../../src/notes/stamps/lines.ts';
 import type { StampedNote } from '../../../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../../../src/notes/stamps/steps.ts';
 import { mergeCommands } from '../../../../src/notes/state/merge-commands.ts';
@@ -92,7 +92,7 @@ export class LogAuthor {
     this.run(member, this.editing(member, note, change));
   }
 
-  nextDraftEdit(editor: string): EditName {
+  nextDraftEdit(editor: string): EditRef {
     return { editor, sequence: ++this.#draftEdits, atMs: this.nowMs };
   }
 

@@ -15,7 +15,7 @@ export class ThrowawaySystem {
   static async boot(scratch: string, deb: string): Promise<ThrowawaySystem> {
     const options = ['--mount', '--ipc', '--pid', '--fork', '--kill-child', '--mount-proc'];
     const namespaces = spawn('unshare', [...options, 'sh', path.join(import.meta.dirname, 'boot.sh'), scratch, deb]);
-    await lineOf(namespaces, /^ready$/);
+    await waitForLine(namespaces, /^ready$/);
     return new ThrowawaySystem(namespaces);
   }
 
@@ -45,7 +45,7 @@ export async function execute([program, ...args]: Command): Promise<string> {
 }
 
 /** Resolves with the first matching line of output. Rejects with the error output if the process ends first. */
-export function lineOf(child: ChildProcessWithoutNullStreams, pattern: RegExp): Promise<string> {
+export function waitForLine(child: ChildProcessWithoutNullStreams, pattern: RegExp): Promise<string> {
   return new Promise((resolve, reject) => {
     let errors = '';
     child.stderr.on('data', (chunk: Buffer) => (errors += chunk.toString()));

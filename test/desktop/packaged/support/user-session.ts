@@ -7,7 +7,7 @@ import { displayServer } from '../../../../build/runtime/system-packages.ts';
 import { DesktopApp, patienceMs } from '../../support/desktop.ts';
 import { launchPackaged, type RunningApp } from '../../support/launch.ts';
 import { desktopTools } from './desktop-tools.ts';
-import { execute, lineOf, type Command, type ThrowawaySystem } from './throwaway-system.ts';
+import { execute, waitForLine, type Command, type ThrowawaySystem } from './throwaway-system.ts';
 
 const tools = desktopTools[displayServer];
 
@@ -39,7 +39,7 @@ export class UserSession extends DesktopApp {
   async logIn(): Promise<void> {
     await execute(this.#system.asRoot('useradd', '--create-home', '--user-group', this.#account));
     const [program, ...args] = this.#asUser('dbus-run-session', 'test-login');
-    const announced = await lineOf(spawn(program, args), /DISPLAY=/);
+    const announced = await waitForLine(spawn(program, args), /DISPLAY=/);
     this.#variables.push(...announced.split(' '));
   }
 

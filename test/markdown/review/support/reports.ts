@@ -21,7 +21,7 @@ export function withThreads(text: string): string {
   );
 }
 
-export const spliced = (text: string, splices: readonly Splice[]): string =>
+export const applySplices = (text: string, splices: readonly Splice[]): string =>
   splices.reduceRight((result, { from, to, insert }) => result.slice(0, from) + insert + result.slice(to), text);
 
 const several = (random: Random, most: number, make: () => string): string[] =>
@@ -78,6 +78,6 @@ export function randomEdit(random: Random, text: string): Splice[] {
 }
 
 export function randomlyEdited(random: Random, text: string): string {
-  for (let edits = 1 + random.below(6); edits > 0; edits -= 1) text = spliced(text, randomEdit(random, text));
+  for (let edits = 1 + random.below(6); edits > 0; edits -= 1) text = applySplices(text, randomEdit(random, text));
   return text;
 }

@@ -9,7 +9,7 @@ import { writeComment } from '../../../../src/notes/text/critic-marks.ts';
 import { limits } from '../../../../src/notes/types.ts';
 import { iconAddress } from '../../support/folders.ts';
 import { Laptops, type MemberProcess } from '../../support/harness.ts';
-import { patiently, readText, writeNote } from '../../support/notes.ts';
+import { longTimeout, readText, writeNote } from '../../support/notes.ts';
 import type { VisitorClient } from '../../support/visitor-client.ts';
 import { ownAddress, visit } from '../../visitors/support.ts';
 import { isThorough } from '../../../support/thorough.ts';
@@ -65,8 +65,9 @@ beforeEach(async () => {
 
 afterEach(async () => {
   expect(ana.output).not.toContain('heap out of memory');
-  for (const { note } of (await bo.call('notes.list', {})).notes) await bo.call('notes.delete', { note, ...patiently });
-  await bo.call('bin.empty', patiently);
+  for (const { note } of (await bo.call('notes.list', {})).notes)
+    await bo.call('notes.delete', { note, ...longTimeout });
+  await bo.call('bin.empty', longTimeout);
 });
 
 afterAll(() => laptops.close());
@@ -118,7 +119,10 @@ it.each([
   ['one mention per line', filled('\n@Ana')],
   ['unclosed code spans', filled('\\`` ')],
   ['URLs that end at a bracket', filled('www.a)')],
-  ['reference links to one long URL', `\n\n[a]: /${filled('%20', room / 2)}${filled(`\n\n${'[a] '.repeat(500)}`, room / 2)}`],
+  [
+    'reference links to one long URL',
+    `\n\n[a]: /${filled('%20', room / 2)}${filled(`\n\n${'[a] '.repeat(500)}`, room / 2)}`,
+  ],
   ['distinct, deeply nested tags', Array.from({ length: 9_900 }, (_, n) => `#t${n}${'/a'.repeat(47)}`).join(' ')],
 ])('a member can process a note filled with %s', async (_, marks) => {
   await expectReadable(marks);
@@ -133,7 +137,7 @@ it('a member can process a note with maximum-size front matter and many lines of
 it('a rename updates the first 50 spellings of a link in a note, and the rest still resolve', async () => {
   const links = Array.from({ length: 60 }, (_, n) => `[[Plan${' '.repeat(n)}]]`);
   const note = await writeNote(bo, 'Full', links.join('\n'));
-  await bo.call('notes.rename', { note: plan, title: 'Route', ...patiently });
+  await bo.call('notes.rename', { note: plan, title: 'Route', ...longTimeout });
   expect((await readText(ana, note)).split('\n')).toEqual(links.fill('[[Route]]', 0, 50));
   expect((await ana.call('links.targets', { title: 'Plan' })).targets).toEqual([{ title: 'plan', note: plan }]);
 });

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { writeFolder } from '../../support/folders.ts';
 import { Laptops, type MemberProcess } from '../../support/harness.ts';
-import { appendText, notesOf, patiently, readText, writeNote } from '../../support/notes.ts';
+import { appendText, notesOf, longTimeout, readText, writeNote } from '../../support/notes.ts';
 import { VirtualLaptops } from '../../support/virtual-laptops.ts';
 import { Writer } from '../../support/writer.ts';
 
@@ -95,7 +95,8 @@ it('an invalid tag name changes nothing', async () => {
 it("renaming a tag works without a majority, syncs later, and does not count as the note's last change", async () => {
   const [dee, eli] = (await laptops.cluster('Dee', 'Eli')) as [MemberProcess, MemberProcess];
   const note = await writeNote(dee, 'Train', 'Seats #trip');
-  const { changedIndex, changedAtMs } = (await dee.call('notes.list', { linearizable: true, ...patiently })).notes[0]!;
+  const { changedIndex, changedAtMs } = (await dee.call('notes.list', { linearizable: true, ...longTimeout }))
+    .notes[0]!;
   const beforeRetag = { changedIndex, changedAtMs };
   await eli.end('SIGKILL');
   expect(await dee.call('tags.rename', { tag: 'trip', to: 'travel' })).toMatchObject({ changed: 1 });
@@ -110,7 +111,7 @@ it("renaming a tag works without a majority, syncs later, and does not count as 
   expect(renamed.changedIndex).toBeGreaterThan(changedIndex);
   expect(renamed.changedAtMs).toBeGreaterThan(changedAtMs);
 
-  await back.call('notes.append', { note, text: 'Window seat', committed: true, ...patiently });
+  await back.call('notes.append', { note, text: 'Window seat', committed: true, ...longTimeout });
   expect((await back.call('notes.list', {})).notes[0]).not.toHaveProperty('beforeRetag');
 });
 
@@ -121,7 +122,7 @@ it('renaming a tag in 500 notes loses no words from colleagues who are typing or
     notes.push(...(await Promise.all(Array.from({ length: 50 }, () => writeNote(ana, 'Day', 'Tents #trip/gear')))));
   expect(await bo.call('tags.tree', { withinMs: 0 })).toMatchObject({ isComplete: false });
   const [typed, shared, other] = [notes[250]!, notes[100]!, await writeNote(ana, 'Other', 'Maps')];
-  await chen.call('notes.list', { linearizable: true, ...patiently });
+  await chen.call('notes.list', { linearizable: true, ...longTimeout });
   await chen.call('unplug', {});
   await chen.call('notes.edit', { note: other, splices: [{ from: 4, to: 4, insert: ' #trip' }] });
   await chen.call('notes.edit', { note: shared, splices: [{ from: 0, to: 0, insert: 'Three ' }] });

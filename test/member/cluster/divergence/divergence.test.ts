@@ -7,7 +7,7 @@ import type { DigestCommand } from '../../../../src/member/raft/command-codec.ts
 import { decodeSnapshotMetadata, restoreState } from '../../../../src/member/disk/restore-state.ts';
 import { Hasher } from '../../../../src/notes/encoding/hash128.ts';
 import { DigestCapture } from '../../../../src/notes/state/state-digest.ts';
-import { finish } from '../../../../src/notes/text/finish.ts';
+import { runToCompletion } from '../../../../src/notes/text/run-to-completion.ts';
 import { asMemberId, type Configuration, type RaftStatus } from '../../../../src/raft/types.ts';
 import { openSnapshotStore } from '../../../../src/storage/snapshot/snapshot-store.ts';
 import { systemClock } from '../../../../src/system/clock.ts';
@@ -29,7 +29,7 @@ const three: Configuration = { voters: [ana, bo, chen], learners: [], votersOutg
 
 /** The correct notes and their digest. */
 const notes = (): DigestCapture => new DigestCapture([new Hasher().number(1).finish()]);
-const right = finish(notes().steps());
+const right = runToCompletion(notes().steps());
 const wrong = 'f'.repeat(32);
 
 let stop = (): void => undefined;

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import type { PersonLine } from '../../../../src/api/contract.ts';
 import { idOf, Laptops, type MemberProcess } from '../../support/harness.ts';
-import { notesHere, notesOf, readText, writeNote } from '../../support/notes.ts';
+import { localNotesOf, notesOf, readText, writeNote } from '../../support/notes.ts';
 import { VirtualLaptops } from '../../support/virtual-laptops.ts';
 import { VirtualMember } from '../../support/virtual-member.ts';
 
@@ -164,7 +164,7 @@ it("a recovery commits the drafts, including text that was never in the recoveri
   await crash([ana], chen);
   await chen.call('recover', { clusterName: 'Field team' });
   await untilCommitted(chen);
-  expect(await notesHere(chen)).toEqual([['Plan', 'Sunday\nTuesday\n']]);
+  expect(await localNotesOf(chen)).toEqual([['Plan', 'Sunday\nTuesday\n']]);
 });
 
 it('edits from two disconnected laptops are merged word by word, and both users are notified', async () => {

@@ -4,7 +4,7 @@ import type { LocalNote } from '../../../../src/member/cluster/editing/documents
 import { Presence } from '../../../../src/member/cluster/editing/presence.ts';
 import { ConnectedPeers } from '../../../../src/member/cluster/membership/peers/connected-peers.ts';
 import { MemberEvents } from '../../../../src/member/shared/member-events.ts';
-import type { NotePlace, PeerFrame } from '../../../../src/network/types.ts';
+import type { SharedSelection, PeerFrame } from '../../../../src/network/types.ts';
 import { NoteSession } from '../../../../src/sync/session/note-session.ts';
 import { asMemberId, type MemberId } from '../../../../src/raft/types.ts';
 import { systemClock } from '../../../../src/system/clock.ts';
@@ -51,7 +51,7 @@ describe("other people's cursors", () => {
       for (const event of events) if (event.type === 'note-edited') session.log.applied(event);
       presence.edited(note);
     };
-    const receive = (place: NotePlace | null): void => {
+    const receive = (place: SharedSelection | null): void => {
       presence.received(bo, { place });
       vi.advanceTimersByTime(1_000);
     };

@@ -2,7 +2,7 @@ import { ChangeSet, Text } from '@codemirror/state';
 import { afterEach, expect, it } from 'vitest';
 import { appendingSplice } from '../../../../src/member/cluster/editing/script-edits.ts';
 import type { MemberProcess } from '../../support/harness.ts';
-import { patiently, readText, writeNote } from '../../support/notes.ts';
+import { longTimeout, readText, writeNote } from '../../support/notes.ts';
 import { VirtualLaptops } from '../../support/virtual-laptops.ts';
 
 const laptops = new VirtualLaptops();
@@ -32,10 +32,15 @@ it('an edit based on outdated text is rejected even without a majority, and an a
 
   const first = await read();
   await readText(ana, note);
-  await ana.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'Lab ' }], committed: true, ...patiently });
+  await ana.call('notes.edit', {
+    note,
+    splices: [{ from: 0, to: 0, insert: 'Lab ' }],
+    committed: true,
+    ...longTimeout,
+  });
   await readText(shelf, note);
   await expect(addTo(first, 'Tuesday\n')).rejects.toMatchObject({ code: 'text-changed' });
-  await shelf.call('notes.append', { note, text: 'Tuesday', committed: true, ...patiently });
+  await shelf.call('notes.append', { note, text: 'Tuesday', committed: true, ...longTimeout });
 
   await ana.end('SIGKILL');
   const second = await read();

@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
 import { CallError, Laptops, type MemberProcess } from '../../support/harness.ts';
-import { appendText, notesHere, notesOf, readText } from '../../support/notes.ts';
+import { appendText, localNotesOf, notesOf, readText } from '../../support/notes.ts';
 import { VirtualLaptops } from '../../support/virtual-laptops.ts';
 
 const laptops = new VirtualLaptops();
@@ -65,7 +65,7 @@ it('notes that are created, edited, renamed and deleted without a majority survi
     ['Minutes of Friday', 'typed alone'],
   ];
   expect(await notesOf(back)).toEqual(expected);
-  expect(await notesHere(again)).toEqual(expected);
+  expect(await localNotesOf(again)).toEqual(expected);
   expect((await listed(again)).sort()).toEqual(shown.map(([title]) => [title, false]));
   expect(again.notices).toEqual([]);
 });

@@ -7,7 +7,7 @@ import { raftpad } from '../../../../src/wire/generated/raftpad.js';
 import { HostilePeer } from '../../../network/support/hostile-peer.ts';
 import { addressOf, Laptops, type MemberProcess } from '../../support/harness.ts';
 import { HostileMember } from '../../support/hostile-member.ts';
-import { addImage, imageFiles, png, untilImage, type TestImage } from '../../support/images.ts';
+import { addImage, imageFiles, png, waitForImage, type TestImage } from '../../support/images.ts';
 import { writeNote } from '../../support/notes.ts';
 
 const laptops = new Laptops();
@@ -77,7 +77,7 @@ it('offers with an invalid name or size are ignored', async () => {
   offer({ ...huge, name: '../identity.key' });
   offer(huge, 2 ** 31);
   offer(valid);
-  await untilImage(bo, valid, { here: false });
+  await waitForImage(bo, valid, { here: false });
   const names = (await bo.call('images.list', {})).images.map(({ name }) => name);
   expect(names.filter((name) => [huge.name, '../identity.key'].includes(name))).toEqual([]);
 });
@@ -93,7 +93,7 @@ it('an interrupted transfer resumes after the receiver crashes', async () => {
   await mallory.connect(bo);
   answer = (offset, size) => (offset < 100_000 ? null : image.content.subarray(offset, offset + size));
   offer(image);
-  await untilImage(bo, image);
+  await waitForImage(bo, image);
 });
 
 it('an image with the wrong content is reported and discarded, and a bad partial download does not corrupt the real one', async () => {
@@ -110,6 +110,6 @@ it('an image with the wrong content is reported and discarded, and a bad partial
   answer = (offset, size) => (offset < 100_000 ? wrong.content.subarray(offset, offset + size) : null);
   await untilPartial(image);
   await addImage(ana, image);
-  await untilImage(bo, image);
+  await waitForImage(bo, image);
   expect(reported()).toEqual([mallory.self]);
 });

@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { Laptops, type MemberProcess } from '../../support/harness.ts';
-import { addImage, imageFiles, namesOf, png, untilImage, type TestImage } from '../../support/images.ts';
-import { patiently, writeNote } from '../../support/notes.ts';
+import { addImage, imageFiles, namesOf, png, waitForImage, type TestImage } from '../../support/images.ts';
+import { longTimeout, writeNote } from '../../support/notes.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());
@@ -22,13 +22,13 @@ async function groupOf(...names: string[]): Promise<MemberProcess[]> {
 async function noteWith(members: readonly MemberProcess[], ...images: TestImage[]): Promise<string> {
   for (const image of images) await addImage(members[0]!, image);
   const note = await writeNote(members[0]!, 'Photos', images.map(({ markdown }) => markdown).join('\n'));
-  for (const member of members) for (const image of images) await untilImage(member, image);
+  for (const member of members) for (const image of images) await waitForImage(member, image);
   return note;
 }
 
 async function purge(member: MemberProcess, note: string): Promise<void> {
-  await member.call('notes.delete', { note, ...patiently });
-  await member.call('bin.empty', patiently);
+  await member.call('notes.delete', { note, ...longTimeout });
+  await member.call('bin.empty', longTimeout);
 }
 
 it('emptying the bin immediately deletes files that nothing else uses', async () => {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { attachmentsIn, fileMarkdown } from '../../../../src/api/attachments/attachments.ts';
 import { joinAt, Laptops, type MemberProcess } from '../../support/harness.ts';
-import { addImage, imageFiles, namesOf, png, untilImage } from '../../support/images.ts';
+import { addImage, imageFiles, namesOf, png, waitForImage } from '../../support/images.ts';
 import { writeNote } from '../../support/notes.ts';
 
 const laptops = new Laptops();
@@ -16,16 +16,16 @@ it('a 20 MB image is pending until a majority has it, causes no election, and is
   const [ana, bo, chen] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as Members;
   const { term } = ana.status.cluster!;
   const large = await addImage(ana, png(40, 30, 20_000_000));
-  await untilImage(bo, large, { here: false, waiting: true, holders: 1, width: 40, height: 30 });
-  await untilImage(ana, large, { waiting: true });
+  await waitForImage(bo, large, { here: false, waiting: true, holders: 1, width: 40, height: 30 });
+  await waitForImage(ana, large, { waiting: true });
   await writeNote(ana, 'Plan', large.markdown);
-  await untilImage(ana, large, { waiting: false, holders: 3 });
+  await waitForImage(ana, large, { waiting: false, holders: 3 });
   expect((await ana.now()).cluster?.term).toBe(term);
 
   const file = join(bo.dataDirectory, 'attachments', large.name);
   await writeFile(file, 'damaged');
   expect(await bo.call('images.check', { name: large.name })).toEqual({ intact: false });
-  await untilImage(bo, large);
+  await waitForImage(bo, large);
   expect((await readFile(file)).equals(large.content)).toBe(true);
 
   await chen.end('SIGKILL');
@@ -33,11 +33,11 @@ it('a 20 MB image is pending until a majority has it, causes no election, and is
   const repaired = await laptops.restart(chen);
   expect(await imageFiles(chen.dataDirectory)).toEqual(namesOf(large));
   await repaired.until('it is repaired', ({ phase }) => phase.type === 'member');
-  await untilImage(repaired, large, { holders: 3 });
+  await waitForImage(repaired, large, { holders: 3 });
 
   await ana.end('SIGTERM');
   await Promise.all([bo.end('SIGKILL'), repaired.end('SIGKILL')]);
-  await untilImage(await laptops.restart(ana), large, { waiting: false, holders: 1 });
+  await waitForImage(await laptops.restart(ana), large, { waiting: false, holders: 1 });
 });
 
 it('a new member gets the images in notes and the bin, and a laptop that leaves takes none to its next cluster', async () => {
@@ -47,7 +47,7 @@ it('a new member gets the images in notes and the bin, and a laptop that leaves 
   await ana.call('notes.delete', { note: await writeNote(ana, 'Old', binned.markdown) });
   const bo = await laptops.start({ name: 'Bo' });
   await joinAt(ana, bo);
-  await untilImage(bo, binned);
+  await waitForImage(bo, binned);
 
   const last = await addImage(ana, png(4, 3, 4_000_000));
   await writeNote(ana, 'Farewell', last.markdown);
@@ -71,7 +71,7 @@ it('a backup includes images from notes but not from the bin, whether it is rest
 
   await ana.call('leave', {});
   await ana.call('backup.restore', { path });
-  await untilImage(ana, shown, { here: true, waiting: false });
+  await waitForImage(ana, shown, { here: true, waiting: false });
   await ana.call('leave', {});
   await ana.call('create', { clusterName: 'Others' });
   await ana.call('backup.import', { path });
@@ -81,7 +81,7 @@ it('a backup includes images from notes but not from the bin, whether it is rest
   await writeFile(join(ana.dataDirectory, 'log', 'seal'), 'damaged');
   await ana.start();
   await ana.call('backup.startAnew', {});
-  await untilImage(ana, shown);
+  await waitForImage(ana, shown);
 });
 
 it('attachments are shared with drafts, and included in exports and backups', async () => {
@@ -131,7 +131,7 @@ async function rejoinWithImage(merge: boolean) {
   const [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as Members;
   const shared = await addImage(ana);
   const note = await writeNote(ana, 'Plan', shared.markdown);
-  await untilImage(bo, shared);
+  await waitForImage(bo, shared);
   await ana.end('SIGKILL');
   const own = await addImage(bo);
   await bo.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: own.markdown }] });
@@ -139,7 +139,7 @@ async function rejoinWithImage(merge: boolean) {
   const alone = await laptops.restart(ana);
   await alone.until('its majority is lost', ({ cluster }) => (cluster?.lostMajority ?? null) !== null);
   await alone.call('recover', { clusterName: 'Field team' });
-  await untilImage(alone, shared);
+  await waitForImage(alone, shared);
 
   const back = await laptops.restart(bo);
   const { cluster } = await back.until('it hears of the recovery', (status) => status.cluster?.elsewhere.length === 1);
@@ -149,7 +149,7 @@ async function rejoinWithImage(merge: boolean) {
 
 it('the new image of a rejoining laptop reaches the group', async () => {
   const { alone, shared, own } = await rejoinWithImage(true);
-  await untilImage(alone, own);
+  await waitForImage(alone, own);
   expect(await imageFiles(alone.dataDirectory)).toEqual(namesOf(shared, own));
 });
 

@@ -11,7 +11,7 @@ import { asLogIndex, asTerm } from '../../../../src/raft/types.ts';
 import { moveToArchive } from '../../../../src/storage/archive.ts';
 import { pathsIn, type DataDirectory } from '../../../../src/storage/data-directory.ts';
 import { threadPoolCompression } from '../../../../src/storage/snapshot/compression.ts';
-import { hasEarlierFiles } from '../../../../src/storage/earlier-files.ts';
+import { hasLegacyFiles } from '../../../../src/storage/legacy-files.ts';
 import { openOutbox } from '../../../../src/storage/edit-outbox.ts';
 import { LogDamagedError } from '../../../../src/storage/errors.ts';
 import { makeDirectoryDurably, writeFileDurably } from '../../../../src/storage/files/durable-file.ts';
@@ -20,13 +20,13 @@ import { openSnapshotStore } from '../../../../src/storage/snapshot/snapshot-sto
 import type { MemberFile } from '../../../../src/storage/types.ts';
 import { FoundTextStore } from '../../../../src/storage/found-text-store.ts';
 import { systemClock } from '../../../../src/system/clock.ts';
-import { short } from '../../../compatibility/support/content.ts';
-import { expectedOf, fixturePath, type DirectoryName } from '../../../compatibility/support/fixtures.ts';
+import { hashIfLong } from '../../../compatibility/support/content.ts';
+import { readExpected, fixturePath, type DirectoryName } from '../../../compatibility/support/fixtures.ts';
 import { seededRandom } from '../../../support/seeded-random.ts';
 import { ProcessDied, SimulatedDisk } from '../../../storage/support/simulated-disk.ts';
 
 const release = '0.1';
-const expected = expectedOf(release);
+const expected = readExpected(release);
 
 beforeEach(() => void vi.spyOn(console, 'error').mockReturnValue(undefined));
 afterEach(() => void vi.restoreAllMocks());
@@ -51,7 +51,7 @@ describe('Migrating a 0.1 data directory', () => {
 
       const seed = `died after ${operations} operations`;
       await start(disk);
-      expect(await hasEarlierFiles(directoryOn(disk)), seed).toBe(false);
+      expect(await hasLegacyFiles(directoryOn(disk)), seed).toBe(false);
       expect(await localTexts(disk, '/data'), seed).toEqual(expectedTexts(name));
       for (const { copy, notes } of expected[name].leftClusters) {
         expect(await localTexts(disk, `/data/left/${copy}`), seed).toEqual(
@@ -128,7 +128,7 @@ describe('Migrating a 0.1 data directory', () => {
 });
 
 async function start(disk: SimulatedDisk): Promise<void> {
-  if (await hasEarlierFiles(directoryOn(disk))) await convertDirectory(directoryOn(disk));
+  if (await hasLegacyFiles(directoryOn(disk))) await convertDirectory(directoryOn(disk));
 }
 
 const fixtures = new Map<DirectoryName, [path: string, content: Buffer][]>();
@@ -189,7 +189,7 @@ async function localTexts(disk: SimulatedDisk, folder: string): Promise<string[]
 function textsOf(notes: NotesState, outbox: ReadonlyMap<string, Uint8Array>): string[][] {
   const texts = notes.notes().map(({ note, title }) => {
     const opened = NoteSession.open(notes, { note, editor: '', epoch: '', saved: savedSession(outbox, note) });
-    return [title, opened.type === 'open' ? short(opened.session.state()) : opened.type];
+    return [title, opened.type === 'open' ? hashIfLong(opened.session.state()) : opened.type];
   });
   return texts.sort();
 }

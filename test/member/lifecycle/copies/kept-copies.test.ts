@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { CopyLine, CopyState } from '../../../../src/api/notes/copies.ts';
 import { addressOf, idOf, joinAt, Laptops, leaderOf, type MemberProcess } from '../../support/harness.ts';
-import { notesHere, notesOf, writeNote } from '../../support/notes.ts';
+import { localNotesOf, notesOf, writeNote } from '../../support/notes.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());
@@ -171,7 +171,7 @@ describe('An archived copy', () => {
     const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
     await writeNote(ana, 'Camp', 'tents');
     await writeNote(ana, 'Last', ...Array.from({ length: 20 }, (_, n) => `${n} `));
-    const whole = await notesHere(ana);
+    const whole = await localNotesOf(ana);
     const { keptIn } = await ana.call('leave', {});
     const log = join(keptIn, 'log', '00000001.log');
     const bytes = await readFile(log);

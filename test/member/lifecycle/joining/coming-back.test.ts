@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
 import { everyoneVotes, idOf, leaderOf, type MemberProcess } from '../../support/harness.ts';
-import { notesOf, patiently, writeNote } from '../../support/notes.ts';
+import { notesOf, longTimeout, writeNote } from '../../support/notes.ts';
 import { VirtualLaptops } from '../../support/virtual-laptops.ts';
 
 const laptops = new VirtualLaptops();
@@ -59,12 +59,12 @@ it('a rejoining laptop replays the whole log without repeating notices or link u
     await writeNote(ana, 'Old', 'Monday'),
   ];
   await writeNote(ana, 'Index', 'See [[Plan]].');
-  await ana.call('notes.rename', { note: changed, title: 'Trip', ...patiently });
+  await ana.call('notes.rename', { note: changed, title: 'Trip', ...longTimeout });
   await notesOf(bo);
 
   await bo.end('SIGTERM');
   await ana.call('notes.edit', { note: changed, splices: [{ from: 21, to: 21, insert: ' near the crane' }] });
-  await ana.call('notes.delete', { note: deleted, ...patiently });
+  await ana.call('notes.delete', { note: deleted, ...longTimeout });
   await ana.end('SIGKILL');
   bo = await laptops.restart(bo);
   await bo.until('it writes alone', ({ cluster }) => (cluster?.lostMajority ?? null) !== null);
@@ -75,9 +75,9 @@ it('a rejoining laptop replays the whole log without repeating notices or link u
   await laptops.poll(told).toEqual(['check-merge', 'note-returned']);
 
   await everyoneVotes([ana, bo]);
-  await ana.call('leave', patiently);
+  await ana.call('leave', longTimeout);
   ana.notices.length = 0;
-  await ana.call('joinByInvite', { link: (await bo.call('createInvite', patiently)).link });
+  await ana.call('joinByInvite', { link: (await bo.call('createInvite', longTimeout)).link });
   await everyoneVotes([ana, bo]);
   await writeNote(ana, 'Back', 'again');
   const { entries } = await ana.call('log', { limit: 200 });

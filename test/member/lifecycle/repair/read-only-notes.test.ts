@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { readBackup } from '../../../../src/storage/snapshot/backup-file.ts';
 import { Laptops, type MemberProcess } from '../../support/harness.ts';
-import { notesHere, notesOf, writeNote } from '../../support/notes.ts';
+import { localNotesOf, notesOf, writeNote } from '../../support/notes.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());
@@ -51,7 +51,7 @@ describe('A sole member with a damaged log', () => {
     expect(phase).toMatchObject({ type: 'read-only', clusterName: 'Field team', damage: { what: 'log' } });
     if (phase.type !== 'read-only') throw new Error('not read-only');
     expect(phase.completeUpTo).toBeLessThan(phase.reached);
-    const [[title, text]] = (await notesHere(ana!)) as [[string, string]];
+    const [[title, text]] = (await localNotesOf(ana!)) as [[string, string]];
     expect(title).toBe('Camp');
     expect(whole.endsWith(text)).toBe(true);
     expect(text.length).toBeLessThan(whole.length);
@@ -91,7 +91,7 @@ describe('A sole member with a damaged log', () => {
     await damage(join(ana!.dataDirectory, 'log', '00000001.log'), 0.5, 0.6);
     await ana!.start();
     expect((await ana!.call('status', {})).phase.type).toBe('read-only');
-    const readable = await notesHere(ana!);
+    const readable = await localNotesOf(ana!);
     expect(readable.map(([title]) => title)).toEqual(['Before', 'Behind', 'Torn']);
     expect(readable.filter(([title]) => title !== 'Torn')).toEqual(whole.filter(([title]) => title !== 'Torn'));
     // The readable text of the damaged note is one of its earlier states.
@@ -117,12 +117,12 @@ describe('A sole member with a damaged log', () => {
     await ana!.start();
     const { phase } = await ana!.call('status', {});
     expect(phase.type).toBe('read-only');
-    expect(await notesHere(ana!)).toContainEqual(['Camp', 'tents']);
+    expect(await localNotesOf(ana!)).toContainEqual(['Camp', 'tents']);
   });
 
   it('saves the readable notes as a partial backup, and exports them', async () => {
     const ana = await damagedAtTheEnd();
-    const readable = await notesHere(ana);
+    const readable = await localNotesOf(ana);
     const folder = await laptops.folder();
     const path = join(folder, 'camp.raftpad');
     expect(await ana.call('backup.save', { path })).toMatchObject({ notes: 2, waiting: 0 });
@@ -139,7 +139,7 @@ describe('A sole member with a damaged log', () => {
 
   it('can create a new cluster from the readable notes, and keeps the damaged files', async () => {
     const ana = await damagedAtTheEnd();
-    const readable = await notesHere(ana);
+    const readable = await localNotesOf(ana);
     const log = await contentOf(join(ana.dataDirectory, 'log'));
     const { keptIn } = await ana.call('backup.startAnew', { clusterName: 'Second camp' });
     expect((await ana.call('status', {})).cluster).toMatchObject({ name: 'Second camp', role: 'leader' });
@@ -158,7 +158,7 @@ describe('A sole member with a damaged log', () => {
     'is still read-only or has all readable notes, after a crash at %s while it creates the new cluster',
     async (come) => {
       const ana = await damagedAtTheEnd();
-      const readable = await notesHere(ana);
+      const readable = await localNotesOf(ana);
       const watcher = watch(ana.dataDirectory);
       const seen = new Promise<void>((resolve) => {
         watcher.on('change', (_event, name) => basename(String(name)) === come && resolve());

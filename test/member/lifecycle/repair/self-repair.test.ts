@@ -5,7 +5,7 @@ import type { RepairStep } from '../../../../src/api/contract.ts';
 import { RepairRequest } from '../../../../src/member/lifecycle/repair/repair-request.ts';
 import { openOrDiagnose } from '../../../../src/member/disk/open-cluster.ts';
 import { openMember } from '../../../../src/member/lifecycle/open-member.ts';
-import { DiskWait } from '../../../../src/member/disk/disk-wait.ts';
+import { DiskRetry } from '../../../../src/member/disk/disk-retry.ts';
 import { MemberEvents } from '../../../../src/member/shared/member-events.ts';
 import { SelfRepair } from '../../../../src/member/lifecycle/repair/self-repair.ts';
 import type { JoinAnswer, KnownMember, NearbyPeer } from '../../../../src/network/types.ts';
@@ -140,7 +140,7 @@ describe('A repair that is interrupted by a crash', () => {
       const died = await crashBefore(dieBefore, () => repair(root), 'names');
       const { directory, record } = await openMember(root, 'Ana');
       const repairing = new SelfRepair({
-        diskWait: new DiskWait(systemClock),
+        diskWait: new DiskRetry(systemClock),
         clock: systemClock,
         random: systemRandomness,
         directory,
@@ -198,12 +198,12 @@ async function makeDamaged(root: string): Promise<void> {
   writeFileSync(path, bytes);
 }
 
-/** Does the same steps as `OpenOrRepair`. */
+/** Does the same steps as `ClusterOpener`. */
 async function repair(root: string): Promise<void> {
   const { directory, record } = await openMember(root, 'Ana');
   try {
     const own = new SelfRepair({
-      diskWait: new DiskWait(systemClock),
+      diskWait: new DiskRetry(systemClock),
       clock: systemClock,
       random: systemRandomness,
       directory,

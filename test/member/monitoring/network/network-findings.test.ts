@@ -106,8 +106,16 @@ describe('The findings in a network report', () => {
       { noMulticastRoute: true },
       ['fine all-well', 'tells multicast-no-route'],
     ],
-    ['sending multicast fails for another reason', without({ type: 'failed', at: 'send', code: 'ENOBUFS' }), ['blocks multicast-failed']],
-    ['multicast is sent, but never loops back', without({ type: 'not-heard', sent: 3 }), ['blocks multicast-not-heard']],
+    [
+      'sending multicast fails for another reason',
+      without({ type: 'failed', at: 'send', code: 'ENOBUFS' }),
+      ['blocks multicast-failed'],
+    ],
+    [
+      'multicast is sent, but never loops back',
+      without({ type: 'not-heard', sent: 3 }),
+      ['blocks multicast-not-heard'],
+    ],
     ['the first multicast packet has not looped back yet', without({ type: 'not-heard', sent: 1 }), []],
     [
       'multicast works on one interface but not on another',

@@ -1,4 +1,4 @@
-import { KeptEvents } from '../../../../src/member/monitoring/trace/kept-events.ts';
+import { RetainedEvents } from '../../../../src/member/monitoring/trace/retained-events.ts';
 import type { RecordedEvent } from '../../../../src/member/monitoring/trace/recorded-event.ts';
 
 /** Allocates a fresh string, as decoding a message would. */
@@ -14,7 +14,7 @@ export const events: Record<string, (seed: number) => RecordedEvent['event']> = 
 /** Needs a fresh process with `--expose-gc`, because the heap of a test worker contains remains of other tests. */
 export function measure(kind: string): { bytes: number; lastNumber: number | undefined } {
   const before = heapBytes();
-  const kept = new KeptEvents();
+  const kept = new RetainedEvents();
   for (let seed = 0; seed < 100_000; seed += 1) kept.add({ atMs: seed, event: events[kind]!(seed) });
   return { bytes: heapBytes() - before, lastNumber: kept.after(0, 0, Infinity, 100_000).at(-1)?.number };
 }

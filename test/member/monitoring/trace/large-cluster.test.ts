@@ -4,7 +4,7 @@ import type { TracedEvent } from '../../../../src/api/cluster/trace.ts';
 import { decodeTraceAnswer, encodeTraceAsk } from '../../../../src/member/monitoring/trace/trace-codec.ts';
 import { TraceRecorder } from '../../../../src/member/monitoring/trace/trace-recorder.ts';
 import { TraceSender } from '../../../../src/member/monitoring/trace/trace-sender.ts';
-import { TraceWatch } from '../../../../src/member/monitoring/trace/trace-watch.ts';
+import { TraceSubscription } from '../../../../src/member/monitoring/trace/trace-subscription.ts';
 import { createCluster } from '../../../../src/raft/initial-state.ts';
 import { Raft } from '../../../../src/raft/raft.ts';
 import { asMemberId, lanTiming, type Effect, type Input, type Message } from '../../../../src/raft/types.ts';
@@ -104,7 +104,7 @@ it('a watcher delays its own events until those from 39 other members have had t
   const { recorder, voters } = follower(40);
   const cluster = { parts: { consensus: { recorder } }, members: () => voters };
   const notify = vi.fn();
-  const watch = new TraceWatch({
+  const watch = new TraceSubscription({
     network: { self, isConnected: () => false, watch: () => Promise.reject(new Error('nobody is connected')) },
     cluster: () => cluster,
     watcher: { isBehind: () => false, notify },

@@ -14,7 +14,7 @@ import type { Keyboard } from './keyboard.ts';
 export const time = '2026-03-14T09:30:00Z';
 
 /** Opens the comment field for the selection. Returns its card's key, or null if the selection cannot be commented on. */
-export function begin(keys: Keyboard, random?: () => number): string | null {
+export function openCommentField(keys: Keyboard, random?: () => number): string | null {
   return beginComment(keys.view, random) ? keys.state.field(activeField) : null;
 }
 
@@ -50,7 +50,7 @@ export function send(keys: Keyboard, key: string, name = 'Ana', at = time): void
   keys.dispatch({ effects: dropDraft.of(key) });
 }
 
-export function say(keys: Keyboard, key: string, text: string, name = 'Ana', at = time): void {
+export function postComment(keys: Keyboard, key: string, text: string, name = 'Ana', at = time): void {
   write(keys, key, text);
   send(keys, key, name, at);
 }

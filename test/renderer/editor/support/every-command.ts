@@ -10,13 +10,13 @@ import { insertText } from '../../../../renderer/editor/paste/insertion.ts';
 import { runTableCommand } from '../../../../renderer/editor/tables/table-commands.ts';
 import { formattingEn } from '../../../../renderer/i18n/en/formatting.ts';
 import type { VersionChoice } from '../../../../src/notes/text/second-version.ts';
-import { begin, edit, remove, resolve, say } from './commenting.ts';
-import { keepVersionAt } from '../../../../renderer/editor/comments/two-versions.ts';
+import { openCommentField, edit, remove, resolve, postComment } from './commenting.ts';
+import { resolveConflictAt } from '../../../../renderer/editor/comments/two-versions.ts';
 import {
   beginTag,
   formatCompletion,
   formatsOf,
-  keysOfPreview,
+  previewKeymaps,
   linkCompletion,
   resetPictureSize,
   toggleTask,
@@ -24,7 +24,7 @@ import {
 import { editedWords } from './hidden-text-faults.ts';
 import { Keyboard } from './keyboard.ts';
 
-const moreKeys = [await keysOfPreview(), keymap.of(findKeys)];
+const moreKeys = [await previewKeymaps(), keymap.of(findKeys)];
 
 /** Adds the shortcuts for images, files, links and Find. */
 export class FullKeyboard extends Keyboard {
@@ -78,7 +78,7 @@ const keepVersion =
   (choice: VersionChoice): KeyboardCommand =>
   ({ state, view, lineBlockAt }) => {
     const at = state.doc.toString().indexOf('> **Bo ·');
-    if (at >= 0 && lineBlockAt(at).from === at) keepVersionAt(view, at, choice);
+    if (at >= 0 && lineBlockAt(at).from === at) resolveConflictAt(view, at, choice);
   };
 
 /**
@@ -115,11 +115,11 @@ export const commands: Readonly<Record<string, KeyboardCommand>> = {
   keepSecond: keepVersion('second'),
   keepBoth: keepVersion('both'),
   comment(keyboard) {
-    const key = begin(keyboard, () => 0.5);
-    if (key !== null) say(keyboard, key, 'Why?');
+    const key = openCommentField(keyboard, () => 0.5);
+    if (key !== null) postComment(keyboard, key, 'Why?');
   },
   nextComment: run(nextComment),
-  reply: onComment((keyboard, key) => say(keyboard, key, 'Yes | no')),
+  reply: onComment((keyboard, key) => postComment(keyboard, key, 'Yes | no')),
   editComment: onComment((keyboard, key, words) =>
     edit(keyboard, key, words, words === 'tea 20' ? editedWords : words),
   ),

@@ -34,7 +34,7 @@ export const { toggleTask } = (await load('preview/list-items.ts')) as {
 };
 
 /** Returns the keymaps for images, files, links and the selection toolbar, stubbed so that they open nothing. */
-export async function keysOfPreview(): Promise<Extension> {
+export async function previewKeymaps(): Promise<Extension> {
   const ignore = (): void => undefined;
   const extensionOf = async (file: string, name: string, ...parameters: unknown[]): Promise<Extension> => {
     const exported = ((await load(file)) as Record<string, Extension | ((...all: unknown[]) => Extension)>)[name]!;

@@ -3,17 +3,17 @@
  * each fold by its letters.
  */
 import { ParsedNote, type SourceRange } from '../../../../src/markdown/parsed-note.ts';
-import { ShownText } from '../../../../src/markdown/shown-text.ts';
+import { VisibleText } from '../../../../src/markdown/visible-text.ts';
 import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
 
-export interface Sight {
+export interface EditorSnapshot {
   readonly text: string;
   readonly selection: SourceRange & { readonly anchor: number; readonly head: number };
   readonly folds: readonly SourceRange[];
 }
 
 /** Returns the first rule that an action has broken, or null. */
-export const faultOf = (action: string, before: Sight, after: Sight): string | null =>
+export const findViolation = (action: string, before: EditorSnapshot, after: EditorSnapshot): string | null =>
   faultOfLetter(action, after) ??
   faultOfPurpose(action, before, after) ??
   faultOfFolds(action, before, after) ??
@@ -38,7 +38,7 @@ export function hiddenTextsOf(text: string): HiddenPiece[] {
 const lettersOf = (text: string): string => text.replace(/^[\s>]*\d+[.)] |\[x\]|[^\p{L}\p{N}]/gmu, '');
 
 /** The rule that protects hidden text must never reject a typed letter. */
-const faultOfLetter = (action: string, after: Sight): string | null =>
+const faultOfLetter = (action: string, after: EditorSnapshot): string | null =>
   action === '"ж"' && !after.text.slice(0, after.selection.to).endsWith('ж') ? 'the letter is not at the cursor' : null;
 
 /** Keys that only open, find or copy something, and so must not change the text. */
@@ -48,7 +48,7 @@ const sizeKeys = /^(?:Mod-Alt-[jk]|resetPictureSize)$/;
 const commentCommands = /^(?:comment|reply|editComment|deleteComment|resolve)$/;
 
 /** Single-purpose commands must leave everything else unchanged. */
-function faultOfPurpose(action: string, before: Sight, after: Sight): string | null {
+function faultOfPurpose(action: string, before: EditorSnapshot, after: EditorSnapshot): string | null {
   const isSame = (view: (text: string) => string): boolean => view(before.text) === view(after.text);
   const gone = hiddenTextsOf(before.text).filter(({ text }) => !after.text.includes(text));
   if (readingKeys.test(action) && before.text !== after.text) return 'the text has changed';
@@ -61,9 +61,9 @@ function faultOfPurpose(action: string, before: Sight, after: Sight): string | n
   return /^(?:link|comment|reply)$/.test(action) && lost !== undefined ? `${lost.text} is lost` : null;
 }
 
-function faultOfFolds(action: string, before: Sight, after: Sight): string | null {
+function faultOfFolds(action: string, before: EditorSnapshot, after: EditorSnapshot): string | null {
   const { from, to } = before.selection;
-  const isSelected = (fold: SourceRange, { selection }: Sight): boolean =>
+  const isSelected = (fold: SourceRange, { selection }: EditorSnapshot): boolean =>
     selection.from <= fold.from && fold.to <= selection.to;
   if (
     after.folds.some(
@@ -89,8 +89,8 @@ function faultOfFolds(action: string, before: Sight, after: Sight): string | nul
   return changed === undefined ? null : 'text has changed in a closed fold';
 }
 
-function faultOfHiddenText(action: string, before: Sight, after: Sight): string | null {
-  const { text: shown } = new ShownText(ParsedNote.of(before.text));
+function faultOfHiddenText(action: string, before: EditorSnapshot, after: EditorSnapshot): string | null {
+  const { text: shown } = new VisibleText(ParsedNote.of(before.text));
   const [earlier, later] = [hiddenTextsOf(before.text), hiddenTextsOf(after.text)];
   // A keystroke may have turned a line into code, where nothing is hidden.
   if (earlier.some(({ text }) => shown.includes(text))) return null;
@@ -115,7 +115,7 @@ function faultOfHiddenText(action: string, before: Sight, after: Sight): string 
 }
 
 /** Writes the selection as `‸`, and folds as `⟦…⟧`. */
-export function pictureOf({ text, selection, folds }: Sight): string {
+export function formatSnapshot({ text, selection, folds }: EditorSnapshot): string {
   const signs: [number, string][] = [
     ...[...new Set([selection.from, selection.to])].map((at): [number, string] => [at, '‸']),
     ...folds.flatMap(({ from, to }): [number, string][] => [

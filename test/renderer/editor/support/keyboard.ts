@@ -16,7 +16,7 @@ import {
   setQuery,
 } from '../../../../renderer/editor/find/find-commands.ts';
 import { beginComposition, endComposition } from '../../../../renderer/editor/marks/composition.ts';
-import { withFolds } from '../../../../renderer/editor/marks/folds.ts';
+import { expandToFolds } from '../../../../renderer/editor/marks/folds.ts';
 import { folding, toggleFold } from '../../../../renderer/editor/outline/folding.ts';
 import { noteLanguage } from '../../../../renderer/editor/syntax/markdown-language.ts';
 import { isMac } from '../../../../renderer/ui/input/shortcuts.ts';
@@ -24,7 +24,7 @@ import { isMac } from '../../../../renderer/ui/input/shortcuts.ts';
 const extensions: Extension = [history(), findField, folding, editing, comments, noteLanguage()];
 
 /** Freezes time, because the parser stops after a few milliseconds and only a real view would resume it. */
-export function stopTheClock(): void {
+export function freezeTime(): void {
   beforeAll(() => void vi.useFakeTimers({ toFake: ['Date'] }));
   afterAll(() => void vi.useRealTimers());
 }
@@ -108,7 +108,7 @@ export class Keyboard {
 
   /** A heading and its folded text are one block, as in a window. */
   readonly lineBlockAt = (position: number): { from: number; to: number } =>
-    withFolds(this.state, this.state.doc.lineAt(position));
+    expandToFolds(this.state, this.state.doc.lineAt(position));
 
   readonly moveVertically = (range: SelectionRange): SelectionRange => range;
   readonly coordsAtPos = (): null => null;

@@ -3,18 +3,18 @@
  * colleague edits it.
  */
 import { ParsedNote, type SourceRange } from '../../../../src/markdown/parsed-note.ts';
-import { ShownText } from '../../../../src/markdown/shown-text.ts';
+import { VisibleText } from '../../../../src/markdown/visible-text.ts';
 import { quoteVersion } from '../../../../src/notes/text/second-version.ts';
 import { seededRandom } from '../../../support/seeded-random.ts';
-import { faultOf, hiddenTextsOf, pictureOf, type Sight } from './hidden-text-faults.ts';
-import { NotesToEdit } from './notes-to-edit.ts';
+import { findViolation, hiddenTextsOf, formatSnapshot, type EditorSnapshot } from './hidden-text-faults.ts';
+import { RandomNoteGenerator } from './random-note-generator.ts';
 
 /** An editor with or without a window. */
 export interface EditorUnderTest {
   /** The keys and commands that `press` knows. */
   readonly keys: readonly string[];
   open(text: string): Promise<void>;
-  look(): Promise<Sight>;
+  look(): Promise<EditorSnapshot>;
   /** Selects as the mouse would, and starts a new undo step. */
   select(anchor: number, head: number): Promise<void>;
   /** Also accepts `Fold`, `Mod-z`, and quoted text. */
@@ -74,12 +74,12 @@ interface Action {
 class Person {
   readonly #editor: EditorUnderTest;
   readonly #random: () => number;
-  readonly #notes: NotesToEdit;
+  readonly #notes: RandomNoteGenerator;
 
   constructor(editor: EditorUnderTest, seed: number) {
     this.#editor = editor;
     this.#random = seededRandom(seed);
-    this.#notes = new NotesToEdit(this.#random);
+    this.#notes = new RandomNoteGenerator(this.#random);
   }
 
   begin(): Promise<void> {
@@ -95,8 +95,8 @@ class Person {
     const before = await editor.look();
     await action.run();
     const after = await editor.look();
-    const fault = faultOf(action.name, before, after) ?? (await this.#faultOfUndo(action, before, after));
-    return fault && `${fault}\n${action.name} in\n${pictureOf(before)}\ngave\n${pictureOf(after)}`;
+    const fault = findViolation(action.name, before, after) ?? (await this.#faultOfUndo(action, before, after));
+    return fault && `${fault}\n${action.name} in\n${formatSnapshot(before)}\ngave\n${formatSnapshot(after)}`;
   }
 
   #action(): Action {
@@ -170,7 +170,7 @@ class Person {
    * Undoes the action, sometimes after a colleague's keystroke, and then repeats it. An IME word is typed the second
    * time.
    */
-  async #faultOfUndo(action: Action, before: Sight, after: Sight): Promise<string | null> {
+  async #faultOfUndo(action: Action, before: EditorSnapshot, after: EditorSnapshot): Promise<string | null> {
     const editor = this.#editor;
     if (after.text === before.text) return null;
     const isComposed = action.name.startsWith('Compose');
@@ -188,12 +188,12 @@ class Person {
       await editor.press('Mod-z');
       undone = await editor.look();
     }
-    if (undone.text !== expected) return `undo gives\n${pictureOf(undone)}`;
+    if (undone.text !== expected) return `undo gives\n${formatSnapshot(undone)}`;
     if (!isComposed) return editor.press('Mod-Shift-z').then(() => null);
     await editor.select(before.selection.anchor, before.selection.head);
     await editor.press(`"${action.name.slice('Compose '.length)}"`);
     const typed = await editor.look();
-    return typed.text === after.text ? null : `typing gives\n${pictureOf(typed)}`;
+    return typed.text === after.text ? null : `typing gives\n${formatSnapshot(typed)}`;
   }
 }
 
@@ -203,7 +203,7 @@ const lastLine = '\n\n# End\n\nzzzz';
  * Generates a note in which every URL, file and comment is unique, and contains text that the Replace actions search
  * for.
  */
-function noteWithHiddenText(notes: NotesToEdit): string {
+function noteWithHiddenText(notes: RandomNoteGenerator): string {
   let count = 0;
   const id = (): string => `20a${String((count += 1)).padStart(3, '0')}`;
   const file = (type: string): string => `attachments/${id().padEnd(64, '20')}.${type}`;
@@ -228,7 +228,7 @@ function noteWithHiddenText(notes: NotesToEdit): string {
 }
 
 /** Returns the ranges that match the pattern, except those inside folds. */
-const rangesOf = (pattern: RegExp, { text, folds }: Sight): SourceRange[] =>
+const rangesOf = (pattern: RegExp, { text, folds }: EditorSnapshot): SourceRange[] =>
   [...text.matchAll(pattern)]
     .map(({ 0: found, index }) => ({ from: index, to: index + found.length }))
     .filter((range) => folds.every(({ from, to }) => range.to <= from || range.from > to));
@@ -237,8 +237,8 @@ const rangesOf = (pattern: RegExp, { text, folds }: Sight): SourceRange[] =>
  * Returns the positions that a click can reach: both sides of each visible character and both ends of each line, except
  * inside folds.
  */
-function placesOf({ text, folds }: Sight): number[] {
-  const shown = new ShownText(ParsedNote.of(text));
+function placesOf({ text, folds }: EditorSnapshot): number[] {
+  const shown = new VisibleText(ParsedNote.of(text));
   const letters = [...shown.text.matchAll(/\S/g)].map(({ index }) => shown.sourceOf(index, index + 1));
   const lines = [...text.matchAll(/^.*$/gm)].filter(([line]) => !/\| -{3}/.test(line));
   const ends = lines.flatMap(({ 0: line, index }) => [index, index + line.length]);

@@ -1,6 +1,6 @@
 import { isolateHistory } from '@codemirror/commands';
 import { ChangeSet, StateField, type Extension, type Text } from '@codemirror/state';
-import { publish, switchSuggesting } from '../../../../renderer/editor/suggesting/mode-commands.ts';
+import { publish, setSuggesting } from '../../../../renderer/editor/suggesting/mode-commands.ts';
 import {
   mustPublishNow,
   notice,
@@ -8,12 +8,17 @@ import {
   type SuggestingNotice,
 } from '../../../../renderer/editor/suggesting/mode-state.ts';
 import { suggesting } from '../../../../renderer/editor/suggesting/suggesting.ts';
-import { confirmOwn, progressOf, receive, synchronization } from '../../../../renderer/editor/synchronization.ts';
+import {
+  confirmLocalEdit,
+  syncProgressOf,
+  receive,
+  synchronization,
+} from '../../../../renderer/editor/synchronization.ts';
 import { commentedNote, differsOnlyInComments } from '../../../../src/markdown/only-comments.ts';
 import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
 import { acceptSuggestions } from '../../../../src/markdown/review/acceptance.ts';
 import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
-import { finish } from '../../../../src/notes/text/finish.ts';
+import { runToCompletion } from '../../../../src/notes/text/run-to-completion.ts';
 import type { Splice } from '../../../../src/notes/text/splices.ts';
 import { rejectSuggestions, suggestionsAmong, type Suggestion } from '../../../../src/notes/text/suggestions.ts';
 import { Keyboard } from './keyboard.ts';
@@ -41,7 +46,7 @@ export class SuggestingEditor {
   constructor(marked: string, more: Extension = []) {
     this.keys = Keyboard.at(marked, [more, synchronization(0), suggesting, asMia, notices]);
     this.shared = this.keys.state.doc;
-    switchSuggesting(this.keys, true);
+    setSuggesting(this.keys, true);
   }
 
   get text(): string {
@@ -53,7 +58,7 @@ export class SuggestingEditor {
   }
 
   get suggestions(): Suggestion[] {
-    const { threads, parsed } = finish(commentedNote(this.shared.toString()));
+    const { threads, parsed } = runToCompletion(commentedNote(this.shared.toString()));
     return suggestionsAmong(threads, parsed);
   }
 
@@ -72,7 +77,7 @@ export class SuggestingEditor {
   }
 
   switchTo(mode: 'editing' | 'suggesting'): this {
-    switchSuggesting(this.keys, mode === 'suggesting');
+    setSuggesting(this.keys, mode === 'suggesting');
     return this.deliver();
   }
 
@@ -83,14 +88,14 @@ export class SuggestingEditor {
   }
 
   deliver(): this {
-    for (const { changes } of progressOf(this.keys.state).unconfirmed) {
+    for (const { changes } of syncProgressOf(this.keys.state).unconfirmed) {
       const before = this.shared.toString();
       this.shared = changes.apply(this.shared);
       const after = this.shared.toString();
       if (withoutCriticMarks(before) !== withoutCriticMarks(after)) this.leaks += 1;
-      if (!finish(differsOnlyInComments(before, after, ({ signature }) => signature?.name === 'Mia')))
+      if (!runToCompletion(differsOnlyInComments(before, after, ({ signature }) => signature?.name === 'Mia')))
         this.refusedEdits += 1;
-      this.keys.dispatch(confirmOwn(this.keys.state));
+      this.keys.dispatch(confirmLocalEdit(this.keys.state));
     }
     return this;
   }

@@ -236,7 +236,7 @@ export const claims: Claims = {
 };
 
 /** For each question whose answer depends on the run, whether the screen shows that the answer is yes. */
-export const saysYes: Readonly<Record<string, Claim>> = {
+export const yesConditions: Readonly<Record<string, Claim>> = {
   'leader-crash restart-old-leader': (s) => s.told('elected', ana).length > 0,
   'quick-return wake-leader': (s) => s.told('elected').length === 0,
   'partition heal-links': (s) => s.hasApplied('soup'),

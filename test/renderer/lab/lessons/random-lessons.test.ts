@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { LabSession, updatedView } from '../../../../renderer/lab/practice/session.ts';
+import { LabSession, applyFrame } from '../../../../renderer/lab/practice/session.ts';
 import { Lab } from '../../../../src/simulation/lab/lab.ts';
 import { lessons } from '../../../../src/simulation/lab/lessons/lessons.ts';
 import { decodeMoment } from '../../../../src/simulation/lab/moment.ts';
@@ -7,7 +7,7 @@ import { Random } from '../../../../src/simulation/shared/random.ts';
 import { seeds } from '../../../support/seeded-random.ts';
 import { lessonCores } from '../../../simulation/lab/cores.ts';
 import { drawAction } from '../../../simulation/lab/random-actions.ts';
-import { claims, saysYes, Screen } from './claims.ts';
+import { claims, yesConditions, Screen } from './claims.ts';
 import type { LabRequest, TaskState } from '../../../../renderer/lab/practice/session.ts';
 import type { LabAction } from '../../../../src/simulation/lab/actions.ts';
 import type { Lesson } from '../../../../src/simulation/lab/lessons/lesson.ts';
@@ -29,14 +29,14 @@ class Student {
   constructor(lesson: Lesson) {
     const frame = this.#session.handle({ type: 'begin', from: lesson.id });
     this.#lesson = lesson;
-    this.view = updatedView(null, frame);
+    this.view = applyFrame(null, frame);
     this.task = frame.task!;
   }
 
   request(request: LabRequest): void {
     const before = this.task;
     const frame = this.#session.handle(request);
-    this.view = updatedView(this.view, frame);
+    this.view = applyFrame(this.view, frame);
     this.task = frame.task!;
     const { done, answer, task, atMs } = this.task;
     const isNewAnswer = answer !== null && before.answer === null;
@@ -50,7 +50,7 @@ class Student {
     const { id: lesson, tasks } = this.#lesson;
     for (const { id } of tasks[task]!.statements.slice(before.done, done))
       if (!allClaims[lesson]![id]!(screen)) this.errata.push(`${id} in ${link}`);
-    const isYes = saysYes[`${lesson} ${tasks[task]!.id}`];
+    const isYes = yesConditions[`${lesson} ${tasks[task]!.id}`];
     if (isNewAnswer && isYes !== undefined && isYes(screen) !== (answer === 'yes'))
       this.errata.push(`${answer} to ${tasks[task]!.id} in ${link}`);
   }

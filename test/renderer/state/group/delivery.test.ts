@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import {
   countHolders,
   deliveryMs,
-  DeliveryWatch,
+  DeliveryTracker,
   DraftDelivery,
   noDelivery,
   type Replicas,
@@ -23,7 +23,7 @@ class Header {
   readonly note = { changedIndex: 10, waiting: false };
   lostMajority: Replicas['lostMajority'] = null;
   delivery = noDelivery;
-  readonly #watch = new DeliveryWatch((delivery) => (this.delivery = delivery));
+  readonly #watch = new DeliveryTracker((delivery) => (this.delivery = delivery));
 
   /** Processes a status update, and returns the laptop count that the header shows. */
   look(): number {

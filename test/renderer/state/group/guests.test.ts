@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { countExpected, noDelivery } from '../../../../renderer/state/group/delivery.ts';
-import { guestsInTheWay } from '../../../../renderer/state/group/guests.ts';
+import { findBlockingGuests } from '../../../../renderer/state/group/guests.ts';
 import type { ClusterStatus, MemberLine } from '../../../../src/api/contract.ts';
 
 const line = (member: string, fields: Partial<MemberLine> = {}): MemberLine =>
@@ -17,18 +17,18 @@ function cluster(fields: Partial<ClusterStatus>, outdated: readonly string[] = [
 
 describe('The offer to remove absent guests', () => {
   it('lists all of them if the group is full, and otherwise those that block an update', () => {
-    expect(guestsInTheWay(cluster({ full: true }))).toEqual({ reason: 'full', members: ['gone'] });
-    expect(guestsInTheWay(cluster({}, ['colleague', 'here', 'gone']))).toEqual({
+    expect(findBlockingGuests(cluster({ full: true }))).toEqual({ reason: 'full', members: ['gone'] });
+    expect(findBlockingGuests(cluster({}, ['colleague', 'here', 'gone']))).toEqual({
       reason: 'outdated',
       members: ['gone'],
     });
   });
 
   it('is not made without a reason, without a majority, or to a guest without a vote', () => {
-    expect(guestsInTheWay(cluster({}, ['colleague']))).toBeNull();
-    expect(guestsInTheWay(cluster({ full: true, writable: false }))).toBeNull();
+    expect(findBlockingGuests(cluster({}, ['colleague']))).toBeNull();
+    expect(findBlockingGuests(cluster({ full: true, writable: false }))).toBeNull();
     expect(
-      guestsInTheWay(cluster({ full: true, members: [...members, line('me', { ...guest, self: true })] })),
+      findBlockingGuests(cluster({ full: true, members: [...members, line('me', { ...guest, self: true })] })),
     ).toBeNull();
   });
 });

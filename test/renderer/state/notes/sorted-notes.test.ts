@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   groupNotes,
-  lastChangedFirst,
+  sortByLastChanged,
   updateNoteList,
   withLine,
   type ListChange,
@@ -45,7 +45,7 @@ it.each<[string, (step: number) => Partial<NoteLine>]>([
     },
   };
   const lines = Array.from({ length: 100 }, (_, number) => new Proxy(lineOf(number), counted));
-  let sorted = SortedNotes.of(lastChangedFirst(lines)).with([changeOf(lineOf(7, fieldsAt(100)))]);
+  let sorted = SortedNotes.of(sortByLastChanged(lines)).with([changeOf(lineOf(7, fieldsAt(100)))]);
   reads = 0;
   for (let step = 101; step < 110; step += 1) {
     const typed = lineOf(7, fieldsAt(step));
@@ -70,7 +70,7 @@ it('the list and its groups always match a full re-sort', () => {
   });
   fc.assert(
     fc.property(fc.array(anyEdit, { minLength: 30, maxLength: 30 }), (edits) => {
-      let expected = lastChangedFirst(
+      let expected = sortByLastChanged(
         Array.from({ length: noteCount }, (_, number) => lineOf(number, { changedAtMs: 0 })),
       );
       let sorted = SortedNotes.of(expected);

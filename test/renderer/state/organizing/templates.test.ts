@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { formatDate } from '../../../../renderer/state/organizing/date-format.ts';
 import {
-  firstGapIn,
+  firstBlankIn,
   templateTagsAmong,
   textFromTemplate,
-  textUnderTag,
+  initialTextForTag,
   titleFromTemplate,
 } from '../../../../renderer/state/organizing/templates.ts';
 import { tagsAndLinksOf } from '../../../../src/markdown/note-contents.ts';
@@ -57,11 +57,11 @@ it("the date is appended to a template's title unless the title has a date varia
 });
 
 it.each(['trip/spain', '2024'])('a new note under %s has that tag', (tag) => {
-  expect(tagsAndLinksOf(textUnderTag(tag)).tags).toEqual([tag]);
+  expect(tagsAndLinksOf(initialTextForTag(tag)).tags).toEqual([tag]);
 });
 
 it('typing at the end of a new note does not extend a tag', () => {
-  for (const text of [textUnderTag('trip'), textFromTemplate('Text\n\n#trip #template', values, null)])
+  for (const text of [initialTextForTag('trip'), textFromTemplate('Text\n\n#trip #template', values, null)])
     expect(tagsAndLinksOf(`${text}Hotel`).tags).toEqual(['trip']);
 });
 
@@ -90,6 +90,6 @@ it('the tags of imported template folders are treated like #template', () => {
 it.each(['**Date:** today\n**Present:** ‸\n\n- ', '---\nauthor: \n---\n## Tasks\n- [ ] ‸'])(
   'the cursor starts at the first blank in the template %j',
   (text) => {
-    expect(firstGapIn(text.replace('‸', ''))).toBe(text.indexOf('‸'));
+    expect(firstBlankIn(text.replace('‸', ''))).toBe(text.indexOf('‸'));
   },
 );

@@ -1,7 +1,7 @@
 import { ChangeSet, EditorState, Text } from '@codemirror/state';
 import { expect, it } from 'vitest';
 import { synchronization } from '../../../../renderer/editor/synchronization.ts';
-import { carryOver, notHeld, textAfter } from '../../../../renderer/state/sync/carry-over.ts';
+import { carryOver, unreceivedEdits, textAfter } from '../../../../renderer/state/sync/carry-over.ts';
 import { SyncedText } from '../../../../renderer/state/sync/synced-text.ts';
 
 it('reopening a note keeps the cursor after the last typed character, even if someone else typed the same one there', () => {
@@ -44,7 +44,7 @@ it('keystrokes that a crashed member has lost are replayed exactly, even if they
   receive(false, 0, 0, 'One ');
   receive(true, 6, 7, '');
   receive(true, 4, 10, 'map');
-  const { text, unconfirmed } = notHeld({
+  const { text, unconfirmed } = unreceivedEdits({
     synced: synced.text,
     unconfirmed: [],
     reversals: synced.reversals(),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { EditCaller } from '../../../../src/sync/laptop/route.ts';
-import { pieceLength } from '../../../../src/sync/session/pending-commands.ts';
+import { maxPieceLength } from '../../../../src/sync/session/pending-commands.ts';
 import { seeds } from '../../../support/seeded-random.ts';
 import { note } from '../../../notes/support/commands.ts';
 import { Office } from '../support/office.ts';
@@ -34,19 +34,22 @@ describe('An edit to an idle note', () => {
     ['awaits-commit', [1, 1, 1]],
     ['on-this-laptop', [0, 1, 1]],
     ['elsewhere', [0, 0, 1]],
-  ] as const)('with the caller type %s is proposed at the right point relative to its write and fsync', (caller, wanted) => {
-    const { ana, append } = atRest();
-    append('!', caller);
-    const afterDiskStep = (): number => {
-      ana.stepDisk();
-      return ana.proposals.length;
-    };
-    expect([ana.proposals.length, afterDiskStep(), afterDiskStep()]).toEqual(wanted);
-  });
+  ] as const)(
+    'with the caller type %s is proposed at the right point relative to its write and fsync',
+    (caller, wanted) => {
+      const { ana, append } = atRest();
+      append('!', caller);
+      const afterDiskStep = (): number => {
+        ana.stepDisk();
+        return ana.proposals.length;
+      };
+      expect([ana.proposals.length, afterDiskStep(), afterDiskStep()]).toEqual(wanted);
+    },
+  );
 
   it('waits for fsync if it is sent in pieces', () => {
     const { ana, append } = atRest();
-    append('x'.repeat(pieceLength + 1), 'awaits-commit');
+    append('x'.repeat(maxPieceLength + 1), 'awaits-commit');
     ana.stepDisk();
     expect(ana.proposals).toHaveLength(0);
     ana.stepDisk();

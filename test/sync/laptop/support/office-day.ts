@@ -26,7 +26,7 @@ export interface DayResult {
 }
 
 /** The maximum fraction of repeated words across all rough days. */
-export const maxRepeatedShare = 0.005;
+export const maxDuplicateRate = 0.005;
 
 const actions = 60;
 

@@ -9,7 +9,7 @@ import type { NoteSession } from '../../../../src/sync/session/note-session.ts';
 import { savedSessions } from '../../../../src/sync/session/outbox-records.ts';
 import { savedText } from '../../../../src/sync/session/saved-session.ts';
 import { NotesState } from '../../../../src/notes/state/state-machine.ts';
-import { inMovedLine } from '../../../../src/notes/text/selections.ts';
+import { mapIntoMovedLine } from '../../../../src/notes/text/selections.ts';
 import type { Splice } from '../../../../src/notes/text/splices.ts';
 import type { Command, NoteId } from '../../../../src/notes/types.ts';
 import type { Random } from '../../../notes/support/random.ts';
@@ -254,7 +254,7 @@ export class TestLaptop {
     if (event.change.fromVersion !== window.version) throw new Error(`the window of ${this.name} missed an update`);
     for (const update of event.change.updates) {
       const changes = ChangeSet.fromJSON(update.changes);
-      window.cursor &&= inMovedLine(window.cursor, changes, window.text) ?? changes.mapPos(window.cursor, -1);
+      window.cursor &&= mapIntoMovedLine(window.cursor, changes, window.text) ?? changes.mapPos(window.cursor, -1);
       [window.cursor, window.nextCursor] = [window.nextCursor ?? window.cursor, undefined];
       window.text = changes.apply(window.text);
       window.version += 1;

@@ -3,7 +3,7 @@
  * left it.
  */
 import { Random } from '../../../../src/simulation/shared/random.ts';
-import { noteOfSections, type SectionsResult } from '../../../notes/support/sections.ts';
+import { sectionedNote, type SectionsResult } from '../../../notes/support/sections.ts';
 import { useVirtualTimers } from '../../classroom/node-timers.ts';
 import type { Laptop } from '../../support/laptop.ts';
 import { Office } from '../../support/office.ts';
@@ -37,7 +37,7 @@ export async function playSectionsDay(seed: number): Promise<SectionsResult> {
 
 async function play(office: Office, random: Random): Promise<void> {
   const { time, laptops } = office;
-  const sections = noteOfSections(new Map(laptops.map(({ name }) => [name, firstSection(name)])));
+  const sections = sectionedNote(new Map(laptops.map(({ name }) => [name, firstSection(name)])));
   const note = await office.createNote([...laptops.map(({ name }) => `${name}:`), sections].join('\n\n'));
   const guest = random.chance(0.25) ? await office.addLaptop() : null;
   const rooms = new Rooms(office);

@@ -1,14 +1,14 @@
 /** Tasks, mentions, tags and registers. */
 import { Skip } from '../model/world.ts';
-import { inNote } from './seen-note.ts';
+import { noteAction } from './seen-note.ts';
 import type { Actions } from './turn.ts';
 
 const mentioned = ['@Ana', '@Bo'];
 const privateTags = ['home', 'trip'];
 
 export const tasks = {
-  addTask: inNote((seen, turn) => seen.addItem(`[ ] ${turn.newWord()} ${turn.random.pick(mentioned)}`)),
-  tick: inNote(async (seen, turn) => {
+  addTask: noteAction((seen, turn) => seen.addItem(`[ ] ${turn.newWord()} ${turn.random.pick(mentioned)}`)),
+  tick: noteAction(async (seen, turn) => {
     const { note } = seen;
     const { task, text } = turn.choose((await turn.call('tasks.list', { note })).tasks, (line) => line.text);
     const [item] = turn.ledger.itemsOf(text);
@@ -20,7 +20,7 @@ export const tasks = {
 } satisfies Actions;
 
 export const inbox = {
-  mention: inNote((seen, turn) => seen.addItem(`${turn.newWord()} ${turn.random.pick(mentioned)}`)),
+  mention: noteAction((seen, turn) => seen.addItem(`${turn.newWord()} ${turn.random.pick(mentioned)}`)),
   async markDone(turn) {
     const { mentions } = await turn.call('inbox.list', {});
     const { note, mention, text } = turn.choose(
@@ -37,7 +37,7 @@ export const inbox = {
 } satisfies Actions;
 
 export const tags = {
-  writeTag: inNote((seen, turn) => seen.addItem(`${turn.newWord()} #${turn.random.pick(privateTags)}`)),
+  writeTag: noteAction((seen, turn) => seen.addItem(`${turn.newWord()} #${turn.random.pick(privateTags)}`)),
   async retag(turn) {
     const [tag, to] = (turn.random.chance(0.5) ? privateTags : privateTags.toReversed()) as [string, string];
     const method = turn.random.pick(['tags.rename', 'tags.move', 'tags.remove'] as const);

@@ -1,6 +1,6 @@
 import { isMember } from '../model/member-state.ts';
 import { Skip } from '../model/world.ts';
-import { inNote } from './seen-note.ts';
+import { noteAction } from './seen-note.ts';
 import type { Action, Actions, Turn } from './turn.ts';
 
 export const faults = {
@@ -62,7 +62,7 @@ export const faults = {
 } satisfies Actions;
 
 /** Saves a word, and resolves as soon as it is acknowledged: the worst moment for a power cut. */
-const saveOneWord = inNote(async (seen, turn) => {
+const saveOneWord = noteAction(async (seen, turn) => {
   const text = `- ${turn.newWord()}`;
   seen.say(text);
   const saved = turn.call('notes.append', { note: seen.note, text });

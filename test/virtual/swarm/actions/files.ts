@@ -6,9 +6,9 @@ import { asLogIndex } from '../../../../src/raft/types.ts';
 import { synchronousCompression } from '../../../storage/support/synchronous-compression.ts';
 import { diskFrom } from '../../support/disk-image.ts';
 import { ProcessClock } from '../../support/process-clock.ts';
-import { short } from '../model/words.ts';
+import { shortNoteId } from '../model/words.ts';
 import { draftNote } from './notes.ts';
-import { inNote } from './seen-note.ts';
+import { noteAction } from './seen-note.ts';
 import type { Actions, Turn } from './turn.ts';
 
 export const backupFolder = '/backups';
@@ -25,7 +25,7 @@ export const attachments = {
       content: Buffer.from(`File ${turn.step.id}`),
       fileName: 'Offer.pdf',
     });
-    const addLink = inNote((seen) =>
+    const addLink = noteAction((seen) =>
       turn.ledger.attachments.set(name, seen.addItem(`${turn.newWord()} [报价](attachments/${name})`)),
     );
     await addLink(turn);
@@ -67,7 +67,7 @@ export const leftovers = {
     const { id, note } = turn.choose((await turn.call('found.list', {})).texts, (line) => line.note);
     const { text } = await turn.call('found.read', { id });
     const method = turn.random.pick(['found.add', 'found.discard'] as const);
-    turn.say(`${method} ${short(note)}`);
+    turn.say(`${method} ${shortNoteId(note)}`);
     if (method === 'found.add') turn.ledger.record(note, 'copied');
     else for (const item of turn.ledger.itemsOf(text)) item.mayBeGone = true;
     turn.ledger.recoveredTextDecidedMs.set(note, turn.world.time.nowMs);
@@ -99,7 +99,7 @@ async function shownNotes(turn: Turn): Promise<string> {
 }
 
 function describeNotes(notes: readonly { note: string; title: string; text: string }[]): string {
-  return JSON.stringify(notes.map(({ note, title, text }) => `${short(note)} ${title}: ${text}`).sort());
+  return JSON.stringify(notes.map(({ note, title, text }) => `${shortNoteId(note)} ${title}: ${text}`).sort());
 }
 
 function groupWith(note: string, title: string, text: string): BackupSource {

@@ -1,6 +1,6 @@
 /** Actions that change who is in the group. */
 import type { Laptop } from '../../support/laptop.ts';
-import { canManage, clusterOf, isMember, offersTo } from '../model/member-state.ts';
+import { canManage, clusterOf, isMember, rejoinOffersFor } from '../model/member-state.ts';
 import { Skip } from '../model/world.ts';
 import { faults } from './faults.ts';
 import { leftovers } from './files.ts';
@@ -99,14 +99,16 @@ export const recovery = {
       throw new Skip();
     turn.passTo(
       (laptop) =>
-        Boolean(clusterOf(laptop).lostMajority) && offersTo(laptop).length === 0 && !ledger.departures.has(laptop),
+        Boolean(clusterOf(laptop).lostMajority) &&
+        rejoinOffersFor(laptop).length === 0 &&
+        !ledger.departures.has(laptop),
     );
     turn.say();
     ledger.recoveries.push(turn.attempt(turn.occupiedWith(turn.call('recover', { clusterName: 'Office' }))));
   },
   async rejoin(turn) {
-    turn.passTo((laptop) => offersTo(laptop).length > 0);
-    const { epoch, type, by } = turn.choose(offersTo(turn.laptop), (offer) => offer.by);
+    turn.passTo((laptop) => rejoinOffersFor(laptop).length > 0);
+    const { epoch, type, by } = turn.choose(rejoinOffersFor(turn.laptop), (offer) => offer.by);
     turn.say(`epoch ${epoch} (${type}, by ${by})`);
     await turn.call('rejoin', { epoch, merge: true });
     if (turn.random.chance(0.15)) {

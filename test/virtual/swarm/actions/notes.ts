@@ -1,8 +1,8 @@
 /** Actions on whole notes. */
 import { canManage, partsOf } from '../model/member-state.ts';
-import { short } from '../model/words.ts';
+import { shortNoteId } from '../model/words.ts';
 import { Skip } from '../model/world.ts';
-import { inNote, SeenNote } from './seen-note.ts';
+import { noteAction, SeenNote } from './seen-note.ts';
 import type { Actions, Turn } from './turn.ts';
 
 /** Kept low, so that people often edit the same note. */
@@ -33,13 +33,13 @@ export const creating = {
 } satisfies Actions;
 
 export const titles = {
-  rename: inNote((seen, turn) => {
+  rename: noteAction((seen, turn) => {
     const title = `Title${turn.step.id}`;
     seen.say(`${seen.title} → ${title}`);
     const attempt = seen.changesTo(seen.text, turn.call('notes.rename', { note: seen.note, title }));
     turn.ledger.assigns(attempt, 'title', title);
   }),
-  link: inNote(async (seen, turn) => {
+  link: noteAction(async (seen, turn) => {
     const { notes } = await turn.call('notes.list', {});
     const target = turn.choose(
       notes.filter(({ note, title }) => note !== seen.note && title !== ''),
@@ -56,13 +56,13 @@ export const pins = {
     const { notes } = await turn.call('notes.list', {});
     const line = turn.choose(notes, ({ note }) => note);
     const [note, pinned] = [line.note, !line.pinned];
-    turn.say(`${short(note)} ${pinned}`);
+    turn.say(`${shortNoteId(note)} ${pinned}`);
     turn.ledger.assigns(turn.attempt(turn.call('notes.pin', { note, pinned }), note), 'pinned', pinned);
   },
 } satisfies Actions;
 
 export const bin = {
-  delete: inNote((seen, turn) => {
+  delete: noteAction((seen, turn) => {
     const { note, text } = seen;
     seen.say();
     for (const item of turn.ledger.itemsOf(text)) item.mayBeBinned = true;
@@ -71,7 +71,7 @@ export const bin = {
   async undelete(turn) {
     const { notes } = await turn.call('bin.list', {});
     const { note } = turn.choose(notes, (line) => line.note);
-    turn.say(short(note));
+    turn.say(shortNoteId(note));
     turn.ledger.record(note, 'restored from bin');
     turn.ledger.assigns(turn.attempt(turn.call('bin.restore', { note }), note), 'exists', true);
   },
@@ -85,7 +85,7 @@ export const purging = {
     const state = partsOf(turn.laptop).notes;
     const { notes, index } = await turn.call('bin.list', {});
     if (notes.length === 0) throw new Skip();
-    turn.say(notes.map(({ note }) => short(note)).join(' '));
+    turn.say(notes.map(({ note }) => shortNoteId(note)).join(' '));
     const binned = notes.map((line) => ({ ...line, text: state.deletedDocument(line.note)?.text.toString() ?? '' }));
     for (const { note, text } of binned) {
       const closed = state.closedThreadsOf(note).flatMap(({ comments }) => comments);

@@ -10,25 +10,25 @@ import {
 import { criticMarksIn, writeComment } from '../../../../src/notes/text/critic-marks.ts';
 import { wordsIn } from '../model/words.ts';
 import { Skip } from '../model/world.ts';
-import { inNote, type SeenNote } from './seen-note.ts';
+import { noteAction, type SeenNote } from './seen-note.ts';
 import type { Actions, Turn } from './turn.ts';
 
 export const comments = {
-  comment: inNote((seen, turn) => {
+  comment: noteAction((seen, turn) => {
     const { from, text } = seen.chooseWords();
     const [thread, word] = [String(turn.step.id).padStart(6, 't'), turn.newWord()];
     seen.edit(...threadSplices(from, text, thread, signed(turn, thread, word)));
     turn.ledger.items.get(`>${word}`)!.passage = text;
   }),
-  reply: inNote((seen, turn) => {
+  reply: noteAction((seen, turn) => {
     const thread = chooseThread(seen, turn);
     seen.edit(...replySplices(thread, signed(turn, thread.key, turn.newWord())));
   }),
-  resolve: inNote((seen, turn) => {
+  resolve: noteAction((seen, turn) => {
     const marks = chooseThread(seen, turn).places.flatMap(marksOfPlace);
     seen.edit(...marks.map(({ from, to }) => ({ from, to, insert: '' })));
   }),
-  reopen: inNote(async (seen, turn) => {
+  reopen: noteAction(async (seen, turn) => {
     const { threads } = await turn.call('threads.closed', { note: seen.note });
     const fitting = threads.filter(
       ({ thread, outcome, passage }) => outcome !== 'accepted' && !seen.text.includes(thread) && /^\w+z$/.test(passage),
@@ -40,7 +40,7 @@ export const comments = {
 } satisfies Actions;
 
 export const suggestions = {
-  suggest: inNote((seen, turn) => {
+  suggest: noteAction((seen, turn) => {
     const { from, to, text } = seen.chooseWords(turn.random.chance(0.3) ? /\w+z \w+z/g : undefined);
     const word = turn.newWord();
     const insert = turn.random.pick([word, `${text} ${word}`, `${word} ${text}`, text.replace(/\S+ ?/, '')]);
@@ -48,7 +48,7 @@ export const suggestions = {
     const added = turn.call('suggestions.add', { note: seen.note, from, to, insert, ifTextHash: seen.textHash });
     seen.changesTo(withComment(seen, to, insert.endsWith(word) ? word : ''), added);
   }),
-  discuss: inNote(async (seen, turn) => {
+  discuss: noteAction(async (seen, turn) => {
     const { suggestion, place } = await chooseSuggestion(seen, turn);
     const text = turn.newWord();
     seen.changesTo(
@@ -56,13 +56,13 @@ export const suggestions = {
       turn.call('suggestions.reply', { note: seen.note, suggestion, text }),
     );
   }),
-  accept: inNote(async (seen, turn) => {
+  accept: noteAction(async (seen, turn) => {
     const line = await chooseSuggestion(seen, turn);
     if (line.isOutdated) throw new Skip();
     const accepted = turn.call('suggestions.accept', { note: seen.note, suggestion: line.suggestion });
     seen.changesTo(afterAccepting(seen.text, line), accepted);
   }),
-  acceptAll: inNote(async (seen, turn) => {
+  acceptAll: noteAction(async (seen, turn) => {
     const lines = (await suggestionsIn(seen, turn)).filter(({ isOutdated }) => !isOutdated);
     if (lines.length === 0) throw new Skip();
     seen.say();
@@ -72,7 +72,7 @@ export const suggestions = {
     });
     for (const line of lines) seen.changesTo(afterAccepting(seen.text, line), allAccepted);
   }),
-  reject: inNote(async (seen, turn) => {
+  reject: noteAction(async (seen, turn) => {
     const { suggestion, before } = await chooseSuggestion(seen, turn);
     turn.ledger.touches(turn.laptop, before);
     seen.changesTo(seen.text, turn.call('suggestions.reject', { note: seen.note, suggestion }));

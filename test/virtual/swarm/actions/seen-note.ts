@@ -2,7 +2,7 @@ import type { Results } from '../../../../src/api/contract.ts';
 import type { Splice } from '../../../../src/notes/text/splices.ts';
 import type { NoteWindow } from '../../support/note-window.ts';
 import type { Attempt } from '../model/ledger.ts';
-import { fragmentsIn, isComment, short, wordPattern, wordsIn } from '../model/words.ts';
+import { fragmentsIn, isComment, shortNoteId, wordPattern, wordsIn } from '../model/words.ts';
 import { Skip } from '../model/world.ts';
 import type { Action, Turn } from './turn.ts';
 
@@ -13,7 +13,7 @@ export interface TextRange {
 }
 
 /** Returns an action that first chooses a note and reads it. */
-export function inNote(action: (seen: SeenNote, turn: Turn) => unknown): Action {
+export function noteAction(action: (seen: SeenNote, turn: Turn) => unknown): Action {
   return async (turn) => {
     const { notes } = await turn.call('notes.list', {});
     const { note } = turn.choose(notes, (line) => line.note);
@@ -119,7 +119,7 @@ export class SeenNote {
   }
 
   say(details = ''): void {
-    this.#turn.say(`${short(this.note)} ${details}`);
+    this.#turn.say(`${shortNoteId(this.note)} ${details}`);
   }
 
   describe({ from, to, insert }: Splice): string {

@@ -1,20 +1,20 @@
 /** Actions that edit the text of a note. */
 import { Text } from '@codemirror/state';
-import { keepVersion, versionsAt } from '../../../../src/notes/text/second-version.ts';
+import { keepVersion, conflictAt } from '../../../../src/notes/text/second-version.ts';
 import type { Splice } from '../../../../src/notes/text/splices.ts';
 import { takeSide } from '../../../../src/notes/text/take-side.ts';
 import type { NoteWindow } from '../../support/note-window.ts';
 import { Skip } from '../model/world.ts';
-import { inNote, SeenNote } from './seen-note.ts';
+import { noteAction, SeenNote } from './seen-note.ts';
 import type { Actions, Turn } from './turn.ts';
 
 export const writing = {
-  addLine: inNote((seen, turn) => seen.addItem(`${turn.newWord()} ${turn.newWord()}`)),
-  addWord: inNote((seen, turn) => {
+  addLine: noteAction((seen, turn) => seen.addItem(`${turn.newWord()} ${turn.newWord()}`)),
+  addWord: noteAction((seen, turn) => {
     const { to } = seen.chooseWords();
     seen.edit({ from: to, to, insert: ` ${turn.newWord()}` });
   }),
-  append: inNote((seen, turn) => {
+  append: noteAction((seen, turn) => {
     const text = `- ${turn.newWord()}`;
     seen.say(text);
     seen.changesTo(`${seen.text}\n${text}`, turn.call('notes.append', { note: seen.note, text }));
@@ -22,38 +22,38 @@ export const writing = {
 } satisfies Actions;
 
 export const erasing = {
-  replaceWord: inNote((seen, turn) => {
+  replaceWord: noteAction((seen, turn) => {
     const { from, to } = seen.chooseWords();
     seen.edit({ from, to, insert: turn.newWord() });
   }),
-  deleteWord: inNote((seen) => {
+  deleteWord: noteAction((seen) => {
     const { from, to } = seen.chooseWords(/(?<=z) \w+z/g);
     seen.edit({ from, to, insert: '' });
   }),
-  deleteLine: inNote((seen) => {
+  deleteLine: noteAction((seen) => {
     const { from, to } = seen.chooseItem();
     seen.edit({ from: Math.max(0, from - 1), to, insert: '' });
   }),
 } satisfies Actions;
 
 export const typing = {
-  typeWord: inNote((seen, turn) => {
+  typeWord: noteAction((seen, turn) => {
     const { to } = seen.chooseWords();
     typeWord(seen, turn, { from: to, to, insert: ' ' });
   }),
-  typeLine: inNote((seen, turn) => {
+  typeLine: noteAction((seen, turn) => {
     const { to } = seen.chooseItem();
     typeWord(seen, turn, { from: to, to, insert: '\n- ' });
   }),
 } satisfies Actions;
 
 export const reshaping = {
-  splitLine: inNote((seen, turn) => {
+  splitLine: noteAction((seen, turn) => {
     const { from } = seen.chooseWords(/(?<=z) \w+z/g, seen.listItems);
     turn.ledger.record(seen.note, 'lines reshaped');
     seen.edit({ from, to: from + 1, insert: '\n- ' });
   }),
-  joinLines: inNote((seen, turn) => {
+  joinLines: noteAction((seen, turn) => {
     const items = seen.listItems;
     const { from } = seen.chooseItem(
       items.filter((item, i) => items[i - 1]?.to === item.from - 1 && !item.text.startsWith('- [')),
@@ -61,7 +61,7 @@ export const reshaping = {
     turn.ledger.record(seen.note, 'lines reshaped');
     seen.edit({ from: from - 1, to: from + 2, insert: ' ' });
   }),
-  moveLine: inNote((seen, turn) => {
+  moveLine: noteAction((seen, turn) => {
     const { from, to, text } = seen.chooseItem();
     const target = seen.chooseItem(seen.listItems.filter((item) => item.to < from - 1 || item.to > to));
     turn.ledger.record(seen.note, 'lines reshaped');
@@ -72,7 +72,7 @@ export const reshaping = {
 
 export const conflicts = {
   /** Everyone who takes this step replaces the same word, so that conflicts are common. */
-  disagree: inNote((seen, turn) => {
+  disagree: noteAction((seen, turn) => {
     const { from, to } = seen.chooseWords(/(?<=^- )\w+z/g, seen.listItems.slice(0, 1));
     seen.edit({ from, to, insert: turn.newWord() });
   }),
@@ -81,7 +81,7 @@ export const conflicts = {
     const { note, place } = turn.choose(versions, ({ sides }) => sides[1].text);
     const seen = await SeenNote.read(turn, note);
     const text = Text.of(seen.text.split('\n'));
-    const conflict = versionsAt(text, text.lineAt(Math.min(place[0], text.length)));
+    const conflict = conflictAt(text, text.lineAt(Math.min(place[0], text.length)));
     if (conflict === null) throw new Skip();
     turn.ledger.record(note, 'merge reviewed');
     seen.edit(keepVersion(conflict, turn.random.pick(['first', 'second', 'both'])));
@@ -102,7 +102,7 @@ export const conflicts = {
 } satisfies Actions;
 
 export const history = {
-  restoreVersion: inNote(async ({ note }, turn) => {
+  restoreVersion: noteAction(async ({ note }, turn) => {
     const { versions } = await turn.call('history.list', { note, local: true });
     const { index } = turn.choose(versions.slice(1), (version) => String(versions.indexOf(version)));
     const { text } = await turn.call('history.read', { note, local: true, index });

@@ -3,7 +3,7 @@ import type { SharedScope } from '../../../../src/api/contract.ts';
 import { Writer } from '../../visitors/writer.ts';
 import type { VisitorLink } from '../model/ledger.ts';
 import { Skip } from '../model/world.ts';
-import { inNote } from './seen-note.ts';
+import { noteAction } from './seen-note.ts';
 import type { Actions, Turn } from './turn.ts';
 
 export const sharedTag = 'work';
@@ -11,7 +11,7 @@ const maxOpenLinks = 3;
 const patienceMs = 2_000;
 
 export const visitors = {
-  share: inNote(async (seen, turn) => {
+  share: noteAction(async (seen, turn) => {
     if (openLinks(turn).length >= maxOpenLinks) throw new Skip();
     const scope = turn.random.pick<SharedScope>([
       { type: 'note', note: seen.note },
@@ -26,7 +26,7 @@ export const visitors = {
     turn.ledger.links.push({ visit, host: turn.laptop, scope, access, visitor });
     await unlessSilent(turn, visitor.connect());
   }),
-  toggleSharedTag: inNote(async (seen, turn) => {
+  toggleSharedTag: noteAction(async (seen, turn) => {
     const notes = [seen.note];
     const method = seen.text.includes(`#${sharedTag}`) ? 'tags.remove' : 'tags.add';
     seen.say(method);
@@ -40,7 +40,7 @@ export const visitors = {
     if (visits.length === 0) throw new Skip();
     if (!visits.some((line) => line.visitors.some(({ name }) => name === visitor.name)))
       await unlessSilent(turn, visitor.connect());
-    await inNote(async (seen) => {
+    await noteAction(async (seen) => {
       const { note, text } = seen;
       const { to } = seen.chooseItem();
       const word = turn.newWord();

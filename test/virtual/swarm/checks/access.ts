@@ -3,7 +3,7 @@ import { foldersWith } from '../../support/decoded-files.ts';
 import { sharedTag } from '../actions/visitors.ts';
 import type { Ledger, VisitorLink } from '../model/ledger.ts';
 import { clusterOf, partsOf } from '../model/member-state.ts';
-import { short, wordPattern, wordsIn } from '../model/words.ts';
+import { shortNoteId, wordPattern, wordsIn } from '../model/words.ts';
 import type { World } from '../model/world.ts';
 import type { Outcome } from './outcome.ts';
 
@@ -46,7 +46,7 @@ async function checkVisitor(world: World, link: VisitorLink, { notes }: Outcome)
   if (scope.type !== 'tag' || line.visitors.length === 0) return;
   for (const listed of visitor.listed.keys())
     if (!notes.some(({ note, text }) => note === listed && text.includes(sharedTag)))
-      world.fail('visitor keeps an untagged note', `${visitor.name} lists ${short(listed)}`);
+      world.fail('visitor keeps an untagged note', `${visitor.name} lists ${shortNoteId(listed)}`);
 }
 
 /** A suggested word is visible in its comment before it enters the ledger. */
@@ -69,11 +69,11 @@ function checkPurgedNotes(world: World, { notes, reader }: Outcome): void {
     const { note } = attempt;
     if (!ledger.isBinding(attempt) || ledger.had(note, 'copied')) continue;
     const successors = notes.filter((each) => ledger.originalOf(each.note) === ledger.originalOf(note));
-    if (successors.length > 1) world.fail('note rescued twice', short(note));
+    if (successors.length > 1) world.fail('note rescued twice', shortNoteId(note));
     if (ledger.had(note, 'restored from bin', 'version restored')) continue;
-    if (!partsOf(reader).notes.purgedNotes().includes(note)) world.fail('purge undone', short(note));
+    if (!partsOf(reader).notes.purgedNotes().includes(note)) world.fail('purge undone', shortNoteId(note));
     if (successors.some((each) => each.title === title && each.text === text))
-      world.fail('purged text returns', short(note));
+      world.fail('purged text returns', shortNoteId(note));
   }
 }
 

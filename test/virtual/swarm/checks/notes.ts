@@ -1,7 +1,7 @@
 /** Checks everything that belongs to a note apart from its text, and the registers. */
 import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
 import type { Field } from '../model/ledger.ts';
-import { short } from '../model/words.ts';
+import { shortNoteId } from '../model/words.ts';
 import type { World } from '../model/world.ts';
 import type { Outcome } from './outcome.ts';
 
@@ -21,7 +21,7 @@ function checkFields(world: World, note: string, { list, recovered }: Outcome): 
   if (note.startsWith('imported') || ledger.had(note, 'bin emptied') || recovered.some((each) => each.note === note))
     return;
   const expectPermitted = (field: Field, value: string | boolean): void => {
-    if (!ledger.permits(note, field, value)) world.fail(`wrong ${field}`, `${short(note)} has ${value}`);
+    if (!ledger.permits(note, field, value)) world.fail(`wrong ${field}`, `${shortNoteId(note)} has ${value}`);
   };
   const line = list.find((each) => each.note === note);
   const deleters = new Set(
@@ -45,7 +45,7 @@ function checkLinks(world: World, { notes, targets, recovered }: Outcome): void 
     const naming = ledger.assignments.find(({ value }) => value === title);
     if (naming !== undefined && !ledger.bindsNote(naming.attempt)) continue;
     if (targets.find((target) => target.title === title!.toLowerCase())?.note !== meant)
-      world.fail('link broken', `${link} to ${short(meant)}`);
+      world.fail('link broken', `${link} to ${shortNoteId(meant)}`);
   }
 }
 
@@ -65,7 +65,7 @@ async function checkDoneMentions(world: World): Promise<void> {
     if (!isAcknowledged || ledger.departures.has(by) || ledger.had(note, 'version restored')) continue;
     const { mentions } = await by.call('inbox.list', {});
     const line = mentions.lines.find((each) => each.note === note && each.mention === mention);
-    if (line !== undefined) world.fail('done mention returns', `${line.text} for ${by.name} in ${short(note)}`);
+    if (line !== undefined) world.fail('done mention returns', `${line.text} for ${by.name} in ${shortNoteId(note)}`);
   }
 }
 

@@ -1,7 +1,7 @@
 import type { Laptop } from '../../support/laptop.ts';
 import type { Item } from '../model/ledger.ts';
 import { partsOf } from '../model/member-state.ts';
-import { short } from '../model/words.ts';
+import { shortNoteId } from '../model/words.ts';
 import type { World } from '../model/world.ts';
 import type { Views } from './views.ts';
 
@@ -31,12 +31,12 @@ export async function readOutcome(world: World, views: Views): Promise<Outcome> 
   for (const [place, texts] of Object.entries({ listed: views.notes, binned, recovered }))
     for (const { note, text } of texts) {
       world.ledger.identify(note, text);
-      world.log(`= ${short(note)} ${place} ${JSON.stringify(text)}`);
+      world.log(`= ${shortNoteId(note)} ${place} ${JSON.stringify(text)}`);
     }
   const closedThreads = [...views.notes, ...binned].flatMap(({ note }) => state.closedThreadsOf(note));
   return { ...views, reader, binned, recovered, closedComments: closedThreads.flatMap(({ comments }) => comments) };
 }
 
 export function describeItem({ key, written }: Item): string {
-  return `${key} by ${written.by.name} in ${short(written.note)}`;
+  return `${key} by ${written.by.name} in ${shortNoteId(written.note)}`;
 }

@@ -1,10 +1,10 @@
 /** Checks comments, suggestions, merge warnings and the version history. */
 import { criticMarksOf } from '../../../../src/markdown/note-comments.ts';
 import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
-import { BareText } from '../../../../src/notes/text/bare-text.ts';
+import { CommentFreeText } from '../../../../src/notes/text/comment-free-text.ts';
 import { marksOfPlace, threadsOf } from '../../../../src/notes/text/comment-threads.ts';
 import type { Laptop } from '../../support/laptop.ts';
-import { isComment, short, wordsIn } from '../model/words.ts';
+import { isComment, shortNoteId, wordsIn } from '../model/words.ts';
 import type { World } from '../model/world.ts';
 import { describeItem, type Outcome } from './outcome.ts';
 import type { NoteView } from './views.ts';
@@ -23,11 +23,11 @@ export async function checkReviews(world: World, { notes, reader }: Outcome): Pr
 function checkComments(world: World, { note, text }: NoteView): void {
   const { ledger } = world;
   const marks = criticMarksOf(ParsedNote.of(text));
-  if (/[{}=<"→]/.test(new BareText(text, marks).text)) world.fail('comment torn', short(note));
+  if (/[{}=<"→]/.test(new CommentFreeText(text, marks).text)) world.fail('comment torn', shortNoteId(note));
   const inThreads = threadsOf(marks).threads.flatMap(({ places }) => places.flatMap(marksOfPlace));
   // Deleting text can take one of a thread's marks with it. The other one is then hidden.
   if (inThreads.length < marks.length && !ledger.had(note, 'text erased', 'version restored', 'merge reviewed'))
-    world.fail('mark without a thread', short(note));
+    world.fail('mark without a thread', shortNoteId(note));
   if (ledger.had(note, 'version restored', 'merge reviewed')) return;
   for (const { comments, places } of threadsOf(marks).threads) {
     const first = ledger.items.get(`>${comments[0]?.text}`);
@@ -44,7 +44,7 @@ async function checkSuggestions(world: World, { note, text }: NoteView, reader: 
   for (const { place, before, after } of suggestions.filter(({ isOutdated }) => !isOutdated)) {
     const line = text.split('\n')[text.slice(0, place[0]).split('\n').length - 1]!;
     if (wordsIn(after).some((word) => !before.includes(word) && wordsIn(line).includes(word)))
-      world.fail('accepted suggestion stays open', `${after} in ${short(note)}`);
+      world.fail('accepted suggestion stays open', `${after} in ${shortNoteId(note)}`);
   }
 }
 
@@ -53,7 +53,7 @@ function checkSettledDoubts(world: World, { note, doubts }: NoteView): void {
   if (ledger.recoveries.length > 0) return; // a rejoin does not carry merge warnings
   for (const { attempt, doubt } of ledger.settledDoubts)
     if (attempt.note === note && ledger.isBinding(attempt) && doubts.some((line) => line.doubt === doubt))
-      world.fail('settled warning returns', short(note));
+      world.fail('settled warning returns', shortNoteId(note));
 }
 
 /** Checks that a line that nobody else has touched is attributed to its author. */

@@ -8,7 +8,7 @@ import { checkNotes } from './notes.ts';
 import { readOutcome } from './outcome.ts';
 import { checkReviews } from './review.ts';
 import { checkText } from './text.ts';
-import { checkConvergence, compare, unordered, viewsOn } from './views.ts';
+import { checkConvergence, compare, ignoreOrder, viewsOn } from './views.ts';
 
 /** Heals the group, and compares it with the ledger. */
 export async function endRound(world: World): Promise<void> {
@@ -46,5 +46,5 @@ async function checkGroup(world: World): Promise<void> {
 
 async function viewsWithInbox(laptop: Laptop) {
   const { mentions, tasks } = await laptop.call('inbox.list', {});
-  return { ...(await viewsOn(laptop)), inbox: unordered([...mentions.lines, ...tasks.lines]) };
+  return { ...(await viewsOn(laptop)), inbox: ignoreOrder([...mentions.lines, ...tasks.lines]) };
 }

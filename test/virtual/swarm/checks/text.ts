@@ -1,7 +1,7 @@
 /** Checks that the notes contain what people wrote: all of it, once, and nothing else. */
-import { countOf, readVersions } from '../../support/versions.ts';
+import { countOf, parseConflicts } from '../../support/versions.ts';
 import type { Attempt, Item } from '../model/ledger.ts';
-import { fragmentsIn, isComment, itemsIn, short, wordsIn } from '../model/words.ts';
+import { fragmentsIn, isComment, itemsIn, shortNoteId, wordsIn } from '../model/words.ts';
 import type { World } from '../model/world.ts';
 import { deletesContestedLine, isContestedReplacement, isInTickedAndRewrittenTask } from './crossed-edits.ts';
 import { describeItem, type Outcome } from './outcome.ts';
@@ -10,9 +10,9 @@ import type { NoteView } from './views.ts';
 export function checkText(world: World, outcome: Outcome): void {
   checkNothingLost(world, outcome);
   for (const view of outcome.notes) {
-    const isFlagged = readVersions(view.text).secondVersions > 0 || view.doubts.length > 0;
+    const isFlagged = parseConflicts(view.text).secondVersions > 0 || view.doubts.length > 0;
     checkNothingInvented(world, view, isFlagged);
-    if (readVersions(view.text).hasNestedVersions) world.fail('conflicts nest', short(view.note));
+    if (parseConflicts(view.text).hasNestedVersions) world.fail('conflicts nest', shortNoteId(view.note));
     // In these notes, a person may have chosen to bring text back or to keep it twice.
     if (world.ledger.had(view.note, 'version restored', 'merge reviewed', 'copied')) continue;
     checkNothingRepeated(world, view, isFlagged);
@@ -35,7 +35,7 @@ function checkNothingLost(world: World, { notes, recovered, binned, closedCommen
 function checkNothingInvented(world: World, { note, text }: NoteView, isFlagged: boolean): void {
   const { ledger } = world;
   for (const word of wordsIn(text))
-    if (!ledger.items.has(word)) world.fail('word invented', `${word} in ${short(note)}`);
+    if (!ledger.items.has(word)) world.fail('word invented', `${word} in ${shortNoteId(note)}`);
   const isAbandoned = (piece: string): boolean =>
     ledger.typedWordsStartingWith(piece).some(({ written }) => !written.isAcknowledged);
   const wasWarned = isFlagged || world.office.wasToldOfMerge(note);
@@ -45,7 +45,7 @@ function checkNothingInvented(world: World, { note, text }: NoteView, isFlagged:
     const isHalfTyped = ledger.typedWordsStartingWith(fragment).length > 0 || pieces.every(isAbandoned);
     const isGlued =
       pieces.some(isReplacement) && pieces.every((piece) => ledger.items.has(piece) || isAbandoned(piece));
-    if (!isHalfTyped && !isGlued) world.fail('word torn', `${fragment} in ${short(note)}`);
+    if (!isHalfTyped && !isGlued) world.fail('word torn', `${fragment} in ${shortNoteId(note)}`);
     else if (
       isHalfTyped &&
       !isFlagged &&
@@ -62,7 +62,7 @@ function checkNothingRepeated(world: World, { note, text }: NoteView, isFlagged:
     for (const word of new Set(words.filter((each) => countOf(each, words) > 1))) {
       if (!isFlagged && isInTickedAndRewrittenTask(world.ledger, word, text)) continue;
       if (world.ledger.had(note, 'lines reshaped')) world.repeatedWords.add(word);
-      else world.fail('word repeated', `${word} in ${short(note)}`);
+      else world.fail('word repeated', `${word} in ${shortNoteId(note)}`);
     }
 }
 

@@ -14,7 +14,7 @@ export async function viewsOn(laptop: Laptop) {
   const list = comparableList((await call('notes.list', {})).notes);
   const noteView = async ({ note }: { note: string }) => ({
     ...(await call('notes.read', { note, local: true })),
-    backlinks: unordered((await call('notes.backlinks', { note })).links),
+    backlinks: ignoreOrder((await call('notes.backlinks', { note })).links),
     versions: (await call('history.list', { note })).versions,
     authors: (await call('history.authors', { note })).ranges,
     closedThreads: (await call('threads.closed', { note })).threads,
@@ -25,8 +25,8 @@ export async function viewsOn(laptop: Laptop) {
     list,
     notes: await Promise.all(list.map(noteView)),
     bin: (await call('bin.list', {})).notes,
-    search: unordered(hits?.map(({ line, match }) => [line.note, match]) ?? []),
-    tasks: unordered((await call('tasks.list', {})).tasks),
+    search: ignoreOrder(hits?.map(({ line, match }) => [line.note, match]) ?? []),
+    tasks: ignoreOrder((await call('tasks.list', {})).tasks),
     tags: (await call('tags.list', {})).tags,
     targets: (await call('links.targets', {})).targets.toSorted((a, b) => a.title.localeCompare(b.title)),
     counter: (await call('registers.get', { name: 'counter' })).value,
@@ -70,7 +70,7 @@ export function compare<Shown extends Record<string, unknown>>(
 }
 
 /** Sorts a list whose order depends on the reader's clock, so that it can be compared. */
-export function unordered(lines: readonly unknown[]): string[] {
+export function ignoreOrder(lines: readonly unknown[]): string[] {
   return lines.map(toJson).sort();
 }
 

@@ -2,7 +2,7 @@
 import type { Method, Params } from '../../../../src/api/contract.ts';
 import { quorumOf } from '../../../../src/raft/configuration.ts';
 import type { Laptop } from '../../support/laptop.ts';
-import { canManage, clusterOf, epochOf, offersTo, partsOf, rejoinStepOf } from './member-state.ts';
+import { canManage, clusterOf, epochOf, rejoinOffersFor, partsOf, rejoinStepOf } from './member-state.ts';
 import type { Problem, World } from './world.ts';
 
 const limitSeconds = 120;
@@ -81,10 +81,10 @@ function rejoinOneLaptop(world: World): void {
   if (inStep('looking', 'asking', 'catching-up') !== undefined) return;
 
   const hosts = world.group.filter(canManage);
-  const host = hosts.find((laptop) => offersTo(laptop).length === 0) ?? hosts[0];
+  const host = hosts.find((laptop) => rejoinOffersFor(laptop).length === 0) ?? hosts[0];
   if (host === undefined) return;
   const epoch = epochOf(host);
-  const traveller = wanted.findLast((laptop) => offersTo(laptop).some((offer) => offer.epoch === epoch));
+  const traveller = wanted.findLast((laptop) => rejoinOffersFor(laptop).some((offer) => offer.epoch === epoch));
   if (traveller !== undefined) click(world, traveller, 'rejoin', { epoch, merge: true });
 }
 
@@ -129,6 +129,6 @@ function describe(laptop: Laptop): string {
   const { phase, cluster } = laptop.member.status();
   const { epoch, role, term, commitIndex, lastIndex } = laptop.member.lifecycle.cluster?.parts.consensus.status() ?? {};
   const members = cluster?.members.map(({ name, vote }) => (vote ? name : `(${name})`));
-  const offers = offersTo(laptop).map((offer) => offer.epoch);
+  const offers = rejoinOffersFor(laptop).map((offer) => offer.epoch);
   return `= ${laptop.name} ${JSON.stringify({ phase, epoch, role, term, commitIndex, lastIndex, members, offers })}`;
 }

@@ -31,7 +31,7 @@ export function rejoinStepOf(laptop: Laptop): RepairStep | null {
 }
 
 /** Returns the epochs that the app offers to rejoin. */
-export function offersTo(laptop: Laptop): readonly RecoveredElsewhere[] {
+export function rejoinOffersFor(laptop: Laptop): readonly RecoveredElsewhere[] {
   const step = rejoinStepOf(laptop);
   if (step === null) return rejoinOffers(laptop.member.lifecycle.clusterStatus());
   return step.type === 'recovered' ? step.elsewhere : [];

@@ -3,7 +3,7 @@
  * `z`, so a text reveals which words were lost, repeated, torn or glued together.
  */
 import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
-import { isVersionHeading } from '../../../../src/notes/text/second-version.ts';
+import { isConflictHeading } from '../../../../src/notes/text/second-version.ts';
 import type { Random } from '../../../../src/simulation/shared/random.ts';
 
 export const wordPattern = /[A-Z][a-y]{3}\d+z/g;
@@ -39,7 +39,7 @@ export function itemsIn(text: string): string[] {
 export function fragmentsIn(text: string): string[] {
   const lines = withoutCriticMarks(text)
     .split('\n')
-    .filter((line) => !isVersionHeading(line));
+    .filter((line) => !isConflictHeading(line));
   const runs =
     lines
       .join('\n')
@@ -49,6 +49,6 @@ export function fragmentsIn(text: string): string[] {
 }
 
 /** Shortens a note's ID for the trace. */
-export function short(note: string): string {
+export function shortNoteId(note: string): string {
   return note.slice(0, 4);
 }

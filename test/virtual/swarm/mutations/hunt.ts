@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { MemberMutation } from './member-mutations.ts';
 
-export interface Catch {
+export interface MutationDetection {
   readonly seed: number;
   readonly invariant: string;
 }
@@ -13,11 +13,11 @@ const swarm = ['--import', new URL('./plant.ts', import.meta.url).href, pathOf('
 const vitest = [pathOf('../../../../node_modules/vitest/vitest.mjs'), 'run', '--config', pathOf('./vitest.config.ts')];
 
 /** Looks for a seed or test that fails with the planted bug and passes without it. */
-export async function huntInMember(
+export async function detectMemberMutation(
   { name, foundBy }: MemberMutation,
   first: number,
   last: number,
-): Promise<Catch | undefined> {
+): Promise<MutationDetection | undefined> {
   if ('test' in foundBy) {
     if (!readFileSync(foundBy.test, 'utf8').includes(foundBy.title))
       throw new Error(`No test in ${foundBy.test} matches “${foundBy.title}”. Update member-mutations.ts.`);

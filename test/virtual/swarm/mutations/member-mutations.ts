@@ -13,7 +13,7 @@ export interface MemberMutation extends Omit<Mutation, 'votes'> {
 const sync: readonly MemberMutation[] = [
   {
     name: 'A draft ends before the log contains it',
-    file: 'sync/laptop/draft-keeper.ts',
+    file: 'sync/laptop/draft-manager.ts',
     snippet: 'if (!covers(committed.clock, draft.version.clock)) return;',
     replacement: '',
     foundBy: { swarmWith: ['writing'] },
@@ -48,7 +48,7 @@ const sync: readonly MemberMutation[] = [
   },
   {
     name: 'Editors are not told about a merge',
-    file: 'sync/laptop/draft-keeper.ts',
+    file: 'sync/laptop/draft-manager.ts',
     snippet: 'this.#inUse.emit(open, open.session.drafting.show(edit));',
     replacement: 'open.session.drafting.show(edit);',
     foundBy: { swarmWith: ['writing', 'typing'] },
@@ -65,14 +65,14 @@ const sync: readonly MemberMutation[] = [
 const purge: readonly MemberMutation[] = [
   {
     name: 'Unsent changes to a purged note are not rescued',
-    file: 'sync/laptop/draft-keeper.ts',
+    file: 'sync/laptop/draft-manager.ts',
     snippet: 'this.#wasCommitted(openDraft)',
     replacement: 'true',
     foundBy: { swarmWith: ['writing', 'purging'] },
   },
   {
     name: 'Each laptop rescues a note separately',
-    file: 'sync/laptop/draft-keeper.ts',
+    file: 'sync/laptop/draft-manager.ts',
     snippet: 'host.derivedId(note)',
     replacement: 'host.derivedId(note + this.#parts.self)',
     foundBy: { test: 'test/sync/laptop/returns.test.ts', title: 'a single new note' },
@@ -145,14 +145,14 @@ const rejoin: readonly MemberMutation[] = [
   },
   {
     name: 'A rejoin drops removals',
-    file: 'member/lifecycle/rejoin/carry-revocations.ts',
+    file: 'member/lifecycle/rejoin/replay-revocations.ts',
     snippet: 'const revoked = uncarriedRemovals(abandoned, cluster);',
     replacement: 'const revoked = [];',
     foundBy: { test: 'test/virtual/rejoin/access.test.ts', title: 'a laptop that the team removed' },
   },
   {
     name: 'A rejoin reopens revoked invites',
-    file: 'member/lifecycle/rejoin/carry-revocations.ts',
+    file: 'member/lifecycle/rejoin/replay-revocations.ts',
     snippet: 'await invitations.revoke(id, stepTimeoutMs);',
     replacement: ';',
     foundBy: { test: 'test/virtual/rejoin/access.test.ts', title: 'revoked stays revoked' },

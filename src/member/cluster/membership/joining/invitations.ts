@@ -20,7 +20,7 @@ import { logger } from '../../../../system/logger.ts';
 import type { Randomness } from '../../../../system/randomness.ts';
 import { ApiError } from '../../../errors.ts';
 import { fingerprint } from '../../../shared/names.ts';
-import { Arrivals } from './arrivals.ts';
+import { JoinBatcher } from './join-batcher.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
 import type { MemberDirectory } from '../peers/member-directory.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
@@ -57,12 +57,12 @@ const retryMs = 60_000;
 /** The cluster's invites. They are stored in the log, so any member can honour one, even while the inviter is offline. */
 export class Invitations implements InviteRegistry {
   readonly #options: InvitationsOptions;
-  readonly #arrivals: Arrivals;
+  readonly #arrivals: JoinBatcher;
   #timer: Timer | null = null;
 
   constructor(options: InvitationsOptions) {
     this.#options = options;
-    this.#arrivals = new Arrivals(options.clock);
+    this.#arrivals = new JoinBatcher(options.clock);
   }
 
   /** Call this whenever the invites or their ages change. */

@@ -3,7 +3,7 @@ import { isOpen } from '../../../../notes/state/invite-table.ts';
 import type { NotesState } from '../../../../notes/state/state-machine.ts';
 import { limits } from '../../../../notes/types.ts';
 import type { LaptopClock } from '../../../../system/clock.ts';
-import { Stopwatch, timeSince, timeToSave, type SavedTime } from '../../../../system/durations.ts';
+import { Stopwatch, timeSince, captureTime, type SavedTime } from '../../../../system/durations.ts';
 import { Emitter } from '../../../shared/emitter.ts';
 
 /** The invites' ages, together with this laptop's clock readings at that moment. */
@@ -110,7 +110,7 @@ export class InviteAges {
   #save(): void {
     this.#forgetOldest();
     const ages = this.#agesOf([...this.#creations.keys()]);
-    this.#written = this.#file.save({ ...timeToSave(this.#clock), ages });
+    this.#written = this.#file.save({ ...captureTime(this.#clock), ages });
   }
 
   #forgetOldest(): void {

@@ -48,7 +48,7 @@ export function lineageOf(member: MemberId, { signed }: RecordedAdmissions): rea
  * the log knows. Only admissions ahead of the log count, because for older ones the log knows what has happened since.
  * Admissions signed by an observer never count.
  */
-export function leadsToMember(
+export function provesMembership(
   peer: MemberId,
   lineage: readonly SignedAdmission[],
   clusterId: string,

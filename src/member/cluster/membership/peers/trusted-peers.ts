@@ -1,4 +1,4 @@
-import type { KnownMember, Removed, MembershipStatus } from '../../../../network/types.ts';
+import type { KnownMember, RemovalRecord, MembershipStatus } from '../../../../network/types.ts';
 import {
   emptyConfiguration,
   isMember,
@@ -51,7 +51,7 @@ export const maxIntroduced = 64;
 export class TrustedPeers {
   readonly #self: MemberId;
   readonly #introduction: Introduction | null;
-  readonly #removed = new Map<MemberId, Removed>();
+  readonly #removed = new Map<MemberId, RemovalRecord>();
   readonly #admittedAt = new Map<MemberId, LogIndex>();
   #configuration = emptyConfiguration;
   #configurationIndex = 0;
@@ -123,7 +123,7 @@ export class TrustedPeers {
     return unknown.length > 0;
   }
 
-  removed(member: MemberId, removal: Removed): void {
+  removed(member: MemberId, removal: RemovalRecord): void {
     this.#removed.set(member, removal);
     this.#admittedAt.delete(member);
     this.#introduced.delete(member);
@@ -140,8 +140,8 @@ export class TrustedPeers {
   }
 
   /** The removal of a former member. Unknown fields are empty. */
-  removalOf(member: MemberId): Removed {
-    const unknown: Removed = { type: 'removed', by: '', atMs: 0, index: asLogIndex(this.#configurationIndex) };
+  removalOf(member: MemberId): RemovalRecord {
+    const unknown: RemovalRecord = { type: 'removed', by: '', atMs: 0, index: asLogIndex(this.#configurationIndex) };
     return this.#removed.get(member) ?? unknown;
   }
 

@@ -9,7 +9,7 @@ import type { MemberId } from '../../../../raft/types.ts';
 import type { RecoveryFacts } from '../../../../storage/types.ts';
 import type { LaptopClock } from '../../../../system/clock.ts';
 import { ApiError } from '../../../errors.ts';
-import type { Absences } from './absences.ts';
+import type { AbsenceTracker } from './absence-tracker.ts';
 import type { NeighboursWithLeader } from './neighbours-with-leader.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
 import type { ClusterIdentity, MemberDirectory } from '../peers/member-directory.ts';
@@ -26,7 +26,7 @@ export interface MajorityRecoveryOptions {
   readonly consensus: Pick<Consensus, 'status' | 'propose'>;
   readonly connected: ConnectedPeers;
   readonly trusted: Pick<TrustedPeers, 'isIntroduced' | 'isObserver'>;
-  readonly absences: Absences;
+  readonly absences: AbsenceTracker;
   readonly neighboursWithLeader: Pick<NeighboursWithLeader, 'any'>;
   readonly directory: MemberDirectory;
 }

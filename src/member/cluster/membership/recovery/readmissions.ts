@@ -30,7 +30,7 @@ interface RememberedRequest {
 /** The timeout for each step, and therefore how long the member waits for an answer if there is no majority. */
 const stepTimeoutMs = 5_000;
 /** The minimum interval between readmissions of one member, because each costs four log entries and a snapshot. */
-export const leastIntervalMs = 10_000;
+export const minIntervalMs = 10_000;
 /** How long another member's attempt may take. Nobody else removes the requester during that time. */
 const otherAttemptMs = 4 * stepTimeoutMs;
 /** A removal counts as the first half of a readmission for this long. */
@@ -62,7 +62,7 @@ export class Readmissions {
   async requested(request: JoinRequest): Promise<JoinAnswer> {
     const { peer } = request;
     const admittedAtMs = this.#admittedAtMs.get(peer) ?? -Infinity;
-    if (this.#inProgress.has(peer) || this.#options.clock.awakeMs() - admittedAtMs < leastIntervalMs) return busy;
+    if (this.#inProgress.has(peer) || this.#options.clock.awakeMs() - admittedAtMs < minIntervalMs) return busy;
     this.#inProgress.add(peer);
     try {
       return await this.#readmit(request);

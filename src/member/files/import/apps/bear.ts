@@ -39,7 +39,7 @@ export async function bearPage(file: string, text: string, source: SourceFiles):
 }
 
 /** Returns the ID or title in `bear://x-callback-url/open-note?id=…`, or null. */
-export function noteInBearAddress(address: string): string | null {
+export function parseBearUrl(address: string): string | null {
   const query = /^bear:.*?\?(.*)/i.exec(address)?.[1];
   const parameters = new URLSearchParams(query);
   return parameters.get('id') ?? parameters.get('title');

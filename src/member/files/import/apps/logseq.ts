@@ -1,6 +1,6 @@
 /** A Logseq graph consists of `pages/` and `journals/`. A page's first block holds its properties, as `key:: value`. */
 import { posix } from 'node:path';
-import { decodedAddress } from '../../../../markdown/places.ts';
+import { decodeUrl } from '../../../../markdown/places.ts';
 import { tagNameOf } from '../folder-tags.ts';
 import { propertyOf } from '../note-dates.ts';
 import type { SourceFiles } from '../sources/source-files.ts';
@@ -44,7 +44,7 @@ export function logseqPage(file: string, name: string, source: string, graph: Lo
     propertyOf(text, new RegExp(`^${key}$`, 'i'));
   const day = /(?:^|\/)journals\//.test(file) && journalName.test(name) ? name.replaceAll('_', '-') : undefined;
   const days = day === undefined ? [] : [graph?.dayFormat, defaultDayFormat].map((format) => dayTitle(day, format));
-  const fileTitle = days[0] ?? decodedAddress(name.replaceAll('___', '/'));
+  const fileTitle = days[0] ?? decodeUrl(name.replaceAll('___', '/'));
   const names = [fileTitle, ...days, day ?? '', ...listOf(property('alias') ?? '').map(withoutBrackets)];
   return {
     title: property('title') ?? fileTitle,

@@ -2,7 +2,7 @@
 import { isAscii } from 'node:buffer';
 import yauzl, { type Entry } from 'yauzl';
 import { detectText } from '../../../../api/files/text-encoding.ts';
-import { decodedAddress } from '../../../../markdown/places.ts';
+import { decodeUrl } from '../../../../markdown/places.ts';
 import { decoderFor } from './code-pages.ts';
 import { guessNameEncoding } from './name-encoding.ts';
 
@@ -32,7 +32,7 @@ export async function nameReader(entries: readonly Entry[], read: EntryReader): 
 }
 
 /** Returns every way that 0.3 may have decoded the name, or undefined if it is unambiguous. */
-export function earlierNamesOf(entry: Entry): string[] | undefined {
+export function legacyNamesOf(entry: Entry): string[] | undefined {
   if (!hasUnclearName(entry)) return undefined;
   const inCodePage437 = yauzl.getFileNameLowLevel(0, entry.fileNameRaw, [], false);
   const encodings = ['utf-8', 'gb18030', 'shift_jis', 'big5', 'euc-kr'];
@@ -59,5 +59,5 @@ async function someText(entries: readonly Entry[], read: EntryReader): Promise<s
     const decoded = bytes === null ? null : detectText(bytes);
     if (decoded?.encoding.startsWith('utf-') === true) text += decoded.text;
   }
-  return text.replace(/(?:%[89a-f][\da-f])+/gi, decodedAddress);
+  return text.replace(/(?:%[89a-f][\da-f])+/gi, decodeUrl);
 }

@@ -11,7 +11,7 @@ import type { ImportRemark, ImportRemarkKind } from '../../../../api/contract.ts
 import { conversionAdvice } from '../../../../api/import-export/conversion-advice.ts';
 import { errorCode } from '../../../../storage/errors.ts';
 import { ApiError, messageOf } from '../../../errors.ts';
-import { earlierNamesOf, nameReader, type EntryName } from './archive-names.ts';
+import { legacyNamesOf, nameReader, type EntryName } from './archive-names.ts';
 import { maxEntries, SourceFiles, type SourceFile } from './source-files.ts';
 
 /** Sizes are uncompressed. yauzl aborts any entry that exceeds its declared size. */
@@ -63,7 +63,7 @@ class Archive {
     const start = wrapperOf([...accepted.keys()]).length;
     const files = new Map<string, SourceFile>();
     for (const [name, named] of accepted) {
-      const earlierPaths = earlierNamesOf(named.entry)?.map((path) =>
+      const earlierPaths = legacyNamesOf(named.entry)?.map((path) =>
         start === 0 ? path : path.replace(/^[^/]*\//, ''),
       );
       files.set(name.slice(start), { ...fileOf(named), earlierPaths });

@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import type { ImportRemark } from '../../../../api/contract.ts';
 import { ApiError } from '../../../errors.ts';
-import { comparable } from '../../shared/file-names.ts';
+import { normalizeFileName } from '../../shared/file-names.ts';
 
 export interface SourceFile {
   /** Returns null if the file exceeds `maxBytes`. Throws if it is unreadable. */
@@ -81,7 +81,7 @@ export function tooManyFilesError(): ApiError {
  * extension.
  */
 function keyOf(path: string): string {
-  return comparable(path)
+  return normalizeFileName(path)
     .split('/')
     .map((name) => name.trim().replace(/ +(?=\.\w+$)/, ''))
     .join('/');

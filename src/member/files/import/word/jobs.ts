@@ -26,7 +26,7 @@ export interface WordResults {
   crop: Uint8Array;
 }
 
-export type WordAnswer<Type extends WordJob['type'] = WordJob['type']> =
+export type WordJobResponse<Type extends WordJob['type'] = WordJob['type']> =
   { readonly result: WordResults[Type] } | { readonly code: ErrorCode; readonly message: string };
 
 const messages = {

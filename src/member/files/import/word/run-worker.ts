@@ -5,7 +5,7 @@ import { Worker } from 'node:worker_threads';
 import { errorCode } from '../../../../storage/errors.ts';
 import { ApiError } from '../../../errors.ts';
 import { SerialQueue } from '../../../shared/serial-queue.ts';
-import { wordError, type WordAnswer, type WordJob, type WordResults } from './jobs.ts';
+import { wordError, type WordJobResponse, type WordJob, type WordResults } from './jobs.ts';
 
 const resourceLimits = { maxOldGenerationSizeMb: 512 };
 const timeLimitMs = 120_000;
@@ -22,7 +22,7 @@ export function runWordJob<Job extends WordJob>(job: Job, signal?: AbortSignal):
     const timeout = AbortSignal.timeout(timeLimitMs);
     try {
       const stop = AbortSignal.any(signal === undefined ? [timeout] : [timeout, signal]);
-      const [answer] = (await once(worker, 'message', { signal: stop })) as [WordAnswer<Job['type']>];
+      const [answer] = (await once(worker, 'message', { signal: stop })) as [WordJobResponse<Job['type']>];
       if ('code' in answer) throw new ApiError(answer.code, answer.message);
       return answer.result;
     } catch (error) {

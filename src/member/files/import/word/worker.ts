@@ -8,12 +8,12 @@ import type { WordDocument } from '../../../../word/reader/document.ts';
 import { OversizedWordFileError, UnreadableWordFileError } from '../../../../word/reader/parts.ts';
 import { readDocument } from '../../../../word/reader/read-document.ts';
 import { planReview } from '../../../../word/review/plan-review.ts';
-import { noteOfDocument } from '../../../../word/word-note.ts';
+import { documentToNote } from '../../../../word/word-note.ts';
 import { ApiError } from '../../../errors.ts';
 import { fileError } from '../../../shared/file-errors.ts';
 import { listEntries } from '../sources/source-archive.ts';
 import { cropPicture } from './crop-picture.ts';
-import { wordError, type WordAnswer, type WordJob } from './jobs.ts';
+import { wordError, type WordJobResponse, type WordJob } from './jobs.ts';
 
 const maxFileBytes = 512 * 2 ** 20;
 /** Both .doc files and encrypted .docx files are OLE compound files. */
@@ -36,7 +36,7 @@ void convert(workerData as WordJob)
   .catch(failureOf)
   .then((answer) => parentPort?.postMessage(answer));
 
-async function convert(job: WordJob): Promise<WordAnswer> {
+async function convert(job: WordJob): Promise<WordJobResponse> {
   if (job.type === 'crop') return { result: cropPicture(Buffer.from(job.bytes), job.crop) };
   const facts = await stat(job.path);
   if (!facts.isFile()) throw wordError('word-damaged');
@@ -44,7 +44,7 @@ async function convert(job: WordJob): Promise<WordAnswer> {
   await rejectOtherFormats(job.path);
   const document = await documentAt(job.path);
   const pictures = document.pendingPictures;
-  if (job.type === 'note') return { result: { ...noteOfDocument(document, job.title, facts.mtime), pictures } };
+  if (job.type === 'note') return { result: { ...documentToNote(document, job.title, facts.mtime), pictures } };
   const plan = planReview(document, job.text, facts.mtime, job.closed);
   if (plan === null) throw wordError('no-place-for-review');
   const simplified = [...document.simplified].filter((kind) => !layoutSimplifications.includes(kind));
@@ -73,7 +73,7 @@ async function documentAt(path: string): Promise<WordDocument> {
   }
 }
 
-function failureOf(error: unknown): WordAnswer {
+function failureOf(error: unknown): WordJobResponse {
   const known =
     error instanceof OversizedWordFileError ? wordError('word-too-large') : fileError(error, 'file-unreadable');
   if (!(known instanceof ApiError)) throw error;

@@ -1,5 +1,12 @@
 import { afterEach, expect, it } from 'vitest';
-import { addressOf, askAt, everyoneVotes, idOf, Laptops, type MemberProcess } from '../../../support/harness.ts';
+import {
+  addressOf,
+  requestJoinAt,
+  everyoneVotes,
+  idOf,
+  Laptops,
+  type MemberProcess,
+} from '../../../support/harness.ts';
 import { appendText, readText } from '../../../support/notes.ts';
 import { VirtualLaptops } from '../../../support/virtual-laptops.ts';
 
@@ -36,7 +43,7 @@ it('every member shows a join request, and the laptop learns which member refuse
 it('a request is only approved with the digits that its laptop shows', async () => {
   const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
   const dana = await laptops.start({ name: 'Dana' });
-  await askAt(ana, dana);
+  await requestJoinAt(ana, dana);
   const code = ana.status.joinRequests[0]?.code ?? '';
   const members = [idOf(dana)];
   const wrongCode = String((Number(code) + 1) % 1_000_000).padStart(6, '0');
@@ -64,7 +71,7 @@ it('any member can approve a request, and the newcomer votes when it has caught 
 it('several members can approve different requests at the same time', async () => {
   const [ana, bo, chen] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as Three;
   const [dana, emil, fatma] = (await startLaptops('Dana', 'Emil', 'Fatma')) as Three;
-  await Promise.all([askAt(ana, dana), askAt(bo, emil), askAt(chen, fatma)]);
+  await Promise.all([requestJoinAt(ana, dana), requestJoinAt(bo, emil), requestJoinAt(chen, fatma)]);
   await Promise.all(
     [ana, bo, chen].map((member) => member.until('all ask', ({ joinRequests }) => joinRequests.length === 3)),
   );
@@ -79,7 +86,7 @@ it('several members can approve different requests at the same time', async () =
 it('an approval admits and returns only the laptops whose requests are still open', async () => {
   const [ana] = (await laptops.cluster('Ana')) as [MemberProcess];
   const [bo, chen] = (await startLaptops('Bo', 'Chen')) as [MemberProcess, MemberProcess];
-  await askAt(ana, bo, chen);
+  await requestJoinAt(ana, bo, chen);
   await chen.call('cancelJoin', {});
   await ana.until('one asks', ({ joinRequests }) => joinRequests.length === 1);
   expect(await ana.call('approve', { members: [idOf(bo), idOf(chen)] })).toEqual({ approved: [idOf(bo)] });
@@ -92,7 +99,7 @@ it('a concurrent approval and refusal result in the same decision everywhere', a
   const [ana, bo, chen] = members as [MemberProcess, MemberProcess, MemberProcess];
   const eve = await laptops.start({ name: 'Eve' });
   for (let round = 0; round < 6; round += 1) {
-    await askAt(ana, eve);
+    await requestJoinAt(ana, eve);
     for (const member of [bo, chen]) {
       await member.until('it sees the request', ({ joinRequests }) => joinRequests.length === 1);
     }

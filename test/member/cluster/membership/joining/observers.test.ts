@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { MemberStatus } from '../../../../../src/api/contract.ts';
 import { addressOf, idOf, Laptops, type MemberProcess } from '../../../support/harness.ts';
-import { notesHere, notesOf, patiently, writeNote } from '../../../support/notes.ts';
+import { localNotesOf, notesOf, longTimeout, writeNote } from '../../../support/notes.ts';
 import { VirtualLaptops } from '../../../support/virtual-laptops.ts';
 
 const laptops = new VirtualLaptops();
@@ -18,7 +18,7 @@ const isObserving = (status: MemberStatus): boolean =>
 async function lecture(room: Laptops): Promise<{ lecturer: MemberProcess; guest: MemberProcess; note: string }> {
   const [[lecturer], guest] = await Promise.all([room.cluster('Lecturer'), room.start({ name: 'Guest' })]);
   const note = await writeNote(lecturer!, 'Questions', 'Why?');
-  const { link } = await lecturer!.call('createInvite', { room: true, guestsVote: false, ...patiently });
+  const { link } = await lecturer!.call('createInvite', { room: true, guestsVote: false, ...longTimeout });
   await guest.call('joinByInvite', { link });
   await guest.until('it observes', isObserving);
   await notesOf(guest);
@@ -65,7 +65,7 @@ describe('An observer', () => {
     await guest.until('it misses the lecturer', ({ cluster }) => cluster?.lostMajority !== null);
     await guest.call('leave', {});
     const back = await laptops.restart(lecturer);
-    await guest.call('joinByInvite', { link: (await back.call('createInvite', patiently)).link });
+    await guest.call('joinByInvite', { link: (await back.call('createInvite', longTimeout)).link });
     const status = await guest.until('it votes', (each) => ownLine(each)?.vote === true);
     expect(ownLine(status)).toMatchObject({ guest: false, observer: false });
   });
@@ -93,7 +93,7 @@ describe('An observer', () => {
 describe('A sole voter with a guest', () => {
   it('removes the guest on leaving the cluster', async () => {
     const { lecturer, guest } = await lecture(laptops);
-    await lecturer.call('leave', patiently);
+    await lecturer.call('leave', longTimeout);
     const { phase } = await guest.until('it is removed', (status) => status.phase.type === 'removed');
     expect(phase).toMatchObject({ by: 'Lecturer' });
   });
@@ -102,7 +102,7 @@ describe('A sole voter with a guest', () => {
     const { lecturer, guest } = await lecture(realLaptops);
     const damaged = await restartWithDamagedSeal(lecturer);
     expect(damaged.status.phase.type).toBe('read-only');
-    expect(await notesHere(damaged)).toEqual([['Questions', 'Why?']]);
+    expect(await localNotesOf(damaged)).toEqual([['Questions', 'Why?']]);
     await damaged.call('backup.startAnew', {});
     expect(await notesOf(damaged)).toEqual([['Questions', 'Why?']]);
     expect((await damaged.now()).cluster?.id).not.toBe(guest.status.cluster?.id);
@@ -115,7 +115,7 @@ describe('A sole voter with a guest', () => {
     ]);
     const restore = await backUp(lecturer!);
     const later = await realLaptops.restart(lecturer!);
-    const { link } = await later.call('createInvite', { room: true, guestsVote: false, ...patiently });
+    const { link } = await later.call('createInvite', { room: true, guestsVote: false, ...longTimeout });
     await guest.call('joinByInvite', { link });
     const record = (): Promise<string> => readFile(join(later.dataDirectory, 'member.json'), 'utf8');
     await expect.poll(record).toContain(idOf(guest));
@@ -136,7 +136,7 @@ describe('A sole voter with a guest', () => {
     const { cluster } = await guest.until('it sees the new epoch', (status) => status.cluster?.elsewhere.length === 1);
     await guest.call('rejoin', { epoch: cluster!.elsewhere[0]!.epoch });
     await restored.until('the guest asks', ({ joinRequests }) => joinRequests.length === 1);
-    await restored.call('approve', { members: [guest.status.self.member], ...patiently });
+    await restored.call('approve', { members: [guest.status.self.member], ...longTimeout });
     await guest.until('it observes again', isObserving);
     expect((await guest.call('found.list', {})).texts).toMatchObject([{ title: 'Answers', excerpt: 'Because.' }]);
   });

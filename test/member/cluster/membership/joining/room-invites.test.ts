@@ -166,15 +166,18 @@ describe('cluster membership', () => {
   it.each([
     [1, 9],
     [2, 40],
-  ])('at feature level %i is capped at %i, and further join requests are told that the cluster is full', async (level, most) => {
-    const { approvals, create, use, ask } = hostAt(level);
-    for (const peer of others.slice(0, most - 2)) await use(await create(false), peer);
-    const [bo, chen, dana] = others.slice(-3) as [MemberId, MemberId, MemberId];
-    const asking = [ask(bo), ask(chen)];
-    await expect(approvals.approve([bo, chen], timeoutMs)).rejects.toThrow(`at most ${most} laptops`);
-    await approvals.approve([bo], timeoutMs);
-    expect(await Promise.all([...asking, ask(dana)])).toEqual(['approved', 'cluster-full', 'cluster-full']);
-  });
+  ])(
+    'at feature level %i is capped at %i, and further join requests are told that the cluster is full',
+    async (level, most) => {
+      const { approvals, create, use, ask } = hostAt(level);
+      for (const peer of others.slice(0, most - 2)) await use(await create(false), peer);
+      const [bo, chen, dana] = others.slice(-3) as [MemberId, MemberId, MemberId];
+      const asking = [ask(bo), ask(chen)];
+      await expect(approvals.approve([bo, chen], timeoutMs)).rejects.toThrow(`at most ${most} laptops`);
+      await approvals.approve([bo], timeoutMs);
+      expect(await Promise.all([...asking, ask(dana)])).toEqual(['approved', 'cluster-full', 'cluster-full']);
+    },
+  );
 
   it('never includes a level 1 laptop once the feature level has risen, even with an older link', async () => {
     const { create, use } = hostAt(2);

@@ -4,7 +4,7 @@ import { peerIdFromPrivateKey } from '@libp2p/peer-id';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { RecordedAdmissions } from '../../../../../src/member/cluster/membership/joining/admission-record.ts';
 import {
-  leadsToMember,
+  provesMembership,
   lineageOf,
   statementBytes,
   withAdmissions,
@@ -43,7 +43,7 @@ describe('a chain of signed admissions', () => {
   let [ana, bo, chen, mallory] = [] as unknown as [Laptop, Laptop, Laptop, Laptop];
   let log: Log;
   const accepts = (peer: Laptop, logIndex: number, named: readonly Laptop[], cluster = clusterId): boolean =>
-    leadsToMember(peer.id, lineageOf(peer.id, log.record), cluster, {
+    provesMembership(peer.id, lineageOf(peer.id, log.record), cluster, {
       isAhead: (index) => index > logIndex,
       isFullMember: (member) => named.some(({ id }) => id === member),
     });

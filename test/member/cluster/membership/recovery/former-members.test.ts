@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
 import { everyoneVotes, idOf, Laptops, type MemberProcess } from '../../../support/harness.ts';
-import { notesHere, notesOf, writeNote } from '../../../support/notes.ts';
-import { untilCommitsAreStored } from '../../../support/stored-commits.ts';
+import { localNotesOf, notesOf, writeNote } from '../../../support/notes.ts';
+import { waitForStoredCommits } from '../../../support/stored-commits.ts';
 import { VirtualLaptops } from '../../../support/virtual-laptops.ts';
 
 const laptops = new VirtualLaptops();
@@ -48,7 +48,7 @@ it('after a recovery, a guest needs approval or a new invite to rejoin, and ever
   const old = await ana.call('createInvite', { room: true });
   await Promise.all(guests.map((guest) => guest.call('joinByInvite', { link: old.link })));
   await everyoneVotes([ana, ...guests]);
-  await Promise.all(guests.map(untilCommitsAreStored));
+  await Promise.all(guests.map(waitForStoredCommits));
   const [bo, chen] = (await recoverWithout(realLaptops, ana, guests)) as [MemberProcess, MemberProcess];
   expect((await ana.now()).cluster?.recovery?.former).toMatchObject([{ needsApproval: true }, { needsApproval: true }]);
 
@@ -89,6 +89,6 @@ it('blocked laptops need approval to rejoin, and keep their old notes if they ar
   await ana.call('refuse', { member: (await untilAsked(ana)).member });
   await untilStep(bo, 'refused');
   await bo.call('cancelRejoin', {});
-  expect(await notesHere(bo)).toEqual([['Camp', 'tent']]);
+  expect(await localNotesOf(bo)).toEqual([['Camp', 'tent']]);
   expect((await ana.now()).cluster?.members).toHaveLength(1);
 });

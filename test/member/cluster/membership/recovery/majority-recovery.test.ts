@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { everyoneVotes, idOf, Laptops, leaderOf, type MemberProcess } from '../../../support/harness.ts';
-import { notesHere, notesOf, writeNote } from '../../../support/notes.ts';
+import { localNotesOf, notesOf, writeNote } from '../../../support/notes.ts';
 import { VirtualLaptops } from '../../../support/virtual-laptops.ts';
 
 const laptops = new VirtualLaptops();
@@ -42,7 +42,7 @@ it('a laptop without a majority lists the missing members, and continues alone o
   expect(cluster?.lostMajority?.missing.map(({ name }) => name).sort()).toEqual(['Bo', 'Chen']);
   for (const { sinceMs } of cluster?.lostMajority?.missing ?? []) expect(sinceMs).toBeGreaterThanOrEqual(before);
   await ana.call('notes.edit', { note, splices: insert('kept meanwhile', 8) });
-  expect(await notesHere(ana)).toEqual([['Camp', 'shared; ']]);
+  expect(await localNotesOf(ana)).toEqual([['Camp', 'shared; ']]);
   await expect(ana.call('recover', { clusterName: 'Field tea' })).rejects.toMatchObject({ code: 'refused' });
 
   await recoverOn(ana);
@@ -167,11 +167,11 @@ it('a laptop can cancel its rejoin, and continue with the remaining members of t
   const back = await laptops.restart(bo);
   const { cluster } = await back.until('it hears of the recovery', (status) => status.cluster?.elsewhere.length === 1);
   await ana.end('SIGKILL');
-  const notesBefore = await notesHere(back);
+  const notesBefore = await localNotesOf(back);
   await rejoin(back, cluster!.elsewhere[0]!.epoch);
   await back.call('cancelRejoin', {});
   await back.until('it is a member again', ({ phase }) => phase.type === 'member');
-  expect(await notesHere(back)).toEqual(notesBefore);
+  expect(await localNotesOf(back)).toEqual(notesBefore);
 
   // Bo and Chen are a majority of the old cluster, so they continue it. The two clusters stay separate.
   const third = await laptops.restart(chen);

@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { ApiError, noMajorityError } from '../../../../../src/member/errors.ts';
-import { leastIntervalMs, Readmissions } from '../../../../../src/member/cluster/membership/recovery/readmissions.ts';
-import type { JoinAnswer, JoinRequest, Removed } from '../../../../../src/network/types.ts';
+import { minIntervalMs, Readmissions } from '../../../../../src/member/cluster/membership/recovery/readmissions.ts';
+import type { JoinAnswer, JoinRequest, RemovalRecord } from '../../../../../src/network/types.ts';
 import {
   asLogIndex,
   asMemberId,
@@ -23,7 +23,7 @@ const approval: JoinAnswer = {
   epoch: 0,
   members: [],
 };
-const removal: Removed = { type: 'removed', by: 'Bo', atMs: 7, index: asLogIndex(5) };
+const removal: RemovalRecord = { type: 'removed', by: 'Bo', atMs: 7, index: asLogIndex(5) };
 const request = (via: MemberId): JoinRequest => ({
   peer: chen,
   name: 'Chen',
@@ -145,7 +145,7 @@ describe('Readmissions', () => {
     const first = readmissions.requested(request(ana));
     expect(await readmissions.requested(request(ana))).toEqual({ type: 'unavailable', reason: 'busy' });
     expect(await first).toEqual(approval);
-    nowMs += leastIntervalMs - 1;
+    nowMs += minIntervalMs - 1;
     expect(await readmissions.requested(request(ana))).toEqual({ type: 'unavailable', reason: 'busy' });
     nowMs += 1;
     expect(await readmissions.requested(request(ana))).toEqual(approval);

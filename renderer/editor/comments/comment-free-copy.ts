@@ -1,0 +1,157 @@
+/**
+ * Edits near comments are applied to a copy of the note without comment marks, so that the typing rules see plain
+ * Markdown. The result is then mapped back around the marks. A comment therefore outlives its passage, and is only
+ * deleted along with its whole line.
+ */
+import { EditorSelection, findClusterBreak, Transaction } from '@codemirror/state';
+import type { ChangeSet, ChangeSpec, EditorState, TransactionSpec } from '@codemirror/state';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import type { CriticMark } from '../../../src/notes/text/critic-marks.ts';
+import { subtractRanges } from '../../../src/markdown/typing/nodes.ts';
+import { passageIn } from '../../../src/markdown/typing/passages.ts';
+import { betweenPassages, runsInLines, type MarkRun } from '../../../src/markdown/typing/runs.ts';
+import { threadsIn } from './threads.ts';
+
+const copies = new WeakSet<EditorState>();
+
+export const isCommentFreeCopy = (state: EditorState): boolean => copies.has(state);
+
+/** Runs a command on the selected lines as if they had no comments. */
+export function ignoringComments(state: EditorState, edit: (state: EditorState) => TransactionSpec): TransactionSpec {
+  const runs = runsInLines(state, state.selection.main);
+  return runs.length === 0 ? edit(state) : new CommentFreeCopy(state, runs).edit(edit);
+}
+
+interface Edit extends SourceRange {
+  readonly text: string;
+}
+
+export function editsOf(changes: ChangeSet): Edit[] {
+  const edits: Edit[] = [];
+  changes.iterChanges((from, to, _from, _to, text) => edits.push({ from, to, text: text.toString() }));
+  return edits;
+}
+
+/** A copy of the note with the given runs of comment marks removed. */
+export class CommentFreeCopy {
+  readonly #note: EditorState;
+  readonly #bare: EditorState;
+  readonly #removal: ChangeSet;
+  readonly #restoration: ChangeSet;
+  /** `at` is the run's position in the copy. */
+  readonly #runs: readonly (MarkRun & { readonly at: number })[];
+
+  constructor(note: EditorState, runs: readonly MarkRun[]) {
+    this.#note = note;
+    this.#removal = note.changes(runs.map(({ from, to }) => ({ from, to })));
+    this.#restoration = this.#removal.invert(note.doc);
+    this.#bare = note.update({ changes: this.#removal, annotations: Transaction.remote.of(true), filter: false }).state;
+    copies.add(this.#bare);
+    this.#runs = runs.map((run) => ({ ...run, at: this.#removal.mapPos(run.from) }));
+  }
+
+  /** Replays a transaction on the copy, and maps the result back to the note. */
+  repeat(transaction: Transaction, userEvent: string): TransactionSpec {
+    const { effects, scrollIntoView } = transaction;
+    return this.edit(() => ({ ...this.#inCopy(transaction, userEvent), effects, scrollIntoView, userEvent }));
+  }
+
+  edit(make: (bare: EditorState) => TransactionSpec): TransactionSpec {
+    const spec = make(this.#bare);
+    const result = this.#bare.update(spec);
+    const edits = editsOf(result.changes);
+    const lost = new Set(this.#runs.filter(({ at }) => edits.some((edit) => this.#removesLine(edit, at))));
+    const kept = this.#runs.flatMap((run) => (lost.has(run) ? [] : run.marks));
+    const changes = this.#note.changes([
+      edits.map((edit) => [
+        { from: this.#placeOf(edit), insert: edit.text },
+        subtractRanges(this.#inNote(edit), this.#runs),
+      ]),
+      Array.from(lost, ({ from, to }) => ({ from, to })),
+    ]);
+    const positionOf = (position: number): number =>
+      kept.reduce((at, { from, to }) => (changes.mapPos(from, 1) < at ? at + to - from : at), position);
+    const { anchor, head } = result.newSelection.main;
+    const rescue = this.#note.changes(this.#rescued([...lost], edits)).map(changes, true);
+    return {
+      changes: changes.compose(rescue),
+      selection: EditorSelection.single(positionOf(anchor), positionOf(head)).map(rescue, 1),
+      effects: result.effects,
+      // The typing rules have already run on the copy, and ignore this event.
+      userEvent: `${spec.userEvent ?? 'input'}.around-comments`,
+      scrollIntoView: result.scrollIntoView,
+    };
+  }
+
+  #inCopy({ changes, newSelection }: Transaction, event: string): TransactionSpec {
+    const edits = editsOf(changes).map(({ from, to, text }) => ({
+      from: this.#removal.mapPos(from),
+      to: this.#removal.mapPos(to),
+      insert: text,
+    }));
+    const own = this.#bare.changes(edits);
+    if (own.empty && (event === 'delete.backward' || event === 'delete.forward')) {
+      const letter = this.#letterAt(edits[0]?.from ?? 0, event === 'delete.forward');
+      return { changes: letter, selection: { anchor: letter.from } };
+    }
+    const kept = this.#runs.flatMap(({ marks }) => marks).flatMap((mark) => subtractRanges(mark, editsOf(changes)));
+    const positionOf = (position: number): number =>
+      kept.reduce(
+        (at, { from, to }) => at - Math.max(0, Math.min(to - from, position - changes.mapPos(from, 1))),
+        position,
+      );
+    const { anchor, head } = newSelection.main;
+    return { changes: own, selection: { anchor: positionOf(anchor), head: positionOf(head) } };
+  }
+
+  /** A deletion that only hit marks applies to the character beyond them. */
+  #letterAt(position: number, isForward: boolean): SourceRange {
+    const { from, text } = this.#bare.doc.lineAt(position);
+    const other = from + findClusterBreak(text, position - from, isForward);
+    return { from: Math.min(position, other), to: Math.max(position, other) };
+  }
+
+  #inNote({ from, to }: SourceRange): SourceRange {
+    const end = this.#restoration.mapPos(to, -1);
+    return { from: Math.min(end, this.#restoration.mapPos(from, 1)), to: end };
+  }
+
+  /**
+   * Returns where to insert an edit's text. It goes inside a passage if it replaces part of it, continues it or refills
+   * it.
+   */
+  #placeOf(edit: Edit): number {
+    const run = this.#runs.find(({ at }) => at === edit.from);
+    if (run === undefined || edit.from < edit.to) return this.#inNote(edit).from;
+    if (edit.text.includes('\n')) return betweenPassages(run);
+    const emptied = run.marks.find(({ type }, i) => type === 'end' && run.marks[i - 1]?.type === 'start');
+    if (emptied !== undefined) return /^[\p{L}\p{N}]/u.test(edit.text) ? emptied.from : run.from;
+    return this.#note.selection.main.head === run.from ? run.from : betweenPassages(run);
+  }
+
+  /**
+   * Whether the edit deletes the whole line. If kept, its marks would end up before another line's bullet, pipe or
+   * fence.
+   */
+  #removesLine({ from, to, text }: Edit, position: number): boolean {
+    const line = this.#bare.doc.lineAt(position);
+    const hasBreak = from < line.from || to > line.to || (from < to && text.includes('\n'));
+    return from <= line.from && to >= line.to && hasBreak;
+  }
+
+  /** Reinserts a passage's start or end mark if its line was deleted but part of the passage remains. */
+  #rescued(lost: readonly MarkRun[], edits: readonly Edit[]): ChangeSpec {
+    const isLost = (mark: CriticMark): boolean => lost.some(({ from, to }) => from <= mark.from && mark.to <= to);
+    const removed = edits.map((edit) => this.#inNote(edit));
+    return threadsIn(this.#note)
+      .flatMap(({ places }) => places)
+      .flatMap(({ start, tail, from, to }) => {
+        if (start === null || isLost(start) === tail.some(isLost)) return [];
+        const rest = subtractRanges({ from, to }, [...removed, ...lost]).flatMap(
+          (part) => passageIn(this.#note, part) ?? [],
+        );
+        if (isLost(start)) return { from: rest[0]?.from ?? to, insert: start.source };
+        return { from: rest.at(-1)?.to ?? from, insert: tail.map(({ source }) => source).join('') };
+      });
+  }
+}

@@ -1,0 +1,151 @@
+/** Finds text as the editor shows it, so a phrase may cross bold text, links and comments. */
+import type { SearchQuery } from '@codemirror/search';
+import { Text } from '@codemirror/state';
+import type { EditorState } from '@codemirror/state';
+import type { SyntaxNode } from '@lezer/common';
+import type { NodeNames } from '../../../src/markdown/node-kinds.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { VisibleText } from '../../../src/markdown/visible-text.ts';
+import { isParsed, nodeAround } from '../../../src/markdown/typing/nodes.ts';
+import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
+import { hiddenTextAt } from '../marks/hidden-text.ts';
+import { fullSyntaxTree } from '../syntax/full-syntax-tree.ts';
+
+/** A match. Its range refers to the source, and includes any hidden marks within it. */
+export interface FindMatch extends SourceRange {
+  /** The matched text as rendered, followed by any capture groups. */
+  readonly match: readonly [string, ...(string | undefined)[]];
+  /** False if the match covers only part of a character, such as the `e` of `é`. */
+  readonly isExact: boolean;
+  /** Maps part of the match to source ranges, split at any hidden marks. */
+  piecesOf(from?: number, to?: number): SourceRange[];
+}
+
+export interface MatchCount {
+  /** The 1-based index of the selected match. */
+  readonly current: number | null;
+  readonly total: number;
+  /** Whether there are more than `total` matches. */
+  readonly hasMore: boolean;
+}
+
+const maxHits = 9_999;
+
+export function countMatches(state: EditorState, query: SearchQuery): MatchCount {
+  const { main } = state.selection;
+  let current: number | null = null;
+  let total = 0;
+  for (const hit of findMatches(state, query)) {
+    if (total === maxHits) return { current, total, hasMore: true };
+    total += 1;
+    if (hit.from === main.from && hit.to === main.to) current = total;
+  }
+  return { current, total, hasMore: false };
+}
+
+/** Yields the matches at or after `from`, including those in folds. */
+export function findMatches(state: EditorState, query: SearchQuery, from = 0): Generator<FindMatch> {
+  const parsed = ensureFullyParsed(state);
+  return hitsIn(parsed, parsedNoteOf(parsed).tree.topNode, query, from);
+}
+
+/**
+ * Returns the matches in the top-level nodes around a range. Unlike `findMatches`, this is fast enough to run on every
+ * keystroke.
+ */
+export function findMatchesNear(state: EditorState, query: SearchQuery, { from, to }: SourceRange): FindMatch[] {
+  const sections: SyntaxNode[] = [];
+  const { topNode } = parsedNoteOf(state).tree;
+  for (let node = topNode.childAfter(from); node !== null && node.from <= to; node = node.nextSibling)
+    sections.push(node);
+  return sections.flatMap((section) => [...hitsIn(state, section, query, section.from)]);
+}
+
+/** Returns the shown text of a range within one block. */
+export function visibleTextIn(state: EditorState, { from, to }: SourceRange): string {
+  const { topNode } = parsedNoteOf(state).tree;
+  const { shown } = searchedText(state, topNode.childAfter(from) ?? topNode);
+  return shown.text.slice(shown.positionOf(from), shown.positionOf(to));
+}
+
+/** Returns a fully parsed state. It takes a transaction for a state to pick up the parser's progress. */
+export function ensureFullyParsed(state: EditorState): EditorState {
+  if (isParsed(state, state.doc.length)) return state;
+  fullSyntaxTree(state);
+  return state.update({}).state;
+}
+
+interface SearchedText {
+  readonly shown: VisibleText;
+  readonly text: Text;
+}
+
+/** Cached by document, then by node range. */
+const searchedTexts = new WeakMap<Text, Map<string, SearchedText>>();
+
+/** Footnote labels are excluded, because they must keep matching their references. */
+const omitted: NodeNames = ['FootnoteLabel'];
+
+function searchedText(state: EditorState, node: SyntaxNode): SearchedText {
+  const known = searchedTexts.get(state.doc) ?? new Map<string, SearchedText>();
+  searchedTexts.set(state.doc, known);
+  const key = `${node.from} ${node.to}`;
+  const before = known.get(key);
+  if (before !== undefined) return before;
+  const shown = new VisibleText(parsedNoteOf(state), node, omitted);
+  const searched = { shown, text: Text.of(shown.text.split('\n')) };
+  known.set(key, searched);
+  return searched;
+}
+
+function* hitsIn(state: EditorState, node: SyntaxNode, query: SearchQuery, start: number): Generator<FindMatch> {
+  if (!query.valid) return;
+  const { shown, text } = searchedText(state, node);
+  const cursor = query.getCursor(text, Math.min(text.length, shown.positionOf(start)));
+  for (let next = cursor.next(); next.done !== true; next = cursor.next()) {
+    const found: SourceRange & { readonly precise?: boolean; readonly match?: readonly string[] } = next.value;
+    const piecesOf = (from = 0, to = found.to - found.from): SourceRange[] =>
+      piecesIn(shown, { from: found.from + from, to: found.from + to });
+    const pieces = piecesOf();
+    if (!pieces.every((piece) => isWritten(state, piece))) continue;
+    yield {
+      from: pieces[0]?.from ?? 0,
+      to: pieces.at(-1)?.to ?? 0,
+      match: [shown.text.slice(found.from, found.to), ...(found.match?.slice(1) ?? [])],
+      isExact: found.precise !== false,
+      piecesOf,
+    };
+  }
+}
+
+function piecesIn(shown: VisibleText, { from, to }: SourceRange): SourceRange[] {
+  const whole = shown.sourceOf(from, to);
+  if (from === to) return [{ from: whole.from, to: whole.from }];
+  if (whole.to - whole.from === to - from) return [whole];
+  const pieces: { from: number; to: number }[] = [];
+  for (let at = from; at < to; at += 1) {
+    const letter = shown.sourceOf(at, at + 1);
+    const last = pieces.at(-1);
+    if (last !== undefined && letter.from <= last.to) last.to = letter.to;
+    else pieces.push({ from: letter.from, to: letter.to });
+  }
+  return pieces;
+}
+
+/** Syntax that the editor renders, but that isn't part of the note's wording. */
+const signs: NodeNames = ['ListMark', 'TableDelimiter', 'CalloutMark', 'FootnoteReference'];
+
+/** Returns false for `signs`, attachment URLs, and parts of formula commands such as `\alpha`. */
+function isWritten(state: EditorState, { from, to }: SourceRange): boolean {
+  if (from === to) return true;
+  const sign = nodeAround(state, from, 1, signs) ?? nodeAround(state, to, -1, signs);
+  if (sign !== null && (sign.name !== 'FootnoteReference' || parsedNoteOf(state).definitionOf(sign) !== null))
+    return false;
+  const hidden = [from, to].flatMap((end) =>
+    hiddenTextAt(state, end).filter((each) => each.from < to && from < each.to),
+  );
+  if (hidden.length === 0) return true;
+  const isInCommand =
+    /\\[a-z]*$/i.test(state.sliceDoc(Math.max(0, from - 30), from)) && /[a-z]/i.test(state.sliceDoc(from, from + 1));
+  return !isInCommand && hidden.every(({ kind }) => kind === 'drawing');
+}

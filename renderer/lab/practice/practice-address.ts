@@ -1,2 +1,0 @@
-/** A link to a moment is this URL, or the web page's, with the encoded moment as its fragment. */
-export const practiceAddress = 'raftpad://practice';

@@ -1,7 +1,0 @@
-import type { EditorWords } from '../../editor/editor.ts';
-import { i18n } from '../../i18n/i18n.svelte.ts';
-
-export function editorWords(): EditorWords {
-  const { notes, failures, formatting, editor } = i18n.messages;
-  return { label: notes.text, placeholder: notes.placeholder, failures, formatting, ...editor };
-}

@@ -1,2 +1,0 @@
-/** The “Who wrote this?” toggle. It applies to all notes until the window closes. */
-export const authorsSwitch = $state({ isOn: false });

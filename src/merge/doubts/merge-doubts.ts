@@ -1,0 +1,76 @@
+/** Turns suspect places and repeated text into persistent merge warnings, which record each side's text and author. */
+import type { Stamp } from '../../notes/stamps/version-vector.ts';
+import { derivedId, type EditRef, type LineId } from '../../notes/stamps/lines.ts';
+import type { DraftDoubt, StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { withoutCriticMarks } from '../../notes/text/critic-marks.ts';
+import { doubtId } from '../../notes/text/doubt-reasons.ts';
+import { doubtLimits, truncateDoubt } from '../../notes/text/doubts.ts';
+import type { Passage } from '../passages/passages.ts';
+import type { AlignedLines, LinePlace } from '../places/places.ts';
+import { DiffBudget } from '../words/diff-budget.ts';
+import { mapSides, type PerSide, type Side } from '../words/sides.ts';
+import { findDoubtLocations } from './doubt-locations.ts';
+import { DoubtRanges, type DoubtRange } from './doubt-ranges.ts';
+import { DoubtFilter } from './doubt-filter.ts';
+import { overlap, repetitionsIn } from './repetitions.ts';
+
+/** `merged` is the version that resulted from `alignment`. */
+export function collectMergeDoubts(
+  alignment: AlignedLines,
+  passages: readonly Passage[],
+  merged: StampedNote,
+): DraftDoubt[] {
+  const budget = new DiffBudget();
+  const doubted = findDoubtLocations(alignment, passages, budget);
+  const repetitions = repetitionsIn(
+    merged.text,
+    mapSides((side) => alignment.notes[side].text),
+  );
+  if (doubted.length + repetitions.length === 0) return [];
+  const [judge, ranges] = [new DoubtFilter(alignment, budget), new DoubtRanges(alignment, merged)];
+  const chosen: DoubtRange[] = [];
+  const add = (range: DoubtRange | null): void => {
+    if (range === null || range.from === range.to || chosen.some((each) => overlap(each, range))) return;
+    chosen.push(range);
+    for (const place of range.places) place.finding ??= 'doubt';
+  };
+  for (const each of doubted) if (chosen.length < doubtLimits.doubts && judge.isReal(each)) add(ranges.ofPlace(each));
+  for (const copies of repetitions) {
+    const isMarked = copies.some((copy) => chosen.some((each) => overlap(each, copy)));
+    if (chosen.length < doubtLimits.doubts && !isMarked) add(ranges.ofRepetition(copies));
+  }
+  return chosen.map(({ places, ...range }) => {
+    const edits = mapSides((side) => nearestEdit(places[side], side, alignment));
+    return doubtOf(range, { line: Math.min(places[0].id, places[1].id), edits, stamp: alignment.stamp }, merged);
+  });
+}
+
+export function doubtOf(
+  { reason, from, to, texts }: Omit<DoubtRange, 'places'>,
+  { line, edits, stamp }: { readonly line: LineId; readonly edits: PerSide<EditRef | null>; readonly stamp: Stamp },
+  merged: StampedNote,
+): DraftDoubt {
+  const sides = mapSides((side) => {
+    const [edit, text] = [edits[side], texts[side]];
+    return { editor: edit?.editor ?? null, atMs: edit?.atMs ?? 0, text: text && withoutCriticMarks(text) };
+  });
+  const hash = derivedId(line, ...sides.map((side) => side.text ?? '').sort());
+  const text = merged.text.sliceString(from, to);
+  return truncateDoubt({ id: doubtId(reason, hash), from, text, sides, isCut: false, stamp });
+}
+
+/** Returns a side's edit at a place, or else its nearest edit. Null if the side only deleted lines in the log. */
+function nearestEdit(place: LinePlace, side: Side, { places, histories }: AlignedLines): EditRef | null {
+  const editAt = (each: LinePlace | undefined): EditRef | null => {
+    if (each === undefined) return null;
+    const line = each.lines[side];
+    if (line === null) return histories.textsOf(each.id, side).at(-1)?.replacedBy ?? null;
+    return each.isChanged[side] || each.base === null ? line.edit : null;
+  };
+  const at = places.indexOf(place);
+  for (let distance = 0; distance < places.length; distance += 1) {
+    const edit = editAt(places[at - distance]) ?? editAt(places[at + distance]);
+    if (edit !== null) return edit;
+  }
+  return null;
+}

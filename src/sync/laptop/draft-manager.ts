@@ -1,0 +1,355 @@
+import { changedBy } from '../drafts/changed-by.ts';
+import { deletionPredicate } from '../drafts/deleted-lines.ts';
+import { asHeldId, hasHoldMark, heldPrefix, heldVersion, withHoldMark } from '../drafts/held-rescue.ts';
+import { LocalWriter } from '../drafts/local-writer.ts';
+import { rescuedVersion } from '../drafts/rescued-version.ts';
+import { rulesOf } from '../../notes/feature-levels.ts';
+import type { LocalEditResult } from '../session/document-change.ts';
+import { isTextCommand } from '../session/listed-commands.ts';
+import { NoteSession } from '../session/note-session.ts';
+import type { OutboxEntries } from '../session/outbox-records.ts';
+import { SessionDraft } from '../session/session-draft.ts';
+import type { CheckedMerge } from '../../merge/gate/gate.ts';
+import { mergeNotes } from '../../merge/merge-notes.ts';
+import { positionMerger } from '../../merge/merge-by-position.ts';
+import { covers, hasSeen, isLogWriter, type VersionVector, type Stamp } from '../../notes/stamps/version-vector.ts';
+import { allTitlesOf, withFormerTitles } from '../../notes/stamps/former-titles.ts';
+import type { EditRef } from '../../notes/stamps/lines.ts';
+import { newNote, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { restamp } from '../../notes/stamps/steps.ts';
+import { tombstoneCoversVersion } from '../../notes/state/tombstone.ts';
+import type { Splice } from '../../notes/text/splices.ts';
+import { limits, type NoEffectReason, type NoteId } from '../../notes/types.ts';
+import { MergeNotices } from './merge-notices.ts';
+import type { LaptopParts, NoteInUse, NotesInUse } from './notes-in-use.ts';
+import { RejectedDrafts } from './rejected-drafts.ts';
+
+/** A note in use with its draft. */
+export interface OpenDraft {
+  readonly open: NoteInUse;
+  readonly draft: SessionDraft;
+}
+
+/** Manages the lifecycle of this laptop's drafts. */
+export class DraftManager {
+  readonly writer: LocalWriter;
+  readonly rejected: RejectedDrafts;
+  readonly notices: MergeNotices;
+  readonly #parts: LaptopParts;
+  readonly #inUse: NotesInUse;
+
+  constructor(parts: LaptopParts, inUse: NotesInUse) {
+    this.#parts = parts;
+    this.#inUse = inUse;
+    this.writer = new LocalWriter(
+      () => parts.host.random(),
+      () => rulesOf(parts.notes.featureLevel),
+    );
+    this.rejected = new RejectedDrafts(parts.outbox);
+    this.notices = new MergeNotices(parts, inUse);
+  }
+
+  /** Called once the outbox is loaded. Its drafts contain steps that this laptop made under earlier writer IDs. */
+  restored(outbox: OutboxEntries): void {
+    this.rejected.restore(outbox);
+    const [first] = this.#all();
+    if (first !== undefined) this.writer.continueWith(first.draft.secret);
+  }
+
+  /** Returns the note's draft, falling back to the committed note. */
+  newest(note: NoteId): StampedNote | null {
+    return this.#inUse.open.get(note)?.session.draft?.version ?? this.#parts.notes.stamped(note);
+  }
+
+  /**
+   * Returns the session's draft, starting one if necessary, or null if the edits date from feature level 1.
+   * @param isPrivate lets `withdraw` end the draft later
+   */
+  begin(open: NoteInUse, isPrivate = false): OpenDraft | null {
+    const { session, proposal } = open;
+    if (session.draft !== null) return { open, draft: session.draft };
+    const committed = open.committed ?? (session.isNew ? newNote(open.title, null) : null);
+    if (committed === null || session.needsLineMerge || !rulesOf(this.#parts.notes.featureLevel).hasDrafts) return null;
+    if (proposal !== null && isTextCommand(proposal)) {
+      this.#parts.host.withdraw(proposal);
+      open.proposal = null;
+    }
+    this.writer.avoid(committed.clock);
+    const firstLogStep = committed.clock.get(this.#parts.notes.logWriter ?? '') ?? 0;
+    const draft = session.drafting.begin(committed, this.writer, firstLogStep, isPrivate);
+    this.#changedSteps(open);
+    return { open, draft };
+  }
+
+  /** Like `begin`, but for a neighbour's change. An unknown note starts from version `first`. */
+  beginFor(note: NoteId, first?: StampedNote): OpenDraft | null {
+    // Opening the note would abandon its saved edits, which is only justified when the user opens it.
+    if (this.#inUse.behind.has(note)) return null;
+    if (first === undefined || this.#inUse.isKnown(note)) {
+      const open = this.#inUse.use(note);
+      return typeof open === 'string' ? null : this.begin(open);
+    }
+    // The log would reject these notes anyway.
+    if (this.#inUse.open.size >= limits.notes) return null;
+    const draft = SessionDraft.begin(first, note, this.#parts.self, this.writer);
+    const open = this.#inUse.enter(NoteSession.ofDraft(draft, this.#inUse.newEpoch()));
+    this.#inUse.changed(open);
+    return { open, draft };
+  }
+
+  /** Turns the pending edits and title changes into local draft steps. */
+  takeWaiting({ open, draft }: OpenDraft): void {
+    draft.takeWaiting(this.writer);
+    this.#changedSteps(open);
+  }
+
+  /**
+   * Records a tag rename or removal as a separate draft step, because an edit sent to the log or a sequencer cannot be
+   * flagged as mechanical.
+   */
+  editMechanically(open: NoteInUse, splices: readonly Splice[], atMs: number): LocalEditResult {
+    const openDraft = this.begin(open);
+    if (openDraft !== null) this.takeWaiting(openDraft);
+    open.session.drafting.share();
+    const result = open.session.edit(splices, atMs, { beginsRevision: true });
+    openDraft?.draft.takeMechanical(this.writer);
+    return result;
+  }
+
+  /**
+   * Switches to a version that includes all of the draft's changes. Returns false if it could not switch, in which case
+   * the pending edits are added to the draft as steps.
+   */
+  adopt({ open, draft }: OpenDraft, version: StampedNote): boolean {
+    const before = draft.version;
+    const edit = draft.adopt(version, open.session.typingAt);
+    if (edit === null) {
+      this.takeWaiting({ open, draft });
+      return false;
+    }
+    this.#inUse.emit(open, open.session.drafting.show(edit));
+    this.#inUse.changed(open);
+    if (open.session.isDeleted) this.#keepIfChanged(open, before, version);
+    this.notices.tell(open.session.note, version, draft.findings.take());
+    return true;
+  }
+
+  /** Returns true if the two sides edited different words of a paragraph, so the merge needn't wait for a pause. */
+  fitByPosition(note: NoteId, theirs: StampedNote, own: StampedNote): boolean {
+    return positionMerger(theirs, this.#recalled(note, theirs, own), this.#arrivedEdits(note, theirs, own)) !== null;
+  }
+
+  merge(note: NoteId, theirs: StampedNote, own: StampedNote, nextStamp: () => Stamp): CheckedMerge {
+    const { host, notes } = this.#parts;
+    const merged = mergeNotes(theirs, this.#recalled(note, theirs, own), {
+      nextStamp,
+      sign: ({ editor, atMs }) => ({ name: host.nameOf(editor) ?? '?', time: host.localTime(atMs) }),
+      wasDeleted: deletionPredicate(notes, note),
+      arrived: this.#arrivedEdits(note, theirs, own),
+    });
+    if (merged.isMended) host.report({ type: 'merge-mended', note });
+    const isFastForward = covers(theirs.clock, own.clock) || covers(own.clock, theirs.clock);
+    const titles = isFastForward ? [] : [theirs, own].flatMap(allTitlesOf);
+    return { ...merged, note: this.readableByAll(withFormerTitles(merged.note, titles)) };
+  }
+
+  /** Removes the parts of a version that the group's feature level lacks, because earlier releases cannot decode them. */
+  readableByAll(version: StampedNote): StampedNote {
+    const { storesDoubts, carriesFormerTitles } = rulesOf(this.#parts.notes.featureLevel);
+    if (!storesDoubts && version.doubts.length > 0) return { ...version, doubts: [], formerTitles: [] };
+    return carriesFormerTitles || version.formerTitles === undefined ? version : { ...version, formerTitles: [] };
+  }
+
+  /** Merges a local version into the note's draft. Returns null if the note cannot have a draft. */
+  include(note: NoteId, version: StampedNote): OpenDraft | null {
+    const openDraft = this.beginFor(note, version);
+    if (openDraft === null) return null;
+    this.takeWaiting(openDraft);
+    const { note: merged, findings } = this.merge(note, openDraft.draft.version, version, () =>
+      this.writer.nextStamp(),
+    );
+    openDraft.draft.findings.add(findings);
+    openDraft.draft.findingsForAbsent.add(findings);
+    this.adopt(openDraft, merged);
+    openDraft.draft.changedHere();
+    return openDraft;
+  }
+
+  /** Ends the draft if the committed note covers it. Any edits still waiting then go to the log. */
+  endIfCommitted(openDraft: OpenDraft, index: number): void {
+    const { open, draft } = openDraft;
+    const committed = this.#parts.notes.stamped(open.session.note);
+    if (committed === null) return;
+    this.distrust(open.session.note, committed.clock);
+    if (!covers(committed.clock, draft.version.clock)) return;
+    if (draft.waiting.sentEdit !== null) this.takeWaiting(openDraft);
+    else if (this.adopt(openDraft, committed)) this.#end(open, index);
+  }
+
+  /** Ends a private draft if its edits can be rebased instead. This laptop must have caught up. */
+  withdraw(open: NoteInUse, index: number): void {
+    const change = open.session.drafting.withdraw(this.#parts.notes);
+    if (change === null) return;
+    // Each of a writer's steps must build on the previous one, so discarding a draft requires a new writer ID.
+    this.writer.renew();
+    this.#parts.unanswered.forget(open.session);
+    this.#inUse.emit(open, change);
+    this.#inUse.refresh(open);
+    this.#inUse.settled(open, index);
+  }
+
+  /** Drops a draft that the log has rejected, saving its contents as recovered text in `found/`. */
+  reject(openDraft: OpenDraft, reason: NoEffectReason): void {
+    const { open, draft } = openDraft;
+    const { note, text } = open.session;
+    const committed = this.#parts.notes.stamped(note);
+    this.takeWaiting(openDraft);
+    this.rejected.add(note, draft.version);
+    // Each of a writer's steps must build on the previous one, so discarding a draft requires a new writer ID.
+    this.writer.renew();
+    if (committed === null) return this.#inUse.rejected(open, reason);
+    this.#inUse.reportLost(note, open.title, { reason, text: text.toString() });
+    this.adopt(openDraft, committed);
+    this.#end(open, reason);
+  }
+
+  /** Called when a note is permanently deleted. This laptop's uncommitted changes move to a new note. */
+  purged(note: NoteId, index: number): void {
+    const open = this.#inUse.open.get(note);
+    const openDraft = open?.session.hasOwnChanges === true ? this.begin(open) : null;
+    this.#inUse.purged(note, index, openDraft !== null && (this.#wasCommitted(openDraft) || this.#rescue(openDraft)));
+  }
+
+  /** Protects local steps from a version vector that claims to include steps this laptop never made. */
+  distrust(note: NoteId, clock: VersionVector): void {
+    this.writer.avoid(clock);
+    const open = this.#inUse.open.get(note);
+    const draft = open?.session.draft ?? null;
+    if (open === undefined || draft === null) return;
+    for (const [writer, last] of draft.version.clock) {
+      const step = clock.get(writer) ?? last;
+      if (step === last || !this.writer.isForged({ writer, step })) continue;
+      if (draft.distrust(writer)) this.#restamp({ open, draft }, (stamp) => stamp.writer === writer);
+    }
+  }
+
+  /**
+   * Recovery commits this laptop's entire log, whose tail may differ from what the lost members committed. Both tails
+   * use the same stamps, so lines from the lost entries would look deleted unless they are restamped.
+   */
+  prepareRecovery(): void {
+    for (const openDraft of this.#all()) {
+      const committed: VersionVector = this.#parts.notes.clock(openDraft.open.session.note) ?? new Map();
+      const isLost = (stamp: Stamp): boolean => isLogWriter(stamp.writer) && !hasSeen(committed, stamp);
+      if ([...openDraft.draft.version.clock].some(([writer, step]) => isLost({ writer, step })))
+        this.#restamp(openDraft, isLost);
+    }
+  }
+
+  /** Repairs a draft whose version vector claims log steps that don't exist. */
+  repairClock({ open, draft }: OpenDraft): void {
+    const { notes } = this.#parts;
+    const logWriter = notes.logWriter ?? '';
+    const last = notes.clock(open.session.note)?.get(logWriter) ?? 0;
+    const isFalse = ({ writer, step }: Stamp): boolean => writer === logWriter && step > last;
+    // The next step won't cover the previous one, so it needs a new writer ID.
+    this.writer.renew();
+    const version = restamp(draft.version, isFalse, this.writer.nextStamp());
+    // A merge that trusted the bad version vector may have dropped any line committed since the draft began.
+    const seen = Math.min(draft.firstLogStep, last);
+    const others = [...version.clock].filter(([writer]) => writer !== logWriter);
+    draft.restamp({ ...version, clock: new Map(seen === 0 ? others : [[logWriter, seen], ...others]) });
+    this.#inUse.changed(open);
+  }
+
+  #recalled(note: NoteId, theirs: StampedNote, own: StampedNote): StampedNote {
+    const draft = this.#inUse.open.get(note)?.session.draft;
+    return draft?.version === own ? draft.versionFor(theirs) : own;
+  }
+
+  #arrivedEdits(note: NoteId, theirs: StampedNote, own: StampedNote): EditRef[] {
+    const { notes } = this.#parts;
+    // Only the log can tell whether an unacknowledged edit reached it.
+    const proposed = theirs === notes.stamped(note) ? own.repeated.filter(({ wasProposed }) => wasProposed) : [];
+    const edits = proposed.map(({ edit }) => edit);
+    // The time must match too, because a laptop with an outdated outbox can reuse a sequence number.
+    return edits.filter(
+      ({ editor, sequence, atMs }) =>
+        notes.lastAccepted(note, editor) === sequence && notes.lastEditAtMs(note, editor) === atMs,
+    );
+  }
+
+  /**
+   * True if this laptop's changes were committed before the note was permanently deleted, and only the acknowledgement
+   * was lost.
+   */
+  #wasCommitted({ open, draft }: OpenDraft): boolean {
+    const tombstone = this.#parts.notes.tombstone(open.session.note);
+    this.distrust(open.session.note, tombstone.clock);
+    return draft.isOwn && draft.waiting.isEmpty && tombstoneCoversVersion(tombstone, draft.version);
+  }
+
+  /**
+   * Moves a purged note's draft into a new note, whose ID is the same on every laptop. Returns false if that note
+   * cannot have a draft.
+   */
+  #rescue(former: OpenDraft): boolean {
+    const { notes } = this.#parts;
+    const { session } = former.open;
+    this.takeWaiting(former);
+    let [note, version] = [session.note, former.draft.version];
+    do {
+      [note, version] = this.#successorOf(note, version);
+      // A neighbour has already rescued these changes, and someone has permanently deleted that note too.
+      if (this.#inUse.isPurged(note) && tombstoneCoversVersion(notes.tombstone(note), version)) return true;
+    } while (this.#inUse.isPurged(note));
+    const openDraft = this.include(note, version);
+    if (openDraft === null) return false;
+    this.#inUse.rescued(openDraft.open, session.note, session.toSave());
+    return true;
+  }
+
+  /** A note is rescued only once, so this draft joins the note that a rejoin may already have made. */
+  #successorOf(note: NoteId, version: StampedNote): [NoteId, StampedNote] {
+    const { host, notes } = this.#parts;
+    const successor = host.derivedId(note);
+    const held = asHeldId(successor);
+    if (notes.clock(held) !== null) return [held, heldVersion(version, { former: note, held }, notes)];
+    const rescued = rescuedVersion(version, notes.tombstone(note).clock);
+    const wasHeld = note.startsWith(heldPrefix) || hasHoldMark(version.clock);
+    return [successor, wasHeld ? withHoldMark(rescued) : rescued];
+  }
+
+  /** The log doesn't record who deleted a line, so such a deletion is attributed to the note's last author. */
+  #keepIfChanged(open: NoteInUse, before: StampedNote, after: StampedNote): void {
+    const { self, notes } = this.#parts;
+    const lastAuthor = notes.summary(open.session.note)?.changedBy;
+    const unnamed = lastAuthor === undefined || lastAuthor === self ? '' : lastAuthor;
+    for (const editor of changedBy(before, after)) this.#inUse.keepChangedNote(open, editor ?? unnamed);
+  }
+
+  #all(): OpenDraft[] {
+    return [...this.#inUse.open.values()].flatMap((open) =>
+      open.session.draft === null ? [] : { open, draft: open.session.draft },
+    );
+  }
+
+  #restamp({ open, draft }: OpenDraft, isSuspect: (stamp: Stamp) => boolean): void {
+    draft.restamp(restamp(draft.version, isSuspect, this.writer.nextStamp()));
+    this.#inUse.changed(open);
+  }
+
+  #changedSteps(open: NoteInUse): void {
+    this.#parts.unanswered.forget(open.session);
+    this.#inUse.emit(open, open.session.drafting.show(null));
+    this.#inUse.changed(open);
+  }
+
+  #end(open: NoteInUse, result: number | NoEffectReason): void {
+    open.session.drafting.end(this.#parts.notes);
+    this.#parts.unanswered.forget(open.session);
+    this.#inUse.refresh(open);
+    this.#inUse.settled(open, result);
+    this.#inUse.leaveIfDeleted(open);
+  }
+}
