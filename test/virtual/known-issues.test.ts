@@ -194,17 +194,3 @@ describe('a known issue of merge warnings', () => {
     expect(flagged.join()).toContain('blue door'),
   );
 });
-
-knownIssue(
-  'letters that are still in the editor stay with a word that a colleague deletes',
-  { base: 'long rope' },
-  async ({ office: { time }, note, ana, bo }) => {
-    const window = await time.finish(bo.open(note));
-    // The window sends this keystroke only after it has received the deletion.
-    window.update([window.state.update({ changes: { from: 9, insert: 's' } })]);
-    await time.finish(ana.call('notes.edit', { note, splices: [{ from: 4, to: 9, insert: '' }] }));
-    await time.pass(1_000);
-    window.session.send();
-  },
-  (text) => expect(text).not.toContain('longs'),
-);

@@ -30,6 +30,7 @@ import { editorSteps } from './editor-steps.ts';
 import { IncomingEvents, type QueuedEvent, type QueuedUpdates } from './incoming-events.ts';
 import { OriginalEdits } from './original-edits.ts';
 import type { Editor, SessionState, SessionView } from './session-view.ts';
+import { repairStrandedTyping } from './stranded-typing.ts';
 import { SyncedText } from './synced-text.ts';
 import { missingInsertions, unsentEdits, type UnsentEdits } from './unsent-edits.ts';
 
@@ -294,6 +295,7 @@ export class DocumentSession {
     const awaited = this.#askedStep.type === 'awaited' ? this.#askedStep : null;
     const standsAlone = (clientId: string): boolean => clientId === this.#options.clientId || awaited !== null;
     const transactions: Transaction[] = [];
+    let followsOwn = false;
     for (const { clientId, edits, by } of editorSteps(event.updates.slice(known), standsAlone)) {
       const state = transactions.at(-1)?.state ?? editor.state;
       const isOwn = clientId === this.#options.clientId;
@@ -304,9 +306,20 @@ export class DocumentSession {
       if (isOwn) batch.confirmed();
       if (isUndoable) awaited.hasChanged = true;
       this.#synced.received(edits, isOwn, transaction.state);
+      // The member reverts refused text in the event that confirms it. That text must not come back.
+      if (!followsOwn || by !== undefined) transactions.push(...this.#repairsAfter(transaction));
+      followsOwn = isOwn;
     }
     if (transactions.length > 0) editor.update(transactions);
     this.#afterUpdate(event.pending);
+  }
+
+  #repairsAfter(received: Transaction): Transaction[] {
+    const repair = repairStrandedTyping(received);
+    if (repair === null) return [];
+    // A repair is not part of what the user typed.
+    this.#original?.received(repair);
+    return [repair];
   }
 
   /** Call this before `#synced` moves on. */
@@ -378,7 +391,7 @@ export class DocumentSession {
       for (const edit of unanswered) if (edit.comments !== undefined) this.#returnMissing([edit], current);
       const transaction = resync(editor.state, { version, ...this.#carryOver(editor.state, current, count, end) });
       this.#keepOriginal(transaction);
-      editor.update([transaction]);
+      editor.update([transaction, ...this.#repairsAfter(transaction)]);
     } else {
       editor.update([
         resync(editor.state, { version, unconfirmed: [], difference: diffText(sharedTextOf(editor.state), current) }),

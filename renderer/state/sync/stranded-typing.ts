@@ -1,0 +1,131 @@
+/**
+ * A rebase keeps unconfirmed typing even if someone has removed the word or line that it belongs to, which attaches it
+ * to the neighbouring text. The member may never see where it was typed, so the editor repairs this with a further
+ * edit. As in a merge, typing follows a move and wins over a deletion.
+ */
+import { EditorSelection, Transaction, type ChangeSet, type ChangeSpec, type Text } from '@codemirror/state';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { mayHaveCriticMarks, withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
+import { deletedRanges } from '../../../src/notes/text/deleted-ranges.ts';
+import { holdOf } from '../../editor/suggesting/mode-state.ts';
+import { syncProgressOf } from '../../editor/synchronization.ts';
+
+/** A word or line without the typing in it, which belongs between `head` and `tail`. */
+interface Context {
+  readonly head: string;
+  readonly tail: string;
+  readonly separator: ' ' | '\n';
+}
+
+interface Repair {
+  readonly changes: ChangeSpec;
+  /** Returns the start of the typing after all repairs. */
+  startAfter(repairs: ChangeSet): number;
+}
+
+/** Returns the edit that must follow `received`, a change from the member, or null if it has stranded nothing. */
+export function repairStrandedTyping(received: Transaction): Transaction | null {
+  const { startState, state } = received;
+  const { unconfirmed } = syncProgressOf(state);
+  if (unconfirmed.length === 0 || holdOf(state) !== null) return null;
+  const deleted = deletedRanges(received.changes);
+  if (deleted.length === 0) return null;
+
+  const deletionStarts = new Map(deleted.map(({ from, to }) => [to, from]));
+  const deletionEnds = new Map(deleted.map(({ from, to }) => [from, to]));
+  const { invertedDesc } = received.changes;
+  const typing = unconfirmed.map((edit) => edit.changes).reduce((all, next) => all.compose(next));
+  const repairs = insertedRanges(typing).flatMap((rebased) => {
+    const typed = { from: invertedDesc.mapPos(rebased.from, 1), to: invertedDesc.mapPos(rebased.to, -1) };
+    const removed = { from: deletionStarts.get(typed.from) ?? typed.from, to: deletionEnds.get(typed.to) ?? typed.to };
+    const repair = repairOf(received, rebased, lostContexts(startState.doc, typed, removed));
+    return repair === null ? [] : { ...repair, typed };
+  });
+  const changes = state.changes(repairs.map((repair) => repair.changes));
+  if (changes.empty) return null;
+
+  const { head, empty } = startState.selection.main;
+  const atCursor = repairs.find(({ typed }) => empty && typed.from <= head && head <= typed.to);
+  const cursor = atCursor && EditorSelection.cursor(atCursor.startAfter(changes) + head - atCursor.typed.from);
+  return state.update({
+    changes,
+    selection: cursor && state.selection.map(changes).replaceRange(cursor),
+    annotations: [Transaction.remote.of(true), Transaction.addToHistory.of(false)],
+    filter: false,
+  });
+}
+
+/** Returns the line and the word around `typed`, in that order, as far as they lie within `removed`. */
+function lostContexts(text: Text, typed: SourceRange, removed: SourceRange): Context[] {
+  const slice = (from: number, to: number): string => withoutCriticMarks(text.sliceString(from, to));
+  const [lineStart, lineEnd] = [text.lineAt(typed.from).from, text.lineAt(typed.to).to];
+  const head = slice(Math.max(removed.from, lineStart), typed.from);
+  const tail = slice(typed.to, Math.min(removed.to, lineEnd));
+  const contexts: Context[] = [];
+
+  const coversLine = removed.from <= lineStart && lineEnd <= removed.to;
+  if (coversLine && (removed.from < lineStart || lineEnd < removed.to)) contexts.push({ head, tail, separator: '\n' });
+
+  const word = { head: head.split(wordBreak).at(-1) ?? '', tail: tail.split(wordBreak)[0] ?? '' };
+  const coversStart = word.head !== head || removed.from < lineStart || isWordBreak(text, removed.from - 1);
+  const coversEnd = word.tail !== tail || removed.to > lineEnd || !isLetter(text, removed.to);
+  if (coversStart && coversEnd && head + tail !== '') contexts.push({ ...word, separator: ' ' });
+  return contexts;
+}
+
+function repairOf(received: Transaction, typed: SourceRange, contexts: readonly Context[]): Repair | null {
+  const [widest] = contexts;
+  if (widest === undefined) return null;
+  const insert = received.state.sliceDoc(typed.from, typed.to);
+  // The member moves stranded comments.
+  if (mayHaveCriticMarks(insert)) return null;
+  const target = contexts.map((context) => movedTo(received, context)).find((position) => position !== null);
+  if (target === undefined) return restore(received.newDoc, typed, widest);
+  if (target === typed.from || target === typed.to) return null;
+  return { changes: [typed, { from: target, insert }], startAfter: (repairs) => repairs.mapPos(target, -1) };
+}
+
+/** Returns the position between `head` and `tail` if the change inserts them exactly once, as whole words. */
+function movedTo({ changes, newDoc }: Transaction, { head, tail }: Context): number | null {
+  const sought = head + tail;
+  if (!letter.test(sought)) return null;
+  const positions: number[] = [];
+  for (const { from, to } of insertedRanges(changes)) {
+    const inserted = newDoc.sliceString(from, to);
+    for (let at = inserted.indexOf(sought); at !== -1; at = inserted.indexOf(sought, at + sought.length)) {
+      const neighbours = inserted.charAt(at - 1) + inserted.charAt(at + sought.length);
+      if (!letter.test(neighbours)) positions.push(from + at + head.length);
+    }
+  }
+  return positions.length === 1 ? (positions[0] ?? null) : null;
+}
+
+/** Puts the context back, except on a side where the typing starts a word or line of its own. */
+function restore(text: Text, { from, to }: SourceRange, { head, tail, separator }: Context): Repair {
+  const isBreak = (at: number): boolean => (separator === ' ' ? isWordBreak(text, at) : isLineBreak(text, at));
+  const joinsNext = separator === ' ' ? isLetter(text, to) : !isBreak(to);
+  const before = isBreak(from) ? '' : (isBreak(from - 1) ? '' : separator) + head;
+  const after = isBreak(to - 1) ? '' : tail + (joinsNext ? separator : '');
+  return {
+    changes: [
+      { from, insert: before },
+      { from: to, insert: after },
+    ],
+    startAfter: (repairs) => repairs.mapPos(from, 1),
+  };
+}
+
+function insertedRanges(changes: ChangeSet): SourceRange[] {
+  const ranges: SourceRange[] = [];
+  changes.desc.iterChangedRanges((_fromA, _toA, from, to) => void (from < to && ranges.push({ from, to })));
+  return ranges;
+}
+
+const letter = /[\p{L}\p{N}]/u;
+const wordBreak = /[\s，。！？；：、]/;
+
+/** The edges of the text count as line breaks. */
+const charAt = (text: Text, at: number): string => (at < 0 || at >= text.length ? '\n' : text.sliceString(at, at + 1));
+const isLetter = (text: Text, at: number): boolean => letter.test(charAt(text, at));
+const isWordBreak = (text: Text, at: number): boolean => wordBreak.test(charAt(text, at));
+const isLineBreak = (text: Text, at: number): boolean => charAt(text, at) === '\n';
