@@ -43,8 +43,11 @@ function strandedRuns({ changes, before, after }: TextChange): SourceRange[] {
   const joins = new Set<number>();
   const insertionEnds = new Map<number, number>();
   changes.iterChangedRanges((fromA, toA, from, to) => {
-    if (fromA < toA && before.lineAt(fromA).to < toA) joins.add(from).add(to);
-    else if (mayHaveCriticMarks(after.sliceString(from, to))) insertionEnds.set(from, to);
+    if (fromA < toA && before.lineAt(fromA).to < toA) {
+      // Deleting whole lines leaves their neighbours intact, so any comments there are where the user put them.
+      const neighbours = [fromA, toA].map((position) => before.lineAt(position).text);
+      for (const position of [from, to]) if (!neighbours.includes(after.lineAt(position).text)) joins.add(position);
+    } else if (mayHaveCriticMarks(after.sliceString(from, to))) insertionEnds.set(from, to);
   });
   return linesAt([...joins, ...insertionEnds.keys()], after)
     .flatMap(runsAtEdges)

@@ -78,3 +78,12 @@ it.each([
 ])('%s stays where it was inserted', (_what, scene, insert) => {
   expect(afterPushes(scene.replace('‸', ''), { from: scene.indexOf('‸'), insert })).toBe(scene.replace('‸', insert));
 });
+
+it.each(['Intro\n\n‸‹\n›\n\nEnd', 'Intro\n‹Old\n›‸\nEnd', '- Tea\n- {====}‸‹\n- ›', 'Tea ‸‹\n›'])(
+  'the deletion %j leaves the comment on the neighbouring line alone',
+  (scene) => {
+    const text = scene.replace('‸', question);
+    const deletion = { from: text.indexOf('‹'), to: text.indexOf('›') - 1 };
+    expect(afterPushes(text.replace(/[‹›]/g, ''), deletion)).toBe(text.replace(/‹.*›/s, ''));
+  },
+);
