@@ -12,6 +12,7 @@ import type { Edit } from '../../notes/text/rebase.ts';
 import { diffText } from '../../notes/text/text-diff.ts';
 import { limits } from '../../notes/types.ts';
 import { keepsSurrogatePairs, removeLoneSurrogates, widenToSurrogatePairs } from '../../notes/text/unicode.ts';
+import { crossingsAfter, isCrossed, type Crossing } from './crossings.ts';
 import { composeEdits } from './listed-commands.ts';
 import { moveStrandedComments } from './stranded-comments.ts';
 
@@ -67,6 +68,7 @@ export class LocalDocument {
   #window: EditWindow | null = null;
 
   #scriptText = RecentInsertions.empty;
+  #crossings: readonly Crossing[] = [];
   #typingAt: number | null = null;
 
   constructor(epoch: string, text: Text) {
@@ -112,7 +114,7 @@ export class LocalDocument {
   preview(version: number, pushed: readonly PushedUpdate[]): ChangeSet | PushRefusal {
     const updates = this.#rebased(version, pushed, previewedPlaces);
     if (typeof updates === 'string') return updates;
-    const result = new LocalDocument(this.epoch, this.#text).#acceptAll(updates);
+    const result = new LocalDocument(this.epoch, this.#text).#acceptAll(updates, this.#crossings);
     if (result.type === 'refused') return result.reason;
     return composeEdits(result.edits) ?? ChangeSet.empty(this.#text.length);
   }
@@ -126,11 +128,14 @@ export class LocalDocument {
    */
   pushReviewed(version: number, pushed: readonly PushedUpdate[], kept: ChangeSet | null): PushResult {
     const before = this.#text;
+    const crossings = this.#crossings;
     const result = this.push(version, pushed);
     if (result.type === 'refused') return result;
     const updates = [...result.updates];
-    if (kept !== null)
+    if (kept !== null) {
       updates.push(this.applyRemote({ changes: diffText(this.#text, applyChanges(kept, before)), continues: false }));
+      this.#crossings = crossingsAfter(crossings, kept, before, pushed[0]?.clientId ?? remoteClientId);
+    }
     const changes = kept ?? composeEdits(result.edits);
     const continues = kept === null && result.edits.every((edit) => edit.continues);
     return { ...result, updates, edits: changes === null || changes.empty ? [] : [{ changes, continues }] };
@@ -144,6 +149,7 @@ export class LocalDocument {
   /** Applies a change from another laptop, or a repair, to the current text. */
   applyRemote(edit: Edit): LocalUpdate {
     const update = { clientId: remoteClientId, changes: edit.changes, continues: edit.continues };
+    this.#track([update]);
     this.#text = applyChanges(edit.changes, this.#text);
     this.#push(update);
     return update;
@@ -170,12 +176,16 @@ export class LocalDocument {
     return updates;
   }
 
-  #acceptAll(updates: readonly LocalUpdate[]): PushResult {
+  #acceptAll(updates: readonly LocalUpdate[], crossings = this.#crossings): PushResult {
     const before = this.#text;
     const atOnce = this.#accept(updates);
     const result = atOnce.type === 'accepted' ? atOnce : this.#acceptOneByOne(updates);
     const changes = composeEdits(result.edits);
-    const move = changes === null ? null : moveStrandedComments({ changes: changes.desc, before, after: this.#text });
+    const [first] = updates;
+    if (changes === null || first === undefined) return result;
+    const move = moveStrandedComments({ changes: changes.desc, before, after: this.#text }, (range) =>
+      isCrossed(crossings, range, first.clientId),
+    );
     if (move === null) return result;
     const repair = this.applyRemote({ changes: move, continues: false });
     return { ...result, updates: [...result.updates, repair], edits: [...result.edits, repair] };
@@ -184,6 +194,7 @@ export class LocalDocument {
   #accept(updates: readonly LocalUpdate[]): PushResult {
     if ((updates.at(-1)?.changes.newLength ?? 0) > limits.noteLength) return refused('too-large');
     for (const update of updates) this.#push(update);
+    this.#track(updates);
     const after = applyIfWhole(updates, this.#text);
     if (after === null) return this.#completePairs(updates);
     this.#text = after;
@@ -221,6 +232,14 @@ export class LocalDocument {
       [next, ...later] = later;
     }
     return { type: 'accepted', updates, edits, isTooLong: true };
+  }
+
+  /** Must run before the updates change the text. A note that only scripts edit needs no tracking. */
+  #track(updates: readonly LocalUpdate[]): void {
+    const [first] = updates;
+    const changes = this.#window === null ? null : composeEdits(updates);
+    if (changes !== null && first !== undefined)
+      this.#crossings = crossingsAfter(this.#crossings, changes, this.#text, first.clientId);
   }
 
   #push(update: LocalUpdate): void {

@@ -2,7 +2,8 @@
  * A rebase keeps a new comment even if its line was deleted concurrently. The comment is then stranded at the edge of a
  * neighbouring line, where it would turn a heading, list item, table row or code fence into plain text.
  *
- * An editor may have done the rebase itself, so stranded comments are recognised from the resulting change alone.
+ * An editor may have done the rebase itself, so stranded comments are recognised from the resulting change and
+ * other clients' recent updates. A comment that crossed no such update stays where its author put it.
  */
 import { ChangeSet, type Line, type Text } from '@codemirror/state';
 import type { SourceRange } from '../../markdown/parsed-note.ts';
@@ -18,9 +19,18 @@ import type { TextChange } from '../../notes/text/removed-threads.ts';
 /** Bounds the work that a visitor can cause, because each search for nearby text can cover the whole note. */
 const maxMoves = 20;
 
-/** Returns a change of `after` that moves the stranded comments into the nearest text, or null if there are none. */
-export function moveStrandedComments(change: TextChange): ChangeSet | null {
-  const stranded = strandedRuns(change).slice(0, maxMoves);
+/**
+ * Returns a change of `after` that moves the stranded comments into the nearest text, or null if there are none.
+ *
+ * @param isCrossed whether another client recently edited this range of `before`
+ */
+export function moveStrandedComments(change: TextChange, isCrossed: (range: SourceRange) => boolean): ChangeSet | null {
+  const stranded = strandedRuns(change)
+    .slice(0, maxMoves)
+    .filter(({ from, to }) => {
+      const undo = change.changes.invertedDesc;
+      return isCrossed({ from: undo.mapPos(from, -1), to: undo.mapPos(to, 1) });
+    });
   if (stranded.length === 0) return null;
   const { after } = change;
   const removal = ChangeSet.of(stranded, after.length);

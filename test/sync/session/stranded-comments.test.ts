@@ -74,6 +74,10 @@ it.each([
   ['an example in code', 'Intro\n```\n‸code\n```', answer],
   ["another app's comment", 'Intro\n‸', '{>>Why?<<}'],
   ['a reply to a comment on a line of its own', `Intro\n${question}‸`, answer],
+  ['a comment on a blank line', 'Intro\n\n‸\n\nEnd', question],
+  ['a comment in front matter', '---\na: b‸\n---\nEnd', question],
+  ['a comment in a formula', 'Intro\n\n$$\nx‸\n$$', question],
+  ['a comment in an HTML comment', 'Intro\n\n<!--\nx‸\n-->', question],
   ['a pasted line', 'Intro\n‸', `${question}\n`],
 ])('%s stays where it was inserted', (_what, scene, insert) => {
   expect(afterPushes(scene.replace('‸', ''), { from: scene.indexOf('‸'), insert })).toBe(scene.replace('‸', insert));

@@ -10,7 +10,6 @@ import { newThreadId, withoutCriticMarks, writeComment } from '../../../src/note
 import { writeRewording } from '../../../src/notes/text/suggestions.ts';
 import { editorText } from '../../markdown/support/seen-text.ts';
 import { Random, seeds } from '../../notes/support/random.ts';
-import { moveStrandedComments } from '../../../src/sync/session/stranded-comments.ts';
 import { setUpSharedTag } from './scene.ts';
 
 const ownName = 'Mia (visitor)';
@@ -65,8 +64,7 @@ async function review(access: VisitAccess = 'suggest') {
     await time.pass(300);
     const before = Text.of(text.split('\n'));
     const after = changes.apply(before);
-    const accepted = moveStrandedComments({ changes, before, after })?.apply(after) ?? after;
-    expect(await read()).toBe(refused === null ? accepted.toString() : text);
+    expect(await read()).toBe(refused === null ? after.toString() : text);
     return refused;
   }
   const suggest = (before: string, after: string, thread = 'mmmmmm') =>
