@@ -1,11 +1,11 @@
-// The state machine depends on `withReceipts`, so changing its results requires a new feature level.
+// The state machine depends on these functions, so changing their results requires a new feature level.
 /**
  * A laptop replays an unacknowledged edit under a new stamp. If the original did arrive and a colleague has deleted its
  * line, the replayed line would look new. A committed note keeps no deleted lines, so it keeps a *receipt* instead: an
  * entry in `repeated` without lines, which only proves that the note has received the edit.
  */
 import { isMechanical, sameEdit, type EditRef } from './lines.ts';
-import { mergeRepeatedEdits, type RepeatedEdit } from './repeated-edits.ts';
+import { mergeRepeatedEdits, repeatLimits, type RepeatedEdit } from './repeated-edits.ts';
 import { linesOf, type StampedNote } from './stamped-note.ts';
 
 /** Leaves most of `repeatLimits.edits` to the replayed edits themselves. */
@@ -20,6 +20,19 @@ export function withReceipts(repeated: readonly RepeatedEdit[], edits: readonly 
   const receipts = [...newest.values()].sort(byAge).map((edit) => ({ edit, wasProposed: false, lines: [] }));
   const replayed = repeated.filter((each) => !isReceipt(each));
   return mergeRepeatedEdits(replayed, receipts.slice(-maxReceipts));
+}
+
+/** Like `mergeRepeatedEdits`, but receipts stay within their limit and never displace a replayed edit. */
+export function mergeWithReceipts(a: readonly RepeatedEdit[], b: readonly RepeatedEdit[]): readonly RepeatedEdit[] {
+  const replayed = mergeRepeatedEdits(
+    a.filter((each) => !isReceipt(each)),
+    b.filter((each) => !isReceipt(each)),
+  );
+  const receipts = withReceipts(
+    [],
+    [...a, ...b].filter(isReceipt).map(({ edit }) => edit),
+  );
+  return [...receipts, ...replayed].slice(-repeatLimits.edits);
 }
 
 /** Prepares a draft for the log, which discards its earlier lines. */

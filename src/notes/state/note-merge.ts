@@ -16,6 +16,7 @@ import { LineRuns } from '../stamps/line-runs.ts';
 import { isMechanical, sameEdit } from '../stamps/lines.ts';
 import type { EditRef, Stamped } from '../stamps/lines.ts';
 import { keepBoth, mergedVersion } from '../stamps/merge.ts';
+import { mergeWithReceipts } from '../stamps/receipts.ts';
 import { fromLines, linesOf } from '../stamps/stamped-note.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { applyChanges } from '../text/apply-changes.ts';
@@ -96,7 +97,10 @@ export function evaluateDraft(
   const stamp = logStamp(committed, writer, context);
   const lines = linesOfDelta(delta, linesOf(committed));
   const own = { ...delta, ...fromLines(lines, firstStamp), earlier: [], doubts: [] };
-  const version = mergedVersion(committed, own, isAhead ? lines : keepBoth(committed, own, stamp), stamp);
+  const joined = mergedVersion(committed, own, isAhead ? lines : keepBoth(committed, own, stamp), stamp);
+  const version = rules.keepsReceipts
+    ? { ...joined, repeated: mergeWithReceipts(committed.repeated, own.repeated) }
+    : joined;
   const merged = isVouchingLog(writer) ? vouchedFor(version, committed.clock, stamp) : version;
   if (merged.text.length > limits.noteLength) return 'too-large';
 
