@@ -64,13 +64,13 @@ export const backups = {
 export const leftovers = {
   async decideRecoveredText(turn) {
     turn.laptop = turn.chooseLaptop((laptop) => laptop.isAwake && laptop.member.foundTexts.size > 0);
-    const { id, note } = turn.choose((await turn.call('found.list', {})).texts, (line) => line.note);
+    const { id, note, removed } = turn.choose((await turn.call('found.list', {})).texts, (line) => line.note);
     const { text } = await turn.call('found.read', { id });
     const method = turn.random.pick(['found.add', 'found.discard'] as const);
     turn.say(`${method} ${shortNoteId(note)}`);
     if (method === 'found.add') turn.ledger.record(note, 'copied');
     else for (const item of turn.ledger.itemsOf(text)) item.mayBeGone = true;
-    turn.ledger.recoveredTextDecidedMs.set(note, turn.world.time.nowMs);
+    if (removed === undefined) turn.ledger.unmergedTexts.push({ by: turn.laptop, note, atMs: turn.world.time.nowMs });
     await turn.call(method, { id });
   },
   async deleteArchivedCopy(turn) {

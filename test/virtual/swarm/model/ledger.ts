@@ -82,8 +82,8 @@ export class Ledger {
   /** The acknowledged removals of laptops that nobody has invited since. */
   readonly removals = new Map<Laptop, Attempt>();
   readonly recoveries: Attempt[] = [];
-  /** When someone last discarded each note's recovered text, or added it as a separate note. */
-  readonly recoveredTextDecidedMs = new Map<string, number>();
+  /** The recovered text that its owner discarded, or added as a separate note. */
+  readonly unmergedTexts: Pick<Attempt, 'by' | 'note' | 'atMs'>[] = [];
   readonly #originals = new Map<string, string>();
   readonly #events = new Set<string>();
 
@@ -95,9 +95,14 @@ export class Ledger {
     return attempt.isAcknowledged && attempt.round < (this.departures.get(attempt.by) ?? Infinity);
   }
 
-  /** Like `isBinding`, but false if the attempt may have ended up in recovered text that someone chose not to merge. */
+  /** Like `isBinding`, but false if the attempt may have ended up in recovered text that its author chose not to merge. */
   bindsNote(attempt: Attempt): boolean {
-    return this.isBinding(attempt) && attempt.atMs > (this.recoveredTextDecidedMs.get(attempt.note) ?? -Infinity);
+    return (
+      this.isBinding(attempt) &&
+      !this.unmergedTexts.some(
+        ({ by, note, atMs }) => by === attempt.by && note === attempt.note && attempt.atMs <= atMs,
+      )
+    );
   }
 
   departs(laptop: Laptop): void {
