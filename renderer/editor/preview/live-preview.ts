@@ -128,12 +128,17 @@ export function previewOf(
   return preview.finish();
 }
 
+function hasShiftedNumber(preview: Preview, from: number, to: number): boolean {
+  for (const item of preview.shiftedNumbers.keys()) if (from <= item && item < to) return true;
+  return false;
+}
+
 /**
  * Reuses a block's decorations unless it contains the cursor or depends on definitions or suggestions, so each keystroke
  * redecorates only a few blocks.
  */
 function decorateBlock({ node, tree, from, to }: SyntaxNodeRef, preview: Preview, known: KnownBlocks): false {
-  const isRenumbered = [...preview.shiftedNumbers.keys()].some((item) => from <= item && item < to);
+  const isRenumbered = hasShiftedNumber(preview, from, to);
   let key = isRenumbered || preview.isTouched(preview.doc.lineAt(from).from, preview.doc.lineAt(to).to) ? null : tree;
   const before = key === null ? undefined : known.get(key);
   if (before !== undefined) {
