@@ -56,7 +56,7 @@ async function reportOf(files: Readonly<Record<string, string>>) {
   await mkdir(results, { recursive: true });
   const folder = await mkdtemp(path.join(results, 'summary-'));
   onTestFinished(() => rm(folder, { recursive: true }));
-  const configuration = `import { sharedOptions } from '../support/shared-options.ts';
+  const configuration = `import { sharedOptions } from '../../test/support/shared-options.ts';
     export default { test: { ...sharedOptions, globals: true } };`;
   for (const [name, text] of Object.entries({ ...files, 'vitest.config.ts': configuration }))
     await writeFile(path.join(folder, name), text);
