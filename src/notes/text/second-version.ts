@@ -14,7 +14,7 @@ import type { Splice } from './splices.ts';
 
 export const quoteMark = '> ';
 const headingPattern = /^> \*\*.+ · \d{4}-\d\d-\d\d \d\d:\d\d\*\*(?: \(↑([1-9]\d*)\))?$/;
-/** See `../../markdown/property-versions.ts`. Earlier releases show it as an ordinary quote. */
+/** See `src/markdown/property-versions.ts`. Earlier releases show it as an ordinary quote. */
 const propertyHeadingPattern = /^> \*\*.+ · \d{4}-\d\d-\d\d \d\d:\d\d\*\* \(↑ (.+)\)$/;
 
 export interface VersionAuthor {

@@ -1,6 +1,6 @@
 // The state machine depends on this file, so changing its results requires a new feature level.
 /**
- * The syntax of Obsidian-style `[[links]]`, and the normalised keys of tags and titles. The grammar in `../../markdown/`
+ * The syntax of Obsidian-style `[[links]]`, and the normalised keys of tags and titles. The grammar in `src/markdown/`
  * decides where they are recognised. This file uses no parser, so the state machine may import it.
  */
 import type { Text } from '@codemirror/state';
@@ -60,7 +60,7 @@ export const toFullWidth = (sign: string): string => String.fromCharCode(sign.ch
 
 /**
  * Returns where a note's preview starts. This rule is part of the released state machine, so it must never change.
- * Everything else detects front matter with `../../markdown/grammar/front-matter.ts`.
+ * Everything else detects front matter with `src/markdown/grammar/front-matter.ts`.
  */
 export function frontMatterEnd(text: Text): number {
   if (text.sliceString(0, 4) !== '---\n') return 0;
