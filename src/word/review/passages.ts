@@ -54,7 +54,9 @@ export class ReviewPassages {
       for (const words of this.#wordsAround(range)) {
         const passage = { from: Math.min(start, words.from), to: Math.max(end, words.to) };
         const before = source.slice(passage.from, passage.to);
-        const after = source.slice(passage.from, start) + insert + source.slice(end, passage.to);
+        const edited = source.slice(passage.from, start) + insert + source.slice(end, passage.to);
+        // The single space of an empty cell cannot pad both sides of the new text.
+        const after = source.slice(passage.from - 1, passage.to + 1) === '| |' ? ` ${edited.trim()} ` : edited;
         const rewording = writeRewording({ before, after });
         const isFree = !rivals.some(({ from, to }) => from < passage.to && passage.from < to);
         const isAcceptable =
