@@ -31,7 +31,7 @@ export const sceneLessonsEn: Readonly<Record<SceneName, SceneStrings & { readonl
     why: 'A majority is more than half. Two halves share no server, so each could elect its own leader (§5.2).',
   },
   'lost entries': {
-    situation: 'Ana leads and gets two commands, but every message carrying them is lost.',
+    situation: 'Ana is the leader and receives two commands, but every message carrying them is lost.',
     question: 'Must she commit them even if no more commands arrive?',
     answer: 'yes',
     why: 'Nobody reports a lost message. The leader sends missing entries again until each follower has them (§5.3).',

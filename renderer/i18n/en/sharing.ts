@@ -23,7 +23,7 @@ export const sharingEn = {
     suggest: { name: 'Comment and suggest', description: 'The text changes only if someone accepts.' },
     write: { name: 'Read and write', description: 'They can edit, comment and add photos.' },
   },
-  make: 'Create the code',
+  make: 'Create QR code',
   refused: 'Nothing was shared because this laptop has too many links or no free port. End a link and try again.',
 
   rights(access: VisitAccess, isOneNote: boolean): string {
