@@ -53,7 +53,7 @@ export function wakeUp(core: Core): void {
   }
 }
 
-/** True if this input brings work or a connection change. Messages go through `isRequest` instead, after the epoch check. */
+/** Whether an input is new work or a connection change. Messages use `isRequest` instead, after the epoch check. */
 export function isWork(input: Input): boolean {
   switch (input.type) {
     case 'propose':

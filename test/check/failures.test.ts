@@ -26,7 +26,7 @@ describe('a failed run', () => {
     ['applies only the newest entry', 'state-machine-safety'],
     ['needs all votes', 'progress'],
     ['does not restore after a crash', 'state-machine-safety'],
-  ])('of a program that %s is short, and violates %s', async (mistake, kind) => {
+  ])('is short for a program that %s, and shows a violation of %s', async (mistake, kind) => {
     const { failure } = await checkMistake(mistake, { stages: [stageOf(mistake)] });
     expect(failure?.run.damage?.kind).toBe(kind);
     expect(failure?.run.calm?.afterStep ?? failure?.run.steps.length).toBeLessThanOrEqual(25);

@@ -127,7 +127,7 @@ describe('The commit index on disk', () => {
     expect(member.applied.map(({ entry: { index } }) => index)).toEqual([1, 2]);
   });
 
-  it('lets a restarted member apply a long log in several immediate steps', () => {
+  it('lets a restarted member apply a long log in back-to-back batches', () => {
     const total = 2 * limits.appliedEntries + 1;
     const member = new TestMember({ log: Array.from({ length: total }, () => 1), commitIndex: total });
     const applied: number[] = [];

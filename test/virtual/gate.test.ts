@@ -40,7 +40,7 @@ it('an item moved in a shared draft survives two people reconnecting one after t
   expect(office.isMended).toBe(false);
 });
 
-it('a member counts a merge that the gate corrected, and tells its user', async () => {
+it('a merge that the gate corrects is counted in the metrics and reported to the user', async () => {
   const { office, note, ana, bo, change, sitIn } = await officeWith('- tea\n- milk\n- rice\n- milk\n- salt');
   await sitIn('ACDE', 'B');
   await change(ana, '- tea\n', '- milk\n', '');

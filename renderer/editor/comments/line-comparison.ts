@@ -1,4 +1,4 @@
-/** Splits the text that a difference adds into words within a line, and whole lines above or below it. */
+/** Splits a diff's removed text for display, into inline words and whole lines above or below an editor line. */
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import type { ReadableLine, ReadableText, StyledRun } from './readable-text.ts';
 

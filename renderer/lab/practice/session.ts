@@ -65,7 +65,7 @@ export interface TaskState extends LinkedTask {
   readonly ticked: number;
   /** How the run answers the task's question, or null if that is still undecided at the current moment. */
   readonly answer: Answer | null;
-  /** True after `solve`. */
+  /** Whether the task's solution is playing. Set by a `solve` request, and cleared when the user takes over. */
   readonly isSolving: boolean;
   /** Whether the task has paused the simulation until the user acts. */
   readonly isWaiting: boolean;

@@ -130,7 +130,7 @@ interface Deadline {
 
 interface Pace {
   readonly keepsUp: boolean;
-  /** The committed entry that the member must get next. */
+  /** The log index that the member must reach to count as keeping up, and by when. */
   readonly owed: Deadline | null;
   /**
    * The last log index when our connection to the member dropped. If it receives later entries, it can still reach the

@@ -10,8 +10,8 @@ interface NoteOrder {
 }
 
 /**
- * An immutable list of notes, last changed first. Typing keeps changing the newest note without moving it, so that note's line is kept
- * outside the order and replaced in constant time.
+ * An immutable list of notes, most recently changed first. Typing repeatedly updates the newest note without moving it,
+ * so its row is stored separately and can be replaced in constant time.
  */
 export class SortedNotes {
   /** The current line of the note with the latest time. */

@@ -152,7 +152,7 @@ async function startAt(options: HostOptions, hosts: readonly string[], port: num
       inboundConnectionThreshold: Number.MAX_SAFE_INTEGER,
       maxIncomingPendingConnections: 2 * connectionLimits.allHandshakes,
       maxConnections: 300,
-      // These are only a backstop, since `DialRace` applies shorter timeouts.
+      // The two dial timeouts are only a backstop, since `DialRace` applies shorter ones.
       addressDialTimeout: 10_000,
       dialTimeout: 10_000,
       inboundUpgradeTimeout: 5_000,

@@ -69,7 +69,7 @@ export class StagedMerges {
   }
 }
 
-/** Yields the blocks of a snapshot, see state-format.ts. */
+/** Yields the snapshot blocks for a staged merge. See state-format.ts. */
 export function* stagedBlocks(block: ByteWriter, merge: StagedMerge): Generator<Uint8Array> {
   yield headOf(block, merge);
   for (const { data } of merge.received) yield data;

@@ -320,7 +320,10 @@ export class DraftManager {
     return [successor, wasHeld ? withHoldMark(rescued) : rescued];
   }
 
-  /** The log doesn't record who deleted a line, so such a deletion is attributed to the note's last author. */
+  /**
+   * Keeps a note that is pending deletion if someone else has changed it. The log doesn't record who deleted a line, so
+   * line deletions are attributed to the note's last author.
+   */
   #keepIfChanged(open: NoteInUse, before: StampedNote, after: StampedNote): void {
     const { self, notes } = this.#parts;
     const lastAuthor = notes.summary(open.session.note)?.changedBy;

@@ -20,7 +20,7 @@ import type { TextChange } from '../../notes/text/removed-threads.ts';
 const maxMoves = 20;
 
 /**
- * Returns a change of `after` that moves the stranded comments into the nearest text, or null if there are none.
+ * Returns an edit to `change.after` that moves stranded comments into the nearest text, or null if there are none.
  *
  * @param isCrossed whether another client recently edited this range of `before`
  */
@@ -78,7 +78,7 @@ function runsAtEdges(line: Line): SourceRange[] {
   return [...runs].flatMap(([position, marks]) => {
     const [first, last] = [marks[0], marks.at(-1)];
     if (first === undefined || last === undefined || !marks.some(namesThread)) return [];
-    // A passage often ends with its line. Skipping that case saves parsing the note for an ordinary comment.
+    // Passages often run to the end of the line. Skip that case to avoid parsing the note for an ordinary comment.
     const isAtEnd = position === bare.text.length && first.type !== 'end';
     const isAtEdge = position === 0 || position < markerLength || isAtEnd;
     return isAtEdge ? { from: line.from + first.from, to: line.from + last.to } : [];

@@ -9,7 +9,7 @@ const clusterName = '网络实验室';
 const otherCluster = { id: '00112233445566778899aabbccddeeff', name: 'Reading group', memberCount: 2 };
 
 /** Join requests that fail, sent and received by one app. The other laptops are scripted. */
-describe('the window, when a join request fails,', () => {
+describe('the window, when laptops join or leave,', () => {
   const desktop = setUpDesktop();
   let app: DesktopApp;
   let client: ControlClient;
@@ -94,7 +94,7 @@ describe('the window, when a join request fails,', () => {
     await app.get('join-request').waitFor({ state: 'detached' });
   });
 
-  it('keeps focus in the text when a join request arrives, and collapses the request', async () => {
+  it('keeps focus in the editor when a join request arrives, and lets the user collapse the request', async () => {
     const { clusterId, address } = await createCluster();
     await app.createNote('Packing list');
     await app.page.locator('[data-testid=editor]:focus').waitFor();

@@ -80,7 +80,7 @@ describe('membership changes in the log view', () => {
     changesOf('remove', dana),
   );
 
-  it('a line describes all changes of an entry, and the start and end of a joint configuration', () => {
+  it('each row lists every change in its entry, and says when a joint configuration starts or ends', () => {
     expect(sentences(entries, en)).toEqual([
       'Ana starts the group',
       'Bo, Chen, and Dana join, initially without votes',

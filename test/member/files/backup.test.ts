@@ -38,7 +38,7 @@ describe('A backup', () => {
     const gone = await writeNote(ana!, 'Gone', 'x');
     await ana!.call('notes.delete', { note: gone });
     await ana!.call('registers.set', { name: 'x', value: 'aGk=' });
-    const path = join(await laptops.folder(), `${'a'.repeat(247)}.raftpad`); // the longest name that disks accept
+    const path = join(await laptops.folder(), `${'a'.repeat(247)}.raftpad`); // the maximum file name length
 
     const saved = await ana!.call('backup.save', { path });
 

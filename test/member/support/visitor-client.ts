@@ -40,7 +40,7 @@ export interface VisitorOptions {
   readonly socket?: VisitSocket;
 }
 
-/** A loaded machine can stall for longer than the page waits. */
+/** Longer than the real page's timeout, which a stall on a busy test machine could exceed. */
 const silenceLimitMs = 120_000;
 
 export class VisitorClient {

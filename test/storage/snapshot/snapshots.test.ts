@@ -241,7 +241,7 @@ describe('a received snapshot', () => {
     expect((await send(leader, follower, id))?.id).toEqual(id);
   });
 
-  it('with any flipped bit fails its reader, and is deleted instead of installed', async () => {
+  it('throws when read if any bit is flipped, and is deleted instead of installed', async () => {
     const disk = new SimulatedDisk();
     const [leader, follower] = [await open(new SimulatedDisk()), await open(disk)];
     const { id } = await leader.write(at(9), metadata, state(3, 900));

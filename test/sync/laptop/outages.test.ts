@@ -140,7 +140,7 @@ describe('after a short outage', () => {
     expect(committed(office)).toMatch(/^Price: 1[05]\n> .*\n> Price: 1[05]\n$/);
   });
 
-  it('people who were taking turns at the same position continue character by character', () => {
+  it('keystrokes from people taking turns at one position are merged character by character', () => {
     const { office, a, b, c } = parted([everyone], { text: 'Names: ' });
     const eachTypes = (): void => {
       for (const laptop of [a, b, c]) {

@@ -79,7 +79,7 @@ it.each(directions)(
   },
 );
 
-it('without a merge base, the offline stories give the same results or become recovered text', async () => {
+it('without a merge base, each story either matches its offline result or produces recovered text', async () => {
   // Text identical to the group's is not offered as recovered text, so identical additions appear only once.
   const equalSides = stories
     .filter(({ base, a, b }) => textAfter(base, a) === textAfter(base, b))

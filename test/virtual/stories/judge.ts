@@ -11,7 +11,7 @@ export type Verdict =
   | { readonly type: 'needless mark'; readonly problem: string }
   | { readonly type: 'wrong'; readonly problem: string };
 
-/** Decides whether a person would accept the ending. `calm` is the same story's ending in the `calm` order. */
+/** Decides whether a user would accept the outcome. `calm` is the baseline, from the `calm` reconnection order. */
 export function judge(story: Story, order: ReconnectOrder, ending: StoryOutcome, calm: StoryOutcome): Verdict {
   if (ending.fault !== null) return { type: 'wrong', problem: ending.fault };
   if (order.isDelay === true) return judgeDelay(story, ending);

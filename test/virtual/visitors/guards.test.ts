@@ -157,7 +157,7 @@ describe('a note that loses its tag', () => {
     expect(await ask(method, method === 'search' ? { text: 'Tents' } : {})).not.toContain(offer);
   });
 
-  it("through an older laptop's edit is closed without sending that edit, and accepts no more edits", async () => {
+  it('on a laptop with an older release is closed without leaking that edit, and rejects further edits', async () => {
     const { parts, offer, ask, open, batch, rewrite } = await stagedVisit();
     const state = await open(offer);
     vi.spyOn(parts.sharing.decisions, 'close').mockImplementation(() => undefined);

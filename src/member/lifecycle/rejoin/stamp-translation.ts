@@ -95,7 +95,7 @@ function lastUnambiguous({ own, theirs, commonIndex }: ForkPoint): number {
   return Math.min(undisputedIndex(own, commonIndex), undisputedIndex(theirs, commonIndex));
 }
 
-/** Returns the IDs of the aliases under which surviving entries can have reached another epoch, each with its last valid index. */
+/** Returns the writer aliases that surviving entries may have in another epoch, each with its last valid index. */
 function survivingAliases({ theirs, commonIndex }: ForkPoint, writer: Writer): [id: number, index: number][] {
   return [
     [derivedId(writer, theirs.from), undisputedIndex(theirs, commonIndex)],

@@ -176,7 +176,7 @@ export class TaskProgress {
     if (Number.isInteger(lab.nowMs) || lab.hasEnded) this.update(lab);
   }
 
-  /** Like `advance`, but does not stop at each statement. */
+  /** Like `advance`, but keeps going when one of the task's statements becomes true. */
   run(lab: Lab, toMs: number): void {
     while (!this.isComplete && lab.nowMs < toMs && !lab.hasEnded && !this.holdsTime) this.advance(lab, toMs);
   }

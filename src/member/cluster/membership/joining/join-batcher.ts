@@ -3,8 +3,8 @@ import type { LaptopClock, Timer } from '../../../../system/clock.ts';
 /** How long the first laptop waits for a second one. */
 const aloneMs = 300;
 /**
- * How long a batch waits for further laptops. It exceeds the retry delay of a laptop that was turned away, so that it
- * can still make this batch.
+ * How long a batch waits for further laptops. This exceeds the retry delay, so that a laptop that was turned away can
+ * still make this batch.
  */
 const crowdMs = 1_200;
 const longestMs = 6_000;

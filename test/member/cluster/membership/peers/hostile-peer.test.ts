@@ -123,7 +123,7 @@ describe('hostile peers', { tags: 'linux' }, () => {
     await noRequests();
   });
 
-  it('of twelve new identities, only six can ask to join at the same time', async () => {
+  it('only six of twelve new identities can ask to join at the same time', async () => {
     await expectNoEffect(async () => {
       const crowd = await Promise.all(Array.from({ length: 12 }, () => HostilePeer.start()));
       const via = members.find((member) => member !== leader)!;
