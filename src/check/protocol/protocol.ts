@@ -132,6 +132,6 @@ export function isPositiveReply(message: Extract<RpcMessage, { reply: unknown }>
 const names = ['Ana', 'Bo', 'Chen', 'Dee', 'Eli'];
 
 /** Returns the name that the lab gives to a server. */
-export function nameOf(server: number): string {
+export function serverNameOf(server: number): string {
   return names[server] ?? `server ${server}`;
 }

@@ -3,14 +3,14 @@
  * response.
  */
 import type { CheckedEntry } from '../../api/checked-run/checked-run.ts';
-import { nameOf } from '../protocol/protocol.ts';
+import { serverNameOf } from '../protocol/protocol.ts';
 import { wordsIn, type ClientCall } from './client-calls.ts';
 import type { RuleViolation, BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
 import { contradictionOf } from './contradictions.ts';
 import { describeData, termAt } from './logs.ts';
 
 export function* clientRules(step: Transition, facts: ClusterFacts): BrokenRules {
-  const name = nameOf(step.me);
+  const name = serverNameOf(step.me);
   for (const { client, number } of step.responded)
     if (facts.calls.find({ client, number }) === undefined)
       yield ['client-responses', `${name} responds to call ${number} of client ${client}, which nobody has made.`];
@@ -62,7 +62,7 @@ function isEmptyPromise(call: ClientCall, step: Transition, facts: ClusterFacts)
 
 function causeOfWrongResponse(call: ClientCall, step: Transition, facts: ClusterFacts): RuleViolation {
   const { op, client, number } = call.request;
-  const name = nameOf(step.me);
+  const name = serverNameOf(step.me);
   const value = call.responses.at(-1)?.value ?? '';
   const responds = `${name} responds ${describeData(value)} to call ${number} of client ${client}`;
 
@@ -111,7 +111,7 @@ function uncommittedWriteInRead(step: Transition, facts: ClusterFacts): string |
 
 /** Describes which condition for a read that bypasses the log the server has failed to meet. */
 function missedCondition({ me, after }: Transition): string {
-  const name = nameOf(me);
+  const name = serverNameOf(me);
   if (after.role !== 'leader') return `${name} does not lead.`;
   if (termAt(after.log, after.commitIndex) !== after.currentTerm)
     return `${name} has committed no entry of the own term.`;

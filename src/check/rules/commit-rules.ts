@@ -3,7 +3,7 @@
  * it.
  */
 import type { CheckedRule } from '../../api/checked-run/rules.ts';
-import { nameOf } from '../protocol/protocol.ts';
+import { serverNameOf } from '../protocol/protocol.ts';
 import type { BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
 import { agreeAt, describeCommand, describeData, snapshotIndex, termAt } from './logs.ts';
 
@@ -12,7 +12,7 @@ export function* commitRules(step: Transition, facts: ClusterFacts): BrokenRules
   if (after.commitIndex > after.log.length)
     yield [
       after.role === 'leader' ? 'leaders-4' : 'append-entries-5',
-      `${nameOf(me)} has commitIndex ${after.commitIndex}, but the log ends at ${after.log.length}.`,
+      `${serverNameOf(me)} has commitIndex ${after.commitIndex}, but the log ends at ${after.log.length}.`,
     ];
   if (after.commitIndex <= before.commitIndex) return;
   yield* after.role === 'leader' ? leaderCommitRules(step, facts) : followerCommitRules(step, facts);
@@ -20,7 +20,7 @@ export function* commitRules(step: Transition, facts: ClusterFacts): BrokenRules
 
 function* followerCommitRules({ me, after }: Transition, facts: ClusterFacts): BrokenRules {
   const { commitIndex, currentTerm, log } = after;
-  const commits = `${nameOf(me)} commits entry ${commitIndex}`;
+  const commits = `${serverNameOf(me)} commits entry ${commitIndex}`;
   const isKnownToMatch =
     commitIndex <= facts.inTerm(me, currentTerm).acceptedIndex ||
     commitIndex <= facts.server(me).highestCommitIndex ||
@@ -35,7 +35,7 @@ function* leaderCommitRules({ me, after }: Transition, facts: ClusterFacts): Bro
   const { commitIndex, currentTerm, log } = after;
   if (agreeAt(log, facts.committed, commitIndex)) return;
   const { ids, majority } = facts;
-  const commits = `${nameOf(me)} commits entry ${commitIndex}`;
+  const commits = `${serverNameOf(me)} commits entry ${commitIndex}`;
   const copies = (index: number) => ids.filter((id) => agreeAt(log, facts.server(id).state.log, index)).length;
   const savedCopies = ids.filter((id) => agreeAt(log, facts.savedLog(id), commitIndex)).length;
 
@@ -65,8 +65,8 @@ export function* applyRules(step: Transition, facts: ClusterFacts): BrokenRules 
     const { index, command } = item;
     const rule = item.isSnapshot ? 'install-snapshot-8' : applyRuleFor(step, index);
     const applies = item.isSnapshot
-      ? `${nameOf(me)} restores a snapshot up to index ${index}`
-      : `${nameOf(me)} applies ${describeCommand(command)} at index ${index}`;
+      ? `${serverNameOf(me)} restores a snapshot up to index ${index}`
+      : `${serverNameOf(me)} applies ${describeCommand(command)} at index ${index}`;
     if (index > committedIndex) yield [rule, `${applies}, but commitIndex is ${after.commitIndex}.`];
     if (!item.isSnapshot && after.log[index - 1]?.command !== command)
       yield [rule, `${applies}, but the log has another entry there.`];
@@ -80,7 +80,7 @@ export function* applyRules(step: Transition, facts: ClusterFacts): BrokenRules 
  */
 export function* brokenStateMachine(step: Transition, facts: ClusterFacts): BrokenRules {
   const { me, after, applied } = step;
-  const name = nameOf(me);
+  const name = serverNameOf(me);
   let { lastApplied } = facts.server(me);
   for (const item of applied) {
     const { index } = item;

@@ -1,21 +1,21 @@
 /** The rules about asking for votes, granting them and counting them. */
-import { nameOf } from '../protocol/protocol.ts';
+import { serverNameOf } from '../protocol/protocol.ts';
 import type { BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
 import { isUpToDate, lastTerm } from './logs.ts';
 
 export function* voterRules({ me, event, before, after, reply }: Transition, facts: ClusterFacts): BrokenRules {
-  const name = nameOf(me);
+  const name = serverNameOf(me);
   const term = after.currentTerm;
   const { vote } = facts.inTerm(me, term);
   const sender = 'from' in event ? event.from : null;
 
   if (event.event === 'RequestVote' && reply?.isYes) {
-    const candidate = nameOf(event.from);
+    const candidate = serverNameOf(event.from);
     const hasWonAlready = facts.inTerm(event.from, term).ledLog !== null;
     if (event.args.term < before.currentTerm)
       yield ['request-vote-1', `${name} is in term ${term}, but grants a request of term ${event.args.term}.`];
     if (vote !== null && vote !== event.from && !hasWonAlready)
-      yield ['request-vote-2', `${name} votes for both ${nameOf(vote)} and ${candidate} in term ${term}.`];
+      yield ['request-vote-2', `${name} votes for both ${serverNameOf(vote)} and ${candidate} in term ${term}.`];
     if (!isUpToDate(event.args, after.log)) {
       const theirs = `index ${event.args.lastLogIndex} of term ${event.args.lastLogTerm}`;
       const own = `index ${after.log.length} of term ${lastTerm(after.log)}`;
@@ -29,7 +29,7 @@ export function* voterRules({ me, event, before, after, reply }: Transition, fac
   }
 
   if (vote !== null && before.votedFor !== null && after.votedFor === null)
-    yield ['voted-for', `${name} forgets the vote for ${nameOf(vote)}, although the term is still ${term}.`];
+    yield ['voted-for', `${name} forgets the vote for ${serverNameOf(vote)}, although the term is still ${term}.`];
   // Some programs store a new term's leader in votedFor, which merely prevents a pointless vote.
   const keepsVote = term > before.currentTerm && after.role === 'follower' && after.votedFor === before.votedFor;
   if (keepsVote && sender !== null && after.votedFor !== null && after.votedFor !== sender)
@@ -38,7 +38,7 @@ export function* voterRules({ me, event, before, after, reply }: Transition, fac
 
 export function* candidateRules(step: Transition, facts: ClusterFacts): BrokenRules {
   const { me, event, before, after, reply } = step;
-  const name = nameOf(me);
+  const name = serverNameOf(me);
   const term = after.currentTerm;
 
   if (after.role === 'candidate' && after.votedFor !== me)
@@ -68,7 +68,7 @@ export function* candidateRules(step: Transition, facts: ClusterFacts): BrokenRu
   if (event.event === 'AppendEntries' && event.args.term === term && reply !== null && after.role === 'candidate')
     yield [
       'candidates-3',
-      `${name} answers ${nameOf(event.from)}, the leader of term ${term}, but stays candidate.`,
+      `${name} answers ${serverNameOf(event.from)}, the leader of term ${term}, but stays candidate.`,
       'only delays',
     ];
 }

@@ -3,7 +3,7 @@
  * can cause.
  */
 import type { DamageKind } from '../../api/checked-run/rules.ts';
-import { nameOf } from '../protocol/protocol.ts';
+import { serverNameOf } from '../protocol/protocol.ts';
 import type { ClusterFacts, Transition } from './cluster-facts.ts';
 import { brokenStateMachine } from './commit-rules.ts';
 import { contradictionOf } from './contradictions.ts';
@@ -37,9 +37,12 @@ export class Guarantees {
     const term = after.currentTerm;
     const rival = this.#facts.ids.find((id) => id !== me && this.#facts.inTerm(id, term).ledLog !== null);
     if (rival !== undefined)
-      yield ['election-safety', `${nameOf(rival)} and ${nameOf(me)} have both won term ${term}.`];
+      yield ['election-safety', `${serverNameOf(rival)} and ${serverNameOf(me)} have both won term ${term}.`];
     if (before.role === 'leader' && before.currentTerm === term && keptEntries < before.log.length)
-      yield ['leader-append-only', `${nameOf(me)} leads, and deletes or changes the own entry ${keptEntries + 1}.`];
+      yield [
+        'leader-append-only',
+        `${serverNameOf(me)} leads, and deletes or changes the own entry ${keptEntries + 1}.`,
+      ];
   }
 
   /** By induction, two logs match up to an entry if they agree on its command and on the term before it. */
@@ -51,14 +54,14 @@ export class Guarantees {
       const first = this.#entries.get(key) ?? own;
       this.#entries.set(key, first);
       if (first.command === command && first.previousTerm === own.previousTerm) continue;
-      const other = first.by === me ? 'an earlier log of the same server' : `the log of ${nameOf(first.by)}`;
+      const other = first.by === me ? 'an earlier log of the same server' : `the log of ${serverNameOf(first.by)}`;
       const difference =
         first.command === command
           ? 'another term before it'
           : `${describeCommand(command)} instead of ${describeCommand(first.command)}`;
       yield [
         'log-matching',
-        `The log of ${nameOf(me)} has term ${term} at index ${index} like ${other}, but ${difference}.`,
+        `The log of ${serverNameOf(me)} has term ${term} at index ${index} like ${other}, but ${difference}.`,
       ];
     }
   }
@@ -70,7 +73,7 @@ export class Guarantees {
       const [own, other] = [entry, first].map(({ command, term }) => `${describeCommand(command)} of term ${term}`);
       yield [
         'state-machine-safety',
-        `At index ${position + 1}, ${nameOf(me)} commits ${own}, but ${nameOf(first.by)} committed ${other}.`,
+        `At index ${position + 1}, ${serverNameOf(me)} commits ${own}, but ${serverNameOf(first.by)} committed ${other}.`,
       ];
     }
   }
@@ -87,7 +90,7 @@ export class Guarantees {
       const [own, other] = [command, first.command].map(describeCommand);
       yield [
         'state-machine-safety',
-        `At index ${index}, ${nameOf(me)} applies ${own}, but ${nameOf(first.by)} applied ${other}.`,
+        `At index ${index}, ${serverNameOf(me)} applies ${own}, but ${serverNameOf(first.by)} applied ${other}.`,
       ];
     }
   }
@@ -105,8 +108,8 @@ export class Guarantees {
       if (role !== 'leader') continue;
       for (const [position, entry] of this.#facts.committed.entries()) {
         if (entry.inTerm >= currentTerm || isSameEntry(entry, log[position])) continue;
-        const lost = `${describeCommand(entry.command)}, which ${nameOf(entry.by)} committed at index ${position + 1}`;
-        yield ['leader-completeness', `${nameOf(id)} leads term ${currentTerm} without ${lost}.`];
+        const lost = `${describeCommand(entry.command)}, which ${serverNameOf(entry.by)} committed at index ${position + 1}`;
+        yield ['leader-completeness', `${serverNameOf(id)} leads term ${currentTerm} without ${lost}.`];
       }
     }
   }

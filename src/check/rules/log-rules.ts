@@ -1,11 +1,11 @@
 /** The rules about sending, accepting and deleting entries. */
-import { nameOf, type AppendArgs } from '../protocol/protocol.ts';
+import { serverNameOf, type AppendArgs } from '../protocol/protocol.ts';
 import type { BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
 import { agreeAt, containsAfter, termAt } from './logs.ts';
 
 export function* followerRules(step: Transition, facts: ClusterFacts): BrokenRules {
   const { event, before, after, keptEntries, reply } = step;
-  const name = nameOf(step.me);
+  const name = serverNameOf(step.me);
   const deletes = keptEntries < before.log.length;
   const appends = keptEntries < after.log.length;
 
@@ -40,7 +40,7 @@ export function* followerRules(step: Transition, facts: ClusterFacts): BrokenRul
  * reached yet.
  */
 function* leftoverRules({ me, before, after, keptEntries }: Transition, args: AppendArgs): BrokenRules {
-  const name = nameOf(me);
+  const name = serverNameOf(me);
   const { prevLogIndex, entries } = args;
   const offset = entries.findIndex(({ term }, at) => term !== (termAt(before.log, prevLogIndex + at + 1) ?? term));
   const conflict = prevLogIndex + offset + 1;
@@ -54,7 +54,7 @@ function* leftoverRules({ me, before, after, keptEntries }: Transition, args: Ap
 
 export function* leaderRules(step: Transition, facts: ClusterFacts): BrokenRules {
   const { me, after } = step;
-  const name = nameOf(me);
+  const name = serverNameOf(me);
   for (const { message } of step.sent) {
     if (message.event !== 'AppendEntries') continue;
     if (after.role !== 'leader') yield ['leaders-1', `${name} sends AppendEntries as a ${after.role}.`];
@@ -88,7 +88,7 @@ function* matchIndexRules({ me, event, before, after }: Transition, facts: Clust
     const isKnown = before.role === 'leader' && match === before.matchIndex?.[id];
     if (id === me || match === null || match === 0 || isKnown) continue;
     const follower = facts.server(id).state;
-    const claim = `${nameOf(me)} has matchIndex ${match} for ${nameOf(id)}`;
+    const claim = `${serverNameOf(me)} has matchIndex ${match} for ${serverNameOf(id)}`;
     if ('reply' in event && event.event !== 'RequestVoteReply' && event.args.term !== term)
       yield [rule, `${claim} after a reply to a request of term ${event.args.term}. The term is now ${term}.`];
     if (!facts.inTerm(me, term).confirmers.has(id))

@@ -2,7 +2,7 @@
  * Yields the things that a step should have done but did not. A program may always do less or act later, so an omission
  * is not an error in itself. It is only used to explain a lack of progress, or to give advice.
  */
-import { nameOf, type AppendArgs } from '../protocol/protocol.ts';
+import { serverNameOf, type AppendArgs } from '../protocol/protocol.ts';
 import type { RuleViolation, BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
 import { applyRuleFor } from './commit-rules.ts';
 import { isUpToDate, snapshotIndex, termAt } from './logs.ts';
@@ -10,7 +10,7 @@ import { isIgnored, resultRules } from './term-rules.ts';
 
 export function* omissions(step: Transition, facts: ClusterFacts): BrokenRules {
   const { me, event, before, after, reply } = step;
-  const name = nameOf(me);
+  const name = serverNameOf(me);
   const isCurrentRequest = 'args' in event && !('reply' in event) && event.args.term >= before.currentTerm;
   if (isCurrentRequest && reply === null)
     yield [resultRules[event.event], `${name} gives no reply to ${event.event}. Does the handler return nothing?`];
@@ -28,7 +28,7 @@ export function* omissions(step: Transition, facts: ClusterFacts): BrokenRules {
 /** Yields unnecessary step-downs and new terms. These are always safe, but prevent progress if they keep happening. */
 function* needlessChanges({ me, event, before, after }: Transition): BrokenRules {
   if (event.event === 'electionTimeout') return;
-  const name = nameOf(me);
+  const name = serverNameOf(me);
   const seenTerm = 'reply' in event ? event.reply.term : 'args' in event ? event.args.term : 0;
   const hearsLeader = event.event === 'AppendEntries' || event.event === 'InstallSnapshot';
   const hasReason = seenTerm > before.currentTerm || (hearsLeader && seenTerm === before.currentTerm);
@@ -43,7 +43,7 @@ function* needlessChanges({ me, event, before, after }: Transition): BrokenRules
 
 function* omissionsOfEvent(step: Transition, facts: ClusterFacts): BrokenRules {
   const { me, event, before, after, reply, sent } = step;
-  const name = nameOf(me);
+  const name = serverNameOf(me);
   const term = after.currentTerm;
   const forgotten = facts.ids.find((id) => id !== me && !sent.some(({ to }) => to === id));
 
@@ -52,14 +52,15 @@ function* omissionsOfEvent(step: Transition, facts: ClusterFacts): BrokenRules {
       if (term === before.currentTerm)
         yield ['candidates-1', `The election timer of ${name} ends, but no new term begins.`];
       else if (after.role === 'follower') yield ['candidates-1', `${name} begins a new term, but stays a follower.`];
-      else if (forgotten !== undefined) yield ['candidates-1', `${name} does not ask ${nameOf(forgotten)} for a vote.`];
+      else if (forgotten !== undefined)
+        yield ['candidates-1', `${name} does not ask ${serverNameOf(forgotten)} for a vote.`];
       break;
     case 'RequestVote': {
       const isFree = event.args.term > before.currentTerm || (event.args.term === term && before.votedFor === null);
       if (isFree && isUpToDate(event.args, after.log) && !reply?.isYes)
         yield [
           'request-vote-2',
-          `${name} has a free vote, and ${nameOf(event.from)} is up-to-date, but does not get it.`,
+          `${name} has a free vote, and ${serverNameOf(event.from)} is up-to-date, but does not get it.`,
         ];
       break;
     }
@@ -88,7 +89,7 @@ function* omissionsOfEvent(step: Transition, facts: ClusterFacts): BrokenRules {
       if (after.role === 'leader' && event.args.term === term && (after.nextIndex?.[event.from] ?? 0) <= index)
         yield [
           'snapshot-sending',
-          `${nameOf(event.from)} has the snapshot up to ${index}, but ${name} does not go on behind it.`,
+          `${serverNameOf(event.from)} has the snapshot up to ${index}, but ${name} does not go on behind it.`,
         ];
       break;
     }
@@ -109,16 +110,16 @@ function* omissionsOfEvent(step: Transition, facts: ClusterFacts): BrokenRules {
 
 function* heartbeatOmissions(step: Transition, forgotten: number | undefined, facts: ClusterFacts): BrokenRules {
   const { me, before, sent } = step;
-  const name = nameOf(me);
+  const name = serverNameOf(me);
   if (forgotten !== undefined)
     yield needsSnapshot(step, forgotten, facts)
       ? missingSnapshot(me, forgotten)
-      : ['leaders-1', `${name} sends no heartbeat to ${nameOf(forgotten)}.`];
+      : ['leaders-1', `${name} sends no heartbeat to ${serverNameOf(forgotten)}.`];
   for (const { to, message } of sent)
     if (message.event === 'InstallSnapshot' && (before.nextIndex?.[to] ?? 0) > message.args.lastIncludedIndex)
       yield [
         'snapshot-sending',
-        `${name} sends the snapshot to ${nameOf(to)} again and again, although nextIndex lies behind its end.`,
+        `${name} sends the snapshot to ${serverNameOf(to)} again and again, although nextIndex lies behind its end.`,
       ];
   // A leader may cap leaderCommit at the request's last entry.
   const [stale] = sent.flatMap(({ message: { event, args } }) =>
@@ -142,16 +143,16 @@ function needsSnapshot({ after }: Transition, follower: number, facts: ClusterFa
 function missingSnapshot(leader: number, follower: number): RuleViolation {
   return [
     'snapshot-sending',
-    `${nameOf(follower)} needs entries that ${nameOf(leader)} has discarded, but gets no snapshot.`,
+    `${serverNameOf(follower)} needs entries that ${serverNameOf(leader)} has discarded, but gets no snapshot.`,
   ];
 }
 
 function unresetTimer(follower: number): RuleViolation {
-  return ['followers', `${nameOf(follower)} hears from the leader, but does not reset the election timer.`];
+  return ['followers', `${serverNameOf(follower)} hears from the leader, but does not reset the election timer.`];
 }
 
 function* followerOmissions({ me, before, after, reply, resetsTimer }: Transition, args: AppendArgs): BrokenRules {
-  const name = nameOf(me);
+  const name = serverNameOf(me);
   const reachable = Math.min(args.leaderCommit, args.prevLogIndex + args.entries.length);
   if (!resetsTimer) yield unresetTimer(me);
   const hint =
@@ -176,7 +177,7 @@ function* leaderOmissions(
   facts: ClusterFacts,
 ): BrokenRules {
   const { me, before, after, sent } = step;
-  const name = nameOf(me);
+  const name = serverNameOf(me);
   const { log, currentTerm, commitIndex } = after;
   const confirmed = args.prevLogIndex + args.entries.length;
   const matchIndex = after.matchIndex?.[from] ?? confirmed;
@@ -188,16 +189,19 @@ function* leaderOmissions(
   else if (!reply.success)
     yield [
       'leaders-3',
-      `${nameOf(from)} refuses prevLogIndex ${args.prevLogIndex}, and ${name} never repairs that log.`,
+      `${serverNameOf(from)} refuses prevLogIndex ${args.prevLogIndex}, and ${name} never repairs that log.`,
     ];
   else if (sent.length > 1 && commitIndex === before.commitIndex)
     yield ['leaders-3', `${name} answers one success with ${sent.length} requests, so the messages multiply.`];
   else if (isUncommitted && matchIndex < confirmed)
-    yield ['leaders-3', `${nameOf(from)} confirms entry ${confirmed}, but ${name} leaves matchIndex at ${matchIndex}.`];
+    yield [
+      'leaders-3',
+      `${serverNameOf(from)} confirms entry ${confirmed}, but ${name} leaves matchIndex at ${matchIndex}.`,
+    ];
   else if (!holders.includes(from) || (isUncommitted && matchIndex < log.length))
     yield [
       'leaders-3',
-      `${nameOf(from)} accepts, but the requests of ${name} do not bring the entries up to index ${log.length}.`,
+      `${serverNameOf(from)} accepts, but the requests of ${name} do not bring the entries up to index ${log.length}.`,
     ];
   else if (holders.length >= facts.majority && isUncommitted)
     yield ['leaders-4', `A majority has entry ${log.length}, but ${name} does not commit it.`];

@@ -2,19 +2,19 @@
  * Figure 13 sends snapshots in chunks, but our rules only understand whole snapshots and would report each chunk as
  * incorrect.
  */
-import { nameOf, ProtocolLimitError, type InstallArgs } from '../protocol/protocol.ts';
+import { serverNameOf, ProtocolLimitError, type InstallArgs } from '../protocol/protocol.ts';
 import type { ClusterFacts, RuleViolation, Transition } from './cluster-facts.ts';
 
 const fieldsOfChunks = /offset|done|chunk|part|piece|more|final|total/i;
 
 /** Throws a `ProtocolLimitError` if a chunk explains a broken rule. A program whose chunks break none can still pass. */
-export function refuseChunks(step: Transition, broken: readonly RuleViolation[], facts: ClusterFacts): void {
+export function rejectChunkedSnapshots(step: Transition, broken: readonly RuleViolation[], facts: ClusterFacts): void {
   if (!broken.some(([rule]) => rule.startsWith('install-snapshot'))) return;
   const messages = [step.event, ...step.sent.map(({ message }) => ({ ...message, from: step.me }))];
   for (const message of messages)
     if (message.event === 'InstallSnapshot' && isChunk(message.args, facts))
       throw new ProtocolLimitError(
-        `${nameOf(message.from)} sends a snapshot in chunks. Figure 13 allows that, but this protocol wants the whole snapshot in one request, without offset and done.`,
+        `${serverNameOf(message.from)} sends a snapshot in chunks. Figure 13 allows that, but this protocol wants the whole snapshot in one request, without offset and done.`,
       );
 }
 

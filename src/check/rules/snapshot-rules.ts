@@ -2,7 +2,7 @@
  * The rules from section 7 and figure 13. When a server correctly snapshots its own entries, its full log (from index
  * 1) is unchanged.
  */
-import { nameOf, type InstallArgs } from '../protocol/protocol.ts';
+import { serverNameOf, type InstallArgs } from '../protocol/protocol.ts';
 import type { BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
 import { agreeAt, describeData, isSameLog, snapshotIndex, termAt } from './logs.ts';
 
@@ -14,12 +14,12 @@ export function* snapshotRules(step: Transition, facts: ClusterFacts): BrokenRul
   yield* diskRules(step, facts);
   for (const { message } of step.sent) {
     const wrong = message.event === 'InstallSnapshot' ? wrongArgument(step, message.args, facts) : null;
-    if (wrong !== null) yield ['install-snapshot-arguments', `${nameOf(me)} sends ${wrong}.`];
+    if (wrong !== null) yield ['install-snapshot-arguments', `${serverNameOf(me)} sends ${wrong}.`];
   }
 }
 
 function* compactionRules({ me, event, before, after }: Transition, facts: ClusterFacts): BrokenRules {
-  const name = nameOf(me);
+  const name = serverNameOf(me);
   const index = snapshotIndex(after);
   if (event.event === 'compact' && index !== event.index)
     yield ['compaction', `${name} is asked for a snapshot up to ${event.index}, but has ${describeSnapshot(index)}.`];
@@ -37,7 +37,7 @@ function* installRules(
   { from, args }: { readonly from: number; readonly args: InstallArgs },
   facts: ClusterFacts,
 ): BrokenRules {
-  const name = nameOf(me);
+  const name = serverNameOf(me);
   const { term, lastIncludedIndex: index, lastIncludedTerm } = args;
   const isTaken = snapshotIndex(after) !== snapshotIndex(before);
   if (term < before.currentTerm && (isTaken || !isSameLog(before.log, after.log)))
@@ -80,7 +80,7 @@ function* newSnapshotRules({ me, event, after, save }: Transition, facts: Cluste
   if (after.snapshot === undefined) return;
   const rule = event.event === 'InstallSnapshot' ? 'install-snapshot-5' : 'compaction';
   const { lastIncludedIndex: index, lastIncludedTerm } = after.snapshot;
-  const snapshot = `The snapshot of ${nameOf(me)} up to ${index}`;
+  const snapshot = `The snapshot of ${serverNameOf(me)} up to ${index}`;
   const term = termAt(after.log, index) ?? 0;
   if (lastIncludedTerm !== term)
     yield [rule, `${snapshot} has lastIncludedTerm ${lastIncludedTerm}, but that entry has term ${term}.`];
@@ -90,7 +90,7 @@ function* newSnapshotRules({ me, event, after, save }: Transition, facts: Cluste
 }
 
 function* diskRules({ me, before, after }: Transition, facts: ClusterFacts): BrokenRules {
-  const name = nameOf(me);
+  const name = serverNameOf(me);
   const index = snapshotIndex(after);
   const savedIndex = facts.server(me).saved?.snapshot?.lastIncludedIndex ?? 0;
   if (savedIndex !== index)

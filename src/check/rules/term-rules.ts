@@ -1,5 +1,5 @@
 /** The rules about terms and persistence. */
-import { nameOf } from '../protocol/protocol.ts';
+import { serverNameOf } from '../protocol/protocol.ts';
 import { voteOf } from '../protocol/parse-response.ts';
 import type { BrokenRules, ClusterFacts, Transition } from './cluster-facts.ts';
 import { commonLength, isSameLog, snapshotIndex } from './logs.ts';
@@ -14,7 +14,7 @@ export const resultRules = {
 export function* startRules(step: Transition, facts: ClusterFacts): BrokenRules {
   const { event, after } = step;
   if (event.event !== 'start') return;
-  const name = nameOf(step.me);
+  const name = serverNameOf(step.me);
   const { currentTerm = 0, votedFor, snapshot } = event.saved ?? {};
   const differs = (field: string) =>
     event.saved === null
@@ -37,7 +37,7 @@ export function* startRules(step: Transition, facts: ClusterFacts): BrokenRules 
 
 export function* termRules(step: Transition): BrokenRules {
   const { event, before, after, reply } = step;
-  const name = nameOf(step.me);
+  const name = serverNameOf(step.me);
   if (after.currentTerm < before.currentTerm)
     yield ['current-term', `currentTerm of ${name} falls from ${before.currentTerm} to ${after.currentTerm}.`];
   if (!('args' in event)) return;
@@ -68,7 +68,8 @@ export function* persistenceRules({ me, event, after, reply, sent }: Transition,
   const asksForVotes = sent.some(({ message }) => message.event === 'RequestVote');
   if (!facts.hasCrashes || (reply === null && !asksForVotes)) return;
   const { currentTerm = 0, votedFor } = facts.server(me).saved ?? {};
-  const unsaved = (part: string) => `${nameOf(me)} ${reply ? 'replies' : 'asks for votes'} before ${part} is saved.`;
+  const unsaved = (part: string) =>
+    `${serverNameOf(me)} ${reply ? 'replies' : 'asks for votes'} before ${part} is saved.`;
   if (currentTerm !== after.currentTerm) yield ['persistent-state', unsaved('currentTerm')];
   if (voteOf(votedFor) !== after.votedFor) yield ['persistent-state', unsaved('votedFor')];
   if (event.event !== 'AppendEntries' || !reply?.isYes) return;

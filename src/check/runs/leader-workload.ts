@@ -1,6 +1,6 @@
 /** The work that a leader must complete during the liveness phase. */
 import type { CheckedEntry, CheckedRequest } from '../../api/checked-run/checked-run.ts';
-import { nameOf } from '../protocol/protocol.ts';
+import { serverNameOf } from '../protocol/protocol.ts';
 import type { ClusterFacts, Transition } from '../rules/cluster-facts.ts';
 import { describeCommand } from '../rules/logs.ts';
 import type { Trial, TrialMove } from './trial.ts';
@@ -46,9 +46,9 @@ class CommandWorkload implements LeaderWorkload {
 
   get lack(): string {
     if (this.#command !== null)
-      return `"${this.#command}" is not applied at ${[...this.#lateServers].map(nameOf).join(', ')}`;
+      return `"${this.#command}" is not applied at ${[...this.#lateServers].map(serverNameOf).join(', ')}`;
     const command = describeCommand(this.#uncommittedEntry()?.command ?? null);
-    return `${nameOf(this.#leader)} still leads, but does not commit ${command} without a further command`;
+    return `${serverNameOf(this.#leader)} still leads, but does not commit ${command} without a further command`;
   }
 
   nextMove(nowMs: number): TrialMove | null {
@@ -102,8 +102,8 @@ class ClientWorkload implements LeaderWorkload {
   }
 
   get lack(): string {
-    if (this.#waiting === null) return `${nameOf(this.#leader)} has not served all clients`;
-    return `client ${this.#waiting.client} still retries call ${this.#waiting.number} at ${nameOf(this.#leader)}`;
+    if (this.#waiting === null) return `${serverNameOf(this.#leader)} has not served all clients`;
+    return `client ${this.#waiting.client} still retries call ${this.#waiting.number} at ${serverNameOf(this.#leader)}`;
   }
 
   nextMove(nowMs: number): TrialMove | null {

@@ -4,7 +4,7 @@
  */
 import type { CheckedBreach } from '../../api/checked-run/checked-run.ts';
 import { Random } from '../../simulation/shared/random.ts';
-import { nameOf } from '../protocol/protocol.ts';
+import { serverNameOf } from '../protocol/protocol.ts';
 import type { ClusterFacts, Transition } from '../rules/cluster-facts.ts';
 import { lastTerm } from '../rules/logs.ts';
 import { omissions } from '../rules/omissions.ts';
@@ -80,7 +80,7 @@ export class LivenessPhase {
     const reign = this.#reign;
     if (reign !== null && reign.leader === leader && reign.term === term) return null;
     if (reign !== null && reign.settledAtMs !== null)
-      return `${nameOf(reign.leader)} does not stay leader, although no message is lost.`;
+      return `${serverNameOf(reign.leader)} does not stay leader, although no message is lost.`;
     this.#reign = leader === undefined ? null : this.#newReign(leader, term);
     return null;
   }
@@ -96,9 +96,9 @@ export class LivenessPhase {
     if (this.#nowMs <= deadlineMs || (reign !== null && reign.settledAtMs !== null)) return null;
     const after = `After ${deadlineMs / 1000} seconds without faults`;
     if (reign === null) return `${after}, the servers have no lasting leader.`;
-    const late = this.#unreachedServers(reign).map(nameOf).join(', ');
+    const late = this.#unreachedServers(reign).map(serverNameOf).join(', ');
     return reign.workload === null || reign.workload.isDone
-      ? `${after}, ${nameOf(reign.leader)} leads, but no AppendEntries has succeeded at ${late}.`
+      ? `${after}, ${serverNameOf(reign.leader)} leads, but no AppendEntries has succeeded at ${late}.`
       : `${after}, ${reign.workload.lack}.`;
   }
 

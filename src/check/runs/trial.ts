@@ -16,7 +16,7 @@ import { Guarantees } from '../rules/guarantees.ts';
 import { nthCommand, snapshotIndex } from '../rules/logs.ts';
 import { adviceFor } from '../rules/omissions.ts';
 import type { ReadWitnesses } from '../rules/read-witnesses.ts';
-import { refuseChunks } from '../rules/snapshot-chunks.ts';
+import { rejectChunkedSnapshots } from '../rules/snapshot-chunks.ts';
 
 export interface TrialSetup {
   readonly stage: CheckStage;
@@ -199,7 +199,7 @@ export class Trial {
 
   #judge(transition: Transition, step: number): void {
     const broken = [...brokenRules(transition, this.facts)];
-    refuseChunks(transition, broken, this.facts);
+    rejectChunkedSnapshots(transition, broken, this.facts);
     for (const [rule, text, effect] of broken) {
       const earlier = this.breaches.filter((each) => each.rule === rule);
       const isNew = earlier.every((each) => each.step !== step && each.text !== text);

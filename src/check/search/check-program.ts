@@ -14,7 +14,7 @@ import type { RaftProgram } from '../protocol/protocol.ts';
 import type { Trial } from '../runs/trial.ts';
 import { playScenes } from '../scenes/play-scenes.ts';
 import { explain } from './explain.ts';
-import { examineState, withProgram } from './own-state.ts';
+import { checkForHiddenState, withProgram } from './own-state.ts';
 import { playRuns, defaultRuns } from './play-runs.ts';
 import { recordOf } from './record.ts';
 
@@ -113,7 +113,7 @@ class ProgramCheck {
       return { ...failed, trial: await explain(program, failed.trial, new Random(seed)) };
     });
     if (shown === null) return null;
-    const { differsAtStep, breach } = await examineState(this.#launch, shown.trial);
+    const { differsAtStep, breach } = await checkForHiddenState(this.#launch, shown.trial);
     if (breach !== null) shown.trial.breaches.unshift(breach);
     return { outcome: shown.outcome, failure: { run: recordOf(shown.trial, seed), differsAtStep } };
   }

@@ -3,7 +3,7 @@
  * a restart.
  */
 import type { CheckedBreach } from '../../api/checked-run/checked-run.ts';
-import { nameOf, type ProgramEvent, type RaftProgram } from '../protocol/protocol.ts';
+import { serverNameOf, type ProgramEvent, type RaftProgram } from '../protocol/protocol.ts';
 import type { Trial, TrialStep } from '../runs/trial.ts';
 import { hasSameFailure, removableSteps, repeat } from './shrinker.ts';
 
@@ -22,7 +22,7 @@ interface AnswerDifference {
 
 const hint = 'Look for global, static or class variables, and for default arguments.';
 
-export async function examineState(launch: () => RaftProgram, failed: Trial): Promise<StateExamination> {
+export async function checkForHiddenState(launch: () => RaftProgram, failed: Trial): Promise<StateExamination> {
   if (failed.hasProgramEnded) return { differsAtStep: null, breach: null };
   const together = await repeatIn(launch, failed);
   const differsAtStep = firstDifference(failed, together)?.step ?? null;
@@ -66,7 +66,7 @@ function firstDifference(failed: Trial, again: Trial): AnswerDifference | null {
     if (part !== undefined)
       return {
         step: Math.max(0, position + 1 - failed.starts.length),
-        text: `${nameOf(step.event.me)} has another ${part}`,
+        text: `${serverNameOf(step.event.me)} has another ${part}`,
       };
   }
   return null;

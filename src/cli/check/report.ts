@@ -2,7 +2,7 @@
 import { breachesOf, type CheckedBreach, type CheckedRun } from '../../api/checked-run/checked-run.ts';
 import { checkedRules, damageTitles } from '../../api/checked-run/rules.ts';
 import { encodeRunLink } from '../../api/checked-run/run-link.ts';
-import { nameOf } from '../../check/protocol/protocol.ts';
+import { serverNameOf } from '../../check/protocol/protocol.ts';
 import type { CheckVerdict, FailedRun, StageOutcome } from '../../check/search/check-program.ts';
 import { runTable } from './run-table.ts';
 import { reportEn, type ReportStrings } from './words/en.ts';
@@ -56,7 +56,7 @@ export function failureLines(failure: FailedRun, { link, file }: RunLocations, t
 
 function runLines(run: CheckedRun, t: ReportStrings): string[] {
   if (run.steps.length === 0 && run.starts.every(({ state, prints }) => state === null && prints === '')) return [];
-  const names = Array.from({ length: run.servers }, (_, id) => nameOf(id));
+  const names = Array.from({ length: run.servers }, (_, id) => serverNameOf(id));
   return [t.servers(names), '', ...runTable(run, t.table), ''];
 }
 

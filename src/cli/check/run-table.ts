@@ -7,7 +7,7 @@ import {
   type CheckedState,
   type CheckedStep,
 } from '../../api/checked-run/checked-run.ts';
-import { nameOf } from '../../check/protocol/protocol.ts';
+import { serverNameOf } from '../../check/protocol/protocol.ts';
 import type { ReportStrings } from './words/en.ts';
 
 type TableWords = ReportStrings['table'];
@@ -30,18 +30,18 @@ export function runTable(run: CheckedRun, t: TableWords): string[] {
   const rows: Row[] = [t.header];
   for (const start of run.starts)
     if (start.prints !== '' || run.steps.length === 0)
-      rows.push(['0', nameOf(start.me), t.starts, ...stateCells(start, t)], ...printsOf(start));
+      rows.push(['0', serverNameOf(start.me), t.starts, ...stateCells(start, t)], ...printsOf(start));
 
   for (const [position, step] of run.steps.entries()) {
     const number = position + 1;
     const isFinding = marked.has(number);
-    if (position === run.calm?.afterStep) rows.push(`      ${t.calm(run.calm.servers.map(nameOf))}`);
+    if (position === run.calm?.afterStep) rows.push(`      ${t.calm(run.calm.servers.map(serverNameOf))}`);
     if (position >= shownAtEachEnd && position < run.steps.length - shownAtEachEnd && !isFinding) {
       if (position === shownAtEachEnd) rows.push(`      ${t.gap}`);
       continue;
     }
     rows.push(
-      [`${number}${isFinding ? ' !' : ''}`, nameOf(step.me), eventText(step, sent, t), ...stateCells(step, t)],
+      [`${number}${isFinding ? ' !' : ''}`, serverNameOf(step.me), eventText(step, sent, t), ...stateCells(step, t)],
       ...printsOf(step),
     );
   }
@@ -91,7 +91,7 @@ function causeText(event: CheckedStep['event'], sent: Map<number, SentMessage>, 
       const origin = sent.get(event.id);
       return origin === undefined
         ? 'message'
-        : t.message(messageText(origin.message, t), nameOf(origin.from), origin.step);
+        : t.message(messageText(origin.message, t), serverNameOf(origin.from), origin.step);
     }
   }
 }
@@ -113,7 +113,7 @@ function answerIn({ reply }: Extract<CheckedMessage, { reply: unknown }>, t: Tab
 function stateCells({ state }: CheckedStep, t: TableWords): string[] {
   if (state === null) return [t.noAnswer];
   const { role, currentTerm, votedFor, commitIndex } = state;
-  const vote = votedFor === null ? '-' : nameOf(votedFor);
+  const vote = votedFor === null ? '-' : serverNameOf(votedFor);
   return [t.roles[role], String(currentTerm), vote, String(commitIndex), logText(state)];
 }
 

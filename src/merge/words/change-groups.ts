@@ -9,7 +9,7 @@ export interface ChangeGroup {
   readonly changes: SideChange[];
 }
 
-export function groupsOf(changes: SideChange[]): ChangeGroup[] {
+export function groupOverlappingChanges(changes: SideChange[]): ChangeGroup[] {
   const groups: ChangeGroup[] = [];
   for (const change of changes.sort((a, b) => a.from - b.from || a.to - b.to)) {
     const last = groups.at(-1);

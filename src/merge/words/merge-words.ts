@@ -9,7 +9,7 @@
  * “Eva” fits, so both versions have it. “ten” and “eight” are *contested*: each is only in the version of its side.
  */
 import { endsSentence, hasWords, isPairedMark, tokensOf } from '../../notes/text/tokens.ts';
-import { groupsOf, mergeGroup } from './change-groups.ts';
+import { groupOverlappingChanges, mergeGroup } from './change-groups.ts';
 import type { DiffBudget } from './diff-budget.ts';
 import { reconcileLineBreaks } from './line-breaks.ts';
 import { cleanMerge, type MergedText } from './merged-text.ts';
@@ -27,7 +27,7 @@ export function mergeWords(baseText: string, texts: PerSide<string>, budget: Dif
   );
   const changes = separateSharedInsertions(base, reconcileLineBreaks(base, diffs));
   const oneSided = withoutCommonChanges(changes);
-  const groups = groupsOf(changes.flat()).map((group) => ({ ...group, text: mergeGroup(base, group) }));
+  const groups = groupOverlappingChanges(changes.flat()).map((group) => ({ ...group, text: mergeGroup(base, group) }));
   const contested = new Set([
     ...groups.filter(({ text }) => text === null).flatMap((group) => group.changes),
     ...changesInOneName(base, oneSided.flat()),

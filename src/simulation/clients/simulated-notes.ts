@@ -36,11 +36,11 @@ export class SimulatedNotes {
   }
 
   register(name: string): string | null {
-    return registerText(this.state.register(name));
+    return decodeRegisterValue(this.state.register(name));
   }
 }
 
-export function registerText(value: Uint8Array | null): string | null {
+export function decodeRegisterValue(value: Uint8Array | null): string | null {
   return value === null ? null : decodeText(value);
 }
 
@@ -54,7 +54,7 @@ export function registerWrite(payload: Uint8Array): { readonly name: string; rea
   const outcome = { type: 'unknown' } as const;
   return {
     name,
-    action: { type: 'compare-and-set', expected: registerText(expected), value: decodeText(value), outcome },
+    action: { type: 'compare-and-set', expected: decodeRegisterValue(expected), value: decodeText(value), outcome },
   };
 }
 
@@ -62,7 +62,7 @@ export function encodeCommand(command: Command): Uint8Array {
   if (command.type === 'set-register')
     return encodeText(JSON.stringify({ ...command, value: decodeText(command.value) }));
   if (command.type !== 'compare-and-set-register') return encodeText(JSON.stringify(command));
-  const texts = { value: decodeText(command.value), expected: registerText(command.expected) };
+  const texts = { value: decodeText(command.value), expected: decodeRegisterValue(command.expected) };
   return encodeText(JSON.stringify({ ...command, ...texts }));
 }
 

@@ -1,4 +1,4 @@
-import { encodeCommand, registerText, sharedNote } from '../clients/simulated-notes.ts';
+import { encodeCommand, decodeRegisterValue, sharedNote } from '../clients/simulated-notes.ts';
 import { encodeText } from '../shared/bytes.ts';
 import type { RequestId } from '../../raft/types.ts';
 import type { SimulatedCluster } from '../members/cluster.ts';
@@ -63,7 +63,7 @@ function write(
   const action =
     verb === 'set'
       ? ({ type: verb, value } as const)
-      : ({ type: verb, expected: registerText(current), value, outcome: { type: 'unknown' } } as const);
+      : ({ type: verb, expected: decodeRegisterValue(current), value, outcome: { type: 'unknown' } } as const);
   run.commands.set(sequence, cluster.history(member.epoch).invoke(register, action));
   member.at(cluster.nowMs + cluster.settings.clientTimeoutMs, () => {
     // The outcome stays unknown: the command may still be applied later.

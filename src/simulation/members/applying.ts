@@ -1,4 +1,4 @@
-import { registerText, SimulatedNotes } from '../clients/simulated-notes.ts';
+import { decodeRegisterValue, SimulatedNotes } from '../clients/simulated-notes.ts';
 import { violated } from '../shared/violation.ts';
 import type { CommittedEntry } from '../../raft/types.ts';
 import type { Environment } from './environment.ts';
@@ -31,7 +31,7 @@ export function applyEntry(
   if (action.type !== 'compare-and-set') return history.return(operation, action);
   const isSet = outcome.type === 'register';
   coverage.count(isSet ? 'compare-and-sets succeeded' : 'compare-and-sets failed');
-  const found = outcome.type === 'no-effect' ? registerText(outcome.current ?? null) : null;
+  const found = outcome.type === 'no-effect' ? decodeRegisterValue(outcome.current ?? null) : null;
   history.return(operation, { ...action, outcome: isSet ? { type: 'set' } : { type: 'not-equal', found } });
 }
 
