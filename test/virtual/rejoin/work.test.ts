@@ -290,3 +290,19 @@ it('a deletion does not take a line that a colleague writes during the rejoin', 
   await group.rejoined(chen);
   expect(await group.read(ana, note)).toBe('Friday\n\nBus\nTents\n');
 });
+
+it('closing a note that was opened before a recovery does not leave its next editor stale', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, , chen] = group.laptops;
+  const note = await group.office.createNote('Monday\n\nBus\n');
+  await group.call(chen, 'notes.open', { note });
+  await group.arrange('AB');
+  await group.recover(chen);
+  await group.replace(chen, note, 'Monday', 'Friday');
+  await group.call(chen, 'notes.close', { note });
+  const window = await group.office.time.finish(chen.open(note));
+  await group.replace(ana, note, 'Bus', 'Train');
+  await group.arrange('ABC');
+  await group.rejoin(chen);
+  expect(window.text).toBe('Friday\n\nTrain\n');
+});
