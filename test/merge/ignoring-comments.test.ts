@@ -195,3 +195,14 @@ it.each(seeds(100))('comments and suggestions never affect the merged text, and 
     expect(text).toBe(plain);
   }
 });
+
+it('a comment elsewhere does not undo a join that restores an older text of the line', () => {
+  const start = commentedOn(committed('Trip\n\nBudget\n\n- tents stove'), 'Trip', log);
+  const split = edited(start, 'Dee', ['tents{ >\n- }'], log);
+  const joined = edited(split, 'Eva', ['tents{\n- > }']);
+  // Bo never saw the split, so this merge records the original line as Eva's latest earlier text.
+  const draft = merge(joined, edited(start, 'Bo', ['Budget{> 800}'])).note;
+
+  const { text } = merge(edited(split, 'Ana', ['{>Plan\n}'], log), draft).note;
+  expect(withoutCriticMarks(text.toString())).toBe('Plan\nTrip\n\nBudget 800\n\n- tents stove');
+});

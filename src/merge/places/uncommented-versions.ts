@@ -25,10 +25,15 @@ export function uncommentedVersions(notes: PerSide<StampedNote>): PerSide<Stampe
     const present = Array.from(lines[side].values(), (line) => {
       if (histories.isCommon(line.stamp)) return line;
       const steps = histories.textsOf(line.id, side).filter(({ until }) => !histories.isCommon(until));
-      if (steps.length === 0) return baseIfOnlyCommented(line, lines[otherSide(side)].get(line.id), note, histories);
+      const other = lines[otherSide(side)].get(line.id);
+      if (steps.length === 0) return baseIfOnlyCommented(line, other, note, histories);
       const commenting = lastCommentingSteps(line, steps);
+      const [uncommented = line] = commenting;
+      const base = other !== undefined && histories.isCommon(other.stamp) ? other : histories.baseOf(line.id);
+      // A merge can append a text that is older than the base. Returning to that text is a change, not a comment.
+      if (histories.isCommon(uncommented.stamp) && base !== undefined && !hasSameBareText(line, base)) return line;
       for (const step of commenting) undone.add(step);
-      return commenting[0] ?? line;
+      return uncommented;
     });
     const earlier = note.earlier.filter((line) => !undone.has(line));
     return {
@@ -52,7 +57,11 @@ const withoutMarks = (line: StampedLine): StampedLine => ({ ...line, text: witho
  * that a merge chose the line.
  */
 function differsOnlyInMarks(a: StampedLine, b: StampedLine): boolean {
-  return a.text !== b.text && withoutCriticMarks(a.text) === withoutCriticMarks(b.text);
+  return a.text !== b.text && hasSameBareText(a, b);
+}
+
+function hasSameBareText(a: StampedLine, b: StampedLine): boolean {
+  return withoutCriticMarks(a.text) === withoutCriticMarks(b.text);
 }
 
 /** Returns the most recent earlier texts that differ from `line` only in comments, oldest first. */
