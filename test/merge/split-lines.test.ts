@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { mergeNotes } from '../../src/merge/merge-notes.ts';
-import { committed, sign } from './apart.ts';
+import { linesOf } from '../../src/notes/stamps/stamped-note.ts';
+import { committed, edited, merge, sign } from './apart.ts';
 import { formatConflicts, stories, typed } from './typing.ts';
 
 // prettier-ignore
@@ -52,4 +53,15 @@ it('two people who continue typing inside the first words of adjacent lines keep
     'Ask first.',
     'Oh, Food is plain, but there is enough of it for all of us.',
   ]);
+});
+
+it('a new line between the parts of a split line keeps its author', () => {
+  const base = committed('- rice beans salt pepper');
+  const split = edited(base, 'Dee', ['beans{ >\n- }']);
+  const ana = edited(split, 'Ana', ['beans{>\n- green tea}']);
+  const bo = edited(base, 'Bo', ['salt{> and}']);
+
+  const lines = linesOf(merge(ana, bo).note);
+  expect(lines.map(({ text }) => text)).toEqual(['- rice beans', '- green tea', '- salt and pepper']);
+  expect(lines.slice(1).map(({ edit }) => edit?.editor)).toEqual(['Ana', 'Bo']);
 });

@@ -87,11 +87,12 @@ function settle(passage: Passage, context: Context): void {
     (other.edit === null ? version : quoteVersion(version, context.sign(other.edit), firstLines)).map(added);
   const ids = keptIds(texts, lines[first], lines[otherSide(first)]);
   const { edit } = isCleanMerge(merged) && merged.versions[0] !== textOf(lines[first]) ? other : kept;
+  const authors = editsOfNewLines(passage);
   let result = texts.map((text, i): StampedLine => ({
     id: ids.get(i) ?? firstAddedId(other) + i,
     text,
     stamp: context.stamp,
-    edit,
+    edit: authors.get(text) ?? edit,
   }));
 
   const isChoice = !isCleanMerge(merged) && merged.areTwoEntries !== true;
@@ -107,6 +108,12 @@ function settle(passage: Passage, context: Context): void {
   host.result = result;
   if (isChoice) host.finding = 'two-versions';
   else if (merged.needsReading) host.finding = 'doubt';
+}
+
+/** Maps the text of each new line to its edit, so that a line that survives the merge intact keeps its author. */
+function editsOfNewLines({ places }: Passage): Map<string, EditRef | null> {
+  const added = places.flatMap((place) => sides.flatMap((side) => newLine(place, side) ?? []));
+  return new Map(added.filter(({ text }) => hasWords(text)).map(({ text, edit }) => [text, edit]));
 }
 
 /**
