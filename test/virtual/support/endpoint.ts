@@ -55,6 +55,9 @@ export class Endpoint implements Network, NetworkHost {
   }
 
   setMembers(members: ReadonlyMap<MemberId, readonly string[]>): void {
+    // A real link closes as soon as its member is dropped, so a member that returns before the next check needs a new stream.
+    for (const [peer, end] of this.streams)
+      if (members.has(peer) && !this.#members.has(peer)) queueMicrotask(() => end.close());
     this.#members = members;
   }
 
