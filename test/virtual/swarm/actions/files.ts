@@ -71,6 +71,7 @@ export const leftovers = {
     if (method === 'found.add') turn.ledger.record(note, 'copied');
     else for (const item of turn.ledger.itemsOf(text)) item.mayBeGone = true;
     if (removed === undefined) turn.ledger.unmergedTexts.push({ by: turn.laptop, note, atMs: turn.world.time.nowMs });
+    else turn.ledger.record(note, 'text withheld');
     await turn.call(method, { id });
   },
   async deleteArchivedCopy(turn) {

@@ -1,6 +1,6 @@
 /** Checks everything that belongs to a note apart from its text, and the registers. */
 import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
-import type { Field } from '../model/ledger.ts';
+import type { Field, Ledger } from '../model/ledger.ts';
 import { shortNoteId } from '../model/words.ts';
 import type { World } from '../model/world.ts';
 import type { Outcome } from './outcome.ts';
@@ -27,11 +27,19 @@ function checkFields(world: World, note: string, { list, recovered }: Outcome): 
   const deleters = new Set(
     ledger.assignmentsTo(note, 'exists').flatMap(({ attempt, value }) => (value === false ? attempt.by : [])),
   );
+  if (line === undefined && wasWithheld(ledger, note)) return;
   if (line === undefined) return expectPermitted('exists', false);
   expectPermitted('title', line.title);
   // If two people delete a note, each may have missed the other's last change, in which case the note survives.
   if (deleters.size < 2) expectPermitted('exists', true);
   if (deleters.size === 0) expectPermitted('pinned', line.pinned);
+}
+
+/** Whether a removed laptop created the note, so that the other members only received it as recovered text. */
+function wasWithheld(ledger: Ledger, note: string): boolean {
+  const creation = ledger.assignmentsTo(note, 'title')[0]?.attempt;
+  if (creation === undefined || creation.round < (ledger.departures.get(creation.by) ?? Infinity)) return false;
+  return ledger.had(note, 'text withheld');
 }
 
 /** Checks that each link still opens the note its author meant, however that note was renamed. */

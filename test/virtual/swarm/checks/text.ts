@@ -1,6 +1,6 @@
 /** Checks that the notes contain what people wrote: all of it, once, and nothing else. */
 import { countOf, parseConflicts } from '../../support/versions.ts';
-import type { Attempt, Item } from '../model/ledger.ts';
+import type { Attempt, Item, Ledger } from '../model/ledger.ts';
 import { fragmentsIn, isComment, itemsIn, shortNoteId, wordsIn } from '../model/words.ts';
 import type { World } from '../model/world.ts';
 import { deletesContestedLine, isContestedReplacement, isInTickedAndRewrittenTask } from './crossed-edits.ts';
@@ -41,6 +41,7 @@ function checkNothingInvented(world: World, { note, text }: NoteView, isFlagged:
   const wasWarned = isFlagged || world.office.wasToldOfMerge(note);
   const isReplacement = (piece: string): boolean => isContestedReplacement(ledger, piece, wasWarned);
   for (const fragment of fragmentsIn(text)) {
+    if (isRecoveredTitle(ledger, fragment) && text.split('\n').includes(fragment)) continue;
     const pieces = fragment.split(/(?=[A-Z])/);
     const isHalfTyped = ledger.typedWordsStartingWith(fragment).length > 0 || pieces.every(isAbandoned);
     const isGlued =
@@ -54,6 +55,17 @@ function checkNothingInvented(world: World, { note, text }: NoteView, isFlagged:
     )
       world.repeatedWords.add(fragment);
   }
+}
+
+/** Text withheld from a removed laptop includes the title that it set, and someone may have added that text as a note. */
+function isRecoveredTitle(ledger: Ledger, fragment: string): boolean {
+  return ledger.assignments.some(
+    ({ attempt, value }) =>
+      value === fragment &&
+      ledger.departures.has(attempt.by) &&
+      ledger.had(attempt.note, 'text withheld') &&
+      ledger.had(attempt.note, 'copied'),
+  );
 }
 
 function checkNothingRepeated(world: World, { note, text }: NoteView, isFlagged: boolean): void {

@@ -52,6 +52,7 @@ export type NoteEvent =
   | 'text erased'
   | 'lines reshaped'
   | 'copied'
+  | 'text withheld'
   | 'given shared tag';
 
 export interface VisitorLink {
