@@ -89,9 +89,10 @@ export class TrustedPeers {
 
   /**
    * True if there is no leader to update the log, or the log does not list both this laptop and the leader (as a full
-   * member).
+   * member). Configurations from before this laptop's admission do not count, since they list earlier memberships.
    */
   get isBehind(): boolean {
+    if (this.#configurationIndex < (this.#introduction?.configurationIndex ?? 0)) return true;
     return this.#leader === null || !this.isFullMember(this.#leader) || !this.isNamed(this.#self);
   }
 
@@ -126,7 +127,8 @@ export class TrustedPeers {
   removed(member: MemberId, removal: RemovalRecord): void {
     this.#removed.set(member, removal);
     this.#admittedAt.delete(member);
-    this.#introduced.delete(member);
+    // A member that was removed before this laptop's admission may have returned since, and may be the leader.
+    if (this.isNewRemoval(removal.index)) this.#introduced.delete(member);
   }
 
   admitted(member: MemberId, index: LogIndex): void {
@@ -145,7 +147,7 @@ export class TrustedPeers {
     return this.#removed.get(member) ?? unknown;
   }
 
-  /** Returns whether a removal of this laptop at `index` is newer than its admission. */
+  /** Returns whether a removal at `index` is newer than this laptop's admission. */
   isNewRemoval(index: number): boolean {
     return index > (this.#introduction?.configurationIndex ?? 0);
   }

@@ -65,6 +65,31 @@ describe('trusted peers', () => {
     expect(trusted.membershipOf(dana)).toEqual({ type: 'stranger' });
   });
 
+  it('a returning laptop keeps trusting its leader while it replays their earlier memberships', () => {
+    const trusted = new TrustedPeers(ana, introduction(9, ana, bo, chen));
+    const replay = (index: number, ...members: readonly never[]): void => {
+      trusted.committed(configurationOf(...members), asLogIndex(index));
+      trusted.configured(configurationOf(...members), asLogIndex(index));
+    };
+    trusted.led(chen);
+    replay(3, ana, bo, chen);
+    replay(5, bo);
+    expect(trusted.membershipOf(chen)).toEqual({ type: 'member' });
+    replay(9, ana, bo, chen);
+    expect([trusted.isBehind, trusted.isIntroduced(chen)]).toEqual([false, false]);
+  });
+
+  it('a newcomer keeps trusting its leader while it replays an earlier removal of that leader', () => {
+    const trusted = new TrustedPeers(ana, introduction(9, ana, bo, chen));
+    trusted.led(chen);
+    trusted.configured(configurationOf(bo), removal.index);
+    trusted.committed(configurationOf(bo), removal.index);
+    trusted.removed(chen, removal);
+    expect(trusted.membershipOf(chen)).toEqual({ type: 'member' });
+    trusted.removed(chen, { ...removal, index: asLogIndex(12) });
+    expect(trusted.membershipOf(chen).type).toBe('removed');
+  });
+
   it('an introduction with an older configuration is ignored', () => {
     const trusted = new TrustedPeers(ana, null);
     trusted.configured(configurationOf(ana, bo), asLogIndex(9));
