@@ -2,7 +2,7 @@
 import type { Method, Params } from '../../../../src/api/contract.ts';
 import { quorumOf } from '../../../../src/raft/configuration.ts';
 import type { Laptop } from '../../support/laptop.ts';
-import { canManage, clusterOf, epochOf, rejoinOffersFor, partsOf, rejoinStepOf } from './member-state.ts';
+import { canManage, clusterOf, epochOf, isMember, rejoinOffersFor, partsOf, rejoinStepOf } from './member-state.ts';
 import type { Problem, World } from './world.ts';
 
 const limitSeconds = 120;
@@ -26,6 +26,7 @@ export async function heal(world: World): Promise<boolean> {
     }
     if (second % 2 === 0 && world.laptops.every(({ isAwake }) => isAwake)) {
       decideRequests(world);
+      cancelMisdirectedRequests(world);
       rejoinOneLaptop(world);
       if (second % patienceSeconds === 0 && world.ledger.recoveries.length > 0) recoverIfNoQuorumRemains(world);
     }
@@ -70,6 +71,15 @@ function decideRequests(world: World): void {
     for (const { member } of joinRequests)
       if (!unwanted.includes(member)) click(world, laptop, 'approve', { members: [member] });
   }
+}
+
+/** Nobody answers a join request on a removed laptop that has stayed in an abandoned epoch, so the newcomer gives up. */
+function cancelMisdirectedRequests(world: World): void {
+  const epochs = world.group.map(epochOf);
+  const leftBehind = world.laptops.filter((laptop) => isMember(laptop) && !epochs.includes(epochOf(laptop)));
+  const requests = leftBehind.flatMap((laptop) => laptop.member.status().joinRequests);
+  for (const [laptop, id] of world.ids)
+    if (requests.some(({ member }) => member === id)) click(world, laptop, 'cancelJoin', {});
 }
 
 /** People agree on one epoch to keep, and move there one at a time. */

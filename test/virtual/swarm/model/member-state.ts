@@ -16,8 +16,9 @@ export function clusterOf(laptop: Laptop): ClusterStatus {
   return laptop.member.lifecycle.clusterStatus()!;
 }
 
+/** Unlike `partsOf`, this also works while a rejoining laptop catches up. */
 export function epochOf(laptop: Laptop): number {
-  return partsOf(laptop).recovery.epoch;
+  return laptop.member.lifecycle.cluster!.parts.recovery.epoch;
 }
 
 /** True if the member has a majority, and may invite or remove others. */
