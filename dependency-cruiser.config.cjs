@@ -50,7 +50,7 @@ const frozenText =
   '^src/notes/text/(added-comments|added-lines|deleted-ranges|apply-changes|author-ids|change-json|common-ends|critic-marks|doubts|edit-authors|run-to-completion|names|rebase|splices|tags-and-links|unicode)\\.ts$';
 
 /** The files at the root of a module that its folders may import. */
-const sharedFiles = 'types|errors|feature-levels|timing|app\\.css|synchronization';
+const sharedFiles = 'types|errors|feature-levels|timing|app\\.css|synchronization|text-limit';
 
 const textPackages = '@codemirror/state|diff/|@lezer/|yaml/|entities/';
 

@@ -8,7 +8,7 @@ import { inlineTexts } from '../../../src/markdown/typing/inline-text.ts';
 import { linesBetween } from '../../../src/markdown/typing/line-marks.ts';
 import { intersectRanges } from '../../../src/markdown/typing/nodes.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
-import { shiftedNumbers } from '../preview/preview.ts';
+import { shiftedNumbers } from '../suggesting/shifted-numbers.ts';
 import { heldTextOf } from '../suggesting/mode-state.ts';
 import { doubtsField } from './doubts.ts';
 import { questionsOf } from './questions.ts';

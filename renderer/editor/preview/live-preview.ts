@@ -15,7 +15,8 @@ import { isOneOf, referenceNodes } from '../../../src/markdown/node-kinds.ts';
 import { hiddenTextAt } from '../marks/hidden-text.ts';
 import { decorate } from './decorations.ts';
 import { Nesting } from './nesting.ts';
-import { Preview, refreshPreview, shiftedNumbers, type BlockDecorations } from './preview.ts';
+import { shiftedNumbers } from '../suggesting/shifted-numbers.ts';
+import { Preview, refreshPreview, type BlockDecorations } from './preview.ts';
 
 /** Cached decorations, keyed by subtree. The parser reuses a block's subtree until its text changes. */
 type KnownBlocks = WeakMap<Tree, BlockDecorations>;

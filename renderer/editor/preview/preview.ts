@@ -1,4 +1,4 @@
-import { Facet, RangeSet, StateEffect } from '@codemirror/state';
+import { RangeSet, StateEffect } from '@codemirror/state';
 import type { Line, Range, RangeValue, SelectionRange, Text } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
 import type { BlockWrapper, DecorationSet } from '@codemirror/view';
@@ -7,20 +7,13 @@ import { hasRightToLeft } from '../../../src/markdown/direction.ts';
 import { hiddenMarksOf } from '../../../src/markdown/hidden-marks.ts';
 import type { ParsedNote } from '../../../src/markdown/parsed-note.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
+import { shiftedNumbers, type ItemNumbers } from '../suggesting/shifted-numbers.ts';
 import { replacementText } from './replacement-text.ts';
 
 const hidden = Decoration.replace({});
 const directionOfText = Decoration.line({ class: 'cm-own-direction', attributes: { dir: 'auto' } });
 
 export const refreshPreview = StateEffect.define();
-
-type ItemNumbers = ReadonlyMap<number, number>;
-
-/** The numbers to show for list items that follow a suggested item, keyed by the item's position. */
-export const shiftedNumbers = Facet.define<ItemNumbers, ItemNumbers>({
-  combine: ([numbers]) => numbers ?? new Map(),
-  compare: (a, b) => a.size === b.size && [...a].every(([position, number]) => b.get(position) === number),
-});
 
 /** The decorations of one block. `start` was its position when they were made. */
 export interface BlockDecorations {
