@@ -34,7 +34,7 @@ describe('The planted bugs for the Raft core', () => {
     ];
     const main = fileURLToPath(new URL('./mutate.ts', import.meta.url));
     const only = sample.flatMap((part) => ['--only', part]);
-    const { stdout } = await promisify(execFile)(process.execPath, [main, '--seeds', '100', ...only]);
+    const { stdout } = await promisify(execFile)(process.execPath, [main, '--seeds', '1..100', ...only]);
     expect(stdout).toContain(`${sample.length} of ${sample.length} bugs found`);
   });
 });

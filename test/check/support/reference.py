@@ -5,7 +5,7 @@ import sys
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(Path(__file__).parents[3] / "src" / "command" / "check" / "starters"))
+sys.path.insert(0, str(Path(__file__).parents[3] / "src" / "cli" / "check" / "starters"))
 import raft
 
 COMMITS_OLD_ENTRIES = "figure-8" in sys.argv
