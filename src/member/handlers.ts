@@ -37,7 +37,6 @@ function plainHandlers(member: Member): Handlers {
     lifecycle.requireFullMember();
     return soundParts().invitations;
   };
-  const closeNote = (note: string): void => lifecycle.cluster?.parts.documents.close(note);
   /** An explicit `timeoutMs` is a fixed limit. Without one, a call waits for as long as the log makes progress. */
   const limitOf = (timeoutMs: number | undefined): TimeLimit => timeoutMs ?? soundParts().commitProgress.stallLimit();
   const readIfLinearizable = async (linearizable: boolean | undefined, timeoutMs?: number): Promise<void> => {
@@ -243,17 +242,14 @@ function plainHandlers(member: Member): Handlers {
       return { index: await documents.edit(note, [splice], committed ? limitOf(timeoutMs) : null, { shares: true }) };
     },
     'notes.open': ({ note }, client) => {
-      const { documents } = soundParts();
-      // The client may have opened the note in a cluster that has since been replaced.
-      const isHeld = client.openNotes.has(note) && documents.hasClient(note);
-      const state = documents.open(note);
-      if (isHeld) closeNote(note); // a client holds each note only once
+      const state = soundParts().documents.open(note, client);
       client.openNotes.add(note);
       return state;
     },
     'notes.push': ({ note, epoch, version, updates }) => soundParts().documents.push(note, epoch, version, updates),
     'notes.close': ({ note }, client) => {
-      if (client.openNotes.delete(note)) closeNote(note);
+      client.openNotes.delete(note);
+      lifecycle.cluster?.parts.documents.close(note, client);
       return {};
     },
     search: async ({ text, limit = defaultHits, operators = false, all = false }, client) => {
@@ -456,7 +452,7 @@ export function forwardEvents(member: Member, client: Client): () => void {
     for (const stop of stops) stop();
     member.events.removeNoticeReader(client);
     member.traceWatches.setWatching(client, false);
-    for (const note of client.openNotes) lifecycle.cluster?.parts.documents.close(note);
+    for (const note of client.openNotes) lifecycle.cluster?.parts.documents.close(note, client);
     lifecycle.cluster?.parts.presence.show(client, null);
   };
 }

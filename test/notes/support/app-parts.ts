@@ -245,7 +245,7 @@ export class TestWindow implements Member, Editor {
         const { documents } = this.#member;
         try {
           // Respond immediately, so that the member's later events do not overtake the response.
-          if (method === 'notes.open') return succeed(documents.open(note));
+          if (method === 'notes.open') return succeed(documents.open(note, this));
           if (method === 'notes.close') return succeed({});
           const { epoch, version, updates } = params as Params<'notes.push'>;
           documents.push(note, epoch, version, updates).then(() => succeed({}), fail);

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { identifyFile } from '../../../src/member/cluster/images/identify-image.ts';
+import { handlersFor } from '../../../src/member/handlers.ts';
+import type { Client } from '../../../src/member/server/rpc.ts';
 import { Reader } from '../visitors/reader.ts';
 import { clusterOf, notesOn, SplitGroup, textsOn } from './split-group.ts';
 
@@ -301,6 +303,33 @@ it('closing a note that was opened before a recovery does not leave its next edi
   await group.replace(chen, note, 'Monday', 'Friday');
   await group.call(chen, 'notes.close', { note });
   const window = await group.office.time.finish(chen.open(note));
+  await group.replace(ana, note, 'Bus', 'Train');
+  await group.arrange('ABC');
+  await group.rejoin(chen);
+  expect(window.text).toBe('Friday\n\nTrain\n');
+});
+
+it.each([
+  { action: 'closes', methods: ['notes.close'] },
+  { action: 'reopens and closes', methods: ['notes.open', 'notes.open', 'notes.close'] },
+] as const)('an editor stays live when another client $action a note from before a recovery', async ({ methods }) => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, , chen] = group.laptops;
+  const note = await group.office.createNote('Monday\n\nBus\n');
+  const handlers = handlersFor(chen.member);
+  const script: Client = {
+    topics: new Set(),
+    openNotes: new Set(),
+    pathOf: (given) => given,
+    notify: () => undefined,
+    isBehind: () => false,
+  };
+  await handlers['notes.open']({ note }, script);
+  await group.arrange('AB');
+  await group.recover(chen);
+  await group.replace(chen, note, 'Monday', 'Friday');
+  const window = await group.office.time.finish(chen.open(note));
+  for (const method of methods) await handlers[method]({ note }, script);
   await group.replace(ana, note, 'Bus', 'Train');
   await group.arrange('ABC');
   await group.rejoin(chen);

@@ -247,7 +247,7 @@ describe("a visitor's edit", () => {
   it('cannot impersonate another editor', async () => {
     const { parts, offer, ask, open } = await stagedVisit();
     await ask('notes.push', insertion(await open(offer), 0, 'a'));
-    expect(parts.documents.open(offer).received.map(({ clientId }) => clientId)).not.toContain('editor');
+    expect(parts.documents.open(offer, {}).received.map(({ clientId }) => clientId)).not.toContain('editor');
   });
 
   it('cannot add the template tag, or a tag shared by an offline colleague', async () => {

@@ -109,8 +109,9 @@ export class VisitorView implements Client {
         'not-for-visitors',
         `A visitor can have at most ${visitLimits.openNotes} notes open. Close one first.`,
       );
-    const state = parts.documents.open(note, { isVisitor: true });
-    this.#release(note); // a client holds each note only once
+    const state = parts.documents.open(note, this, { isVisitor: true });
+    if (this.#openedIn.get(note) !== parts) this.#release(note);
+    this.openNotes.delete(note); // keep the most recently opened note last
     this.openNotes.add(note);
     this.#openedIn.set(note, parts);
     this.#openedRounds.set(note, this.host.shared.roundOf(this.link, note));
@@ -171,7 +172,7 @@ export class VisitorView implements Client {
   }
 
   #release(note: NoteId): void {
-    this.#openedIn.get(note)?.documents.close(note);
+    this.#openedIn.get(note)?.documents.close(note, this);
     this.#openedIn.delete(note);
     this.#openedRounds.delete(note);
     this.openNotes.delete(note);

@@ -183,7 +183,7 @@ async function run(seed: number): Promise<void> {
   for (const laptop of laptops) {
     expect(laptop.documents.waitingCount()).toBe(0);
     expect(laptop.state.digest()).toBe(state.digest());
-    for (const { note } of state.notes()) expect(laptop.documents.open(note).text).toBe(state.note(note)?.text);
+    for (const { note } of state.notes()) expect(laptop.documents.open(note, {}).text).toBe(state.note(note)?.text);
     laptop.documents.stop();
   }
 }
