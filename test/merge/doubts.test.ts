@@ -40,6 +40,16 @@ describe('a merge stores a warning', () => {
       ['- [x] Buy milk and eggs', '- [x] Buy milk', '- [ ] Buy milk and eggs'],
     ],
     [
+      'for an item that the other side changed at both ends while adding one below',
+      ['- Green tent\n- Map', ['{Green tent>Blue tent outside\n- Stove}'], ['{Green>Red}']],
+      ['- Red tent', null, '- Red tent'],
+    ],
+    [
+      'for an item that the other side changed at both ends while adding one above',
+      ['- Green tent\n- Map', ['{Green tent>Stove\n- Blue tent outside}'], ['{Green>Red}']],
+      ['- Red tent', null, '- Red tent'],
+    ],
+    [
       'for a line that ends up under a different heading',
       ['# Food\n- rice\n# Gear\n- tent\n', ['{# Gear\n- tent\n>}'], ['tent{>\n- stove}']],
       ['- stove', null, '- stove'],

@@ -81,12 +81,32 @@ export class DoubtFilter {
 
   /**
    * A change wins over a deletion. That is harmless unless the line ends up under a different parent, is a fragment of
-   * a deleted or rewritten paragraph, or repeats words that the other side moved elsewhere.
+   * a deleted or rewritten paragraph, or repeats words that the other side moved elsewhere or kept in a rewrite.
    */
   #isHarmlessSurvivor(place: LinePlace, base: string, side: Side): boolean {
     const [before, now] = [this.#parentsBefore[side].get(place), this.#parentsNow.get(place)];
     if (now !== undefined && (now !== before || this.#takenOver.has(now))) return false;
-    return !this.#isFragment(place, side) && !this.#wasTakenElsewhere(base, otherSide(side));
+    if (this.#isFragment(place, side)) return false;
+    const other = otherSide(side);
+    return !this.#wasTakenElsewhere(base, other) && !this.#wasRewrittenInPlace(place, base, other);
+  }
+
+  /**
+   * Returns true if `side` replaced a line with one that keeps at least half of its words. A single edit that changes
+   * both ends of a line and adds another line is recorded as such a replacement.
+   */
+  #wasRewrittenInPlace(place: LinePlace, base: string, side: Side): boolean {
+    const words = WordBag.of(base);
+    const at = this.#places.indexOf(place);
+    for (const direction of [-1, 1])
+      for (let i = at + direction; ; i += direction) {
+        const neighbour = this.#places[i];
+        if (neighbour?.lines.includes(null) !== true) break;
+        const text = newLine(neighbour, side)?.text ?? '';
+        if (!this.#budget.spend(text.length + 1)) return true;
+        if (words.size > 0 && 2 * words.shared(WordBag.of(text)) >= words.size) return true;
+      }
+    return false;
   }
 
   /** Returns true if the other side deleted or added adjacent lines of the same paragraph. */
