@@ -19,6 +19,7 @@ import { orderSides, needsRuleBasedMerge, restampedVersion, type CheckedMerge } 
 import { PlainMerge } from './gate/plain-merge.ts';
 import { proposedLines } from './gate/proposal.ts';
 import { hasComments, uncommentedVersions } from './places/uncommented-versions.ts';
+import { splitMarker } from './words/line-syntax.ts';
 
 type Merge = (theirs: StampedNote, own: StampedNote, nextStamp: () => Stamp) => CheckedMerge;
 
@@ -31,10 +32,11 @@ export function mergeIgnoringComments(
   if (!needsRuleBasedMerge(theirs, own) || ![theirs, own].some(hasComments)) return merge(theirs, own, nextStamp);
   const stamp = nextStamp();
   const commented = merge(theirs, own, () => stamp);
-  const uncommented = merge(...uncommentedVersions([theirs, own]), () => stamp);
+  const bareSides = uncommentedVersions([theirs, own]);
+  const uncommented = merge(...bareSides, () => stamp);
   const plain = new PlainMerge(orderSides(theirs, own), stamp);
   const deleted = deletedComments(plain, uncommented.note);
-  const correction = changeAroundComments(commented.note.text, uncommented.note.text.toString(), deleted);
+  const correction = changeAroundComments(commented.note.text, uncommented.note.text.toString(), deleted, bareSides);
   const text = correction.apply(commented.note.text);
 
   // Preserve each line's last edit, which the inbox uses to tell who commented.
@@ -90,10 +92,16 @@ function deletedComments({ aligned, notes, histories }: PlainMerge, merged: Stam
 }
 
 /** Returns a change that turns `source` into `wanted`. It keeps every thread that has a comment outside `deleted`. */
-function changeAroundComments(source: Text, wanted: string, deleted: ReadonlySet<string>): ChangeSet {
+function changeAroundComments(
+  source: Text,
+  wanted: string,
+  deleted: ReadonlySet<string>,
+  bareSides: readonly StampedNote[],
+): ChangeSet {
   const bare = bareByLine(source);
   if (bare.text === wanted) return ChangeSet.empty(source.length);
   const edit = headlessEditor(bare.text).update({ changes: wordSplices(bare.text, wanted) });
+  const sideTexts = bareSides.map(({ text }) => text.toString());
   const targets = new Map<CriticMark, number | null>();
   for (const { places, comments } of threadsOf(bare.marks).threads) {
     const isDeleted = comments.every((comment) => deleted.has(comment.source));
@@ -102,8 +110,10 @@ function changeAroundComments(source: Text, wanted: string, deleted: ReadonlySet
       const [from, to] = [bare.positionOf(place.from), bare.positionOf(place.to)];
       const line = edit.startState.doc.lineAt(from);
       let shift = places.length > 1 && to <= line.to ? shiftOfVersion(line, wanted) : null;
-      if (place.start !== null && edit.changes.touchesRange(from, to) !== false)
+      if (place.start !== null && edit.changes.touchesRange(from, to) !== false) {
         shift ??= shiftOfPassage(bare.text, from, to, wanted);
+        if (to <= line.to) shift ??= shiftOfJoinedLine(line, from, sideTexts, wanted);
+      }
       // Each version of a conflict has a copy of the thread. If two copies land on one line, one is enough.
       const { number } = edit.newDoc.lineAt(shift === null ? edit.changes.mapPos(to) : to + shift);
       const copy = `${number} ${place.tail.map((mark) => mark.source).join('')}`;
@@ -135,6 +145,20 @@ function shiftOfPassage(before: string, from: number, to: number, after: string)
       .at(-1) ?? '';
   const [right = ''] = before.slice(to, to + contextLength).split('\n');
   return shiftOfUnique(left + before.slice(from, to) + right, from - left.length, after);
+}
+
+/**
+ * A line that is joined to another loses its marker. Returns how far `position` has moved with the rest of that line,
+ * provided that each side has those words exactly once.
+ */
+function shiftOfJoinedLine(line: Line, position: number, sides: readonly string[], after: string): number | null {
+  const { body } = splitMarker(line.text);
+  const start = line.to - body.length;
+  if (position < start || sides.some((side) => shiftOfUnique(body, start, side) === null)) return null;
+  const shift = shiftOfUnique(body, start, after);
+  if (shift === null) return null;
+  const isInsideWord = /\w/.test(after.charAt(start + shift - 1) + after.charAt(line.to + shift));
+  return isInsideWord ? null : shift;
 }
 
 function shiftOfUnique(words: string, from: number, after: string): number | null {

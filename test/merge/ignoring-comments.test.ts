@@ -206,3 +206,16 @@ it('a comment elsewhere does not undo a join that restores an older text of the 
   const { text } = merge(edited(split, 'Ana', ['{>Plan\n}'], log), draft).note;
   expect(withoutCriticMarks(text.toString())).toBe('Plan\nTrip\n\nBudget 800\n\n- tents stove');
 });
+
+describe('a comment on an item below a new one', () => {
+  it.each([
+    ['follows the item into a joined line', '- soup', ['tents{\n- > }'], 'rope'],
+    ['does not jump from a deleted item to the same word elsewhere', '- Buy rope', ['{- rope\n>}'], ''],
+    ['does not jump from a deleted item into a longer word', '- map', ['{- rope\n>}', 'map{> of Europe}'], ''],
+  ])('%s', (_name, lastItem, changes, passage) => {
+    const base = committed(`- tents\n- rope\n${lastItem}`);
+    const ana = edited(commentedOn(base, 'rope', log), 'Ana', ['tents{>\n- gas stove}'], log);
+    const { note } = merge(ana, edited(base, 'Bo', changes));
+    expect(/\{==(.*)==\}/.exec(note.text.toString())?.[1]).toBe(passage);
+  });
+});
