@@ -132,6 +132,30 @@ it('a hidden note stays hidden when it is purged in turn, and an offline laptop 
   expect([textsOn(ana), mia.titles]).toEqual([['Sunday'], []]);
 });
 
+it.each([
+  { who: 'writer', log: 'complete' },
+  { who: 'deleter', log: 'complete' },
+  { who: 'deleter', log: 'compacted' },
+])('a rescue keeps only the threads closed since the fork when the $who rejoins a $log log', async ({ who, log }) => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, , chen] = group.laptops;
+  const note = await group.office.createNote('{==Monday==}{>>When?<<}\n\n{==Bus==}{>>Which?<<}');
+  await group.replace(ana, note, '{==Monday==}{>>When?<<}', 'Monday');
+  await group.office.gather();
+  await group.arrange('AB');
+  await group.call(ana, 'notes.pin', { note, pinned: true });
+  await group.arrange('A', 'B', 'C');
+  await group.recover(ana);
+  await group.recover(chen);
+  await group.purge(chen, note);
+  await group.replace(ana, note, '{==Bus==}{>>Which?<<}', 'Bus');
+  if (log === 'compacted') await group.compact(ana);
+  await group.arrange('AC');
+  await group.rejoin(who === 'deleter' ? chen : ana);
+  const notes = notesOn(ana);
+  expect(notes.closedThreadsOf(notes.notes()[0]!.note)).toMatchObject([{ comments: ['{>>Which?<<}'] }]);
+});
+
 function rescuesToldTo({ notices }: Laptop): string[] {
   return notices.flatMap((notice) => (notice.type === 'note-rescued' ? notice.title : [])).sort();
 }

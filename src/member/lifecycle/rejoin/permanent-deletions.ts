@@ -47,7 +47,7 @@ export class PermanentDeletions {
       hasUnseenAbandonedChange(own, this.#abandoned, this.#surviving.notes);
     if (isUnseen) {
       const drafts = own.wholeNote();
-      const closedThreads = this.#closedSinceFork(note, own.closedThreads, notes);
+      const closedThreads = this.#closedSinceFork(note, own.closedThreads, notes, base);
       const pinned = (session.pinned ?? notes.captureOf(note)?.pinned) === true || undefined;
       if (drafts === null || !(await this.#rescue(note, { drafts, closedThreads, pinned }, isDeleted))) return false;
     }
@@ -91,7 +91,7 @@ export class PermanentDeletions {
   /** Returns true once purging the surviving note would destroy nothing that its deleter had not seen. */
   async #moveToBin(note: NoteId): Promise<boolean> {
     const { notes } = this.#surviving;
-    const { received, base } = this.#abandoned;
+    const { received, base, survivingBase } = this.#abandoned;
     const wasInBin = notes.deletedIndex(note) !== null;
     let mustRescue = mayHaveBeenRestored(note, notes, received, base);
     let checked: StampedNote | null;
@@ -101,7 +101,7 @@ export class PermanentDeletions {
       checked = notes.stamped(note);
       mustRescue ||= hasUnseenSurvivingChange(note, this.#abandoned, notes);
       if (mustRescue) {
-        const closedThreads = this.#closedSinceFork(note, notes.closedThreadsOf(note), notes);
+        const closedThreads = this.#closedSinceFork(note, notes.closedThreadsOf(note), notes, survivingBase);
         const pinned = notes.summary(note)?.pinned === true || undefined;
         if (checked === null || !(await this.#rescue(note, { drafts: [checked], closedThreads, pinned }, wasInBin)))
           return false;
@@ -133,8 +133,12 @@ export class PermanentDeletions {
    * Returns the threads closed since the fork, because earlier ones belong to the purged history. If the merge base
    * cannot tell, returns those missing from `logged`.
    */
-  #closedSinceFork(note: NoteId, threads: readonly ClosedThread[], logged: NotesState): ClosedThread[] {
-    const { base } = this.#abandoned;
+  #closedSinceFork(
+    note: NoteId,
+    threads: readonly ClosedThread[],
+    logged: NotesState,
+    base: NotesState | null,
+  ): ClosedThread[] {
     const isRedacted = base?.stamped(note)?.text.length === 0;
     return threadsNotIn((base === null || isRedacted ? logged : base).closedThreadsOf(note), threads);
   }
