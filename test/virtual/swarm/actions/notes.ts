@@ -65,7 +65,8 @@ export const bin = {
   delete: noteAction((seen, turn) => {
     const { note, text } = seen;
     seen.say();
-    for (const item of turn.ledger.itemsOf(text)) item.mayBeBinned = true;
+    const known = [...turn.ledger.itemsOf(text), ...turn.ledger.itemsInFlight(turn.laptop, note)];
+    for (const item of known) item.mayBeBinned = true;
     turn.ledger.assigns(turn.attempt(turn.call('notes.delete', { note }), note), 'exists', false);
   }),
   async undelete(turn) {

@@ -51,6 +51,7 @@ export const visitors = {
       // Without write access, the word is left out of the ledger, so it counts as invented if it ever appears.
       if (access !== 'write') return await written;
       seen.changesTo(seen.after({ from: to, to, insert: ` ${word}` }), written);
+      turn.ledger.items.get(word)!.isByVisitor = true;
     })(turn);
   },
   async visitorSearch(turn) {

@@ -25,9 +25,11 @@ export interface Item {
   readonly touchedBy: Map<Laptop, number>;
   readonly isOnNewLine: boolean;
   isTypedByKey?: true;
+  /** A visitor's attempts are recorded under the host's laptop. */
+  isByVisitor?: true;
   /** Set if someone knowingly discarded the item. Closing a thread does not count, because closed threads stay readable. */
   mayBeGone?: true;
-  /** Someone who saw the item deleted its note. */
+  /** Someone who saw or wrote the item deleted its note. */
   mayBeBinned?: true;
   tick?: Attempt;
   linksTo?: string;
@@ -131,6 +133,14 @@ export class Ledger {
 
   itemsOf(text: string): Item[] {
     return itemsIn(text).flatMap((key) => this.items.get(key) ?? []);
+  }
+
+  /** The items that a person has written, but that their laptop has not acknowledged and so may not show yet. */
+  itemsInFlight(laptop: Laptop, note: string): Item[] {
+    return [...this.items.values()].filter(
+      ({ written, isByVisitor }) =>
+        written.by === laptop && written.note === note && !written.isAcknowledged && !isByVisitor,
+    );
   }
 
   touches(laptop: Laptop, text: string): void {
