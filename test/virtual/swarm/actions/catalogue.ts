@@ -49,10 +49,12 @@ export const tags = {
       for (const line of text.split('\n')) if (line.includes(`#${tag}`)) turn.ledger.touches(turn.laptop, line);
     }
     const params = { 'tags.rename': { tag, to }, 'tags.move': { tag, to, notes }, 'tags.remove': { tag } };
+    if (method === 'tags.move') turn.mayEdit(notes);
     const { change } = await turn.call(method, params[method]);
     if (turn.random.chance(0.6)) return;
     await turn.world.time.delay(turn.random.below(2_000));
     turn.say('undo');
+    if (method === 'tags.move') turn.mayEdit(notes);
     await turn.call('tags.undo', { change });
   },
 } satisfies Actions;

@@ -55,18 +55,17 @@ export class Turn {
 
   /** Returns an attempt for the ledger, which counts as acknowledged once `work` has succeeded. */
   attempt(work: Promise<unknown>, note = ''): Attempt {
-    const attempt = {
-      by: this.laptop,
-      note,
-      round: this.ledger.round,
-      atMs: this.world.time.nowMs,
-      isAcknowledged: false,
-    };
+    const attempt = this.#newAttempt(note);
     this.world.begin(
       `step ${this.step.id}`,
       work.then(() => (attempt.isAcknowledged = true)),
     );
     return attempt;
+  }
+
+  /** Records a bulk edit. It wins over a concurrent deletion, but promises nothing, because it may skip any note. */
+  mayEdit(notes: readonly string[]): void {
+    for (const note of notes) this.ledger.assigns(this.#newAttempt(note), 'exists', true);
   }
 
   /**
@@ -92,5 +91,9 @@ export class Turn {
   async occupiedWith(work: Promise<unknown>): Promise<void> {
     this.world.occupied.add(this.laptop);
     await work.finally(() => this.world.occupied.delete(this.laptop));
+  }
+
+  #newAttempt(note: string): Attempt {
+    return { by: this.laptop, note, round: this.ledger.round, atMs: this.world.time.nowMs, isAcknowledged: false };
   }
 }

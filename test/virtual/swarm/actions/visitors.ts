@@ -31,6 +31,7 @@ export const visitors = {
     const method = seen.text.includes(`#${sharedTag}`) ? 'tags.remove' : 'tags.add';
     seen.say(method);
     turn.ledger.record(seen.note, 'given shared tag');
+    if (method === 'tags.add') turn.mayEdit(notes);
     await turn.call(method, { tag: sharedTag, notes });
     await turn.call('visits.shareNow', { notes });
   }),
