@@ -121,7 +121,8 @@ export class Member {
     const { clock, random } = ports;
     const events = new MemberEvents(clock);
     const peers = new PeerHandler(record, events);
-    const addressFile = new AddressFile(clock, directory, record);
+    const diskWait = new DiskRetry(clock);
+    const addressFile = new AddressFile(clock, { directory, diskWait }, record);
     const network = await ports.createNetwork({
       privateKey,
       listen: options.listen,
@@ -137,7 +138,6 @@ export class Member {
     });
     const starts = new StartupCounters(record, privateKey);
     const metrics = new MemberMetrics();
-    const diskWait = new DiskRetry(clock);
     const parts = { clock, random, diskWait, directory, record, network, events, starts, foundTextStore, metrics };
     const member = new Member(options, parts, peers, ports, privateKey, addressFile);
     // The cluster replays its log during startup, so it may halt before this returns.
@@ -250,6 +250,7 @@ export class Member {
     await this.#lastSeen.stop();
     await this.#parts.network.stop();
     await this.#addressFile.stop();
+    await this.#parts.diskWait.flush();
     this.events.stop();
     await this.#parts.directory.release();
   }

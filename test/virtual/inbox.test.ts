@@ -130,6 +130,21 @@ describe('the inbox', () => {
     expect(Buffer.from(file).toString()).not.toMatch(/calls|books|pays|Minutes/);
   });
 
+  it.each(['power cut', 'quit'])('saves its marks once a full disk has space again, before a %s', async (end) => {
+    const { time, ana, bo, write, finishFirst, words } = await minutes();
+    await write(bo, '@Ana calls\n\n@Ana books');
+    ana.disk.spaceBytes = 0;
+    await finishFirst();
+    await finishFirst();
+    await time.pass(lookMs);
+    ana.disk.spaceBytes = Infinity;
+    await (end === 'quit' ? time.finish(ana.member.stop()) : time.pass(lookMs));
+    ana.cutPower();
+    await time.finish(ana.start());
+    await time.pass(lookMs);
+    expect(await words()).toEqual([[], ['@Ana calls', '@Ana books']]);
+  });
+
   it('does not count a line written before the laptop joined, even if its note changes right afterwards', async () => {
     const { office, time, ana, bo, call, write } = await minutes('- [ ] @Dee books\n');
     const dee = await office.addLaptop();

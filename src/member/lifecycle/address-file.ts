@@ -1,8 +1,7 @@
 import type { AddressStore, RememberedMember } from '../../network/types.ts';
-import type { DataDirectory } from '../../storage/data-directory.ts';
 import type { LaptopClock, Timer } from '../../system/clock.ts';
 import type { MemberRecord } from '../shared/member-record.ts';
-import { addressesFile, ClusterFile } from './cluster-file.ts';
+import { addressesFile, ClusterFile, type ClusterFileOptions } from './cluster-file.ts';
 
 /** The minimum interval between writes, since a whole room of laptops may connect at once. */
 const leastIntervalMs = 1_000;
@@ -15,14 +14,10 @@ export class AddressFile implements AddressStore {
   #unsaved: readonly RememberedMember[] | null = null;
   #pause: Timer | null = null;
 
-  constructor(
-    clock: LaptopClock,
-    directory: Pick<DataDirectory, 'path' | 'files'>,
-    record: Pick<MemberRecord, 'file'>,
-  ) {
+  constructor(clock: LaptopClock, disk: ClusterFileOptions, record: Pick<MemberRecord, 'file'>) {
     this.#clock = clock;
     this.#record = record;
-    this.#file = new ClusterFile(directory, addressesFile);
+    this.#file = new ClusterFile(disk, addressesFile);
   }
 
   async load(): Promise<readonly RememberedMember[]> {

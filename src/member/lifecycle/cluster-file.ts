@@ -5,8 +5,7 @@ import { asMemberId } from '../../raft/types.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import { removeTemporaries, writeFileDurably } from '../../storage/files/durable-file.ts';
 import { readOptionalJson } from '../../storage/files/optional-json.ts';
-import { logger } from '../../system/logger.ts';
-import { messageOf } from '../errors.ts';
+import type { DiskRetry } from '../disk/disk-retry.ts';
 import { SerialQueue } from '../shared/serial-queue.ts';
 
 /** `Newcomers` are persisted, because the drafts that contain their lines also survive a restart. */
@@ -107,43 +106,65 @@ export const sharingFile = {
   }),
 };
 
+export interface ClusterFileOptions {
+  readonly directory: Pick<DataDirectory, 'path' | 'files'>;
+  readonly diskWait: Pick<DiskRetry, 'saveEventually'>;
+}
+
 /** A small JSON file for per-cluster state that is not in the log. Losing it never loses note text. */
 export class ClusterFile<Contents extends object> {
-  readonly #directory: Pick<DataDirectory, 'path' | 'files'>;
+  readonly #options: ClusterFileOptions;
   readonly #name: string;
   readonly #schema: z.ZodType<Contents>;
   readonly #writes = new SerialQueue();
+  /** The arguments of the latest `save`, until they are on disk. */
+  #unsaved: { readonly cluster: string; readonly contents: Contents | null } | null = null;
 
   constructor(
-    directory: Pick<DataDirectory, 'path' | 'files'>,
+    options: ClusterFileOptions,
     { name, schema }: { readonly name: string; readonly schema: z.ZodType<Contents> },
   ) {
-    this.#directory = directory;
+    this.#options = options;
     this.#name = name;
     this.#schema = schema;
   }
 
   /** Returns null if the file is missing, corrupt, or belongs to another cluster. Throws I/O errors. */
   async read(cluster: string): Promise<Contents | null> {
-    const { path, files } = this.#directory;
+    const { path, files } = this.#options.directory;
     await this.written();
+    if (this.#unsaved !== null) return this.#unsaved.cluster === cluster ? this.#unsaved.contents : null;
     await removeTemporaries(path, this.#name, files);
     const saved = await readOptionalJson(join(path, this.#name), z.looseObject({ cluster: z.string() }), files);
     return saved?.cluster === cluster ? (this.#schema.safeParse(saved).data ?? null) : null;
   }
 
-  /** Writes the file, or deletes it if `contents` is null. Failures are only logged. */
-  async save(cluster: string, contents: Contents | null): Promise<void> {
-    const { path, files } = this.#directory;
-    const file = join(path, this.#name);
-    const bytes = Buffer.from(JSON.stringify({ cluster, ...contents }));
-    await this.#writes
-      .run(() => (contents === null ? files.removeTree(file) : writeFileDurably(file, bytes, files)))
-      .catch((error: unknown) => logger.error(`${this.#name} could not be saved: ${messageOf(error)}`));
+  /** Writes the file, or deletes it if `contents` is null. Never rejects: see `DiskRetry.saveEventually`. */
+  save(cluster: string, contents: Contents | null): Promise<void> {
+    const { directory, diskWait } = this.#options;
+    const unsaved = { cluster, contents };
+    this.#unsaved = unsaved;
+    const write = async (): Promise<void> => {
+      await writeClusterFile(directory, this.#name, cluster, contents);
+      if (this.#unsaved === unsaved) this.#unsaved = null;
+    };
+    return diskWait.saveEventually(this.#name, () => this.#writes.run(write));
   }
 
   /** Resolves once all earlier `save` calls have finished. */
   written(): Promise<void> {
     return this.#writes.run(() => Promise.resolve());
   }
+}
+
+/** Writes a `ClusterFile` once, or deletes it if `contents` is null. Throws I/O errors. */
+export function writeClusterFile(
+  { path, files }: ClusterFileOptions['directory'],
+  name: string,
+  cluster: string,
+  contents: object | null,
+): Promise<void> {
+  const file = join(path, name);
+  if (contents === null) return files.removeTree(file);
+  return writeFileDurably(file, Buffer.from(JSON.stringify({ cluster, ...contents })), files);
 }

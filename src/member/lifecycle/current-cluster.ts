@@ -5,14 +5,12 @@ import { memberFormatOf } from '../../storage/identity/member-file.ts';
 import type { MemberFile } from '../../storage/types.ts';
 import type { FoundTextStore } from '../../storage/found-text-store.ts';
 import type { LaptopClock } from '../../system/clock.ts';
-import { logger } from '../../system/logger.ts';
 import type { Randomness } from '../../system/randomness.ts';
 import { AttachmentStore } from '../cluster/images/attachment-store.ts';
 import type { SavedInbox } from '../cluster/catalog/inbox-marks.ts';
 import { FormerNames, type SavedNames } from '../cluster/membership/peers/former-names.ts';
 import { Cluster } from '../cluster/cluster.ts';
 import type { DigestPolicy } from '../cluster/divergence/divergence.ts';
-import { messageOf } from '../errors.ts';
 import type { MemberMetrics } from '../monitoring/metrics/member-metrics.ts';
 import type { ClusterIdentity } from '../cluster/membership/peers/member-directory.ts';
 import type { SavedAges } from '../cluster/membership/joining/invite-ages.ts';
@@ -81,11 +79,11 @@ export class CurrentCluster {
     this.#parts = parts;
     this.#policies = policies;
     this.transitions = new TransitionQueue(parts.diskWait, parts.events);
-    this.#savedNewcomers = new ClusterFile(parts.directory, newcomersFile);
-    this.#savedAges = new ClusterFile(parts.directory, inviteAgesFile);
-    this.#savedNames = new ClusterFile(parts.directory, formerNamesFile);
-    this.#savedSharing = new ClusterFile<SavedSharing>(parts.directory, sharingFile);
-    this.#savedInbox = new ClusterFile<SavedInbox>(parts.directory, inboxFile);
+    this.#savedNewcomers = new ClusterFile(parts, newcomersFile);
+    this.#savedAges = new ClusterFile(parts, inviteAgesFile);
+    this.#savedNames = new ClusterFile(parts, formerNamesFile);
+    this.#savedSharing = new ClusterFile<SavedSharing>(parts, sharingFile);
+    this.#savedInbox = new ClusterFile<SavedInbox>(parts, inboxFile);
     parts.events.statusChanged.listen(() => this.#raiseFormat());
   }
 
@@ -145,7 +143,9 @@ export class CurrentCluster {
     cluster.parts.quarantine.reloadable.listen(() => {
       this.transitions.run(() => this.#reload(cluster)).catch((error: unknown) => events.halt(error));
     });
-    const throttle = new Throttle(clock, saveMembersIntervalMs, () => void this.#saveMembers(cluster));
+    const throttle = new Throttle(clock, saveMembersIntervalMs, () => {
+      void diskWait.saveEventually('the list of members', () => this.#saveMembers(cluster));
+    });
     this.#memberThrottle = throttle;
     cluster.parts.streams.changed.listen(() => throttle.ask());
     this.entered.emit(cluster);
@@ -196,12 +196,10 @@ export class CurrentCluster {
   /** Records in `member.json`, which every release reads first, that the cluster has outgrown earlier releases. */
   #raiseFormat(): void {
     if (this.#cluster === null) return;
-    const { record } = this.#parts;
+    const { record, diskWait } = this.#parts;
     const formatVersion = memberFormatOf(this.#cluster.parts.notes.featureLevel);
     if (formatVersion <= record.file.formatVersion) return;
-    this.#formatRaised ??= record.save({ formatVersion }).catch((error: unknown) => {
-      logger.error(`the format of member.json could not be raised: ${messageOf(error)}`);
-    });
+    this.#formatRaised ??= diskWait.saveEventually('the format of member.json', () => record.save({ formatVersion }));
   }
 
   /** Replaces diverged notes. By now, the only snapshot on disk is the majority's. */
@@ -225,9 +223,7 @@ export class CurrentCluster {
     const { file } = record;
     const saved = { members: file.members, voters: file.voters, starts: file.starts, epoch: file.epoch };
     if (this.#cluster !== cluster || JSON.stringify(known) === JSON.stringify(saved)) return;
-    await record.save(known).catch((error: unknown) => {
-      logger.error(`the list of members could not be saved: ${messageOf(error)}`);
-    });
+    await record.save(known);
   }
 }
 

@@ -20,7 +20,7 @@ export class Migration {
 
   constructor(parts: MemberParts, current: CurrentCluster) {
     this.#parts = parts;
-    this.#file = new ClusterFile(parts.directory, migrationFile);
+    this.#file = new ClusterFile(parts, migrationFile);
     current.entered.listen((cluster) => {
       this.#complete(cluster).catch((error: unknown) => {
         if (cluster.parts.events.isOver) return;

@@ -12,7 +12,7 @@ import { hashedMachineId } from '../../storage/identity/machine-id.ts';
 import { archiveCopiedMember, hasClusterFiles } from '../../storage/archive.ts';
 import { RestoreDetector } from '../../storage/restore-detector.ts';
 import { MemberRecord } from '../shared/member-record.ts';
-import { ClusterFile, migrationFile } from './cluster-file.ts';
+import { migrationFile, writeClusterFile } from './cluster-file.ts';
 import { listCopiedDirectories } from './copies/copied-directories.ts';
 
 /** The parts of a data directory that a member has with or without a cluster. */
@@ -90,7 +90,7 @@ async function archiveCopy(directory: DataDirectory): Promise<string> {
   // new key.
   const key = await loadIdentity(identityPath, () => newIdentity(directory), checkIdentity).catch(() => null);
   if (file?.cluster && key !== null)
-    await new ClusterFile(directory, migrationFile).save(file.cluster.id, {
+    await writeClusterFile(directory, migrationFile.name, file.cluster.id, {
       previousLaptop: memberOf(key),
       isMerged: false,
     });
