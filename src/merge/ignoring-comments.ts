@@ -5,6 +5,8 @@
  */
 import { ChangeSet, type Line, type Text } from '@codemirror/state';
 import { mapAroundComments } from '../markdown/review/around-comments.ts';
+import { findPassage, SearchableText } from '../markdown/review/find-passage.ts';
+import { anchorsIn, reattachThreads, type Anchors } from '../markdown/review/thread-anchors.ts';
 import { sameStamp, type Stamp } from '../notes/stamps/version-vector.ts';
 import { linesOf, type StampedNote } from '../notes/stamps/stamped-note.ts';
 import { CommentFreeText } from '../notes/text/comment-free-text.ts';
@@ -19,7 +21,6 @@ import { orderSides, needsRuleBasedMerge, restampedVersion, type CheckedMerge } 
 import { PlainMerge } from './gate/plain-merge.ts';
 import { proposedLines } from './gate/proposal.ts';
 import { hasComments, uncommentedVersions } from './places/uncommented-versions.ts';
-import { splitMarker } from './words/line-syntax.ts';
 
 type Merge = (theirs: StampedNote, own: StampedNote, nextStamp: () => Stamp) => CheckedMerge;
 
@@ -32,11 +33,12 @@ export function mergeIgnoringComments(
   if (!needsRuleBasedMerge(theirs, own) || ![theirs, own].some(hasComments)) return merge(theirs, own, nextStamp);
   const stamp = nextStamp();
   const commented = merge(theirs, own, () => stamp);
-  const bareSides = uncommentedVersions([theirs, own]);
-  const uncommented = merge(...bareSides, () => stamp);
+  const uncommented = merge(...uncommentedVersions([theirs, own]), () => stamp);
   const plain = new PlainMerge(orderSides(theirs, own), stamp);
   const deleted = deletedComments(plain, uncommented.note);
-  const correction = changeAroundComments(commented.note.text, uncommented.note.text.toString(), deleted, bareSides);
+  const ofText = changeAroundComments(commented.note.text, uncommented.note.text.toString(), deleted);
+  const ofThreads = reattachThreads(bareByLine(ofText.apply(commented.note.text)), agreedAnchors(plain), 'keep');
+  const correction = ofText.compose(ofThreads);
   const text = correction.apply(commented.note.text);
 
   // Preserve each line's last edit, which the inbox uses to tell who commented.
@@ -56,6 +58,14 @@ export function mergeIgnoringComments(
     findings: [...uncommented.findings, ...inCode.findings],
     isMended: uncommented.isMended,
   };
+}
+
+/** Returns the anchors of both sides, except where they give the same thread different passages. */
+function agreedAnchors({ notes }: PlainMerge): Anchors {
+  const sides = notes.map(({ text }) => anchorsIn(bareByLine(text)));
+  const isAgreed = (comment: string, passage: string): boolean =>
+    sides.every((side) => (side.get(comment)?.passage ?? passage) === passage);
+  return new Map(sides.flatMap((side) => [...side]).filter(([comment, { passage }]) => isAgreed(comment, passage)));
 }
 
 /** A comment that ends up inside code becomes literal text. Only the merge with comments can warn about that. */
@@ -92,16 +102,11 @@ function deletedComments({ aligned, notes, histories }: PlainMerge, merged: Stam
 }
 
 /** Returns a change that turns `source` into `wanted`. It keeps every thread that has a comment outside `deleted`. */
-function changeAroundComments(
-  source: Text,
-  wanted: string,
-  deleted: ReadonlySet<string>,
-  bareSides: readonly StampedNote[],
-): ChangeSet {
+function changeAroundComments(source: Text, wanted: string, deleted: ReadonlySet<string>): ChangeSet {
   const bare = bareByLine(source);
   if (bare.text === wanted) return ChangeSet.empty(source.length);
   const edit = headlessEditor(bare.text).update({ changes: wordSplices(bare.text, wanted) });
-  const sideTexts = bareSides.map(({ text }) => text.toString());
+  const [before, after] = [new SearchableText(bare.text), new SearchableText(wanted)];
   const targets = new Map<CriticMark, number | null>();
   for (const { places, comments } of threadsOf(bare.marks).threads) {
     const isDeleted = comments.every((comment) => deleted.has(comment.source));
@@ -110,9 +115,10 @@ function changeAroundComments(
       const [from, to] = [bare.positionOf(place.from), bare.positionOf(place.to)];
       const line = edit.startState.doc.lineAt(from);
       let shift = places.length > 1 && to <= line.to ? shiftOfVersion(line, wanted) : null;
-      if (place.start !== null && edit.changes.touchesRange(from, to) !== false) {
-        shift ??= shiftOfPassage(bare.text, from, to, wanted);
-        if (to <= line.to) shift ??= shiftOfJoinedLine(line, from, sideTexts, wanted);
+      if (shift === null && from < to && edit.changes.touchesRange(from, to) !== false) {
+        const mapped = { from: edit.changes.mapPos(from, -1), to: edit.changes.mapPos(to, 1) };
+        const moved = findPassage({ from, to }, before, after, mapped);
+        if (moved !== null) shift = moved.from - from;
       }
       // Each version of a conflict has a copy of the thread. If two copies land on one line, one is enough.
       const { number } = edit.newDoc.lineAt(shift === null ? edit.changes.mapPos(to) : to + shift);
@@ -131,34 +137,6 @@ function changeAroundComments(
 function shiftOfVersion({ text, to }: Line, after: string): number | null {
   const words = `${text.replace(/^[> ]+/, '')}\n`;
   return shiftOfUnique(words, to + 1 - words.length, `${after}\n`);
-}
-
-/** The number of characters on each side of a passage that identify it elsewhere. */
-const contextLength = 16;
-
-/** A diff sees moved text as deleted. Returns how far a passage has moved with its surroundings, or null if it is gone or ambiguous. */
-function shiftOfPassage(before: string, from: number, to: number, after: string): number | null {
-  const left =
-    before
-      .slice(Math.max(0, from - contextLength), from)
-      .split('\n')
-      .at(-1) ?? '';
-  const [right = ''] = before.slice(to, to + contextLength).split('\n');
-  return shiftOfUnique(left + before.slice(from, to) + right, from - left.length, after);
-}
-
-/**
- * A line that is joined to another loses its marker. Returns how far `position` has moved with the rest of that line,
- * provided that each side has those words exactly once.
- */
-function shiftOfJoinedLine(line: Line, position: number, sides: readonly string[], after: string): number | null {
-  const { body } = splitMarker(line.text);
-  const start = line.to - body.length;
-  if (position < start || sides.some((side) => shiftOfUnique(body, start, side) === null)) return null;
-  const shift = shiftOfUnique(body, start, after);
-  if (shift === null) return null;
-  const isInsideWord = /\w/.test(after.charAt(start + shift - 1) + after.charAt(line.to + shift));
-  return isInsideWord ? null : shift;
 }
 
 function shiftOfUnique(words: string, from: number, after: string): number | null {

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { mergeNotes } from '../../src/merge/merge-notes.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { committed, sign } from './apart.ts';
-import { paste, typed, type Action } from './typing.ts';
+import { typed, type Action } from './typing.ts';
 
 /** Line IDs break ties between new lines and differ in every run of a scene, so a single run could pass by luck. */
 const runs = 40;
@@ -47,14 +47,4 @@ knownIssue(
     return mergedBy('Chen', ...apart(base, splits, ['there.{>\nCall.}']));
   },
   ({ text }) => expect(text.toString()).toContain('It rains.\n\nBring your boots.'),
-);
-
-knownIssue(
-  'a comment follows a word that is split off and joined to the line above',
-  () => {
-    const base = committed('- tents\n- rope tea soup');
-    const comment = [{ paste: '{rope>}', insert: '{==rope==}{>>Why?<<}' }];
-    return mergedBy('Chen', ...apart(base, comment, [paste('rope{ >\n- }'), 'tents{\n- > }']));
-  },
-  ({ text }) => expect(text.toString()).toBe('- tents {==rope==}{>>Why?<<}\n- tea soup'),
 );

@@ -194,25 +194,3 @@ describe('a known issue of merge warnings', () => {
     expect(flagged.join()).toContain('blue door'),
   );
 });
-
-const packing = '- tents\n- soup\n- long rope';
-knownIssue(
-  'a comment that is still unsaved in an editor follows its moved line',
-  { base: packing },
-  async ({ office, note, ana, bo }) => {
-    const window = await office.time.finish(ana.open(note));
-    ana.disk.spaceBytes = 0;
-    window.replace({ from: 2, to: 2, insert: 'two ' });
-    await office.time.pass(2_000);
-    const marks = threadSplices(window.text.indexOf('long'), 'long', 'aaaaaa', question);
-    for (const mark of marks.toReversed()) window.replace(mark);
-    const { text } = await office.time.finish(bo.call('notes.read', { note }));
-    const from = text.indexOf('- soup');
-    const splices = [{ from, to: from, insert: '- long rope\n' }, ...replacing(text, '\n- long rope', '')];
-    await office.time.finish(bo.call('notes.edit', { note, splices }));
-    await office.time.pass(2_000);
-    ana.disk.spaceBytes = Infinity;
-    await office.time.pass(5_000);
-  },
-  (text) => expect(text).toBe(`- two tents\n- {==long==}${question} rope\n- soup`),
-);

@@ -32,6 +32,7 @@ import { OriginalEdits } from './original-edits.ts';
 import type { Editor, SessionState, SessionView } from './session-view.ts';
 import { repairStrandedTyping } from './stranded-typing.ts';
 import { SyncedText } from './synced-text.ts';
+import { UnconfirmedThreads } from './unconfirmed-threads.ts';
 import { missingInsertions, unsentEdits, type UnsentEdits } from './unsent-edits.ts';
 
 export interface SessionOptions {
@@ -77,6 +78,7 @@ const memberClientId = 'script';
 export class DocumentSession {
   readonly #options: SessionOptions;
   readonly #slot: EditorSlot;
+  readonly #threads = new UnconfirmedThreads();
   #phase: SessionPhase = { type: 'opening' };
   /** The editor's text without its unconfirmed changes. */
   #synced = new SyncedText(Text.empty, 0);
@@ -307,15 +309,21 @@ export class DocumentSession {
       if (isUndoable) awaited.hasChanged = true;
       this.#synced.received(edits, isOwn, transaction.state);
       // The member reverts refused text in the event that confirms it. That text must not come back.
-      if (!followsOwn || by !== undefined) transactions.push(...this.#repairsAfter(transaction));
+      if (!followsOwn || by !== undefined) transactions.push(...this.#recordRepair(repairStrandedTyping(transaction)));
       followsOwn = isOwn;
     }
-    if (transactions.length > 0) editor.update(transactions);
+    this.#show(editor, transactions);
     this.#afterUpdate(event.pending);
   }
 
-  #repairsAfter(received: Transaction): Transaction[] {
-    const repair = repairStrandedTyping(received);
+  /** Applies the member's changes to the editor, and reattaches any threads that they displace. */
+  #show(editor: Editor, received: readonly Transaction[]): void {
+    const last = received.at(-1);
+    if (last === undefined) return;
+    editor.update([...received, ...this.#recordRepair(this.#threads.repair(editor.state, last.state))]);
+  }
+
+  #recordRepair(repair: Transaction | null): Transaction[] {
     if (repair === null) return [];
     // A repair is not part of what the user typed.
     this.#original?.received(repair);
@@ -391,7 +399,7 @@ export class DocumentSession {
       for (const edit of unanswered) if (edit.comments !== undefined) this.#returnMissing([edit], current);
       const transaction = resync(editor.state, { version, ...this.#carryOver(editor.state, current, count, end) });
       this.#keepOriginal(transaction);
-      editor.update([transaction, ...this.#repairsAfter(transaction)]);
+      this.#show(editor, [transaction, ...this.#recordRepair(repairStrandedTyping(transaction))]);
     } else {
       editor.update([
         resync(editor.state, { version, unconfirmed: [], difference: diffText(sharedTextOf(editor.state), current) }),

@@ -77,7 +77,7 @@ function repairOf(received: Transaction, typed: SourceRange, contexts: readonly 
   const [widest] = contexts;
   if (widest === undefined) return null;
   const insert = received.state.sliceDoc(typed.from, typed.to);
-  // The member moves stranded comments.
+  // Comments do not restore deleted text. See `UnconfirmedThreads`.
   if (mayHaveCriticMarks(insert)) return null;
   const target = contexts.map((context) => movedTo(received, context)).find((position) => position !== null);
   if (target === undefined) return restore(received.newDoc, typed, widest);

@@ -1,0 +1,40 @@
+import { Transaction, type EditorState } from '@codemirror/state';
+import { anchorsIn, reattachThreads, type Anchors } from '../../../src/markdown/review/thread-anchors.ts';
+import { CommentFreeText } from '../../../src/notes/text/comment-free-text.ts';
+import { criticMarksIn } from '../../../src/notes/text/critic-marks.ts';
+import { holdOf } from '../../editor/suggesting/mode-state.ts';
+import { syncProgressOf } from '../../editor/synchronization.ts';
+
+/**
+ * Keeps an editor's unconfirmed threads on their passages. The member may only ever see the rebased marks, so it cannot
+ * tell what the author selected.
+ */
+export class UnconfirmedThreads {
+  /** An anchor outlives its passage, because a cut and the following paste arrive separately. */
+  #anchors: Anchors = new Map();
+
+  /** Returns the edit that must follow the member's changes from `before` to `after`, or null if no thread is displaced. */
+  repair(before: EditorState, after: EditorState): Transaction | null {
+    if (before.doc === after.doc || holdOf(after) !== null) return null;
+    const marks = unconfirmedMarks(before);
+    const current = marks.size === 0 ? [] : anchorsIn(new CommentFreeText(before.doc.toString()));
+    this.#anchors = new Map([...this.#anchors, ...current].filter(([comment]) => marks.has(comment)));
+    if (this.#anchors.size === 0) return null;
+
+    // The member also moves a stranded thread that was already in flight, which leaves a second copy.
+    const changes = reattachThreads(new CommentFreeText(after.doc.toString()), this.#anchors, 'remove');
+    if (changes.empty) return null;
+    const annotations = [Transaction.remote.of(true), Transaction.addToHistory.of(false)];
+    return after.update({ changes, annotations, filter: false });
+  }
+}
+
+function unconfirmedMarks(state: EditorState): Set<string> {
+  const marks = new Set<string>();
+  for (const { changes } of syncProgressOf(state).unconfirmed) {
+    changes.iterChanges((_fromA, _toA, _fromB, _toB, inserted) => {
+      for (const { source } of criticMarksIn(inserted.toString())) marks.add(source);
+    });
+  }
+  return marks;
+}

@@ -1,0 +1,160 @@
+/**
+ * Finds a passage again in another version of its text. Diffs and rebases see moved text as deleted, so this compares
+ * the passage's surroundings instead of mapping positions.
+ */
+import type { EditorState } from '@codemirror/state';
+import { commonEnds } from '../../notes/text/common-ends.ts';
+import { weightOf, wordsOf, wouldJoinWords } from '../../notes/text/tokens.ts';
+import type { SourceRange } from '../parsed-note.ts';
+import { headlessEditor } from '../typing/headless-editor.ts';
+import { passageIn } from '../typing/passages.ts';
+
+/** The number of characters on each side of a passage that are compared. */
+const contextLength = 80;
+/** A more frequent passage is not searched for, which bounds the work. */
+const maxOccurrences = 100;
+/** A match is a coincidence if the changed words around it outweigh the matching ones by this factor. */
+const coincidenceRatio = 3;
+
+/** The words to the left and right of a range, within its line, nearest first. */
+type Context = readonly [left: readonly string[], right: readonly string[]];
+
+interface Occurrence extends SourceRange {
+  readonly context: Context;
+}
+
+/** A text without comment markup. */
+export class SearchableText {
+  readonly text: string;
+  #wordCounts: Map<string, number> | null = null;
+  #editor: EditorState | null = null;
+
+  constructor(text: string) {
+    this.text = text;
+  }
+
+  countOf(word: string): number {
+    this.#wordCounts ??= countWords(this.text);
+    return this.#wordCounts.get(word) ?? 0;
+  }
+
+  contextOf({ from, to }: SourceRange): Context {
+    const linesBefore = this.text.slice(Math.max(0, from - contextLength), from).split('\n');
+    const [right = ''] = this.text.slice(to, to + contextLength).split('\n');
+    return [proseWords(linesBefore.at(-1) ?? '').reverse(), proseWords(right)];
+  }
+
+  /** Ignores matches that start or end inside a word. */
+  occurrencesOf(words: string): Occurrence[] {
+    const ranges: SourceRange[] = [];
+    for (let from = this.text.indexOf(words); from !== -1; from = this.text.indexOf(words, from + words.length)) {
+      const to = from + words.length;
+      if (!this.#isInsideWord(from) && !this.#isInsideWord(to)) ranges.push({ from, to });
+      if (ranges.length > maxOccurrences) return [];
+    }
+    return ranges.map((range) => ({ ...range, context: this.contextOf(range) }));
+  }
+
+  /** False within code, a URL or a tag. */
+  canHoldMarks(range: SourceRange): boolean {
+    this.#editor ??= headlessEditor(this.text);
+    const allowed = passageIn(this.#editor, range);
+    return allowed !== null && this.slice(allowed) === this.slice(range).trim();
+  }
+
+  slice({ from, to }: SourceRange): string {
+    return this.text.slice(from, to);
+  }
+
+  widenToWords({ from, to }: SourceRange): SourceRange {
+    while (this.#isInsideWord(from)) from -= 1;
+    while (this.#isInsideWord(to)) to += 1;
+    return { from, to };
+  }
+
+  #isInsideWord(position: number): boolean {
+    return wouldJoinWords(this.text.charAt(position - 1), this.text.charAt(position));
+  }
+}
+
+/**
+ * Returns the range in `after` of a non-empty passage of `before`, or null if it is deleted, reworded or ambiguous.
+ *
+ * @param mapped the range of `after` that the passage's position has been mapped to
+ */
+export function findPassage(
+  passage: SourceRange,
+  before: SearchableText,
+  after: SearchableText,
+  mapped: SourceRange,
+): SourceRange | null {
+  const whole = before.widenToWords(passage);
+  const words = before.slice(whole);
+  const match = counterpartOf(whole.from, before.occurrencesOf(words), after.occurrencesOf(words));
+  if (match === null) return null;
+
+  const shift = match.from - whole.from;
+  const found = { from: passage.from + shift, to: passage.to + shift };
+  const hasMoved = found.from < mapped.from || mapped.to < found.to;
+  if (hasMoved && isCoincidence(match, before.contextOf(whole), before, after, mapped)) return null;
+  return after.canHoldMarks(found) ? found : null;
+}
+
+/** Whether the passage was more likely reworded or deleted, and the same words were written elsewhere. */
+function isCoincidence(
+  match: Occurrence,
+  original: Context,
+  before: SearchableText,
+  after: SearchableText,
+  mapped: SourceRange,
+): boolean {
+  const isAdded = (word: string): boolean => after.countOf(word) > before.countOf(word);
+  const isRemoved = (word: string): boolean => after.countOf(word) < before.countOf(word);
+  const fitsOldPlace = sharedWeight(original, after.contextOf(mapped)) > sharedWeight(original, match.context);
+  if (fitsOldPlace && proseWords(after.slice(mapped)).some(isAdded)) return true;
+
+  const neighbours = new Set(original.flat());
+  const kept = [...wordsOf(after.slice(match)), ...match.context.flat().filter((word) => neighbours.has(word))];
+  const changed = adjacentWeight(original, isRemoved) + adjacentWeight(match.context, isAdded);
+  return changed >= coincidenceRatio * totalWeight(kept);
+}
+
+/** Returns the best match for the original at `from`, among the candidates that no other original matches as well. */
+function counterpartOf(
+  from: number,
+  originals: readonly Occurrence[],
+  candidates: readonly Occurrence[],
+): Occurrence | null {
+  const own = originals.find((original) => original.from === from);
+  if (own === undefined) return null;
+  const likeness = (a: Occurrence, b: Occurrence): number =>
+    sharedWeight(a.context, b.context) + Number(a.context.every((side, i) => side.length === b.context[i]?.length)) / 2;
+  const unclaimed = candidates.filter((candidate) =>
+    originals.every((other) => other === own || likeness(other, candidate) < likeness(own, candidate)),
+  );
+  return unclaimed.sort((a, b) => likeness(own, b) - likeness(own, a))[0] ?? null;
+}
+
+function sharedWeight(a: Context, b: Context): number {
+  return totalWeight(a.flatMap((side, i) => side.slice(0, commonEnds(side, b[i] ?? []).start)));
+}
+
+/** Weighs the words on each side, up to the first one that fails the test. */
+function adjacentWeight(context: Context, test: (word: string) => boolean): number {
+  const runs = context.map((side) => {
+    const end = side.findIndex((word) => !test(word));
+    return end === -1 ? side : side.slice(0, end);
+  });
+  return totalWeight(runs.flat());
+}
+
+function countWords(text: string): Map<string, number> {
+  const counts = new Map<string, number>();
+  for (const word of wordsOf(text)) counts.set(word, (counts.get(word) ?? 0) + 1);
+  return counts;
+}
+
+/** Omits ticked checkboxes, which count as words elsewhere. */
+const proseWords = (text: string): string[] => wordsOf(text).filter((word) => word.toLowerCase() !== '[x]');
+
+const totalWeight = (words: readonly string[]): number => words.reduce((sum, word) => sum + weightOf(word), 0);

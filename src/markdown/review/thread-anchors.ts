@@ -1,0 +1,93 @@
+/**
+ * Keeps each thread on the passage that its author selected. Merges and rebases place marks by position, which leaves
+ * them behind if the passage has moved. Both therefore record the anchors first, and reattach the threads afterwards.
+ */
+import { ChangeSet, type ChangeSpec } from '@codemirror/state';
+import type { CommentFreeText } from '../../notes/text/comment-free-text.ts';
+import { marksOfPlace, threadsOf, type CommentThread } from '../../notes/text/comment-threads.ts';
+import { passageEnd, passageStart } from '../../notes/text/critic-marks.ts';
+import type { SourceRange } from '../parsed-note.ts';
+import { findPassage, SearchableText } from './find-passage.ts';
+
+/** A thread's passage, and its range in one version of the note. */
+export interface Anchor extends SourceRange {
+  readonly passage: string;
+  readonly version: SearchableText;
+}
+
+/** Keyed by the source of each thread's first comment. */
+export type Anchors = ReadonlyMap<string, Anchor>;
+
+interface Move extends SourceRange {
+  readonly thread: CommentThread;
+}
+
+/** A thread that occurs several times is anchored to its first non-empty passage. */
+export function anchorsIn(note: CommentFreeText): Anchors {
+  const version = new SearchableText(note.text);
+  const anchors = new Map<string, Anchor>();
+  for (const [comment, { places }] of threadsByFirstComment(note)) {
+    const range = places.map((place) => bareRange(note, place)).find(({ from, to }) => from < to);
+    if (range !== undefined)
+      anchors.set(comment, { ...range, version, passage: note.text.slice(range.from, range.to) });
+  }
+  return anchors;
+}
+
+/**
+ * Returns a change to the source of `note` that moves displaced threads back to their passages, if those still exist.
+ *
+ * @param copies what to do with a thread that is on its passage but also elsewhere, as in the versions of a conflict
+ */
+export function reattachThreads(note: CommentFreeText, anchors: Anchors, copies: 'keep' | 'remove'): ChangeSet {
+  const version = new SearchableText(note.text);
+  const moves: Move[] = [];
+  for (const [comment, thread] of threadsByFirstComment(note)) {
+    const anchor = anchors.get(comment);
+    if (anchor === undefined) continue;
+    const ranges = thread.places.map((place) => bareRange(note, place));
+    const isOnPassage = ({ from, to }: SourceRange): boolean => note.text.slice(from, to) === anchor.passage;
+    if (copies === 'keep' ? ranges.some(isOnPassage) : ranges.every(isOnPassage)) continue;
+    const target = findPassage(anchor, anchor.version, version, bareRange(note, thread.places[0]));
+    if (target !== null) moves.push({ ...target, thread });
+  }
+  return ChangeSet.of(changesFor(moves, note), note.sourceLength);
+}
+
+function changesFor(moves: readonly Move[], note: CommentFreeText): ChangeSpec[] {
+  const removals = moves.flatMap(({ thread }) => thread.places.flatMap(marksOfPlace));
+  const ends = moves.map(({ thread, to }) => ({
+    from: note.sourceOf(to - 1) + 1,
+    insert: passageEnd + thread.comments.map(({ source }) => source).join(''),
+  }));
+  const starts = moves.map((move) => ({
+    from: note.sourceOf(move.from),
+    insert: passageStart(needsLabel(move, moves, note) ? (move.thread.comments[0]?.signature?.thread ?? null) : null),
+  }));
+  // At the same position, close one passage before opening the next.
+  return [removals, ends, starts];
+}
+
+/** Whether the passage will contain a line break or other marks. See `threadSplices`. */
+function needsLabel({ from, to, thread }: Move, moves: readonly Move[], note: CommentFreeText): boolean {
+  const containsMarks = note.sourceOf(to - 1) - note.sourceOf(from) >= to - from;
+  const overlapsMove = moves.some((other) => other.thread !== thread && other.from < to && from < other.to);
+  return containsMarks || overlapsMove || note.text.slice(from, to).includes('\n');
+}
+
+/** Omits threads from other apps that start with identical comments, because nothing tells them apart. */
+function threadsByFirstComment(note: CommentFreeText): Map<string, CommentThread> {
+  const threads = new Map<string, CommentThread>();
+  const seen = new Set<string>();
+  for (const thread of threadsOf(note.marks).threads) {
+    const comment = thread.comments[0]?.source ?? '';
+    if (seen.has(comment)) threads.delete(comment);
+    else threads.set(comment, thread);
+    seen.add(comment);
+  }
+  return threads;
+}
+
+function bareRange(note: CommentFreeText, { from, to }: SourceRange): SourceRange {
+  return { from: note.positionOf(from), to: note.positionOf(to) };
+}
