@@ -1,6 +1,6 @@
-import { ChangeSet, EditorState } from '@codemirror/state';
+import { ChangeSet, EditorState, type Transaction } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import { receive, synchronization } from '../../renderer/editor/synchronization.ts';
+import { confirmLocalEdit, receive, synchronization } from '../../renderer/editor/synchronization.ts';
 import { UnconfirmedThreads } from '../../renderer/state/sync/unconfirmed-threads.ts';
 import { mergeNotes } from '../../src/merge/merge-notes.ts';
 import { applyStep } from '../../src/notes/stamps/steps.ts';
@@ -162,4 +162,16 @@ describe.each([
       if (text.includes(phrase.found)) expect(passagesOf('00000s', result), story).toEqual([phrase.found]);
     },
   );
+});
+
+it('an editor stops reattaching a thread if the host keeps reverting that', () => {
+  const unconfirmed = new UnconfirmedThreads();
+  const start = EditorState.create({ doc: withThreads('rope «»'), extensions: synchronization(0) });
+  const changes = [threadSplices(0, 'rope', '00000c', comment('c', 'Why?')), { from: 5, to: start.doc.length }];
+  let edit: Transaction | null = start.update({ changes });
+  for (let round = 0; round < 100 && edit !== null; round += 1) {
+    const reversal = { changes: edit.changes.invert(start.doc), continues: false };
+    edit = unconfirmed.repair(edit.state, receive(confirmLocalEdit(edit.state).state, reversal).state);
+  }
+  expect(edit?.changes).toBeUndefined();
 });

@@ -5,6 +5,9 @@ import { criticMarksIn } from '../../../src/notes/text/critic-marks.ts';
 import { holdOf } from '../../editor/suggesting/mode-state.ts';
 import { syncProgressOf } from '../../editor/synchronization.ts';
 
+/** A host reverts a repair that the visitor may not make, which would otherwise prompt the next one forever. */
+const maxRepairs = 20;
+
 /**
  * Keeps an editor's unconfirmed threads on their passages. The member may only ever see the rebased marks, so it cannot
  * tell what the author selected.
@@ -12,18 +15,23 @@ import { syncProgressOf } from '../../editor/synchronization.ts';
 export class UnconfirmedThreads {
   /** An anchor outlives its passage, because a cut and the following paste arrive separately. */
   #anchors: Anchors = new Map();
+  /** How often each thread has been through a repair. */
+  readonly #repairs = new Map<string, number>();
 
   /** Returns the edit that must follow the member's changes from `before` to `after`, or null if no thread is displaced. */
   repair(before: EditorState, after: EditorState): Transaction | null {
     if (before.doc === after.doc || holdOf(after) !== null) return null;
     const marks = unconfirmedMarks(before);
     const current = marks.size === 0 ? [] : anchorsIn(new CommentFreeText(before.doc.toString()));
-    this.#anchors = new Map([...this.#anchors, ...current].filter(([comment]) => marks.has(comment)));
+    const repairsOf = (comment: string): number => this.#repairs.get(comment) ?? 0;
+    const isTracked = (comment: string): boolean => marks.has(comment) && repairsOf(comment) < maxRepairs;
+    this.#anchors = new Map([...this.#anchors, ...current].filter(([comment]) => isTracked(comment)));
     if (this.#anchors.size === 0) return null;
 
     // The member also moves a stranded thread that was already in flight, which leaves a second copy.
     const changes = reattachThreads(new CommentFreeText(after.doc.toString()), this.#anchors, 'remove');
     if (changes.empty) return null;
+    for (const comment of this.#anchors.keys()) this.#repairs.set(comment, repairsOf(comment) + 1);
     const annotations = [Transaction.remote.of(true), Transaction.addToHistory.of(false)];
     return after.update({ changes, annotations, filter: false });
   }

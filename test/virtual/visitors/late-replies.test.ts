@@ -4,6 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { visitorMarks } from '../../../src/api/visits/visitor.ts';
+import { threadSplices } from '../../../src/notes/text/comment-threads.ts';
 import { writeComment } from '../../../src/notes/text/critic-marks.ts';
 import { VisitorPage } from './page.ts';
 import { setUpSharedTag } from './scene.ts';
@@ -56,3 +57,30 @@ describe('a reply that races with the deletion of its line leaves the next headi
     });
   });
 });
+
+it.each(['resume', 'reconnect'] as const)(
+  "a reviewer's late comment follows its moved line if the page must %s",
+  async (ending) => {
+    const { office, time, bo, mia, call } = await setUpSharedTag('suggest');
+    const note = await office.createNote('- chairs\n- tea\n- soup\n\n#work');
+    await time.pass(5_000);
+    const page = new VisitorPage(mia, note);
+    await time.finish(page.window.session.open());
+    page.stall();
+    page.window.update([page.window.state.update({ changes: threadSplices(2, 'chairs', 'k3f9x2', answer) })]);
+    page.window.session.send();
+    const splices = [
+      { from: 0, to: 9, insert: '' },
+      { from: 22, to: 22, insert: '- chairs\n' },
+    ];
+    await call(bo, 'notes.edit', { note, splices });
+    await time.pass(1_000);
+    page[ending]();
+    await time.pass(1_000);
+    expect(await office.gather()).toContainEqual({
+      note,
+      title: 'Plan',
+      text: `- tea\n- soup\n- {==chairs==}${answer}\n\n#work`,
+    });
+  },
+);
