@@ -44,7 +44,9 @@ export function reattachThreads(note: CommentFreeText, anchors: Anchors, copies:
   const moves: Move[] = [];
   for (const [comment, thread] of threadsByFirstComment(note)) {
     const anchor = anchors.get(comment);
-    if (anchor === undefined) continue;
+    // Resolving a thread removes its highlight, even if a concurrent edit keeps one of its comments.
+    const wasResolved = thread.places.every(({ tail }) => tail[0]?.type !== 'end');
+    if (anchor === undefined || wasResolved) continue;
     const ranges = thread.places.map((place) => bareRange(note, place));
     const isOnPassage = ({ from, to }: SourceRange): boolean => note.text.slice(from, to) === anchor.passage;
     if (copies === 'keep' ? ranges.some(isOnPassage) : ranges.every(isOnPassage)) continue;
