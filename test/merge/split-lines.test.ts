@@ -65,3 +65,12 @@ it('a new line between the parts of a split line keeps its author', () => {
   expect(lines.map(({ text }) => text)).toEqual(['- rice beans', '- green tea', '- salt and pepper']);
   expect(lines.slice(1).map(({ edit }) => edit?.editor)).toEqual(['Ana', 'Bo']);
 });
+
+it('an untouched line between the parts of a split line keeps its author', () => {
+  const base = edited(committed('- rice beans oil\n- salt pepper'), 'Dee', ['oil{>\n- green tea}']);
+  const ana = edited(base, 'Ana', ['salt{ >\n- }', '{- rice beans oil\n>}', 'salt{>\n- rice beans oil}']);
+  const bo = edited(base, 'Bo', ['salt{ >\n- }', 'oil{>\n- plum jam}']);
+
+  const lines = linesOf(merge(ana, bo).note).filter(({ text }) => text === '- green tea');
+  expect(lines.map(({ edit }) => edit?.editor)).toEqual(['Dee']);
+});

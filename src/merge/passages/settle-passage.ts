@@ -81,13 +81,13 @@ function settle(passage: Passage, context: Context): void {
   if (kept === undefined || other === undefined) return;
   const [texts, otherTexts] = [merged.versions[first].split('\n'), merged.versions[otherSide(first)].split('\n')];
 
+  const authors = editsByText([...lines[otherSide(first)], ...lines[first]]);
   let nextId = firstAddedId(other) + texts.length;
   const added = (text: string): StampedLine => ({ id: nextId++, text, stamp: context.stamp, edit: other.edit });
   const quote = (version: readonly string[], firstLines: number): StampedLine[] =>
     (other.edit === null ? version : quoteVersion(version, context.sign(other.edit), firstLines)).map(added);
   const ids = keptIds(texts, lines[first], lines[otherSide(first)]);
   const { edit } = isCleanMerge(merged) && merged.versions[0] !== textOf(lines[first]) ? other : kept;
-  const authors = editsOfNewLines(passage);
   let result = texts.map((text, i): StampedLine => ({
     id: ids.get(i) ?? firstAddedId(other) + i,
     text,
@@ -101,7 +101,8 @@ function settle(passage: Passage, context: Context): void {
     const others = context.isQuoted(host, otherSide(first)) ? otherTexts.map(unquote) : otherTexts;
     if (enclosing === null) result = withQuotes(result, others, quote, passage.areParagraphs === true);
     else enclosing.quote.all.at(-1)?.appended.push(...quote(enclosing.texts, enclosing.quote.first.length));
-  } else if (merged.areTwoEntries === true) result.push(...otherTexts.map(added));
+  } else if (merged.areTwoEntries === true)
+    result.push(...otherTexts.map((text) => ({ ...added(text), edit: authors.get(text) ?? other.edit })));
 
   for (const place of passage.places) if (place !== host) vacate(place);
   [host.lines[first], host.lines[otherSide(first)]] = [kept, other];
@@ -110,10 +111,9 @@ function settle(passage: Passage, context: Context): void {
   else if (merged.needsReading) host.finding = 'doubt';
 }
 
-/** Maps the text of each new line to its edit, so that a line that survives the merge intact keeps its author. */
-function editsOfNewLines({ places }: Passage): Map<string, EditRef | null> {
-  const added = places.flatMap((place) => sides.flatMap((side) => newLine(place, side) ?? []));
-  return new Map(added.filter(({ text }) => hasWords(text)).map(({ text, edit }) => [text, edit]));
+/** Maps the text of each line to its edit, so that a line that survives the merge intact keeps its author. */
+function editsByText(lines: readonly StampedLine[]): Map<string, EditRef | null> {
+  return new Map(lines.filter(({ text }) => hasWords(text)).map(({ text, edit }) => [text, edit]));
 }
 
 /**
