@@ -166,6 +166,7 @@ function placesOf(thread: CommentThread): ThreadOccurrence[] {
 export function changeAt(place: PassageRange, rewording: SuggestedWording, note: SlicedText): SuggestedChange | null {
   const passage = new CommentFreeText(note.slice(place.from, place.to));
   if (passage.text !== rewording.before || isInserted(place, rewording, note)) return null;
+  if (fillsOccupiedCell(place, rewording, note)) return null;
   const { from, to, insert } = replacedWords(rewording);
   return {
     from: place.from + passage.sourceOf(from),
@@ -191,4 +192,24 @@ function isInserted({ from, to }: PassageRange, { before, after }: SuggestedWord
     ? wordsAndSigns(bareText(from, to + reach).slice(0, after.length + 1)).slice(0, wanted.length)
     : wordsAndSigns(bareText(from - reach, to).slice(-after.length - 1)).slice(-wanted.length);
   return found.join('') === after;
+}
+
+/** How far to look for the edges of a cell, which also contains the suggestion's comments. */
+const cellReach = 5_000;
+
+/**
+ * Whether a suggestion for an empty table cell would add to text that the cell now has. Its passage is only the cell's
+ * padding, so typing in the cell does not change it.
+ */
+function fillsOccupiedCell({ from, to }: PassageRange, { before, after }: SuggestedWording, note: SlicedText): boolean {
+  if (!/^[ |]+$/.test(before)) return false;
+  const left = withoutCriticMarks(note.slice(Math.max(0, from - cellReach), from));
+  // The slice can end inside a comment.
+  const [right = ''] = withoutCriticMarks(note.slice(to, to + cellReach)).split('{>>');
+  const [previous = '', next = ''] = [/[^ ](?= *$)/.exec(left)?.[0], /[^ ]/.exec(right)?.[0]];
+  const isInRow = /(?:^|\n)[> \t]*\|.*$/.test(left);
+  if (!isInRow || !(previous + before + next).includes('|')) return false;
+  const cells = after.split('|');
+  const isText = (part = ''): boolean => /[^\s|]/.test(part);
+  return (isText(previous) && isText(cells[0])) || (isText(next) && isText(cells.at(-1)));
 }

@@ -80,3 +80,18 @@ it.each(['ten', 'nine sharp'])('%j is applied once if two people accept it and o
   const late = edits.reduce((edit, earlier) => rebaseOver(edit, earlier));
   expect(applied(late.changes, accepted(answered))).toBe(after);
 });
+
+it.each([
+  [`| Tea | ${suggested(' ', '4 ')}|`, false],
+  [`| Tea | 5${suggested(' ', '4 ')}|`, true],
+  [`| Tea | ${suggested(' ', '4 ')}5 |`, true],
+  [`| Tea |${suggested(' ', ' 4 ')}${comment('a', 'Why? '.repeat(200))}5|`, true],
+  [`| Tea |${suggested(' ', ' 4 ')}${comment('a', 'Why? '.repeat(2_000))}|`, false],
+  [`| ${suggested(' |  ', 'Tea | 4 ')}5|`, true],
+  [`| Tea | 5${suggested(' ', ' |\n| Oil | 6 ')}|`, false],
+  [`\nHome | Page${suggested(' ', 's ')}| Help`, false],
+  [`| Green${suggested(' ', '-')}tea | 5 |`, false],
+])('text in a cell makes a suggestion outdated only if that fills the same cell (%#)', (row, isOutdated) => {
+  const suggestions = suggestionsIn(`| Item | Count |\n| --- | --- |\n${row}`);
+  expect(suggestions.map(({ changes }) => changes.length === 0)).toEqual([isOutdated]);
+});

@@ -112,6 +112,13 @@ describe('an empty table cell', () => {
     expect(mia.receive(mia.decision('accept')).text).toBe(text);
   });
 
+  it.each(['| 3 | ‸|', '| 3 | ‸ |'])('in %j makes its suggestion outdated once someone types in it', (row) => {
+    const mia = new SuggestingEditor(`${table} |\n${row}`).press('"4"');
+    mia.switchTo('editing');
+    mia.clickAfter('| 3').press('Tab', '"5"').deliver();
+    expect(mia.suggestions).toMatchObject([{ changes: [] }]);
+  });
+
   it('can still be filled after the changes to its neighbours have been accepted', () => {
     const mia = new SuggestingEditor(`${table} |\n| Tea | ‸ |\n| Oil | 6 |`).press('"4"').pause();
     mia.clickAfter('Tea').press('"s"').clickAfter('Oil').press('"s"').switchTo('editing');
