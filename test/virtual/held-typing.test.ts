@@ -1,4 +1,4 @@
-/** A colleague changes a word or line while letters typed in it have not left the editor, as on a full disk. */
+/** A colleague changes a word or line while an edit to it has not left the editor, as on a full disk. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Splice } from '../../src/notes/text/splices.ts';
 import type { Laptop } from './support/laptop.ts';
@@ -45,5 +45,58 @@ describe.each(['open', 'reopening'])('letters held in an editor that is %s', (ph
 
     const { text } = await time.finish(ana.call('notes.open', { note }));
     expect([window.text, text]).toEqual([expected, expected]);
+  });
+});
+
+describe.each(['has a full disk', 'is reopening the note'])('an edit that is held while its laptop %s', (fault) => {
+  /** Bo makes the `held` edit, and then Ana makes hers one by one. */
+  async function textAfter(base: string, held: Splice[], edits: Splice[]): Promise<string> {
+    const { time } = office;
+    const [ana, bo] = office.laptops as [Laptop, Laptop];
+    const note = await office.createNote(`${base}\n\nEnd`);
+    await time.pass(1_000);
+    const window = await time.finish(bo.open(note));
+    if (fault === 'has a full disk') bo.disk.spaceBytes = 0;
+    else window.session.disconnected();
+    // The member accepts one edit before it notices the full disk.
+    window.replace(paste(window.text.length, '.'));
+    await time.pass(2_000);
+    window.update([window.state.update({ changes: held })]);
+    window.session.send();
+
+    for (const splice of edits) {
+      await time.finish(ana.call('notes.edit', { note, splices: [splice] }));
+      await time.pass(200);
+    }
+    if (fault === 'has a full disk') bo.disk.spaceBytes = Infinity;
+    else await time.finish(window.session.open());
+    await time.pass(10_000);
+    const { text } = await time.finish(ana.call('notes.open', { note }));
+    expect([window.text, window.session.state]).toMatchObject([text, { unkept: null }]);
+    return text.replace('\n\nEnd.', '');
+  }
+
+  const keys = (at: number, text: string): Splice[] => text.split('').map((key, i) => paste(at + i, key));
+  const list = '- tent\n- long rope\n- maps';
+  const [deletion, move] = [[cut(6, 18)], [cut(6, 18), paste(25, '\n- long rope')]];
+
+  // prettier-ignore
+  it.each<[string, Splice[], Splice[], string]>([
+    ['keeps a word that a colleague extends', [cut(13, 18)], keys(18, 'way'), '- tent\n- long ropeway\n- maps'],
+    ['keeps a word that a colleague types into', [cut(8, 18)], keys(10, 'oo'), '- tent\n- looong\n- maps'],
+    ['keeps the space before a replaced word', [cut(13, 18)], [{ from: 14, to: 18, insert: 'mast' }], '- tent\n- long mast\n- maps'],
+    ['keeps a line that a colleague adds to', deletion, keys(18, ' bag'), '- tent\n- long rope bag\n- maps'],
+    ['lets a colleague go on editing that line', deletion, [paste(18, 's'), cut(8, 13)], '- tent\n- ropes\n- maps'],
+    ['takes new letters along with a moved line', move, keys(18, 'way'), '- tent\n- maps\n- long ropeway'],
+    ['leaves a new line behind', move, keys(18, '\n- oil'), '- tent\n- oil\n- maps\n- long rope'],
+    ['still deletes the word before a new word', [cut(13, 18)], keys(18, ' bag'), '- tent\n- long bag\n- maps'],
+    ['still deletes the line above a new line', deletion, keys(18, '\n- oil'), '- tent\n- oil\n- maps'],
+    ['still deletes the line below a new line', deletion, keys(6, '\n- oil'), '- tent\n- oil\n- maps'],
+    ['keeps a pasted line apart from the line above', deletion, [paste(7, '- oil\n')], '- tent\n- oil\n- maps'],
+    ['keeps a pasted line apart from the line below', [cut(7, 19)], [paste(18, '\n- oil')], '- tent\n- oil\n- maps'],
+    ['still deletes the line below new letters', deletion, keys(6, 's'), '- tents\n- maps'],
+    ['still deletes a last letter', [cut(17, 18)], keys(18, 'y'), '- tent\n- long ropy\n- maps'],
+  ])('%s', async (_name, held, edits, expected) => {
+    expect(await textAfter(list, held, edits)).toBe(expected);
   });
 });

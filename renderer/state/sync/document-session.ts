@@ -34,6 +34,7 @@ import { repairStrandedTyping } from './stranded-typing.ts';
 import { SyncedText } from './synced-text.ts';
 import { UnconfirmedThreads } from './unconfirmed-threads.ts';
 import { missingInsertions, unsentEdits, type UnsentEdits } from './unsent-edits.ts';
+import { withdrawDeletions } from './withdrawn-deletions.ts';
 
 export interface SessionOptions {
   readonly member: Member;
@@ -309,7 +310,7 @@ export class DocumentSession {
       if (isUndoable) awaited.hasChanged = true;
       this.#synced.received(edits, isOwn, transaction.state);
       // The member reverts refused text in the event that confirms it. That text must not come back.
-      if (!followsOwn || by !== undefined) transactions.push(...this.#recordRepair(repairStrandedTyping(transaction)));
+      if (!followsOwn || by !== undefined) transactions.push(...this.#repairTyping(transaction, this.#synced.text));
       followsOwn = isOwn;
     }
     this.#show(editor, transactions);
@@ -321,6 +322,14 @@ export class DocumentSession {
     const last = received.at(-1);
     if (last === undefined) return;
     editor.update([...received, ...this.#recordRepair(this.#threads.repair(editor.state, last.state))]);
+  }
+
+  #repairTyping(received: Transaction, synced: Text): Transaction[] {
+    const repair = repairStrandedTyping(received, synced);
+    if (repair === null) return [];
+    const isSending = this.#unanswered > 0 || (this.#phase.type === 'open' && this.#phase.batch.exists);
+    const withdrawal = isSending ? null : withdrawDeletions(repair.state, synced);
+    return [...this.#recordRepair(repair), ...this.#recordRepair(withdrawal)];
   }
 
   #recordRepair(repair: Transaction | null): Transaction[] {
@@ -399,7 +408,7 @@ export class DocumentSession {
       for (const edit of unanswered) if (edit.comments !== undefined) this.#returnMissing([edit], current);
       const transaction = resync(editor.state, { version, ...this.#carryOver(editor.state, current, count, end) });
       this.#keepOriginal(transaction);
-      this.#show(editor, [transaction, ...this.#recordRepair(repairStrandedTyping(transaction))]);
+      this.#show(editor, [transaction, ...this.#repairTyping(transaction, current)]);
     } else {
       editor.update([
         resync(editor.state, { version, unconfirmed: [], difference: diffText(sharedTextOf(editor.state), current) }),

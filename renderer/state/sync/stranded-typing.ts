@@ -1,7 +1,7 @@
 /**
- * A rebase keeps unconfirmed typing even if someone has removed the word or line that it belongs to, which attaches it
- * to the neighbouring text. The member may never see where it was typed, so the editor repairs this with a further
- * edit. As in a merge, typing follows a move and wins over a deletion.
+ * A rebase keeps typing even if a concurrent edit has removed the word or line that it belongs to, which attaches it to
+ * the neighbouring text. If either edit is still in the editor, the member may never see that they crossed, so the editor
+ * repairs this with a further edit. As in a merge, typing follows a move and wins over a deletion.
  */
 import { EditorSelection, Transaction, type ChangeSet, type ChangeSpec, type Text } from '@codemirror/state';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
@@ -17,41 +17,75 @@ interface Context {
   readonly separator: ' ' | '\n';
 }
 
+/** A change that may have removed the context of some typing. Both texts contain the typing. */
+interface Removal {
+  readonly changes: ChangeSet;
+  readonly before: Text;
+  readonly after: Text;
+}
+
+interface StrandedTyping {
+  /** The range before the removal. */
+  readonly typed: SourceRange;
+  /** The range after the removal. */
+  readonly rebased: SourceRange;
+  readonly contexts: readonly [Context, ...Context[]];
+}
+
 interface Repair {
   readonly changes: ChangeSpec;
   /** Returns the start of the typing after all repairs. */
   startAfter(repairs: ChangeSet): number;
 }
 
-/** Returns the edit that must follow `received`, a change from the member, or null if it has stranded nothing. */
-export function repairStrandedTyping(received: Transaction): Transaction | null {
-  const { startState, state } = received;
+/**
+ * Returns the edit that must follow `received`, or null if nothing is stranded. `received` is a change from the member,
+ * whose text is now `synced`.
+ */
+export function repairStrandedTyping(received: Transaction, synced: Text): Transaction | null {
+  const { startState, state, newDoc: after } = received;
   const { unconfirmed } = syncProgressOf(state);
-  if (unconfirmed.length === 0 || holdOf(state) !== null) return null;
-  const deleted = deletedRanges(received.changes);
-  if (deleted.length === 0) return null;
+  if (!received.docChanged || unconfirmed.length === 0 || holdOf(state) !== null) return null;
 
-  const deletionStarts = new Map(deleted.map(({ from, to }) => [to, from]));
-  const deletionEnds = new Map(deleted.map(({ from, to }) => [from, to]));
-  const { invertedDesc } = received.changes;
-  const typing = unconfirmed.map((edit) => edit.changes).reduce((all, next) => all.compose(next));
-  const repairs = insertedRanges(typing).flatMap((rebased) => {
-    const typed = { from: invertedDesc.mapPos(rebased.from, 1), to: invertedDesc.mapPos(rebased.to, -1) };
-    const removed = { from: deletionStarts.get(typed.from) ?? typed.from, to: deletionEnds.get(typed.to) ?? typed.to };
-    const repair = repairOf(received, rebased, lostContexts(startState.doc, typed, removed));
-    return repair === null ? [] : { ...repair, typed };
+  const local = unconfirmed.map((edit) => edit.changes).reduce((all, next) => all.compose(next));
+  const ofMember = { changes: received.changes, before: startState.doc, after };
+  const own = strandedBy(ofMember, local).flatMap((typing) => {
+    const repair = repairOf(ofMember, typing);
+    return repair === null ? [] : { ...repair, typed: typing.typed };
   });
-  const changes = state.changes(repairs.map((repair) => repair.changes));
+  const ofEditor = { changes: local, before: synced, after };
+  const theirs = strandedBy(ofEditor, received.changes).map((typing) =>
+    // A colleague's new lines do not follow a move, because that would change their author.
+    isWholeLines(synced, typing.typed)
+      ? separateLines(after, typing.rebased)
+      : (repairOf(ofEditor, typing)?.changes ?? []),
+  );
+  const changes = state.changes([own.map((repair) => repair.changes), theirs]);
   if (changes.empty) return null;
 
   const { head, empty } = startState.selection.main;
-  const atCursor = repairs.find(({ typed }) => empty && typed.from <= head && head <= typed.to);
+  const atCursor = own.find(({ typed }) => empty && typed.from <= head && head <= typed.to);
   const cursor = atCursor && EditorSelection.cursor(atCursor.startAfter(changes) + head - atCursor.typed.from);
   return state.update({
     changes,
     selection: cursor && state.selection.map(changes).replaceRange(cursor),
     annotations: [Transaction.remote.of(true), Transaction.addToHistory.of(false)],
     filter: false,
+  });
+}
+
+/** Returns the insertions of `typing` that have lost their word or line. Both changes produce the same text. */
+function strandedBy(removal: Removal, typing: ChangeSet): StrandedTyping[] {
+  const deleted = deletedRanges(removal.changes);
+  if (deleted.length === 0) return [];
+  const deletionStarts = new Map(deleted.map(({ from, to }) => [to, from]));
+  const deletionEnds = new Map(deleted.map(({ from, to }) => [from, to]));
+  const { invertedDesc } = removal.changes;
+  return insertedRanges(typing).flatMap((rebased) => {
+    const typed = { from: invertedDesc.mapPos(rebased.from, 1), to: invertedDesc.mapPos(rebased.to, -1) };
+    const removed = { from: deletionStarts.get(typed.from) ?? typed.from, to: deletionEnds.get(typed.to) ?? typed.to };
+    const [widest, ...others] = lostContexts(removal.before, typed, removed);
+    return widest === undefined ? [] : { typed, rebased, contexts: [widest, ...others] };
   });
 }
 
@@ -73,25 +107,23 @@ function lostContexts(text: Text, typed: SourceRange, removed: SourceRange): Con
   return contexts;
 }
 
-function repairOf(received: Transaction, typed: SourceRange, contexts: readonly Context[]): Repair | null {
-  const [widest] = contexts;
-  if (widest === undefined) return null;
-  const insert = received.state.sliceDoc(typed.from, typed.to);
+function repairOf(removal: Removal, { rebased, contexts }: StrandedTyping): Repair | null {
+  const insert = removal.after.sliceString(rebased.from, rebased.to);
   // Comments do not restore deleted text. See `UnconfirmedThreads`.
   if (mayHaveCriticMarks(insert)) return null;
-  const target = contexts.map((context) => movedTo(received, context)).find((position) => position !== null);
-  if (target === undefined) return restore(received.newDoc, typed, widest);
-  if (target === typed.from || target === typed.to) return null;
-  return { changes: [typed, { from: target, insert }], startAfter: (repairs) => repairs.mapPos(target, -1) };
+  const target = contexts.map((context) => movedTo(removal, context)).find((position) => position !== null);
+  if (target === undefined) return restore(removal.after, rebased, contexts[0]);
+  if (target === rebased.from || target === rebased.to) return null;
+  return { changes: [rebased, { from: target, insert }], startAfter: (repairs) => repairs.mapPos(target, -1) };
 }
 
 /** Returns the position between `head` and `tail` if the change inserts them exactly once, as whole words. */
-function movedTo({ changes, newDoc }: Transaction, { head, tail }: Context): number | null {
+function movedTo({ changes, after }: Removal, { head, tail }: Context): number | null {
   const sought = head + tail;
   if (!letter.test(sought)) return null;
   const positions: number[] = [];
   for (const { from, to } of insertedRanges(changes)) {
-    const inserted = newDoc.sliceString(from, to);
+    const inserted = after.sliceString(from, to);
     for (let at = inserted.indexOf(sought); at !== -1; at = inserted.indexOf(sought, at + sought.length)) {
       const neighbours = inserted.charAt(at - 1) + inserted.charAt(at + sought.length);
       if (!letter.test(neighbours)) positions.push(from + at + head.length);
@@ -115,10 +147,31 @@ function restore(text: Text, { from, to }: SourceRange, { head, tail, separator 
   };
 }
 
+/** New lines bring a line break at one end. Moves it to the other end if a deletion has taken the break there. */
+function separateLines(text: Text, { from, to }: SourceRange): ChangeSpec {
+  const isBreak = (at: number): boolean => isLineBreak(text, at);
+  if (isWholeLines(text, { from, to })) return [];
+  if (isBreak(to - 1) && isBreak(to))
+    return [
+      { from, insert: '\n' },
+      { from: to - 1, to },
+    ];
+  if (isBreak(from - 1) && isBreak(from))
+    return [
+      { from, to: from + 1 },
+      { from: to, insert: '\n' },
+    ];
+  return [];
+}
+
 function insertedRanges(changes: ChangeSet): SourceRange[] {
   const ranges: SourceRange[] = [];
   changes.desc.iterChangedRanges((_fromA, _toA, from, to) => void (from < to && ranges.push({ from, to })));
   return ranges;
+}
+
+function isWholeLines(text: Text, { from, to }: SourceRange): boolean {
+  return [0, 1].some((shift) => isLineBreak(text, from - shift) && isLineBreak(text, to - shift));
 }
 
 const letter = /[\p{L}\p{N}]/u;
