@@ -12,6 +12,30 @@ describe.each([
   ['with a sequencer', 7, 'ABC'],
   ['offline', 3, ''],
 ])('%s', (_where, laptops, room) => {
+  it('choosing opposite sides of a merge warning at once asks again, instead of joining the texts', async () => {
+    const group = await SplitGroup.open({ laptops });
+    const { office } = group;
+    const people = group.laptops.slice(0, 2);
+    const note = await office.createNote('The red door may be opened by staff.');
+    await group.arrange('');
+    const splices = [
+      { from: 16, to: 16, insert: ' not' },
+      { from: 30, to: 35, insert: 'guests' },
+    ];
+    await office.time.finish(
+      Promise.all(people.map((each, i) => each.call('notes.edit', { note, splices: [splices[i]!] }))),
+    );
+    await office.gather();
+    const { doubt } = office.doubtsIn(note)[0]!;
+
+    await group.arrange(room);
+    const choices = ([0, 1] as const).map((take) => people[take]!.call('doubts.settle', { note, doubt, take }));
+    await office.time.finish(Promise.all(choices));
+    await office.time.pass(5_000);
+    expect((await office.gather())[0]!.text).not.toMatch(/door.*door/);
+    expect(office.doubtsIn(note)).toHaveLength(1);
+  });
+
   it('a reply to a line that someone is deleting leaves the next line intact, in either order', async () => {
     const group = await SplitGroup.open({ laptops });
     const { office } = group;

@@ -54,8 +54,9 @@ export function doubtOf(
     const [edit, text] = [edits[side], texts[side]];
     return { editor: edit?.editor ?? null, atMs: edit?.atMs ?? 0, text: text && withoutCriticMarks(text) };
   });
-  const hash = derivedId(line, ...sides.map((side) => side.text ?? '').sort());
   const text = merged.text.sliceString(from, to);
+  // If two people choose opposite sides, the same texts merge into another result, which needs a warning of its own.
+  const hash = derivedId(line, withoutCriticMarks(text), ...sides.map((side) => side.text ?? '').sort());
   return truncateDoubt({ id: doubtId(reason, hash), from, text, sides, isCut: false, stamp });
 }
 

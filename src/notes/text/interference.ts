@@ -52,8 +52,8 @@ function strandsComment(other: ChangeSet, { changes }: Edit, text: Text): boolea
 }
 
 /**
- * Returns true if one side adds to a line or word that the other deletes. A rebase would attach the new text to a
- * neighbouring line or word, whereas a merge keeps it in its context.
+ * Returns true if one side adds to a line or word that the other deletes, or if both rewrite the same passage. A rebase
+ * would attach the new text to its neighbour, whereas a merge keeps it in its context.
  */
 export function strandsText(other: ChangeSet, edits: Edit, text: Text): boolean {
   return (
@@ -61,8 +61,24 @@ export function strandsText(other: ChangeSet, edits: Edit, text: Text): boolean 
     typesOnDeletedLine(other, edits.changes, text) ||
     typesOnDeletedLine(edits.changes, other, text) ||
     extendsDeletedWord(other, edits.changes, text) ||
-    extendsDeletedWord(edits.changes, other, text)
+    extendsDeletedWord(edits.changes, other, text) ||
+    rewritesSamePassage(other, edits.changes, text)
   );
+}
+
+/** Whether both replace the same several words with different texts, as when they choose opposite sides of a merge warning. */
+function rewritesSamePassage(a: ChangeSet, b: ChangeSet, text: Text): boolean {
+  const rewrites = new Map<number, { readonly to: number; readonly insert: Text }>();
+  a.iterChanges((from, to, _fromB, _toB, insert) => {
+    if (insert.length > 0 && /[\s，。！？]/.test(text.sliceString(from, to))) rewrites.set(from, { to, insert });
+  });
+  if (rewrites.size === 0) return false;
+  let differs = false;
+  b.iterChanges((from, to, _fromB, _toB, insert) => {
+    const rival = rewrites.get(from);
+    differs ||= rival?.to === to && insert.length > 0 && !insert.eq(rival.insert);
+  });
+  return differs;
 }
 
 function extendsDeletedWord(typing: ChangeSet, deleting: ChangeSet, text: Text): boolean {
