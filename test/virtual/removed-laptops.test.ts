@@ -191,3 +191,13 @@ describe('the text that a laptop shared before its removal', () => {
     expect(noticesOn(ana)).toEqual([]);
   });
 });
+
+it("a member's uncommitted title returns when a removed laptop's titles are dropped", async () => {
+  await removeEvaUnnoticed();
+  const { time } = office;
+  for (const [i, laptop] of [dee, dee, eva, eva].entries()) {
+    await time.finish(laptop.call('notes.rename', { note, title: `${laptop.name} ${i}` }));
+    await time.pass(3_000);
+  }
+  expect(await reunite()).toEqual([['Dee 1', budget]]);
+});

@@ -9,7 +9,7 @@
  *     draft    = format, stamps, title text, text, count, (id, id above + 1, stamp, edit, stamp and edit that replaced it, text)*, doubts, titles
  *     delta    = format, stamps, title text, base stamp, count, version*, text*, findings (findings.ts), doubts, titles
  *     doubts   = from format 3: count, (stamp, doubt (doubt-encoding.ts))*
- *     titles   = from format 4: count, former title*
+ *     titles   = from format 4: count, (stamp, edit, former title)*
  *     version  = count, edit*, count, (kept units, replaced units, text)*
  *     stamps   = clock, stamp and edit of the title, runs, repeated
  *     clock    = count, stamp*
@@ -164,7 +164,12 @@ function encoded(
       out.stamp(doubt.stamp);
       writeDoubt(bytes, doubt);
     });
-  if (format >= 4) out.list(formerTitles, (title) => bytes.text(title));
+  if (format >= 4)
+    out.list(formerTitles, ({ stamp, edit, text }) => {
+      out.stamp(stamp);
+      out.edit(edit);
+      bytes.text(text);
+    });
   const encoding = bytes.view().slice();
   encoding[0] = format;
   return encoding;
@@ -183,7 +188,8 @@ function decoded<Value>(
     const value = read(bytes, input);
     const doubts =
       format < 3 ? [] : input.list(doubtLimits.doubts, () => ({ stamp: input.stamp(), ...readDoubt(bytes) }));
-    const titles = format < 4 ? {} : { formerTitles: input.list(maxFormerTitles, () => readTitle(bytes)) };
+    const readFormerTitle = () => ({ stamp: input.stamp(), edit: input.edit(), text: readTitle(bytes) });
+    const titles = format < 4 ? {} : { formerTitles: input.list(maxFormerTitles, readFormerTitle) };
     return bytes.atEnd ? { ...value, doubts, ...titles } : null;
   } catch (error) {
     if (error instanceof SnapshotError) return null;

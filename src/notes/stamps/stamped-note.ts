@@ -19,7 +19,7 @@ import type { RepeatedEdit } from './repeated-edits.ts';
 export interface StampedNote {
   readonly title: StampedText;
   /** The titles that a draft has replaced, oldest first. The state machine keeps those of a committed note. */
-  readonly formerTitles?: readonly string[] | undefined;
+  readonly formerTitles?: readonly StampedText[] | undefined;
   readonly text: Text;
   /** The ID and stamp of every line in `text`. */
   readonly runs: LineRuns;

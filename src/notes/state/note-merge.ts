@@ -138,7 +138,7 @@ export function evaluateDraft(
   return {
     merged,
     changes,
-    draftTitles: allTitlesOf(delta),
+    draftTitles: allTitlesOf(delta).map(({ text }) => text),
     versions,
     newEdits,
     usedUp,

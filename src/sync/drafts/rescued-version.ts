@@ -14,10 +14,11 @@ const rescuedPrefix = 'was-';
  * `withoutPurgedLines`)
  */
 export function rescuedVersion(version: StampedNote, purged: VersionVector): StampedNote {
-  const { title, runs, clock, repeated, earlier, doubts } = version;
+  const { title, formerTitles, runs, clock, repeated, earlier, doubts } = version;
   return {
     ...version,
     title: restamped(title),
+    formerTitles: formerTitles?.map(restamped),
     runs: LineRuns.of(runs.slice().map(restamped)),
     clock: new Map(Array.from(clock, ([writer, step]) => [renamed(writer), step])),
     repeated: repeated.map((each) => ({ ...each, wasProposed: false })),

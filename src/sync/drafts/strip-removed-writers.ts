@@ -101,6 +101,7 @@ class Screening {
     const order = orderOf([...this.#committedLines.values()], draft.earlier, [...this.#lines.values()]);
     const lines = order.flatMap((id) => (restored.has(id) ? restored.get(id) : this.#lines.get(id)) ?? []);
     const isRetitled = this.#foreign.has(draft.title);
+    const title = isRetitled ? this.#lastCleanTitle() : draft.title;
     const keptOut = [...this.#lines.values()].filter(
       ({ id, text }) => restored.has(id) && restored.get(id)?.text !== text,
     );
@@ -114,7 +115,8 @@ class Screening {
         ...draft,
         ...content,
         doubts: locateDoubts(doubts, content.text),
-        title: isRetitled ? this.#committed.title : draft.title,
+        title,
+        formerTitles: draft.formerTitles?.filter((former) => former !== title),
         clock: clockAfter(draft.clock, stamp),
         // Keep that text out of the note's history too. Committed lines remain, as the base for word-level merges.
         earlier: draft.earlier.filter((line) => !restored.has(line.id) || this.#isCommitted(line)),
@@ -203,6 +205,15 @@ class Screening {
     if (last === undefined || hasSeen(this.#committed.clock, last.stamp)) return undefined;
     const isKept = [restored, this.#lines.get(id)].some((line) => line?.text.includes(last.text) === true);
     return isKept ? undefined : last;
+  }
+
+  /** Returns the last title that a member set, falling back to the committed one. */
+  #lastCleanTitle(): StampedText {
+    const { clock, title } = this.#committed;
+    const clean = (this.#draft.formerTitles ?? []).filter(
+      ({ edit, stamp }) => edit !== null && !this.#suspicion.isRemoved(edit.editor) && !hasSeen(clock, stamp),
+    );
+    return clean.sort((a, b) => (a.edit?.atMs ?? 0) - (b.edit?.atMs ?? 0)).at(-1) ?? title;
   }
 
   /** Returns what a member last wrote before a removed laptop touched the line, falling back to the committed line. */

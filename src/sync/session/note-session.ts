@@ -192,7 +192,8 @@ export class NoteSession {
 
   /** The titles of the draft and of the pending commands, oldest first. */
   get titles(): readonly string[] {
-    return [...(this.draft === null ? [] : allTitlesOf(this.draft.version)), ...this.#state.edits.titles];
+    const drafted = this.draft === null ? [] : allTitlesOf(this.draft.version);
+    return [...drafted.map(({ text }) => text), ...this.#state.edits.titles];
   }
 
   /** The uncommitted state of the pin, if any. */

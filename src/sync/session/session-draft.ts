@@ -265,7 +265,7 @@ export class SessionDraft {
         const sequence = i === 0 && sent?.type === 'rename-note' ? sent.sequence : writer.nextSequence();
         const name = { editor, sequence, atMs };
         const renamed = retitle(this.#version, command.title, writer.nextStamp(), name);
-        this.#replace(withFormerTitles(renamed, writer.carriesFormerTitles ? [this.#version.title.text] : []), null);
+        this.#replace(withFormerTitles(renamed, writer.carriesFormerTitles ? [this.#version.title] : []), null);
       } else if (command.type !== 'edit-note') continue;
       else if (i === 0 && sent?.type === 'edit-note') {
         // The edit may already have arrived (rule 3 in docs/development/merging.md).

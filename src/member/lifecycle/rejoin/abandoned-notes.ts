@@ -8,7 +8,7 @@ import {
 } from '../../../sync/drafts/abandoned-version.ts';
 import { LocalWriter } from '../../../sync/drafts/local-writer.ts';
 import { NoteSession } from '../../../sync/session/note-session.ts';
-import { covers, hasSeen, type VersionVector } from '../../../notes/stamps/version-vector.ts';
+import { covers, firstStamp, hasSeen, type VersionVector } from '../../../notes/stamps/version-vector.ts';
 import { withFormerTitles } from '../../../notes/stamps/former-titles.ts';
 import { derivedId, mechanicalSequence, type EditRef } from '../../../notes/stamps/lines.ts';
 import { newNote, type StampedNote } from '../../../notes/stamps/stamped-note.ts';
@@ -158,7 +158,9 @@ export class AbandonedNotes {
     const { notes, commonIndex } = this.#abandoned;
     const bare = { ...version, formerTitles: [] };
     if (!this.#surviving.notes.rules.carriesFormerTitles) return bare;
-    const logged = notes.titlesOf(note).flatMap(({ title, index }) => (index > commonIndex ? title : []));
+    const logged = notes
+      .titlesOf(note)
+      .flatMap(({ title, index }) => (index > commonIndex ? { text: title, stamp: firstStamp, edit: null } : []));
     return withFormerTitles(bare, [...logged, ...(version.formerTitles ?? [])]);
   }
 
