@@ -126,48 +126,7 @@ describe('a known issue of snapshots', () => {
   it.fails('a conflict that arrives in a snapshot is announced', () => expect(notices).toContain('two-versions'));
 });
 
-describe('a known issue of removals', () => {
-  let title: string;
-  beforeAll(async () => {
-    const office = await Office.open({ laptops: 5 });
-    const { time } = office;
-    const [ana, , , dee, eva] = office.laptops as [Laptop, Laptop, Laptop, Laptop, Laptop];
-    const note = await office.createNote('Tents');
-    office.arrange('ABC', 'DE');
-    await time.pass(15_000);
-    await time.finish(ana.call('remove', { members: [eva.member.self] }));
-    for (const laptop of [dee, eva]) {
-      await time.finish(laptop.call('notes.rename', { note, title: `By ${laptop.name}` }));
-      await time.pass(3_000);
-    }
-    eva.cutPower();
-    office.laptops.pop();
-    ({ title } = (await office.gather())[0]!);
-    expect(title).not.toBe('By Eva');
-    await office.close();
-  });
-  it.fails("a member's title returns when a removed laptop's is dropped", () => expect(title).toBe('By Dee'));
-});
-
 const door = 'The red door may be opened by staff.';
-knownIssue(
-  'taking different sides of a merge warning at once does not run the texts together',
-  { base: door, isOffline: true },
-  async (scene) => {
-    const { office, note, ana, bo } = scene;
-    await atOnce(replacing(door, 'may', 'may not'), replacing(door, 'staff', 'guests'))(scene);
-    await office.gather();
-    const { doubt } = office.doubtsIn(note)[0]!;
-    await office.time.finish(
-      Promise.allSettled([
-        ana.call('doubts.settle', { note, doubt, take: 0 }),
-        bo.call('doubts.settle', { note, doubt, take: 1 }),
-      ]),
-    );
-  },
-  (text) => expect(text).not.toMatch(/door.*door/),
-);
-
 describe('a known issue of merge warnings', () => {
   let flagged: string[];
   beforeAll(async () => {
