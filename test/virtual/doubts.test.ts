@@ -152,15 +152,20 @@ describe('resolving a merge warning', () => {
     expect(doubtedOn(chen)).toEqual([]);
   });
 
-  it.each([
-    [1, 1],
-    [0, 1],
-  ] as const)('concurrently with sides %i and %i neither invents nor duplicates a sentence', async (first, second) => {
+  it('concurrently with the same side neither invents nor duplicates a sentence', async () => {
     await mergeOnReturn();
-    await Promise.all([settleSoon(ana, first), settleSoon(bo, second), office.time.pass(whileMs)]);
+    await Promise.all([settleSoon(ana, 1), settleSoon(bo, 1), office.time.pass(whileMs)]);
     const [merged] = await office.gather();
-    const sentences = merged!.text.match(/The gate[^.]*\./g);
-    expect(sentences?.sort()).toEqual([...new Set([first, second])].map((side) => [byAna, byBo][side]));
+    expect(merged!.text.match(/The gate[^.]*\./g)).toEqual([byBo]);
+  });
+
+  it('concurrently with opposite sides restores the original sentence, and offers both sides again', async () => {
+    await mergeOnReturn();
+    await Promise.all([settleSoon(ana, 0), settleSoon(bo, 1), office.time.pass(whileMs)]);
+    const [merged] = await office.gather();
+    expect(merged!.text.match(/The gate[^.]*\./g)).toEqual(['The gate may be opened.']);
+    const offers = office.doubtsIn(merged!.note).map(({ sides }) => sides.map(({ text }) => text).sort());
+    expect(offers).toEqual([[byAna, byBo]]);
   });
 });
 

@@ -6,7 +6,7 @@ import { diffText } from './text-diff.ts';
 
 /**
  * Replaces the whole range, because if two people pick different sides concurrently, finer changes would combine into a
- * third text that nobody wrote. A null `wanted` means that the side had no such line, so a range that fills its line is
+ * third text without a warning. A null `wanted` means that the side had no such line, so a range that fills its line is
  * deleted along with the line break.
  */
 export function takeSide(note: Text, from: number, to: number, wanted: string | null): Splice[] {
