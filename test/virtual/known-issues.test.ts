@@ -153,3 +153,22 @@ describe('a known issue of merge warnings', () => {
     expect(flagged.join()).toContain('blue door'),
   );
 });
+
+knownIssue(
+  'an unsaved deletion leaves no blank line above a line that a colleague starts',
+  { base: 'tent\nrope\nmaps' },
+  async ({ office: { time }, note, ana, bo }) => {
+    const window = await time.finish(bo.open(note));
+    bo.disk.spaceBytes = 0;
+    window.replace({ from: 14, to: 14, insert: '.' });
+    await time.pass(2_000);
+    window.replace({ from: 5, to: 10, insert: '' });
+    for (const [i, insert] of ['\n', 'oil'].entries()) {
+      await time.finish(ana.call('notes.edit', { note, splices: [{ from: 9 + i, to: 9 + i, insert }] }));
+      await time.pass(200);
+    }
+    bo.disk.spaceBytes = Infinity;
+    await time.pass(10_000);
+  },
+  (text) => expect(text).not.toContain('\n\n'),
+);
