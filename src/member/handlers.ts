@@ -246,7 +246,8 @@ function plainHandlers(member: Member): Handlers {
       client.openNotes.add(note);
       return state;
     },
-    'notes.push': ({ note, epoch, version, updates }) => soundParts().documents.push(note, epoch, version, updates),
+    'notes.push': ({ note, epoch, version, updates, original = null }) =>
+      soundParts().documents.push(note, epoch, version, updates, { original }),
     'notes.close': ({ note }, client) => {
       client.openNotes.delete(note);
       lifecycle.cluster?.parts.documents.close(note, client);

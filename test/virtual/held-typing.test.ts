@@ -100,3 +100,40 @@ describe.each(['has a full disk', 'is reopening the note'])('an edit that is hel
     expect(await textAfter(list, held, edits)).toBe(expected);
   });
 });
+
+describe.each(['before', 'after'])('a replacement held in an editor that was opened %s the disk filled up', (when) => {
+  it.each<[string, Splice, string[]]>([
+    [
+      'gets a warning if a colleague replaces the same word',
+      { from: 6, to: 9, insert: 'nine' },
+      ['Go at nine', 'Go at ten'],
+    ],
+    ['gets no warning if a colleague edits another line', paste(14, 's'), []],
+  ])('%s', async (_name, splice, sides) => {
+    const { time } = office;
+    const [ana, bo] = office.laptops as [Laptop, Laptop];
+    const note = await office.createNote('Go at six\n\nMap');
+    const other = await office.createNote('Other');
+    await time.pass(1_000);
+    if (when === 'before') await time.finish(bo.open(note));
+    bo.disk.spaceBytes = 0;
+    await expect(time.finish(bo.call('notes.append', { note: other, text: 'x' }))).rejects.toMatchObject({
+      code: 'disk-full',
+    });
+    const window = await time.finish(bo.open(note));
+    window.replace({ from: 6, to: 9, insert: 'ten' });
+
+    await time.finish(ana.call('notes.edit', { note, splices: [splice] }));
+    await time.pass(3_000);
+    await time.finish(ana.call('notes.append', { note, text: 'Tent' }));
+    await time.pass(3_000);
+    bo.disk.spaceBytes = Infinity;
+    await time.pass(5_000);
+    window.session.send();
+    await time.pass(2_000);
+
+    const { doubts } = await time.finish(ana.call('doubts.list', { note }));
+    expect(doubts.flatMap((doubt) => doubt.sides.map(({ text }) => text)).toSorted()).toEqual(sides);
+    expect((await time.finish(ana.call('notes.read', { note }))).text).toContain('ten');
+  });
+});

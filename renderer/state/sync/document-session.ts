@@ -85,6 +85,8 @@ export class DocumentSession {
   #synced = new SyncedText(Text.empty, 0);
   /** Null if nothing has arrived from the member since the last batch was sent. */
   #original: OriginalEdits | null = null;
+  /** The previous `#original`, which is needed again if the member rejects the last batch. */
+  #sentOriginal: OriginalEdits | null = null;
   #askedStep: AskedStep = { type: 'none' };
   /** The number of batches that the member hasn't persisted yet, including those from earlier phases. */
   #unanswered = 0;
@@ -258,7 +260,9 @@ export class DocumentSession {
     if (state === undefined || phase.type !== 'open' || phase.batch.exists) return;
     const { version, unconfirmed } = syncProgressOf(state);
     const [edits, original] = [nextBatch(unconfirmed), this.#original];
-    if (edits.length === unconfirmed.length) this.#original = null;
+    const sendsAll = edits.length === unconfirmed.length;
+    this.#sentOriginal = sendsAll ? original : null;
+    if (sendsAll) this.#original = null;
     if (edits.length === 0) return;
     this.#wasEdited = true;
     if (step.type === 'latest') {
@@ -336,6 +340,7 @@ export class DocumentSession {
     if (repair === null) return [];
     // A repair is not part of what the user typed.
     this.#original?.received(repair);
+    this.#sentOriginal?.received(repair);
     return [repair];
   }
 
@@ -343,6 +348,7 @@ export class DocumentSession {
   #keepOriginal(transaction: Transaction): void {
     this.#original ??= new OriginalEdits(this.#synced.text, transaction.startState);
     this.#original.received(transaction);
+    this.#sentOriginal?.received(transaction);
   }
 
   async #push(
@@ -386,6 +392,8 @@ export class DocumentSession {
     else if (code === 'stale-document') void this.open();
     else if (code === 'unknown-note') this.#enter({ type: 'deleted' });
     else {
+      this.#original = this.#sentOriginal ?? this.#original;
+      this.#sentOriginal = null;
       phase.batch.failed(() => this.send());
       this.#report(phase, code, null);
     }

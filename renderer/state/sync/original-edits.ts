@@ -8,17 +8,18 @@ import { batchSize, sizeInBatch, toChange } from './batches.ts';
 /** Small enough to fit in a visitor's call alongside a full batch. */
 const maxSize = batchSize / 16;
 
-/** The unconfirmed edits of an editor as they were typed. The editor rebases them, but a host needs the originals to review late edits. */
+/** The unconfirmed edits of an editor as they were typed. The editor rebases them, but the member needs the originals to review late edits. */
 export class OriginalEdits {
-  readonly #base: Text;
+  readonly #own: SideChangeExtractor;
   readonly #version: number;
+  /** The changes that `#own` has not processed yet. */
   readonly #steps: { readonly changes: ChangeSet; readonly isOwn: boolean }[] = [];
-  /** The number of unconfirmed edits that are in `#steps`. */
+  /** The number of unconfirmed edits that have been recorded. */
   #known = 0;
 
   /** `base` is the member's text as of `state`. */
   constructor(base: Text, state: EditorState) {
-    this.#base = base;
+    this.#own = new SideChangeExtractor(base);
     this.#version = syncProgressOf(state).version;
   }
 
@@ -33,8 +34,8 @@ export class OriginalEdits {
   /** Returns nothing if the edits are too large to send twice. */
   toPush(state: EditorState): Pick<Params<'notes.push'>, 'original'> {
     this.#addTyped(state);
-    const own = new SideChangeExtractor(this.#base);
-    for (const { changes, isOwn } of this.#steps) {
+    const own = this.#own;
+    for (const { changes, isOwn } of this.#steps.splice(0)) {
       if (isOwn) own.include(changes);
       else own.exclude(changes);
     }

@@ -30,7 +30,7 @@ const maxAttempts = 8;
  * An overloaded host makes all its visitors' edits late. Reviewing them is limited to this much time per tick, to avoid
  * adding to the load.
  */
-const visitorsBudgetMs = 25;
+const clientsBudgetMs = 25;
 
 /**
  * Reviews late edits once they have been ordered. Any merge warnings are recorded as a step that changes no text, in
@@ -43,7 +43,7 @@ export class LateWarnings {
   /** Keyed by `MergeCommand.delta`. */
   readonly #proposed = new Map<number, ProposedWarnings>();
   readonly #postponed = new Set<NoteInUse>();
-  #visitorsSpentMs = 0;
+  #clientsSpentMs = 0;
 
   constructor(parts: LaptopParts, drafts: Pick<DraftManager, 'writer'>, exchange: Pick<DraftExchange, 'warn'>) {
     this.#parts = parts;
@@ -62,12 +62,12 @@ export class LateWarnings {
       // The saved base text can be large, so remove it now instead of waiting for the deferred write.
       if (outbox.isDeferred(session.note) && outbox.hasRecords(session.note)) outbox.save(session);
     }
-    while (session.visitors?.isEmpty === false) {
+    while (session.clientEdits?.isEmpty === false) {
       this.#parts.wantsTick();
-      if (this.#visitorsSpentMs >= visitorsBudgetMs) return void this.#postponed.add(open);
+      if (this.#clientsSpentMs >= clientsBudgetMs) return void this.#postponed.add(open);
       const startMs = host.now();
-      this.#review(open, session.visitors.take(session.text));
-      this.#visitorsSpentMs += Math.abs(host.now() - startMs);
+      this.#review(open, session.clientEdits.take(session.text));
+      this.#clientsSpentMs += Math.abs(host.now() - startMs);
     }
   }
 
@@ -75,7 +75,7 @@ export class LateWarnings {
   tick(): NoteInUse[] {
     const postponed = [...this.#postponed];
     this.#postponed.clear();
-    this.#visitorsSpentMs = 0;
+    this.#clientsSpentMs = 0;
     return postponed;
   }
 

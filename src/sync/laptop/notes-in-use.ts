@@ -205,7 +205,7 @@ export class NotesInUse {
   emit({ session }: NoteInUse, change: DocumentChange, by?: EditorId): void {
     const { self, host } = this.#parts;
     const isRemote = change.updates[0]?.clientId === remoteClientId;
-    session.visitors?.record(change, isRemote ? (by ?? null) : self, host.now());
+    session.clientEdits?.record(change, isRemote ? (by ?? null) : self, host.now());
     host.report({ type: 'text', note: session.note, epoch: session.position().epoch, change, by });
   }
 

@@ -15,7 +15,7 @@ import { visitorOf } from './client-ids.ts';
 import { refusedEdit } from './document-change.ts';
 import type { LocalEditResult, PendingRanges } from './document-change.ts';
 import { DraftMode } from './draft-mode.ts';
-import { LateVisitorEdits, type OriginalChanges } from './late-visitor-edits.ts';
+import { LateClientEdits, type OriginalChanges } from './late-client-edits.ts';
 import { LineMergeMode } from './line-merge-mode.ts';
 import { isMetadata, parsePendingCommands, type PendingCommandsJson } from './listed-commands.ts';
 import { remoteClientId } from './local-document.ts';
@@ -62,7 +62,8 @@ export class NoteSession {
   #visitRevisionAtMs = -Infinity;
   /** The visitors whose edits have only changed comments so far. */
   readonly #commenters = new Set<string | null>();
-  #visitors: LateVisitorEdits | null = null;
+  #clientEdits: LateClientEdits | null = null;
+  #reviewsWindows = false;
 
   private constructor(parts: SessionParts, epoch: string) {
     this.#state = new SessionState(parts, epoch);
@@ -240,13 +241,19 @@ export class NoteSession {
     return this.#state.document.text();
   }
 
-  /** Null until a visitor opens the note. */
-  get visitors(): LateVisitorEdits | null {
-    return this.#visitors;
+  /** Null until a visitor opens the note, or `reviewWindowEdits` is called. */
+  get clientEdits(): LateClientEdits | null {
+    return this.#clientEdits;
   }
 
   openedByVisitor(atMs: number): void {
-    this.#visitors ??= new LateVisitorEdits(this.#state.document.version, this.text, atMs);
+    this.#clientEdits ??= new LateClientEdits(this.#state.document.version, this.text, atMs);
+  }
+
+  /** Call this when windows have to hold their edits. They rebase them in the meantime, so the edits need a review. */
+  reviewWindowEdits(): void {
+    this.#reviewsWindows = true;
+    this.#clientEdits ??= new LateClientEdits(this.#state.document.version, this.text, -Infinity);
   }
 
   /** Returns the initial state for a window. From then on, the session can accept late updates based on this version. */
@@ -308,9 +315,17 @@ export class NoteSession {
   }
 
   /** Applies the updates that a window made after `version`. Persist `toSave()` before the acknowledgement. */
-  push(epoch: string, version: number, updates: readonly PushedUpdate[], atMs: number): LocalEditResult {
+  push(
+    epoch: string,
+    version: number,
+    updates: readonly PushedUpdate[],
+    atMs: number,
+    original: OriginalChanges | null = null,
+  ): LocalEditResult {
     if (epoch !== this.#state.document.epoch) return refusedEdit('stale-document');
-    return this.#pushed(this.#state.document.push(version, updates), atMs);
+    const result = this.#state.document.push(version, updates);
+    if (result.type === 'accepted' && this.#reviewsWindows) this.#clientEdits?.pushed(version, updates, original, atMs);
+    return this.#pushed(result, atMs);
   }
 
   /** See `LocalDocument.preview`. */
@@ -333,7 +348,7 @@ export class NoteSession {
       this.#commenters.has(visitor) || !this.#state.received.some(({ clientId }) => visitorOf(clientId) === visitor);
     const result = this.#state.document.pushReviewed(version, updates, kept);
     if (result.type === 'refused') return refusedEdit(result.reason);
-    if (kept === null) this.#visitors?.pushed(version, updates, original, atMs);
+    if (kept === null) this.#clientEdits?.pushed(version, updates, original, atMs);
     const onlyComments =
       isFirst && result.edits.every(({ changes }) => editsOnlyComments({ changes, before, after: this.text }));
     if (onlyComments) this.#commenters.add(visitor);

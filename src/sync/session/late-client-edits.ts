@@ -34,8 +34,8 @@ interface LatePush extends Edit {
 const maxWaitingPushes = 256;
 const maxChangedPlaces = 500;
 
-/** Finds the late edits of visitors, from the recent history of the local text. */
-export class LateVisitorEdits {
+/** Uses the local text's recent history to find the late edits of visitors, and of windows held up by a full disk. */
+export class LateClientEdits {
   /** The text that `#updates` apply to. */
   #start: { readonly version: number; readonly text: Text; readonly atMs: number };
   readonly #updates: RecordedUpdate[] = [];
@@ -61,7 +61,7 @@ export class LateVisitorEdits {
   }
 
   /**
-   * Call this for each accepted push, before `record`. The host doesn't know when the visitor typed, only that it was
+   * Call this for each accepted push, before `record`. The host doesn't know when the person typed, only that it was
    * after their base version was created. That version's age is therefore an upper bound on the delay.
    */
   pushed(pushedAt: number, updates: readonly PushedUpdate[], original: OriginalChanges | null, nowMs: number): void {
@@ -127,11 +127,11 @@ function onlyAcceptedText(changes: ChangeSet, present: Text): ChangeSet {
   return ChangeSet.of(splices, changes.length, '\n');
 }
 
-function closenessAfter(updates: readonly RecordedUpdate[], visitor: string, atMs: number): Closeness {
+function closenessAfter(updates: readonly RecordedUpdate[], clientId: string, atMs: number): Closeness {
   const turns = new TurnTaking();
   let typingAt = null as number | null;
   for (const update of updates) {
-    if (update.clientId === visitor) {
+    if (update.clientId === clientId) {
       turns.typed(update.atMs);
       update.changes.iterChangedRanges((_fromA, _toA, _fromB, toB) => (typingAt = toB));
     } else {
