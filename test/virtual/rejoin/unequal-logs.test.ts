@@ -197,3 +197,46 @@ it.each(['online', 'offline'])(
     expect(textsOn(bo)).toEqual(['\nThe bus costs 15 euros.\n']);
   },
 );
+
+describe('When Ana brings an early version of a note that Bo went on to change and delete', () => {
+  async function bringEarlyVersion(room: string) {
+    const group = await SplitGroup.open({ laptops: 5 });
+    const [ana, bo, chen] = group.laptops;
+    const note = await group.office.createNote(plan);
+    await group.arrange(`A${room}`);
+    await group.recover(chen);
+    await group.replace(bo, note, '10', '15');
+    await group.arrange('AC', room);
+    await group.replace(bo, note, '15', '20');
+    await group.call(bo, 'notes.delete', { note });
+    await group.rejoin(ana);
+    expect(textsOn(chen)).toEqual([plan.replace('10', '15')]);
+    const reunite = async () => {
+      await group.arrange('ABC');
+      await group.rejoin(bo);
+      return textsOn(chen);
+    };
+    return { group, chen, note, reunite };
+  }
+
+  it.each([
+    ['committed', 'BDE'],
+    ['a draft', 'B'],
+  ])('the note is deleted if that version was %s', async (_state, room) => {
+    const { reunite } = await bringEarlyVersion(room);
+    expect(await reunite()).toEqual([]);
+  });
+
+  it.each(['online', 'offline'])('the note survives if Chen has deleted a line %s', async (state) => {
+    const { group, chen, note, reunite } = await bringEarlyVersion('BDE');
+    if (state === 'offline') await group.arrange('BDE');
+    await group.replace(chen, note, 'We leave on Monday.\n', '');
+    expect(await reunite()).toEqual(['\nThe bus costs 20 euros.\n']);
+  });
+
+  it('the note survives if Chen has renamed it', async () => {
+    const { group, chen, note, reunite } = await bringEarlyVersion('BDE');
+    await group.call(chen, 'notes.rename', { note, title: 'Outing' });
+    expect(await reunite()).toEqual([plan.replace('10', '20')]);
+  });
+});

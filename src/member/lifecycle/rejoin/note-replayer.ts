@@ -8,7 +8,7 @@ import { lastUserEditIndex } from './last-user-edit.ts';
 import type { NoteDelivery } from './note-delivery.ts';
 import { isPurged, type PermanentDeletions } from './permanent-deletions.ts';
 import { pinsToReplay } from './pins-to-replay.ts';
-import { mayHaveBeenRestored } from './unseen-changes.ts';
+import { hasOnlyMergedFrom, mayHaveBeenRestored } from './unseen-changes.ts';
 
 type NoteReplayerParts = Pick<ClusterParts, 'consensus' | 'directory' | 'events' | 'notes' | 'recovery' | 'self'>;
 
@@ -90,7 +90,9 @@ export class NoteReplayer {
     if (theirs === null || lastUserEditIndex(notes, note) <= this.#abandoned.commonIndex) return false;
     const clock = notes.clock(note) ?? new Map<string, number>();
     const includesTheirs = (own: StampedNote): boolean =>
-      covers(own.clock, clock) || (own.text.eq(theirs.text) && own.title.text === theirs.title);
+      covers(own.clock, clock) ||
+      hasOnlyMergedFrom(own, note, notes, this.#abandoned.base) ||
+      (own.text.eq(theirs.text) && own.title.text === theirs.title);
     return drafts?.some(includesTheirs) !== true;
   }
 

@@ -58,6 +58,26 @@ export function hasUnseenSurvivingChange(note: NoteId, abandoned: AbandonedEpoch
 }
 
 /**
+ * Whether all that the surviving log has done to a note since the fork is to merge versions that `own` includes. Each
+ * merge adds a step of that log, so comparing whole version vectors would mistake it for a new change.
+ */
+export function hasOnlyMergedFrom(
+  own: StampedNote,
+  note: NoteId,
+  surviving: NotesState,
+  base: NotesState | null,
+): boolean {
+  const theirs = surviving.stamped(note);
+  const edits = surviving.history(note, (base?.document(note) ?? base?.deletedDocument(note))?.version ?? 0);
+  if (theirs === null || edits === null) return false;
+  const hasDirectEdit = edits.some(({ sequence }) => sequence > 0);
+  if (hasDirectEdit || !hasSeen(own.clock, theirs.title.stamp)) return false;
+  return [...theirs.clock].every(
+    ([writer, step]) => writer === surviving.logWriter || hasSeen(own.clock, { writer, step }),
+  );
+}
+
+/**
  * True unless the note is in the bin, or has provably not been restored after the `known` part of its log.
  *
  * @param base used if the state at the end of that part is gone
