@@ -68,6 +68,22 @@ describe('an open note', () => {
     expect(document.text.toString()).toBe('keystrokes');
   });
 
+  test('resends a rejected edit with its original form, however often it was rebased', async () => {
+    const document = new LocalDocument('six');
+    const client = await opened(document);
+    const push = vi.spyOn(document, 'push');
+    document.refusal = 'disk-full';
+    client.type(0, 3, 'ten');
+    await client.settle();
+    document.edit(0, 0, 'at ');
+    await client.settle();
+    document.refusal = null;
+    document.edit(0, 0, 'Go ');
+    await client.settle();
+    expect(document.text.toString()).toBe('Go at ten');
+    expect(push.mock.lastCall?.[0].original).toEqual({ version: 0, changes: [[3, 'ten']] });
+  });
+
   test('marks uncommitted text at its current position', async () => {
     const document = new LocalDocument('kept here');
     document.pending = [[0, 4]];
