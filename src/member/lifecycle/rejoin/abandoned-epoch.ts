@@ -1,8 +1,10 @@
 import { join } from 'node:path';
 import { savedSessions } from '../../../sync/session/outbox-records.ts';
+import type { NoteDelta } from '../../../notes/stamps/delta.ts';
 import type { Writer } from '../../../notes/stamps/version-vector.ts';
 import { ownRegisters } from '../../../notes/state/registers.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
+import type { NoteId } from '../../../notes/types.ts';
 import type { StoragePorts } from '../../../storage/data-directory.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import { mergedIndexIn } from '../../cluster/membership/joining/rejoin-record.ts';
@@ -11,6 +13,7 @@ import { archivedNotesAt } from '../../cluster/merge-bases/merge-bases.ts';
 import { readNotes, replayUpTo } from '../../disk/salvage-notes.ts';
 import { archivedLog, archivedOutbox, type ArchivedCluster } from '../found/find-texts.ts';
 import { branchesOf, forkPointOf, undisputedIndex, type EpochLog, type ForkPoint } from './fork-point.ts';
+import { draftsLoggedAfter } from './logged-drafts.ts';
 
 /** This laptop's state from before the rejoin, and how it relates to the surviving log. */
 export interface AbandonedEpoch extends ArchivedCluster, EpochLog {
@@ -32,6 +35,8 @@ export interface AbandonedEpoch extends ArchivedCluster, EpochLog {
   readonly delivered: LogPrefix;
   /** The part of the surviving log that this side already has, because laptops have rejoined in the opposite direction. */
   readonly received: LogPrefix;
+  /** The drafts that either log has received since `commonIndex`, and has not compacted. */
+  readonly loggedDrafts: ReadonlyMap<NoteId, readonly NoteDelta[]>;
 }
 
 export interface LogPrefix {
@@ -101,6 +106,7 @@ export async function readAbandonedEpoch(
     afterDisputed: hasDisputed ? await ownAt(fork.own.last) : null,
     delivered: await prefix(mergedPart(own, surviving.notes), ownAt),
     received: await prefix(mergedPart(theirs, notes), theirsAt),
+    loggedDrafts: draftsLoggedAfter(commonIndex, [theirs.entries, own.entries]),
   };
 }
 

@@ -7,6 +7,7 @@ import {
   withoutProposals,
 } from '../../../sync/drafts/abandoned-version.ts';
 import { LocalWriter } from '../../../sync/drafts/local-writer.ts';
+import { withSharedDraftBases } from '../../../sync/drafts/shared-draft-bases.ts';
 import { NoteSession } from '../../../sync/session/note-session.ts';
 import { covers, firstStamp, hasSeen, type VersionVector } from '../../../notes/stamps/version-vector.ts';
 import { withFormerTitles } from '../../../notes/stamps/former-titles.ts';
@@ -130,13 +131,15 @@ export class AbandonedNotes {
   }
 
   #asDraft({ note }: NoteSession, version: StampedNote): StampedNote | null {
-    const { base } = this.#abandoned;
+    const { base, loggedDrafts } = this.#abandoned;
     const theirs = this.#surviving.notes.stamped(note);
     const own = this.#withTitlesSinceFork(note, withoutProposals(this.#translated(note, version)));
     if (this.#hasLinesOfRemoved(own, theirs?.clock ?? base?.clock(note) ?? new Map())) return null;
     if (theirs === null || covers(theirs.clock, own.clock)) return own;
     const mergeBase = this.#mergeBase(note, theirs, own);
-    return mergeBase && withMergeBase(withoutLinkUpdates(own, mergeBase, theirs.clock), mergeBase, this.#deleter(note));
+    if (mergeBase === null) return null;
+    const draft = withMergeBase(withoutLinkUpdates(own, mergeBase, theirs.clock), mergeBase, this.#deleter(note));
+    return withSharedDraftBases(draft, { base: mergeBase, theirs, drafts: loggedDrafts.get(note) ?? [] });
   }
 
   /** The log does not record who deleted a line, so the deletion is attributed to the note's last author. */

@@ -1,0 +1,47 @@
+/** Ana and Bo share a draft, and Bo recovers. Both logs commit the draft, and both people then edit one of its lines. */
+import { expect, it } from 'vitest';
+import { SplitGroup } from './split-group.ts';
+
+type Replacement = readonly [old: string, insert: string];
+
+async function textAfter(ofAna: Replacement, ofBo: Replacement, { compacts = false } = {}): Promise<string> {
+  const group = await SplitGroup.open({ laptops: 4 });
+  const [ana, bo] = group.laptops;
+  const note = await group.office.createNote('Bring tea. We leave at six.');
+  await group.arrange('AB');
+  await group.replace(ana, note, 'tea', 'green tea');
+  await group.replace(ana, note, 'six.', 'six.\nChen drives. Dee cooks.');
+  await group.recover(bo);
+  await group.arrange('ACD');
+  await group.replace(ana, note, ...ofAna);
+  await group.replace(bo, note, ...ofBo);
+  if (compacts) for (const laptop of [ana, bo]) await group.compact(laptop);
+  await group.arrange('ABCD');
+  await group.rejoin(bo);
+  expect(group.copies()).toEqual([]);
+  return await group.read(ana, note);
+}
+
+it.each<[string, Replacement, Replacement, string]>([
+  [
+    'is not repeated',
+    ['six', 'ten'],
+    ['green', 'hot green'],
+    'Bring hot green tea. We leave at ten.\nChen drives. Dee cooks.',
+  ],
+  ['stays deleted', ['six', 'ten'], ['green ', ''], 'Bring tea. We leave at ten.\nChen drives. Dee cooks.'],
+  [
+    'merges by word in a new line',
+    ['Chen', 'Ana'],
+    ['cooks', 'pays'],
+    'Bring green tea. We leave at six.\nAna drives. Dee pays.',
+  ],
+])('text from a draft that both logs committed %s', async (_name, ofAna, ofBo, expected) => {
+  expect(await textAfter(ofAna, ofBo)).toBe(expected);
+});
+
+it('if both logs have compacted the draft, its line becomes a conflict instead of repeating words', async () => {
+  const text = await textAfter(['six', 'ten'], ['green', 'hot green'], { compacts: true });
+  expect(text).toContain('Bring hot green tea.');
+  expect(text).toContain('Bring green tea. We leave at ten.');
+});
