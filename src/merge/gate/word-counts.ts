@@ -5,18 +5,18 @@ import { splitMarker } from '../words/line-syntax.ts';
 const character = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}ー\p{Extended_Pictographic}]/u.source;
 const word = new RegExp(String.raw`${character}|(?:[a-z\d]|(?!${character})[\p{L}\p{N}])+`, 'gu');
 const footnoteLabel = /\[\^[^\s[\]]{1,100}\]/g;
+const threadLabel = /\{>>#[a-z\d]{6}<<\}(?=\{==)/g;
 /**
  * Matches a suggestion's proposed words, which only count once it is accepted. Counting them in the base would make a
  * rejection look like a deletion.
  */
 const suggestedWords = /→ "[^→{}]*"<<\}/g;
 
-/** Returns a line's words, ignoring what a merge generates itself: conflict headings, line markers and footnote labels. */
+/** Returns a line's words, ignoring what a merge generates itself: conflict headings, line markers and labels. */
 export function countedWords(line: string): string[] {
   if (isConflictHeading(line)) return [];
-  return (
-    splitMarker(line).body.replace(footnoteLabel, ' ').replace(suggestedWords, ' ').toLowerCase().match(word) ?? []
-  );
+  const unlabelled = splitMarker(line).body.replace(footnoteLabel, ' ').replace(threadLabel, ' ');
+  return unlabelled.replace(suggestedWords, ' ').toLowerCase().match(word) ?? [];
 }
 
 export class WordCounts extends Map<string, number> {

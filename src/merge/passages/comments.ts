@@ -4,7 +4,14 @@
  * it to “ten”, the comment ends up on “ten”.
  */
 import { createUniqueNamer, threadsOf } from '../../notes/text/comment-threads.ts';
-import { criticMarksIn, readComment, withoutCriticMarks, type CriticMark } from '../../notes/text/critic-marks.ts';
+import {
+  criticMarksIn,
+  labelOf,
+  passageStart,
+  readComment,
+  withoutCriticMarks,
+  type CriticMark,
+} from '../../notes/text/critic-marks.ts';
 import { tokensOf } from '../../notes/text/tokens.ts';
 import { groupBy } from '../places/group-by.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
@@ -43,7 +50,7 @@ export function reinsertComments(
       const own = marks[side].filter((mark) => isKept(mark) && (side === first || ids[first]?.has(mark.id) !== true));
       return own.map((mark) => ({ ...mark, at: map(mark) }));
     });
-    return inserted(text, arranged(kept, oldMarks));
+    return inserted(text, labelOverlaps(arranged(kept, oldMarks)));
   };
   const [a, b] = merged.versions;
   if (a !== b) return { ...merged, versions: [versionOf(0, a), versionOf(1, b)] };
@@ -64,8 +71,9 @@ function placedMarks(text: string): PlacedMark[] {
     const key = keys.get(mark);
     const at = mark.from - removed;
     removed += source.length;
-    // Comments and labels already identify their thread.
-    const id = numbered(source.startsWith('{>>') ? source : `${source} ${key ?? ''}`);
+    // A start keeps its identity when a merge labels it.
+    const label = type === 'start' ? labelOf(mark) : null;
+    const id = numbered(type === 'comment' ? source : `${type} ${label ?? key ?? ''}`);
     return { type, source, id, thread: key ?? id, at };
   });
 }
@@ -123,7 +131,27 @@ function arranged(marks: readonly PlacedMark[], old: readonly PlacedMark[]): Pla
   // At the same position, close one commented range before opening the next.
   const place = (group: readonly PlacedMark[]): number =>
     2 * (group[0]?.at ?? 0) + Number(group.at(-1)?.type === 'start');
-  return groups.sort((a, b) => place(a) - place(b)).flat();
+  // An end pairs with the nearest unlabelled start, so close inner ranges first.
+  const starts = new Map(marks.filter(({ type }) => type === 'start').map(({ thread, at }) => [thread, at]));
+  const openedAt = ([first]: readonly PlacedMark[]): number =>
+    first?.type === 'end' ? (starts.get(first.thread) ?? -1) : -1;
+  return groups.sort((a, b) => place(a) - place(b) || openedAt(b) - openedAt(a)).flat();
+}
+
+/** Labels each range that starts inside another and ends after it. The two would otherwise swap their starts. */
+function labelOverlaps(marks: readonly PlacedMark[]): PlacedMark[] {
+  const signedThreads = new Set(marks.map(({ source }) => readComment(source).signature?.thread));
+  const open = new Map<string, PlacedMark>();
+  const overlapping = new Set<PlacedMark>();
+  for (const mark of marks) {
+    if (mark.source === passageStart(null)) open.set(mark.thread, mark);
+    const start = open.get(mark.thread);
+    if (mark.type !== 'end' || start === undefined) continue;
+    open.delete(mark.thread);
+    for (const other of open.values())
+      if (other.at > start.at && signedThreads.has(other.thread)) overlapping.add(other);
+  }
+  return marks.map((mark) => (overlapping.has(mark) ? { ...mark, source: passageStart(mark.thread) } : mark));
 }
 
 function inserted(text: string, marks: readonly PlacedMark[]): string {
