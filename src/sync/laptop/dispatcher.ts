@@ -246,7 +246,9 @@ export class Dispatcher {
   #beforeEdit(note: NoteId, edit: AcceptedEdit): void {
     const open = this.#inUse.open.get(note);
     if (open === undefined) return;
-    if (edit.editor !== this.#parts.self) this.#route(open, 'news', edit);
+    // This laptop also proposes link updates and its neighbours' drafts, which its own user has not seen.
+    const isFromSession = edit.editor === this.#parts.self && (edit.sequence > 0 || open.session.hasDraft);
+    if (!isFromSession) this.#route(open, 'news', edit);
     this.#guard.watch(open.session, edit);
   }
 

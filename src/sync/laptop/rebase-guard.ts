@@ -27,7 +27,7 @@ export class RebaseGuard {
     this.#contact = contact;
   }
 
-  /** For a `news` event, `edit` is the other laptop's edit. Call this before the session receives it. */
+  /** For a `news` event, `edit` is the concurrent edit. Call this before the session receives it. */
   needsDraft(session: NoteSession, event: RouteEvent, edit?: AcceptedEdit): boolean {
     const { log, hasDraft, hasWaitingText, base } = session;
     const hasPositions = hasDraft ? hasWaitingText : base !== null;
