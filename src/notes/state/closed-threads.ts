@@ -33,6 +33,12 @@ function mergeClosings(earlier: ClosedThread, later: ClosedThread): ClosedThread
   return { ...winner, comments: [...new Set([...winner.comments, ...other.comments])] };
 }
 
+/** Keeps only when the thread was closed, and how many comments it had. */
+export function redactThread({ atMs, comments }: ClosedThread): ClosedThread {
+  const blank = { id: '', by: '', passage: '', prefix: '', suffix: '', line: 0 };
+  return { ...blank, outcome: 'removed', atMs, comments: comments.map(() => '') };
+}
+
 function withinBudget(threads: readonly ClosedThread[]): readonly ClosedThread[] {
   const kept = threads.slice(-limits.closedThreads);
   for (let length = lengthOfThreads(kept); length > limits.closedThreadsLength;)

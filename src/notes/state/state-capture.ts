@@ -1,5 +1,6 @@
 import { ByteWriter } from '../encoding/byte-writer.ts';
 import { rulesOf } from '../feature-levels.ts';
+import { redactThread } from './closed-threads.ts';
 import type { DeletedNoteCapture } from './bin.ts';
 import { noteBlocks, writeId } from './note-blocks.ts';
 import type { NoteCapture } from './note-capture.ts';
@@ -173,8 +174,11 @@ export class StateCapture {
   }
 }
 
-/** Strips a note down to what is needed to detect later changes: its pin, version vector and sequence numbers. */
-function withoutContent({ id, pinned, stamps, editors, changedIndex }: NoteCapture): NoteCapture {
+/**
+ * Strips a note down to what is needed to detect later changes: its pin, version vector and sequence numbers, and when
+ * its threads were closed.
+ */
+function withoutContent({ id, pinned, stamps, editors, changedIndex, closedThreads }: NoteCapture): NoteCapture {
   const blank = Note.create(
     { type: 'create-note', note: id, title: '' },
     { index: changedIndex, member: '?' },
@@ -184,6 +188,7 @@ function withoutContent({ id, pinned, stamps, editors, changedIndex }: NoteCaptu
   return {
     ...blank.capture(),
     pinned,
+    closedThreads: closedThreads.map(redactThread),
     stamps: stamps && { ...newNote('', null), clock: stamps.clock },
     editors: new Map(senders.map(([editor, progress], number) => [editor, { ...progress, number, version: 0 }])),
   };

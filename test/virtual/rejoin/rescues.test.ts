@@ -156,6 +156,29 @@ it.each([
   expect(notes.closedThreadsOf(notes.notes()[0]!.note)).toMatchObject([{ comments: ['{>>Which?<<}'] }]);
 });
 
+it.each(['writer', 'deleter'])(
+  'newly closed threads are rescued if only the deleter has a merge base, and the %s rejoins',
+  async (who) => {
+    const group = await SplitGroup.open({ laptops: 3 });
+    const [ana, bo, chen] = group.laptops;
+    const unrelated = await group.office.createNote('Unrelated');
+    const note = await group.office.createNote('{==Monday==}{>>When?<<}\n\n{==Bus==}{>>Which?<<}');
+    await group.replace(ana, note, '{==Monday==}{>>When?<<}', 'Monday');
+    await group.office.gather();
+    await group.arrange('AB');
+    await group.recover(chen);
+    await group.purge(chen, note);
+    await group.replace(ana, note, '{==Bus==}{>>Which?<<}', 'Bus');
+    // A purge leaves neither log entries nor older snapshots.
+    await group.purge(ana, unrelated);
+    for (const laptop of [ana, bo]) await group.compact(laptop);
+    await group.arrange(who === 'deleter' ? 'ABC' : 'AC');
+    await group.rejoin(who === 'deleter' ? chen : ana);
+    const notes = notesOn(ana);
+    expect(notes.closedThreadsOf(notes.notes()[0]!.note)).toMatchObject([{ comments: ['{>>Which?<<}'] }]);
+  },
+);
+
 function rescuesToldTo({ notices }: Laptop): string[] {
   return notices.flatMap((notice) => (notice.type === 'note-rescued' ? notice.title : [])).sort();
 }

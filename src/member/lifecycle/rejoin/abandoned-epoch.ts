@@ -25,8 +25,6 @@ export interface AbandonedEpoch extends ArchivedCluster, EpochLog {
   readonly commonIndex: number;
   /** The state at `commonIndex`, if either side still has it. */
   readonly base: NotesState | null;
-  /** Like `base`, but with the content of notes that only this side has purged, if the surviving side still has it. */
-  readonly survivingBase: NotesState | null;
   /** The log writer of the common epoch, if known. */
   readonly commonWriter: Writer | null;
   /** The state after the entries that only this side's recovery is known to have committed, if there are any. */
@@ -80,12 +78,6 @@ export async function readAbandonedEpoch(
     (await replayUpTo(index, surviving.snapshotStore, theirs.entries, ports.clock))?.notes ??
     (await surviving.mergeBases.notesAt(index));
   const base = commonIndex === 0 ? null : ((await ownAt(commonIndex)) ?? (await theirsAt(commonIndex)));
-  const mayBeRedacted = notes.purgedNotes().some((note) => surviving.notes.captureOf(note) !== null);
-  // The surviving side's merge base starts later if that side had committed more before it recovered.
-  const theirBase = async (): Promise<NotesState | null> =>
-    (await theirsAt(commonIndex)) ??
-    (await surviving.mergeBases.notesAt(Math.max(commonIndex, fork?.theirs.committed ?? 0)));
-  const survivingBase = base !== null && mayBeRedacted ? ((await theirBase()) ?? base) : base;
   const prefix = async (index: number, stateAt: StateReader): Promise<LogPrefix> =>
     index > commonIndex ? { index, notes: await stateAt(index) } : { index: commonIndex, notes: base };
 
@@ -101,7 +93,6 @@ export async function readAbandonedEpoch(
     fork,
     commonIndex,
     base,
-    survivingBase,
     commonWriter: ofCommonEpoch?.logWriter ?? null,
     afterDisputed: hasDisputed ? await ownAt(fork.own.last) : null,
     delivered: await prefix(mergedPart(own, surviving.notes), ownAt),

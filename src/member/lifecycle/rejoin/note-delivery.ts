@@ -112,7 +112,7 @@ function isWriting(edit: AcceptedEdit): boolean {
 }
 
 /** Returns the threads with a comment that `known` lacks. */
-export function threadsNotIn(known: readonly ClosedThread[], threads: readonly ClosedThread[]): ClosedThread[] {
+function threadsNotIn(known: readonly ClosedThread[], threads: readonly ClosedThread[]): ClosedThread[] {
   const sources = new Set(known.flatMap(({ comments }) => comments));
   return threads.filter(({ comments }) => comments.some((source) => !sources.has(source)));
 }

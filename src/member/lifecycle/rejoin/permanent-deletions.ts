@@ -11,7 +11,7 @@ import { heldNoteId } from '../../cluster/sharing/held-notes.ts';
 import type { AbandonedEpoch } from './abandoned-epoch.ts';
 import type { AbandonedNote } from './abandoned-notes.ts';
 import { lastUserEditIndex } from './last-user-edit.ts';
-import { threadsNotIn, type NoteDelivery, type ReplayableChanges } from './note-delivery.ts';
+import type { NoteDelivery, ReplayableChanges } from './note-delivery.ts';
 import { canStampsCollide } from './stamp-translation.ts';
 import {
   translateTombstone,
@@ -47,7 +47,7 @@ export class PermanentDeletions {
       hasUnseenAbandonedChange(own, this.#abandoned, this.#surviving.notes);
     if (isUnseen) {
       const drafts = own.wholeNote();
-      const closedThreads = this.#closedSinceFork(note, own.closedThreads, notes, base);
+      const closedThreads = this.#closedSinceFork(note, own.closedThreads, notes);
       const pinned = (session.pinned ?? notes.captureOf(note)?.pinned) === true || undefined;
       if (drafts === null || !(await this.#rescue(note, { drafts, closedThreads, pinned }, isDeleted))) return false;
     }
@@ -91,7 +91,7 @@ export class PermanentDeletions {
   /** Returns true once purging the surviving note would destroy nothing that its deleter had not seen. */
   async #moveToBin(note: NoteId): Promise<boolean> {
     const { notes } = this.#surviving;
-    const { received, base, survivingBase } = this.#abandoned;
+    const { received, base } = this.#abandoned;
     const wasInBin = notes.deletedIndex(note) !== null;
     let mustRescue = mayHaveBeenRestored(note, notes, received, base);
     let checked: StampedNote | null;
@@ -101,7 +101,7 @@ export class PermanentDeletions {
       checked = notes.stamped(note);
       mustRescue ||= hasUnseenSurvivingChange(note, this.#abandoned, notes);
       if (mustRescue) {
-        const closedThreads = this.#closedSinceFork(note, notes.closedThreadsOf(note), notes, survivingBase);
+        const closedThreads = this.#closedSinceFork(note, notes.closedThreadsOf(note), notes);
         const pinned = notes.summary(note)?.pinned === true || undefined;
         if (checked === null || !(await this.#rescue(note, { drafts: [checked], closedThreads, pinned }, wasInBin)))
           return false;
@@ -130,17 +130,15 @@ export class PermanentDeletions {
   }
 
   /**
-   * Returns the threads closed since the fork, because earlier ones belong to the purged history. If the merge base
-   * cannot tell, returns those missing from `logged`.
+   * Returns the threads closed since the fork, because earlier ones belong to the purged history. Without a merge base,
+   * returns those missing from `logged`.
    */
-  #closedSinceFork(
-    note: NoteId,
-    threads: readonly ClosedThread[],
-    logged: NotesState,
-    base: NotesState | null,
-  ): ClosedThread[] {
-    const isRedacted = base?.stamped(note)?.text.length === 0;
-    return threadsNotIn((base === null || isRedacted ? logged : base).closedThreadsOf(note), threads);
+  #closedSinceFork(note: NoteId, threads: readonly ClosedThread[], logged: NotesState): ClosedThread[] {
+    const { base } = this.#abandoned;
+    // Compare only what a purge leaves in the merge base.
+    const keyOf = ({ atMs, comments }: ClosedThread): string => `${atMs} ${comments.length}`;
+    const earlier = new Set((base ?? logged).closedThreadsOf(note).map(keyOf));
+    return threads.filter((thread) => !earlier.has(keyOf(thread)));
   }
 
   #reportRescue(former: NoteId): void {
