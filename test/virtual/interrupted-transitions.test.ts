@@ -45,6 +45,24 @@ describe('a joining laptop that disconnects before its notes arrive', () => {
   });
 });
 
+it('a join request that arrives during a recovery can be approved afterwards', async () => {
+  const group = await SplitGroup.open({ laptops: 2 });
+  const { time } = group.office;
+  const [ana] = group.laptops;
+  const chen = await group.addLaptop();
+  await group.arrange('AC');
+  const { id: clusterId, parts } = ana.member.lifecycle.requireCluster();
+  ana.hardware.syncMs = () => 100;
+  const recovered = ana.call('recover', { clusterName: 'Office' });
+  await group.until('the old cluster has stopped', () => parts.events.isOver, 10);
+  await time.pass(300);
+  await group.call(chen, 'requestJoin', { clusterId });
+  await time.finish(recovered);
+  await group.until('Ana sees the request', () => ana.member.status().joinRequests.length > 0);
+  await group.call(ana, 'approve', { members: [chen.member.self] });
+  expect(await time.until(() => phaseOf(chen) === 'member', 15_000)).toBe(true);
+});
+
 it('during a recovery, every write is either kept or refused as busy, and newly opened windows stay in sync', async () => {
   const group = await SplitGroup.open({ laptops: 3 });
   const { office } = group;

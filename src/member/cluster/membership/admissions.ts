@@ -111,8 +111,10 @@ export class Admissions {
 
   /** Handles a laptop's request to join or to be readmitted. */
   async requested(asked: Omit<JoinRequest, 'via'>, clusterId: string, signal: AbortSignal): Promise<JoinAnswer> {
-    const { network, identity, consensus, trusted } = this.#options;
+    const { network, identity, consensus, trusted, events } = this.#options;
     if (clusterId !== identity.id) return { type: 'unavailable', reason: 'other-cluster' };
+    // A stopped cluster stays in place while it is being reopened, and nobody would see a request that it held.
+    if (events.isOver) return { type: 'unavailable', reason: 'busy' };
     if (asked.epoch !== undefined && asked.epoch !== consensus.status().epoch) {
       return { type: 'unavailable', reason: 'other-epoch' };
     }
