@@ -31,6 +31,13 @@ it('every planted bug matches the source code in exactly one place', () => {
   }
 });
 
+it('every test that a planted bug names exists', () => {
+  const missing = memberMutations.filter(
+    ({ foundBy }) => 'test' in foundBy && !readFileSync(foundBy.test, 'utf8').includes(foundBy.title),
+  );
+  expect(missing).toEqual([]);
+});
+
 // `npm run mutate` plants all of them, which takes minutes.
 it('the swarm finds a planted bug', async () => {
   const mutation = memberMutations.find(({ name }) => name === 'A purge keeps the old log')!;

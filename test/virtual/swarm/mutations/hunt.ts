@@ -1,5 +1,4 @@
 import { execFile } from 'node:child_process';
-import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { MemberMutation } from './member-mutations.ts';
 
@@ -19,8 +18,6 @@ export async function detectMemberMutation(
   last: number,
 ): Promise<MutationDetection | undefined> {
   if ('test' in foundBy) {
-    if (!readFileSync(foundBy.test, 'utf8').includes(foundBy.title))
-      throw new Error(`No test in ${foundBy.test} matches “${foundBy.title}”. Update member-mutations.ts.`);
     const args = [...vitest, foundBy.test, '--testNamePattern', foundBy.title];
     const isCaught = (await failureOf(args, name)) !== null && (await failureOf(args)) === null;
     return isCaught ? { seed: first, invariant: foundBy.test } : undefined;

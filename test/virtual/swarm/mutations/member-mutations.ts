@@ -120,7 +120,7 @@ const rejoin: readonly MemberMutation[] = [
     file: 'member/lifecycle/rejoin/note-replayer.ts',
     snippet: 'if (deletes)',
     replacement: 'if (false)',
-    foundBy: { test: 'test/virtual/rejoin/work.test.ts', title: 'a deletion holds' },
+    foundBy: { test: 'test/virtual/rejoin/work.test.ts', title: 'a deletion takes effect' },
   },
   {
     name: 'A rejoin drops attachments',
@@ -141,7 +141,7 @@ const rejoin: readonly MemberMutation[] = [
     file: 'member/lifecycle/rejoin/merge-abandoned-epoch.ts',
     snippet: 'permanentDeletions.carry(isTrusted)',
     replacement: 'permanentDeletions.carry(false)',
-    foundBy: { test: 'test/virtual/rejoin/work.test.ts', title: 'permanent deletions of both sides hold' },
+    foundBy: { test: 'test/virtual/rejoin/work.test.ts', title: 'permanent deletions on both sides' },
   },
   {
     name: 'A rejoin drops removals',
