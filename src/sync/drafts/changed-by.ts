@@ -23,7 +23,10 @@ export function changedBy(before: StampedNote, after: StampedNote): (EditorId | 
     if (line !== undefined && sameEdit(line.edit, edit)) {
       // A link update keeps the line's edit reference, but so can a merge that brought in someone else's words.
       if (withoutLinks(line.text) !== withoutLinks(text) && !keepsWords(id)) editors.add(null);
-    } else if (!(isMechanical(edit) && keepsWords(id))) editors.add(edit?.editor ?? null);
+    } else if (isMechanical(edit)) {
+      // A merge applies a tag rename to other people's new words too, which replaces their edit reference.
+      if (!keepsWords(id)) editors.add(null);
+    } else editors.add(edit?.editor ?? null);
   }
   const deleters = new Map(after.earlier.map(({ id, replacedBy }) => [id, replacedBy]));
   for (const id of old.keys()) {
