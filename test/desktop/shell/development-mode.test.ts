@@ -49,7 +49,7 @@ it(
         });
         webContents.openDevTools();
       }`);
-      await session.printed(/(The developer tools opened.*){3}/s);
+      await session.printed(/The developer tools opened/, 3);
     });
 
     await step('CSS and Svelte changes appear', async () => {
