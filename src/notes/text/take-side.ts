@@ -11,11 +11,18 @@ import { diffText } from './text-diff.ts';
  */
 export function takeSide(note: Text, from: number, to: number, wanted: string | null): Splice[] {
   const present = note.sliceString(from, to);
-  const insert = withMarksOf(present, wanted ?? '');
+  const insert = withMarksOf(present, withSeparators(note, from, to, wanted ?? ''));
   if (insert === present) return [];
   const fillsLines = note.lineAt(from).from === from && note.lineAt(to).to === to;
   if (insert !== '' || wanted !== null || !fillsLines) return [{ from, to, insert }];
   return [to < note.length ? { from, to: to + 1, insert } : { from: Math.max(0, from - 1), to, insert }];
+}
+
+/** Later edits can extend the range over the space that separates it from a neighbouring word. Keeps that space. */
+function withSeparators(note: Text, from: number, to: number, wanted: string): string {
+  const separatesStart = /^\S /.test(note.sliceString(Math.max(0, from - 1), from + 1)) && /^\S/.test(wanted);
+  const separatesEnd = /^ \S/.test(note.sliceString(Math.max(0, to - 1), to + 1)) && /\S$/.test(wanted);
+  return (separatesStart ? ' ' : '') + wanted + (separatesEnd ? ' ' : '');
 }
 
 /** Carries the range's comments over, keeping each on its words if they remain. */

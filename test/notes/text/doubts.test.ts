@@ -75,6 +75,8 @@ it.each([
   ],
   ['removes a line along with its line break', '[- tea]\n- jam', null, '- jam'],
   ['removes the last line along with the preceding line break', '- jam\n[- tea]', null, '- jam'],
+  ['keeps the space before text that has been joined to it', '[- tea ]soup', '- milk', '- milk soup'],
+  ['keeps the space after text that it has been joined to', 'tea[ soup]', 'rice', 'tea rice'],
 ])('choosing one side of a merge warning %s', (_name, marked, wanted, expected) => {
   const text = textOf(marked.replace(/[[\]]/g, ''));
   const splices = takeSide(text, marked.indexOf('['), marked.indexOf(']') - 1, wanted);
