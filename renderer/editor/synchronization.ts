@@ -51,6 +51,11 @@ export function confirmLocalEdit(state: EditorState): Transaction {
   return state.update({ annotations: progress.of({ version: version + 1, unconfirmed: unconfirmed.slice(1) }) });
 }
 
+/** Composes one or more consecutive edits. */
+export function combinedChanges(edits: readonly Edit[]): ChangeSet {
+  return edits.map((edit) => edit.changes).reduce((all, next) => all.compose(next));
+}
+
 /** Replaces the unconfirmed edits with others that produce the same text. */
 export function replaceUnconfirmed(state: EditorState, unconfirmed: readonly EditorEdit[]): Transaction {
   return state.update({ annotations: progress.of({ version: state.field(field).version, unconfirmed }) });

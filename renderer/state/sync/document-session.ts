@@ -13,6 +13,7 @@ import type { FailureCode, Member } from '../../client/rpc.ts';
 import { publish, type LiveEditor } from '../../editor/suggesting/mode-commands.ts';
 import { sharedTextOf } from '../../editor/suggesting/mode-state.ts';
 import {
+  combinedChanges,
   confirmLocalEdit,
   lastTypedPosition,
   syncProgressOf,
@@ -382,7 +383,7 @@ export class DocumentSession {
   }
 
   #returnMissing(edits: readonly EditorEdit[], text: Text): void {
-    const changes = edits.map((edit) => edit.changes).reduce((all, next) => all.compose(next));
+    const changes = combinedChanges(edits);
     this.#options.onRefused?.(missingInsertions(changes, text));
   }
 

@@ -8,7 +8,7 @@ import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { mayHaveCriticMarks, withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import { deletedRanges } from '../../../src/notes/text/deleted-ranges.ts';
 import { holdOf } from '../../editor/suggesting/mode-state.ts';
-import { syncProgressOf } from '../../editor/synchronization.ts';
+import { combinedChanges, syncProgressOf } from '../../editor/synchronization.ts';
 
 /** A word or line without the typing in it, which belongs between `head` and `tail`. */
 interface Context {
@@ -47,7 +47,7 @@ export function repairStrandedTyping(received: Transaction, synced: Text): Trans
   const { unconfirmed } = syncProgressOf(state);
   if (!received.docChanged || unconfirmed.length === 0 || holdOf(state) !== null) return null;
 
-  const local = unconfirmed.map((edit) => edit.changes).reduce((all, next) => all.compose(next));
+  const local = combinedChanges(unconfirmed);
   const ofMember = { changes: received.changes, before: startState.doc, after };
   const own = strandedBy(ofMember, local).flatMap((typing) => {
     const repair = repairOf(ofMember, typing);

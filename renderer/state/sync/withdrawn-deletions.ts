@@ -1,6 +1,6 @@
 import { ChangeSet, type EditorState, type Text, type Transaction } from '@codemirror/state';
 import type { Splice } from '../../../src/notes/text/splices.ts';
-import { replaceUnconfirmed, syncProgressOf } from '../../editor/synchronization.ts';
+import { combinedChanges, replaceUnconfirmed, syncProgressOf } from '../../editor/synchronization.ts';
 import { nextBatch } from './batches.ts';
 
 /**
@@ -11,7 +11,7 @@ import { nextBatch } from './batches.ts';
 export function withdrawDeletions(state: EditorState, synced: Text): Transaction | null {
   const { unconfirmed } = syncProgressOf(state);
   if (nextBatch(unconfirmed).length < unconfirmed.length) return null;
-  const local = unconfirmed.map((edit) => edit.changes).reduce((all, next) => all.compose(next));
+  const local = combinedChanges(unconfirmed);
   const splices: Splice[] = [];
   local.iterChanges((from, to, _fromB, _toB, inserted) => {
     const [deleted, insert] = [synced.sliceString(from, to), inserted.toString()];

@@ -351,7 +351,7 @@ export class LogApplier implements Replica {
 }
 
 /** Returns null if the payload is malformed or needs a higher feature level. Every member skips such an entry. */
-export function readCommand(payload: Uint8Array, featureLevel: number): ReturnType<typeof decodeCommand> | null {
+export function readCommand(payload: Uint8Array, featureLevel?: number): ReturnType<typeof decodeCommand> | null {
   try {
     return decodeCommand(payload, featureLevel);
   } catch {
