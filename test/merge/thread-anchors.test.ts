@@ -93,6 +93,18 @@ describe.each([
       '- tents «rope»\n- tea soup',
     ],
     ['a word that is cut and pasted', '- tents\n- tea «rope»', ['{ rope>}', 'tents{> rope}'], '- tents «rope»\n- tea'],
+    [
+      'a moved word whose place a new word has taken',
+      '- hot tea «rope»\n- tents',
+      ['{ rope>}', 'tents{> rope}', 'tea{> soup}'],
+      '- hot tea soup\n- tents «rope»',
+    ],
+    [
+      'such a word to the start of a line',
+      '- hot «rope» tea\n- tents',
+      ['{ rope>}', '{>rope }tents', 'hot{> soup}'],
+      '- hot soup tea\n- «rope» tents',
+    ],
     ['part of a word', '- tents\n- tea «rope»s', ['{ ropes>}', 'tents{> ropes}'], '- tents «rope»s\n- tea'],
     [
       'the right copy of a repeated word',
@@ -125,12 +137,24 @@ describe.each([
       ['{nine>ten}', '{six>nine}'],
       'open at nine.',
     ],
+    [
+      'a new phrase after being reworded',
+      'We meet at «nine».\n\nDoors open.',
+      ['{nine>ten}', 'open{> at nine}'],
+      'open at nine.',
+    ],
+    [
+      'an empty cell after being corrected',
+      '| a | b |\n| - | - |\n| Soup | «5» |\n| Oil |  |',
+      ['{5>6}', 'Oil | {>5}'],
+      '| Oil | 5 |',
+    ],
     ['code', '- tea «rope»\n- tents', ['{ rope>}', 'tents{> `rope`}'], 'tents `rope`'],
   ])('does not jump to the same word in %s', (_case, marked, changes, unmarked) => {
     expect(play(marked, changes)).toContain(unmarked);
   });
 
-  // The seeds are fixed because a rare story is ambiguous: moving a word and typing another in its place is also a rewording.
+  // The seeds are fixed because a rare story is ambiguous: a moved word with new neighbours looks like a coincidence.
   it.each(Array.from({ length: 100 }, (_, i) => i + 1))(
     'surrounds its passage for as long as that exists (seed %i)',
     (seed) => {

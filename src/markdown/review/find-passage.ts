@@ -111,12 +111,24 @@ function isCoincidence(
   const isAdded = (word: string): boolean => after.countOf(word) > before.countOf(word);
   const isRemoved = (word: string): boolean => after.countOf(word) < before.countOf(word);
   const fitsOldPlace = sharedWeight(original, after.contextOf(mapped)) > sharedWeight(original, match.context);
-  if (fitsOldPlace && proseWords(after.slice(mapped)).some(isAdded)) return true;
+  const isReplaced = fitsOldPlace && proseWords(after.slice(mapped)).some(isAdded);
+  if (isReplaced && !wasPasted(match, before, after)) return true;
 
   const neighbours = new Set(original.flat());
   const kept = [...wordsOf(after.slice(match)), ...match.context.flat().filter((word) => neighbours.has(word))];
   const changed = adjacentWeight(original, isRemoved) + adjacentWeight(match.context, isAdded);
   return changed >= coincidenceRatio * totalWeight(kept);
+}
+
+/**
+ * Whether `match` was inserted by itself between existing words, rather than replacing one or being part of new text.
+ * A bare number never counts, because the same value is easily typed twice.
+ */
+function wasPasted(match: Occurrence, before: SearchableText, after: SearchableText): boolean {
+  if (!/\p{L}/u.test(after.slice(match))) return false;
+  const [[left], [right]] = match.context;
+  if (left !== undefined) return before.occurrencesOf(left).some(({ context: [, [next]] }) => next === right);
+  return right === undefined || before.occurrencesOf(right).some(({ context: [earlier] }) => earlier.length === 0);
 }
 
 /** Returns the best match for the original at `from`, among the candidates that no other original matches as well. */
