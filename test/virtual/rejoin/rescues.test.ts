@@ -5,7 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Laptop } from '../support/laptop.ts';
 import { Reader } from '../visitors/reader.ts';
-import { notesOn, SplitGroup, textsOn } from './split-group.ts';
+import { mergeBasesOn, notesOn, SplitGroup, textsOn } from './split-group.ts';
 
 describe.each([
   { deleter: 'Chen', rejoining: 'Chen', base: 'kept' },
@@ -172,6 +172,28 @@ it.each(['writer', 'deleter'])(
     // A purge leaves neither log entries nor older snapshots.
     await group.purge(ana, unrelated);
     for (const laptop of [ana, bo]) await group.compact(laptop);
+    await group.arrange(who === 'deleter' ? 'ABC' : 'AC');
+    await group.rejoin(who === 'deleter' ? chen : ana);
+    const notes = notesOn(ana);
+    expect(notes.closedThreadsOf(notes.notes()[0]!.note)).toMatchObject([{ comments: ['{>>Which?<<}'] }]);
+  },
+);
+
+it.each(['writer', 'deleter'])(
+  'newly closed threads are rescued if neither side has a merge base, and the %s rejoins',
+  async (who) => {
+    const group = await SplitGroup.open({ laptops: 3 });
+    const [ana, bo, chen] = group.laptops;
+    const note = await group.office.createNote('{==Monday==}{>>When?<<}\n\n{==Bus==}{>>Which?<<}');
+    await group.replace(ana, note, '{==Monday==}{>>When?<<}', 'Monday');
+    await group.office.gather();
+    await group.arrange('AB');
+    await group.recover(chen);
+    await group.purge(chen, note);
+    await group.replace(ana, note, '{==Bus==}{>>Which?<<}', 'Bus');
+    for (const laptop of [ana, bo, chen]) await group.compact(laptop);
+    await group.loseMergeBases(chen);
+    expect(group.laptops.flatMap(mergeBasesOn)).toEqual([]);
     await group.arrange(who === 'deleter' ? 'ABC' : 'AC');
     await group.rejoin(who === 'deleter' ? chen : ana);
     const notes = notesOn(ana);

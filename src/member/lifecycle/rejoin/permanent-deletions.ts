@@ -4,7 +4,7 @@ import type { StampedNote } from '../../../notes/stamps/stamped-note.ts';
 import { covers } from '../../../notes/stamps/version-vector.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { tombstoneCoversEdit, encodeTombstone } from '../../../notes/state/tombstone.ts';
-import type { ClosedThread, NoteId } from '../../../notes/types.ts';
+import type { NoteId } from '../../../notes/types.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import { derivedNoteId } from '../../cluster/editing/notes-driver.ts';
 import { heldNoteId } from '../../cluster/sharing/held-notes.ts';
@@ -18,6 +18,7 @@ import {
   hasUnseenAbandonedChange,
   hasUnseenSurvivingChange,
   mayHaveBeenRestored,
+  wasClosedUnseen,
 } from './unseen-changes.ts';
 
 type PermanentDeletionsParts = Pick<ClusterParts, 'commitProgress' | 'consensus' | 'events' | 'notes'>;
@@ -47,7 +48,7 @@ export class PermanentDeletions {
       hasUnseenAbandonedChange(own, this.#abandoned, this.#surviving.notes);
     if (isUnseen) {
       const drafts = own.wholeNote();
-      const closedThreads = this.#closedSinceFork(note, own.closedThreads, notes);
+      const closedThreads = own.closedThreads.filter(wasClosedUnseen(note, this.#surviving.notes, base));
       const pinned = (session.pinned ?? notes.captureOf(note)?.pinned) === true || undefined;
       if (drafts === null || !(await this.#rescue(note, { drafts, closedThreads, pinned }, isDeleted))) return false;
     }
@@ -101,7 +102,7 @@ export class PermanentDeletions {
       checked = notes.stamped(note);
       mustRescue ||= hasUnseenSurvivingChange(note, this.#abandoned, notes);
       if (mustRescue) {
-        const closedThreads = this.#closedSinceFork(note, notes.closedThreadsOf(note), notes);
+        const closedThreads = notes.closedThreadsOf(note).filter(wasClosedUnseen(note, this.#abandoned.notes, base));
         const pinned = notes.summary(note)?.pinned === true || undefined;
         if (checked === null || !(await this.#rescue(note, { drafts: [checked], closedThreads, pinned }, wasInBin)))
           return false;
@@ -127,18 +128,6 @@ export class PermanentDeletions {
     if (isDeleted && !isInUse) await this.#delivery.delete(successor, haveOthersWritten);
     await this.#delivery.committed(successor);
     return notes.clock(successor) !== null;
-  }
-
-  /**
-   * Returns the threads closed since the fork, because earlier ones belong to the purged history. Without a merge base,
-   * returns those missing from `logged`.
-   */
-  #closedSinceFork(note: NoteId, threads: readonly ClosedThread[], logged: NotesState): ClosedThread[] {
-    const { base } = this.#abandoned;
-    // Compare only what a purge leaves in the merge base.
-    const keyOf = ({ atMs, comments }: ClosedThread): string => `${atMs} ${comments.length}`;
-    const earlier = new Set((base ?? logged).closedThreadsOf(note).map(keyOf));
-    return threads.filter((thread) => !earlier.has(keyOf(thread)));
   }
 
   #reportRescue(former: NoteId): void {

@@ -14,7 +14,7 @@ import {
   type Tombstone,
 } from '../../../notes/state/tombstone.ts';
 import { parseAuthorId } from '../../../notes/text/author-ids.ts';
-import type { NoteId } from '../../../notes/types.ts';
+import type { ClosedThread, NoteId } from '../../../notes/types.ts';
 import type { AbandonedEpoch, LogPrefix } from './abandoned-epoch.ts';
 import type { AbandonedNote } from './abandoned-notes.ts';
 import { lastUserEdit, lastUserEditIndex } from './last-user-edit.ts';
@@ -95,6 +95,27 @@ export function mayHaveBeenRestored(
   // At earlier feature levels, the only trace is that deleting and restoring each use up a sequence number.
   const isRepinned = notes.captureOf(note)?.pinned !== (earlier?.captureOf(note)?.pinned ?? false);
   return commandsSinceEditing(note, notes, earlier) - Number(isRepinned) >= 2;
+}
+
+/**
+ * Returns a filter for the closed threads that a rescue keeps, because they are not part of the purged history. Without a
+ * merge base, that history ends at the last edit that the deleter had received from whoever closed the thread.
+ *
+ * @param deleter the state of the side that permanently deleted the note
+ */
+export function wasClosedUnseen(
+  note: NoteId,
+  deleter: NotesState,
+  base: NotesState | null,
+): (thread: ClosedThread) => boolean {
+  if (base === null) {
+    const { lastEdits } = deleter.tombstone(note);
+    return ({ by, atMs }) => !lastEdits.some((edit) => edit.atMs >= atMs && deleter.member(edit.editor)?.name === by);
+  }
+  // Compare only what a purge leaves in the merge base.
+  const keyOf = ({ atMs, comments }: ClosedThread): string => `${atMs} ${comments.length}`;
+  const earlier = new Set(base.closedThreadsOf(note).map(keyOf));
+  return (thread) => !earlier.has(keyOf(thread));
 }
 
 /** Counts the pins, deletions and other commands that came after `earlier`, and after their sender's last edit of the note. */
