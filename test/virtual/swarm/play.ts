@@ -1,5 +1,5 @@
 import { format, inspect } from 'node:util';
-import type { Method } from '../../../src/api/contract.ts';
+import type { Method, Notice } from '../../../src/api/contract.ts';
 import { useVirtualTimers } from '../classroom/node-timers.ts';
 import { forbiddenNotices } from '../support/office.ts';
 import { faults } from './actions/faults.ts';
@@ -61,9 +61,16 @@ async function take(step: Step, world: World): Promise<void> {
 }
 
 function checkAlarms(world: World): void {
-  for (const { name, halts, notices } of world.laptops) {
+  for (const laptop of world.laptops) {
+    const { name, halts, notices } = laptop;
+    const isExpected = (notice: Notice): boolean => world.ledger.fullDisks.has(laptop) && isRefusalForSpace(notice);
     for (const halt of halts) world.fail('halt', `${name}: ${inspect(halt)}`);
-    for (const notice of notices)
-      if (forbiddenNotices.has(notice.type)) world.fail(notice.type, `${name}: ${JSON.stringify(notice)}`);
+    for (const notice of notices.filter((each) => forbiddenNotices.has(each.type) && !isExpected(each)))
+      world.fail(notice.type, `${name}: ${JSON.stringify(notice)}`);
   }
+}
+
+/** A rejoin reports a full disk as a notice if it has already answered its caller. */
+function isRefusalForSpace(notice: Notice): boolean {
+  return notice.type === 'storage-failed' && /not enough disk space.*Nothing was changed/.test(notice.detail);
 }

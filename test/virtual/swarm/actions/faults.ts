@@ -47,7 +47,8 @@ export const faults = {
     await over;
     hardware.syncMs = usual;
   }),
-  fullDisk: laptopFault(async ({ laptop, random }, over) => {
+  fullDisk: laptopFault(async ({ ledger, laptop, random }, over) => {
+    ledger.fullDisks.add(laptop);
     laptop.disk.spaceBytes = random.below(600);
     await over;
     laptop.disk.spaceBytes = Infinity;

@@ -85,6 +85,8 @@ export class Ledger {
   /** The acknowledged removals of laptops that nobody has invited since. */
   readonly removals = new Map<Laptop, Attempt>();
   readonly recoveries: Attempt[] = [];
+  /** The laptops whose disk has been full. */
+  readonly fullDisks = new Set<Laptop>();
   /** The recovered text that its owner discarded, or added as a separate note. */
   readonly unmergedTexts: Pick<Attempt, 'by' | 'note' | 'atMs'>[] = [];
   readonly #originals = new Map<string, string>();
