@@ -50,6 +50,12 @@ describe.each([
     expect(text).toBe('- tents\n- long rope and pegs\n- maps\n- food\n');
   });
 
+  it('a word does not run into the text after a deleted passage', async () => {
+    const text = await cross({ from: 14, to: 14, insert: ' red' }, { from: 10, to: 22, insert: '' });
+    expect(text).toMatch(/\bred\b/);
+    expect(text).toMatch(/\bmaps\b/);
+  });
+
   it('a letter stays with its deleted word', async () => {
     const text = await cross({ from: 19, to: 19, insert: 's' }, { from: 14, to: 19, insert: '' });
     expect(text).toContain('- long ropes\n');

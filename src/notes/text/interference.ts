@@ -4,6 +4,7 @@ import { criticMarksIn, readComment } from './critic-marks.ts';
 import { deletedRanges, includesWordStart, touchesAny } from './deleted-ranges.ts';
 import type { Edit } from './rebase.ts';
 import { readRewording } from './suggestions.ts';
+import { wouldJoinWords } from './tokens.ts';
 
 export type Interference = (other: ChangeSet, edits: Edit, text: Text) => boolean;
 
@@ -52,8 +53,8 @@ function strandsComment(other: ChangeSet, { changes }: Edit, text: Text): boolea
 }
 
 /**
- * Returns true if one side adds to a line or word that the other deletes, or if both rewrite the same passage. A rebase
- * would attach the new text to its neighbour, whereas a merge keeps it in its context.
+ * Returns true if one side adds to a line, passage or word that the other deletes, or if both rewrite the same passage.
+ * A rebase would attach the new text to its neighbour, whereas a merge keeps it in its context.
  */
 export function strandsText(other: ChangeSet, edits: Edit, text: Text): boolean {
   return (
@@ -62,6 +63,8 @@ export function strandsText(other: ChangeSet, edits: Edit, text: Text): boolean 
     typesOnDeletedLine(edits.changes, other, text) ||
     extendsDeletedWord(other, edits.changes, text) ||
     extendsDeletedWord(edits.changes, other, text) ||
+    typesInDeletedPassage(other, edits.changes, text) ||
+    typesInDeletedPassage(edits.changes, other, text) ||
     rewritesSamePassage(other, edits.changes, text)
   );
 }
@@ -91,6 +94,26 @@ function extendsDeletedWord(typing: ChangeSet, deleting: ChangeSet, text: Text):
     extendsWord ||= from < at && /\S/.test(inserted.sliceString(0, 1)) && includesWordStart({ from, to: at }, text);
   });
   return extendsWord;
+}
+
+/** Whether text is inserted in the middle of a deleted passage, and would run into a word on either side of it. */
+function typesInDeletedPassage(typing: ChangeSet, deleting: ChangeSet, text: Text): boolean {
+  const deleted = deletedRanges(deleting);
+  if (deleted.length === 0) return false;
+  let [next, joinsWord] = [0, false];
+  typing.iterChanges((from, to, _fromB, _toB, inserted) => {
+    while ((deleted[next]?.to ?? Infinity) < to) next += 1;
+    const passage = deleted[next];
+    if (passage === undefined || from < passage.from || !includesWordStart(passage, text)) return;
+    const [before, after] = [
+      text.sliceString(passage.from - 2, passage.from),
+      text.sliceString(passage.to, passage.to + 2),
+    ];
+    const words = inserted.toString();
+    joinsWord ||=
+      (passage.from < from && wouldJoinWords(before, words)) || (to < passage.to && wouldJoinWords(words, after));
+  });
+  return joinsWord;
 }
 
 function typesOnDeletedLine(typing: ChangeSet, deleting: ChangeSet, text: Text): boolean {
