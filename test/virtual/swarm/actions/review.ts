@@ -41,6 +41,7 @@ export const comments = {
 
 export const suggestions = {
   suggest: noteAction((seen, turn) => {
+    if (!seen.matchesMember) throw new Skip();
     const { from, to, text } = seen.chooseWords(turn.random.chance(0.3) ? /\w+z \w+z/g : undefined);
     const word = turn.newWord();
     const insert = turn.random.pick([word, `${text} ${word}`, `${word} ${text}`, text.replace(/\S+ ?/, '')]);

@@ -27,6 +27,8 @@ export class SeenNote {
   readonly title: string;
   readonly text: string;
   readonly textHash: string;
+  /** False if the window shows text that the member does not have, so that `textHash` is of another text. */
+  readonly matchesMember: boolean;
   readonly window: NoteWindow | null;
   readonly #turn: Turn;
 
@@ -45,6 +47,7 @@ export class SeenNote {
     this.window = turn.laptop.windowOf(note);
     this.text = this.window?.text ?? text;
     this.textHash = textHash;
+    this.matchesMember = this.text === text;
   }
 
   /** The list items, which are the only lines that people add, delete and reshape. */

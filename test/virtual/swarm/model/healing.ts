@@ -85,17 +85,23 @@ function cancelMisdirectedRequests(world: World): void {
 /** People agree on one epoch to keep, and move there one at a time. */
 function rejoinOneLaptop(world: World): void {
   const wanted = world.laptops.filter((laptop) => !world.ledger.removals.has(laptop));
-  const inStep = (...types: string[]) => wanted.find((laptop) => types.includes(rejoinStepOf(laptop)?.type ?? ''));
-  const turnedAway = inStep('unanswered', 'refused');
+  const inStep = (...types: string[]) => wanted.filter((laptop) => types.includes(rejoinStepOf(laptop)?.type ?? ''));
+  const [turnedAway] = inStep('unanswered', 'refused');
   if (turnedAway !== undefined) return click(world, turnedAway, 'cancelRejoin', {});
-  if (inStep('looking', 'asking', 'catching-up') !== undefined) return;
+  const moving = inStep('looking', 'asking', 'catching-up');
+  if (!moving.every(awaitsConfirmation)) return;
 
   const hosts = world.group.filter(canManage);
-  const host = hosts.find((laptop) => rejoinOffersFor(laptop).length === 0) ?? hosts[0];
+  // The person who must confirm a removal may be in another epoch, and then has to follow.
+  const host = moving[0] ?? hosts.find((laptop) => rejoinOffersFor(laptop).length === 0) ?? hosts[0];
   if (host === undefined) return;
   const epoch = epochOf(host);
   const traveller = wanted.findLast((laptop) => rejoinOffersFor(laptop).some((offer) => offer.epoch === epoch));
   if (traveller !== undefined) click(world, traveller, 'rejoin', { epoch, merge: true });
+}
+
+function awaitsConfirmation({ member }: Laptop): boolean {
+  return (member.status().cluster?.proposedRemovals ?? []).length > 0;
 }
 
 /**
