@@ -1,5 +1,6 @@
 /** Two edits to the same text cross on a healthy network. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { threadSplices } from '../../src/notes/text/comment-threads.ts';
 import type { Splice } from '../../src/notes/text/splices.ts';
 import type { Laptop } from './support/laptop.ts';
 import { Office } from './support/office.ts';
@@ -68,4 +69,15 @@ it("a new line does not split a word that a colleague is adding to its author's 
   await atOnce(edit(bo, { from: 33, to: 33, insert: ' bo' }));
   await atOnce(ana.call('notes.append', { note, text: '- pegs' }), edit(bo, { from: 36, to: 36, insert: 'x' }));
   expect(await finalText()).toBe('- tents\n- long rope\n- maps\n- food box\n- pegs\n');
+});
+
+it('a thread that two people reopen at once appears once, without a stray mark', async () => {
+  const marks = threadSplices(2, 'tents', 'aaaaaa', '{>>How many?<<}');
+  const reopen = (laptop: Laptop) => laptop.call('notes.edit', { note, splices: marks });
+  for (const laptop of [ana, bo]) await office.time.finish(laptop.open(note));
+  await atOnce(reopen(ana));
+  const commented = await finalText();
+  await atOnce(edit(ana, { from: 10, to: 28, insert: '' }), edit(ana, { from: 2, to: 5, insert: '' }));
+  await atOnce(reopen(ana), reopen(bo));
+  expect(await finalText()).toBe(commented);
 });

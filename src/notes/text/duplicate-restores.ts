@@ -1,5 +1,7 @@
 import type { ChangeSet, Text } from '@codemirror/state';
 import { applyChanges } from './apply-changes.ts';
+import { threadsOf } from './comment-threads.ts';
+import { criticMarksIn, mayHaveCriticMarks } from './critic-marks.ts';
 import {
   insertionsIn,
   isSameRestoredText,
@@ -68,10 +70,20 @@ export class DuplicateRestores {
         this.#insertions = this.#insertions.filter((each) => each !== later);
       }
     }
-    return copies.sort((a, b) => a.from - b.from);
+    return [...copies, ...startMarksOf(copies, this.#text)].sort((a, b) => a.from - b.from);
   }
 
   #wasDeleted(text: string): boolean {
     return this.#deletions.some((deleted) => isSameRestoredText(deleted, text));
   }
+}
+
+/** Returns the start marks that deleting `copies` would orphan. Reopening a thread inserts these separately. */
+function startMarksOf(copies: readonly RestoredRange[], text: Text): RestoredRange[] {
+  if (!copies.some(({ from, to }) => mayHaveCriticMarks(text.sliceString(from, to)))) return [];
+  const isDeleted = (mark: RestoredRange): boolean => copies.some(({ from, to }) => from < mark.to && mark.from < to);
+  return threadsOf(criticMarksIn(text.toString()))
+    .threads.flatMap(({ places }) => places)
+    .flatMap(({ start, tail }) => (start !== null && !isDeleted(start) && tail.every(isDeleted) ? start : []))
+    .map(({ from, to }) => ({ from, to }));
 }
