@@ -3,7 +3,8 @@ import { foldersWith } from '../support/decoded-files.ts';
 import { readWholeFile } from '../../../src/storage/files/file-layer.ts';
 import { writeFileDurably } from '../../../src/storage/files/durable-file.ts';
 import { Reader } from '../visitors/reader.ts';
-import { mergeBasesOn, SplitGroup, textsOn } from './split-group.ts';
+import type { Laptop } from '../support/laptop.ts';
+import { mergeBasesOn, notesOn, SplitGroup, textsOn } from './split-group.ts';
 
 const plan = 'We leave on Monday.\n\nThe bus costs 10 euros.\n';
 
@@ -99,7 +100,7 @@ describe('The merge base', () => {
   });
 });
 
-describe('After both logs are compacted, an entry that was uncommitted at the fork', () => {
+describe('After compaction, an entry that was uncommitted at the fork', () => {
   it('is kept if only the recovering leader had it', async () => {
     const group = await SplitGroup.open({ laptops: 5 });
     const [ana, , chen, , eva] = group.laptops;
@@ -135,6 +136,42 @@ describe('After both logs are compacted, an entry that was uncommitted at the fo
     await group.arrange('ABC');
     await group.rejoin(chen);
     expect(textsOn(ana)).toEqual(['They leave on Monday.\n\nThe bus costs 10 euros.\nBring a rope.\n']);
+  });
+
+  describe.each(['complete', 'compacted'])('is not repeated after the team has undone it (own log %s)', (log) => {
+    type Change = (laptop: Laptop, note: string) => Promise<unknown>;
+    const pin: Change = (laptop, note) => laptop.call('notes.pin', { note, pinned: true });
+    const unpin: Change = (laptop, note) => laptop.call('notes.pin', { note, pinned: false });
+    const remove: Change = (laptop, note) => laptop.call('notes.delete', { note });
+    const restore: Change = (laptop, note) => laptop.call('bin.restore', { note });
+
+    it.each([
+      ['a pin', pin, unpin],
+      ['an unpin', unpin, pin],
+      ['a deletion', remove, restore],
+      ['a restore', restore, remove],
+    ])('if it is %s', async (_kind, change, undo) => {
+      const snapshots = { everyEntries: 10, everyBytes: Infinity, trailingEntries: 0 };
+      const group = await SplitGroup.open({ laptops: 3, snapshots });
+      const [ana, bo, chen] = group.laptops;
+      const note = await group.office.createNote(plan);
+      if (change === unpin || change === restore) await group.office.time.finish(undo(ana, note));
+      await group.lead(ana);
+      const { consensus } = chen.member.lifecycle.requireCluster().parts;
+      const { lastIndex } = consensus.status();
+      void change(ana, note);
+      await group.until('Chen has the entry', () => consensus.status().lastIndex > lastIndex, 1);
+      await group.arrange('AB');
+      await group.recover(chen);
+      await group.lead(bo);
+      await group.office.time.finish(undo(ana, note));
+      for (const laptop of log === 'compacted' ? [ana, chen] : [ana])
+        for (let count = 0; count < 12; count++) await group.create(laptop, 'Filler', '');
+      await group.arrange('ABC');
+      const summary = notesOn(ana).summary(note);
+      await group.rejoin(chen);
+      expect(notesOn(ana).summary(note)).toEqual(summary);
+    });
   });
 });
 

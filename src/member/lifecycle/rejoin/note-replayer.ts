@@ -2,13 +2,13 @@ import type { StampedNote } from '../../../notes/stamps/stamped-note.ts';
 import { covers } from '../../../notes/stamps/version-vector.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
-import { logOf, type AbandonedEpoch } from './abandoned-epoch.ts';
+import type { AbandonedEpoch } from './abandoned-epoch.ts';
 import { AbandonedNotes, type AbandonedNote } from './abandoned-notes.ts';
 import { lastUserEditIndex } from './last-user-edit.ts';
 import type { NoteDelivery } from './note-delivery.ts';
 import { isPurged, type PermanentDeletions } from './permanent-deletions.ts';
 import { pinsToReplay } from './pins-to-replay.ts';
-import { hasOnlyMergedFrom, mayHaveBeenRestored } from './unseen-changes.ts';
+import { deliveredPartOf, hasOnlyMergedFrom, mayHaveBeenRestored } from './unseen-changes.ts';
 
 type NoteReplayerParts = Pick<ClusterParts, 'consensus' | 'directory' | 'events' | 'notes' | 'recovery' | 'self'>;
 
@@ -37,7 +37,7 @@ export class NoteReplayer {
   /** Carries text, titles, attachments, closed threads, pins and the bin. Returns the notes that could not be merged. Throws ApiError. */
   async carryChanges(): Promise<Set<NoteId>> {
     const notes = new AbandonedNotes(this.#abandoned, this.#surviving);
-    const pins = pinsToReplay(this.#abandoned, { ...logOf(this.#surviving), notes: this.#surviving.notes });
+    const pins = pinsToReplay(this.#abandoned, this.#surviving);
     const unmerged = new Set<NoteId>();
     for (const note of notes.ids()) {
       await this.#delivery.committed(note);
@@ -72,10 +72,11 @@ export class NoteReplayer {
 
   /** True if the abandoned side has taken the note out of the bin. */
   #wasRestored({ note, isDeleted, hasUnsentRestore }: AbandonedNote): boolean {
-    const { delivered, received, commonIndex } = this.#abandoned;
+    const { received, commonIndex } = this.#abandoned;
     const deletedIndex = this.#surviving.notes.deletedIndex(note);
     if (isDeleted || deletedIndex === null) return false;
     if (hasUnsentRestore || deletedIndex <= received.index) return true;
+    const delivered = deliveredPartOf(note, this.#abandoned, this.#surviving);
     // If this side has received later changes, the restore may be the surviving side's own.
     return received.index === commonIndex && delivered.notes?.isDeleted(note) === true;
   }
@@ -98,9 +99,9 @@ export class NoteReplayer {
 
   /** True if the surviving side already had this deletion, and someone has undone it. */
   #isDeletionSettled({ note, session }: AbandonedNote): boolean {
-    const { notes, base, delivered, received, commonIndex } = this.#abandoned;
+    const { notes, base, received, commonIndex } = this.#abandoned;
     if (session.isDeleted || this.#surviving.notes.document(note) === null) return false;
-    if ((notes.deletedIndex(note) ?? 0) <= delivered.index) return true;
+    if ((notes.deletedIndex(note) ?? 0) <= deliveredPartOf(note, this.#abandoned, this.#surviving).index) return true;
     return received.index > commonIndex && mayHaveBeenRestored(note, this.#surviving.notes, received, base);
   }
 
