@@ -42,8 +42,8 @@ export class SoloRecovery {
       await cluster.parts.neighboursWithLeader.answered();
       const plan = cluster.planRecovery(clusterName);
       await requireDiskSpace(directory);
-      await cluster.parts.documents.prepareRecovery();
       const { epoch } = cluster.parts.recovery;
+      await cluster.parts.documents.prepareRecovery(epoch);
       let failure: unknown;
       const beginEpoch = (): Promise<void> =>
         recoverOnDisk(directory, record, plan, this.#parts.random.fraction).catch((error: unknown) => {

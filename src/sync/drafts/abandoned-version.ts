@@ -13,7 +13,7 @@ import {
 } from '../../notes/stamps/version-vector.ts';
 import { mergeEarlierLines } from '../../notes/stamps/earlier-lines.ts';
 import { LineRuns } from '../../notes/stamps/line-runs.ts';
-import { sameEdit, type EditRef, type Stamped } from '../../notes/stamps/lines.ts';
+import { derivedId, sameEdit, type EditRef, type Stamped } from '../../notes/stamps/lines.ts';
 import { alignLines, replacedLines } from '../../notes/stamps/merge.ts';
 import { fromLines, linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { withoutLinks } from './changed-by.ts';
@@ -84,6 +84,20 @@ export function withForkedWriter(version: StampedNote, shared: Stamp, id: number
     clock.set(renamed({ writer, step }), step);
   }
   return { ...withWriters(version, renamed), clock };
+}
+
+/**
+ * Like `withForkedWriter`, for all log steps that `applied` lacks. The version still counts the original steps as seen,
+ * because other drafts from `epoch` use those.
+ */
+export function withUnappliedStepsAliased(version: StampedNote, applied: VersionVector, epoch: number): StampedNote {
+  let result = version;
+  for (const [writer, step] of version.clock) {
+    if (!isLogWriter(writer) || hasSeen(applied, { writer, step })) continue;
+    const forked = withForkedWriter(result, { writer, step: applied.get(writer) ?? 0 }, derivedId(writer, epoch));
+    result = { ...forked, clock: new Map([...forked.clock, [writer, step]]) };
+  }
+  return result;
 }
 
 /** Undoes `withForkedWriter` for the steps up to `last`. */

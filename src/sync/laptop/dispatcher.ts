@@ -164,8 +164,8 @@ export class Dispatcher {
     this.#advanceAll([...this.#inUse.open.values()]);
   }
 
-  prepareRecovery(): void {
-    this.#drafts.prepareRecovery();
+  prepareRecovery(epoch: number): void {
+    this.#drafts.prepareRecovery(epoch);
   }
 
   bring(note: NoteId, version: StampedNote): boolean {

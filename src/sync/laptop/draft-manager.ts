@@ -16,6 +16,7 @@ import { covers, hasSeen, isLogWriter, type VersionVector, type Stamp } from '..
 import { allTitlesOf, withFormerTitles } from '../../notes/stamps/former-titles.ts';
 import type { EditRef } from '../../notes/stamps/lines.ts';
 import { newNote, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { withUnappliedStepsAliased } from '../drafts/abandoned-version.ts';
 import { restamp } from '../../notes/stamps/steps.ts';
 import { tombstoneCoversVersion } from '../../notes/state/tombstone.ts';
 import type { Splice } from '../../notes/text/splices.ts';
@@ -235,14 +236,19 @@ export class DraftManager {
 
   /**
    * Recovery commits this laptop's entire log, whose tail may differ from what the lost members committed. Both tails
-   * use the same stamps, so lines from the lost entries would look deleted unless they are restamped.
+   * use the same stamps, so lines from the lost entries would look deleted. They get the alias that a rejoin would give
+   * them, so that they are recognised if the lost members turn up again.
+   *
+   * @param epoch the epoch that this laptop is leaving
    */
-  prepareRecovery(): void {
-    for (const openDraft of this.#all()) {
-      const committed: VersionVector = this.#parts.notes.clock(openDraft.open.session.note) ?? new Map();
-      const isLost = (stamp: Stamp): boolean => isLogWriter(stamp.writer) && !hasSeen(committed, stamp);
-      if ([...openDraft.draft.version.clock].some(([writer, step]) => isLost({ writer, step })))
-        this.#restamp(openDraft, isLost);
+  prepareRecovery(epoch: number): void {
+    for (const { open, draft } of this.#all()) {
+      const committed: VersionVector = this.#parts.notes.clock(open.session.note) ?? new Map();
+      const version = withUnappliedStepsAliased(draft.version, committed, epoch);
+      if (version === draft.version) continue;
+      // The result is a new version, so it needs a step of its own.
+      draft.restamp(restamp(version, () => false, this.writer.nextStamp()));
+      this.#inUse.changed(open);
     }
   }
 

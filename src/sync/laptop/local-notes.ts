@@ -173,8 +173,8 @@ export class LocalNotes {
   }
 
   /** Call this before the laptop recovers the cluster from its own log. */
-  prepareRecovery(): void {
-    this.#dispatcher.prepareRecovery();
+  prepareRecovery(epoch: number): void {
+    this.#dispatcher.prepareRecovery(epoch);
   }
 
   /** Turns a version from an earlier epoch into a draft. Returns false if the note cannot have one. */

@@ -351,7 +351,7 @@ it('recovery keeps draft lines that only the lost members had committed', () => 
     { command: { ...edit, changes: [22, [0, '!']] }, member: 'D' },
   );
   office.arrange();
-  a.local.prepareRecovery();
+  a.local.prepareRecovery(0);
   office.drain();
   office.crash(a);
   for (const lost of [c, office.laptop('D'), office.laptop('E')]) lost.stepLog = () => false;

@@ -1,5 +1,5 @@
-/** Ana and Bo share a draft, and Bo recovers. Both logs commit the draft, and both people then edit one of its lines. */
-import { expect, it } from 'vitest';
+/** Bo recovers while he shares a draft, so that both logs commit its lines. */
+import { describe, expect, it } from 'vitest';
 import { SplitGroup } from './split-group.ts';
 
 type Replacement = readonly [old: string, insert: string];
@@ -45,3 +45,33 @@ it('if both logs have compacted the draft, its line becomes a conflict instead o
   expect(text).toContain('Bring hot green tea.');
   expect(text).toContain('Bring green tea. We leave at ten.');
 });
+
+describe.each(['Bo', 'Dee'])(
+  'committed lines that Bo only had as a draft when he recovered, after %s rejoins',
+  (who) => {
+    it.each(['applied', 'uncommitted'])('stay deleted if his last entry was %s', async (lastEntry) => {
+      const group = await SplitGroup.open({ laptops: 5 });
+      const [ana, bo, , dee] = group.laptops;
+      const note = await group.office.createNote('Bring tea.');
+      await group.lead(ana);
+      if (lastEntry === 'uncommitted') {
+        const { consensus } = bo.member.lifecycle.requireCluster().parts;
+        const { lastIndex } = consensus.status();
+        void ana.call('notes.append', { note, text: 'Bring soup.' });
+        await group.until('Bo has the entry', () => consensus.status().lastIndex > lastIndex, 1);
+      }
+      await group.arrange('ACDE');
+      await group.replace(ana, note, 'tea.', 'tea.\nBring a tent.\nBring rope.');
+      await group.arrange('BD', 'ACE');
+      expect(await group.read(bo, note)).toContain('Bring a tent.');
+      await group.recover(bo);
+      await group.arrange('ACDE');
+      await group.replace(ana, note, '\nBring a tent.', '');
+      await group.replace(ana, note, 'rope', 'string');
+      const expected = await group.read(dee, note);
+      await group.arrange(who === 'Bo' ? 'ABCDE' : 'BD');
+      await group.rejoin(who === 'Bo' ? bo : dee);
+      expect(await group.read(bo, note)).toBe(expected);
+    });
+  },
+);

@@ -60,7 +60,15 @@ export function translateVersion(
     result = withForkedWriter(result, upTo(shared), derivedId(writer, fork.own.into));
   }
   for (const [id, index] of survivingAliases(fork, writer)) result = withRestoredWriter(result, upTo(index), id);
-  return result;
+  // The recovering laptop may have had some of this log's steps in a draft. See `withUnappliedStepsAliased`.
+  const alias = forkedWriter(writer, derivedId(writer, fork.own.from));
+  const drafted = Math.min(
+    surviving.clock(note)?.get(alias) ?? 0,
+    lastStep,
+    undisputedIndex(fork.own, fork.commonIndex),
+  );
+  if (drafted === 0 || result.clock.has(alias)) return result;
+  return { ...result, clock: new Map([[alias, drafted], ...result.clock]) };
 }
 
 /** True if the surviving note has also received the edits that this side's recovery committed, at whatever index. */
