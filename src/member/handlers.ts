@@ -8,7 +8,7 @@ import type { Cluster } from './cluster/cluster.ts';
 import type { ClusterParts } from './cluster/cluster-parts.ts';
 import { appendingSplice, requireTextHash, textHashOf } from './cluster/editing/script-edits.ts';
 import { ImageAssembler } from './cluster/images/image-assembler.ts';
-import { ApiError } from './errors.ts';
+import { ApiError, noMajorityError } from './errors.ts';
 import { emptyBootstrap } from './lifecycle/cluster-bootstrap.ts';
 import { setVotes } from './lifecycle/vote-choice.ts';
 import type { Member } from './member.ts';
@@ -318,6 +318,10 @@ function plainHandlers(member: Member): Handlers {
       lifecycle.requireFullMember();
       const cluster = lifecycle.requireNotes();
       const upTo = Math.min(seenIndex, cluster.parts.consensus.status().appliedIndex);
+      // This laptop's bin does not list the notes that its pending changes restore, so these must leave it first.
+      const { documents, notes } = cluster.parts;
+      for (const note of documents.arrivingNotes().filter((each) => notes.deletedIndex(each) !== null))
+        if (documents.isArriving(note) && !(await documents.flush(note, limitOf(timeoutMs)))) throw noMajorityError();
       const index = committedIndex(
         await cluster.run({ type: 'empty-bin', upTo }, 'Emptying the bin', limitOf(timeoutMs)),
       );

@@ -52,6 +52,23 @@ describe('emptying the bin', () => {
     await expectPurged();
   });
 
+  it('spares a note that is missing from the bin because its own offline edit restores it', async () => {
+    office = await Office.open({ laptops: 3 });
+    const [ana, bo] = office.laptops as [Laptop, Laptop];
+    const note = await office.createNote('Tent');
+    office.arrange('BC');
+    await office.time.pass(15_000);
+    await call(ana, 'notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'Rope\n' }] });
+    await call(bo, 'notes.append', { note, text: 'Maps' });
+    await call(bo, 'notes.delete', { note });
+    office.arrange('ABC');
+    await office.time.until(() => ana.member.notes().deletedIndex(note) !== null, 15_000);
+    const { notes, index } = await call(ana, 'bin.list', {});
+    expect(notes).toEqual([]);
+    await call(ana, 'bin.empty', { upTo: index });
+    expect(await office.gather()).toMatchObject([{ note, text: 'Rope\nTent\nMaps\n' }]);
+  });
+
   it('also erases a note that is deleted during an earlier purge', async () => {
     const [ana] = await groupWithDeletedNote(1);
     const note = await office.createNote(`More ${secret}`);
