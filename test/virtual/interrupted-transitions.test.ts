@@ -1,5 +1,6 @@
 /** Joining, removal, recovery and rejoining take many steps, and anything can happen between two of them. */
 import { describe, expect, it } from 'vitest';
+import { isMember } from '../../src/raft/configuration.ts';
 import { clusterOf, phaseOf, SplitGroup } from './rejoin/split-group.ts';
 import type { Laptop } from './support/laptop.ts';
 
@@ -61,6 +62,51 @@ it('a join request that arrives during a recovery can be approved afterwards', a
   await group.until('Ana sees the request', () => ana.member.status().joinRequests.length > 0);
   await group.call(ana, 'approve', { members: [chen.member.self] });
   expect(await time.until(() => phaseOf(chen) === 'member', 15_000)).toBe(true);
+});
+
+it('a newcomer gets its notes if its handshake arrives between its removal and a second admission', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const { office } = group;
+  const [ana] = group.laptops;
+  const note = await office.createNote('Plan');
+  await group.lead(ana);
+  const dee = await group.addLaptop();
+  await group.arrange('ABC', 'AD');
+  const { id: clusterId, parts } = ana.member.lifecycle.requireCluster();
+  const member = dee.member.self;
+  await group.call(dee, 'requestJoin', { clusterId });
+  await group.until('Ana sees the request', () => ana.member.status().joinRequests.length > 0);
+  await group.call(ana, 'approve', { members: [member] });
+  await office.time.until(() => parts.network.isConnected(member), 5_000);
+  office.arrange('ABC');
+  // A second approval does this if it takes the newcomer for a member that has lost its log.
+  await office.time.finish(parts.consensus.change([{ type: 'remove', member }], 1_000));
+  office.arrange('ABC', 'AD');
+  await office.time.pass(80);
+  await office.time.finish(parts.consensus.change([{ type: 'add-learner', member }], 1_000));
+  await office.time.pass(10_000);
+  expect(await group.read(dee, note)).toBe('Plan');
+});
+
+it('a laptop finishes leaving if its disk fills up after a snapshot has covered its removal', async () => {
+  const snapshots = { everyEntries: 1, everyBytes: Infinity, trailingEntries: 0 };
+  const group = await SplitGroup.open({ laptops: 3, snapshots });
+  const [ana] = group.laptops;
+  const { consensus, self } = ana.member.lifecycle.requireCluster().parts;
+  const left = ana.call('leave', {}).catch(() => undefined);
+  await group.until(
+    'the removal is in a snapshot',
+    () => {
+      const { configuration, configurationIndex, snapshotIndex } = consensus.status();
+      return !isMember(configuration, self) && snapshotIndex >= configurationIndex;
+    },
+    1,
+  );
+  ana.disk.spaceBytes = 0;
+  await group.office.time.finish(left);
+  ana.disk.spaceBytes = Infinity;
+  await group.office.time.pass(15_000);
+  expect(ana.member.recordedCluster).toBeNull();
 });
 
 it('during a recovery, every write is either kept or refused as busy, and newly opened windows stay in sync', async () => {

@@ -42,7 +42,11 @@ export class MemberStreams {
   update(): void {
     const { directory, network, events } = this.#options;
     const peers = directory.peers();
-    for (const member of this.#closing.keys()) if (!peers.has(member)) peers.set(member, []);
+    const readmitted = [...this.#closing.keys()].filter((member) => peers.has(member));
+    for (const member of readmitted) this.#cancelClosing(member);
+    for (const member of this.#closing.keys()) peers.set(member, []);
+    // A removed member's frames are ignored, which may include its handshake, so it needs a new stream.
+    if (readmitted.length > 0) network.setMembers(new Map([...peers].filter(([peer]) => !readmitted.includes(peer))));
     network.setMembers(peers);
     this.changed.emit();
     events.updateStatus();
@@ -66,9 +70,9 @@ export class MemberStreams {
   /** Closes the stream of a removed member. */
   close(member: MemberId): void {
     const { network, consensus } = this.#options;
-    this.#closing.get(member)?.cancel();
+    this.#cancelClosing(member);
     const close = (): void => {
-      this.#closing.delete(member);
+      this.#cancelClosing(member);
       this.update();
     };
     if (consensus.status().leader !== network.self) return close();
@@ -80,5 +84,10 @@ export class MemberStreams {
   stop(): void {
     this.#introduction?.cancel();
     for (const timer of this.#closing.values()) timer.cancel();
+  }
+
+  #cancelClosing(member: MemberId): void {
+    this.#closing.get(member)?.cancel();
+    this.#closing.delete(member);
   }
 }
