@@ -1,5 +1,6 @@
 /** Actions on whole notes. */
-import { canManage, partsOf } from '../model/member-state.ts';
+import { localClosedThreads } from '../../../../src/member/cluster/editing/thread-records.ts';
+import { canManage, isMember, partsOf } from '../model/member-state.ts';
 import { shortNoteId } from '../model/words.ts';
 import { Skip } from '../model/world.ts';
 import { noteAction, SeenNote } from './seen-note.ts';
@@ -65,7 +66,10 @@ export const bin = {
   delete: noteAction((seen, turn) => {
     const { note, text } = seen;
     seen.say();
-    const known = [...turn.ledger.itemsOf(text), ...turn.ledger.itemsInFlight(turn.laptop, note)];
+    if (!isMember(turn.laptop)) throw new Skip();
+    const { notes, documents } = partsOf(turn.laptop);
+    const closed = localClosedThreads(notes, note, documents.local(note)).flatMap(({ comments }) => comments);
+    const known = [...turn.ledger.itemsOf(text + closed.join('')), ...turn.ledger.itemsInFlight(turn.laptop, note)];
     for (const item of known) item.mayBeBinned = true;
     turn.ledger.assigns(turn.attempt(turn.call('notes.delete', { note }), note), 'exists', false);
   }),
