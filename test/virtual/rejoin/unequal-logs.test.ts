@@ -240,3 +240,20 @@ describe('When Ana brings an early version of a note that Bo went on to change a
     expect(await reunite()).toEqual([plan.replace('10', '20')]);
   });
 });
+
+it.each(['Bo', 'Chen'])("an unsent deletion does not cover Bo's uncommitted line if %s recovers", async (who) => {
+  const group = await SplitGroup.open({ laptops: 4 });
+  const [ana, bo, chen] = group.laptops;
+  const note = await group.office.createNote(plan);
+  await group.lead(bo);
+  group.office.arrange('AB');
+  await group.replace(bo, note, 'euros.', 'euros.\nBring a tent.');
+  await group.arrange();
+  expect(await group.read(ana, note)).toBe(plan);
+  await group.call(ana, 'notes.delete', { note });
+  const host = who === 'Bo' ? bo : chen;
+  await group.recover(host);
+  await group.arrange(`A${host.name.charAt(0)}`);
+  await group.rejoin(ana);
+  expect(textsOn(host)).toEqual([`${plan}Bring a tent.\n`]);
+});

@@ -2,6 +2,7 @@ import type { StampedNote } from '../../../notes/stamps/stamped-note.ts';
 import { covers } from '../../../notes/stamps/version-vector.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
+import { readCommand } from '../../cluster/log-applier.ts';
 import type { AbandonedEpoch } from './abandoned-epoch.ts';
 import { AbandonedNotes, type AbandonedNote } from './abandoned-notes.ts';
 import { lastUserEditIndex } from './last-user-edit.ts';
@@ -50,7 +51,7 @@ export class NoteReplayer {
   async #carry(own: AbandonedNote, pinned: boolean | undefined): Promise<boolean> {
     const { note, session, drafts, closedThreads, isDeleted } = own;
     if (isPurged(this.#surviving.notes, note)) return await this.#permanentDeletions.accept(own);
-    const isOverruled = isDeleted && this.#hasUnseenChange(own);
+    const isOverruled = isDeleted && (this.#hasUnseenChange(own) || this.#hasUnappliedChange(own));
     const deletes = isDeleted && !isOverruled && !this.#isDeletionSettled(own);
     const haveOthersWritten = this.#delivery.watchOthers(note);
     const isOverruledSince = (): boolean => haveOthersWritten() && this.#hasUnseenChange(own);
@@ -95,6 +96,20 @@ export class NoteReplayer {
       hasOnlyMergedFrom(own, note, notes, this.#abandoned.base) ||
       (own.text.eq(theirs.text) && own.title.text === theirs.title);
     return drafts?.some(includesTheirs) !== true;
+  }
+
+  /** Whether an unsent deletion missed a colleague's change that this laptop had logged, but not yet applied. */
+  #hasUnappliedChange({ note, session }: AbandonedNote): boolean {
+    const { notes, entries, committed } = this.#abandoned;
+    if (!session.isDeleted || lastUserEditIndex(notes, note) <= committed) return false;
+    return entries.some((entry) => {
+      if (entry.index <= committed || entry.kind !== 'command' || entry.member === this.#surviving.self) return false;
+      const command = readCommand(entry.payload, notes.featureLevel);
+      return (
+        (command?.type === 'edit-note' || command?.type === 'merge-note' || command?.type === 'rename-note') &&
+        command.note === note
+      );
+    });
   }
 
   /** True if the surviving side already had this deletion, and someone has undone it. */
