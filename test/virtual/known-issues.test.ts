@@ -172,3 +172,16 @@ knownIssue(
   },
   (text) => expect(text).not.toContain('\n\n'),
 );
+
+const resolvable = `- tent\n- {==rope==}${question} and pegs\n- maps`;
+knownIssue(
+  'a resolved thread stays closed when an edit keeps its deleted line',
+  { base: resolvable, isOffline: true },
+  async ({ office: { time }, note, ana, bo }) => {
+    const edit = (laptop: Laptop, splices: Splice[]) => time.finish(laptop.call('notes.edit', { note, splices }));
+    await edit(ana, replacing(resolvable, `{==rope==}${question}`, 'rope'));
+    await edit(ana, replacing('- tent\n- rope and pegs', '\n- rope and pegs', ''));
+    await edit(bo, replacing(resolvable, 'pegs', 'nails'));
+  },
+  (text) => expect(text).not.toContain('Why?'),
+);

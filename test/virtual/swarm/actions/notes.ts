@@ -1,4 +1,5 @@
 /** Actions on whole notes. */
+import { MemberError } from '../../../../renderer/client/rpc.ts';
 import { localClosedThreads } from '../../../../src/member/cluster/editing/thread-records.ts';
 import { canManage, isMember, partsOf } from '../model/member-state.ts';
 import { shortNoteId } from '../model/words.ts';
@@ -71,7 +72,11 @@ export const bin = {
     const closed = localClosedThreads(notes, note, documents.local(note)).flatMap(({ comments }) => comments);
     const known = [...turn.ledger.itemsOf(text + closed.join('')), ...turn.ledger.itemsInFlight(turn.laptop, note)];
     for (const item of known) item.mayBeBinned = true;
-    turn.ledger.assigns(turn.attempt(turn.call('notes.delete', { note }), note), 'exists', false);
+    const deleted = turn.call('notes.delete', { note }).catch((error: unknown) => {
+      if (error instanceof MemberError && error.code === 'refused') turn.ledger.record(note, 'deletion withdrawn');
+      throw error;
+    });
+    turn.ledger.assigns(turn.attempt(deleted, note), 'exists', false);
   }),
   async undelete(turn) {
     const { notes } = await turn.call('bin.list', {});
@@ -91,16 +96,20 @@ export const purging = {
     const { notes, index } = await turn.call('bin.list', {});
     if (notes.length === 0) throw new Skip();
     turn.say(notes.map(({ note }) => shortNoteId(note)).join(' '));
-    const binned = notes.map((line) => ({ ...line, text: state.deletedDocument(line.note)?.text.toString() ?? '' }));
-    for (const { note, text } of binned) {
-      const closed = state.closedThreadsOf(note).flatMap(({ comments }) => comments);
+    const binned = notes.map((line) => ({
+      ...line,
+      text: state.deletedDocument(line.note)?.text.toString() ?? '',
+      closed: state.closedThreadsOf(line.note).flatMap(({ comments }) => comments),
+    }));
+    for (const { note, text, closed } of binned) {
       ledger.record(note, 'bin emptied');
       for (const item of ledger.itemsOf(text + closed.join(''))) item.mayBeGone = true;
     }
     const emptied = turn.call('bin.empty', { upTo: index });
     await emptied;
     // A note is not purged if someone restored it in the meantime.
-    for (const { note, title, text } of binned)
-      if (state.purgedNotes().includes(note)) ledger.purges.push({ attempt: turn.attempt(emptied, note), title, text });
+    for (const { note, title, text, closed } of binned)
+      if (state.purgedNotes().includes(note))
+        ledger.purges.push({ attempt: turn.attempt(emptied, note), title, text, closed });
   },
 } satisfies Actions;

@@ -65,14 +65,20 @@ function mayEverShare(ledger: Ledger, { scope }: VisitorLink, note: string): boo
  */
 function checkPurgedNotes(world: World, { notes, reader }: Outcome): void {
   const { ledger } = world;
-  for (const { attempt, title, text } of ledger.purges) {
+  for (const { attempt, title, text, closed } of ledger.purges) {
     const { note } = attempt;
     if (!ledger.isBinding(attempt) || ledger.had(note, 'copied')) continue;
     const successors = notes.filter((each) => ledger.originalOf(each.note) === ledger.originalOf(note));
     if (successors.length > 1) world.fail('note rescued twice', shortNoteId(note));
     if (ledger.had(note, 'restored from bin', 'version restored')) continue;
     if (!partsOf(reader).notes.purgedNotes().includes(note)) world.fail('purge undone', shortNoteId(note));
-    if (successors.some((each) => each.title === title && each.text === text))
+    // Withdrawing a deletion that is in flight restores the note, and a rejoin rescues restored notes.
+    if (ledger.recoveries.length > 0 && ledger.had(note, 'deletion withdrawn')) continue;
+    const hasNewComment = (successor: string): boolean =>
+      partsOf(reader)
+        .notes.closedThreadsOf(successor)
+        .some(({ comments }) => comments.some((each) => !closed.includes(each)));
+    if (successors.some((each) => each.title === title && each.text === text && !hasNewComment(each.note)))
       world.fail('purged text returns', shortNoteId(note));
   }
 }

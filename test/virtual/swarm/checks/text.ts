@@ -3,7 +3,12 @@ import { countOf, parseConflicts } from '../../support/versions.ts';
 import type { Attempt, Item, Ledger } from '../model/ledger.ts';
 import { fragmentsIn, isComment, itemsIn, shortNoteId, wordsIn } from '../model/words.ts';
 import type { World } from '../model/world.ts';
-import { deletesContestedLine, isContestedReplacement, isInTickedAndRewrittenTask } from './crossed-edits.ts';
+import {
+  deletesContestedLine,
+  isContestedReplacement,
+  isInTickedAndRewrittenTask,
+  isOnContestedLine,
+} from './crossed-edits.ts';
 import { describeItem, type Outcome } from './outcome.ts';
 import type { NoteView } from './views.ts';
 
@@ -84,7 +89,9 @@ function checkNothingUndone(world: World, { note, text }: NoteView): void {
     const { key, erasures, revivals, touchedBy, tick } = item;
     // An edit wins over a concurrent deletion of its line.
     const isOverruled = (erasure: Attempt): boolean =>
-      isComment(key) ? deletesContestedLine(ledger, erasure) : touchedBy.size > 1;
+      isComment(key)
+        ? deletesContestedLine(ledger, erasure) || isOnContestedLine(ledger, item, erasure)
+        : touchedBy.size > 1;
     const isErased = erasures.some(
       (attempt) => attempt.note === note && ledger.bindsNote(attempt) && !isOverruled(attempt),
     );

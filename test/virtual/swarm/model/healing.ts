@@ -120,7 +120,7 @@ function canReachQuorum(world: World, laptop: Laptop): boolean {
   const { epoch, configuration } = partsOf(laptop).consensus.status();
   const hasLog = (other: Laptop): boolean =>
     other.member.lifecycle.cluster === null
-      ? canCancelRejoin(other)
+      ? canCancelRejoin(other) && world.epochs.get(other) === epoch
       : epochOf(other) === epoch && hasReachedJoinEntry(other);
   const present = world.laptops.filter(hasLog).map((other) => world.ids.get(other));
   return hasReachedJoinEntry(laptop) && quorumOf(configuration).outcome((voter) => present.includes(voter)) === 'won';

@@ -11,6 +11,7 @@ export interface Attempt {
   readonly round: number;
   readonly atMs: number;
   isAcknowledged: boolean;
+  deletesLine?: true;
 }
 
 /** A word or a comment, and everything that people did to it. */
@@ -49,6 +50,7 @@ interface Assignment {
 export type NoteEvent =
   | 'version restored'
   | 'restored from bin'
+  | 'deletion withdrawn'
   | 'bin emptied'
   | 'merge reviewed'
   | 'text erased'
@@ -73,7 +75,7 @@ export class Ledger {
   readonly items = new Map<string, Item>();
   readonly assignments: Assignment[] = [];
   /** The notes whose permanent deletion was acknowledged, as they were in the bin. */
-  readonly purges: { attempt: Attempt; title: string; text: string }[] = [];
+  readonly purges: { attempt: Attempt; title: string; text: string; closed: readonly string[] }[] = [];
   readonly attachments = new Map<string, Attempt>();
   readonly settledDoubts: { attempt: Attempt; doubt: number }[] = [];
   readonly doneMentions: { attempt: Attempt; mention: string }[] = [];
@@ -171,6 +173,7 @@ export class Ledger {
     }
     for (const fragment of onlyIn(before, after, fragmentsIn))
       for (const item of this.typedWordsStartingWith(fragment)) item.mayBeGone = true;
+    if (after.split('\n').length < before.split('\n').length) attempt.deletesLine = true;
     for (const line of changedLines) this.touches(attempt.by, line);
     this.assigns(attempt, 'exists', true);
   }

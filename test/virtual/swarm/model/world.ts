@@ -48,6 +48,8 @@ export class World {
   readonly sidebars = new Map<Laptop, Sidebar>();
   /** Each laptop's member ID, which is also needed while it is switched off. */
   readonly ids = new Map<Laptop, string>();
+  /** Each laptop's latest epoch, to which it returns if it cancels a rejoin. */
+  readonly epochs = new Map<Laptop, number>();
   /** The function that ends each laptop's current fault. */
   readonly faults = new Map<Laptop, () => void>();
   /** Laptops whose person is typing or waiting for a dialog, and so starts nothing else. */
@@ -129,6 +131,7 @@ export class World {
     this.#commits.check(laptop);
     const parts = laptop.member.lifecycle.readyCluster?.parts;
     if (parts === undefined) return;
+    this.epochs.set(laptop, parts.recovery.epoch);
     const { notes, documents, events } = parts;
     if (events.isOver || !documents.isRestored || !notes.rules.hasDrafts) return;
     const inUse = [...documents.waitingNotes(), ...documents.openNotes()];
