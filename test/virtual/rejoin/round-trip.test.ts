@@ -51,3 +51,21 @@ describe.each([
     expect([notesOn(bo).summary(diary)?.pinned, office.doubtsIn(plan), group.copies()]).toEqual([false, [], []]);
   });
 });
+
+it('a pin is not repeated if a laptop from a later epoch has already carried it over and undone it', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, bo, chen] = group.laptops;
+  const note = await group.office.createNote('Plan');
+  await group.arrange('AC');
+  await group.recover(bo);
+  await group.call(chen, 'notes.pin', { note, pinned: true });
+  await group.office.time.pass(1_000);
+  await group.arrange();
+  await group.recover(chen);
+  await group.call(chen, 'notes.pin', { note, pinned: false });
+  await group.arrange('BC');
+  await group.rejoin(chen);
+  await group.arrange('ABC');
+  await group.rejoin(ana);
+  expect(notesOn(bo).summary(note)?.pinned).toBe(false);
+});

@@ -8,6 +8,7 @@ import { textsOnlyIn } from '../found/find-texts.ts';
 import { storeFoundTexts } from '../found/save-found-texts.ts';
 import { readAbandonedEpoch, type AbandonedEpoch } from './abandoned-epoch.ts';
 import { AbandonedNotes } from './abandoned-notes.ts';
+import { branchesOf, type Branch } from './fork-point.ts';
 import { NoteReplayer } from './note-replayer.ts';
 import { awaitRevocations, replayRevocations } from './replay-revocations.ts';
 import { NoteDelivery } from './note-delivery.ts';
@@ -75,7 +76,13 @@ async function merge(
   const count = await storeFoundTexts(parts, abandoned.folder, texts);
   if (skipsMerge !== true && abandoned.isIntact)
     await mentionWatch.lookSince(new AbandonedNotes(abandoned, cluster.parts).shown());
-  if (unmerged !== null && abandoned.isIntact) await admissions.rejoins.merged(abandoned.epoch, abandoned.committed);
+  if (unmerged !== null && abandoned.isIntact)
+    for (const { from, committed } of branchesCarriedBy(abandoned)) await admissions.rejoins.merged(from, committed);
   logger.info(`rejoined from epoch ${abandoned.epoch}; recovered texts: ${count}`);
   return count;
+}
+
+/** An abandoned log also carries what it has from the epochs between the fork and its own. */
+function branchesCarriedBy(abandoned: AbandonedEpoch): Branch[] {
+  return branchesOf(abandoned).filter(({ committed }, i) => i === 0 || committed > abandoned.commonIndex);
 }
