@@ -46,6 +46,22 @@ describe('a joining laptop that disconnects before its notes arrive', () => {
   });
 });
 
+it('a laptop that has logged its own removal without a majority does not prevent a recovery', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, bo, chen] = group.laptops;
+  await group.lead(bo);
+  group.office.arrange('AB');
+  // Bo's slow disk keeps the removal from being committed.
+  bo.hardware.syncMs = () => 60_000;
+  const { consensus, self } = ana.member.lifecycle.requireCluster().parts;
+  consensus.change([{ type: 'remove', member: self }], 1_000).catch(() => undefined);
+  await group.until('Ana has the entry', () => !isMember(consensus.status().configuration, self));
+  bo.cutPower();
+  await group.arrange('AC');
+  await group.recover(chen);
+  expect(clusterOf(chen).role).toBe('leader');
+});
+
 it('a join request that arrives during a recovery can be approved afterwards', async () => {
   const group = await SplitGroup.open({ laptops: 2 });
   const { time } = group.office;

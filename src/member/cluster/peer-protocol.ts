@@ -1,5 +1,5 @@
 import type { PeerFrame } from '../../network/types.ts';
-import { votersOf } from '../../raft/configuration.ts';
+import { quorumOf, votersOf } from '../../raft/configuration.ts';
 import type { MemberId, Message } from '../../raft/types.ts';
 import { Emitter } from '../shared/emitter.ts';
 import { checkLeader, conditionFrame, type ClusterParts } from './cluster-parts.ts';
@@ -62,7 +62,7 @@ export class PeerProtocol {
   constructor(parts: PeerProtocolParts) {
     this.#parts = parts;
     parts.events.statusChanged.listen(() => {
-      if (this.#hasReportedNoVote && parts.consensus.status().hasJoined) this.#reportVote();
+      if (!parts.events.isOver && this.#hasReportedNoVote !== this.#cannotVote()) this.#reportVote();
     });
   }
 
@@ -76,7 +76,7 @@ export class PeerProtocol {
     network.send(peer, { type: 'start-known', latest: starts.latestOf(peer), isPair: this.#isPairWith(peer) });
     admissions.peerConnected(peer);
     network.send(peer, conditionFrame(this.#parts));
-    if (!consensus.status().hasJoined) this.#reportVote();
+    if (this.#cannotVote()) this.#reportVote();
     // These frames must arrive before any text: see `SharingExchange`.
     this.#parts.sharing.exchange.connected(peer);
     presence.connected(peer);
@@ -156,9 +156,21 @@ export class PeerProtocol {
   }
 
   #reportVote(): void {
-    const { consensus, connected, disk } = this.#parts;
-    this.#hasReportedNoVote = !consensus.status().hasJoined;
+    const { connected, disk } = this.#parts;
+    this.#hasReportedNoVote = this.#cannotVote();
     connected.broadcast({ type: 'condition', disk: disk.status().state, cannotVote: this.#hasReportedNoVote });
+  }
+
+  /**
+   * True if this laptop is of no use in an election. It may not have reached its join entry. Or it has logged a
+   * membership change that leaves it without a quorum, and refuses every candidate that lacks this entry.
+   */
+  #cannotVote(): boolean {
+    const { self, consensus, connected } = this.#parts;
+    const { hasJoined, leader, configuration, configurationIndex, commitIndex } = consensus.status();
+    if (!hasJoined) return true;
+    if (leader !== null || configurationIndex <= commitIndex) return false;
+    return quorumOf(configuration).outcome((member) => member === self || connected.has(member)) !== 'won';
   }
 
   #compareStarts(from: MemberId, frame: Extract<PeerFrame, { type: 'start-known' }>): void {

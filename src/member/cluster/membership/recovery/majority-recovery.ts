@@ -39,7 +39,7 @@ type ClaimedCluster = NonNullable<HelloInfo['cluster']>;
  */
 export class MajorityRecovery {
   readonly #options: MajorityRecoveryOptions;
-  /** Connected members whose log lacks the entry that added them. Only a leader could send it, so they count as absent. */
+  /** Connected members that have reported that they are of no use in an election. */
   readonly #cannotVote = new Set<MemberId>();
   #lostSinceMs: number | null = null;
   #decoded: { readonly bytes: Uint8Array | null; readonly facts: RecoveryFacts | null } = { bytes: null, facts: null };
