@@ -96,22 +96,24 @@ function extendsDeletedWord(typing: ChangeSet, deleting: ChangeSet, text: Text):
   return extendsWord;
 }
 
-/** Whether text is inserted in the middle of a deleted passage, and would run into a word on either side of it. */
+/** Whether text is inserted into a deleted or replaced passage, and would run into a word on either side of it. */
 function typesInDeletedPassage(typing: ChangeSet, deleting: ChangeSet, text: Text): boolean {
-  const deleted = deletedRanges(deleting);
-  if (deleted.length === 0) return false;
+  const passages: { from: number; to: number; replacement: Text }[] = [];
+  deleting.iterChanges((from, to, _fromB, _toB, replacement) => {
+    if (from < to && includesWordStart({ from, to }, text)) passages.push({ from, to, replacement });
+  });
+  if (passages.length === 0) return false;
   let [next, joinsWord] = [0, false];
   typing.iterChanges((from, to, _fromB, _toB, inserted) => {
-    while ((deleted[next]?.to ?? Infinity) < to) next += 1;
-    const passage = deleted[next];
-    if (passage === undefined || from < passage.from || !includesWordStart(passage, text)) return;
-    const [before, after] = [
-      text.sliceString(passage.from - 2, passage.from),
-      text.sliceString(passage.to, passage.to + 2),
-    ];
-    const words = inserted.toString();
-    joinsWord ||=
-      (passage.from < from && wouldJoinWords(before, words)) || (to < passage.to && wouldJoinWords(words, after));
+    while ((passages[next]?.to ?? Infinity) < to) next += 1;
+    const passage = passages[next];
+    if (passage === undefined || from < passage.from) return;
+    const [words, replacement] = [inserted.toString(), passage.replacement.toString()];
+    const before = text.sliceString(passage.from - 2, passage.from) + replacement;
+    const after = text.sliceString(passage.to, passage.to + 2);
+    if (passage.from < from) joinsWord ||= wouldJoinWords(before, words);
+    else if (to < passage.to) joinsWord ||= wouldJoinWords(words, replacement);
+    if (to < passage.to) joinsWord ||= wouldJoinWords(words, after);
   });
   return joinsWord;
 }

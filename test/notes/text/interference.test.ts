@@ -6,7 +6,7 @@ import { rebaseOver } from '../../../src/notes/text/rebase.ts';
 const base = '- long red rope\n- [ ] maps today\n\nBring tents.';
 const text = Text.of(base.split('\n'));
 const words = [...base.matchAll(/\w+/g)].map(({ 0: word, index }) => ({ word, from: index, to: index + word.length }));
-const known = new Set([...words.map(({ word }) => word), 'new']);
+const known = new Set([...words.map(({ word }) => word), 'new', 'other']);
 const boundaries = words.flatMap(({ from, to }) => [from, to]);
 
 const editOf = (from: number, to: number, insert: string) => ({
@@ -21,10 +21,13 @@ const deletions = boundaries
   .flatMap((from) => boundaries.filter((to) => from < to).map((to) => editOf(from, to, '')))
   .filter(({ changes }) => tornWordsIn(changes.apply(text)).length === 0);
 
-it('a new word and a deletion are only rebased over each other if all words stay whole', () => {
+// Two replacements of the same single word are left to the rebase, as live co-editing.
+const rewrites = words.flatMap(({ from }, i) => words.slice(i + 1).map(({ to }) => editOf(from, to, 'other')));
+
+it('a new word is only rebased over a deletion or rewrite if all words stay whole', () => {
   const torn: string[] = [];
   for (const typing of [...additions, ...replacements])
-    for (const deletion of deletions)
+    for (const deletion of [...deletions, ...rewrites])
       for (const [first, second] of [
         [typing, deletion],
         [deletion, typing],
