@@ -68,8 +68,8 @@ export class Visits {
   readonly #reporting: Throttle;
   #server: VisitPort | null = null;
   #savedPort: number | null = null;
-  /** The timestamps in the file, which go stale if the laptop's clock is changed. */
-  #savedDates = '';
+  /** The timestamps in the file, which go stale if the laptop's clock is changed. Null after a failed save. */
+  #savedDates: string | null = '';
   #addresses: readonly string[] = [];
   #reported = JSON.stringify({ visits: [], port: null } satisfies VisitList);
   #timer: Timer | undefined;
@@ -318,6 +318,7 @@ export class Visits {
     const [dates, savedAt] = [datesOf(links), captureTime(clock)];
     const dated = links.map((link) => ({ ...link, ...link.lifetime.dates }));
     await writeLinks(directory, { port, links: dated, hasDecisions: true, savedAt }).catch((error: unknown) => {
+      this.#savedDates = null; // so that the next check saves again
       throw fileError(error, 'file-unwritable');
     });
     this.#savedPort = port;

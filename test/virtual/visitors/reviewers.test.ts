@@ -10,6 +10,7 @@ import { newThreadId, withoutCriticMarks, writeComment } from '../../../src/note
 import { writeRewording } from '../../../src/notes/text/suggestions.ts';
 import { editorText } from '../../markdown/support/seen-text.ts';
 import { Random, seeds } from '../../notes/support/random.ts';
+import { failure } from '../../storage/support/simulated-disk.ts';
 import { setUpSharedTag } from './scene.ts';
 
 const ownName = 'Mia (visitor)';
@@ -195,3 +196,13 @@ it.each(seeds(Number(process.env['RAFTPAD_RUNS'] ?? 3)))(
     expect(taken).toBeGreaterThan(5);
   },
 );
+
+it("saves who owns a visitor's comment even if the first attempt fails", async () => {
+  const { time, ana, suggest } = await review();
+  const path = ana.disk.paths().find((each) => each.endsWith('/visits.json'))!;
+  const owned = () => JSON.parse(Buffer.from(ana.disk.contentOf(path)).toString()).links[0].comments;
+  ana.disk.failOn('rename', failure('ENOSPC'));
+  expect([await suggest('prints', 'copies'), owned()]).toEqual([null, []]);
+  await time.pass(6_000);
+  expect(owned()).toHaveLength(1);
+});

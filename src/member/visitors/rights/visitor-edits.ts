@@ -124,8 +124,8 @@ export class VisitorEdits {
   }
 
   /**
-   * Saves comment ownership. Errors are only logged, because the edit has already been accepted and the next save will
-   * include these owners.
+   * Saves comment ownership. Errors are only logged, because the edit has already been accepted and the save is
+   * retried.
    */
   #saveOwners(): Promise<void> {
     return this.#saveLinks().catch((error: unknown) => logger.error(messageOf(error)));
