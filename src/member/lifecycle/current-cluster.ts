@@ -73,7 +73,8 @@ export class CurrentCluster {
   readonly #savedInbox: ClusterFile<SavedInbox>;
   #cluster: Cluster | null = null;
   #memberThrottle: Throttle | null = null;
-  #formatRaised: Promise<void> | null = null;
+  /** The latest format that has been asked for, and its first attempt at saving. */
+  #raisedFormat = { formatVersion: 0, saved: Promise.resolve() };
 
   constructor(parts: MemberParts, policies: ClusterPolicies) {
     this.#parts = parts;
@@ -190,7 +191,7 @@ export class CurrentCluster {
     await this.#cluster?.stop();
     await this.#savedNewcomers.written();
     this.#raiseFormat();
-    await this.#formatRaised;
+    await this.#raisedFormat.saved;
   }
 
   /** Records in `member.json`, which every release reads first, that the cluster has outgrown earlier releases. */
@@ -198,8 +199,9 @@ export class CurrentCluster {
     if (this.#cluster === null) return;
     const { record, diskWait } = this.#parts;
     const formatVersion = memberFormatOf(this.#cluster.parts.notes.featureLevel);
-    if (formatVersion <= record.file.formatVersion) return;
-    this.#formatRaised ??= diskWait.saveEventually('the format of member.json', () => record.save({ formatVersion }));
+    if (formatVersion <= Math.max(record.file.formatVersion, this.#raisedFormat.formatVersion)) return;
+    const saved = diskWait.saveEventually('the format of member.json', () => record.save({ formatVersion }));
+    this.#raisedFormat = { formatVersion, saved };
   }
 
   /** Replaces diverged notes. By now, the only snapshot on disk is the majority's. */
