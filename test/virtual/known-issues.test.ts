@@ -185,3 +185,24 @@ knownIssue(
   },
   (text) => expect(text).not.toContain('Why?'),
 );
+
+describe('a known issue of restarts', () => {
+  let warnings: number;
+  beforeAll(async () => {
+    const office = await Office.open({ laptops: 3 });
+    const { time } = office;
+    const [ana, bo] = office.laptops as [Laptop, Laptop];
+    const base = '- [ ] Buy bread';
+    const note = await office.createNote(base);
+    const window = await time.finish(bo.open(note));
+    window.session.disconnected();
+    window.replace({ from: 3, to: 4, insert: 'x' });
+    await time.finish(ana.call('notes.edit', { note, splices: replacing(base, 'Buy bread', 'Pay the rent') }));
+    await time.pass(5_000);
+    await time.finish(window.session.open());
+    expect((await office.gather())[0]!.text).toBe('- [x] Pay the rent');
+    warnings = office.doubtsIn(note).length;
+    await office.close();
+  });
+  it.fails('an edit that a disconnected window held gets a merge warning', () => expect(warnings).toBe(1));
+});

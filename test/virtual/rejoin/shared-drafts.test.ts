@@ -1,5 +1,5 @@
 /** Bo recovers while he shares a draft, so that both logs commit its lines. */
-import { describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { SplitGroup } from './split-group.ts';
 
 type Replacement = readonly [old: string, insert: string];
@@ -44,6 +44,16 @@ it('if both logs have compacted the draft, its line becomes a conflict instead o
   const text = await textAfter(['six', 'ten'], ['green', 'hot green'], { compacts: true });
   expect(text).toContain('Bring hot green tea.');
   expect(text).toContain('Bring green tea. We leave at ten.');
+});
+
+describe('a known issue', () => {
+  let text: string;
+  beforeEach(async () => {
+    text = await textAfter(['six', 'ten'], ['green', 'hot green'], { compacts: true });
+  });
+  it.fails('a compacted draft merges without a conflict', () =>
+    expect(text).toContain('hot green tea. We leave at ten.'),
+  );
 });
 
 describe.each(['Bo', 'Dee'])(
