@@ -12,7 +12,7 @@ import { SessionDraft } from '../session/session-draft.ts';
 import type { CheckedMerge } from '../../merge/gate/gate.ts';
 import { mergeNotes } from '../../merge/merge-notes.ts';
 import { positionMerger } from '../../merge/merge-by-position.ts';
-import { covers, hasSeen, isLogWriter, type VersionVector, type Stamp } from '../../notes/stamps/version-vector.ts';
+import { covers, type VersionVector, type Stamp } from '../../notes/stamps/version-vector.ts';
 import { allTitlesOf, withFormerTitles } from '../../notes/stamps/former-titles.ts';
 import type { EditRef } from '../../notes/stamps/lines.ts';
 import { newNote, type StampedNote } from '../../notes/stamps/stamped-note.ts';
