@@ -1,52 +1,9 @@
 /** The English messages. Every other language must match their type. */
-import { accessEn } from './access.ts';
-import { commentsEn } from './comments.ts';
-import { doubtsEn } from './doubts.ts';
-import { failuresEn } from './failures.ts';
-import { filesEn } from './files.ts';
-import { forMeEn } from './for-me.ts';
-import { formattingEn } from './formatting.ts';
-import { frameEn } from './frame.ts';
-import { groupEn } from './group.ts';
-import { groupsEn } from './groups.ts';
 import { labEn } from './lab.ts';
 import { liveEn } from './live.ts';
-import { navigationEn } from './navigation.ts';
-import { networkEn } from './network.ts';
-import { notesEn } from './notes.ts';
-import { observersEn } from './observers.ts';
-import { organizingEn } from './organizing.ts';
-import { settingsEn } from './settings.ts';
-import { sharingEn } from './sharing.ts';
+import { notepadEn } from './notepad.ts';
 import { stageEn } from './stage.ts';
-import { visitorPageEn } from './visitor-page.ts';
-import { welcomeEn } from './welcome.ts';
-import { writingAidsEn } from './writing-aids.ts';
 
-export const en = {
-  ...frameEn,
-  ...notesEn,
-  ...navigationEn,
-  ...organizingEn,
-  ...welcomeEn,
-  ...groupEn,
-  ...filesEn,
-  ...settingsEn,
-  ...forMeEn,
-  access: accessEn,
-  ...writingAidsEn,
-  comments: commentsEn,
-  doubts: doubtsEn,
-  formatting: formattingEn,
-  groups: groupsEn,
-  network: networkEn,
-  observers: observersEn,
-  visitorPage: visitorPageEn,
-  sharing: sharingEn,
-  lab: labEn,
-  stage: stageEn,
-  live: liveEn,
-  failures: failuresEn,
-};
+export const en = { ...notepadEn, lab: labEn, stage: stageEn, live: liveEn };
 
 export type Messages = typeof en;

@@ -1,11 +1,12 @@
 import { languages, type Language } from '../../../src/api/shell/languages.ts';
 import type { Messages } from '../../i18n/en/index.ts';
+import type { notepadEn } from '../../i18n/en/notepad.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import { browserStorage } from './link-storage.ts';
 
-const catalogues: Readonly<Record<Language, () => Promise<Messages>>> = {
-  en: async () => (await import('../../i18n/en/index.ts')).en,
-  'zh-CN': async () => (await import('../../i18n/zh-CN/index.ts')).zhCN,
+const catalogues: Readonly<Record<Language, () => Promise<typeof notepadEn>>> = {
+  en: async () => (await import('../../i18n/en/notepad.ts')).notepadEn,
+  'zh-CN': async () => (await import('../../i18n/zh-CN/notepad.ts')).notepadZhCN,
 };
 
 /** The visitor's name and language. They apply to every link on this origin, so they are not encrypted. */
@@ -36,6 +37,7 @@ class Preferences {
 export const preferences = new Preferences();
 
 async function useLanguage(language: Language): Promise<void> {
-  i18n.learn(language, 'plain', await catalogues[language]());
+  // This page shows no part of the lab, whose strings are a third of the catalogue.
+  i18n.learn(language, 'plain', (await catalogues[language]()) as Messages);
   i18n.use(language, 'plain');
 }

@@ -20,6 +20,16 @@ describe('the visitor page on a phone', { tags: ['browser', 'linux'] }, () => {
     return ana!;
   }
 
+  it('downloads at most 600 kB in Chinese too', async () => {
+    const ana = await startHost();
+    const note = await addNote(ana, '湖边旅行', '我们在车站集合。');
+    const { url } = await share(ana, { scope: { type: 'note', note }, access: 'write' });
+    const chen = await startPhone('zh-CN');
+    await chen.scan(url, '小陈');
+    await chen.get('editor').waitFor();
+    expect(await chen.loadedBytes()).toBeLessThan(600_000);
+  });
+
   it('lets a visitor edit alongside the members until the host ends the link', story, async () => {
     const ana = await startHost();
     const bo = await desktop.start('bo', '--no-mdns', '--listen', `${lanAddress}:0`);
