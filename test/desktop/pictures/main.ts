@@ -90,6 +90,8 @@ async function showNote({ ana, bo, chen }: Team): Promise<void> {
   await ana.reload();
   await ana.get('new-count').first().waitFor();
   await ana.get('tag-item').filter({ hasText: 'trips' }).press('ArrowRight');
+  // Text that arrives within three seconds of opening counts as missed, and would bring up See changes.
+  await ana.page.waitForTimeout(3_000);
   await insertBehind(bo, 'Print the permit', ' for the nature reserve');
   await putCursorBehind(bo, 'nature reserve');
   await ana.get('person-cursor').waitFor();
