@@ -63,9 +63,10 @@ async function take(step: Step, world: World): Promise<void> {
 function checkAlarms(world: World): void {
   for (const laptop of world.laptops) {
     const { name, halts, notices } = laptop;
-    const isExpected = (notice: Notice): boolean => world.ledger.fullDisks.has(laptop) && isRefusalForSpace(notice);
+    const fullDisks = world.ledger.fullDisks.filter((each) => each === laptop);
+    const expected = notices.filter(isRefusalForSpace).slice(0, fullDisks.length);
     for (const halt of halts) world.fail('halt', `${name}: ${inspect(halt)}`);
-    for (const notice of notices.filter((each) => forbiddenNotices.has(each.type) && !isExpected(each)))
+    for (const notice of notices.filter((each) => forbiddenNotices.has(each.type) && !expected.includes(each)))
       world.fail(notice.type, `${name}: ${JSON.stringify(notice)}`);
   }
 }

@@ -48,7 +48,7 @@ export const faults = {
     hardware.syncMs = usual;
   }),
   fullDisk: laptopFault(async ({ ledger, laptop, random }, over) => {
-    ledger.fullDisks.add(laptop);
+    ledger.fullDisks.push(laptop);
     laptop.disk.spaceBytes = random.below(600);
     await over;
     laptop.disk.spaceBytes = Infinity;

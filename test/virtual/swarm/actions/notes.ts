@@ -1,5 +1,4 @@
 /** Actions on whole notes. */
-import { MemberError } from '../../../../renderer/client/rpc.ts';
 import { localClosedThreads } from '../../../../src/member/cluster/editing/thread-records.ts';
 import { canManage, isMember, partsOf } from '../model/member-state.ts';
 import { shortNoteId } from '../model/words.ts';
@@ -72,11 +71,12 @@ export const bin = {
     const closed = localClosedThreads(notes, note, documents.local(note)).flatMap(({ comments }) => comments);
     const known = [...turn.ledger.itemsOf(text + closed.join('')), ...turn.ledger.itemsInFlight(turn.laptop, note)];
     for (const item of known) item.mayBeBinned = true;
-    const deleted = turn.call('notes.delete', { note }).catch((error: unknown) => {
-      if (error instanceof MemberError && error.code === 'refused') turn.ledger.record(note, 'deletion withdrawn');
-      throw error;
+    const deleted = turn.call('notes.delete', { note });
+    const attempt = turn.attempt(deleted, note);
+    turn.ledger.assigns(attempt, 'exists', false);
+    deleted.catch((error: unknown) => {
+      if (String(error).includes('Someone else changed the note')) turn.ledger.withdrawnDeletions.push(attempt);
     });
-    turn.ledger.assigns(turn.attempt(deleted, note), 'exists', false);
   }),
   async undelete(turn) {
     const { notes } = await turn.call('bin.list', {});

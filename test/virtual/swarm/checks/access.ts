@@ -1,7 +1,7 @@
 /** Checks that text reaches nobody who should not have it, and that permanently deleted text is gone. */
 import { foldersWith } from '../../support/decoded-files.ts';
 import { sharedTag } from '../actions/visitors.ts';
-import type { Ledger, VisitorLink } from '../model/ledger.ts';
+import type { Attempt, Ledger, VisitorLink } from '../model/ledger.ts';
 import { clusterOf, partsOf } from '../model/member-state.ts';
 import { shortNoteId, wordPattern, wordsIn } from '../model/words.ts';
 import type { World } from '../model/world.ts';
@@ -73,7 +73,9 @@ function checkPurgedNotes(world: World, { notes, reader }: Outcome): void {
     if (ledger.had(note, 'restored from bin', 'version restored')) continue;
     if (!partsOf(reader).notes.purgedNotes().includes(note)) world.fail('purge undone', shortNoteId(note));
     // Withdrawing a deletion that is in flight restores the note, and a rejoin rescues restored notes.
-    if (ledger.recoveries.length > 0 && ledger.had(note, 'deletion withdrawn')) continue;
+    const isInRound = ({ round }: Attempt): boolean => round === attempt.round;
+    const wasWithdrawn = ledger.withdrawnDeletions.some((each) => each.note === note && isInRound(each));
+    if (wasWithdrawn && ledger.recoveries.some(isInRound)) continue;
     const hasNewComment = (successor: string): boolean =>
       partsOf(reader)
         .notes.closedThreadsOf(successor)

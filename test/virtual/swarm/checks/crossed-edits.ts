@@ -45,10 +45,11 @@ export function deletesContestedLine(ledger: Ledger, erasure: Attempt): boolean 
 }
 
 /** True if a comment's line was later deleted in a way that a concurrent edit overrules, which keeps the line as its editor saw it. */
-export function isOnContestedLine(ledger: Ledger, { passage = '' }: Item, { round }: Attempt): boolean {
+export function isOnContestedLine(ledger: Ledger, { passage = '' }: Item, { round, atMs }: Attempt): boolean {
   const { erasures = [] } = ledger.items.get(passage) ?? {};
   return erasures.some(
-    (each) => each.deletesLine === true && each.round === round && deletesContestedLine(ledger, each),
+    (each) =>
+      each.deletesLine === true && each.round === round && each.atMs >= atMs && deletesContestedLine(ledger, each),
   );
 }
 

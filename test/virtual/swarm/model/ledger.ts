@@ -50,7 +50,6 @@ interface Assignment {
 export type NoteEvent =
   | 'version restored'
   | 'restored from bin'
-  | 'deletion withdrawn'
   | 'bin emptied'
   | 'merge reviewed'
   | 'text erased'
@@ -87,8 +86,10 @@ export class Ledger {
   /** The acknowledged removals of laptops that nobody has invited since. */
   readonly removals = new Map<Laptop, Attempt>();
   readonly recoveries: Attempt[] = [];
-  /** The laptops whose disk has been full. */
-  readonly fullDisks = new Set<Laptop>();
+  /** The deletions that failed because someone else changed the note. */
+  readonly withdrawnDeletions: Attempt[] = [];
+  /** Lists a laptop once for each time that its disk has been full. */
+  readonly fullDisks: Laptop[] = [];
   /** The recovered text that its owner discarded, or added as a separate note. */
   readonly unmergedTexts: Pick<Attempt, 'by' | 'note' | 'atMs'>[] = [];
   readonly #originals = new Map<string, string>();
