@@ -248,8 +248,6 @@ export class Admissions {
     this.#suspendedInvites.clear();
     this.configurationChanged();
     this.#options.streams.update();
-    // The snapshot may have replaced the entry that removed this laptop.
-    if (!isMember(configuration, this.#options.network.self)) this.#removedSelf(configurationIndex, '');
   }
 
   #admitted({ index, requestedBy }: ConfigurationEntry, member: MemberId, isReplay: boolean): void {
@@ -263,20 +261,15 @@ export class Admissions {
   }
 
   #removed({ index, requestedBy }: ConfigurationEntry, member: MemberId, isReplay: boolean): void {
-    const { network, trusted, directory, streams } = this.#options;
+    const { network, consensus, trusted, directory, streams } = this.#options;
     const by = directory.nameOf(requestedBy);
     // The log does not record when a removal happened, so the time is unknown during replay.
     trusted.removed(member, { type: 'removed', by, atMs: isReplay ? 0 : this.#options.clock.dateMs(), index });
     this.#readmissions.removed(member, requestedBy);
     if (!isReplay && requestedBy === network.self) this.former.settle(member);
-    if (member === network.self) this.#removedSelf(index, by);
-    else streams.close(member);
-  }
-
-  #removedSelf(index: number, by: string): void {
-    const { network, consensus, trusted } = this.#options;
+    if (member !== network.self) return streams.close(member);
     // A readmitted laptop also replays its own earlier removal.
-    const isStillMember = isMember(consensus.status().configuration, network.self);
+    const isStillMember = isMember(consensus.status().configuration, member);
     if (trusted.isNewRemoval(index) && !isStillMember) this.removed.emit({ by, atMs: this.#options.clock.dateMs() });
   }
 

@@ -158,8 +158,9 @@ export class TrustedPeers {
    */
   isRemovedAccordingTo(witness: MemberId, index: number): boolean {
     if (!this.isNewRemoval(index)) return false;
-    // A newcomer without a log only knows the members that its approval named.
-    const isNewcomer = !isMember(this.#committed, this.#self);
+    // A newcomer without a log only knows the members that its approval named. A later configuration that lacks this
+    // laptop comes from a snapshot, which has replaced the entry that removed it.
+    const isNewcomer = !isMember(this.#committed, this.#self) && !this.isNewRemoval(this.#committedIndex);
     const admittedBy = this.#introduction?.members.map(({ member }) => member) ?? [];
     const known = isNewcomer ? admittedBy : votersOf(this.#committed);
     const others = known.filter((member) => member !== this.#self);
