@@ -318,10 +318,11 @@ function plainHandlers(member: Member): Handlers {
       lifecycle.requireFullMember();
       const cluster = lifecycle.requireNotes();
       const upTo = Math.min(seenIndex, cluster.parts.consensus.status().appliedIndex);
-      // This laptop's bin does not list the notes that its pending changes restore, so these must leave it first.
+      // Commit pending restores first, or the command would purge notes that this laptop's bin does not show.
       const { documents, notes } = cluster.parts;
-      for (const note of documents.arrivingNotes().filter((each) => notes.deletedIndex(each) !== null))
-        if (documents.isArriving(note) && !(await documents.flush(note, limitOf(timeoutMs)))) throw noMajorityError();
+      const restored = documents.arrivingNotes().filter((note) => (notes.deletedIndex(note) ?? Infinity) <= upTo);
+      const flushed = await Promise.all(restored.map((note) => documents.flush(note, limitOf(timeoutMs))));
+      if (flushed.includes(false)) throw noMajorityError();
       const index = committedIndex(
         await cluster.run({ type: 'empty-bin', upTo }, 'Emptying the bin', limitOf(timeoutMs)),
       );

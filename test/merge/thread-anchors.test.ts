@@ -100,7 +100,7 @@ describe.each([
       '- hot tea soup\n- tents «rope»',
     ],
     [
-      'such a word to the start of a line',
+      'a word that is moved to the start of a line, and replaced',
       '- hot «rope» tea\n- tents',
       ['{ rope>}', '{>rope }tents', 'hot{> soup}'],
       '- hot soup tea\n- «rope» tents',

@@ -162,8 +162,8 @@ export class PeerProtocol {
   }
 
   /**
-   * True if this laptop is of no use in an election. It may not have reached its join entry. Or it has logged a
-   * membership change that leaves it without a quorum, and refuses every candidate that lacks this entry.
+   * True if this laptop cannot help elect a leader, either because it has not reached its join entry, or because an
+   * uncommitted membership change leaves it without a quorum. It then refuses every candidate that lacks that entry.
    */
   #cannotVote(): boolean {
     const { self, consensus, connected } = this.#parts;

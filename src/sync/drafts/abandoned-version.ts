@@ -81,7 +81,8 @@ export function withForkedWriter(version: StampedNote, shared: Stamp, id: number
   const clock = new Map<Writer, number>();
   for (const [writer, step] of version.clock) {
     if (isForked({ writer, step }) && shared.step > 0) clock.set(writer, shared.step);
-    clock.set(renamed({ writer, step }), step);
+    const name = renamed({ writer, step });
+    clock.set(name, Math.max(step, clock.get(name) ?? 0));
   }
   return { ...withWriters(version, renamed), clock };
 }
@@ -91,9 +92,11 @@ export function withForkedWriter(version: StampedNote, shared: Stamp, id: number
  * because other drafts from `epoch` use those.
  */
 export function withUnappliedStepsAliased(version: StampedNote, applied: VersionVector, epoch: number): StampedNote {
+  // An earlier attempt at the recovery may have left aliases.
+  const aliases = Array.from(version.clock.keys(), (writer) => forkedWriter(writer, derivedId(writer, epoch)));
   let result = version;
   for (const [writer, step] of version.clock) {
-    if (!isLogWriter(writer) || hasSeen(applied, { writer, step })) continue;
+    if (!isLogWriter(writer) || aliases.includes(writer) || hasSeen(applied, { writer, step })) continue;
     const forked = withForkedWriter(result, { writer, step: applied.get(writer) ?? 0 }, derivedId(writer, epoch));
     result = { ...forked, clock: new Map([...forked.clock, [writer, step]]) };
   }

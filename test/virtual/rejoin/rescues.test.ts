@@ -186,6 +186,7 @@ it.each(['writer', 'deleter'])(
     const [ana, bo, chen] = group.laptops;
     const note = await group.office.createNote('{==Monday==}{>>When?<<}\n\n{==Bus==}{>>Which?<<}');
     await group.replace(ana, note, '{==Monday==}{>>When?<<}', 'Monday');
+    await group.call(ana, 'setName', { name: 'Anna' });
     await group.office.gather();
     await group.arrange('AB');
     await group.recover(chen);

@@ -56,10 +56,10 @@ describe('a known issue', () => {
   );
 });
 
-describe.each(['Bo', 'Dee'])(
-  'committed lines that Bo only had as a draft when he recovered, after %s rejoins',
-  (who) => {
-    it.each(['applied', 'uncommitted'])('stay deleted if his last entry was %s', async (lastEntry) => {
+describe.each(['Bo', 'Dee'])('Bo recovers with committed lines that he has only in a draft, and %s rejoins', (who) => {
+  it.each(['applied', 'uncommitted'])(
+    'later changes to them survive if the last entry in Bo’s log was %s',
+    async (lastEntry) => {
       const group = await SplitGroup.open({ laptops: 5 });
       const [ana, bo, , dee] = group.laptops;
       const note = await group.office.createNote('Bring tea.');
@@ -74,6 +74,8 @@ describe.each(['Bo', 'Dee'])(
       await group.replace(ana, note, 'tea.', 'tea.\nBring a tent.\nBring rope.');
       await group.arrange('BD', 'ACE');
       expect(await group.read(bo, note)).toContain('Bring a tent.');
+      // A first attempt fails after this step.
+      await group.office.time.finish(bo.member.lifecycle.requireCluster().parts.documents.prepareRecovery(0));
       await group.recover(bo);
       await group.arrange('ACDE');
       await group.replace(ana, note, '\nBring a tent.', '');
@@ -82,6 +84,6 @@ describe.each(['Bo', 'Dee'])(
       await group.arrange(who === 'Bo' ? 'ABCDE' : 'BD');
       await group.rejoin(who === 'Bo' ? bo : dee);
       expect(await group.read(bo, note)).toBe(expected);
-    });
-  },
-);
+    },
+  );
+});

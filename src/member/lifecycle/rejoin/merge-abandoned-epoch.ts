@@ -82,7 +82,7 @@ async function merge(
   return count;
 }
 
-/** An abandoned log also carries what it has from the epochs between the fork and its own. */
+/** Returns the abandoned epoch, and each earlier one from which its log has entries after the fork. */
 function branchesCarriedBy(abandoned: AbandonedEpoch): Branch[] {
   return branchesOf(abandoned).filter(({ committed }, i) => i === 0 || committed > abandoned.commonIndex);
 }

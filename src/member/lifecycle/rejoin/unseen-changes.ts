@@ -111,7 +111,13 @@ export function wasClosedUnseen(
 ): (thread: ClosedThread) => boolean {
   if (base === null) {
     const { lastEdits } = deleter.tombstone(note);
-    return ({ by, atMs }) => !lastEdits.some((edit) => edit.atMs >= atMs && deleter.member(edit.editor)?.name === by);
+    return ({ by, atMs }) => {
+      // Several members may have had this name.
+      const closers = deleter.roster().filter(({ name, formerNames = [] }) => [name, ...formerNames].includes(by));
+      const hasLaterEdit = (member: string): boolean =>
+        lastEdits.some((edit) => edit.editor === member && edit.atMs >= atMs);
+      return closers.length === 0 || !closers.every(({ member }) => hasLaterEdit(member));
+    };
   }
   // Compare only what a purge leaves in the merge base.
   const keyOf = ({ atMs, comments }: ClosedThread): string => `${atMs} ${comments.length}`;

@@ -39,7 +39,7 @@ type ClaimedCluster = NonNullable<HelloInfo['cluster']>;
  */
 export class MajorityRecovery {
   readonly #options: MajorityRecoveryOptions;
-  /** Connected members that report that they are of no use in an election, and so count as absent. */
+  /** Connected members that report that they cannot help elect a leader, and so count as absent. */
   readonly #cannotVote = new Set<MemberId>();
   #lostSinceMs: number | null = null;
   #decoded: { readonly bytes: Uint8Array | null; readonly facts: RecoveryFacts | null } = { bytes: null, facts: null };
