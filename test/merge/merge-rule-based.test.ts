@@ -226,3 +226,11 @@ it('random edits on three laptops never lose words or run them together, whoever
     expect({ lost, glued: text.match(/qw|w(?!\d+q)/g) }).toEqual({ lost: [], glued: null });
   }
 });
+
+it('a tick survives if its task is joined to a line that the other side has split and moved', () => {
+  const base = committed('# Trip\n\n- tea soup\n- [ ] rope\n- long warm tents');
+  const moved = edited(base, 'Ana', ['{\n- long warm tents>}', 'soup{>\n- long warm tents}', '[{ >x}]']);
+  const ana = merge(edited(base, 'Bo', ['long{ >\n- }'], log), moved).note;
+  const chen = edited(base, 'Chen', ['rope{\n- > }']);
+  expect(merge({ ...ana, earlier: [] }, chen).note.text.toString()).toContain('- [x] rope');
+});

@@ -4,7 +4,7 @@ import { criticMarksIn, mayHaveCriticMarks, withoutCriticMarks } from '../../not
 import { isConflictHeading } from '../../notes/text/second-version.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { hasAllChanges, hasWordsInPlace, withPartialInsertions } from '../words/later-base.ts';
-import { hasBodyText } from '../words/line-syntax.ts';
+import { hasBodyText, splitMarker } from '../words/line-syntax.ts';
 import { mergeLine } from '../words/merge-line.ts';
 import { cleanMerge, isCleanMerge, conflictingMerge, type MergedText } from '../words/merged-text.ts';
 import { hasNumber } from '../words/names-and-numbers.ts';
@@ -54,7 +54,20 @@ function mergeFromBase(
   if (!rivalsAgree(passage, texts, merged, budget)) return fromMergedBases(passage, old, texts, budget);
   if (isSameEntryOfTwoPeople(base, passage, texts))
     return { ...merged, needsReading: true, ...(hasNumber(texts[0]) && { areTwoEntries: true }) };
+  if (places.length > 1 && dropsTick(base, texts, merged)) return conflictingMerge(texts);
   return isTableHead ? merged : guardEntries(base, texts, merged);
+}
+
+/** Whether a tick has been lost, which can happen if its task was also moved and joined. Checkboxes are merged as words then. */
+function dropsTick(base: string, texts: PerSide<string>, { versions }: MergedText): boolean {
+  const ticksIn = (text: string): number =>
+    text.split('\n').filter((line) => /x/i.test(splitMarker(line).marker[2])).length;
+  const unticked = mapSides((side) => Math.max(0, ticksIn(base) - ticksIn(texts[side])));
+  return sides.some(
+    (side) =>
+      ticksIn(texts[side]) > ticksIn(base) &&
+      ticksIn(versions[side]) < ticksIn(texts[side]) - unticked[otherSide(side)],
+  );
 }
 
 /** Extends the base with the keystrokes that reached the other side before the connection dropped. */
