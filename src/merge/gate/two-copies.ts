@@ -20,16 +20,17 @@ export function lostCopies(missing: WordCounts, touched: TouchedLines, plain: Pl
 }
 
 /**
- * Counts the words that people actually deleted, using side 1's earlier texts (it has seen less of the log, so it must
- * be a draft). The base is unreliable here because it is assembled line by line: if two partitions joined `Pay Bo.` to
+ * Counts the words that people actually deleted, using a draft's earlier texts. That is usually side 1, which has seen
+ * less of the log, but a draft from another epoch may be either side. The base is unreliable here because it is assembled line by line: if two partitions joined `Pay Bo.` to
  * different lines, it contains those words twice although nobody deleted them.
  */
-function deletedByPeople({ notes: [, { earlier }], lines, histories }: PlainMerge): WordCounts {
-  const unseen = earlier.filter(({ until }) => !histories.isCommon(until));
+function deletedByPeople({ notes, lines, histories }: PlainMerge): WordCounts {
+  const draft = notes[1].earlier.length > 0 ? 1 : 0;
+  const unseen = notes[draft].earlier.filter(({ until }) => !histories.isCommon(until));
   const merges = new Set(unseen.filter(({ replacedBy }) => replacedBy === null).map(({ until }) => stampKey(until)));
   const isTyped = ({ stamp }: StampedLine): boolean => !histories.isCommon(stamp) && !merges.has(stampKey(stamp));
   const typed = new Map(
-    [...unseen, ...lines[1]].filter(isTyped).map(({ id, stamp, text }) => [`${id} ${stampKey(stamp)}`, text]),
+    [...unseen, ...lines[draft]].filter(isTyped).map(({ id, stamp, text }) => [`${id} ${stampKey(stamp)}`, text]),
   );
   const replaced = unseen.filter(({ replacedBy }) => replacedBy !== null).map(({ text }) => text);
   return WordCounts.in(replaced).without(WordCounts.in([...typed.values()]));
