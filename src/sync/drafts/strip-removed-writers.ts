@@ -210,10 +210,13 @@ class Screening {
   /** Returns the last title that a member set, falling back to the committed one. */
   #lastCleanTitle(): StampedText {
     const { clock, title } = this.#committed;
-    const clean = (this.#draft.formerTitles ?? []).filter(
+    const { formerTitles = [] } = this.#draft;
+    const clean = formerTitles.filter(
       ({ edit, stamp }) => edit !== null && !this.#suspicion.isRemoved(edit.editor) && !hasSeen(clock, stamp),
     );
-    return clean.sort((a, b) => (a.edit?.atMs ?? 0) - (b.edit?.atMs ?? 0)).at(-1) ?? title;
+    // A note from another epoch may have no committed title, and its log does not say who set the former ones.
+    const original = clock.size === 0 ? formerTitles.find(({ edit }) => edit === null) : undefined;
+    return clean.sort((a, b) => (a.edit?.atMs ?? 0) - (b.edit?.atMs ?? 0)).at(-1) ?? original ?? title;
   }
 
   /** Returns what a member last wrote before a removed laptop touched the line, falling back to the committed line. */

@@ -335,3 +335,33 @@ it.each([
   await group.rejoin(chen);
   expect(window.text).toBe('Friday\n\nTrain\n');
 });
+
+it.each(['Ana', 'Chen'])('both sides may delete a different copy of one word if %s rejoins', async (who) => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, , chen] = group.laptops;
+  const note = await group.office.createNote('- very hot tea\n- very long rope');
+  await group.arrange('AB');
+  await group.recover(chen);
+  await group.replace(chen, note, 'very hot', 'hot');
+  await group.replace(ana, note, 'very long', 'long');
+  await group.arrange(who === 'Ana' ? 'AC' : 'ABC');
+  await group.rejoin(who === 'Ana' ? ana : chen);
+  expect(await group.read(ana, note)).toBe('- hot tea\n- long rope');
+});
+
+it('a new note keeps its first title if a laptop that the other side never admitted has renamed it', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, , chen] = group.laptops;
+  await group.arrange('AB');
+  await group.recover(chen);
+  const dee = await group.addLaptop();
+  await group.arrange('ABD');
+  await group.call(dee, 'joinByInvite', { link: (await group.call(ana, 'createInvite', {})).link });
+  const note = await group.create(ana, 'Plan', 'Tents');
+  await group.office.time.pass(2_000);
+  await group.call(dee, 'notes.rename', { note, title: 'Trip' });
+  await group.office.time.pass(1_000);
+  await group.arrange('AC');
+  await group.rejoin(ana);
+  expect(notesOn(chen).summary(note)?.title).toBe('Plan');
+});

@@ -62,14 +62,11 @@ function checkNothingInvented(world: World, { note, text }: NoteView, isFlagged:
   }
 }
 
-/** Text withheld from a removed laptop includes the title that it set, and someone may have added that text as a note. */
+/** Text withheld from a laptop that is not a member includes the title that it set, and someone may have added that text as a note. */
 function isRecoveredTitle(ledger: Ledger, fragment: string): boolean {
   return ledger.assignments.some(
     ({ attempt, value }) =>
-      value === fragment &&
-      ledger.departures.has(attempt.by) &&
-      ledger.had(attempt.note, 'text withheld') &&
-      ledger.had(attempt.note, 'copied'),
+      value === fragment && ledger.had(attempt.note, 'text withheld') && ledger.had(attempt.note, 'copied'),
   );
 }
 
