@@ -69,3 +69,20 @@ it('a pin is not repeated if a laptop from a later epoch has already carried it 
   await group.rejoin(ana);
   expect(notesOn(bo).summary(note)?.pinned).toBe(false);
 });
+
+it("a rename by the team is not mistaken for a reverted pin once the team's log is compacted", async () => {
+  const group = await SplitGroup.open({ laptops: 5 });
+  const [ana, bo, , , eva] = group.laptops;
+  const note = await group.office.createNote('Plan');
+  await group.arrange('ABCD');
+  await group.recover(eva);
+  await group.create(bo, 'Diary', 'Rain');
+  await group.arrange('AE', 'BCD');
+  await group.rejoin(ana);
+  await group.call(eva, 'notes.pin', { note, pinned: true });
+  await group.call(bo, 'notes.rename', { note, title: 'Trip' });
+  await group.compact(bo);
+  await group.arrange('BCDE');
+  await group.rejoin(eva);
+  expect(notesOn(bo).summary(note)).toMatchObject({ title: 'Trip', pinned: true });
+});

@@ -142,11 +142,14 @@ export function deliveredPartOf(
   return hasArrived ? { index: fork.own.last, notes: afterDisputed } : delivered;
 }
 
-/** Counts the pins, deletions and other commands that came after `earlier`, and after their sender's last edit of the note. */
+/** Counts the pins, deletions and other commands that came after `earlier`, and after their sender's last edit or rename of the note. */
 export function commandsSinceEditing(note: NoteId, notes: NotesState, earlier: NotesState | null): number {
   let count = 0;
-  for (const [editor, { sequence, accepted }] of notes.captureOf(note)?.editors ?? [])
-    count += sequence - Math.max(accepted, earlier?.lastSequence(note, editor) ?? 0);
+  for (const [editor, { sequence, accepted, otherEdit }] of notes.captureOf(note)?.editors ?? []) {
+    // `otherEdit` may also be a draft's edit, whose number is unrelated.
+    const renamed = otherEdit !== undefined && otherEdit.sequence <= sequence ? otherEdit.sequence : 0;
+    count += sequence - Math.max(accepted, renamed, earlier?.lastSequence(note, editor) ?? 0);
+  }
   return count;
 }
 
