@@ -3,7 +3,7 @@ import type { RepairRecord } from '../../storage/types.ts';
 import { logger } from '../../system/logger.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { RestoredDirectory } from '../cluster/peer-protocol.ts';
-import { ApiError, noClusterError } from '../errors.ts';
+import { ApiError, messageOf, noClusterError } from '../errors.ts';
 import { ReadOnlyNotes } from './repair/read-only-notes.ts';
 import { leaveObserversBehind } from './repair/restored-host.ts';
 import type { RepairOutcome } from './repair/repair-request.ts';
@@ -34,6 +34,9 @@ export class ClusterOpener {
     current.entered.listen((cluster) => {
       cluster.peers.restored.listen((restored) => this.#restored(cluster, restored));
       cluster.parts.events.statusChanged.listen(() => this.#finishIfCaughtUp(cluster));
+      // A rejoin fetches them itself, as part of its merge.
+      if (!cluster.parts.consensus.status().hasJoined && parts.record.file.repair?.over === undefined)
+        fetchMergeBasesOnceCaughtUp(cluster);
     });
   }
 
@@ -246,4 +249,14 @@ export class ClusterOpener {
     else this.#requestAdmission();
     this.#parts.events.updateStatus();
   }
+}
+
+/** A newcomer to a recovered cluster needs its merge bases too, in case it is the first to rejoin another epoch. */
+function fetchMergeBasesOnceCaughtUp(cluster: Cluster): void {
+  const { events, mergeBaseTransfers } = cluster.parts;
+  const stopListening = events.statusChanged.listen(() => {
+    if (!cluster.hasFinalRole()) return;
+    stopListening();
+    mergeBaseTransfers.fetchMissing().catch((error: unknown) => logger.warn(messageOf(error)));
+  });
 }

@@ -34,6 +34,16 @@ describe('The merge base', () => {
     await expectMerged();
   });
 
+  it('is fetched by a newcomer, which may be the first to rejoin', async () => {
+    const { group, ana, chen } = await split();
+    for (const laptop of [ana, chen]) await group.compact(laptop);
+    const dee = await group.addLaptop();
+    await group.arrange('AB', 'CD');
+    await group.call(dee, 'joinByInvite', { link: (await group.call(chen, 'createInvite', {})).link });
+    await group.office.time.pass(5_000);
+    expect(mergeBasesOn(dee)).toHaveLength(1);
+  });
+
   it('is passed on by a laptop that has fetched it', async () => {
     const { group, ana, bo, chen, note } = await split();
     for (const laptop of [ana, chen]) await group.compact(laptop);
