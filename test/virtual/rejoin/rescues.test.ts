@@ -202,6 +202,30 @@ it.each(['writer', 'deleter'])(
   },
 );
 
+it.each(['writer', 'deleter'])(
+  'a comment that was written and resolved offline is rescued when the %s rejoins',
+  async (who) => {
+    const group = await SplitGroup.open({ laptops: 4 });
+    const [ana, bo, , dee] = group.laptops;
+    const note = await group.office.createNote('Monday');
+    await group.arrange('BCD');
+    await group.call(bo, 'notes.delete', { note });
+    await group.office.time.pass(1_000);
+    await group.arrange();
+    await group.recover(dee);
+    await group.call(dee, 'bin.empty', {});
+    await group.replace(ana, note, 'Monday', '{==Monday==}{>>When?<<}');
+    await group.replace(ana, note, '{==Monday==}{>>When?<<}', 'Monday');
+    await group.arrange('ABC');
+    await group.arrange(who === 'deleter' ? 'ABCD' : 'AD');
+    await group.rejoin(who === 'deleter' ? dee : ana);
+    const notes = notesOn(ana);
+    expect(
+      [...notes.notes(), ...notes.deletedNotes()].flatMap((each) => notes.closedThreadsOf(each.note)),
+    ).toMatchObject([{ comments: ['{>>When?<<}'] }]);
+  },
+);
+
 function rescuesToldTo({ notices }: Laptop): string[] {
   return notices.flatMap((notice) => (notice.type === 'note-rescued' ? notice.title : [])).sort();
 }

@@ -16,6 +16,7 @@ import { canStampsCollide } from './stamp-translation.ts';
 import {
   translateTombstone,
   hasUnseenAbandonedChange,
+  hasUnseenClosedThread,
   hasUnseenSurvivingChange,
   mayHaveBeenRestored,
   wasClosedUnseen,
@@ -45,6 +46,7 @@ export class PermanentDeletions {
     const isUnseen =
       hasUnsentRestore ||
       (!isDeleted && mayHaveBeenRestored(note, notes, delivered, base)) ||
+      hasUnseenClosedThread(note, notes, delivered, this.#surviving.notes) ||
       hasUnseenAbandonedChange(own, this.#abandoned, this.#surviving.notes);
     if (isUnseen) {
       const drafts = own.wholeNote();
@@ -100,7 +102,9 @@ export class PermanentDeletions {
     const isChanged = (): boolean => checked !== notes.stamped(note);
     do {
       checked = notes.stamped(note);
-      mustRescue ||= hasUnseenSurvivingChange(note, this.#abandoned, notes);
+      mustRescue ||=
+        hasUnseenSurvivingChange(note, this.#abandoned, notes) ||
+        hasUnseenClosedThread(note, notes, received, this.#abandoned.notes);
       if (mustRescue) {
         const closedThreads = notes.closedThreadsOf(note).filter(wasClosedUnseen(note, this.#abandoned.notes, base));
         const pinned = notes.summary(note)?.pinned === true || undefined;

@@ -126,6 +126,16 @@ export function wasClosedUnseen(
 }
 
 /**
+ * Whether `notes` has a thread that was closed after its `known` part, without the deleter's knowledge. A comment that
+ * was written and resolved in that time leaves no trace in the text.
+ */
+export function hasUnseenClosedThread(note: NoteId, notes: NotesState, known: LogPrefix, deleter: NotesState): boolean {
+  if (known.notes === null) return false;
+  const newer = notes.closedThreadsOf(note).filter(wasClosedUnseen(note, deleter, known.notes));
+  return newer.some(wasClosedUnseen(note, deleter, null));
+}
+
+/**
  * Returns the part of the abandoned log whose commands for `note` the surviving side has had. That includes the entries
  * that a recovery committed, if the surviving log has processed their sequence numbers. This laptop's own numbers prove
  * nothing, because an interrupted rejoin may have used them.
