@@ -86,3 +86,31 @@ it("a rename by the team is not mistaken for a reverted pin once the team's log 
   await group.rejoin(eva);
   expect(notesOn(bo).summary(note)).toMatchObject({ title: 'Trip', pinned: true });
 });
+
+it.each(['Ana', 'Chen'])(
+  'a line stays deleted when two epochs bring it to a third, and %s rejoins first',
+  async (first) => {
+    const group = await SplitGroup.open({ laptops: 3 });
+    const [ana, bo, chen] = group.laptops;
+    const note = await group.office.createNote('Tents');
+    const other = await group.office.createNote('Diary');
+    // Bo logs an entry that the others replace, so that the stamps of the two logs can collide.
+    await group.lead(bo);
+    group.office.arrange('AC');
+    void bo.call('notes.pin', { note: other, pinned: true });
+    await group.arrange('AC');
+    await group.recover(bo);
+    await group.replace(ana, note, 'Tents', 'Tents\nRope\nOil\nMaps\nTea');
+    await group.arrange();
+    await group.recover(chen);
+    await group.replace(chen, note, 'Rope\n', '');
+    await group.replace(ana, note, 'Maps\n', '');
+    let room = 'B';
+    for (const laptop of first === 'Ana' ? [ana, chen] : [chen, ana]) {
+      room += laptop.name.charAt(0);
+      await group.arrange(room);
+      await group.rejoin(laptop);
+    }
+    expect(await group.read(bo, note)).toBe('Tents\nOil\nTea');
+  },
+);

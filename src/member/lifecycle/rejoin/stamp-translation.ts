@@ -57,7 +57,10 @@ export function translateVersion(
   if (lastStep > shared) {
     if (lastStep <= fork.own.last && hasDisputedEdits(note, abandoned, surviving))
       result = withBackdatedLines(result, upTo(shared));
-    result = withForkedWriter(result, upTo(shared), derivedId(writer, fork.own.into));
+    // Committed steps are the same on every laptop from that epoch, so their alias must not depend on who brings them.
+    const { from, into, committed } = fork.own;
+    if (committed > shared) result = withForkedWriter(result, { writer, step: committed }, derivedId(writer, into));
+    result = withForkedWriter(result, upTo(shared), derivedId(writer, committed > shared ? from : into));
   }
   for (const [id, index] of survivingAliases(fork, writer)) result = withRestoredWriter(result, upTo(index), id);
   // The recovering laptop may have had some of this log's steps in a draft. See `withUnappliedStepsAliased`.
@@ -93,7 +96,11 @@ export function logClock(abandoned: AbandonedEpoch, index: number): VersionVecto
   const common = commonWriter ?? own;
   const hasAlias = fork !== null && commonWriter !== null && lastUnambiguous(fork) < fork.own.last;
   const clock = new Map([[common, commonIndex]]);
-  if (hasAlias) clock.set(forkedWriter(common, derivedId(common, fork.own.into)), index);
+  if (hasAlias) {
+    const { from, into, committed } = fork.own;
+    clock.set(forkedWriter(common, derivedId(common, from)), Math.min(index, committed));
+    clock.set(forkedWriter(common, derivedId(common, into)), index);
+  }
   if (own !== common || !hasAlias) clock.set(own, index);
   return clock;
 }
