@@ -34,7 +34,7 @@ export class ClusterOpener {
     current.entered.listen((cluster) => {
       cluster.peers.restored.listen((restored) => this.#restored(cluster, restored));
       cluster.parts.events.statusChanged.listen(() => this.#finishIfCaughtUp(cluster));
-      // A rejoin fetches them itself, as part of its merge.
+      // A rejoin fetches the merge bases itself.
       if (!cluster.parts.consensus.status().hasJoined && parts.record.file.repair?.over === undefined)
         fetchMergeBasesOnceCaughtUp(cluster);
     });

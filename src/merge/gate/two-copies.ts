@@ -21,8 +21,9 @@ export function lostCopies(missing: WordCounts, touched: TouchedLines, plain: Pl
 
 /**
  * Counts the words that people actually deleted, using a draft's earlier texts. That is usually side 1, which has seen
- * less of the log, but a draft from another epoch may be either side. The base is unreliable here because it is assembled line by line: if two partitions joined `Pay Bo.` to
- * different lines, it contains those words twice although nobody deleted them.
+ * less of the log, but a draft from another epoch may be either side. The base is unreliable here because it is
+ * assembled line by line: if two partitions joined `Pay Bo.` to different lines, it contains those words twice although
+ * nobody deleted them.
  */
 function deletedByPeople({ notes, lines, histories }: PlainMerge): WordCounts {
   const draft = notes[1].earlier.length > 0 ? 1 : 0;
