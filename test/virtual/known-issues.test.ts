@@ -206,3 +206,29 @@ describe('a known issue of restarts', () => {
   });
   it.fails('an edit that a disconnected window held gets a merge warning', () => expect(warnings).toBe(1));
 });
+
+const suggested = (before: string, after: string, id: string): string =>
+  `{==${before}==}{>>Bo · 2026-03-14T09:00:14Z · ${id}: "${before}" → "${after}"<<}`;
+knownIssue(
+  'a suggestion that two people accept appears once if one of them adds a line below it',
+  {
+    base: `# Trip\n\n- ${suggested('red rope', 'tents', 'aaaaaa')}\n- [x] maps\n- ${suggested('milk', 'soup', 'bbbbbb')} and tea\n- end\n`,
+  },
+  async ({ office, note, ana, bo }) => {
+    const { time } = office;
+    const chen = office.laptops[2]!;
+    office.arrange('AC');
+    await time.finish(chen.call('notes.append', { note, text: '- food' }));
+    await time.finish(ana.call('notes.append', { note, text: '- pegs' }));
+    await time.pass(300);
+    office.arrange();
+    await time.pass(15_000);
+    await time.finish(bo.call('notes.append', { note, text: '- hats' }));
+    await time.finish(bo.call('suggestions.acceptAll', { note }));
+    await time.pass(900);
+    await time.finish(chen.call('suggestions.acceptAll', { note }));
+    await time.pass(1_400);
+    await time.finish(chen.call('notes.edit', { note, splices: [{ from: 15, to: 15, insert: '\n- [ ] oil' }] }));
+  },
+  (text) => expect(text).not.toContain('- tents\n- [ ] oil\n- tents'),
+);
