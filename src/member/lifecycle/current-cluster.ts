@@ -73,7 +73,7 @@ export class CurrentCluster {
   readonly #savedInbox: ClusterFile<SavedInbox>;
   #cluster: Cluster | null = null;
   #memberThrottle: Throttle | null = null;
-  /** The latest format that has been asked for, and its first attempt at saving. */
+  /** The newest format being saved. `saved` resolves after the first attempt. */
   #raisedFormat = { formatVersion: 0, saved: Promise.resolve() };
 
   constructor(parts: MemberParts, policies: ClusterPolicies) {

@@ -96,7 +96,10 @@ function extendsDeletedWord(typing: ChangeSet, deleting: ChangeSet, text: Text):
   return extendsWord;
 }
 
-/** Whether text is inserted into a deleted or replaced passage, and would run into a word on either side of it. */
+/**
+ * Whether text is inserted into a deleted or replaced passage, and would run into a word on either side of it. If Ana
+ * types ` red` after `long` while Bo deletes `long rope⏎- ` in front of `maps`, a rebase gives `redmaps`.
+ */
 function typesInDeletedPassage(typing: ChangeSet, deleting: ChangeSet, text: Text): boolean {
   const passages: { from: number; to: number; replacement: Text }[] = [];
   deleting.iterChanges((from, to, _fromB, _toB, replacement) => {
