@@ -47,3 +47,10 @@ it('a new word and a deletion in another line are always rebased', () => {
     for (const deletion of inOneLine.filter((each) => lineOf(each) !== lineOf(typing)))
       expect(strandsText(deletion.changes, typing, text)).toBe(false);
 });
+
+it('replacing a word crosses the acceptance of its suggestion, even in text without spaces', () => {
+  const source = '周五{==tents==}{>>"tents" → "tents rope"<<}出发';
+  const edit = (from: number, to: number, insert: string) => ChangeSet.of({ from, to, insert }, source.length);
+  const acceptance = edit(2, source.length - 2, 'tents rope');
+  expect(strandsText(acceptance, { changes: edit(5, 10, 'maps'), continues: false }, Text.of([source]))).toBe(true);
+});
