@@ -71,7 +71,10 @@ function checkPurgedNotes(world: World, { notes, reader }: Outcome): void {
     const successors = notes.filter((each) => ledger.originalOf(each.note) === ledger.originalOf(note));
     if (successors.length > 1) world.fail('note rescued twice', shortNoteId(note));
     if (ledger.had(note, 'restored from bin', 'version restored')) continue;
-    if (!partsOf(reader).notes.purgedNotes().includes(note)) world.fail('purge undone', shortNoteId(note));
+    // A laptop that needs approval to rejoin can only move notes to the bin.
+    const mayStayInBin = (ledger.approvedRejoins.get(attempt.by) ?? -1) >= attempt.round;
+    if (!mayStayInBin && !partsOf(reader).notes.purgedNotes().includes(note))
+      world.fail('purge undone', shortNoteId(note));
     // Withdrawing a deletion that is in flight restores the note, and a rejoin rescues restored notes.
     const isInRound = ({ round }: Attempt): boolean => round === attempt.round;
     const wasWithdrawn = ledger.withdrawnDeletions.some((each) => each.note === note && isInRound(each));

@@ -68,9 +68,15 @@ function decideRequests(world: World): void {
     const { self, cluster, joinRequests } = laptop.member.status();
     for (const { member } of cluster?.proposedRemovals ?? [])
       if (member !== self.member) click(world, laptop, 'remove', { members: [member] });
-    for (const { member } of joinRequests)
-      if (!unwanted.includes(member)) click(world, laptop, 'approve', { members: [member] });
+    for (const { member } of joinRequests) if (!unwanted.includes(member)) approve(world, laptop, member);
   }
+}
+
+function approve(world: World, approver: Laptop, member: string): void {
+  const { laptops, settings, ledger, ids } = world;
+  const newcomer = laptops.slice(settings.laptops).find((laptop) => ids.get(laptop) === member);
+  if (newcomer !== undefined && rejoinStepOf(newcomer) !== null) ledger.approvedRejoins.set(newcomer, ledger.round);
+  click(world, approver, 'approve', { members: [member] });
 }
 
 /** Nobody answers a join request on a removed laptop that has stayed in an abandoned epoch, so the newcomer gives up. */
