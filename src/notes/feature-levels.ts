@@ -57,6 +57,8 @@ export interface LevelRules {
   readonly carriesFormerTitles: boolean;
   /** A note records when it was last restored from the bin (`NoteCapture.restoredIndex`). */
   readonly recordsRestores: boolean;
+  /** A note records when it was last pinned or unpinned (`NoteCapture.pinnedIndex`). */
+  readonly recordsPins: boolean;
   /** A deletion goes back to its author if another edit has commented on the deleted text, or changed a deleted word or line. */
   readonly returnsDeletionsOfEditedText: boolean;
   /** Comment markup neither starts a revision nor counts as deleted text (revisions/grouping.ts). */
@@ -122,6 +124,7 @@ const level1: LevelRules = {
   pairsWithoutComments: false,
   carriesFormerTitles: false,
   recordsRestores: false,
+  recordsPins: false,
   returnsDeletionsOfEditedText: false,
   versionsIgnoreComments: false,
   continuesVisitorRevisions: false,
@@ -208,6 +211,7 @@ const level7: LevelRules = {
   snapshotFormat: 7,
   carriesFormerTitles: true,
   recordsRestores: true,
+  recordsPins: true,
   returnsDeletionsOfEditedText: true,
   versionsIgnoreComments: true,
   continuesVisitorRevisions: true,

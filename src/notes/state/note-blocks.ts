@@ -44,11 +44,13 @@ function head(block: ByteWriter, note: NoteCapture): Uint8Array {
     hasOtherEdits,
     note.closedThreads.length > 0,
     note.restoredIndex > 0,
+    note.pinnedIndex > 0,
   ];
   block.number(flags.reduce((sum, isSet, bit) => sum + Number(isSet) * 2 ** bit, 0));
   writeChange(block, note);
   if (note.beforeRetag !== null) writeChange(block, note.beforeRetag);
   if (note.restoredIndex > 0) block.number(note.restoredIndex);
+  if (note.pinnedIndex > 0) block.number(note.pinnedIndex);
   block.number(note.text.length);
   block.number(version);
   block.number(weights.length);

@@ -44,6 +44,8 @@ export interface NoteCapture extends LastChangeInfo {
   readonly isDated: boolean;
   /** From feature level 7 on: the log index of the last restore from the bin, or 0. A restore leaves no stamp. */
   readonly restoredIndex: number;
+  /** From feature level 7 on: the log index of the last pin or unpin, or 0. These leave no stamp either. */
+  readonly pinnedIndex: number;
   /** Sorted by number. */
   readonly editors: ReadonlyMap<EditorId, EditorProgress>;
   readonly history: PackedEdits;

@@ -31,7 +31,8 @@ export function* hashOfNote(capture: NoteCapture, history: Hash128): Generator<v
   if (capture.closedThreads.length > 0) hasher.bytes(encodeClosedThreads(capture.closedThreads));
   if (beforeRetag !== null)
     hasher.number(beforeRetag.changedIndex).text(beforeRetag.changedBy).number(beforeRetag.changedAtMs);
-  if (capture.restoredIndex > 0) hasher.number(capture.restoredIndex);
+  if (capture.restoredIndex > 0 || capture.pinnedIndex > 0)
+    hasher.number(capture.restoredIndex).number(capture.pinnedIndex);
   // Hash lines, because the structure of CodeMirror's tree depends on earlier edits.
   hasher.number(text.lines);
   let unitsInStep = 0;

@@ -117,9 +117,9 @@ export class Notebook {
     return applied(...this.#comeBack(note, context), { type: 'note-renamed', note: note.id });
   }
 
-  pin(command: PinCommand, context: ApplyContext): ApplyResult {
+  pin(command: PinCommand, context: ApplyContext, rules: LevelRules): ApplyResult {
     const note = this.#require(command.note);
-    const refusal = typeof note === 'string' ? note : note.pin(command, context);
+    const refusal = typeof note === 'string' ? note : note.pin(command, context, rules);
     return refusal === null ? applied({ type: 'note-pinned', note: command.note }) : noEffect(refusal);
   }
 

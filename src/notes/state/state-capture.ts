@@ -178,7 +178,15 @@ export class StateCapture {
  * Strips a note down to what is needed to detect later changes: its pin, version vector and sequence numbers, and when
  * its threads were closed.
  */
-function withoutContent({ id, pinned, stamps, editors, changedIndex, closedThreads }: NoteCapture): NoteCapture {
+function withoutContent({
+  id,
+  pinned,
+  pinnedIndex,
+  stamps,
+  editors,
+  changedIndex,
+  closedThreads,
+}: NoteCapture): NoteCapture {
   const blank = Note.create(
     { type: 'create-note', note: id, title: '' },
     { index: changedIndex, member: '?' },
@@ -188,6 +196,7 @@ function withoutContent({ id, pinned, stamps, editors, changedIndex, closedThrea
   return {
     ...blank.capture(),
     pinned,
+    pinnedIndex,
     closedThreads: closedThreads.map(redactThread),
     stamps: stamps && { ...newNote('', null), clock: stamps.clock },
     editors: new Map(senders.map(([editor, progress], number) => [editor, { ...progress, number, version: 0 }])),

@@ -9,13 +9,13 @@
  *     sizes    = notes, notes in the bin, deleted, registers, members, feature level, invites, cluster name,
  *                in format 2: writer of the log, staged merges
  *     then for each note
- *       head     = id, title, flags, last change, if the flags say so: the change before the retag and the log index of the last restore,
+ *       head     = id, title, flags, last change, if the flags say so: the change before the retag and the log indexes of the last restore and pin,
  *                  text units, version, edits,
  *                  in format 2: former titles, (former title, log index)*, log index of the title,
  *                  (editor, sequence, last accepted sequence, version, atMs, if the flags say so: other edit)*
  *       other edit = 0, or sequence and atMs
  *       flags    = the sum of 1 (pinned), in format 2: 2 (dated), in format 4: 4 (doubts) and 8 (retagged last), in format 6: 16 (other edits) and 32 (threads),
- *                  in format 7: 64 (restored)
+ *                  in format 7: 64 (restored) and 128 (pinned or unpinned)
  *       change   = changedIndex, changedBy, changedAtMs
  *       text*    = up to `textBlockLength` UTF-16 code units of the text, as UTF-8 to the end of the block
  *       edits*   = record* (edit-record.ts): the latest edits of the note, oldest first

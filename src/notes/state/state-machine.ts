@@ -116,7 +116,7 @@ export class NotesState {
       case 'rename-note':
         return this.#notebook.rename(command, context, this.rules);
       case 'pin-note':
-        return this.#notebook.pin(command, context);
+        return this.#notebook.pin(command, context, this.rules);
       case 'record-threads':
         return this.#notebook.recordThreads(command, context, this.rules);
       case 'settle-doubt':

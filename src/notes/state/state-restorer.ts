@@ -251,6 +251,8 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
   const restoredIndex = hasFlag(64) ? head.number() : 0;
   if (hasFlag(64) && restoredIndex === 0)
     throw damagedSnapshotError('a note lacks the restore that its flags announce');
+  const pinnedIndex = hasFlag(128) ? head.number() : 0;
+  if (hasFlag(128) && pinnedIndex === 0) throw damagedSnapshotError('a note lacks the pin that its flags announce');
   const units = head.number(limits.noteLength);
   const version = head.number();
   const edits = head.number(Math.min(limits.historyLength, version));
@@ -273,6 +275,7 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
     ...lastChange,
     beforeRetag,
     restoredIndex,
+    pinnedIndex,
     editors,
     history: history.finish(text.length),
     revisions,
@@ -283,8 +286,8 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
   };
 }
 
-function allNoteFlags({ recordsRestores, keepsTombstones, storesDoubts }: LevelRules): number {
-  if (recordsRestores) return 127;
+function allNoteFlags({ recordsPins, keepsTombstones, storesDoubts }: LevelRules): number {
+  if (recordsPins) return 255;
   if (keepsTombstones) return 63;
   return storesDoubts ? 15 : 3;
 }
