@@ -735,6 +735,8 @@ export declare namespace raftpad {
         interface MergedEpoch {
             epoch?: number;
             index?: number;
+            lastTerm?: number;
+            lastIndex?: number;
         }
         namespace MergedEpoch {
             const codec: () => Codec<MergedEpoch>;

@@ -4701,6 +4701,14 @@ export var raftpad;
                             w.uint32(16);
                             w.uint64Number(obj.index);
                         }
+                        if (obj.lastTerm != null) {
+                            w.uint32(24);
+                            w.uint64Number(obj.lastTerm);
+                        }
+                        if (obj.lastIndex != null) {
+                            w.uint32(32);
+                            w.uint64Number(obj.lastIndex);
+                        }
                         if (opts.lengthDelimited !== false) {
                             w.ldelim();
                         }
@@ -4716,6 +4724,14 @@ export var raftpad;
                                 }
                                 case 2: {
                                     obj.index = reader.uint64Number();
+                                    break;
+                                }
+                                case 3: {
+                                    obj.lastTerm = reader.uint64Number();
+                                    break;
+                                }
+                                case 4: {
+                                    obj.lastIndex = reader.uint64Number();
                                     break;
                                 }
                                 default: {

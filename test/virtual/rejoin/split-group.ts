@@ -47,6 +47,14 @@ export class SplitGroup {
     }
   }
 
+  /** Makes a call, and stops as soon as `witness` has logged its entry. The call itself may never be answered. */
+  async untilLogged(witness: Laptop, call: () => Promise<unknown>): Promise<void> {
+    const { consensus } = witness.member.lifecycle.requireCluster().parts;
+    const { lastIndex } = consensus.status();
+    call().catch(() => undefined);
+    await this.until(`${witness.name} has the entry`, () => consensus.status().lastIndex > lastIndex, 1);
+  }
+
   async recover(laptop: Laptop): Promise<void> {
     await this.call(laptop, 'recover', { clusterName: 'Office' });
     await this.until('the recovery is logged', () => clusterOf(laptop).recovery !== null);

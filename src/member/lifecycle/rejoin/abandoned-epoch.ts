@@ -7,12 +7,21 @@ import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { StoragePorts } from '../../../storage/data-directory.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
-import { mergedIndexIn } from '../../cluster/membership/joining/rejoin-record.ts';
+import { mergedPartIn } from '../../cluster/membership/joining/rejoin-record.ts';
 import { decodeFacts } from '../../cluster/membership/recovery/recovery-facts.ts';
 import { archivedNotesAt } from '../../cluster/merge-bases/merge-bases.ts';
 import { readNotes, replayUpTo } from '../../disk/salvage-notes.ts';
 import { archivedLog, archivedOutbox, type ArchivedCluster } from '../found/find-texts.ts';
-import { branchesOf, forkPointOf, undisputedIndex, type EpochLog, type ForkPoint } from './fork-point.ts';
+import { rememberSequences } from './disputed-commands.ts';
+import {
+  branchesOf,
+  forkPointOf,
+  termEnds,
+  undisputedIndex,
+  type Branch,
+  type EpochLog,
+  type ForkPoint,
+} from './fork-point.ts';
 import { draftsLoggedAfter } from './logged-drafts.ts';
 
 /** This laptop's state from before the rejoin, and how it relates to the surviving log. */
@@ -29,6 +38,8 @@ export interface AbandonedEpoch extends ArchivedCluster, EpochLog {
   readonly commonWriter: Writer | null;
   /** The state after the entries that only this side's recovery is known to have committed, if there are any. */
   readonly afterDisputed: NotesState | null;
+  /** This laptop's sequence numbers in the surviving log before the merge began. Empty without `afterDisputed`. */
+  readonly sequencesBeforeMerge: ReadonlyMap<NoteId, number>;
   /** The part of this log that the surviving side already has. Repeating it would undo what people have decided since. */
   readonly delivered: LogPrefix;
   /** The part of the surviving log that this side already has, because laptops have rejoined in the opposite direction. */
@@ -49,7 +60,7 @@ type StateReader = (index: number) => Promise<NotesState | null>;
 /** Reads the archived log, snapshots and outbox in `folder`. The surviving cluster must have caught up. */
 export async function readAbandonedEpoch(
   folder: string,
-  surviving: Pick<ClusterParts, 'consensus' | 'mergeBases' | 'notes' | 'recovery' | 'snapshotStore'>,
+  surviving: Pick<ClusterParts, 'consensus' | 'mergeBases' | 'notes' | 'recovery' | 'self' | 'snapshotStore'>,
   ports: StoragePorts,
 ): Promise<AbandonedEpoch> {
   const snapshotsPath = join(folder, 'snapshots');
@@ -84,6 +95,7 @@ export async function readAbandonedEpoch(
   const commonEpoch = fork?.own.from ?? epoch;
   const ofCommonEpoch = commonEpoch === epoch ? notes : commonEpoch === theirs.epoch ? surviving.notes : base;
   const hasDisputed = fork !== null && undisputedIndex(fork.own, commonIndex) < fork.own.last;
+  const afterDisputed = hasDisputed ? await ownAt(fork.own.last) : null;
   return {
     ...own,
     folder,
@@ -94,7 +106,9 @@ export async function readAbandonedEpoch(
     commonIndex,
     base,
     commonWriter: ofCommonEpoch?.logWriter ?? null,
-    afterDisputed: hasDisputed ? await ownAt(fork.own.last) : null,
+    afterDisputed,
+    sequencesBeforeMerge:
+      afterDisputed === null ? new Map() : await rememberSequences(folder, afterDisputed, surviving, ports.files),
     delivered: await prefix(mergedPart(own, surviving.notes), ownAt),
     received: await prefix(mergedPart(theirs, notes), theirsAt),
     loggedDrafts: draftsLoggedAfter(commonIndex, [theirs.entries, own.entries]),
@@ -111,7 +125,12 @@ export function logOf({ consensus, recovery }: Pick<ClusterParts, 'consensus' | 
   };
 }
 
-/** Returns the index up to which `log` has been merged into `other`. After a commit index, the merged log may differ from this one. */
+/** Returns the index up to which `log` has been merged into `other`. */
 function mergedPart(log: EpochLog, other: NotesState): number {
-  return Math.max(...branchesOf(log).map(({ from, committed }) => Math.min(mergedIndexIn(other, from), committed)));
+  const indexIn = (branch: Branch): number => {
+    const { index, lastTerm, lastIndex } = mergedPartIn(other, branch.from);
+    // After a commit index, the merged log only matches this one as far as both have entries from its last term (§5.3).
+    return Math.max(Math.min(index, branch.committed), Math.min(lastIndex, termEnds(branch).get(lastTerm) ?? 0));
+  };
+  return Math.max(...branchesOf(log).map(indexIn));
 }

@@ -177,7 +177,9 @@ export class AbandonedNotes {
       ? ofOwnLog(afterDisputed?.stamped(note))
       : (base?.stamped(note) ?? null);
     const exchanged = [
-      delivered.notes === base ? null : ofOwnLog(delivered.notes?.stamped(note)),
+      delivered.notes === base
+        ? null
+        : ofOwnLog(delivered.notes && loggedVersion(note, this.#abandoned, delivered.notes)),
       received.notes === base ? null : (received.notes?.stamped(note) ?? null),
     ].find((version) => version !== null && covers(theirs.clock, version.clock) && covers(own.clock, version.clock));
     return exchanged ?? atFork ?? inferredBase(theirs, own);

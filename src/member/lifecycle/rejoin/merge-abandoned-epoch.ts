@@ -2,13 +2,14 @@ import type { RejoinLimits } from '../../../storage/types.ts';
 import { backgroundDelay } from '../../../system/clock.ts';
 import { logger } from '../../../system/logger.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
+import type { MergedEpoch } from '../../cluster/membership/joining/admission-record.ts';
 import { ApiError } from '../../errors.ts';
 import type { MemberParts } from '../current-cluster.ts';
 import { textsOnlyIn } from '../found/find-texts.ts';
 import { storeFoundTexts } from '../found/save-found-texts.ts';
 import { readAbandonedEpoch, type AbandonedEpoch } from './abandoned-epoch.ts';
 import { AbandonedNotes } from './abandoned-notes.ts';
-import { branchesOf, type Branch } from './fork-point.ts';
+import { branchesOf } from './fork-point.ts';
 import { NoteReplayer } from './note-replayer.ts';
 import { awaitRevocations, replayRevocations } from './replay-revocations.ts';
 import { NoteDelivery } from './note-delivery.ts';
@@ -77,12 +78,19 @@ async function merge(
   if (skipsMerge !== true && abandoned.isIntact)
     await mentionWatch.lookSince(new AbandonedNotes(abandoned, cluster.parts).shown());
   if (unmerged !== null && abandoned.isIntact)
-    for (const { from, committed } of branchesCarriedBy(abandoned)) await admissions.rejoins.merged(from, committed);
+    for (const merged of epochsMergedFrom(abandoned)) await admissions.rejoins.merged(merged);
   logger.info(`rejoined from epoch ${abandoned.epoch}; recovered texts: ${count}`);
   return count;
 }
 
 /** Returns the abandoned epoch, and each earlier one from which its log has entries after the fork. */
-function branchesCarriedBy(abandoned: AbandonedEpoch): Branch[] {
-  return branchesOf(abandoned).filter(({ committed }, i) => i === 0 || committed > abandoned.commonIndex);
+function epochsMergedFrom(abandoned: AbandonedEpoch): MergedEpoch[] {
+  return branchesOf(abandoned)
+    .filter(({ last }, i) => i === 0 || last > abandoned.commonIndex)
+    .map(({ from: epoch, committed: index, terms, last }) =>
+      // A laptop that returns to its own epoch only merges its committed entries.
+      abandoned.fork === null
+        ? { epoch, index, lastTerm: 0, lastIndex: 0 }
+        : { epoch, index, lastTerm: terms.at(-1)?.[0] ?? 0, lastIndex: last },
+    );
 }

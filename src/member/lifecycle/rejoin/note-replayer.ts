@@ -5,11 +5,12 @@ import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import { readCommand } from '../../cluster/log-applier.ts';
 import type { AbandonedEpoch } from './abandoned-epoch.ts';
 import { AbandonedNotes, type AbandonedNote } from './abandoned-notes.ts';
+import { deliveredPartOf } from './disputed-commands.ts';
 import { lastUserEditIndex } from './last-user-edit.ts';
 import type { NoteDelivery } from './note-delivery.ts';
 import { isPurged, type PermanentDeletions } from './permanent-deletions.ts';
 import { pinsToReplay } from './pins-to-replay.ts';
-import { deliveredPartOf, hasOnlyMergedFrom, mayHaveBeenRestored } from './unseen-changes.ts';
+import { hasOnlyMergedFrom, mayHaveBeenRestored } from './unseen-changes.ts';
 
 type NoteReplayerParts = Pick<ClusterParts, 'consensus' | 'directory' | 'events' | 'notes' | 'recovery' | 'self'>;
 

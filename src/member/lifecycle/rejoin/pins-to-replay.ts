@@ -3,14 +3,14 @@ import type { NoteId } from '../../../notes/types.ts';
 import { readCommand } from '../../cluster/log-applier.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import { logOf, type AbandonedEpoch } from './abandoned-epoch.ts';
-import { commandsSinceEditing, deliveredPartOf } from './unseen-changes.ts';
+import { deliveredPartOf } from './disputed-commands.ts';
+import { commandsSinceEditing } from './unseen-changes.ts';
 
-type PinHistory = Pick<AbandonedEpoch, 'notes' | 'entries' | 'committed'>;
+type PinnedLog = Pick<AbandonedEpoch, 'notes' | 'entries' | 'committed'>;
 
 /**
- * Returns the pins that the abandoned side has set or cleared since the two sides last agreed. Pins have no stamps, so
- * this is a three-way merge. If the merge base is gone, we consult the logs instead, and failing that, a note that
- * either side has pinned stays pinned.
+ * Returns the pins that the abandoned side has set or cleared since the two sides last agreed. If its history cannot tell,
+ * this is a three-way merge, and without a merge base a note that either side has pinned stays pinned.
  */
 export function pinsToReplay(
   abandoned: AbandonedEpoch,
@@ -21,8 +21,8 @@ export function pinsToReplay(
     .map(({ note }) => note)
     .filter((note) => isPinned(notes, note) !== isPinned(surviving.notes, note));
   if (differing.length === 0) return new Map();
-  const ownPins = new PinEntries(abandoned);
-  const theirPins = new PinEntries({ ...logOf(surviving), notes: surviving.notes });
+  const ownPins = new PinHistory(abandoned, base);
+  const theirPins = new PinHistory({ ...logOf(surviving), notes: surviving.notes }, base);
   const differsFrom = (earlier: NotesState | null, note: NoteId): boolean | undefined =>
     earlier === null ? undefined : isPinned(earlier, note) !== isPinned(notes, note);
   const isTheirs = (note: NoteId): boolean =>
@@ -45,21 +45,28 @@ function isPinned(notes: NotesState, note: NoteId): boolean {
   return notes.captureOf(note)?.pinned ?? false;
 }
 
-/** The entries in a log that pin or unpin a note. */
-class PinEntries {
+/** Tells when a log has pinned or unpinned each note. Below feature level 7, only its entries record that. */
+class PinHistory {
+  readonly #notes: NotesState;
+  readonly #isRecorded: boolean;
   readonly #firstIndex: number;
   readonly #lastIndexes = new Map<NoteId, number>();
 
-  constructor({ notes, entries, committed }: PinHistory) {
+  constructor({ notes, entries, committed }: PinnedLog, base: NotesState | null) {
+    this.#notes = notes;
+    this.#isRecorded = base?.rules.recordsPins === true;
     this.#firstIndex = entries[0]?.index ?? committed + 1;
-    for (const entry of entries) {
+    for (const entry of this.#isRecorded ? [] : entries) {
       const command = entry.kind === 'command' ? readCommand(entry.payload, notes.featureLevel) : null;
       if (command?.type === 'pin-note') this.#lastIndexes.set(command.note, entry.index);
     }
   }
 
-  /** Returns null if the log no longer reaches back to `index`. */
+  /** Returns null if neither the note nor the log can tell. */
   hasAfter(index: number, note: NoteId): boolean | null {
+    const recorded = this.#notes.captureOf(note)?.pinnedIndex ?? 0;
+    // An index of 0 means that the fork is unknown.
+    if (index > 0 && (recorded > 0 || this.#isRecorded)) return recorded > index;
     return this.#firstIndex > index + 1 ? null : (this.#lastIndexes.get(note) ?? 0) > index;
   }
 }

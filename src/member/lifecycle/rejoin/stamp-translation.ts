@@ -28,12 +28,12 @@ export function canTranslateStamps({ fork, commonIndex, commonWriter }: Abandone
 }
 
 /**
- * Returns a note at the end of the abandoned log. Another laptop of that epoch can have different entries after the commit index, so
+ * Returns a note at the end of the abandoned log, or in an earlier `state` of it. Another laptop of that epoch can have different entries after the commit index, so
  * these steps get an alias. Logs that end in the same term agree, and share that alias.
  */
-export function loggedVersion(note: NoteId, abandoned: AbandonedEpoch): StampedNote | null {
+export function loggedVersion(note: NoteId, abandoned: AbandonedEpoch, state = abandoned.notes): StampedNote | null {
   const { notes, entries, epoch, committed, commonIndex } = abandoned;
-  const [version, writer, last] = [notes.stamped(note), notes.logWriter, entries.at(-1)];
+  const [version, writer, last] = [state.stamped(note), notes.logWriter, entries.at(-1)];
   const step = Math.max(committed, commonIndex);
   if (version === null || writer === null || last === undefined || last.index <= step) return version;
   return withForkedWriter(version, { writer, step }, derivedId(writer, epoch, last.term));

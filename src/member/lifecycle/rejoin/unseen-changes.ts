@@ -15,7 +15,6 @@ import {
 } from '../../../notes/state/tombstone.ts';
 import { parseAuthorId } from '../../../notes/text/author-ids.ts';
 import type { ClosedThread, NoteId } from '../../../notes/types.ts';
-import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import type { AbandonedEpoch, LogPrefix } from './abandoned-epoch.ts';
 import type { AbandonedNote } from './abandoned-notes.ts';
 import { lastUserEdit, lastUserEditIndex } from './last-user-edit.ts';
@@ -133,23 +132,6 @@ export function hasUnseenClosedThread(note: NoteId, notes: NotesState, known: Lo
   if (known.notes === null) return false;
   const newer = notes.closedThreadsOf(note).filter(wasClosedUnseen(note, deleter, known.notes));
   return newer.some(wasClosedUnseen(note, deleter, null));
-}
-
-/**
- * Returns the part of the abandoned log whose commands for `note` the surviving side has had. That includes the entries
- * that a recovery committed, if the surviving log has processed their sequence numbers. This laptop's own numbers prove
- * nothing, because an interrupted rejoin may have used them.
- */
-export function deliveredPartOf(
-  note: NoteId,
-  { delivered, fork, afterDisputed, base }: AbandonedEpoch,
-  { notes, self }: Pick<ClusterParts, 'notes' | 'self'>,
-): LogPrefix {
-  if (fork === null || afterDisputed === null || fork.own.last <= delivered.index) return delivered;
-  const hasArrived = [...(afterDisputed.captureOf(note)?.editors ?? [])].every(
-    ([editor, { sequence }]) => sequence <= ((editor === self ? base : notes)?.lastSequence(note, editor) ?? 0),
-  );
-  return hasArrived ? { index: fork.own.last, notes: afterDisputed } : delivered;
 }
 
 /** Counts the pins, deletions and other commands that came after `earlier`, and after their sender's last edit or rename of the note. */

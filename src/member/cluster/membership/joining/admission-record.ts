@@ -18,8 +18,18 @@ export interface RecordedAdmissions {
   /** See removals.ts. */
   readonly removals: readonly string[];
   /** See rejoin-record.ts for this field and the next. */
-  readonly mergedEpochs: readonly { readonly epoch: number; readonly index: number }[];
+  readonly mergedEpochs: readonly MergedEpoch[];
   readonly carriedRemovals: readonly CarriedRemoval[];
+}
+
+/** How much of an abandoned epoch's log has been merged. */
+export interface MergedEpoch {
+  readonly epoch: number;
+  /** The highest commit index of the merged logs. */
+  readonly index: number;
+  /** With `lastIndex`, the last entry of the most up-to-date merged log, committed or not. Both are 0 if it is unknown. */
+  readonly lastTerm: number;
+  readonly lastIndex: number;
 }
 
 /** A laptop that was removed in an abandoned epoch. */
@@ -128,7 +138,12 @@ function decode(bytes: Uint8Array): RecordedAdmissions {
       usedInvites: usedInvites.map((used) => Buffer.from(used).toString('hex')),
       ...(isObserver === true ? { isObserver } : {}),
     }));
-    const mergedEpochs = wire.mergedEpochs.map(({ epoch = 0, index = 0 }) => ({ epoch, index }));
+    const mergedEpochs = wire.mergedEpochs.map(({ epoch = 0, index = 0, lastTerm = 0, lastIndex = 0 }) => ({
+      epoch,
+      index,
+      lastTerm,
+      lastIndex,
+    }));
     const carriedRemovals = wire.carriedRemovals.map(({ epoch = 0, member, proposedBy }) => ({
       epoch,
       member: memberId(member, 'removal.member'),

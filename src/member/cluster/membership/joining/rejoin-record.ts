@@ -7,6 +7,7 @@ import {
   admissionsIn,
   type AdmissionRecord,
   type CarriedRemoval,
+  type MergedEpoch,
   type RecordedAdmissions,
 } from './admission-record.ts';
 import type { MemberDirectory } from '../peers/member-directory.ts';
@@ -32,11 +33,13 @@ export class RejoinRecord {
     this.#options = options;
   }
 
-  /** Records that the log of `epoch` has been merged up to `index`. Throws ApiError. */
-  merged(epoch: number, index: number): Promise<void> {
+  /** Records that a laptop's log from an abandoned epoch has been merged. Throws ApiError. */
+  merged(log: MergedEpoch): Promise<void> {
     return this.#options.record.change((record) => {
-      const others = record.mergedEpochs.filter((each) => each.epoch !== epoch);
-      const latest = { epoch, index: Math.max(index, mergedIndex(record, epoch)) };
+      const before = mergedPart(record, log.epoch);
+      const isMoreUpToDate = (log.lastTerm - before.lastTerm || log.lastIndex - before.lastIndex) > 0;
+      const latest = { ...(isMoreUpToDate ? log : before), index: Math.max(log.index, before.index) };
+      const others = record.mergedEpochs.filter(({ epoch }) => epoch !== log.epoch);
       return { ...record, mergedEpochs: [...others, latest].slice(-maxEpochs) };
     });
   }
@@ -110,11 +113,11 @@ export class RejoinRecord {
   }
 }
 
-/** Returns the index up to which the log of `epoch` has been merged into `notes`, or 0. */
-export function mergedIndexIn(notes: Pick<NotesState, 'register'>, epoch: number): number {
-  return mergedIndex(admissionsIn(notes), epoch);
+/** Returns how much of the log of `epoch` has been merged into `notes`. */
+export function mergedPartIn(notes: Pick<NotesState, 'register'>, epoch: number): MergedEpoch {
+  return mergedPart(admissionsIn(notes), epoch);
 }
 
-function mergedIndex({ mergedEpochs }: RecordedAdmissions, epoch: number): number {
-  return mergedEpochs.find((each) => each.epoch === epoch)?.index ?? 0;
+function mergedPart({ mergedEpochs }: RecordedAdmissions, epoch: number): MergedEpoch {
+  return mergedEpochs.find((each) => each.epoch === epoch) ?? { epoch, index: 0, lastTerm: 0, lastIndex: 0 };
 }
