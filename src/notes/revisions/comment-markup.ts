@@ -58,7 +58,7 @@ export function editsOnlyComments(edit: AppliedChange): boolean {
 
 export function deletesMarks(changes: ChangeDesc, before: Text): boolean {
   let deletes = false;
-  changes.iterChangedRanges((from, to) => (deletes ||= mayHaveCriticMarks(before.sliceString(from, to))));
+  changes.iterChangedRanges((from, to) => (deletes ||= from < to && mayHaveCriticMarks(before.sliceString(from, to))));
   return deletes;
 }
 

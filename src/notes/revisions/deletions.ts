@@ -53,7 +53,9 @@ export function sizeOfChange(changes: ChangeDesc): ChangeSize {
 /** Like `sizeOfChange`, but deleted comments count only if the rules say so. */
 export function sizeOfEdit(changes: ChangeDesc, before: Text, rules: LevelRules): ChangeSize {
   let deleted = 0;
-  changes.iterChangedRanges((from, to) => (deleted += countedLength(before.sliceString(from, to), rules)));
+  changes.iterChangedRanges((from, to) => {
+    if (from < to) deleted += countedLength(before.sliceString(from, to), rules);
+  });
   return { ...sizeOfChange(changes), deleted };
 }
 
