@@ -40,6 +40,8 @@ export class MemberDirectory {
   readonly #options: MemberDirectoryOptions;
   /** Resolves once the log has decided this run's first introduction. Null until one is proposed. */
   #ownIntroduction: Promise<unknown> | null = null;
+  /** The name in the latest introduction of this run, which may still be in flight. */
+  #introducedName: string | null = null;
 
   constructor(options: MemberDirectoryOptions) {
     this.#options = options;
@@ -130,18 +132,19 @@ export class MemberDirectory {
     const present = notes.member(network.self);
     const isCurrent =
       present?.name === name &&
+      (this.#introducedName ?? name) === name &&
       present.addresses.join() === addresses.join() &&
       present.featureLevel === supportedFeatureLevel;
     if (!isCurrent) this.introduce(network.self, name, addresses);
   }
 
   /**
-   * Introduces this laptop once, if the log lacks its feature level or still has its name from an earlier membership.
+   * Introduces this laptop if the log lacks its feature level or its current name, unless that is already under way.
    * Only the member itself can update these, and a newcomer cannot do so until it has received its admission.
    */
   completeIntroduction(): void {
-    if (this.#ownIntroduction !== null) return;
     const { network, ownName, notes } = this.#options;
+    if (this.#introducedName === ownName()) return;
     const present = notes.member(network.self);
     if (present?.featureLevel !== supportedFeatureLevel || present.name !== ownName()) this.introduceSelf();
   }
@@ -163,7 +166,9 @@ export class MemberDirectory {
       const command = { type: 'introduce-member', member, name, addresses } as const;
       let decide: (result: unknown) => void = () => undefined;
       this.#options.consensus.propose({ ...command, featureLevel: supportedFeatureLevel }, (result) => decide(result));
-      if (member === this.#options.network.self) this.#ownIntroduction ??= new Promise((resolve) => (decide = resolve));
+      if (member !== this.#options.network.self) return;
+      this.#introducedName = name;
+      this.#ownIntroduction ??= new Promise((resolve) => (decide = resolve));
     } catch (error) {
       // Too many commands are pending. The member will introduce itself later.
       if (!(error instanceof ApiError)) throw error;
