@@ -36,6 +36,20 @@ describe.each([
     expect(office.doubtsIn(note)).toHaveLength(1);
   });
 
+  it('replacing the same word at once gives a conflict, instead of joining the replacements', async () => {
+    const group = await SplitGroup.open({ laptops });
+    const { office } = group;
+    const note = await office.createNote('The bus costs 10 euros.');
+    await group.arrange(room);
+    const edits = ['15', '20'].map((insert, i) =>
+      group.laptops[i]!.call('notes.edit', { note, splices: [{ from: 14, to: 16, insert }] }),
+    );
+    await office.time.finish(Promise.all(edits));
+    await office.time.pass(5_000);
+    const { text } = (await office.gather())[0]!;
+    expect(text.match(/costs \d+ euros/g)?.sort(), text).toEqual(['costs 15 euros', 'costs 20 euros']);
+  });
+
   it('a reply to a line that someone is deleting leaves the next line intact, in either order', async () => {
     const group = await SplitGroup.open({ laptops });
     const { office } = group;

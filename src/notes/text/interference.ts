@@ -69,11 +69,14 @@ export function strandsText(other: ChangeSet, edits: Edit, text: Text): boolean 
   );
 }
 
-/** Whether both replace the same several words with different texts, as when they choose opposite sides of a merge warning. */
+/**
+ * Whether both replace the same words with different texts, as when they choose opposite sides of a merge warning, or
+ * change `10` to `15` and to `20`.
+ */
 function rewritesSamePassage(a: ChangeSet, b: ChangeSet, text: Text): boolean {
   const rewrites = new Map<number, { readonly to: number; readonly insert: Text }>();
   a.iterChanges((from, to, _fromB, _toB, insert) => {
-    if (insert.length > 0 && /[\s，。！？]/.test(text.sliceString(from, to))) rewrites.set(from, { to, insert });
+    if (insert.length > 0 && spansWords(from, to, text)) rewrites.set(from, { to, insert });
   });
   if (rewrites.size === 0) return false;
   let differs = false;
@@ -82,6 +85,18 @@ function rewritesSamePassage(a: ChangeSet, b: ChangeSet, text: Text): boolean {
     differs ||= rival?.to === to && insert.length > 0 && !insert.eq(rival.insert);
   });
   return differs;
+}
+
+/** Whether a range is a whole word, or reaches across the end of one. */
+function spansWords(from: number, to: number, text: Text): boolean {
+  const [before, range, after] = [
+    text.sliceString(from - 2, from),
+    text.sliceString(from, to),
+    text.sliceString(to, to + 2),
+  ];
+  return (
+    /[\s，。！？]/.test(range) || (range !== '' && !wouldJoinWords(before, range) && !wouldJoinWords(range, after))
+  );
 }
 
 function extendsDeletedWord(typing: ChangeSet, deleting: ChangeSet, text: Text): boolean {
