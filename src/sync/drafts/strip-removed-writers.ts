@@ -88,7 +88,8 @@ class Screening {
       this.#texts.set(line.id, texts);
       if (this.#isNew(line) && this.#blame(line.edit, line.stamp)) this.#foreign.add(line);
     }
-    for (const line of earlier) if (this.#blame(line.replacedBy, line.until)) this.#replaced.add(line);
+    for (const line of earlier)
+      if (!this.#endsInLog(line.id) && this.#blame(line.replacedBy, line.until)) this.#replaced.add(line);
     const { title } = draft;
     const isNewTitle = title.text !== committed.title.text && !hasSeen(committed.clock, title.stamp);
     if (isNewTitle && this.#blame(title.edit, title.stamp)) this.#foreign.add(title);
@@ -148,6 +149,12 @@ class Screening {
     // Another laptop has already excluded this line, but a member has edited it here, which would bring it back.
     if (committed === undefined && 'until' in line) return true;
     return !hasSeen(this.#committed.clock, line.stamp);
+  }
+
+  /** Whether a log has accepted the line's latest text, which it only does from a member. */
+  #endsInLog(id: LineId): boolean {
+    const line = this.#lines.get(id);
+    return line !== undefined && isFromLog(line.stamp);
   }
 
   #isCommitted(line: StampedLine): boolean {

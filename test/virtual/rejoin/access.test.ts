@@ -10,9 +10,9 @@ const stepOf = (laptop: Laptop) => {
 };
 
 /** Chen ("the traveller") recovers alone, while the others ("the team") keep their majority. */
-async function hotel(laptops = 3) {
+async function hotel(laptops = 3, text = 'The code is 1234.') {
   const group = await SplitGroup.open({ laptops });
-  const note = await group.office.createNote('The code is 1234.');
+  const note = await group.office.createNote(text);
   await group.arrange('ABD');
   await group.recover(group.laptops[2]);
   return { group, note };
@@ -139,6 +139,21 @@ it('lines that a removed laptop wrote in the abandoned epoch are offered as reco
     ['Plan'],
     false,
   ]);
+});
+
+it('a line stays deleted although the last author of its note joined after the fork', async () => {
+  const { group, note } = await hotel(3, 'Tents\nRope\nMaps');
+  const [ana, , chen] = group.laptops;
+  const dee = await group.addLaptop();
+  await group.arrange('ABD');
+  await group.call(dee, 'joinByInvite', { link: (await group.call(ana, 'createInvite', {})).link });
+  await group.arrange('ABD');
+  await group.replace(ana, note, '\nMaps', '');
+  await group.replace(dee, note, 'Tents', 'Two tents');
+  await group.arrange('AC');
+  await group.rejoin(ana);
+  expect(await group.read(chen, note)).toBe('Two tents\nRope');
+  expect(chen.notices.map(({ type }) => type)).not.toContain('lines-withheld');
 });
 
 it('an invite that the abandoned epoch revoked stays revoked, and one that it created does not carry over', async () => {

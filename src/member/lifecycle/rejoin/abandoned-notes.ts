@@ -142,15 +142,19 @@ export class AbandonedNotes {
     return withSharedDraftBases(draft, { base: mergeBase, theirs, drafts: loggedDrafts.get(note) ?? [] });
   }
 
-  /** The log does not record who deleted a line, so the deletion is attributed to the note's last author. */
+  /**
+   * The log does not record who deleted a line, so the deletion is attributed to the note's last author. If the surviving
+   * side would reject that laptop's changes, this one takes its place.
+   */
   #deleter(note: NoteId): EditRef {
     const { notes, commonIndex } = this.#abandoned;
-    const { self } = this.#surviving;
+    const { self, notes: theirs } = this.#surviving;
     const { changedBy = self, changedAtMs = 0, changedIndex = 0 } = lastUserEdit(notes, note) ?? {};
     const { editor } = parseAuthorId(changedBy);
     // A line that left with its tag must not bring a deleted note back, but one that a person deleted must.
     const sequence = changedIndex > commonIndex ? mechanicalSequence + 1 : mechanicalSequence;
-    return { editor: this.#removed.has(editor) ? self : editor, sequence, atMs: changedAtMs };
+    const isAccepted = theirs.member(editor) !== undefined && !excludedMembersIn(theirs).includes(editor);
+    return { editor: isAccepted ? editor : self, sequence, atMs: changedAtMs };
   }
 
   /**
