@@ -162,7 +162,7 @@ export class Cluster {
    */
   planRecovery(typedName: string): RecoveryPlan {
     this.requireSound();
-    const plan = this.parts.recovery.plan(typedName);
+    const plan = this.parts.recovery.plan(typedName, this.parts.admissions.beingReadmitted());
     if (!this.parts.disk.hasRoom) throw localDiskFullError();
     return plan;
   }

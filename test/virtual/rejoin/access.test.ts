@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { wasLeftBehind } from '../../../src/api/cluster/left-behind.ts';
+import { isMember } from '../../../src/raft/configuration.ts';
 import type { Laptop } from '../support/laptop.ts';
 import { Reader } from '../visitors/reader.ts';
 import { clusterOf, membersOn, notesOn, phaseOf, SplitGroup, textsOn } from './split-group.ts';
@@ -46,6 +47,24 @@ it('a laptop that is waiting to rejoin does not count towards the majority, even
   expect([clusterOf(ana).leader, phaseOf(chen)]).toEqual([null, 'rejoining']);
   bo.openLid();
   await group.rejoined(chen);
+});
+
+it('a laptop whose readmission is interrupted by a recovery returns as a member, and is trusted', async () => {
+  const { group, note } = await hotel();
+  const [ana, , chen] = group.laptops;
+  await group.replace(chen, note, '1234', '0000');
+  await group.call(chen, 'remove', { members: [group.laptops[1].member.self] });
+  await group.arrange('ABC');
+  await group.lead(ana);
+  await group.beginRejoin(chen);
+  const { consensus } = ana.member.lifecycle.requireCluster().parts;
+  await group.until('Chen is out', () => !isMember(consensus.status().configuration, chen.member.self), 1);
+  await group.arrange();
+  await group.recover(ana);
+  await group.call(chen, 'cancelRejoin', {});
+  await group.arrange('AC');
+  await group.rejoin(chen);
+  expect([textsOn(ana), clusterOf(ana).recovery?.former]).toEqual([['The code is 0000.'], []]);
 });
 
 it('if both sides rejoin at the same moment, all end up in the team’s epoch', async () => {

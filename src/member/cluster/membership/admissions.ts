@@ -125,6 +125,11 @@ export class Admissions {
     return await (request.isRepair ? this.#readmissions.requested(request) : this.approvals.requested(request, signal));
   }
 
+  /** See `Readmissions.unfinished`. */
+  beingReadmitted(): MemberId[] {
+    return this.#readmissions.unfinished();
+  }
+
   // Messages from peers
 
   peerConnected(peer: MemberId): void {

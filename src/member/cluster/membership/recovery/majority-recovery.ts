@@ -106,13 +106,16 @@ export class MajorityRecovery {
    * Checks that this laptop may continue alone, and returns what `recoverOnDisk` needs.
    *
    * @param typedName the cluster name that the user typed as confirmation
+   * @param beingReadmitted laptops that still count as members, although the configuration may lack them
    * @throws ApiError `refused` with the reason
    */
-  plan(typedName: string): RecoveryPlan {
+  plan(typedName: string, beingReadmitted: readonly MemberId[]): RecoveryPlan {
     const { network, directory, consensus } = this.#options;
     this.#requireLostMajority(typedName);
     const { self } = network;
-    const others = membersOf(consensus.status().configuration).filter((member) => member !== self);
+    const others = [...membersOf(consensus.status().configuration), ...beingReadmitted].filter(
+      (member) => member !== self,
+    );
     return { self, ownName: directory.nameOf(self), nowMs: this.#options.clock.dateMs(), others, before: this.facts() };
   }
 

@@ -10,7 +10,7 @@ import type { FormerMembers } from './former-members.ts';
 import type { SuspendedInvites } from './suspended-invites.ts';
 
 export interface ReadmissionsOptions {
-  readonly consensus: Pick<Consensus, 'read' | 'change'>;
+  readonly consensus: Pick<Consensus, 'read' | 'change' | 'entries' | 'status'>;
   readonly trusted: Pick<TrustedPeers, 'isNamed' | 'isIn' | 'removalOf'>;
   readonly former: Pick<FormerMembers, 'has' | 'mayReturn'>;
   readonly invites: Pick<SuspendedInvites, 'reopen'>;
@@ -91,6 +91,21 @@ export class Readmissions {
     this.#admittedAtMs.delete(member);
     this.#admittedAtMs.set(member, this.#options.clock.awakeMs());
     dropOldest(this.#admittedAtMs);
+  }
+
+  /** Returns the laptops that are only out of the configuration because their readmission has not finished. */
+  unfinished(): MemberId[] {
+    const { consensus } = this.#options;
+    const { commitIndex, lastIndex } = consensus.status();
+    const uncommitted = consensus.entries(commitIndex + 1, lastIndex).filter((entry) => entry.kind === 'configuration');
+    // `removed` has already dealt with manual removals that are committed.
+    const isRemovedManually = (member: MemberId, via: MemberId): boolean =>
+      uncommitted.some(
+        ({ changes, requestedBy }) => requestedBy !== via && changes.some((each) => each.member === member),
+      );
+    return [...this.#requests].flatMap(([member, { via }]) =>
+      this.#isHalfDone(member) && !isRemovedManually(member, via) ? member : [],
+    );
   }
 
   async #readmit(request: JoinRequest): Promise<JoinAnswer> {
