@@ -32,6 +32,8 @@ function checkNothingLost(world: World, { notes, recovered, binned, closedCommen
   for (const item of ledger.items.values()) {
     const { key, written, mayBeGone, mayBeBinned } = item;
     if (!ledger.isBinding(written) || mayBeGone || readable.has(key)) continue;
+    // Only the laptop that closes a thread in a draft keeps the record of it.
+    if (item.erasures.some((closing) => ledger.hasDeparted(closing))) continue;
     if (mayBeBinned && (inBin.has(key) || ledger.had(written.note, 'bin emptied'))) continue;
     world.fail(`${kindOf(item)} ${inBin.has(key) ? 'binned unseen' : 'lost'}`, describeItem(item));
   }
@@ -88,7 +90,7 @@ function checkNothingUndone(world: World, { note, text }: NoteView): void {
     const isOverruled = (erasure: Attempt): boolean =>
       isComment(key)
         ? deletesContestedLine(ledger, erasure) || isOnContestedLine(ledger, item, erasure)
-        : touchedBy.size > 1;
+        : touchedBy.size > 1 || (erasure.deletesLine === true && deletesContestedLine(ledger, erasure));
     const isErased = erasures.some(
       (attempt) => attempt.note === note && ledger.bindsNote(attempt) && !isOverruled(attempt),
     );

@@ -102,7 +102,12 @@ export class Ledger {
    * exempt.
    */
   isBinding(attempt: Attempt): boolean {
-    return attempt.isAcknowledged && attempt.round < (this.departures.get(attempt.by) ?? Infinity);
+    return attempt.isAcknowledged && !this.hasDeparted(attempt);
+  }
+
+  /** Whether the laptop left, or someone tried to remove it, in the round of this attempt or earlier. */
+  hasDeparted({ by, round }: Attempt): boolean {
+    return round >= (this.departures.get(by) ?? Infinity);
   }
 
   /** Like `isBinding`, but false if the attempt may have ended up in recovered text that its author chose not to merge. */
