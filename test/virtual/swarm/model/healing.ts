@@ -27,7 +27,7 @@ export async function heal(world: World): Promise<boolean> {
     if (second % 2 === 0 && world.laptops.every(({ isAwake }) => isAwake)) {
       decideRequests(world);
       cancelMisdirectedRequests(world);
-      rejoinOneLaptop(world);
+      rejoinOneLaptop(world, second >= patienceSeconds);
       if (second % patienceSeconds === 0 && world.ledger.recoveries.length > 0) recoverIfNoQuorumRemains(world);
     }
   }
@@ -88,13 +88,17 @@ function cancelMisdirectedRequests(world: World): void {
     if (requests.some(({ member }) => member === id)) click(world, laptop, 'cancelJoin', {});
 }
 
-/** People agree on one epoch to keep, and move there one at a time. */
-function rejoinOneLaptop(world: World): void {
+/**
+ * People agree on one epoch to keep, and move there one at a time.
+ *
+ * @param isImpatient they no longer wait for a laptop that was admitted to an epoch without a leader
+ */
+function rejoinOneLaptop(world: World, isImpatient: boolean): void {
   const wanted = world.laptops.filter((laptop) => !world.ledger.removals.has(laptop));
   const inStep = (...types: string[]) => wanted.filter((laptop) => types.includes(rejoinStepOf(laptop)?.type ?? ''));
   const [turnedAway] = inStep('unanswered', 'refused');
   if (turnedAway !== undefined) return click(world, turnedAway, 'cancelRejoin', {});
-  const moving = inStep('looking', 'asking', 'catching-up');
+  const moving = inStep('looking', 'asking', 'catching-up').filter((laptop) => !(isImpatient && lacksLeader(laptop)));
   if (!moving.every(awaitsConfirmation)) return;
 
   const hosts = world.group.filter(canManage);
@@ -104,6 +108,10 @@ function rejoinOneLaptop(world: World): void {
   const epoch = epochOf(host);
   const traveller = wanted.findLast((laptop) => rejoinOffersFor(laptop).some((offer) => offer.epoch === epoch));
   if (traveller !== undefined) click(world, traveller, 'rejoin', { epoch, merge: true });
+}
+
+function lacksLeader({ member }: Laptop): boolean {
+  return member.lifecycle.cluster?.parts.consensus.status().leader === null;
 }
 
 function awaitsConfirmation({ member }: Laptop): boolean {
