@@ -110,3 +110,19 @@ describe('a note that is rescued from a permanent deletion', () => {
     expect((await group.office.gather()).map(({ text }) => text)).toEqual(expected);
   });
 });
+
+it('a purged note is not rescued for a committed draft that has since been merged with other committed edits', async () => {
+  const group = await SplitGroup.open({ laptops: 5 });
+  const [ana, bo] = group.laptops;
+  const note = await group.office.createNote('We leave on Monday.\n\nThe bus costs 10 euros.\n');
+  await group.arrange('AE', 'BCD');
+  await group.replace(ana, note, '10', '15');
+  await group.replace(bo, note, 'Monday', 'Friday');
+  await group.arrange('AE', 'BCD');
+  // Eva commits Ana's draft, while Chen brings her only Bo's edit.
+  await group.arrange('AC', 'BDE');
+  expect(await group.read(ana, note)).toBe(await group.read(bo, note));
+  await group.purge(bo, note);
+  await group.office.time.pass(6_000);
+  expect(await group.office.gather()).toEqual([]);
+});

@@ -56,12 +56,13 @@ export function tombstoneCoversVersion(tombstone: Tombstone, version: StampedNot
   // The edit's name alone proves nothing, because a word-level merge can give it to a line that two people wrote.
   const isFromContainedEdit = ({ stamp, edit }: StampedLine): boolean =>
     (isLogWriter(stamp.writer) || longSteps.has(stampKey(stamp))) && tombstoneCoversEdit(tombstone, edit);
+  // A merge records the lines that the other version has changed, without an edit. Their new text is checked instead.
+  const ids = new Set(lines.map(({ id }) => id));
+  const replaced = version.earlier.filter(({ id, replacedBy }) => replacedBy !== null || !ids.has(id));
   return (
     (hasSeen(clock, version.title.stamp) || tombstoneCoversEdit(tombstone, version.title.edit)) &&
     lines.every((line) => hasSeen(clock, line.stamp) || isRepeated(arrived, line) || isFromContainedEdit(line)) &&
-    version.earlier.every(
-      ({ until, replacedBy }) => hasSeen(clock, until) || tombstoneCoversEdit(tombstone, replacedBy),
-    )
+    replaced.every(({ until, replacedBy }) => hasSeen(clock, until) || tombstoneCoversEdit(tombstone, replacedBy))
   );
 }
 
