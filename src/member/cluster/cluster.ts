@@ -134,7 +134,8 @@ export class Cluster {
 
   /** Removes or blocks other laptops. They then need an approval or a newer invite to return. */
   expel(laptops: readonly MemberId[], timeoutMs: number): Promise<void> {
-    const { removals, former, rejoins } = this.parts.admissions;
+    const { removals, former, rejoins, readmissions } = this.parts.admissions;
+    readmissions.forget(laptops);
     return removals.around(laptops, timeoutMs, async () => {
       await former.bar(laptops, timeoutMs);
       // A blocked laptop may have rejoined at the last moment.
@@ -162,7 +163,7 @@ export class Cluster {
    */
   planRecovery(typedName: string): RecoveryPlan {
     this.requireSound();
-    const plan = this.parts.recovery.plan(typedName, this.parts.admissions.beingReadmitted());
+    const plan = this.parts.recovery.plan(typedName, this.parts.admissions.readmissions.unfinished());
     if (!this.parts.disk.hasRoom) throw localDiskFullError();
     return plan;
   }

@@ -69,12 +69,12 @@ export class Admissions {
   readonly former: FormerMembers;
   readonly removals: Removals;
   readonly rejoins: RejoinRecord;
+  readonly readmissions: Readmissions;
   /** Emitted when this laptop is removed. */
   readonly removed = new Emitter<Removal>();
 
   readonly #options: AdmissionsOptions;
   readonly #record: AdmissionRecord;
-  readonly #readmissions: Readmissions;
   readonly #suspendedInvites: SuspendedInvites;
   #configurationIndex = -1;
 
@@ -88,7 +88,7 @@ export class Admissions {
     this.approvals = new JoinApprovals({ ...options, self, guests: this.guests });
     this.former = new FormerMembers({ ...options, guests: this.guests });
     this.#suspendedInvites = new SuspendedInvites(options);
-    this.#readmissions = new Readmissions({
+    this.readmissions = new Readmissions({
       ...options,
       guests: this.guests,
       former: this.former,
@@ -122,12 +122,7 @@ export class Admissions {
       return { type: 'unavailable', reason: consensus.status().leader === null ? 'no-majority' : 'busy' };
     }
     const request = withValidName({ ...asked, via: network.self });
-    return await (request.isRepair ? this.#readmissions.requested(request) : this.approvals.requested(request, signal));
-  }
-
-  /** See `Readmissions.unfinished`. */
-  beingReadmitted(): MemberId[] {
-    return this.#readmissions.unfinished();
+    return await (request.isRepair ? this.readmissions.requested(request) : this.approvals.requested(request, signal));
   }
 
   // Messages from peers
@@ -147,7 +142,7 @@ export class Admissions {
         if (frame.request.via !== from) return;
         // An observer could substitute a different laptop for the one whose code the user is comparing.
         if (trusted.isObserver(from) || trusted.isObserver(network.self)) return;
-        if (frame.request.isRepair) this.#readmissions.requestedElsewhere(frame.request);
+        if (frame.request.isRepair) this.readmissions.requestedElsewhere(frame.request);
         else this.approvals.requestedElsewhere(frame.request);
         return;
       case 'join-withdrawn':
@@ -258,7 +253,7 @@ export class Admissions {
   #admitted({ index, requestedBy }: ConfigurationEntry, member: MemberId, isReplay: boolean): void {
     const { network, trusted, directory } = this.#options;
     trusted.admitted(member, index);
-    if (!isReplay) this.#readmissions.admitted(member);
+    if (!isReplay) this.readmissions.admitted(member);
     this.former.admitted(member, isReplay);
     if (!isReplay && requestedBy === network.self) this.former.settle(member);
     this.approvals.admissionCommitted(member, requestedBy);
@@ -270,7 +265,7 @@ export class Admissions {
     const by = directory.nameOf(requestedBy);
     // The log does not record when a removal happened, so the time is unknown during replay.
     trusted.removed(member, { type: 'removed', by, atMs: isReplay ? 0 : this.#options.clock.dateMs(), index });
-    this.#readmissions.removed(member, requestedBy);
+    this.readmissions.removed(member, requestedBy);
     if (!isReplay && requestedBy === network.self) this.former.settle(member);
     if (member !== network.self) return streams.close(member);
     // A readmitted laptop also replays its own earlier removal.

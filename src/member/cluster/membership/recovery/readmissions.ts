@@ -93,19 +93,21 @@ export class Readmissions {
     dropOldest(this.#admittedAtMs);
   }
 
-  /** Returns the laptops that are only out of the configuration because their readmission has not finished. */
+  /** Called before this laptop removes members manually, which must not be mistaken for the first half of a readmission. */
+  forget(members: readonly MemberId[]): void {
+    for (const member of members) this.#requests.delete(member);
+  }
+
+  /** Returns the laptops that the latest configuration entry has removed in order to readmit them. */
   unfinished(): MemberId[] {
     const { consensus } = this.#options;
-    const { commitIndex, lastIndex } = consensus.status();
-    const uncommitted = consensus.entries(commitIndex + 1, lastIndex).filter((entry) => entry.kind === 'configuration');
-    // `removed` has already dealt with manual removals that are committed.
-    const isRemovedManually = (member: MemberId, via: MemberId): boolean =>
-      uncommitted.some(
-        ({ changes, requestedBy }) => requestedBy !== via && changes.some((each) => each.member === member),
-      );
-    return [...this.#requests].flatMap(([member, { via }]) =>
-      this.#isHalfDone(member) && !isRemovedManually(member, via) ? member : [],
-    );
+    const { configurationIndex, firstIndex } = consensus.status();
+    const [entry] = configurationIndex < firstIndex ? [] : consensus.entries(configurationIndex, configurationIndex);
+    if (entry?.kind !== 'configuration') return [];
+    return entry.changes
+      .filter(({ type, member }) => type === 'remove' && this.#requests.get(member)?.via === entry.requestedBy)
+      .map(({ member }) => member)
+      .filter((member) => this.#isHalfDone(member));
   }
 
   async #readmit(request: JoinRequest): Promise<JoinAnswer> {

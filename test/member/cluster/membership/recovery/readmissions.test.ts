@@ -97,6 +97,15 @@ describe('Readmissions', () => {
     expect(await readmissions.requested(request(ana))).toEqual(removal);
   });
 
+  it('a manual removal after a failed attempt does not count as its first half', async () => {
+    errors.set('remove', noMajorityError());
+    await readmissions.requested(request(ana));
+    readmissions.forget([chen]);
+    members.delete(chen);
+    readmissions.removed(chen, ana);
+    expect(await readmissions.requested(request(ana))).toEqual(removal);
+  });
+
   it('a removed member is not readmitted, and is told about its removal', async () => {
     members.delete(chen);
     expect(await readmissions.requested(request(ana))).toEqual(removal);
