@@ -87,7 +87,7 @@ function rewritesSamePassage(a: ChangeSet, b: ChangeSet, text: Text): boolean {
   return differs;
 }
 
-/** Whether a range is a whole word, or reaches across the end of one. */
+/** Whether a range reaches across the end of a word, or at least does not cut into one. */
 function spansWords(from: number, to: number, text: Text): boolean {
   const [before, range, after] = [
     text.sliceString(from - 2, from),

@@ -89,7 +89,7 @@ class Screening {
       if (this.#isNew(line) && this.#blame(line.edit, line.stamp)) this.#foreign.add(line);
     }
     for (const line of earlier)
-      if (!this.#endsInLog(line.id) && this.#blame(line.replacedBy, line.until)) this.#replaced.add(line);
+      if (!this.#isAcceptedByLog(line.id) && this.#blame(line.replacedBy, line.until)) this.#replaced.add(line);
     const { title } = draft;
     const isNewTitle = title.text !== committed.title.text && !hasSeen(committed.clock, title.stamp);
     if (isNewTitle && this.#blame(title.edit, title.stamp)) this.#foreign.add(title);
@@ -151,10 +151,11 @@ class Screening {
     return !hasSeen(this.#committed.clock, line.stamp);
   }
 
-  /** Whether a log has accepted the line's latest text, which it only does from a member. */
-  #endsInLog(id: LineId): boolean {
+  /** Whether the line has no withheld text, and its latest text is from a log, which only accepts members' edits. */
+  #isAcceptedByLog(id: LineId): boolean {
+    const texts = this.#texts.get(id) ?? [];
     const line = this.#lines.get(id);
-    return line !== undefined && isFromLog(line.stamp);
+    return line !== undefined && isFromLog(line.stamp) && !texts.some((text) => this.#foreign.has(text));
   }
 
   #isCommitted(line: StampedLine): boolean {

@@ -1,5 +1,6 @@
 /** Pins, deletions and restores have no stamps. These stories cut a laptop off before it learns whether one was committed. */
 import { describe, expect, it } from 'vitest';
+import { writeComment } from '../../../src/notes/text/critic-marks.ts';
 import { notesOn, SplitGroup, textsOn } from './split-group.ts';
 
 describe('When Chen continues alone with an unconfirmed command of his own', () => {
@@ -25,22 +26,27 @@ describe('When Chen continues alone with an unconfirmed command of his own', () 
     expect(textsOn(ana)).toContain('Plan');
   });
 
-  it('his pin arrives even if a crash interrupts the rejoin after it has used the same sequence number', async () => {
+  it('his pin arrives although an interrupted merge has used its sequence number', async () => {
     const { group, note } = await open();
     const [ana, , chen] = group.laptops;
-    await group.call(ana, 'notes.delete', { note });
-    await group.call(ana, 'bin.restore', { note });
     await group.lead(chen);
     group.office.arrange('AB');
     await group.untilLogged(chen, () => chen.call('notes.pin', { note, pinned: true }));
     await group.arrange('AB');
     await group.recover(chen);
-    await group.replace(chen, note, 'Plan', 'Our plan');
+    // Carrying over this closed thread takes the number that the pin had.
+    const thread = `{==Plan==}${writeComment({ name: 'Chen', time: '2026-03-14T09:30:00Z', thread: 'k3f9x2' }, 'Why?')}`;
+    await group.replace(chen, note, 'Plan', thread);
+    await group.replace(chen, note, thread, 'Plan');
     await group.arrange('ABC');
     await group.beginRejoin(chen);
-    await group.until('the text has arrived', () => textsOn(ana).includes('Our plan'), 1);
+    await group.until('the thread has arrived', () => notesOn(ana).closedThreadsOf(note).length > 0, 1);
     expect(notesOn(ana).summary(note)?.pinned).toBe(false);
-    await group.restart(chen);
+    await group.restart(chen, async () => {
+      await group.arrange();
+      await group.recover(ana);
+      await group.arrange('AC');
+    });
     await group.rejoined(chen);
     expect(notesOn(ana).summary(note)?.pinned).toBe(true);
   });

@@ -109,7 +109,7 @@ export async function readAbandonedEpoch(
     afterDisputed,
     sequencesBeforeMerge:
       afterDisputed === null ? new Map() : await rememberSequences(folder, afterDisputed, surviving, ports.files),
-    delivered: await prefix(mergedPart(own, surviving.notes), ownAt),
+    delivered: await prefix(Math.min(mergedPart(own, surviving.notes), reached), ownAt),
     received: await prefix(mergedPart(theirs, notes), theirsAt),
     loggedDrafts: draftsLoggedAfter(commonIndex, [theirs.entries, own.entries]),
   };
@@ -129,7 +129,7 @@ export function logOf({ consensus, recovery }: Pick<ClusterParts, 'consensus' | 
 function mergedPart(log: EpochLog, other: NotesState): number {
   const indexIn = (branch: Branch): number => {
     const { index, lastTerm, lastIndex } = mergedPartIn(other, branch.from);
-    // After a commit index, the merged log only matches this one as far as both have entries from its last term (§5.3).
+    // After a commit index, the merged log matches this one up to the last entry that both have from its last term (§5.3).
     return Math.max(Math.min(index, branch.committed), Math.min(lastIndex, termEnds(branch).get(lastTerm) ?? 0));
   };
   return Math.max(...branchesOf(log).map(indexIn));

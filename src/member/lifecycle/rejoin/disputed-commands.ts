@@ -1,6 +1,6 @@
 /**
  * A recovery commits entries whose fate in the original epoch is unknown. Pins, deletions and restores have no stamps, so only
- * their senders' sequence numbers show whether the surviving log has had them too.
+ * their senders' sequence numbers show whether the surviving log has applied them too.
  */
 import { join } from 'node:path';
 import { z } from 'zod';
@@ -12,7 +12,7 @@ import { readOptionalJson } from '../../../storage/files/optional-json.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import type { AbandonedEpoch, LogPrefix } from './abandoned-epoch.ts';
 
-const sequencesFile = z.object({ epoch: z.number(), sequences: z.array(z.tuple([z.string(), z.number()])) });
+const sequencesFile = z.object({ sequences: z.array(z.tuple([z.string(), z.number()])) });
 
 /** Returns the part of the abandoned log whose commands for `note` the surviving side has had. */
 export function deliveredPartOf(
@@ -31,21 +31,19 @@ export function deliveredPartOf(
 
 /**
  * Returns this laptop's last sequence number in the surviving log for each note that it has changed in `afterDisputed`. The
- * merge uses up further numbers, so the first attempt saves these in the archive `folder` for any later one.
+ * merge uses up further numbers, so the lowest ones are saved in the archive `folder`. A later attempt may even be in another epoch.
  */
 export async function rememberSequences(
   folder: string,
   afterDisputed: NotesState,
-  { notes, recovery, self }: Pick<ClusterParts, 'notes' | 'recovery' | 'self'>,
+  { notes, self }: Pick<ClusterParts, 'notes' | 'self'>,
   files: FileLayer,
 ): Promise<Map<NoteId, number>> {
   const path = join(folder, 'sequences.json');
-  const saved = await readOptionalJson(path, sequencesFile, files);
-  if (saved?.epoch === recovery.epoch) return new Map(saved.sequences);
+  const saved = new Map((await readOptionalJson(path, sequencesFile, files))?.sequences);
   const sequences = [...afterDisputed.texts(), ...afterDisputed.deletedNotes()]
     .filter(({ note }) => afterDisputed.lastSequence(note, self) > 0)
-    .map(({ note }): [NoteId, number] => [note, notes.lastSequence(note, self)]);
-  if (sequences.length > 0)
-    await writeFileDurably(path, Buffer.from(JSON.stringify({ epoch: recovery.epoch, sequences })), files);
+    .map(({ note }): [NoteId, number] => [note, Math.min(saved.get(note) ?? Infinity, notes.lastSequence(note, self))]);
+  if (sequences.length > 0) await writeFileDurably(path, Buffer.from(JSON.stringify({ sequences })), files);
   return new Map(sequences);
 }

@@ -9,7 +9,7 @@ import { commandsSinceEditing } from './unseen-changes.ts';
 type PinnedLog = Pick<AbandonedEpoch, 'notes' | 'entries' | 'committed'>;
 
 /**
- * Returns the pins that the abandoned side has set or cleared since the two sides last agreed. If its history cannot tell,
+ * Returns the pins that the abandoned side has set or cleared since the two sides last agreed. If its history is inconclusive,
  * this is a three-way merge, and without a merge base a note that either side has pinned stays pinned.
  */
 export function pinsToReplay(
@@ -45,7 +45,7 @@ function isPinned(notes: NotesState, note: NoteId): boolean {
   return notes.captureOf(note)?.pinned ?? false;
 }
 
-/** Tells when a log has pinned or unpinned each note. Below feature level 7, only its entries record that. */
+/** Finds when each note was last pinned or unpinned. Below feature level 7, only log entries record that. */
 class PinHistory {
   readonly #notes: NotesState;
   readonly #isRecorded: boolean;
