@@ -1,4 +1,5 @@
 /** Comments and suggestions. */
+import { Text } from '@codemirror/state';
 import type { SuggestionLine } from '../../../../src/api/contract.ts';
 import {
   marksOfPlace,
@@ -74,8 +75,9 @@ export const suggestions = {
     for (const line of lines) seen.changesTo(afterAccepting(seen.text, line), allAccepted);
   }),
   reject: noteAction(async (seen, turn) => {
-    const { suggestion, before } = await chooseSuggestion(seen, turn);
-    turn.ledger.touches(turn.laptop, before);
+    const { suggestion, before, place } = await chooseSuggestion(seen, turn);
+    // An outdated suggestion may have moved to a line without its words.
+    turn.ledger.touches(turn.laptop, `${before} ${Text.of(seen.text.split('\n')).lineAt(place[0]).text}`);
     seen.changesTo(seen.text, turn.call('suggestions.reject', { note: seen.note, suggestion }));
   }),
 } satisfies Actions;

@@ -72,8 +72,10 @@ function checkPurgedNotes(world: World, { notes, reader }: Outcome): void {
     if (successors.length > 1) world.fail('note rescued twice', shortNoteId(note));
     if (ledger.had(note, 'restored from bin', 'version restored')) continue;
     // A laptop that needs approval to rejoin can only move notes to the bin.
-    const mayStayInBin = (ledger.approvedRejoins.get(attempt.by) ?? -1) >= attempt.round;
-    if (!mayStayInBin && !partsOf(reader).notes.purgedNotes().includes(note))
+    const isOnlyBinned =
+      ledger.approvedRejoins.some(({ by, round }) => by === attempt.by && round === attempt.round) &&
+      !notes.some((each) => each.note === note);
+    if (!isOnlyBinned && !partsOf(reader).notes.purgedNotes().includes(note))
       world.fail('purge undone', shortNoteId(note));
     // Withdrawing a deletion that is in flight restores the note, and a rejoin rescues restored notes.
     const isInRound = ({ round }: Attempt): boolean => round === attempt.round;

@@ -75,7 +75,8 @@ function decideRequests(world: World): void {
 function approve(world: World, approver: Laptop, member: string): void {
   const { laptops, settings, ledger, ids } = world;
   const newcomer = laptops.slice(settings.laptops).find((laptop) => ids.get(laptop) === member);
-  if (newcomer !== undefined && rejoinStepOf(newcomer) !== null) ledger.approvedRejoins.set(newcomer, ledger.round);
+  if (newcomer !== undefined && rejoinStepOf(newcomer) !== null)
+    ledger.approvedRejoins.push({ by: newcomer, round: ledger.round });
   click(world, approver, 'approve', { members: [member] });
 }
 
@@ -98,7 +99,9 @@ function rejoinOneLaptop(world: World, isImpatient: boolean): void {
   const inStep = (...types: string[]) => wanted.filter((laptop) => types.includes(rejoinStepOf(laptop)?.type ?? ''));
   const [turnedAway] = inStep('unanswered', 'refused');
   if (turnedAway !== undefined) return click(world, turnedAway, 'cancelRejoin', {});
-  const moving = inStep('looking', 'asking', 'catching-up').filter((laptop) => !(isImpatient && lacksLeader(laptop)));
+  const moving = inStep('looking', 'asking', 'catching-up').filter(
+    (laptop) => !(isImpatient && isAdmittedWithoutLeader(laptop)),
+  );
   if (!moving.every(awaitsConfirmation)) return;
 
   const hosts = world.group.filter(canManage);
@@ -110,8 +113,9 @@ function rejoinOneLaptop(world: World, isImpatient: boolean): void {
   if (traveller !== undefined) click(world, traveller, 'rejoin', { epoch, merge: true });
 }
 
-function lacksLeader({ member }: Laptop): boolean {
-  return member.lifecycle.cluster?.parts.consensus.status().leader === null;
+function isAdmittedWithoutLeader(laptop: Laptop): boolean {
+  const leader = laptop.member.lifecycle.cluster?.parts.consensus.status().leader;
+  return rejoinStepOf(laptop)?.type === 'catching-up' && leader === null;
 }
 
 function awaitsConfirmation({ member }: Laptop): boolean {

@@ -86,8 +86,8 @@ export class Ledger {
   /** The acknowledged removals of laptops that nobody has invited since. */
   readonly removals = new Map<Laptop, Attempt>();
   readonly recoveries: Attempt[] = [];
-  /** The latest round in which someone had to approve each guest's or newcomer's rejoin. */
-  readonly approvedRejoins = new Map<Laptop, number>();
+  /** The rejoins of guests and newcomers that someone had to approve. */
+  readonly approvedRejoins: Pick<Attempt, 'by' | 'round'>[] = [];
   /** The deletions that failed because someone else changed the note. */
   readonly withdrawnDeletions: Attempt[] = [];
   /** Lists a laptop once for each time that its disk has been full. */
