@@ -81,6 +81,7 @@ function checkPurgedNotes(world: World, { notes, reader }: Outcome): void {
     const isInRound = ({ round }: Attempt): boolean => round === attempt.round;
     const wasWithdrawn = ledger.withdrawnDeletions.some((each) => each.note === note && isInRound(each));
     if (wasWithdrawn && ledger.recoveries.some(isInRound)) continue;
+    if (mayHaveCancellingEdits(ledger, note)) continue;
     const hasNewComment = (successor: string): boolean =>
       partsOf(reader)
         .notes.closedThreadsOf(successor)
@@ -88,6 +89,12 @@ function checkPurgedNotes(world: World, { notes, reader }: Outcome): void {
     if (successors.some((each) => each.title === title && each.text === text && !hasNewComment(each.note)))
       world.fail('purged text returns', shortNoteId(note));
   }
+}
+
+/** Edits after the last deletion justify a rescue, even if one of them undoes another. */
+function mayHaveCancellingEdits(ledger: Ledger, note: string): boolean {
+  const values = ledger.assignmentsTo(note, 'exists').map(({ value }) => value);
+  return values.slice(values.lastIndexOf(false) + 1).length >= 2;
 }
 
 async function checkPurgedDisks(world: World, { notes, binned }: Outcome): Promise<void> {
