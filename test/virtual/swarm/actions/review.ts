@@ -1,5 +1,4 @@
 /** Comments and suggestions. */
-import { Text } from '@codemirror/state';
 import type { SuggestionLine } from '../../../../src/api/contract.ts';
 import {
   marksOfPlace,
@@ -75,9 +74,10 @@ export const suggestions = {
     for (const line of lines) seen.changesTo(afterAccepting(seen.text, line), allAccepted);
   }),
   reject: noteAction(async (seen, turn) => {
-    const { suggestion, before, place } = await chooseSuggestion(seen, turn);
-    // An outdated suggestion may have moved to a line without its words.
-    turn.ledger.touches(turn.laptop, `${before} ${Text.of(seen.text.split('\n')).lineAt(place[0]).text}`);
+    const { suggestion, before } = await chooseSuggestion(seen, turn);
+    // A merge may have moved the suggestion to a line without its words.
+    const lines = seen.text.split('\n').filter((line) => line.includes(`"${before}" → `));
+    turn.ledger.touches(turn.laptop, [before, ...lines].join(' '));
     seen.changesTo(seen.text, turn.call('suggestions.reject', { note: seen.note, suggestion }));
   }),
 } satisfies Actions;

@@ -93,7 +93,9 @@ function checkPurgedNotes(world: World, { notes, reader }: Outcome): void {
 
 /** Edits after the last deletion justify a rescue, even if one of them undoes another. */
 function mayHaveCancellingEdits(ledger: Ledger, note: string): boolean {
-  const values = ledger.assignmentsTo(note, 'exists').map(({ value }) => value);
+  const values = ledger.assignments
+    .filter(({ attempt, field }) => field === 'exists' && ledger.originalOf(attempt.note) === ledger.originalOf(note))
+    .map(({ value }) => value);
   return values.slice(values.lastIndexOf(false) + 1).length >= 2;
 }
 
