@@ -12,7 +12,6 @@ import { decodeFacts } from '../../cluster/membership/recovery/recovery-facts.ts
 import { archivedNotesAt } from '../../cluster/merge-bases/merge-bases.ts';
 import { readNotes, replayUpTo } from '../../disk/salvage-notes.ts';
 import { archivedLog, archivedOutbox, type ArchivedCluster } from '../found/find-texts.ts';
-import { rememberSequences } from './disputed-commands.ts';
 import {
   branchesOf,
   forkPointOf,
@@ -23,6 +22,7 @@ import {
   type ForkPoint,
 } from './fork-point.ts';
 import { draftsLoggedAfter } from './logged-drafts.ts';
+import { rememberSequences } from './remember-sequences.ts';
 
 /** This laptop's state from before the rejoin, and how it relates to the surviving log. */
 export interface AbandonedEpoch extends ArchivedCluster, EpochLog {
