@@ -15,6 +15,7 @@ import { derivedId, mechanicalSequence, type EditRef } from '../../../notes/stam
 import { newNote, type StampedNote } from '../../../notes/stamps/stamped-note.ts';
 import { parseAuthorId } from '../../../notes/text/author-ids.ts';
 import type { ClosedThread, NoteId } from '../../../notes/types.ts';
+import { asMemberId } from '../../../raft/types.ts';
 import type { SeenNote } from '../../cluster/catalog/mention-watcher.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import { localClosedThreads } from '../../cluster/editing/thread-records.ts';
@@ -153,7 +154,7 @@ export class AbandonedNotes {
     const { editor } = parseAuthorId(changedBy);
     // A line that left with its tag must not bring a deleted note back, but one that a person deleted must.
     const sequence = changedIndex > commonIndex ? mechanicalSequence + 1 : mechanicalSequence;
-    const isAccepted = theirs.member(editor) !== undefined && !excludedMembersIn(theirs).includes(editor);
+    const isAccepted = theirs.member(editor) !== undefined && !excludedMembersIn(theirs).includes(asMemberId(editor));
     return { editor: isAccepted ? editor : self, sequence, atMs: changedAtMs };
   }
 

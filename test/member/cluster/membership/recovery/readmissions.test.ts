@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { ApiError, noMajorityError } from '../../../../../src/member/errors.ts';
 import { minIntervalMs, Readmissions } from '../../../../../src/member/cluster/membership/recovery/readmissions.ts';
 import type { JoinAnswer, JoinRequest, RemovalRecord } from '../../../../../src/network/types.ts';
@@ -52,6 +52,8 @@ beforeEach(() => {
     invites: { reopen: () => Promise.resolve() },
     guests: { readmissionOf: (member) => ({ type: 'add-learner', member }) },
     consensus: {
+      status: vi.fn(),
+      entries: vi.fn(),
       read: () => {
         steps.push('read');
         return Promise.resolve();
