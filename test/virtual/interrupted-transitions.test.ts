@@ -125,6 +125,23 @@ it('a laptop finishes leaving if its disk fills up after a snapshot has covered 
   expect(ana.member.recordedCluster).toBeNull();
 });
 
+it('a removed laptop still asks for approval if its disk is full when its rejoin is refused', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, bo] = group.laptops;
+  await group.arrange('AC');
+  await group.recover(bo);
+  await group.remove(ana, bo);
+  await group.arrange('ABC');
+  const { epoch } = clusterOf(bo).elsewhere[0]!;
+  await group.office.time.finish(bo.call('rejoin', { epoch, merge: true }).then(() => (bo.disk.spaceBytes = 0)));
+  await group.office.time.pass(5_000);
+  expect(bo.halts).toEqual([]);
+  bo.disk.spaceBytes = Infinity;
+  await group.office.time.pass(5_000);
+  await group.call(ana, 'approve', { members: [bo.member.self] });
+  await group.rejoined(bo);
+});
+
 it('during a recovery, every write is either kept or refused as busy, and newly opened windows stay in sync', async () => {
   const group = await SplitGroup.open({ laptops: 3 });
   const { office } = group;

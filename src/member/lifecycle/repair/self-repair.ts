@@ -148,7 +148,7 @@ export class SelfRepair {
 
   /** Moves damaged files away, then asks the other members until there is an outcome. */
   async requestAdmission(): Promise<RepairOutcome> {
-    const { network, record, events } = this.#options;
+    const { network, record, events, diskWait } = this.#options;
     const { cluster, repair } = requireRepair(record.file);
     const others = repair.members.map((other) => ({ ...other, member: asMemberId(other.member) }));
     const epoch = repair.over?.epoch ?? record.file.epoch;
@@ -161,12 +161,14 @@ export class SelfRepair {
     );
     this.#request = request;
     events.updateStatus();
-    if (repair.damage !== null) await this.#archiveFiles(repair);
+    if (repair.damage !== null) await diskWait.retry(() => this.#archiveFiles(repair));
     const outcome = await request.run();
     if (outcome.type !== 'removed' || repair.over === undefined) return outcome;
-    await record.save(({ repair: now }) => ({
-      repair: now?.over ? { ...now, over: { ...now.over, needsApproval: true } } : now,
-    }));
+    await diskWait.retry(() =>
+      record.save(({ repair: now }) => ({
+        repair: now?.over ? { ...now, over: { ...now.over, needsApproval: true } } : now,
+      })),
+    );
     if (this.#request !== request) return { type: 'cancelled' };
     return await this.#requestApproval({ cluster, epoch: repair.over.epoch, laptops: repair.members });
   }
