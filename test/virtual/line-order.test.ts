@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { Random } from '../../src/simulation/shared/random.ts';
 import { checkHistory, type WrittenLine } from '../lan/support/history-checker.ts';
 import { fixedSeed } from '../support/seeded-random.ts';
@@ -48,5 +48,23 @@ it.each<End>(['top', 'bottom'])(
     const { lines, note, text } = await play(end);
     const newestFirst = end === 'top' ? text : text.split('\n').reverse().join('\n');
     expect(checkHistory({ lines, registers: [] }, new Map([['Ana', new Map([[note, newestFirst]])]]))).toEqual([]);
+  },
+);
+
+it.each([0, 50])(
+  'an edit that was acknowledged as committed is still shown after a crash, if a disk sync takes %i ms',
+  async (syncMs) => {
+    const office = await Office.open({ laptops: 3 });
+    onTestFinished(() => office.close());
+    const { time } = office;
+    const bo = office.laptops[1]!;
+    const note = await office.createNote('Readings\n');
+    bo.hardware.syncMs = () => syncMs;
+    await time.finish(bo.call('notes.append', { note, text: 'Monday', committed: true }).then(() => bo.crash()));
+    office.arrange('AC');
+    await time.finish(bo.start());
+    expect((await time.finish(bo.call('notes.read', { note, local: true }))).text).toBe('Readings\nMonday\n');
+    await time.finish(bo.call('notes.append', { note, text: 'Tuesday' }));
+    expect((await office.gather())[0]!.text).toBe('Readings\nMonday\nTuesday\n');
   },
 );

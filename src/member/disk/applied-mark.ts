@@ -1,19 +1,28 @@
 /**
- * Pending edits refer to versions of their notes, so a restart must apply every entry that was applied when they were saved. The log's
- * own commit index is written in parallel with the outbox, and a crash can lose it. Each outbox write therefore begins with this mark.
- * Ordering the two writes instead would make a keystroke 23 to 40 % slower.
+ * The log's commit index is written lazily, so a crash can lose it. A restart would then apply fewer entries than before, which
+ * matters in two cases. Each saves the last applied entry as a mark:
+ *
+ * - Pending edits refer to versions of their notes, so each outbox write begins with the mark. Syncing the commit index first
+ *   would make a keystroke 23 to 40 % slower.
+ * - An edit that is acknowledged as committed may never reach the outbox, but its caller's next edit builds on it. The mark is
+ *   written to the `AppliedFile` before the acknowledgement.
  */
 import { isCount, isRecord } from '../../sync/session/listed-commands.ts';
 import { appliedKey, decodeJson, type OutboxEntries } from '../../sync/session/outbox-records.ts';
+import type { AppliedMark } from '../../storage/applied-file.ts';
 import type { LogContents } from '../../storage/types.ts';
 
+/** Raises the commit index to the later of the two marks. */
+export function withAppliedMarks(log: LogContents, outbox: OutboxEntries, inFile: AppliedMark | null): LogContents {
+  return [decodeJson(outbox.get(appliedKey)), inFile].reduce(withAppliedMark, log);
+}
+
 /**
- * Raises the commit index to the marked entry. An entry with the same index and term has the same predecessors (Log Matching, §5.3),
- * so they are committed too. A mark from any other log is ignored.
+ * An entry with the same index and term as the marked one has the same predecessors (Log Matching, §5.3), so they are
+ * committed too. A mark from any other log is ignored.
  */
-export function withAppliedMark(log: LogContents, outbox: OutboxEntries): LogContents {
+function withAppliedMark(log: LogContents, mark: unknown): LogContents {
   const { hardState, base, entries } = log;
-  const mark = decodeJson(outbox.get(appliedKey));
   if (!isRecord(mark)) return log;
   const { epoch, index, term } = mark;
   if (epoch !== hardState.epoch || !isCount(index) || index <= Math.max(hardState.commitIndex, base.index)) return log;

@@ -1,3 +1,4 @@
+import { AppliedFile } from '../../storage/applied-file.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import { OutboxDamagedError } from '../../storage/errors.ts';
 import { openLogStore } from '../../storage/log/log-store.ts';
@@ -7,7 +8,7 @@ import { openSnapshotStore } from '../../storage/snapshot/snapshot-store.ts';
 import type { LogContents, LogStore, EditOutbox, SnapshotStore, SpaceState } from '../../storage/types.ts';
 import type { MemberId } from '../../raft/types.ts';
 import { logger } from '../../system/logger.ts';
-import { withAppliedMark } from './applied-mark.ts';
+import { withAppliedMarks } from './applied-mark.ts';
 import { Disk } from './disk.ts';
 import { diagnoseDamage, type DamageDiagnosis } from './diagnose-damage.ts';
 import type { MemberRecord } from '../shared/member-record.ts';
@@ -22,6 +23,7 @@ export interface OpenedCluster {
   /** The state of the newest readable snapshot. */
   readonly state: RestoredState;
   readonly outbox: EditOutbox;
+  readonly appliedFile: AppliedFile;
   readonly purgeRecord: PurgeRecord;
   readonly disk: Disk;
   /** The edits salvaged from a corrupt outbox, by note. They are shown to the user, but never sent. */
@@ -94,8 +96,9 @@ export async function openCluster(
       const damaged = snapshots.damaged.map(({ file }) => file);
       setAside.push({ what: 'snapshot', keptIn: await moveAside(directory, damaged) });
     }
-    const log = withAppliedMark(restored, outbox.entries());
-    return { store, log, snapshots: snapshots.store, state, outbox, purgeRecord, disk, unsent, setAside };
+    const appliedFile = new AppliedFile(directory.outboxPath, files);
+    const log = withAppliedMarks(restored, outbox.entries(), await appliedFile.read());
+    return { store, log, snapshots: snapshots.store, state, outbox, appliedFile, purgeRecord, disk, unsent, setAside };
   } catch (error) {
     await store.close();
     throw error;

@@ -171,10 +171,11 @@ class Client {
     const line = `${this.laptop.name} ${count}`;
     const splices = [{ from: 0, to: 0, insert: `${line}\n` }];
     const committed = this.#random() < 0.7;
-    const acknowledged = await this.#succeeds(() =>
+    const outcome = await this.#attempt(() =>
       this.laptop.member.call('notes.edit', { note: this.#note, splices, committed, timeoutMs }),
     );
-    this.lines.push({ client: this.laptop.name, note: this.#note, line, acknowledged });
+    const [acknowledged, interrupted] = [outcome === 'succeeded', outcome === 'interrupted'];
+    this.lines.push({ client: this.laptop.name, note: this.#note, line, acknowledged, interrupted });
     if (!acknowledged) return;
     if (!committed) {
       this.persisted += 1;
@@ -193,12 +194,12 @@ class Client {
     const invokedAt = performance.now();
     if (this.#random() < 0.5) {
       const value = Buffer.from(`${this.laptop.name} ${count}`).toString('base64');
-      const set = await this.#succeeds(() => this.laptop.member.call('registers.set', { name, value, timeoutMs }));
-      const returnedAt = set ? performance.now() : Infinity;
+      const outcome = await this.#attempt(() => this.laptop.member.call('registers.set', { name, value, timeoutMs }));
+      const returnedAt = outcome === 'succeeded' ? performance.now() : Infinity;
       this.registers.push({ register: name, invokedAt, returnedAt, action: { type: 'set', value } });
       return;
     }
-    await this.#succeeds(async () => {
+    await this.#attempt(async () => {
       const { value } = await this.laptop.member.call('registers.get', {
         name,
         linearizable: true,
@@ -213,16 +214,17 @@ class Client {
     });
   }
 
-  /** Returns true if the call succeeded. Otherwise its outcome is unknown. */
-  async #succeeds(call: () => Promise<unknown>): Promise<boolean> {
+  /** Unless the call succeeded, it may or may not have taken effect. */
+  async #attempt(call: () => Promise<unknown>): Promise<'succeeded' | 'failed' | 'interrupted'> {
     try {
       await call();
-      return true;
+      return 'succeeded';
     } catch (error) {
       if (!(error instanceof CallError)) throw error;
+      if (error.code !== 'closed') return 'failed';
       // The member has exited, and may be restarted soon. If it crashed, its `ProcessWatch` reports that.
-      if (error.code === 'closed') await delay(200);
-      return false;
+      await delay(200);
+      return 'interrupted';
     }
   }
 

@@ -37,6 +37,12 @@ test('lines of one client in the wrong order are a violation', () => {
     { type: 'reordered', client: 'ana', note: 'n', line: 'ana 3', before: 'ana 2' },
   ]);
 });
+test('a line may take effect after later ones only if its member exited during the call', () => {
+  const text = 'bo 2\nbo 3\nana 3\nana 2\nbo 1\nana 1\n';
+  expect(checked(text)).toMatchObject([{ type: 'reordered', line: 'bo 3', before: 'bo 2' }]);
+  const lines = history.lines.map((each) => ({ ...each, interrupted: !each.acknowledged }));
+  expect(checkHistory({ ...history, lines }, all(text))).toEqual([]);
+});
 test('a line that no client wrote is a violation', () => {
   expect(checked('bo 3\nana 3\nana 2\nboana 1\n 1\nbo 1\nana 1\n')).toEqual([
     { type: 'unknown-line', note: 'n', line: 'boana 1' },

@@ -7,6 +7,8 @@ export interface WrittenLine {
   readonly line: string;
   /** If false, the outcome is unknown, so the line may be missing. */
   readonly acknowledged: boolean;
+  /** The member exited during the call. It may have no record of the line, which then takes effect after later ones. */
+  readonly interrupted?: boolean;
 }
 
 /** An operation of a client on a register. All clients use the same clock. */
@@ -90,6 +92,7 @@ function checkNote(note: string, text: string, written: readonly WrittenLine[]):
     if (earlier !== undefined && place > earlier.place) {
       violations.push({ type: 'reordered', client, note, line, before: earlier.line });
     }
+    if (each.interrupted === true) continue;
     if (earlier === undefined || place < earlier.place) highest.set(client, { ...each, place });
   }
   for (const line of places.keys()) violations.push({ type: 'unknown-line', note, line });

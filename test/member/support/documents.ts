@@ -44,6 +44,7 @@ export function testDocuments(options: TestDocumentsOptions): Documents {
       cached: () => write(ignore),
       close: () => Promise.resolve(),
     },
+    appliedFile: { write: () => Promise.resolve() },
     unsent: new Map(),
     memberEvents,
     rejectedTexts: { keep: () => options.keepRejected?.() ?? fail('a text was rejected') },

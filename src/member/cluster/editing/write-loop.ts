@@ -1,6 +1,7 @@
 import type { LocalWrite } from '../../../sync/laptop/host.ts';
 import type { LocalNotes } from '../../../sync/laptop/local-notes.ts';
 import { appliedKey, encodeJson } from '../../../sync/session/outbox-records.ts';
+import type { AppliedFile } from '../../../storage/applied-file.ts';
 import type { EditOutbox } from '../../../storage/types.ts';
 import { diskAdvice, type Disk } from '../../disk/disk.ts';
 import { ApiError, messageOf } from '../../errors.ts';
@@ -10,6 +11,7 @@ import type { RejectedTexts } from './rejected-texts.ts';
 
 export interface WriteLoopOptions {
   readonly outbox: EditOutbox;
+  readonly appliedFile: Pick<AppliedFile, 'write'>;
   readonly rejectedTexts: Pick<RejectedTexts, 'keep'>;
   readonly consensus: Pick<Consensus, 'syncApplied' | 'persistCommitIndex'>;
   readonly disk: Pick<Disk, 'path'>;
@@ -30,6 +32,9 @@ export class WriteLoop {
   #last: Promise<void> = Promise.resolve();
   /** The write that has not begun yet. */
   #next: Promise<void> | null = null;
+  #lastMark: Promise<void> = Promise.resolve();
+  /** The mark that has not begun yet. */
+  #nextMark: Promise<void> | null = null;
   #keeping: Promise<unknown> = Promise.resolve();
 
   constructor(options: WriteLoopOptions, writes: Writes) {
@@ -58,6 +63,12 @@ export class WriteLoop {
     });
   }
 
+  /** Resolves once everything applied so far would be replayed after a crash of this process: see applied-mark.ts. */
+  markApplied(): Promise<void> {
+    this.#nextMark ??= this.#lastMark = this.#lastMark.then(() => this.#mark());
+    return this.#nextMark;
+  }
+
   diskFull(reason: ApiError): void {
     for (const reject of [...this.#impatient]) reject(reason);
   }
@@ -65,6 +76,12 @@ export class WriteLoop {
   /** Resolves once the rejected texts have been written to `found/`, or writing has failed. */
   async rejectedKept(): Promise<void> {
     await Promise.allSettled([this.#keeping]);
+  }
+
+  async #mark(): Promise<void> {
+    this.#nextMark = null;
+    const applied = await this.#options.consensus.syncApplied();
+    if (applied !== null) await this.#options.appliedFile.write(applied);
   }
 
   async #write(): Promise<void> {
