@@ -85,6 +85,8 @@ describe.each(['has a full disk', 'is reopening the note'])('an edit that is hel
     ['keeps a word that a colleague extends', [cut(13, 18)], keys(18, 'way'), '- tent\n- long ropeway\n- maps'],
     ['keeps a word that a colleague types into', [cut(8, 18)], keys(10, 'oo'), '- tent\n- looong\n- maps'],
     ['keeps the space before a replaced word', [cut(13, 18)], [{ from: 14, to: 18, insert: 'mast' }], '- tent\n- long mast\n- maps'],
+    ['keeps all of a replacement that shares a letter with its word', [cut(13, 18)], [{ from: 14, to: 18, insert: 'boat' }], '- tent\n- long boat\n- maps'],
+    ['keeps that letter even if the space was not deleted', [cut(14, 18)], [{ from: 14, to: 18, insert: 'boat' }], '- tent\n- long boat\n- maps'],
     ['keeps a line that a colleague adds to', deletion, keys(18, ' bag'), '- tent\n- long rope bag\n- maps'],
     ['lets a colleague go on editing that line', deletion, [paste(18, 's'), cut(8, 13)], '- tent\n- ropes\n- maps'],
     ['takes new letters along with a moved line', move, keys(18, 'way'), '- tent\n- maps\n- long ropeway'],
@@ -98,6 +100,15 @@ describe.each(['has a full disk', 'is reopening the note'])('an edit that is hel
     ['still deletes a last letter', [cut(17, 18)], keys(18, 'y'), '- tent\n- long ropy\n- maps'],
   ])('%s', async (_name, held, edits, expected) => {
     expect(await textAfter(list, held, edits)).toBe(expected);
+  });
+
+  // prettier-ignore
+  it.each<[string, Splice[], Splice, string]>([
+    ['two words of a deleted line', [paste(13, 'er'), paste(18, 's')], cut(6, 18), '- tent\n- longer ropes\n- maps'],
+    ['the first and last of three deleted lines', [paste(6, 's'), paste(23, 'o')], cut(0, 26), '- tents\n- maops'],
+    ['two deleted words', [paste(10, 'o'), paste(17, 'p')], cut(9, 18), '- tent\n- loong roppe\n- maps'],
+  ])('keeps its context in %s', async (_name, held, deleted, expected) => {
+    expect((await textAfter(list, held, [deleted])).replace('\nEnd.', '')).toBe(expected);
   });
 });
 

@@ -29,6 +29,8 @@ interface StrandedTyping {
   readonly typed: SourceRange;
   /** The range after the removal. */
   readonly rebased: SourceRange;
+  /** The removed ranges within `typed`. Insertions at several places become one once the text between them is gone. */
+  readonly gaps: readonly SourceRange[];
   readonly contexts: readonly [Context, ...Context[]];
 }
 
@@ -84,13 +86,14 @@ function strandedBy(removal: Removal, typing: ChangeSet): StrandedTyping[] {
   return insertedRanges(typing).flatMap((rebased) => {
     const typed = { from: invertedDesc.mapPos(rebased.from, 1), to: invertedDesc.mapPos(rebased.to, -1) };
     const removed = { from: deletionStarts.get(typed.from) ?? typed.from, to: deletionEnds.get(typed.to) ?? typed.to };
-    const [widest, ...others] = lostContexts(removal.before, typed, removed);
-    return widest === undefined ? [] : { typed, rebased, contexts: [widest, ...others] };
+    const gaps = deleted.filter(({ from, to }) => typed.from < from && to < typed.to);
+    const [widest, ...others] = lostContexts(removal.before, typed, removed, gaps.length > 0);
+    return widest === undefined ? [] : { typed, rebased, gaps, contexts: [widest, ...others] };
   });
 }
 
 /** Returns the line and the word around `typed`, in that order, as far as they lie within `removed`. */
-function lostContexts(text: Text, typed: SourceRange, removed: SourceRange): Context[] {
+function lostContexts(text: Text, typed: SourceRange, removed: SourceRange, hasGaps: boolean): Context[] {
   const slice = (from: number, to: number): string => withoutCriticMarks(text.sliceString(from, to));
   const [lineStart, lineEnd] = [text.lineAt(typed.from).from, text.lineAt(typed.to).to];
   const head = slice(Math.max(removed.from, lineStart), typed.from);
@@ -103,14 +106,16 @@ function lostContexts(text: Text, typed: SourceRange, removed: SourceRange): Con
   const word = { head: head.split(wordBreak).at(-1) ?? '', tail: tail.split(wordBreak)[0] ?? '' };
   const coversStart = word.head !== head || removed.from < lineStart || isWordBreak(text, removed.from - 1);
   const coversEnd = word.tail !== tail || removed.to > lineEnd || !isLetter(text, removed.to);
-  if (coversStart && coversEnd && head + tail !== '') contexts.push({ ...word, separator: ' ' });
+  if (coversStart && coversEnd && (hasGaps || head + tail !== '')) contexts.push({ ...word, separator: ' ' });
   return contexts;
 }
 
-function repairOf(removal: Removal, { rebased, contexts }: StrandedTyping): Repair | null {
+function repairOf(removal: Removal, typing: StrandedTyping): Repair | null {
+  const { rebased, gaps, contexts } = typing;
   const insert = removal.after.sliceString(rebased.from, rebased.to);
   // Comments do not restore deleted text. See `UnconfirmedThreads`.
   if (mayHaveCriticMarks(insert)) return null;
+  if (gaps.length > 0) return restoreWithGaps(removal, typing);
   const target = contexts.map((context) => movedTo(removal, context)).find((position) => position !== null);
   if (target === undefined) return restore(removal.after, rebased, contexts[0]);
   if (target === rebased.from || target === rebased.to) return null;
@@ -145,6 +150,24 @@ function restore(text: Text, { from, to }: SourceRange, { head, tail, separator 
     ],
     startAfter: (repairs) => repairs.mapPos(from, 1),
   };
+}
+
+function restoreWithGaps({ changes, before, after }: Removal, { rebased, gaps, contexts }: StrandedTyping): Repair {
+  const [context] = contexts;
+  const ends = restore(after, rebased, context);
+  const fillings = gaps.map((gap) => ({ from: changes.mapPos(gap.from), insert: contextIn(before, gap, context) }));
+  return { ...ends, changes: [ends.changes, fillings] };
+}
+
+/** Returns the part of a gap that belongs to the same word or line as the typing on either side of it. */
+function contextIn(text: Text, { from, to }: SourceRange, { separator }: Context): string {
+  const isBreak = (at: number): boolean => (separator === ' ' ? isWordBreak(text, at) : isLineBreak(text, at));
+  const [hasTail, hasHead] = [!isBreak(from - 1), !isBreak(to)];
+  const [first = '', ...rest] = withoutCriticMarks(text.sliceString(from, to)).split(
+    separator === ' ' ? wordBreak : '\n',
+  );
+  if (rest.length === 0) return hasTail || hasHead ? first : '';
+  return [hasTail ? [first] : [], hasHead ? rest.slice(-1) : []].flat().join(separator);
 }
 
 /** New lines bring a line break at one end. Moves it to the other end if a deletion has taken the break there. */
