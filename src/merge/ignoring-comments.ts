@@ -21,6 +21,7 @@ import { orderSides, needsRuleBasedMerge, restampedVersion, type CheckedMerge } 
 import { PlainMerge } from './gate/plain-merge.ts';
 import { proposedLines } from './gate/proposal.ts';
 import { hasComments, uncommentedVersions } from './places/uncommented-versions.ts';
+import { removeResolvedComments } from './resolved-comments.ts';
 
 type Merge = (theirs: StampedNote, own: StampedNote, nextStamp: () => Stamp) => CheckedMerge;
 
@@ -38,8 +39,10 @@ export function mergeIgnoringComments(
   const deleted = deletedComments(plain, uncommented.note);
   const ofText = changeAroundComments(commented.note.text, uncommented.note.text.toString(), deleted);
   const ofThreads = reattachThreads(bareByLine(ofText.apply(commented.note.text)), agreedAnchors(plain), 'keep');
-  const correction = ofText.compose(ofThreads);
-  const text = correction.apply(commented.note.text);
+  const reattached = ofText.compose(ofThreads).apply(commented.note.text);
+  const ofResolved = removeResolvedComments(bareByLine(reattached), plain);
+  const correction = ofText.compose(ofThreads).compose(ofResolved);
+  const text = ofResolved.apply(reattached);
 
   // Preserve each line's last edit, which the inbox uses to tell who commented.
   const commentedLines = new Map(linesOf(commented.note).map((line) => [line.id, line]));

@@ -219,3 +219,44 @@ describe('a comment on an item below a new one', () => {
     expect(/\{==(.*)==\}/.exec(note.text.toString())?.[1]).toBe(passage);
   });
 });
+
+describe.each([log, 'Ana'])('a thread that %s has resolved', (writer) => {
+  const thread = `{==rope==}${comment('c', 'Why?')}`;
+  const reply = comment('c', 'To climb');
+  const line = `- long ${thread}`;
+  const base = committed(`- tents\n- maps\n${line}\n- soup`);
+
+  /** Makes each replacement as a step of its own. */
+  function replaced(start: StampedNote, by: string, ...replacements: [old: string, insert: string][]): StampedNote {
+    return replacements.reduce((note, [old, insert]) => {
+      const from = note.text.toString().indexOf(old);
+      const changes = ChangeSet.of({ from, to: from + old.length, insert }, note.text.length);
+      return applyStep(note, changes, nextStamp(note.clock, by), editBy(by === 'Bo' ? 'Bo' : 'Ana'));
+    }, start);
+  }
+
+  const resolved = replaced(base, writer, ['long', 'short'], [thread, 'rope']);
+  const moveAndReword = (ending = '') =>
+    replaced(base, 'Bo', [`\n${line}`, ''], ['tents', `tents\n- red ${thread}${ending}`]);
+
+  it('stays closed on a line that a colleague has moved and reworded', () => {
+    const { text } = merge(resolved, moveAndReword()).note;
+    expect(text.toString()).toBe('- tents\n- red rope\n- maps\n- short rope\n- soup');
+  });
+
+  it('keeps only the new reply on such a line', () => {
+    expect(merge(resolved, moveAndReword(reply)).note.text.line(2).text).toBe(`- red {==rope==}${reply}`);
+  });
+
+  it('stays closed if each side has joined its line to a different one', () => {
+    const short = committed(`- tents\n- old maps\n- ${thread}\n- oil\n- soup`);
+    const joined = replaced(short, writer, [thread, 'rope'], ['maps\n-', 'maps']);
+    const moved = replaced(short, 'Bo', ['\n- soup', ''], ['maps', 'maps\n- soup'], ['soup\n-', 'soup']);
+    expect(merge(joined, moved).note.text.toString()).not.toMatch(/[{}]/);
+  });
+
+  it('differs from one that was deleted with its line, which an edit brings back', () => {
+    const { text } = merge(replaced(base, writer, [`\n${line}`, '']), replaced(base, 'Bo', ['long', 'red'])).note;
+    expect(text.line(3).text).toBe(`- red ${thread}`);
+  });
+});
