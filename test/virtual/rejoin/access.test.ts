@@ -160,6 +160,20 @@ it('lines that a removed laptop wrote in the abandoned epoch are offered as reco
   ]);
 });
 
+it('a new note in the bin is offered as recovered text if a removed laptop wrote in it', async () => {
+  const { group } = await hotel(5);
+  const [ana, , chen, , eva] = group.laptops;
+  await group.remove(ana, eva);
+  await group.arrange('ABD', 'CE');
+  await group.rejoin(eva);
+  const note = await group.create(chen, 'Receipts', 'Taxi\nHotel');
+  await group.replace(eva, note, 'Taxi', 'Train');
+  await group.call(chen, 'notes.delete', { note });
+  await group.arrange('ABCD');
+  await group.rejoin(chen);
+  expect([textsOn(ana), group.copies()]).toEqual([['The code is 1234.'], ['Receipts']]);
+});
+
 it('a line stays deleted although the last author of its note joined after the fork', async () => {
   const { group, note } = await hotel(3, 'Tents\nRope\nMaps');
   const [ana, , chen] = group.laptops;
