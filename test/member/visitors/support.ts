@@ -34,9 +34,10 @@ export function insertion(
   { note, epoch, version, text }: { note: string; epoch: string; version: number; text: string },
   at: number,
   insert: string,
+  clientId = 'editor',
 ): Params<'notes.push'> {
   const changes = [at, [0, insert] as [number, string], text.length - at].filter((part) => part !== 0);
-  return { note, epoch, version, updates: [{ clientId: 'editor', changes, continues: false }] };
+  return { note, epoch, version, updates: [{ clientId, changes, continues: false }] };
 }
 
 /** Uploads an image in chunks, and returns its attachment name. */
