@@ -255,7 +255,32 @@ describe.each([log, 'Ana'])('a thread that %s has resolved', (writer) => {
     expect(merge(joined, moved).note.text.toString()).not.toMatch(/[{}]/);
   });
 
-  it('differs from one that was deleted with its line, which an edit brings back', () => {
+  it('leaves no highlight behind if its comment was only edited', () => {
+    const reworded = replaced(base, writer, ['long', 'short'], ['Why?', 'Why not?']);
+    expect(merge(reworded, moveAndReword()).note.text.line(2).text).toBe('- red rope');
+  });
+
+  it('does not take an equal unsigned comment with it', () => {
+    const start = committed('- {==rope==}{>>check<<}\n- maps\n- tents');
+    const ofBo = replaced(start, 'Bo', ['tents', '{==tents==}{>>check<<}']);
+    const { text } = merge(replaced(start, writer, ['{==rope==}{>>check<<}', 'ropes and rope']), ofBo).note;
+    expect(text.line(3).text).toBe('- {==tents==}{>>check<<}');
+  });
+
+  it('stays whole if it was deleted with its line and has a new reply, although another line has its words', () => {
+    const start = committed(`- rope in Europe\n- maps\n${line}\n- soup`);
+    const deleted = replaced(start, writer, [`\n${line}`, ''], ['Europe', 'Europe only']);
+    const { text } = merge(deleted, replaced(start, 'Bo', [thread, thread + reply])).note;
+    expect(text.toString()).toContain(comment('c', 'Why?') + reply);
+  });
+
+  it('stays open if a colleague has reopened it', () => {
+    const closed = replaced(base, 'Bo', [thread, 'rope']);
+    const reopened = replaced({ ...closed, earlier: [] }, writer, ['rope', thread]);
+    expect(merge(replaced(closed, 'Bo', ['tents', 'pegs']), reopened).note.text.line(3).text).toBe(line);
+  });
+
+  it('comes back if it was deleted with a line that a colleague edited', () => {
     const { text } = merge(replaced(base, writer, [`\n${line}`, '']), replaced(base, 'Bo', ['long', 'red'])).note;
     expect(text.line(3).text).toBe(`- red ${thread}`);
   });
