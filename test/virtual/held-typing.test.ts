@@ -13,7 +13,7 @@ afterAll(() => office.close());
 const cut = (from: number, to: number): Splice => ({ from, to, insert: '' });
 const paste = (at: number, insert: string): Splice => ({ from: at, to: at, insert });
 
-// Brackets surround the held letters, and `|` is the cursor.
+// Brackets surround the held letters, and `|` is the cursor after the last of them.
 describe.each(['open', 'reopening'])('letters held in an editor that is %s', (phase) => {
   it.each<[string, string, Splice[], string]>([
     ['keep a deleted word', 'long rope[s]', [cut(4, 9)], 'long ropes|'],
@@ -22,6 +22,20 @@ describe.each(['open', 'reopening'])('letters held in an editor that is %s', (ph
     ['keep a deleted first line', '- rope[s]\n# Maps', [cut(0, 7)], '- ropes|\n# Maps'],
     ['follow a moved word', 'very very long rope[s]', [paste(0, 'rope '), cut(14, 19)], 'ropes| very very long'],
     ['follow a moved line', 'tent\nmaps\nrope[s]', [paste(0, 'rope\n'), cut(9, 14)], 'ropes|\ntent\nmaps'],
+    [
+      'keep two words of a deleted line',
+      '- tent\n- long[er] rope[s] here',
+      [cut(6, 23)],
+      '- tent\n- longer ropes| here',
+    ],
+    ['keep two deleted words', 'a lo[o]ng thin rop[p]e', [cut(2, 16)], 'a loong ropp|e'],
+    ['keep the first and last of three lines', 'tent[s]\nrope\nma[o]ps\nend', [cut(0, 15)], 'tents\nmao|ps\nend'],
+    [
+      'follow a moved line to two places',
+      'tent\nmaps\nlong[er] rope[s]',
+      [paste(0, 'long rope\n'), cut(9, 19)],
+      'longer ropes|\ntent\nmaps',
+    ],
     ['do not keep the previous word', 'long rope[ bag]', [cut(4, 9)], 'long bag|'],
     ['do not keep the previous line', 'tent\nrope[\nbag]', [cut(4, 9)], 'tent\nbag|'],
     ['do not undo a correction', 'long ropee[s]', [cut(9, 10)], 'long ropes|'],
@@ -29,13 +43,16 @@ describe.each(['open', 'reopening'])('letters held in an editor that is %s', (ph
   ])('%s', async (_name, typed, splices, expected) => {
     const { time } = office;
     const [ana, bo] = office.laptops as [Laptop, Laptop];
-    const [head, held, tail] = typed.split(/[[\]]/) as [string, string, string];
-    const note = await office.createNote(head + tail);
+    const withoutHeld = (text: string): string => text.replace(/\[[^]*?\]/g, '');
+    const held = Array.from(typed.matchAll(/\[([^]*?)\]/g), ({ 1: insert, index }) =>
+      paste(withoutHeld(typed.slice(0, index)).length, insert!),
+    );
+    const note = await office.createNote(withoutHeld(typed));
     await time.pass(1_000);
     const window = await time.finish(bo.open(note));
     if (phase === 'reopening') window.session.disconnected();
-    const selection = { anchor: head.length + held.length };
-    window.update([window.state.update({ changes: paste(head.length, held), selection })]);
+    const selection = { anchor: typed.slice(0, typed.lastIndexOf(']')).replace(/[[\]]/g, '').length };
+    window.update([window.state.update({ changes: held, selection })]);
 
     await time.finish(ana.call('notes.edit', { note, splices }));
     await time.pass(1_000);
@@ -100,15 +117,6 @@ describe.each(['has a full disk', 'is reopening the note'])('an edit that is hel
     ['still deletes a last letter', [cut(17, 18)], keys(18, 'y'), '- tent\n- long ropy\n- maps'],
   ])('%s', async (_name, held, edits, expected) => {
     expect(await textAfter(list, held, edits)).toBe(expected);
-  });
-
-  // prettier-ignore
-  it.each<[string, Splice[], Splice, string]>([
-    ['two words of a deleted line', [paste(13, 'er'), paste(18, 's')], cut(6, 18), '- tent\n- longer ropes\n- maps'],
-    ['the first and last of three deleted lines', [paste(6, 's'), paste(23, 'o')], cut(0, 26), '- tents\n- maops'],
-    ['two deleted words', [paste(10, 'o'), paste(17, 'p')], cut(9, 18), '- tent\n- loong roppe\n- maps'],
-  ])('keeps its context in %s', async (_name, held, deleted, expected) => {
-    expect((await textAfter(list, held, [deleted])).replace('\nEnd.', '')).toBe(expected);
   });
 });
 

@@ -10,11 +10,13 @@ import { deletedRanges } from '../../../src/notes/text/deleted-ranges.ts';
 import { holdOf } from '../../editor/suggesting/mode-state.ts';
 import { combinedChanges, syncProgressOf } from '../../editor/synchronization.ts';
 
+type Separator = ' ' | '\n';
+
 /** A word or line without the typing in it, which belongs between `head` and `tail`. */
 interface Context {
   readonly head: string;
   readonly tail: string;
-  readonly separator: ' ' | '\n';
+  readonly separator: Separator;
 }
 
 /** A change that may have removed the context of some typing. Both texts contain the typing. */
@@ -36,8 +38,8 @@ interface StrandedTyping {
 
 interface Repair {
   readonly changes: ChangeSpec;
-  /** Returns the start of the typing after all repairs. */
-  startAfter(repairs: ChangeSet): number;
+  /** Maps a position in the rebased typing through all repairs. */
+  positionAfter(position: number, repairs: ChangeSet): number;
 }
 
 /**
@@ -67,7 +69,7 @@ export function repairStrandedTyping(received: Transaction, synced: Text): Trans
 
   const { head, empty } = startState.selection.main;
   const atCursor = own.find(({ typed }) => empty && typed.from <= head && head <= typed.to);
-  const cursor = atCursor && EditorSelection.cursor(atCursor.startAfter(changes) + head - atCursor.typed.from);
+  const cursor = atCursor && EditorSelection.cursor(atCursor.positionAfter(received.changes.mapPos(head, -1), changes));
   return state.update({
     changes,
     selection: cursor && state.selection.map(changes).replaceRange(cursor),
@@ -111,61 +113,72 @@ function lostContexts(text: Text, typed: SourceRange, removed: SourceRange, hasG
 }
 
 function repairOf(removal: Removal, typing: StrandedTyping): Repair | null {
-  const { rebased, gaps, contexts } = typing;
-  const insert = removal.after.sliceString(rebased.from, rebased.to);
+  const { rebased, contexts } = typing;
   // Comments do not restore deleted text. See `UnconfirmedThreads`.
-  if (mayHaveCriticMarks(insert)) return null;
-  if (gaps.length > 0) return restoreWithGaps(removal, typing);
-  const target = contexts.map((context) => movedTo(removal, context)).find((position) => position !== null);
-  if (target === undefined) return restore(removal.after, rebased, contexts[0]);
-  if (target === rebased.from || target === rebased.to) return null;
-  return { changes: [rebased, { from: target, insert }], startAfter: (repairs) => repairs.mapPos(target, -1) };
+  if (mayHaveCriticMarks(removal.after.sliceString(rebased.from, rebased.to))) return null;
+  const targets = contexts.map((context) => movedTo(removal, typing, context)).find((each) => each !== null);
+  if (targets === undefined) return restore(removal, typing);
+  if (targets.length === 1 && (targets[0] === rebased.from || targets[0] === rebased.to)) return null;
+  return move(removal, typing, targets);
 }
 
-/** Returns the position between `head` and `tail` if the change inserts them exactly once, as whole words. */
-function movedTo({ changes, after }: Removal, { head, tail }: Context): number | null {
-  const sought = head + tail;
+/** Returns the new position of each insertion, if the change inserts their context exactly once, as whole words. */
+function movedTo(
+  { changes, before, after }: Removal,
+  { gaps }: StrandedTyping,
+  { head, tail }: Context,
+): number[] | null {
+  const leads = [head, ...gaps.map(({ from, to }) => withoutCriticMarks(before.sliceString(from, to)))];
+  const sought = leads.join('') + tail;
   if (!letter.test(sought)) return null;
-  const positions: number[] = [];
+  const starts: number[] = [];
   for (const { from, to } of insertedRanges(changes)) {
     const inserted = after.sliceString(from, to);
     for (let at = inserted.indexOf(sought); at !== -1; at = inserted.indexOf(sought, at + sought.length)) {
       const neighbours = inserted.charAt(at - 1) + inserted.charAt(at + sought.length);
-      if (!letter.test(neighbours)) positions.push(from + at + head.length);
+      if (!letter.test(neighbours)) starts.push(from + at);
     }
   }
-  return positions.length === 1 ? (positions[0] ?? null) : null;
+  const [start] = starts;
+  if (start === undefined || starts.length > 1) return null;
+  return leads.map((_lead, i) => start + leads.slice(0, i + 1).join('').length);
 }
 
-/** Puts the context back, except on a side where the typing starts a word or line of its own. */
-function restore(text: Text, { from, to }: SourceRange, { head, tail, separator }: Context): Repair {
-  const isBreak = (at: number): boolean => (separator === ' ' ? isWordBreak(text, at) : isLineBreak(text, at));
-  const joinsNext = separator === ' ' ? isLetter(text, to) : !isBreak(to);
-  const before = isBreak(from) ? '' : (isBreak(from - 1) ? '' : separator) + head;
-  const after = isBreak(to - 1) ? '' : tail + (joinsNext ? separator : '');
+function move({ changes, after }: Removal, { rebased, gaps }: StrandedTyping, targets: readonly number[]): Repair {
+  const starts = [rebased.from, ...gaps.map(({ from }) => changes.mapPos(from))];
+  const insertions = targets.map((from, i) => ({
+    from,
+    insert: after.sliceString(starts[i] ?? rebased.from, starts[i + 1] ?? rebased.to),
+  }));
   return {
-    changes: [
-      { from, insert: before },
-      { from: to, insert: after },
-    ],
-    startAfter: (repairs) => repairs.mapPos(from, 1),
+    changes: [rebased, insertions],
+    positionAfter: (position, repairs) => {
+      const i = starts.slice(1).filter((start) => start < position).length;
+      return repairs.mapPos(targets[i] ?? 0, -1) + position - (starts[i] ?? 0);
+    },
   };
 }
 
-function restoreWithGaps({ changes, before, after }: Removal, { rebased, gaps, contexts }: StrandedTyping): Repair {
-  const [context] = contexts;
-  const ends = restore(after, rebased, context);
-  const fillings = gaps.map((gap) => ({ from: changes.mapPos(gap.from), insert: contextIn(before, gap, context) }));
-  return { ...ends, changes: [ends.changes, fillings] };
+/** Puts the context back, except on a side where the typing starts a word or line of its own. */
+function restore({ changes, before, after: text }: Removal, { rebased, gaps, contexts }: StrandedTyping): Repair {
+  const [{ from, to }, [{ head, tail, separator }]] = [rebased, contexts];
+  const joinsNext = separator === ' ' ? isLetter(text, to) : !isLineBreak(text, to);
+  const isBreak = (at: number): boolean => isSeparator(text, at, separator);
+  return {
+    changes: [
+      { from, insert: isBreak(from) ? '' : (isBreak(from - 1) ? '' : separator) + head },
+      gaps.map((gap) => ({ from: changes.mapPos(gap.from), insert: textToRestore(before, gap, separator) })),
+      { from: to, insert: isBreak(to - 1) ? '' : tail + (joinsNext ? separator : '') },
+    ],
+    positionAfter: (position, repairs) => repairs.mapPos(position, position === from ? 1 : -1),
+  };
 }
 
 /** Returns the part of a gap that belongs to the same word or line as the typing on either side of it. */
-function contextIn(text: Text, { from, to }: SourceRange, { separator }: Context): string {
-  const isBreak = (at: number): boolean => (separator === ' ' ? isWordBreak(text, at) : isLineBreak(text, at));
-  const [hasTail, hasHead] = [!isBreak(from - 1), !isBreak(to)];
-  const [first = '', ...rest] = withoutCriticMarks(text.sliceString(from, to)).split(
-    separator === ' ' ? wordBreak : '\n',
-  );
+function textToRestore(text: Text, { from, to }: SourceRange, separator: Separator): string {
+  const [hasTail, hasHead] = [!isSeparator(text, from - 1, separator), !isSeparator(text, to, separator)];
+  const gap = withoutCriticMarks(text.sliceString(from, to));
+  const [first = '', ...rest] = gap.split(separator === ' ' ? wordBreak : '\n');
   if (rest.length === 0) return hasTail || hasHead ? first : '';
   return [hasTail ? [first] : [], hasHead ? rest.slice(-1) : []].flat().join(separator);
 }
@@ -205,3 +218,5 @@ const charAt = (text: Text, at: number): string => (at < 0 || at >= text.length 
 const isLetter = (text: Text, at: number): boolean => letter.test(charAt(text, at));
 const isWordBreak = (text: Text, at: number): boolean => wordBreak.test(charAt(text, at));
 const isLineBreak = (text: Text, at: number): boolean => charAt(text, at) === '\n';
+const isSeparator = (text: Text, at: number, separator: Separator): boolean =>
+  separator === ' ' ? isWordBreak(text, at) : isLineBreak(text, at);
