@@ -69,7 +69,7 @@ async function merge(
   await permanentDeletions.carry(isTrusted);
 
   const origin = { clusterName: cluster.name, nowMs: parts.clock.dateMs() };
-  const present = { notes, commonIndex: abandoned.commonIndex, isBinMerged: unmerged !== null };
+  const present = { notes, commonIndex: abandoned.commonIndex, wasMergeAttempted: unmerged !== null };
   const texts = textsOnlyIn(abandoned, present, origin).filter(({ note }) => unmerged?.has(note) ?? true);
   if (skipsMerge !== true) await replayTagRemovals(texts, abandoned, cluster.parts);
   sharing.held.keepWithdrawn(texts.map(({ note }) => note));

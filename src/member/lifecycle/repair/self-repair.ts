@@ -161,10 +161,12 @@ export class SelfRepair {
     );
     this.#request = request;
     events.updateStatus();
-    if (repair.damage !== null) await diskWait.retry(() => this.#archiveFiles(repair));
+    const retryUnlessCancelled = (step: () => Promise<void>): Promise<void> =>
+      diskWait.retry(() => (this.#request === request ? step() : Promise.resolve()));
+    if (repair.damage !== null) await retryUnlessCancelled(() => this.#archiveFiles(repair));
     const outcome = await request.run();
     if (outcome.type !== 'removed' || repair.over === undefined) return outcome;
-    await diskWait.retry(() =>
+    await retryUnlessCancelled(() =>
       record.save(({ repair: now }) => ({
         repair: now?.over ? { ...now, over: { ...now.over, needsApproval: true } } : now,
       })),
