@@ -33,8 +33,9 @@ export class AppliedFile {
     this.#files = files;
   }
 
+  /** Never rejects. */
   async read(): Promise<AppliedMark | null> {
-    const bytes = await readWholeFile(this.#path, this.#files).catch(nullIfMissing);
+    const bytes = await readWholeFile(this.#path, this.#files).catch(() => null);
     return bytes && decode(Buffer.from(bytes));
   }
 
@@ -77,6 +78,6 @@ function encode({ epoch, index, term }: AppliedMark): Buffer {
 }
 
 function decode(bytes: Buffer): AppliedMark | null {
-  if (bytes.length !== fileBytes || crc32c(bytes.subarray(0, markBytes)) !== bytes.readUInt32LE(markBytes)) return null;
+  if (bytes.length < fileBytes || crc32c(bytes.subarray(0, markBytes)) !== bytes.readUInt32LE(markBytes)) return null;
   return { epoch: bytes.readDoubleLE(0), index: bytes.readDoubleLE(8), term: bytes.readDoubleLE(16) };
 }

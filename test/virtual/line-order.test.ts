@@ -68,3 +68,17 @@ it.each([0, 50])(
     expect((await office.gather())[0]!.text).toBe('Readings\nMonday\nTuesday\n');
   },
 );
+
+it('a stalled disk delays the acknowledgement of a committed edit only briefly', async () => {
+  const office = await Office.open({ laptops: 3 });
+  onTestFinished(() => office.close());
+  const { time } = office;
+  const note = await office.createNote('Readings\n');
+  const follower = office.laptops.find(({ member }) => member.status().cluster!.role === 'follower')!;
+  await time.pass(15_000);
+  follower.hardware.syncMs = () => 60_000;
+  const beganAtMs = time.nowMs;
+  const { index } = await time.finish(follower.call('notes.append', { note, text: 'Monday', committed: true }));
+  expect(index).not.toBeNull();
+  expect(time.nowMs - beganAtMs).toBeLessThan(2_000);
+});

@@ -1,6 +1,6 @@
 /**
  * The log's commit index is written lazily, so a crash can lose it. A restart would then apply fewer entries than before, which
- * matters in two cases. Each saves the last applied entry as a mark:
+ * matters in two cases. In both, the member saves the last applied entry as a mark:
  *
  * - Pending edits refer to versions of their notes, so each outbox write begins with the mark. Syncing the commit index first
  *   would make a keystroke 23 to 40 % slower.

@@ -21,7 +21,7 @@ export class Writer extends Reader {
   async writeAt(note: string, expected: string, at: number, insert: string): Promise<boolean> {
     const state = await this.call('notes.open', { note });
     if (state.text !== expected) return false;
-    // Calls may overlap, and the host would take one editor's second batch on the same version for a resend.
+    // Calls may overlap, and the host would mistake one editor's second batch on the same version for a resend.
     const push = insertion(state, at, insert, `editor${this.#editors++}`);
     return (await this.call('notes.push', push)).refused === null;
   }

@@ -3,6 +3,7 @@ import type { LocalNotes } from '../../../sync/laptop/local-notes.ts';
 import { appliedKey, encodeJson } from '../../../sync/session/outbox-records.ts';
 import type { AppliedFile } from '../../../storage/applied-file.ts';
 import type { EditOutbox } from '../../../storage/types.ts';
+import type { LaptopClock } from '../../../system/clock.ts';
 import { diskAdvice, type Disk } from '../../disk/disk.ts';
 import { ApiError, messageOf } from '../../errors.ts';
 import type { Consensus } from '../../raft/consensus.ts';
@@ -10,6 +11,7 @@ import type { ClusterEvents } from '../../shared/cluster-events.ts';
 import type { RejectedTexts } from './rejected-texts.ts';
 
 export interface WriteLoopOptions {
+  readonly clock: LaptopClock;
   readonly outbox: EditOutbox;
   readonly appliedFile: Pick<AppliedFile, 'write'>;
   readonly rejectedTexts: Pick<RejectedTexts, 'keep'>;
@@ -17,6 +19,9 @@ export interface WriteLoopOptions {
   readonly disk: Pick<Disk, 'path'>;
   readonly events: Pick<ClusterEvents, 'halt' | 'refusal'>;
 }
+
+/** A committed edit is safe on the other members' disks, so a stalled disk must not hold up its caller for long. */
+const markLimitMs = 1_000;
 
 type Writes = Pick<LocalNotes, 'takeWrite' | 'written'>;
 
@@ -33,7 +38,7 @@ export class WriteLoop {
   /** The write that has not begun yet. */
   #next: Promise<void> | null = null;
   #lastMark: Promise<void> = Promise.resolve();
-  /** The mark that has not begun yet. */
+  /** The write of the applied mark that has not begun yet. */
   #nextMark: Promise<void> | null = null;
   #keeping: Promise<unknown> = Promise.resolve();
 
@@ -65,7 +70,14 @@ export class WriteLoop {
 
   /** Resolves once everything applied so far would be replayed after a crash of this process: see applied-mark.ts. */
   markApplied(): Promise<void> {
-    this.#nextMark ??= this.#lastMark = this.#lastMark.then(() => this.#mark());
+    this.#nextMark ??= new Promise((resolve) => {
+      const timer = this.#options.clock.after(markLimitMs, resolve);
+      this.#lastMark = this.#lastMark.then(async () => {
+        await this.#mark();
+        timer.cancel();
+        resolve();
+      });
+    });
     return this.#nextMark;
   }
 
