@@ -6,17 +6,18 @@ import type { BenchOptions, Report } from '../types.ts';
 import { headlineMetrics, regressionsIn } from './headline-metrics.ts';
 
 /**
- * Window-to-window latency is the noisiest figure. Over ten rounds, identical versions can differ by more than the
+ * Commits and window-to-window latency are the noisiest figures. Over ten rounds, their ratios vary by as much as the
  * tolerance.
  */
-const otherWindowRoundsFactor = 3;
+const roundsFactors = { commit: 4, otherWindow: 3 };
 
-/** Compares the headline figures with those of another version. The sizes keep the run below fifteen minutes. */
+/** Compares the headline figures with those of another version. The sizes keep the run below twenty minutes. */
 export async function compare(given: BenchOptions): Promise<Report> {
   const options = { ...given, rounds: given.rounds ?? 10 };
-  const otherWindowRounds = otherWindowRoundsFactor * options.rounds;
+  const commitSize = { rounds: roundsFactors.commit * options.rounds, seconds: given.seconds ?? 0.5 };
+  const otherWindowRounds = roundsFactors.otherWindow * options.rounds;
   const measured = {
-    ...(await benchCommit({ ...options, members: [3], parts: ['edits'], seconds: given.seconds ?? 1 })).figures,
+    ...(await benchCommit({ ...options, ...commitSize, members: [3], parts: ['edits'] })).figures,
     ...(await benchKeystroke({ ...options, parts: ['other-window'], rounds: otherWindowRounds })).figures,
     ...(await benchKeystroke({ ...options, parts: ['start', 'long-note'] })).figures,
     ...(await soakMember({ ...options, edits: given.edits ?? 60_000 })),
