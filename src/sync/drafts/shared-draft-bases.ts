@@ -1,12 +1,13 @@
 /**
  * Laptops often share a draft before one of them recovers, and then commit it to both logs. For the lines that it changed, the
- * merge base is that draft rather than the fork. Otherwise its words would count as new on both sides.
+ * merge base is that draft rather than the fork. Otherwise its words would count as new on both sides. The draft can also contain
+ * committed edits that a neighbour passed on.
  */
 import { linesOfDelta, type NoteDelta } from '../../notes/stamps/delta.ts';
 import { mergeEarlierLines, type EarlierLine } from '../../notes/stamps/earlier-lines.ts';
-import type { LineId, StampedLine } from '../../notes/stamps/lines.ts';
+import type { EditRef, LineId, StampedLine } from '../../notes/stamps/lines.ts';
 import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
-import { hasSeen, isLogWriter, newestStamp, sameStamp, type Stamp } from '../../notes/stamps/version-vector.ts';
+import { hasSeen, newestStamp, sameStamp, type Stamp } from '../../notes/stamps/version-vector.ts';
 import { withoutCriticMarks } from '../../notes/text/critic-marks.ts';
 import { hasWords, tokensOf } from '../../notes/text/tokens.ts';
 
@@ -15,18 +16,17 @@ interface ForkedNote {
   readonly theirs: StampedNote;
   /** The drafts that either log has received since the fork, unless it has compacted them. */
   readonly drafts: readonly NoteDelta[];
+  /** See `withMergeBase`. */
+  readonly deleter: EditRef;
 }
 
-/** A line's current text on each side. */
-type ContestedLine = readonly [own: StampedLine, theirs: StampedLine];
+/** A line's current text on each side, or undefined on a side that has deleted it. */
+type ContestedLine = readonly [own: StampedLine | undefined, theirs: StampedLine | undefined];
 
-/** Corrects the earlier texts of the lines that both sides have changed. Call this after `withMergeBase`. */
-export function withSharedDraftBases(own: StampedNote, { base, theirs, drafts }: ForkedNote): StampedNote {
+/** Corrects the earlier texts of the lines that both sides have changed or deleted. Call this after `withMergeBase`. */
+export function withSharedDraftBases(own: StampedNote, { base, theirs, drafts, deleter }: ForkedNote): StampedNote {
   const isShared = (stamp: Stamp): boolean =>
-    !isLogWriter(stamp.writer) &&
-    !hasSeen(base.clock, stamp) &&
-    hasSeen(own.clock, stamp) &&
-    hasSeen(theirs.clock, stamp);
+    !hasSeen(base.clock, stamp) && hasSeen(own.clock, stamp) && hasSeen(theirs.clock, stamp);
   const sharedStep = [...own.clock]
     .map(([writer, step]) => ({ writer, step: Math.min(step, theirs.clock.get(writer) ?? 0) }))
     .findLast(isShared);
@@ -40,9 +40,10 @@ export function withSharedDraftBases(own: StampedNote, { base, theirs, drafts }:
   for (const draft of drafts) {
     const lines = linesOfDelta(draft, baseLines);
     for (const [i, line] of lines.entries()) {
-      const replacedBy = contested.get(line.id)?.[0].edit;
-      if (replacedBy !== undefined && isShared(line.stamp))
-        drafted.push({ ...line, above: lines[i - 1]?.id ?? null, until: newestStamp(own.clock), replacedBy });
+      const sides = contested.get(line.id);
+      if (sides === undefined || !isShared(line.stamp)) continue;
+      const replacedBy = sides[0] === undefined ? deleter : sides[0].edit;
+      drafted.push({ ...line, above: lines[i - 1]?.id ?? null, until: newestStamp(own.clock), replacedBy });
     }
   }
 
@@ -51,26 +52,29 @@ export function withSharedDraftBases(own: StampedNote, { base, theirs, drafts }:
     const [sides, next] = [contested.get(line.id), successors.get(line.id)];
     if (sides === undefined || !hasSeen(theirs.clock, line.stamp)) return line;
     if (next !== undefined && !isShared(line.stamp)) return { ...line, until: next.stamp, replacedBy: next.edit };
-    // The shared text is lost. Knowing that its base is outdated, the merge shows a conflict instead of repeating words.
-    const isOutdated = !sameStamp(line.stamp, sharedStep) && shareNewWord(line, sides);
+    // The shared text is lost. Knowing that its base is outdated, the merge shows a conflict instead of repeating or dropping words.
+    const isOutdated = !sameStamp(line.stamp, sharedStep) && looksOutdated(line, sides);
     return isOutdated ? { ...line, until: sharedStep } : line;
   };
   return { ...own, earlier: mergeEarlierLines(own.earlier, drafted).map(corrected) };
 }
 
 function contestedLines(own: StampedNote, theirs: StampedNote): Map<LineId, ContestedLine> {
-  const unseenBy = ({ clock }: StampedNote, side: StampedNote) =>
-    linesOf(side).filter(({ stamp }) => !hasSeen(clock, stamp));
-  const theirLines = new Map(unseenBy(own, theirs).map((line) => [line.id, line]));
+  const byId = (side: StampedNote) => new Map(linesOf(side).map((line) => [line.id, line]));
+  const [ownLines, theirLines] = [byId(own), byId(theirs)];
+  const isNewsTo = ({ clock }: StampedNote, line: StampedLine | undefined): boolean =>
+    line === undefined || !hasSeen(clock, line.stamp);
   const contested = new Map<LineId, ContestedLine>();
-  for (const line of unseenBy(theirs, own)) {
-    const other = theirLines.get(line.id);
-    if (other !== undefined) contested.set(line.id, [line, other]);
+  for (const id of new Set([...ownLines.keys(), ...theirLines.keys()])) {
+    const sides = [ownLines.get(id), theirLines.get(id)] as const;
+    if (isNewsTo(theirs, sides[0]) && isNewsTo(own, sides[1])) contested.set(id, sides);
   }
   return contested;
 }
 
-function shareNewWord(base: StampedLine, [own, theirs]: ContestedLine): boolean {
+/** True if both sides have the same new word, or if one has deleted the line and the other seems to have changed it back. */
+function looksOutdated(base: StampedLine, [own, theirs]: ContestedLine): boolean {
+  if (own === undefined || theirs === undefined) return (own ?? theirs)?.text === base.text;
   const wordsOf = ({ text }: StampedLine) => new Set(tokensOf(withoutCriticMarks(text)).filter(hasWords));
   const [oldWords, theirWords] = [wordsOf(base), wordsOf(theirs)];
   return [...wordsOf(own)].some((word) => theirWords.has(word) && !oldWords.has(word));

@@ -87,3 +87,30 @@ describe.each(['Bo', 'Dee'])('Bo recovers with committed lines that he has only 
     },
   );
 });
+
+describe.each(['a draft', 'the log'])('Bo recovers with a split line that Ana made in %s', (route) => {
+  const cases = ['Bo', 'Ana'].flatMap((mover) => [false, true].map((compacts) => ({ mover, compacts })));
+  it.each(cases)(
+    'no word is lost if $mover moves one half and the other side joins them (compacted: $compacts)',
+    async ({ mover, compacts }) => {
+      const group = await SplitGroup.open({ laptops: 5 });
+      const [ana, bo] = group.laptops;
+      const note = await group.office.createNote('- tents rope\n- maps');
+      await group.arrange(route === 'a draft' ? 'AB' : 'ACDE');
+      await group.replace(ana, note, ' rope', '\n- rope');
+      await group.arrange('AB');
+      await group.recover(bo);
+      await group.arrange('ACDE');
+      const [moving, joining] = mover === 'Bo' ? [bo, ana] : [ana, bo];
+      await group.replace(moving, note, '- tents\n', '');
+      await group.replace(moving, note, 'maps', 'maps\n- tents');
+      await group.replace(joining, note, '\n- rope', ' rope');
+      if (compacts) for (const laptop of [ana, bo]) await group.compact(laptop);
+      await group.arrange('ABCDE');
+      await group.rejoin(bo);
+      const text = await group.read(ana, note);
+      if (compacts) expect(text).toContain('tents rope');
+      else expect(text).toBe('- maps\n- tents rope');
+    },
+  );
+});

@@ -1,6 +1,5 @@
 import { join } from 'node:path';
 import { savedSessions } from '../../../sync/session/outbox-records.ts';
-import type { NoteDelta } from '../../../notes/stamps/delta.ts';
 import type { Writer } from '../../../notes/stamps/version-vector.ts';
 import { ownRegisters } from '../../../notes/state/registers.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
@@ -21,7 +20,7 @@ import {
   type EpochLog,
   type ForkPoint,
 } from './fork-point.ts';
-import { draftsLoggedAfter } from './logged-drafts.ts';
+import { draftsLoggedAfter, type LoggedDrafts } from './logged-drafts.ts';
 import { rememberSequences } from './remember-sequences.ts';
 
 /** This laptop's state from before the rejoin, and how it relates to the surviving log. */
@@ -44,8 +43,8 @@ export interface AbandonedEpoch extends ArchivedCluster, EpochLog {
   readonly delivered: LogPrefix;
   /** The part of the surviving log that this side already has, because laptops have rejoined in the opposite direction. */
   readonly received: LogPrefix;
-  /** The drafts that either log has received since `commonIndex`, and has not compacted. */
-  readonly loggedDrafts: ReadonlyMap<NoteId, readonly NoteDelta[]>;
+  /** The drafts that each log has received since `commonIndex`, and has not compacted. */
+  readonly loggedDrafts: { readonly own: LoggedDrafts; readonly theirs: LoggedDrafts };
 }
 
 export interface LogPrefix {
@@ -111,7 +110,10 @@ export async function readAbandonedEpoch(
       afterDisputed === null ? new Map() : await rememberSequences(folder, afterDisputed, surviving, ports.files),
     delivered: await prefix(Math.min(mergedPart(own, surviving.notes), reached), ownAt),
     received: await prefix(mergedPart(theirs, notes), theirsAt),
-    loggedDrafts: draftsLoggedAfter(commonIndex, [theirs.entries, own.entries]),
+    loggedDrafts: {
+      own: draftsLoggedAfter(commonIndex, own.entries),
+      theirs: draftsLoggedAfter(commonIndex, theirs.entries),
+    },
   };
 }
 

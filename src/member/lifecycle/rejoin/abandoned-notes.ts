@@ -10,6 +10,7 @@ import { LocalWriter } from '../../../sync/drafts/local-writer.ts';
 import { withSharedDraftBases } from '../../../sync/drafts/shared-draft-bases.ts';
 import { NoteSession } from '../../../sync/session/note-session.ts';
 import { covers, firstStamp, hasSeen, type VersionVector } from '../../../notes/stamps/version-vector.ts';
+import type { NoteDelta } from '../../../notes/stamps/delta.ts';
 import { withFormerTitles } from '../../../notes/stamps/former-titles.ts';
 import { derivedId, mechanicalSequence, type EditRef } from '../../../notes/stamps/lines.ts';
 import { newNote, type StampedNote } from '../../../notes/stamps/stamped-note.ts';
@@ -132,15 +133,26 @@ export class AbandonedNotes {
   }
 
   #asDraft({ note }: NoteSession, version: StampedNote): StampedNote | null {
-    const { base, loggedDrafts } = this.#abandoned;
+    const { base } = this.#abandoned;
     const theirs = this.#surviving.notes.stamped(note);
     const own = this.#withTitlesSinceFork(note, withoutProposals(this.#translated(note, version)));
     if (this.#hasLinesOfRemoved(own, theirs?.clock ?? base?.clock(note) ?? new Map())) return null;
     if (theirs === null || covers(theirs.clock, own.clock)) return own;
     const mergeBase = this.#mergeBase(note, theirs, own);
     if (mergeBase === null) return null;
-    const draft = withMergeBase(withoutLinkUpdates(own, mergeBase, theirs.clock), mergeBase, this.#deleter(note));
-    return withSharedDraftBases(draft, { base: mergeBase, theirs, drafts: loggedDrafts.get(note) ?? [] });
+    const deleter = this.#deleter(note);
+    const draft = withMergeBase(withoutLinkUpdates(own, mergeBase, theirs.clock), mergeBase, deleter);
+    return withSharedDraftBases(draft, { base: mergeBase, theirs, drafts: this.#loggedDrafts(note), deleter });
+  }
+
+  /** Returns the drafts in both logs, with the stamps that their lines have in the surviving one. */
+  #loggedDrafts(note: NoteId): NoteDelta[] {
+    const { own, theirs } = this.#abandoned.loggedDrafts;
+    const translated = (delta: NoteDelta): NoteDelta => {
+      const { runs } = this.#translated(note, { ...newNote('', null), runs: delta.runs, clock: delta.clock });
+      return { ...delta, runs };
+    };
+    return [...(theirs.get(note) ?? []), ...(own.get(note) ?? []).map(translated)];
   }
 
   /**
