@@ -6,7 +6,7 @@ import { ChangeSet } from '@codemirror/state';
 import type { LineId, StampedLine } from '../notes/stamps/lines.ts';
 import type { CommentFreeText } from '../notes/text/comment-free-text.ts';
 import { marksOfPlace, threadsOf } from '../notes/text/comment-threads.ts';
-import { criticMarksIn, mayHaveCriticMarks, type CriticMark } from '../notes/text/critic-marks.ts';
+import { criticMarksIn, mayHaveCriticMarks, withoutCriticMarks, type CriticMark } from '../notes/text/critic-marks.ts';
 import type { PlainMerge } from './gate/plain-merge.ts';
 import { otherSide, sides, type Side } from './words/sides.ts';
 import { WordBag } from './words/word-bag.ts';
@@ -41,7 +41,7 @@ function resolvedComments(plain: PlainMerge): Set<string> {
   const resolved = new Set<string>();
   for (const base of bases)
     for (const { comments, places } of threadsOf(criticMarksIn(base.text)).threads) {
-      const passage = WordBag.of(base.text.slice(places[0].from, places[0].to));
+      const passage = withoutCriticMarks(base.text.slice(places[0].from, places[0].to));
       for (const { source } of comments.filter(({ signature }) => signature !== null)) {
         const [side, other] = sides.filter((each) => present[each]?.has(source) === false);
         if (side !== undefined && other === undefined && hasKept(passage, base.id, side, plain)) resolved.add(source);
@@ -50,14 +50,16 @@ function resolvedComments(plain: PlainMerge): Set<string> {
   return resolved;
 }
 
-/** Whether `side` still has the words of a passage, either in their original line or in one to which it has added them. */
-function hasKept(passage: WordBag, original: LineId, side: Side, { lines, histories }: PlainMerge): boolean {
+/** Whether `side` still has a passage, either in its original line or in a line that it has moved the words to. */
+function hasKept(passage: string, original: LineId, side: Side, { lines, histories }: PlainMerge): boolean {
   const textBefore = ({ id }: StampedLine): string =>
     (histories.baseOf(id) ?? lines[otherSide(side)].find((line) => line.id === id))?.text ?? '';
-  const hasPassage = (words: WordBag): boolean => passage.size > 0 && words.shared(passage) === passage.size;
+  const sought = WordBag.of(passage);
+  const hasPassage = (words: WordBag): boolean => sought.size > 0 && words.shared(sought) === sought.size;
   return lines[side].some((line) => {
-    if (line.id !== original && histories.isCommon(line.stamp)) return false;
+    if (line.id === original) return passage !== '' && withoutCriticMarks(line.text).includes(passage);
+    if (histories.isCommon(line.stamp)) return false;
     const words = WordBag.of(line.text);
-    return hasPassage(words) && (line.id === original || hasPassage(words.without(WordBag.of(textBefore(line)))));
+    return hasPassage(words) && hasPassage(words.without(WordBag.of(textBefore(line))));
   });
 }

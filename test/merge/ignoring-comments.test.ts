@@ -244,6 +244,13 @@ describe.each([log, 'Ana'])('a thread that %s has resolved', (writer) => {
     expect(text.toString()).toBe('- tents\n- red rope\n- maps\n- short rope\n- soup');
   });
 
+  it('stays closed if its passage is only part of a word', () => {
+    const start = committed(`- tents\n- maps\n${line}s\n- soup`);
+    const ofBo = replaced(start, 'Bo', [`\n${line}s`, ''], ['tents', `tents\n- red ${thread}s`]);
+    const { text } = merge(replaced(start, writer, ['long', 'short'], [thread, 'rope']), ofBo).note;
+    expect(text.line(2).text).toBe('- red ropes');
+  });
+
   it('keeps only the new reply on such a line', () => {
     expect(merge(resolved, moveAndReword(reply)).note.text.line(2).text).toBe(`- red {==rope==}${reply}`);
   });
@@ -260,7 +267,7 @@ describe.each([log, 'Ana'])('a thread that %s has resolved', (writer) => {
     expect(merge(reworded, moveAndReword()).note.text.line(2).text).toBe('- red rope');
   });
 
-  it('does not take an equal unsigned comment with it', () => {
+  it('does not take an identical unsigned comment with it', () => {
     const start = committed('- {==rope==}{>>check<<}\n- maps\n- tents');
     const ofBo = replaced(start, 'Bo', ['tents', '{==tents==}{>>check<<}']);
     const { text } = merge(replaced(start, writer, ['{==rope==}{>>check<<}', 'ropes and rope']), ofBo).note;

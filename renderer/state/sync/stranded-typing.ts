@@ -55,7 +55,7 @@ export function repairStrandedTyping(received: Transaction, synced: Text): Trans
   const ofMember = { changes: received.changes, before: startState.doc, after };
   const own = strandedBy(ofMember, local).flatMap((typing) => {
     const repair = repairOf(ofMember, typing);
-    return repair === null ? [] : { ...repair, typed: typing.typed };
+    return repair === null ? [] : { ...repair, ...typing };
   });
   const ofEditor = { changes: local, before: synced, after };
   const theirs = strandedBy(ofEditor, received.changes).map((typing) =>
@@ -69,7 +69,11 @@ export function repairStrandedTyping(received: Transaction, synced: Text): Trans
 
   const { head, empty } = startState.selection.main;
   const atCursor = own.find(({ typed }) => empty && typed.from <= head && head <= typed.to);
-  const cursor = atCursor && EditorSelection.cursor(atCursor.positionAfter(received.changes.mapPos(head, -1), changes));
+  const cursor =
+    atCursor &&
+    EditorSelection.cursor(
+      atCursor.positionAfter(Math.max(received.changes.mapPos(head, -1), atCursor.rebased.from), changes),
+    );
   return state.update({
     changes,
     selection: cursor && state.selection.map(changes).replaceRange(cursor),
@@ -122,7 +126,7 @@ function repairOf(removal: Removal, typing: StrandedTyping): Repair | null {
   return move(removal, typing, targets);
 }
 
-/** Returns the new position of each insertion, if the change inserts their context exactly once, as whole words. */
+/** Returns the new position of each insertion, if the change inserts the surrounding text exactly once, as whole words. */
 function movedTo(
   { changes, before, after }: Removal,
   { gaps }: StrandedTyping,
