@@ -23,13 +23,17 @@ interface ForkedNote {
 /** A line's current text on each side, or undefined on a side that has deleted it. */
 type ContestedLine = readonly [own: StampedLine | undefined, theirs: StampedLine | undefined];
 
-/** Corrects the earlier texts of the lines that both sides have changed or deleted. Call this after `withMergeBase`. */
+/**
+ * Corrects the earlier texts of the lines that both sides changed, or that one changed and the other deleted. Call this after
+ * `withMergeBase`.
+ */
 export function withSharedDraftBases(own: StampedNote, { base, theirs, drafts, deleter }: ForkedNote): StampedNote {
   const isShared = (stamp: Stamp): boolean =>
     !hasSeen(base.clock, stamp) && hasSeen(own.clock, stamp) && hasSeen(theirs.clock, stamp);
-  const sharedStep = [...own.clock]
+  const sharedSteps = [...own.clock]
     .map(([writer, step]) => ({ writer, step: Math.min(step, theirs.clock.get(writer) ?? 0) }))
-    .findLast(isShared);
+    .filter(isShared);
+  const sharedStep = sharedSteps.at(-1);
   if (sharedStep === undefined) return own;
 
   const contested = contestedLines(own, theirs);
@@ -37,8 +41,11 @@ export function withSharedDraftBases(own: StampedNote, { base, theirs, drafts, d
   for (const { id, stamp } of own.earlier) if (isShared(stamp)) contested.delete(id);
   const baseLines = linesOf(base);
   const drafted: EarlierLine[] = [];
+  /** The texts that were still current after all shared steps. */
+  const current: StampedLine[][] = [];
   for (const draft of drafts) {
     const lines = linesOfDelta(draft, baseLines);
+    if (hasSeen(base.clock, draft.base) && sharedSteps.every((step) => hasSeen(draft.clock, step))) current.push(lines);
     for (const [i, line] of lines.entries()) {
       const sides = contested.get(line.id);
       if (sides === undefined || !isShared(line.stamp)) continue;
@@ -48,13 +55,14 @@ export function withSharedDraftBases(own: StampedNote, { base, theirs, drafts, d
   }
 
   const successors = new Map(drafted.map((line) => [line.id, line]));
+  const isCurrent = ({ id, stamp }: EarlierLine): boolean =>
+    sameStamp(stamp, sharedStep) || current.flat().some((line) => line.id === id && sameStamp(line.stamp, stamp));
   const corrected = (line: EarlierLine): EarlierLine => {
     const [sides, next] = [contested.get(line.id), successors.get(line.id)];
     if (sides === undefined || !hasSeen(theirs.clock, line.stamp)) return line;
     if (next !== undefined && !isShared(line.stamp)) return { ...line, until: next.stamp, replacedBy: next.edit };
     // The shared text is lost. Knowing that its base is outdated, the merge shows a conflict instead of repeating or dropping words.
-    const isOutdated = !sameStamp(line.stamp, sharedStep) && looksOutdated(line, sides);
-    return isOutdated ? { ...line, until: sharedStep } : line;
+    return looksOutdated(line, sides) && !isCurrent(line) ? { ...line, until: sharedStep } : line;
   };
   return { ...own, earlier: mergeEarlierLines(own.earlier, drafted).map(corrected) };
 }
@@ -74,7 +82,8 @@ function contestedLines(own: StampedNote, theirs: StampedNote): Map<LineId, Cont
 
 /** True if both sides have the same new word, or if one has deleted the line and the other seems to have changed it back. */
 function looksOutdated(base: StampedLine, [own, theirs]: ContestedLine): boolean {
-  if (own === undefined || theirs === undefined) return (own ?? theirs)?.text === base.text;
+  if (own === undefined || theirs === undefined)
+    return withoutCriticMarks((own ?? theirs)?.text ?? '') === withoutCriticMarks(base.text);
   const wordsOf = ({ text }: StampedLine) => new Set(tokensOf(withoutCriticMarks(text)).filter(hasWords));
   const [oldWords, theirWords] = [wordsOf(base), wordsOf(theirs)];
   return [...wordsOf(own)].some((word) => theirWords.has(word) && !oldWords.has(word));

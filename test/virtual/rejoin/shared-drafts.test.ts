@@ -114,3 +114,23 @@ describe.each(['a draft', 'the log'])('Bo recovers with a split line that Ana ma
     },
   );
 });
+
+it.each(['Ana', 'Bo'])(
+  'a line that the shared draft left alone stays deleted if %s undoes a change to it',
+  async (who) => {
+    const group = await SplitGroup.open({ laptops: 4 });
+    const [ana, bo] = group.laptops;
+    const note = await group.office.createNote('- [ ] tents\n- [ ] maps\n- [ ] soup');
+    await group.arrange('AB');
+    await group.replace(ana, note, 'tents', 'red tents');
+    await group.recover(bo);
+    await group.arrange('ACD');
+    const [undoing, deleting] = who === 'Ana' ? [ana, bo] : [bo, ana];
+    await group.replace(undoing, note, '[ ] soup', '[x] soup');
+    await group.replace(undoing, note, '[x] soup', '[ ] soup');
+    await group.replace(deleting, note, '\n- [ ] soup', '');
+    await group.arrange('ABCD');
+    await group.rejoin(bo);
+    expect(await group.read(ana, note)).toBe('- [ ] red tents\n- [ ] maps');
+  },
+);

@@ -68,7 +68,10 @@ export class WriteLoop {
     });
   }
 
-  /** Resolves once everything applied so far would be replayed after a crash of this process: see applied-mark.ts. */
+  /**
+   * Resolves once everything applied so far would be replayed after a crash of this process, or if the disk has stalled.
+   * See applied-mark.ts.
+   */
   markApplied(): Promise<void> {
     this.#nextMark ??= new Promise((resolve) => {
       const timer = this.#options.clock.after(markLimitMs, resolve);

@@ -149,10 +149,15 @@ export class AbandonedNotes {
   #loggedDrafts(note: NoteId): NoteDelta[] {
     const { own, theirs } = this.#abandoned.loggedDrafts;
     const translated = (delta: NoteDelta): NoteDelta => {
-      const { runs } = this.#translated(note, { ...newNote('', null), runs: delta.runs, clock: delta.clock });
-      return { ...delta, runs };
+      const { runs, clock } = this.#translated(note, { ...newNote('', null), runs: delta.runs, clock: delta.clock });
+      return { ...delta, runs, clock };
     };
-    return [...(theirs.get(note) ?? []), ...(own.get(note) ?? []).map(translated)];
+    // Disputed edits can be backdated to step 0, which in a delta stands for a line without text.
+    const isTranslatable = !hasDisputedEdits(note, this.#abandoned, this.#surviving.notes);
+    return [
+      ...(theirs.get(note) ?? []),
+      ...(own.get(note) ?? []).map((delta) => (isTranslatable ? translated(delta) : delta)),
+    ];
   }
 
   /**
