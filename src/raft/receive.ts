@@ -56,7 +56,8 @@ function hasSameEpoch(core: Core, from: MemberId, { epoch, type }: Message): boo
   if (epoch === core.epoch) return true;
   const isFromLeader = type === 'append-request' || type === 'snapshot-offer';
   const isNewer = epoch > core.epoch && epoch <= core.epoch + limits.termOrEpochJump;
-  if (isNewer && isFromLeader && core.log.lastIndex === 0 && core.receiving === null) {
+  const isNewMember = core.log.lastIndex === 0 && core.joinedAt?.replacesLog !== true;
+  if (isNewer && isFromLeader && isNewMember && core.receiving === null) {
     core.epoch = epoch;
     becomeFollower(core, core.term, null); // the leader of this term in the old epoch does not lead in the new one
     return true;

@@ -134,6 +134,14 @@ describe('A different epoch', () => {
     expect(raft.status()).toMatchObject({ epoch: 2, term: 3 });
   });
 
+  it('is not adopted by a member that has given up its log to rejoin another epoch', () => {
+    const joinedAt = { epoch: 0, index: asLogIndex(9), term: asTerm(1), replacesLog: true };
+    const raft = new Raft({ self: A, random: () => 0, timing, restored: emptyRestored, now: 0, joinedAt });
+    const body = appendRequest({ term: 3, entries: [entry(1, 3)] });
+    raft.step({ type: 'message', from: B, message: { ...body, epoch: 2, event: asEventId(1) } }, 0);
+    expect(raft.status()).toMatchObject({ epoch: 0, leader: null, lastIndex: 0 });
+  });
+
   it('has its own leader, even if the terms have the same number', () => {
     const member = new TestMember({ log: [] });
     member.receive(B, appendRequest({ term: 3, previous: [5, 2] }), 0);
