@@ -102,6 +102,7 @@ export const purging = {
       closed: state.closedThreadsOf(line.note).flatMap(({ comments }) => comments),
     }));
     for (const { note, text, closed } of binned) {
+      ledger.identify(note, text);
       ledger.record(note, 'bin emptied');
       for (const item of ledger.itemsOf(text + closed.join(''))) item.mayBeGone = true;
     }
