@@ -1,5 +1,5 @@
 import { differOnlyInTags, taggedLines, type TaggedLine } from '../../markdown/tags/tagged-lines.ts';
-import { isLogWriter } from '../../notes/stamps/version-vector.ts';
+import { hasSeen, isLogWriter } from '../../notes/stamps/version-vector.ts';
 import { isMechanical, sameEdit, type LineId, type Stamped } from '../../notes/stamps/lines.ts';
 import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import type { EditorId } from '../../notes/types.ts';
@@ -48,6 +48,21 @@ export function hasOnlyMechanicalEdits({ title, runs, earlier }: StampedNote): b
     ...earlier.flatMap(({ replacedBy }) => replacedBy ?? []),
   ];
   return edits.length > 0 && edits.every(isMechanical);
+}
+
+/**
+ * Whether `version` has a line that someone wrote and then retagged, without `theirs` seeing either. A committed note
+ * only names the last edit of each line, so the line looks like a mere tag change.
+ */
+export function hasRetaggedWriting(version: StampedNote, theirs: StampedNote): boolean {
+  const retagged = linesOf(version).filter(({ edit, stamp }) => isMechanical(edit) && !hasSeen(theirs.clock, stamp));
+  if (retagged.length === 0) return false;
+  const [tags, theirTags] = [taggedById(version), taggedById(theirs)];
+  const seen = version.earlier.filter(({ stamp }) => hasSeen(theirs.clock, stamp));
+  return retagged.some(({ id }) => {
+    const earlier = seen.filter((line) => line.id === id).flatMap(({ text }) => taggedLines([text]));
+    return ![...earlier, theirTags.get(id)].some((old) => old && differOnlyInTags(old, tags.get(id) ?? noLine));
+  });
 }
 
 function taggedById(note: StampedNote): Map<LineId, TaggedLine | undefined> {

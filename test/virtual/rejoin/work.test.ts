@@ -365,3 +365,24 @@ it('a new note keeps its first title if a laptop that the other side never admit
   await group.rejoin(ana);
   expect(notesOn(chen).summary(note)?.title).toBe('Plan');
 });
+
+it.each([
+  ['a new line', 'Maps', 'Maps\nRope #home', ['Tents #work\nMaps\nRope #work']],
+  ['a changed line', 'Tents', 'Two tents', ['Two tents #work\nMaps']],
+  ['no line', 'Maps', 'Maps', []],
+])(
+  'a deleted note returns for %s that the traveller wrote before renaming its tag',
+  async (_name, old, insert, expected) => {
+    const group = await SplitGroup.open({ laptops: 3 });
+    const [ana, , chen] = group.laptops;
+    const note = await group.office.createNote('Tents #home\nMaps');
+    await group.arrange('AB');
+    await group.recover(chen);
+    await group.call(ana, 'notes.delete', { note });
+    if (insert !== old) await group.replace(chen, note, old, insert);
+    await group.call(chen, 'tags.rename', { tag: 'home', to: 'work' });
+    await group.arrange('ABC');
+    await group.rejoin(chen);
+    expect(textsOn(ana)).toEqual(expected);
+  },
+);

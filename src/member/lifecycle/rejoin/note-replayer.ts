@@ -1,3 +1,4 @@
+import { hasRetaggedWriting } from '../../../sync/drafts/changed-by.ts';
 import type { StampedNote } from '../../../notes/stamps/stamped-note.ts';
 import { covers } from '../../../notes/stamps/version-vector.ts';
 import type { NoteId } from '../../../notes/types.ts';
@@ -56,7 +57,7 @@ export class NoteReplayer {
     const deletes = isDeleted && !isOverruled && !this.#isDeletionSettled(own);
     const haveOthersWritten = this.#delivery.watchOthers(note);
     const isOverruledSince = (): boolean => haveOthersWritten() && this.#hasUnseenChange(own);
-    if (this.#wasRestored(own)) await this.#delivery.restore(note);
+    if (this.#wasRestored(own) || this.#hasHiddenWriting(own)) await this.#delivery.restore(note);
     const isMerged = await this.#delivery.deliver(note, { drafts: drafts ?? [], closedThreads, pinned });
     await this.#delivery.settleDoubts(note, this.#settledDoubts(own));
     if (deletes)
@@ -81,6 +82,15 @@ export class NoteReplayer {
     const delivered = deliveredPartOf(note, this.#abandoned, this.#surviving);
     // If this side has received later changes, the restore may be the surviving side's own.
     return received.index === commonIndex && delivered.notes?.isDeleted(note) === true;
+  }
+
+  /** True if the surviving side has deleted a note without seeing words that the log would mistake for a tag change. */
+  #hasHiddenWriting({ note, drafts, isDeleted }: AbandonedNote): boolean {
+    const { notes } = this.#surviving;
+    const theirs = isDeleted || notes.deletedIndex(note) === null ? null : notes.stamped(note);
+    if (theirs === null || lastUserEditIndex(this.#abandoned.notes, note) <= this.#abandoned.delivered.index)
+      return false;
+    return drafts?.some((draft) => hasRetaggedWriting(draft, theirs)) === true;
   }
 
   /**
