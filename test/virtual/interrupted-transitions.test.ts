@@ -62,6 +62,19 @@ it('a laptop that has logged its own removal without a majority does not prevent
   expect(clusterOf(chen).role).toBe('leader');
 });
 
+it('a laptop that missed an admission does not count on a colleague who now needs a larger majority', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, , chen] = group.laptops;
+  const dee = await group.addLaptop();
+  await group.arrange('ABD');
+  await group.call(dee, 'joinByInvite', { link: (await group.call(ana, 'createInvite', {})).link });
+  await group.arrange('ABD');
+  await group.arrange();
+  await group.arrange('BC');
+  await group.recover(chen);
+  expect(clusterOf(chen).role).toBe('leader');
+});
+
 it('a join request that arrives during a recovery can be approved afterwards', async () => {
   const group = await SplitGroup.open({ laptops: 2 });
   const { time } = group.office;

@@ -121,6 +121,7 @@ export class PeerProtocol {
       case 'join-asked':
       case 'join-withdrawn':
       case 'membership':
+        this.#parts.recovery.configurationReported(from, frame.configurationIndex);
         return admissions.received(from, frame);
       case 'progress':
         if (from !== consensus.status().leader) return;

@@ -41,6 +41,8 @@ export class MajorityRecovery {
   readonly #options: MajorityRecoveryOptions;
   /** Connected members that report that they cannot help elect a leader, and so count as absent. */
   readonly #cannotVote = new Set<MemberId>();
+  /** The index of each member's latest configuration, as far as it has reported it. */
+  readonly #configurationIndexes = new Map<MemberId, number>();
   #lostSinceMs: number | null = null;
   #decoded: { readonly bytes: Uint8Array | null; readonly facts: RecoveryFacts | null } = { bytes: null, facts: null };
 
@@ -65,6 +67,10 @@ export class MajorityRecovery {
   voteReported(peer: MemberId, cannotVote: boolean): void {
     if (cannotVote) this.#cannotVote.add(peer);
     else this.#cannotVote.delete(peer);
+  }
+
+  configurationReported(peer: MemberId, index: number): void {
+    this.#configurationIndexes.set(peer, index);
   }
 
   /** Returns null if there is a leader, or enough members are connected to elect one. */
@@ -99,7 +105,15 @@ export class MajorityRecovery {
 
   #isHere(member: MemberId): boolean {
     const { network, connected } = this.#options;
-    return member === network.self || (connected.has(member) && !this.#cannotVote.has(member));
+    if (member === network.self) return true;
+    return connected.has(member) && !this.#cannotVote.has(member) && !this.#isStuckAhead(member);
+  }
+
+  /** A member whose configuration this log lacks will not vote for this laptop. Without a quorum, it cannot lead either. */
+  #isStuckAhead(member: MemberId): boolean {
+    const { network, consensus } = this.#options;
+    if ((this.#configurationIndexes.get(member) ?? 0) <= consensus.status().lastIndex) return false;
+    return network.nearby().some(({ peer, cluster }) => peer === member && cluster?.hasMajority === false);
   }
 
   /**
