@@ -120,8 +120,9 @@ export class PeerProtocol {
         return;
       case 'join-asked':
       case 'join-withdrawn':
+        return admissions.received(from, frame);
       case 'membership':
-        this.#parts.recovery.configurationReported(from, frame.configurationIndex);
+        this.#parts.recovery.configurationReported(from, frame);
         return admissions.received(from, frame);
       case 'progress':
         if (from !== consensus.status().leader) return;

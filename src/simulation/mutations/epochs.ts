@@ -10,7 +10,7 @@ export const epochs: readonly Mutation[] = [
   {
     name: 'a member with a log joins a newer epoch',
     file: 'receive.ts',
-    snippet: 'if (isNewer && isFromLeader && core.log.lastIndex === 0 && core.receiving === null) {',
+    snippet: 'if (isNewer && isFromLeader && isNewMember && core.receiving === null) {',
     replacement: 'if (isNewer) {',
   },
   {

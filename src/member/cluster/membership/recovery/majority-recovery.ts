@@ -13,7 +13,7 @@ import type { AbsenceTracker } from './absence-tracker.ts';
 import type { NeighboursWithLeader } from './neighbours-with-leader.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
 import type { ClusterIdentity, MemberDirectory } from '../peers/member-directory.ts';
-import type { TrustedPeers } from '../peers/trusted-peers.ts';
+import type { Introduction, TrustedPeers } from '../peers/trusted-peers.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
 import { fingerprint } from '../../../shared/names.ts';
 import { decodeFacts, encodeFacts, type RecoveryPlan } from './recovery-facts.ts';
@@ -31,6 +31,11 @@ export interface MajorityRecoveryOptions {
   readonly directory: MemberDirectory;
 }
 
+interface ReportedConfiguration {
+  readonly index: number;
+  readonly fullMembers: readonly MemberId[];
+}
+
 type ClaimedCluster = NonNullable<HelloInfo['cluster']>;
 
 /**
@@ -41,8 +46,8 @@ export class MajorityRecovery {
   readonly #options: MajorityRecoveryOptions;
   /** Connected members that report that they cannot help elect a leader, and so count as absent. */
   readonly #cannotVote = new Set<MemberId>();
-  /** The index of each member's latest configuration, as far as it has reported it. */
-  readonly #configurationIndexes = new Map<MemberId, number>();
+  /** The configuration that each member has last reported. */
+  readonly #reported = new Map<MemberId, ReportedConfiguration>();
   #lostSinceMs: number | null = null;
   #decoded: { readonly bytes: Uint8Array | null; readonly facts: RecoveryFacts | null } = { bytes: null, facts: null };
 
@@ -69,8 +74,9 @@ export class MajorityRecovery {
     else this.#cannotVote.delete(peer);
   }
 
-  configurationReported(peer: MemberId, index: number): void {
-    this.#configurationIndexes.set(peer, index);
+  configurationReported(peer: MemberId, { configurationIndex, members, observers = [] }: Introduction): void {
+    const fullMembers = members.map(({ member }) => member).filter((member) => !observers.includes(member));
+    this.#reported.set(peer, { index: configurationIndex, fullMembers });
   }
 
   /** Returns null if there is a leader, or enough members are connected to elect one. */
@@ -100,20 +106,23 @@ export class MajorityRecovery {
     const { configuration, leader } = this.#options.consensus.status();
     // After a conversion from an earlier release, nobody votes until one laptop recovers the cluster.
     if (leader !== null || configuration.voters.length === 0) return leader !== null;
-    return quorumOf(configuration).outcome((member) => this.#isHere(member)) === 'won';
+    const canHelp = (member: MemberId): boolean => this.#isHere(member) && !this.#isStuckAhead(member);
+    return quorumOf(configuration).outcome(canHelp) === 'won';
   }
 
   #isHere(member: MemberId): boolean {
     const { network, connected } = this.#options;
-    if (member === network.self) return true;
-    return connected.has(member) && !this.#cannotVote.has(member) && !this.#isStuckAhead(member);
+    return member === network.self || (connected.has(member) && !this.#cannotVote.has(member));
   }
 
-  /** A member whose configuration this log lacks will not vote for this laptop. Without a quorum, it cannot lead either. */
+  /**
+   * A member whose configuration this log lacks will not vote for this laptop. If at least half of that configuration is
+   * absent, it is unlikely to be elected either.
+   */
   #isStuckAhead(member: MemberId): boolean {
-    const { network, consensus } = this.#options;
-    if ((this.#configurationIndexes.get(member) ?? 0) <= consensus.status().lastIndex) return false;
-    return network.nearby().some(({ peer, cluster }) => peer === member && cluster?.hasMajority === false);
+    const reported = this.#reported.get(member);
+    if (reported === undefined || reported.index <= this.#options.consensus.status().lastIndex) return false;
+    return 2 * reported.fullMembers.filter((each) => this.#isHere(each)).length <= reported.fullMembers.length;
   }
 
   /**
