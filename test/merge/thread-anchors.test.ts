@@ -35,9 +35,11 @@ function merging(writerOfAna: string, writerOfBo: string): Combine {
 const rebasing: Combine = (base, threads, edits) => {
   const unconfirmed = new UnconfirmedThreads();
   let { state } = EditorState.create({ doc: base, extensions: synchronization(0) }).update({ changes: threads });
+  let synced = state.toText(base);
   for (const changes of edits) {
     const received = receive(state, { changes, continues: false });
-    state = (unconfirmed.repair(state, received.state) ?? received).state;
+    synced = changes.apply(synced);
+    state = (unconfirmed.repair(state, [received], synced) ?? received).state;
   }
   return state.doc.toString();
 };
@@ -195,7 +197,7 @@ it('an editor stops reattaching a thread if the host keeps reverting that', () =
   let edit: Transaction | null = start.update({ changes });
   for (let round = 0; round < 100 && edit !== null; round += 1) {
     const reversal = { changes: edit.changes.invert(start.doc), continues: false };
-    edit = unconfirmed.repair(edit.state, receive(confirmLocalEdit(edit.state).state, reversal).state);
+    edit = unconfirmed.repair(edit.state, [receive(confirmLocalEdit(edit.state).state, reversal)], start.doc);
   }
   expect(edit?.changes).toBeUndefined();
 });

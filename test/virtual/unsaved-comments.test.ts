@@ -53,3 +53,17 @@ it('a comment that is on its way to the member follows its moved line, and is no
   addComment();
   expect(await finalText()).toBe(withThreads('- «long» rope\n- tents\n- soup'));
 });
+
+it("a colleague's new comment follows a line whose move a full disk keeps in the editor", async () => {
+  const { time, ana, bo, note, window, finalText } = await openNote();
+  ana.disk.spaceBytes = 0;
+  window.replace({ from: base.length, to: base.length, insert: ' bowls' });
+  await time.pass(2_000);
+  window.update([window.state.update({ changes: [paste, cut] })]);
+  window.session.send();
+  const splices = threadSplices(base.indexOf('long'), 'long', '00000c', comment('c', 'Why?'));
+  await time.finish(bo.call('notes.edit', { note, splices }));
+  await time.pass(2_000);
+  ana.disk.spaceBytes = Infinity;
+  expect(await finalText()).toBe(withThreads('- «long» rope\n- tents\n- soup bowls'));
+});

@@ -318,15 +318,14 @@ export class DocumentSession {
       if (!followsOwn || by !== undefined) transactions.push(...this.#repairTyping(transaction, this.#synced.text));
       followsOwn = isOwn;
     }
-    this.#show(editor, transactions);
+    this.#show(editor, transactions, this.#synced.text);
     this.#afterUpdate(event.pending);
   }
 
   /** Applies the member's changes to the editor, and reattaches any threads that they displace. */
-  #show(editor: Editor, received: readonly Transaction[]): void {
-    const last = received.at(-1);
-    if (last === undefined) return;
-    editor.update([...received, ...this.#recordRepair(this.#threads.repair(editor.state, last.state))]);
+  #show(editor: Editor, received: readonly Transaction[], synced: Text): void {
+    if (received.length === 0) return;
+    editor.update([...received, ...this.#recordRepair(this.#threads.repair(editor.state, received, synced))]);
   }
 
   #repairTyping(received: Transaction, synced: Text): Transaction[] {
@@ -417,7 +416,7 @@ export class DocumentSession {
       for (const edit of unanswered) if (edit.comments !== undefined) this.#returnMissing([edit], current);
       const transaction = resync(editor.state, { version, ...this.#carryOver(editor.state, current, count, end) });
       this.#keepOriginal(transaction);
-      this.#show(editor, [transaction, ...this.#repairTyping(transaction, current)]);
+      this.#show(editor, [transaction, ...this.#repairTyping(transaction, current)], current);
     } else {
       editor.update([
         resync(editor.state, { version, unconfirmed: [], difference: diffText(sharedTextOf(editor.state), current) }),

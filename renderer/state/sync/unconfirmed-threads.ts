@@ -1,4 +1,4 @@
-import { Transaction, type EditorState } from '@codemirror/state';
+import { Transaction, type ChangeSet, type EditorState, type Text } from '@codemirror/state';
 import { anchorsIn, reattachThreads, type Anchors } from '../../../src/markdown/review/thread-anchors.ts';
 import { CommentFreeText } from '../../../src/notes/text/comment-free-text.ts';
 import { criticMarksIn } from '../../../src/notes/text/critic-marks.ts';
@@ -10,7 +10,7 @@ const maxRepairs = 20;
 
 /**
  * Keeps an editor's unconfirmed threads on their passages. The member may only ever see the rebased marks, so it cannot
- * tell what the author selected.
+ * tell what the author selected. The same goes for a colleague's new thread on a passage that an unconfirmed edit moves.
  */
 export class UnconfirmedThreads {
   /** An anchor outlives its passage, because a cut and the following paste arrive separately. */
@@ -18,13 +18,20 @@ export class UnconfirmedThreads {
   /** How often each thread has been through a repair. */
   readonly #repairs = new Map<string, number>();
 
-  /** Returns the edit that must follow the member's changes from `before` to `after`, or null if no thread is displaced. */
-  repair(before: EditorState, after: EditorState): Transaction | null {
+  /**
+   * Returns the edit that must follow the `received` changes, or null if no thread is displaced.
+   *
+   * @param synced the member's text after those changes
+   */
+  repair(before: EditorState, received: readonly Transaction[], synced: Text): Transaction | null {
+    const after = received.at(-1)?.state ?? before;
     if (before.doc === after.doc || holdOf(after) !== null) return null;
-    const marks = unconfirmedMarks(before);
-    const current = marks.size === 0 ? [] : anchorsIn(new CommentFreeText(before.doc.toString()));
+    const own = insertedMarks(syncProgressOf(before).unconfirmed);
+    const arrived = insertedMarks(syncProgressOf(after).unconfirmed.length === 0 ? [] : received);
+    const current = [...anchorsOf(arrived, synced), ...anchorsOf(own, before.doc)];
     const repairsOf = (comment: string): number => this.#repairs.get(comment) ?? 0;
-    const isTracked = (comment: string): boolean => marks.has(comment) && repairsOf(comment) < maxRepairs;
+    const isTracked = (comment: string): boolean =>
+      (own.has(comment) || arrived.has(comment)) && repairsOf(comment) < maxRepairs;
     this.#anchors = new Map([...this.#anchors, ...current].filter(([comment]) => isTracked(comment)));
     if (this.#anchors.size === 0) return null;
 
@@ -37,9 +44,14 @@ export class UnconfirmedThreads {
   }
 }
 
-function unconfirmedMarks(state: EditorState): Set<string> {
+function anchorsOf(marks: ReadonlySet<string>, text: Text): Anchors {
+  const anchors = marks.size === 0 ? [] : anchorsIn(new CommentFreeText(text.toString()));
+  return new Map([...anchors].filter(([comment]) => marks.has(comment)));
+}
+
+function insertedMarks(edits: readonly { readonly changes: ChangeSet }[]): Set<string> {
   const marks = new Set<string>();
-  for (const { changes } of syncProgressOf(state).unconfirmed) {
+  for (const { changes } of edits) {
     changes.iterChanges((_fromA, _toA, _fromB, _toB, inserted) => {
       for (const { source } of criticMarksIn(inserted.toString())) marks.add(source);
     });
