@@ -10,6 +10,7 @@ import type {
   RaftStatus,
   SnapshotMetadata,
 } from '../../raft/types.ts';
+import type { AppliedMark } from '../../storage/applied-file.ts';
 import type { LogStore } from '../../storage/types.ts';
 import type { LaptopClock } from '../../system/clock.ts';
 import type { ApiError } from '../errors.ts';
@@ -19,7 +20,7 @@ import type { LogCommand } from './command-codec.ts';
 import { LeadershipTransfer } from './leadership-transfer.ts';
 import { MembershipChanges } from './membership-changes.ts';
 import { Proposals, type AppliedCommand } from './proposals.ts';
-import { RaftDriver, type AppliedPosition, type Replica } from './raft-driver.ts';
+import { RaftDriver, type Replica } from './raft-driver.ts';
 import type { TimeLimit } from '../shared/time-limits.ts';
 
 /** The most that non-essential traffic is slowed down by. At this factor, cursors still update twice a second. */
@@ -137,7 +138,7 @@ export class Consensus {
   }
 
   /** See `RaftDriver.syncApplied`. */
-  syncApplied(): Promise<AppliedPosition | null> {
+  syncApplied(): Promise<AppliedMark | null> {
     return this.#driver.syncApplied();
   }
 

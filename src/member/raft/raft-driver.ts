@@ -11,7 +11,6 @@ import {
   type Effect,
   type Input,
   type LogIndex,
-  type LogPosition,
   type MemberId,
   type PersistId,
   type ProposedCommand,
@@ -20,6 +19,7 @@ import {
   type TraceEvent,
   type TransferOutcome,
 } from '../../raft/types.ts';
+import type { AppliedMark } from '../../storage/applied-file.ts';
 import type { LogStore } from '../../storage/types.ts';
 import type { LaptopClock, Timer } from '../../system/clock.ts';
 import { ApiError } from '../errors.ts';
@@ -66,10 +66,6 @@ export interface Replica {
   storageFailed(error: unknown): void;
   /** Called when a step throws. The driver stops immediately, so that no entry is skipped. */
   stepFailed(error: unknown): void;
-}
-
-export interface AppliedPosition extends LogPosition {
-  readonly epoch: number;
 }
 
 type SendMessageEffect = Extract<Effect, { type: 'send' }>;
@@ -247,7 +243,7 @@ export class RaftDriver {
    * Waits until all applied entries are on this disk, because a member can apply entries that only others have synced.
    * Resolves with the position of the last one, or null if a snapshot covers it.
    */
-  async syncApplied(): Promise<AppliedPosition | null> {
+  async syncApplied(): Promise<AppliedMark | null> {
     // Let any running step finish, because `#lastWrite` may not include its write yet.
     await Promise.resolve();
     const { epoch, appliedIndex, durableIndex, firstIndex } = this.raft.status();
