@@ -69,11 +69,9 @@ export function repairStrandedTyping(received: Transaction, synced: Text): Trans
 
   const { head, empty } = startState.selection.main;
   const atCursor = own.find(({ typed }) => empty && typed.from <= head && head <= typed.to);
-  const cursor =
-    atCursor &&
-    EditorSelection.cursor(
-      atCursor.positionAfter(Math.max(received.changes.mapPos(head, -1), atCursor.rebased.from), changes),
-    );
+  // A colleague's insertion at the start of the typing would otherwise leave the cursor outside it.
+  const rebasedHead = Math.max(received.changes.mapPos(head, -1), atCursor?.rebased.from ?? 0);
+  const cursor = atCursor && EditorSelection.cursor(atCursor.positionAfter(rebasedHead, changes));
   return state.update({
     changes,
     selection: cursor && state.selection.map(changes).replaceRange(cursor),
@@ -165,7 +163,8 @@ function move({ changes, after }: Removal, { rebased, gaps }: StrandedTyping, ta
 
 /** Puts the context back, except on a side where the typing starts a word or line of its own. */
 function restore({ changes, before, after: text }: Removal, { rebased, gaps, contexts }: StrandedTyping): Repair {
-  const [{ from, to }, [{ head, tail, separator }]] = [rebased, contexts];
+  const { from, to } = rebased;
+  const { head, tail, separator } = contexts[0];
   const joinsNext = separator === ' ' ? isLetter(text, to) : !isLineBreak(text, to);
   const isBreak = (at: number): boolean => isSeparator(text, at, separator);
   return {

@@ -42,10 +42,11 @@ export function withSharedDraftBases(own: StampedNote, { base, theirs, drafts, d
   const baseLines = linesOf(base);
   const drafted: EarlierLine[] = [];
   /** The texts that were still current after all shared steps. */
-  const current: StampedLine[][] = [];
+  let current: StampedLine[] = [];
   for (const draft of drafts) {
     const lines = linesOfDelta(draft, baseLines);
-    if (hasSeen(base.clock, draft.base) && sharedSteps.every((step) => hasSeen(draft.clock, step))) current.push(lines);
+    if (hasSeen(base.clock, draft.base) && sharedSteps.every((step) => hasSeen(draft.clock, step)))
+      current = current.concat(lines);
     for (const [i, line] of lines.entries()) {
       const sides = contested.get(line.id);
       if (sides === undefined || !isShared(line.stamp)) continue;
@@ -56,7 +57,7 @@ export function withSharedDraftBases(own: StampedNote, { base, theirs, drafts, d
 
   const successors = new Map(drafted.map((line) => [line.id, line]));
   const isCurrent = ({ id, stamp }: EarlierLine): boolean =>
-    sameStamp(stamp, sharedStep) || current.flat().some((line) => line.id === id && sameStamp(line.stamp, stamp));
+    sameStamp(stamp, sharedStep) || current.some((line) => line.id === id && sameStamp(line.stamp, stamp));
   const corrected = (line: EarlierLine): EarlierLine => {
     const [sides, next] = [contested.get(line.id), successors.get(line.id)];
     if (sides === undefined || !hasSeen(theirs.clock, line.stamp)) return line;
