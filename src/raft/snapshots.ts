@@ -1,5 +1,6 @@
 import { appendAccepted, followLeader } from './append.ts';
 import { commitTo } from './commit.ts';
+import { isVoter } from './configuration.ts';
 import { leaderOf, traceConfiguration } from './core.ts';
 import { announcedPause } from './idle-cluster.ts';
 import { invariant } from './invariant.ts';
@@ -102,16 +103,21 @@ function compactionLimit(core: Core, leader: Leader, peer: MemberId, wanted: num
 }
 
 /** True if the follower needs compacted entries, or is new and must not receive the withheld ones. */
-export function needsSnapshot(core: Core, progress: Progress): boolean {
+export function needsSnapshot(core: Core, peer: MemberId, progress: Progress): boolean {
   if (progress.snapshotAttempt !== null && !progress.snapshotAttempt.isAccepted) return true;
-  if (progress.nextIndex === 1 && core.withheldBefore > 0) return true;
+  if (progress.nextIndex === 1 && withheldBefore(core, peer) > 0) return true;
   return progress.nextIndex <= core.log.baseIndex;
+}
+
+/** Nothing is withheld from a voter, because the entries that allow a later snapshot may need its vote to commit. */
+function withheldBefore(core: Core, peer: MemberId): LogIndex {
+  return isVoter(core.log.configuration, peer) ? asLogIndex(0) : core.withheldBefore;
 }
 
 /** Sends an offer in place of a heartbeat, and repeats it, with the latest snapshot, until the follower answers. */
 export function offerSnapshotIfDue(core: Core, leader: Leader, peer: MemberId, progress: Progress): void {
   if (!leader.broadcastDue && !progress.canSendEntries) return;
-  if (snapshotIndex(core) < core.withheldBefore) return;
+  if (snapshotIndex(core) < withheldBefore(core, peer)) return;
   const { snapshot } = core;
   invariant(snapshot !== null, 'only a snapshot replaces compacted entries');
   let session = progress.snapshotAttempt?.session;

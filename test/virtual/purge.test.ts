@@ -90,6 +90,24 @@ describe('emptying the bin', () => {
     expect([(await call(leader, 'bin.list', {})).notes.length, await purgeOf(leader)]).toEqual([1, 'running']);
   });
 
+  it('is committed after a restart, although the only other voter in reach needs an older snapshot', async () => {
+    const [ana, bo] = await groupWithDeletedNote(3, 0);
+    const { self, snapshots, consensus } = ana.member.lifecycle.requireCluster().parts;
+    if (consensus.status().leader !== self) await call(ana, 'handOver', { to: self });
+    office.arrange('AC');
+    await call(ana, 'notes.create', { title: 'Bo misses this' });
+    await office.time.finish(snapshots.cover(consensus.status().appliedIndex));
+    await office.time.pass(100);
+    office.arrange();
+    ana.call('bin.empty', {}).catch(() => undefined);
+    await office.time.pass(100);
+    await restart(ana);
+    office.arrange('AB');
+    await office.time.pass(3 * purgeMs);
+    expect((await call(bo, 'notes.list', {})).notes).toHaveLength(2);
+    expect([await remainsOn(ana), await remainsOn(bo)]).toEqual([[], []]);
+  });
+
   it('does not bring back a committed edit whose author loses power before updating the outbox', async () => {
     const [ana, bo] = await groupWithDeletedNote(3);
     const outbox = ana.disk.contentOf('/data/outbox/journal').slice();
