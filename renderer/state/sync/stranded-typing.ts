@@ -9,6 +9,7 @@ import { mayHaveCriticMarks, withoutCriticMarks } from '../../../src/notes/text/
 import { deletedRanges } from '../../../src/notes/text/deleted-ranges.ts';
 import { holdOf } from '../../editor/suggesting/mode-state.ts';
 import { combinedChanges, syncProgressOf } from '../../editor/synchronization.ts';
+import { accidentalJoins, splitLinesAt } from './joined-lines.ts';
 
 type Separator = ' ' | '\n';
 
@@ -43,8 +44,8 @@ interface Repair {
 }
 
 /**
- * Returns the edit that must follow `received`, or null if nothing is stranded. `received` is a change from the member,
- * whose text is now `synced`.
+ * Returns the edit that must follow `received`, or null if no typing is stranded and no lines are joined by accident.
+ * `received` is a change from the member, whose text is now `synced`.
  */
 export function repairStrandedTyping(received: Transaction, synced: Text): Transaction | null {
   const { startState, state, newDoc: after } = received;
@@ -64,7 +65,9 @@ export function repairStrandedTyping(received: Transaction, synced: Text): Trans
       ? separateLines(after, typing.rebased)
       : (repairOf(ofEditor, typing)?.changes ?? []),
   );
-  const changes = state.changes([own.map((repair) => repair.changes), theirs]);
+  const ofTyping = state.changes([own.map((repair) => repair.changes), theirs]);
+  const joins = accidentalJoins(ofMember, ofEditor).map((position) => ofTyping.mapPos(position));
+  const changes = ofTyping.compose(splitLinesAt(joins, ofTyping.apply(after)));
   if (changes.empty) return null;
 
   const { head, empty } = startState.selection.main;

@@ -14,11 +14,18 @@ export function withdrawDeletions(state: EditorState, synced: Text): Transaction
   const local = combinedChanges(unconfirmed);
   const splices: Splice[] = [];
   local.iterChanges((from, to, _fromB, _toB, inserted) => {
-    const [deleted, insert] = [synced.sliceString(from, to), inserted.toString()];
-    if (deleted.endsWith(insert)) splices.push({ from, to: to - insert.length, insert: '' });
-    else if (deleted.startsWith(insert)) splices.push({ from: from + insert.length, to, insert: '' });
-    else splices.push({ from, to, insert });
+    splices.push(withoutReinsertion({ from, to, insert: inserted.toString() }, synced));
   });
   const changes = ChangeSet.of(splices, synced.length);
   return replaceUnconfirmed(state, [{ changes, continues: unconfirmed[0]?.continues ?? false }]);
+}
+
+/** Narrows a replacement if the longer of its two texts ends or starts with the shorter one. */
+function withoutReinsertion({ from, to, insert }: Splice, text: Text): Splice {
+  const deleted = text.sliceString(from, to);
+  const [shorter, longer] = insert.length < deleted.length ? [insert, deleted] : [deleted, insert];
+  const { length } = shorter;
+  if (longer.endsWith(shorter)) return { from, to: to - length, insert: insert.slice(0, insert.length - length) };
+  if (longer.startsWith(shorter)) return { from: from + length, to, insert: insert.slice(length) };
+  return { from, to, insert };
 }
