@@ -45,12 +45,12 @@ export function deletesContestedLine(ledger: Ledger, erasure: Attempt): boolean 
 }
 
 /** True if a comment's line was later deleted in a way that a concurrent edit overrules, which keeps the line as its editor saw it. */
-export function isOnContestedLine(ledger: Ledger, { passage = '' }: Item, { round, atMs }: Attempt): boolean {
+export function isOnContestedLine(ledger: Ledger, { passage = '' }: Item, closing: Attempt): boolean {
   const { erasures = [] } = ledger.items.get(passage) ?? {};
-  return erasures.some(
-    (each) =>
-      each.deletesLine === true && each.round === round && each.atMs >= atMs && deletesContestedLine(ledger, each),
-  );
+  // An offline deletion that predates the comment can still reach the log after the thread was closed.
+  const mayFollow = ({ round, atMs, by }: Attempt): boolean =>
+    round === closing.round && (atMs >= closing.atMs || by !== closing.by);
+  return erasures.some((each) => each.deletesLine === true && mayFollow(each) && deletesContestedLine(ledger, each));
 }
 
 function erasedWords(ledger: Ledger, attempt: Attempt): Item[] {
