@@ -173,6 +173,23 @@ knownIssue(
   (text) => expect(text).not.toContain('\n\n'),
 );
 
+knownIssue(
+  'an unsaved deletion leaves no blank line if a colleague deletes the next line',
+  { base: 'tent\nrope\noil\nmaps' },
+  async ({ office: { time }, note, ana, bo }) => {
+    const window = await time.finish(bo.open(note));
+    bo.disk.spaceBytes = 0;
+    window.replace({ from: 18, to: 18, insert: '.' });
+    await time.pass(2_000);
+    window.replace({ from: 5, to: 10, insert: '' });
+    await time.finish(ana.call('notes.edit', { note, splices: [{ from: 9, to: 13, insert: '' }] }));
+    await time.pass(200);
+    bo.disk.spaceBytes = Infinity;
+    await time.pass(10_000);
+  },
+  (text) => expect(text).not.toContain('\n\n'),
+);
+
 const resolvable = `- tent\n- {==rope==}${question} and pegs\n- maps`;
 knownIssue(
   'a resolved thread stays closed when an edit keeps its deleted line',

@@ -165,7 +165,10 @@ function move({ changes, after }: Removal, { rebased, gaps }: StrandedTyping, ta
 }
 
 /** Puts the context back, except on a side where the typing starts a word or line of its own. */
-function restore({ changes, before, after: text }: Removal, { rebased, gaps, contexts }: StrandedTyping): Repair {
+function restore({ changes, before, after: text }: Removal, typing: StrandedTyping): Repair {
+  const { typed, rebased, gaps, contexts } = typing;
+  if (gaps.length === 0 && isWholeLines(before, typed))
+    return { changes: separateLines(text, rebased), positionAfter: (position, repairs) => repairs.mapPos(position) };
   const { from, to } = rebased;
   const { head, tail, separator } = contexts[0];
   const joinsNext = separator === ' ' ? isLetter(text, to) : !isLineBreak(text, to);
