@@ -1,3 +1,4 @@
+import { arrivedEdits, withArrivals } from '../drafts/arrived-edits.ts';
 import { changedBy } from '../drafts/changed-by.ts';
 import { deletionPredicate } from '../drafts/deleted-lines.ts';
 import { asHeldId, hasHoldMark, heldPrefix, heldVersion, withHoldMark } from '../drafts/held-rescue.ts';
@@ -15,6 +16,7 @@ import { positionMerger } from '../../merge/merge-by-position.ts';
 import { covers, type VersionVector, type Stamp } from '../../notes/stamps/version-vector.ts';
 import { allTitlesOf, withFormerTitles } from '../../notes/stamps/former-titles.ts';
 import type { EditRef } from '../../notes/stamps/lines.ts';
+import type { RepeatedEdit } from '../../notes/stamps/repeated-edits.ts';
 import { newNote, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { withUnappliedStepsAliased } from '../drafts/abandoned-version.ts';
 import { restamp } from '../../notes/stamps/steps.ts';
@@ -142,7 +144,7 @@ export class DraftManager {
 
   merge(note: NoteId, theirs: StampedNote, own: StampedNote, nextStamp: () => Stamp): CheckedMerge {
     const { host, notes } = this.#parts;
-    const merged = mergeNotes(theirs, this.#recalled(note, theirs, own), {
+    const merged = mergeNotes(this.#withRejoinedArrivals(note, theirs, own), this.#recalled(note, theirs, own), {
       nextStamp,
       sign: ({ editor, atMs }) => ({ name: host.nameOf(editor) ?? '?', time: host.localTime(atMs) }),
       wasDeleted: deletionPredicate(notes, note),
@@ -274,15 +276,19 @@ export class DraftManager {
   }
 
   #arrivedEdits(note: NoteId, theirs: StampedNote, own: StampedNote): EditRef[] {
+    const proposed = own.repeated.filter(({ wasProposed }) => wasProposed);
+    return this.#arrivedIn(note, theirs, proposed);
+  }
+
+  /** A rejoin's drafts have passed through another log. They no longer show what a replayed edit changed, only its result. */
+  #withRejoinedArrivals(note: NoteId, theirs: StampedNote, own: StampedNote): StampedNote {
+    const rejoined = own.repeated.filter(({ wasProposed }) => !wasProposed);
+    return withArrivals(theirs, this.#arrivedIn(note, theirs, rejoined));
+  }
+
+  #arrivedIn(note: NoteId, theirs: StampedNote, replayed: readonly RepeatedEdit[]): EditRef[] {
     const { notes } = this.#parts;
-    // Only the log can tell whether an unacknowledged edit reached it.
-    const proposed = theirs === notes.stamped(note) ? own.repeated.filter(({ wasProposed }) => wasProposed) : [];
-    const edits = proposed.map(({ edit }) => edit);
-    // The time must match too, because a laptop with an outdated outbox can reuse a sequence number.
-    return edits.filter(
-      ({ editor, sequence, atMs }) =>
-        notes.lastAccepted(note, editor) === sequence && notes.lastEditAtMs(note, editor) === atMs,
-    );
+    return theirs === notes.stamped(note) ? arrivedEdits(replayed, note, notes) : [];
   }
 
   /**

@@ -6,6 +6,7 @@ import {
   withoutLinkUpdates,
   withoutProposals,
 } from '../../../sync/drafts/abandoned-version.ts';
+import { lastAcceptedEdit, withArrivals } from '../../../sync/drafts/arrived-edits.ts';
 import { LocalWriter } from '../../../sync/drafts/local-writer.ts';
 import { withSharedDraftBases } from '../../../sync/drafts/shared-draft-bases.ts';
 import { NoteSession } from '../../../sync/session/note-session.ts';
@@ -135,7 +136,8 @@ export class AbandonedNotes {
   #asDraft({ note }: NoteSession, version: StampedNote): StampedNote | null {
     const { base } = this.#abandoned;
     const theirs = this.#surviving.notes.stamped(note);
-    const own = this.#withTitlesSinceFork(note, withoutProposals(this.#translated(note, version)));
+    const translated = this.#translated(note, this.#withReceipts(note, version));
+    const own = this.#withTitlesSinceFork(note, withoutProposals(translated));
     if (this.#hasLinesOfRemoved(own, theirs?.clock ?? base?.clock(note) ?? new Map())) return null;
     if (theirs === null || covers(theirs.clock, own.clock)) return own;
     const mergeBase = this.#mergeBase(note, theirs, own);
@@ -143,6 +145,15 @@ export class AbandonedNotes {
     const deleter = this.#deleter(note);
     const draft = withMergeBase(withoutLinkUpdates(own, mergeBase, theirs.clock), mergeBase, deleter);
     return withSharedDraftBases(draft, { base: mergeBase, theirs, drafts: this.#loggedDrafts(note), deleter });
+  }
+
+  /** Adds a receipt for each author's last edit in the abandoned log. If its acknowledgement was lost, the author has replayed it. */
+  #withReceipts(note: NoteId, version: StampedNote): StampedNote {
+    const { notes } = this.#abandoned;
+    const logged = loggedVersion(note, this.#abandoned);
+    if (logged === null || !covers(version.clock, logged.clock)) return version;
+    const edits = notes.writersOf(note).map((editor) => lastAcceptedEdit(note, editor, notes));
+    return withArrivals(version, edits);
   }
 
   /** Returns the drafts in both logs, with the stamps that their lines have in the surviving one. */
