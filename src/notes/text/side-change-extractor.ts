@@ -1,7 +1,10 @@
-import { ChangeSet, type Text } from '@codemirror/state';
+import { ChangeSet, type ChangeDesc, type Text } from '@codemirror/state';
 import { applyChanges } from './apply-changes.ts';
 
-/** Picks the changes of one side out of a sequence, as if the other changes had not happened. */
+/**
+ * Picks the changes of one side out of a sequence, as if the other changes had not happened. A change inside text that
+ * one side has inserted makes no sense without that text, so it counts for that side, whoever has made it.
+ */
 export class SideChangeExtractor {
   changes: ChangeSet;
   #text: Text;
@@ -14,13 +17,33 @@ export class SideChangeExtractor {
   }
 
   include(changes: ChangeSet): void {
+    if (isInsideRemovedText(changes, this.#undo)) this.#exclude(changes);
+    else this.#include(changes);
+  }
+
+  exclude(changes: ChangeSet): void {
+    const isInsideOwnText =
+      !isInsideRemovedText(changes, this.#undo) &&
+      isInsideRemovedText(changes.mapDesc(this.#undo), this.changes.invertedDesc);
+    if (isInsideOwnText) this.#include(changes);
+    else this.#exclude(changes);
+  }
+
+  #include(changes: ChangeSet): void {
     this.changes = this.changes.compose(changes.map(this.#undo));
     this.#undo = this.#undo.map(changes, true);
     this.#text = applyChanges(changes, this.#text);
   }
 
-  exclude(changes: ChangeSet): void {
+  #exclude(changes: ChangeSet): void {
     this.#undo = changes.invert(this.#text).compose(this.#undo);
     this.#text = applyChanges(changes, this.#text);
   }
+}
+
+/** A rebase can put a change at the edge of text that its author never saw, so the edges do not count. */
+function isInsideRemovedText(changes: ChangeDesc, removal: ChangeDesc): boolean {
+  let isInside = !changes.empty;
+  changes.iterChangedRanges((from, to) => (isInside &&= removal.touchesRange(from, to) === 'cover'));
+  return isInside;
 }
