@@ -229,3 +229,26 @@ it.each(['writer', 'deleter'])(
 function rescuesToldTo({ notices }: Laptop): string[] {
   return notices.flatMap((notice) => (notice.type === 'note-rescued' ? notice.title : [])).sort();
 }
+
+it('a note is rescued once, with every key, whenever Bo types in it during the rejoin', async () => {
+  for (let delayMs = 0, isEditable = true; isEditable; delayMs += 5) {
+    const group = await SplitGroup.open({ laptops: 3 });
+    const { time } = group.office;
+    const [ana, bo, chen] = group.laptops;
+    const note = await group.office.createNote('Plan');
+    await group.arrange('AB');
+    await group.recover(chen);
+    await group.purge(chen, note);
+    await group.replace(ana, note, 'Plan', 'Tent');
+    await group.arrange('ABC');
+    await group.lead(ana);
+    const window = await time.finish(bo.open(note));
+    await group.beginRejoin(chen);
+    await group.until('the note is rescued', () => textsOn(ana).length === 2, 1);
+    await time.pass(delayMs);
+    isEditable = window.session.state.type === 'open';
+    if (isEditable) window.replace({ from: 4, to: 4, insert: 's' });
+    await group.rejoined(chen);
+    expect([delayMs, textsOn(ana), group.copies()]).toEqual([delayMs, [isEditable ? 'Tents' : 'Tent'], []]);
+  }
+}, 60_000);

@@ -67,10 +67,16 @@ export class PermanentDeletions {
    * @param mayPurge false if the notes may only move to the bin
    */
   async carry(mayPurge: boolean): Promise<void> {
+    for (const note of this.#abandoned.notes.purgedNotes().filter((each) => !this.#isTombstoneKnown(each)))
+      await this.#repeatDeletion(note, mayPurge);
+  }
+
+  /** A keystroke can bring the note back just before the purge. It would then exist twice, so this starts over. */
+  async #repeatDeletion(note: NoteId, mayPurge: boolean): Promise<void> {
     const { notes, consensus, commitProgress } = this.#surviving;
-    for (const note of this.#abandoned.notes.purgedNotes().filter((each) => !this.#isTombstoneKnown(each))) {
+    do {
       await this.#delivery.committed(note);
-      if (!(await this.#moveToBin(note)) || !mayPurge || !notes.rules.purgesById) continue;
+      if (!(await this.#moveToBin(note)) || !mayPurge || !notes.rules.purgesById) return;
       const upTo = notes.deletedIndex(note) ?? 0;
       const tombstone = encodeTombstone(translateTombstone(note, this.#abandoned));
       await consensus.run(
@@ -78,7 +84,7 @@ export class PermanentDeletions {
         'A permanent deletion',
         commitProgress.stallLimit(),
       );
-    }
+    } while (notes.document(note) !== null);
   }
 
   #isTombstoneKnown(note: NoteId): boolean {
