@@ -111,9 +111,10 @@ export class NoteListState {
       const { notes } = await this.#connection.call('notes.list', {});
       this.#take(SortedNotes.of(sortByLastChanged(notes.map(ignoreTagRename))));
     } catch (error) {
-      // A laptop without a cluster has no notes, and shows the welcome screen instead.
-      if (['not-a-member', 'damaged'].includes(failureCode(error))) this.#sorted = null;
-      this.#failure = failureCode(error);
+      // These states have screens of their own. An error in the list would only appear briefly, once they are over.
+      const isWithoutNotes = ['not-a-member', 'damaged'].includes(failureCode(error));
+      if (isWithoutNotes) this.#sorted = null;
+      this.#failure = isWithoutNotes ? null : failureCode(error);
     }
   }
 
