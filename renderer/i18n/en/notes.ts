@@ -184,7 +184,7 @@ export const notesEn = {
       `${deletedBy} deleted the note while ${changedBy} was editing it.`,
     rescued: (title: string): string => `“${title}” is now a new note`,
     rescuedText:
-      'The original was permanently deleted by someone who hadn’t seen the latest changes. Nothing was lost.',
+      'The original was permanently deleted by someone who hadn’t seen the latest changes. The text was kept, without its history.',
   },
 
   /** Pins, tags and links between notes. */

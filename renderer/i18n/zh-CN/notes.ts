@@ -172,7 +172,7 @@ export const notesZhCN: typeof notesEn = {
     returned: (title) => `“${title}”已恢复`,
     returnedText: (changedBy, deletedBy) => `${deletedBy}删除这篇笔记时，${changedBy}正在修改它。`,
     rescued: (title) => `“${title}”已另存为新笔记`,
-    rescuedText: '原来的笔记已被彻底删除，但删除的人没有看到最新的修改。没有丢失任何内容。',
+    rescuedText: '原来的笔记已被彻底删除，但删除的人没有看到最新的修改。正文已保留，但不含历史版本。',
   },
 
   organizing: {

@@ -134,6 +134,11 @@ export class DocumentSession {
     return { note: this.#options.note, epoch: this.#synced.epoch, ...toMemberSelection(this.#editor.state) };
   }
 
+  /** The cursor's position in the editor. Unlike `selection`, it is still known after the note has been deleted. */
+  get cursor(): number | null {
+    return this.#editor?.state.selection.main.head ?? null;
+  }
+
   /** The ranges of the editor's text that are not yet committed. */
   get pendingRanges(): readonly Range[] {
     const { pending, text } = this.#synced;
