@@ -109,9 +109,10 @@ export function needsSnapshot(core: Core, peer: MemberId, progress: Progress): b
   return progress.nextIndex <= core.log.baseIndex;
 }
 
-/** Nothing is withheld from a voter, because the entries that allow a later snapshot may need its vote to commit. */
+/** A later snapshot cannot be taken until its entries are committed, which may need every voter. */
 function withheldBefore(core: Core, peer: MemberId): LogIndex {
-  return isVoter(core.log.configuration, peer) ? asLogIndex(0) : core.withheldBefore;
+  const isNeededToCommit = core.commitIndex < core.withheldBefore && isVoter(core.log.configuration, peer);
+  return isNeededToCommit ? asLogIndex(0) : core.withheldBefore;
 }
 
 /** Sends an offer in place of a heartbeat, and repeats it, with the latest snapshot, until the follower answers. */

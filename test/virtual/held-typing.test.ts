@@ -38,6 +38,7 @@ describe.each(['open', 'reopening'])('letters held in an editor that is %s', (ph
     ],
     ['do not keep the previous word', 'long rope[ bag]', [cut(4, 9)], 'long bag|'],
     ['do not keep the previous line', 'tent\nrope[\nbag]', [cut(4, 9)], 'tent\nbag|'],
+    ['stay apart from a joined line', 'long red rope[\nbag]\nmaps', [cut(9, 14)], 'long red \nbag| maps'],
     ['do not undo a correction', 'long ropee[s]', [cut(9, 10)], 'long ropes|'],
     ['do not keep a comment', 'a {==rope==}{>>Why not?<<}[s]', [cut(2, 5), cut(9, 26)], 'a ropes|'],
   ])('%s', async (_name, typed, splices, expected) => {

@@ -134,9 +134,9 @@ export class DocumentSession {
     return { note: this.#options.note, epoch: this.#synced.epoch, ...toMemberSelection(this.#editor.state) };
   }
 
-  /** The cursor's position in the editor. Unlike `selection`, it is still known after the note has been deleted. */
+  /** The cursor's position in the member's text. Unlike `selection`, it is still known after the note has been deleted. */
   get cursor(): number | null {
-    return this.#editor?.state.selection.main.head ?? null;
+    return this.#editor && toMemberSelection(this.#editor.state).head;
   }
 
   /** The ranges of the editor's text that are not yet committed. */

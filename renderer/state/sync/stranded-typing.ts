@@ -167,8 +167,9 @@ function move({ changes, after }: Removal, { rebased, gaps }: StrandedTyping, ta
 /** Puts the context back, except on a side where the typing starts a word or line of its own. */
 function restore({ changes, before, after: text }: Removal, typing: StrandedTyping): Repair {
   const { typed, rebased, gaps, contexts } = typing;
-  if (gaps.length === 0 && isWholeLines(before, typed))
-    return { changes: separateLines(text, rebased), positionAfter: (position, repairs) => repairs.mapPos(position) };
+  const movedBreak = gaps.length === 0 && isWholeLines(before, typed) ? separateLines(text, rebased) : [];
+  if (movedBreak.length > 0)
+    return { changes: movedBreak, positionAfter: (position, repairs) => repairs.mapPos(position) };
   const { from, to } = rebased;
   const { head, tail, separator } = contexts[0];
   const joinsNext = separator === ' ' ? isLetter(text, to) : !isLineBreak(text, to);
@@ -193,7 +194,7 @@ function textToRestore(text: Text, { from, to }: SourceRange, separator: Separat
 }
 
 /** New lines bring a line break at one end. Moves it to the other end if a deletion has taken the break there. */
-function separateLines(text: Text, { from, to }: SourceRange): ChangeSpec {
+function separateLines(text: Text, { from, to }: SourceRange): ChangeSpec[] {
   const isBreak = (at: number): boolean => isLineBreak(text, at);
   if (isWholeLines(text, { from, to })) return [];
   if (isBreak(to - 1) && isBreak(to))

@@ -2,8 +2,8 @@ import { ChangeSet, type ChangeDesc, type Text } from '@codemirror/state';
 import { applyChanges } from './apply-changes.ts';
 
 /**
- * Picks the changes of one side out of a sequence, as if the other changes had not happened. A change inside text that
- * one side has inserted makes no sense without that text, so it counts for that side, whoever has made it.
+ * Picks the changes of one side out of a sequence, as if the other changes had not happened. Replacing part of the text
+ * that one side has inserted makes no sense without that text, so it counts for that side, whoever has done it.
  */
 export class SideChangeExtractor {
   changes: ChangeSet;
@@ -41,9 +41,9 @@ export class SideChangeExtractor {
   }
 }
 
-/** A rebase can put a change at the edge of text that its author never saw, so the edges do not count. */
+/** Pure insertions do not count, because a rebase can put them into text that their author never saw. */
 function isInsideRemovedText(changes: ChangeDesc, removal: ChangeDesc): boolean {
   let isInside = !changes.empty;
-  changes.iterChangedRanges((from, to) => (isInside &&= removal.touchesRange(from, to) === 'cover'));
+  changes.iterChangedRanges((from, to) => (isInside &&= from < to && removal.touchesRange(from, to) === 'cover'));
   return isInside;
 }

@@ -144,7 +144,7 @@ export class DraftManager {
 
   merge(note: NoteId, theirs: StampedNote, own: StampedNote, nextStamp: () => Stamp): CheckedMerge {
     const { host, notes } = this.#parts;
-    const merged = mergeNotes(this.#withRejoinedArrivals(note, theirs, own), this.#recalled(note, theirs, own), {
+    const merged = mergeNotes(this.#withUnproposedArrivals(note, theirs, own), this.#recalled(note, theirs, own), {
       nextStamp,
       sign: ({ editor, atMs }) => ({ name: host.nameOf(editor) ?? '?', time: host.localTime(atMs) }),
       wasDeleted: deletionPredicate(notes, note),
@@ -280,10 +280,13 @@ export class DraftManager {
     return this.#arrivedIn(note, theirs, proposed);
   }
 
-  /** A rejoin's drafts have passed through another log. They no longer show what a replayed edit changed, only its result. */
-  #withRejoinedArrivals(note: NoteId, theirs: StampedNote, own: StampedNote): StampedNote {
-    const rejoined = own.repeated.filter(({ wasProposed }) => !wasProposed);
-    return withArrivals(theirs, this.#arrivedIn(note, theirs, rejoined));
+  /**
+   * Covers the replayed edits that a rejoin brings, which no longer count as proposed. They cannot join the common text,
+   * because the log that committed them kept no earlier lines.
+   */
+  #withUnproposedArrivals(note: NoteId, theirs: StampedNote, own: StampedNote): StampedNote {
+    const unproposed = own.repeated.filter(({ wasProposed }) => !wasProposed);
+    return withArrivals(theirs, this.#arrivedIn(note, theirs, unproposed));
   }
 
   #arrivedIn(note: NoteId, theirs: StampedNote, replayed: readonly RepeatedEdit[]): EditRef[] {

@@ -46,6 +46,15 @@ it.each<[string, Step[], string]>([
     'tent pegs',
   ],
   [
+    'leaves out typing that a rebase has put between two of this side’s insertions',
+    [
+      ['include', 'tent', 'tent and'],
+      ['include', ' and', ' and rope'],
+      ['exclude', ' and', ' and pegs'],
+    ],
+    'tent and rope',
+  ],
+  [
     'leaves out the other side’s typing after a new line',
     [
       ['include', 'tent', 'tent\nrope'],

@@ -151,7 +151,8 @@ export class AbandonedNotes {
   #withReceipts(note: NoteId, version: StampedNote): StampedNote {
     const { notes } = this.#abandoned;
     const logged = loggedVersion(note, this.#abandoned);
-    if (logged === null || !covers(version.clock, logged.clock)) return version;
+    const includesLog = logged !== null && covers(version.clock, logged.clock);
+    if (!includesLog || !this.#surviving.notes.rules.keepsReceipts) return version;
     const edits = notes.writersOf(note).map((editor) => lastAcceptedEdit(note, editor, notes));
     return withArrivals(version, edits);
   }

@@ -71,7 +71,7 @@ export class PermanentDeletions {
       await this.#repeatDeletion(note, mayPurge);
   }
 
-  /** A keystroke can bring the note back just before the purge. It would then exist twice, so this starts over. */
+  /** A keystroke can bring the note back just before the purge. It would then exist twice, so the deletion is retried. */
   async #repeatDeletion(note: NoteId, mayPurge: boolean): Promise<void> {
     const { notes, consensus, commitProgress } = this.#surviving;
     do {
