@@ -8,6 +8,7 @@ import {
   type CommentThread,
 } from '../../../../src/notes/text/comment-threads.ts';
 import { criticMarksIn, writeComment } from '../../../../src/notes/text/critic-marks.ts';
+import type { Attempt } from '../model/ledger.ts';
 import { wordsIn } from '../model/words.ts';
 import { Skip } from '../model/world.ts';
 import { noteAction, type SeenNote } from './seen-note.ts';
@@ -61,7 +62,7 @@ export const suggestions = {
     const line = await chooseSuggestion(seen, turn);
     if (line.isOutdated) throw new Skip();
     const accepted = turn.call('suggestions.accept', { note: seen.note, suggestion: line.suggestion });
-    seen.changesTo(afterAccepting(seen.text, line), accepted);
+    recordDecision(seen, turn, line, seen.changesTo(afterAccepting(seen.text, line), accepted));
   }),
   acceptAll: noteAction(async (seen, turn) => {
     const lines = (await suggestionsIn(seen, turn)).filter(({ isOutdated }) => !isOutdated);
@@ -71,14 +72,17 @@ export const suggestions = {
     const allAccepted = turn.call('suggestions.acceptAll', { note: seen.note }).then(({ accepted }) => {
       if (accepted < lines.length) throw new Skip();
     });
-    for (const line of lines) seen.changesTo(afterAccepting(seen.text, line), allAccepted);
+    for (const line of lines)
+      recordDecision(seen, turn, line, seen.changesTo(afterAccepting(seen.text, line), allAccepted));
   }),
   reject: noteAction(async (seen, turn) => {
-    const { suggestion, before } = await chooseSuggestion(seen, turn);
+    const line = await chooseSuggestion(seen, turn);
+    const { suggestion, before } = line;
     // A merge may have moved the suggestion to a line without its words.
-    const lines = seen.text.split('\n').filter((line) => line.includes(`"${before}" → `));
+    const lines = seen.text.split('\n').filter((each) => each.includes(`"${before}" → `));
     turn.ledger.touches(turn.laptop, [before, ...lines].join(' '));
-    seen.changesTo(seen.text, turn.call('suggestions.reject', { note: seen.note, suggestion }));
+    const rejected = turn.call('suggestions.reject', { note: seen.note, suggestion });
+    recordDecision(seen, turn, line, seen.changesTo(seen.text, rejected));
   }),
 } satisfies Actions;
 
@@ -101,6 +105,13 @@ async function chooseSuggestion(seen: SeenNote, turn: Turn): Promise<SuggestionL
   const line = turn.choose(await suggestionsIn(seen, turn), ({ before, after }) => before + after);
   seen.say(`${line.before} → ${line.after}`);
   return line;
+}
+
+function recordDecision({ text }: SeenNote, turn: Turn, { place }: SuggestionLine, attempt: Attempt): void {
+  const { threads } = threadsOf(criticMarksIn(text));
+  const { comments = [] } = threads.find(({ places }) => places.some(({ to }) => to === place[1])) ?? {};
+  for (const { decisions } of turn.ledger.itemsOf(comments.map(({ source }) => source).join('')))
+    decisions.push(attempt);
 }
 
 /** The ledger only needs to know the comment's word and line. */

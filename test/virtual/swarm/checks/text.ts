@@ -33,7 +33,8 @@ function checkNothingLost(world: World, { notes, recovered, binned, closedCommen
     const { key, written, mayBeGone, mayBeBinned } = item;
     if (!ledger.isBinding(written) || mayBeGone || readable.has(key)) continue;
     // Only the laptop that closes a thread in a draft keeps the record of it.
-    if (item.erasures.some((closing) => closing.round === written.round && ledger.hasDeparted(closing))) continue;
+    const closings = [...item.erasures, ...item.decisions];
+    if (closings.some((closing) => closing.round === written.round && ledger.hasDeparted(closing))) continue;
     if (mayBeBinned && (inBin.has(key) || ledger.had(written.note, 'bin emptied'))) continue;
     world.fail(`${kindOf(item)} ${inBin.has(key) ? 'binned unseen' : 'lost'}`, describeItem(item));
   }

@@ -20,6 +20,8 @@ export interface Item {
   readonly written: Attempt;
   /** The attempts that deleted the word, or closed the comment's thread. */
   readonly erasures: Attempt[];
+  /** The attempts to accept or reject the comment's suggestion. */
+  readonly decisions: Attempt[];
   /** The attempts that brought the item back, for example by restoring a version. */
   readonly revivals: Attempt[];
   /** Everyone who changed the item's line, with the last round in which they did. */
@@ -169,6 +171,7 @@ export class Ledger {
           key,
           written: attempt,
           erasures: [],
+          decisions: [],
           revivals: [],
           touchedBy: new Map(),
           isOnNewLine: changedLines.size === 0,
