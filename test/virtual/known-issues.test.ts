@@ -190,6 +190,19 @@ knownIssue(
   (text) => expect(text).not.toContain('\n\n'),
 );
 
+knownIssue(
+  'a thread that two people reopen at the same time appears once',
+  { base: 'Bring a rope.' },
+  async ({ office: { time }, note, ana, bo }) => {
+    const splices = [
+      { from: 8, to: 8, insert: '{==' },
+      { from: 12, to: 12, insert: `==}${question}` },
+    ];
+    await time.finish(Promise.all([ana, bo].map((laptop) => laptop.call('notes.edit', { note, splices }))));
+  },
+  (text) => expect(text).toBe(`Bring a {==rope==}${question}.`),
+);
+
 const resolvable = `- tent\n- {==rope==}${question} and pegs\n- maps`;
 knownIssue(
   'a resolved thread stays closed when an edit keeps its deleted line',
