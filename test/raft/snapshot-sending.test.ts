@@ -342,3 +342,19 @@ describe('A learner', () => {
     expect(leader.status).toMatchObject({ commitIndex: 7, configuration: { voters: [A, B, D], learners: [] } });
   });
 });
+
+describe('a snapshot that is withheld', () => {
+  it.each([
+    ['is offered to a voter until the withheld entries are committed', 1, true],
+    ['is not offered to a voter after that', 0, false],
+  ])('%s', (_name, uncommitted, isOffered) => {
+    const leader = compactedLeader();
+    leader.propose(11);
+    leader.accept(B, leader.status.lastIndex);
+    leader.step({ type: 'withhold', before: asLogIndex(leader.status.commitIndex + uncommitted) });
+    rejectFromC(leader);
+    leader.pass(heartbeatMs);
+    const offers = leader.effectsOf('send').filter(({ message }) => message.type === 'snapshot-offer');
+    expect(offers.length > 0).toBe(isOffered);
+  });
+});
