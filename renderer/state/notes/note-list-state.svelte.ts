@@ -111,7 +111,7 @@ export class NoteListState {
       const { notes } = await this.#connection.call('notes.list', {});
       this.#take(SortedNotes.of(sortByLastChanged(notes.map(ignoreTagRename))));
     } catch (error) {
-      // These states have screens of their own. An error in the list would only appear briefly, once they are over.
+      // Other screens explain these states. A stored error would flash in the list when they end.
       const isWithoutNotes = ['not-a-member', 'damaged'].includes(failureCode(error));
       if (isWithoutNotes) this.#sorted = null;
       this.#failure = isWithoutNotes ? null : failureCode(error);

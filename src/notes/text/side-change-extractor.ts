@@ -2,8 +2,8 @@ import { ChangeSet, type ChangeDesc, type Text } from '@codemirror/state';
 import { applyChanges } from './apply-changes.ts';
 
 /**
- * Picks the changes of one side out of a sequence, as if the other changes had not happened. Replacing part of the text
- * that one side has inserted makes no sense without that text, so it counts for that side, whoever has done it.
+ * Picks the changes of one side out of a sequence, as if the other changes had not happened. An edit that replaces
+ * part of one side's new text counts for that side. For example, Bo's tick in Ana's new task would otherwise be a lone `x`.
  */
 export class SideChangeExtractor {
   changes: ChangeSet;
@@ -17,15 +17,15 @@ export class SideChangeExtractor {
   }
 
   include(changes: ChangeSet): void {
-    if (isInsideRemovedText(changes, this.#undo)) this.#exclude(changes);
+    if (editsRemovedText(changes, this.#undo)) this.#exclude(changes);
     else this.#include(changes);
   }
 
   exclude(changes: ChangeSet): void {
-    const isInsideOwnText =
-      !isInsideRemovedText(changes, this.#undo) &&
-      isInsideRemovedText(changes.mapDesc(this.#undo), this.changes.invertedDesc);
-    if (isInsideOwnText) this.#include(changes);
+    const editsOwnText =
+      !editsRemovedText(changes, this.#undo) &&
+      editsRemovedText(changes.mapDesc(this.#undo), this.changes.invertedDesc);
+    if (editsOwnText) this.#include(changes);
     else this.#exclude(changes);
   }
 
@@ -41,8 +41,11 @@ export class SideChangeExtractor {
   }
 }
 
-/** Pure insertions do not count, because a rebase can put them into text that their author never saw. */
-function isInsideRemovedText(changes: ChangeDesc, removal: ChangeDesc): boolean {
+/**
+ * True if every change replaces text inside a range that `removal` deletes. Pure insertions do not count, because a rebase
+ * can put them into text that their author never saw.
+ */
+function editsRemovedText(changes: ChangeDesc, removal: ChangeDesc): boolean {
   let isInside = !changes.empty;
   changes.iterChangedRanges((from, to) => (isInside &&= from < to && removal.touchesRange(from, to) === 'cover'));
   return isInside;

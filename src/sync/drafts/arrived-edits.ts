@@ -8,7 +8,7 @@ import type { EditorId, NoteId } from '../../notes/types.ts';
 
 type Log = Pick<NotesState, 'lastAccepted' | 'lastEditAtMs'>;
 
-/** Includes the edit's time, because an outdated outbox or another epoch can reuse its sequence number. */
+/** Identifies an editor's last accepted edit. Its time matters, because an outdated outbox or another epoch can reuse its sequence number. */
 export function lastAcceptedEdit(note: NoteId, editor: EditorId, log: Log): EditRef {
   return { editor, sequence: log.lastAccepted(note, editor), atMs: log.lastEditAtMs(note, editor) };
 }
