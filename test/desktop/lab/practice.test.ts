@@ -55,9 +55,20 @@ describe('the practice lab', () => {
     for (let faster = 0; faster < steps; faster += 1) await app.get('lab-faster').click();
   }
 
-  /** Steps back until the latest event has this type. */
+  const time = () => app.get('lab-time').getAttribute('data-ms');
+
+  /** One more frame can arrive after a pause. Frames arrive in order, so none is left after seeking to the start and back. */
+  async function pauseAtEnd(): Promise<void> {
+    await app.get('lab-slider').press('Home');
+    await expect.poll(time).toBe('0');
+    await press('End');
+    await expect.poll(time).not.toBe('0');
+    await app.get('lab-play').focus();
+  }
+
+  /** Pauses, and steps back until the latest event has this type. */
   async function stepBackTo(type: LabEvent['type']): Promise<void> {
-    const time = () => app.get('lab-time').getAttribute('data-ms');
+    await pauseAtEnd();
     while ((await app.get('lab-sentence').getAttribute('data-event')) !== type) {
       const before = await time();
       await press('ArrowLeft');
@@ -105,7 +116,6 @@ describe('the practice lab', () => {
     await press('b');
     await press('.');
     await expect.poll(texts).toEqual(Array(5).fill('rope · bread'));
-    await press('.');
     await stepBackTo('rolled-back');
     expect(await app.get('lab-sentence').innerText()).toBe('Ana drops “bread” from its log.');
   });
@@ -121,7 +131,6 @@ describe('the practice lab', () => {
     await press('a');
     await press('.');
     await leaders().waitFor();
-    await press('.');
     await stepBackTo('not-elected');
     expect(await app.get('lab-sentence').innerText()).toContain('asked at the same time');
     await checkScreen(app, 'practice-split-vote');
@@ -184,7 +193,7 @@ describe('the practice lab', () => {
     await app.get('bug-off').click();
     await app.get('bug-rule').waitFor();
     await app.get('lab-slider').fill('800');
-    await expect.poll(() => app.get('lab-time').getAttribute('data-ms')).toBe('800');
+    await expect.poll(time).toBe('800');
     await expect.poll(() => app.get('safety').innerText()).toBe('All rules hold');
   });
 
