@@ -251,7 +251,41 @@ describe.each([log, 'Ana'])('a thread that %s has resolved', (writer) => {
     expect(text.line(2).text).toBe('- red ropes');
   });
 
-  it('keeps only the new reply on such a line', () => {
+  describe('across several lines', () => {
+    const [opening, closing] = ['{>>#00000c<<}{==', `==}${comment('c', 'Why?')}`];
+    const [first, last] = [`\n- long ${opening}rope`, `\n- steel pegs${closing} too`];
+    const start = committed(`- tents\n- maps\n- soup${first}${last}\n- oil`);
+    const closed = replaced(start, writer, ['long', 'short'], ['too', 'as well'], [opening, ''], [closing, '']);
+
+    it.each([
+      ['its first line', first],
+      ['its last line', last],
+      ['all its lines', first + last],
+    ])('stays closed if a colleague has moved and reworded %s', (_, lines) => {
+      const reworded = lines.replace('long', 'red').replace('too', 'only');
+      const { text } = merge(closed, replaced(start, 'Bo', [lines, ''], ['tents', `tents${reworded}`])).note;
+      expect(text.toString()).not.toMatch(/[{}]/);
+    });
+
+    it('stays open if it was deleted with its lines, although a new line has its last word', () => {
+      const deleted = replaced(start, writer, [first + last, ''], ['tents', 'tents\n- old pegs']);
+      const { text } = merge(deleted, replaced(start, 'Bo', ['long', 'red'], ['too', 'only'])).note;
+      expect(text.toString()).toContain(`${opening}rope\n- steel pegs${closing}`);
+    });
+
+    it('leaves a start mark alone that someone has just typed in code', () => {
+      const code = '`{>>#00000d<<}{==`';
+      expect(merge(closed, replaced(start, 'Bo', ['tents', `tents ${code}`])).note.text.toString()).toContain(code);
+    });
+
+    it('keeps a new reply on its passage', () => {
+      const moved = (first + last).replace('long', 'red').replace(' too', `${reply} only`);
+      const { text } = merge(closed, replaced(start, 'Bo', [first + last, ''], ['tents', `tents${moved}`])).note;
+      expect(text.toString()).toContain(`- red ${opening}rope\n- steel pegs==}${reply} only`);
+    });
+  });
+
+  it('keeps only the new reply on a moved line', () => {
     expect(merge(resolved, moveAndReword(reply)).note.text.line(2).text).toBe(`- red {==rope==}${reply}`);
   });
 
