@@ -61,6 +61,8 @@ export interface LevelRules {
   readonly recordsPins: boolean;
   /** A deletion goes back to its author if another edit has commented on the deleted text, or changed a deleted word or line. */
   readonly returnsDeletionsOfEditedText: boolean;
+  /** An edit goes back to its author if another edit has inserted the same comment, so that a thread is reopened once. */
+  readonly returnsRepeatedComments: boolean;
   /** Comment markup neither starts a revision nor counts as deleted text (revisions/grouping.ts). */
   readonly versionsIgnoreComments: boolean;
   /** A visitor's first edit begins an ordinary revision. Earlier levels treat it as a restore, which takes no further edits. */
@@ -126,6 +128,7 @@ const level1: LevelRules = {
   recordsRestores: false,
   recordsPins: false,
   returnsDeletionsOfEditedText: false,
+  returnsRepeatedComments: false,
   versionsIgnoreComments: false,
   continuesVisitorRevisions: false,
   keepsReceipts: false,
@@ -213,6 +216,7 @@ const level7: LevelRules = {
   recordsRestores: true,
   recordsPins: true,
   returnsDeletionsOfEditedText: true,
+  returnsRepeatedComments: true,
   versionsIgnoreComments: true,
   continuesVisitorRevisions: true,
   keepsReceipts: true,

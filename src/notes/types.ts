@@ -287,7 +287,7 @@ export type NoEffectReason =
   | 'bin-full' // the deletion by an observer would push other notes out of the bin
   | 'bad-change' // wrong length, not a change set
   | 'bad-base' // an unknown version, or one before the last edit of this editor
-  | 'base-too-old' // older than the kept history, too much work to rebase, or touches text that has since been deleted
+  | 'base-too-old' // older than the kept history, too much work to rebase, or clashes with an edit that it has missed
   | 'duplicate-edit' // this (editor, sequence) or this draft was already processed: not an error
   | 'edit-out-of-order'
   | 'false-clock' // a draft claims steps of the log that do not exist

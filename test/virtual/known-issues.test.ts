@@ -191,14 +191,15 @@ knownIssue(
 );
 
 knownIssue(
-  'a thread that two people reopen at the same time appears once',
+  'a thread that a window and a script on one laptop reopen at the same time appears once',
   { base: 'Bring a rope.' },
-  async ({ office: { time }, note, ana, bo }) => {
-    const splices = [
-      { from: 8, to: 8, insert: '{==' },
-      { from: 12, to: 12, insert: `==}${question}` },
-    ];
-    await time.finish(Promise.all([ana, bo].map((laptop) => laptop.call('notes.edit', { note, splices }))));
+  async ({ office: { time }, note, bo }) => {
+    const splices = threadSplices(8, 'rope', 'aaaaaa', question);
+    const window = await time.finish(bo.open(note));
+    window.update([window.state.update({ changes: splices })]);
+    await time.finish(bo.call('notes.edit', { note, splices }));
+    window.session.send();
+    await time.pass(1_000);
   },
   (text) => expect(text).toBe(`Bring a {==rope==}${question}.`),
 );

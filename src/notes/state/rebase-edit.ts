@@ -1,7 +1,7 @@
 import type { Text } from '@codemirror/state';
 import type { LevelRules } from '../feature-levels.ts';
 import type { NoteHistory } from '../recent-edits/note-history.ts';
-import { addsCommentIn } from '../text/added-comments.ts';
+import { addedComments, addsCommentIn, repeatsComment } from '../text/added-comments.ts';
 import { wouldJoinAddedLine } from '../text/added-lines.ts';
 import { countChangedRanges, insertedLength, parseChanges } from '../text/change-json.ts';
 import { rebaseOver } from '../text/rebase.ts';
@@ -44,6 +44,7 @@ export function rebaseEdit(
   if (insertedLength(made) > limits.editLength) return 'too-large';
 
   let rebased: Edit = { changes: made, continues, ...(rules.namesVisitors && validAuthors(authors)) };
+  const comments = rules.returnsRepeatedComments && since.length > 0 ? addedComments(made) : null;
   let work = 0;
   let deletesEditedText = false;
   for (const accepted of since) {
@@ -56,6 +57,7 @@ export function rebaseEdit(
     if (rules.returnsEditsOfDeletedText && touchesAny(rebased.changes, deletedRanges(accepted.changes)))
       return 'base-too-old';
     if (rules.returnsEditsAtAddedLines && wouldJoinAddedLine(accepted.changes, rebased)) return 'base-too-old';
+    if (comments !== null && repeatsComment(accepted.changes, comments)) return 'base-too-old';
     if (rules.returnsDeletionsOfEditedText) {
       const deleted = deletedRanges(rebased.changes);
       if (addsCommentIn(accepted.changes, deleted)) return 'base-too-old';

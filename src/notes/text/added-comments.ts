@@ -1,6 +1,8 @@
 // The state machine depends on this file from feature level 7 on, so changing its results requires a new level.
 import type { ChangeSet } from '@codemirror/state';
-import { mayHaveCriticMarks } from './critic-marks.ts';
+import { mayHaveCriticMarks, signaturePattern } from './critic-marks.ts';
+
+const anySignature = new RegExp(signaturePattern, 'g');
 
 /** Returns true if `changes` inserts a comment mark in or directly beside one of the ordered ranges. */
 export function addsCommentIn(changes: ChangeSet, ranges: readonly Readonly<Record<'from' | 'to', number>>[]): boolean {
@@ -11,4 +13,18 @@ export function addsCommentIn(changes: ChangeSet, ranges: readonly Readonly<Reco
     adds ||= (ranges[next]?.from ?? Infinity) <= to && mayHaveCriticMarks(inserted.toString());
   });
   return adds;
+}
+
+/** Returns the signatures of the comments that `changes` inserts. Unsigned comments can be identical by chance. */
+export function addedComments(changes: ChangeSet): ReadonlySet<string> {
+  const comments = new Set<string>();
+  changes.iterChanges((_fromA, _toA, _fromB, _toB, inserted) => {
+    for (const [signature] of inserted.toString().matchAll(anySignature)) comments.add(signature);
+  });
+  return comments;
+}
+
+/** Whether `changes` inserts one of these comments too, as when two people reopen the same thread. */
+export function repeatsComment(changes: ChangeSet, comments: ReadonlySet<string>): boolean {
+  return comments.size > 0 && [...addedComments(changes)].some((comment) => comments.has(comment));
 }

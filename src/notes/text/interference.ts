@@ -1,5 +1,5 @@
 import type { ChangeSet, Text } from '@codemirror/state';
-import { addsCommentIn } from './added-comments.ts';
+import { addedComments, addsCommentIn, repeatsComment } from './added-comments.ts';
 import { criticMarksIn, readComment } from './critic-marks.ts';
 import { deletedRanges, includesWordStart, touchesAny } from './deleted-ranges.ts';
 import type { Edit } from './rebase.ts';
@@ -152,6 +152,11 @@ function typesOnDeletedLine(typing: ChangeSet, deleting: ChangeSet, text: Text):
 
 function deletionsAcrossLines(changes: ChangeSet, text: Text): ReturnType<typeof deletedRanges> {
   return deletedRanges(changes).filter(({ from, to }) => text.lineAt(from).to < to);
+}
+
+/** Whether both insert the same comment. A rebase would keep both copies of a reopened thread, whereas a merge keeps one. */
+export function addsSameComment(other: ChangeSet, { changes }: Edit): boolean {
+  return repeatsComment(other, addedComments(changes));
 }
 
 /**

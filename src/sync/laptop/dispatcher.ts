@@ -165,6 +165,8 @@ export class Dispatcher {
   }
 
   prepareRecovery(epoch: number): void {
+    // Recovery commits the log's tail. Draft pending edits first, so that they are merged with it rather than rebased over it.
+    for (const open of [...this.#inUse.open.values()]) if (open.session.hasWaitingText) this.#moveToDraft(open);
     this.#drafts.prepareRecovery(epoch);
   }
 

@@ -2,6 +2,7 @@ import { rulesOf } from '../../notes/feature-levels.ts';
 import type { NoteSession } from '../session/note-session.ts';
 import { wouldJoinAddedLine } from '../../notes/text/added-lines.ts';
 import {
+  addsSameComment,
   resolvesSameSuggestion,
   interferesWith,
   strandsText,
@@ -86,6 +87,7 @@ export class RebaseGuard {
     // regardless.
     if (rules.returnsEditsOfDeletedText && (meets(deletesLineOf) || meets(resolvesSameSuggestion))) return true;
     if (rules.returnsDeletionsOfEditedText && meets(strandsText)) return true;
+    if (rules.returnsRepeatedComments && meets(addsSameComment)) return true;
     return rules.returnsEditsAtAddedLines && meets(wouldJoinAddedLine);
   }
 

@@ -1,4 +1,4 @@
-import { ChangeSet, type ChangeDesc } from '@codemirror/state';
+import { ChangeSet, type ChangeDesc, type Text } from '@codemirror/state';
 import type { DraftEdit, DraftStep, VersionId } from '../drafts/messages.ts';
 import { highestSequence, type LocalWriter } from '../drafts/local-writer.ts';
 import { PendingFindings } from '../drafts/pending-findings.ts';
@@ -14,7 +14,7 @@ import { newNote, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { applyStep, repeatEdit, retitle, stepRulesIn, type StepRules } from '../../notes/stamps/steps.ts';
 import { authorOf } from '../../notes/text/author-ids.ts';
 import { changesToJson, parseChanges } from '../../notes/text/change-json.ts';
-import { interferesWith, strandsText } from '../../notes/text/interference.ts';
+import { addsSameComment, interferesWith, strandsText } from '../../notes/text/interference.ts';
 import { authorsIn, visitorAt } from '../../notes/text/edit-authors.ts';
 import { rebaseOver, type Edit } from '../../notes/text/rebase.ts';
 import { keepsSurrogatePairs } from '../../notes/text/unicode.ts';
@@ -284,8 +284,8 @@ export class SessionDraft {
 
   /**
    * Runs on the sequencer to order a neighbour's edit, and returns the step to pass to `apply`. Returns null if the
-   * edit is invalid or a duplicate, would strand text, or has missed a merge or an old step. Its author then turns
-   * it into a local step, which is merged word by word.
+   * edit is invalid or a duplicate, would strand text or repeat a comment, or has missed a merge or an old step. Its
+   * author then turns it into a local step, which is merged word by word.
    */
   order(edit: DraftEdit, writer: LocalWriter, nowMs: number): DraftStep | null {
     const { editor, sequence, continues, atMs } = edit;
@@ -297,7 +297,7 @@ export class SessionDraft {
     let rebased: Edit = { changes: made, continues, ...authorsIn(edit) };
     for (const [i, missed] of since.entries()) {
       const before = this.#recentVersions.at(i - since.length);
-      if (before !== undefined && strandsText(missed.changes, rebased, before.text)) return null;
+      if (before !== undefined && cannotRebase(missed.changes, rebased, before.text)) return null;
       rebased = rebaseOver(rebased, missed);
     }
     const { changes } = rebased;
@@ -311,7 +311,7 @@ export class SessionDraft {
     const [waiting, { text }] = [this.#waiting.asOneEdit(), this.#version];
     if (waiting === null || step.base !== this.id || step.editor === this.#waiting.editor) return false;
     const changes = parseChanges(step.changes, text.length);
-    return changes !== null && strandsText(changes, waiting, text);
+    return changes !== null && cannotRebase(changes, waiting, text);
   }
 
   /** Applies a step from the sequencer. Returns its effect on the local text, or null if the step does not fit. */
@@ -398,4 +398,8 @@ export class SessionDraft {
 function lastChangeOf({ title, runs, earlier }: StampedNote): DraftChange | null {
   const edits = [title.edit, ...runs.slice().map(({ edit }) => edit), earlier.at(-1)?.replacedBy ?? null];
   return edits.reduce((last, edit) => (edit !== null && edit.atMs >= (last?.atMs ?? 0) ? edit : last));
+}
+
+function cannotRebase(missed: ChangeSet, edit: Edit, text: Text): boolean {
+  return strandsText(missed, edit, text) || addsSameComment(missed, edit);
 }
