@@ -81,7 +81,7 @@ function checkPurgedNotes(world: World, { notes, reader }: Outcome): void {
     const isInRound = ({ round }: Attempt): boolean => round === attempt.round;
     const wasWithdrawn = ledger.withdrawnDeletions.some((each) => each.note === note && isInRound(each));
     if (wasWithdrawn && ledger.recoveries.some(isInRound)) continue;
-    if (mayHaveCancellingEdits(ledger, note)) continue;
+    if (mayHaveCancellingEdits(ledger, note) || wasEditedOnBothSides(ledger, attempt)) continue;
     const hasNewComment = (successor: string): boolean =>
       partsOf(reader)
         .notes.closedThreadsOf(successor)
@@ -97,6 +97,16 @@ function mayHaveCancellingEdits(ledger: Ledger, note: string): boolean {
     .filter(({ attempt, field }) => field === 'exists' && ledger.originalOf(attempt.note) === ledger.originalOf(note))
     .map(({ value }) => value);
   return values.slice(values.lastIndexOf(false) + 1).length >= 2;
+}
+
+/** Both sides of a recovery can make the same change, such as adding a tag. A purge leaves no text to compare it with. */
+function wasEditedOnBothSides(ledger: Ledger, { note, round }: Attempt): boolean {
+  const edits = ledger.assignmentsTo(note, 'exists').filter(({ value }) => value === true);
+  return ledger.recoveries.some((recovery) => {
+    const since = edits.filter(({ attempt }) => attempt.round === round && attempt.atMs > recovery.atMs);
+    const editors = new Set(since.map(({ attempt }) => attempt.by));
+    return recovery.round === round && editors.has(recovery.by) && editors.size > 1;
+  });
 }
 
 async function checkPurgedDisks(world: World, { notes, binned }: Outcome): Promise<void> {

@@ -21,9 +21,10 @@ export function wordsIn(text: string): string[] {
   return withoutCriticMarks(text).match(wordPattern) ?? [];
 }
 
-/** Identifies each comment by its last word, as `>Kamo12z`. */
+/** Identifies each comment by its last word, as `>Kamo12z`. Skips a suggestion that only quotes that word from its passage. */
 export function commentsIn(text: string): string[] {
-  return Array.from(text.matchAll(/([A-Z][a-y]{3}\d+z)"?<<\}/g), ([, word]) => `>${word}`);
+  const comments = text.matchAll(/\{>>([^{}]*)([A-Z][a-y]{3}\d+z)"?<<\}/g);
+  return [...comments].flatMap(([, start, word]) => (start!.includes(word!) ? [] : `>${word}`));
 }
 
 export function isComment(item: string): boolean {
