@@ -131,7 +131,10 @@ function wasPasted(match: Occurrence, before: SearchableText, after: SearchableT
   return right === undefined || before.occurrencesOf(right).some(({ context: [earlier] }) => earlier.length === 0);
 }
 
-/** Returns the best match for the original at `from`, among the candidates that no other original matches as well. */
+/**
+ * Returns the best match for the original at `from`, among the candidates that no other original matches as well. A
+ * candidate that was split off its line has no context left to compare, so only an original without a better match can claim it.
+ */
 function counterpartOf(
   from: number,
   originals: readonly Occurrence[],
@@ -141,10 +144,21 @@ function counterpartOf(
   if (own === undefined) return null;
   const likeness = (a: Occurrence, b: Occurrence): number =>
     sharedWeight(a.context, b.context) + Number(a.context.every((side, i) => side.length === b.context[i]?.length)) / 2;
-  const unclaimed = candidates.filter((candidate) =>
-    originals.every((other) => other === own || likeness(other, candidate) < likeness(own, candidate)),
-  );
-  return unclaimed.sort((a, b) => likeness(own, b) - likeness(own, a))[0] ?? null;
+  const others = originals.filter((other) => other !== own);
+  const neighbours = new Set(own.context.flat());
+  const isSplitOff = (candidate: Occurrence): boolean => candidate.context.flat().every((word) => neighbours.has(word));
+  const hasBetterMatch = (other: Occurrence, than: Occurrence): boolean => {
+    const fit = likeness(other, than);
+    return candidates.some((each) => likeness(other, each) > fit);
+  };
+  const isClaimed = (candidate: Occurrence): boolean => {
+    const fit = likeness(own, candidate);
+    return others.some(
+      (other) => likeness(other, candidate) >= fit && !(isSplitOff(candidate) && hasBetterMatch(other, candidate)),
+    );
+  };
+  const bestFirst = candidates.toSorted((a, b) => likeness(own, b) - likeness(own, a));
+  return bestFirst.find((candidate) => !isClaimed(candidate)) ?? null;
 }
 
 function sharedWeight(a: Context, b: Context): number {
