@@ -81,7 +81,7 @@ function checkPurgedNotes(world: World, { notes, reader }: Outcome): void {
     const isInRound = ({ round }: Attempt): boolean => round === attempt.round;
     const wasWithdrawn = ledger.withdrawnDeletions.some((each) => each.note === note && isInRound(each));
     if (wasWithdrawn && ledger.recoveries.some(isInRound)) continue;
-    if (mayHaveCancellingEdits(ledger, note) || wasEditedOnBothSides(ledger, attempt)) continue;
+    if (mayHaveCancellingEdits(ledger, attempt) || wasEditedOnBothSides(ledger, attempt)) continue;
     const hasNewComment = (successor: string): boolean =>
       partsOf(reader)
         .notes.closedThreadsOf(successor)
@@ -91,12 +91,12 @@ function checkPurgedNotes(world: World, { notes, reader }: Outcome): void {
   }
 }
 
-/** Edits after the last deletion justify a rescue, even if one of them undoes another. */
-function mayHaveCancellingEdits(ledger: Ledger, note: string): boolean {
-  const values = ledger.assignments
+/** An edit after the last deletion justifies a rescue, even if it undoes another that the deleter has not seen. */
+function mayHaveCancellingEdits(ledger: Ledger, { note, round }: Attempt): boolean {
+  const changes = ledger.assignments
     .filter(({ attempt, field }) => field === 'exists' && ledger.originalOf(attempt.note) === ledger.originalOf(note))
-    .map(({ value }) => value);
-  return values.slice(values.lastIndexOf(false) + 1).length >= 2;
+    .filter(({ attempt }) => attempt.round >= round);
+  return changes.at(-1)?.value === true && changes.filter(({ value }) => value === true).length >= 2;
 }
 
 /** Both sides of a recovery can make the same change, such as adding a tag. A purge leaves no text to compare it with. */

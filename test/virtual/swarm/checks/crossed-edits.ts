@@ -53,6 +53,11 @@ export function isOnContestedLine(ledger: Ledger, { passage = '' }: Item, closin
   return erasures.some((each) => each.deletesLine === true && mayFollow(each) && deletesContestedLine(ledger, each));
 }
 
+/** True if a word appeared twice, and two people each deleted a copy in the same round. */
+export function wereBothCopiesErased({ copyErasures }: Item): boolean {
+  return copyErasures.some((a) => copyErasures.some((b) => a.by !== b.by && a.round === b.round));
+}
+
 function erasedWords(ledger: Ledger, attempt: Attempt): Item[] {
   return [...ledger.items.values()].filter(({ key, erasures }) => !isComment(key) && erasures.includes(attempt));
 }

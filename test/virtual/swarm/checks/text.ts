@@ -8,6 +8,7 @@ import {
   isContestedReplacement,
   isInTickedAndRewrittenTask,
   isOnContestedLine,
+  wereBothCopiesErased,
 } from './crossed-edits.ts';
 import { describeItem, type Outcome } from './outcome.ts';
 import type { NoteView } from './views.ts';
@@ -35,6 +36,7 @@ function checkNothingLost(world: World, { notes, recovered, binned, closedCommen
     // Only the laptop that closes a thread in a draft keeps the record of it.
     const closings = [...item.erasures, ...item.decisions];
     if (closings.some((closing) => closing.round === written.round && ledger.hasDeparted(closing))) continue;
+    if (wereBothCopiesErased(item)) continue;
     if (mayBeBinned && (inBin.has(key) || ledger.had(written.note, 'bin emptied'))) continue;
     world.fail(`${kindOf(item)} ${inBin.has(key) ? 'binned unseen' : 'lost'}`, describeItem(item));
   }

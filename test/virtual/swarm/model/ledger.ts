@@ -1,5 +1,6 @@
 import type { SharedScope, VisitAccess } from '../../../../src/api/contract.ts';
 import type { Laptop } from '../../support/laptop.ts';
+import { countOf } from '../../support/versions.ts';
 import type { Writer } from '../../visitors/writer.ts';
 import { fragmentsIn, isComment, itemsIn, wordsIn } from './words.ts';
 
@@ -26,6 +27,8 @@ export interface Item {
   readonly revivals: Attempt[];
   /** Everyone who changed the item's line, with the last round in which they did. */
   readonly touchedBy: Map<Laptop, number>;
+  /** The attempts that deleted one of two copies of the word. */
+  readonly copyErasures: Attempt[];
   readonly isOnNewLine: boolean;
   isTypedByKey?: true;
   /** A visitor's attempts are recorded under the host's laptop. */
@@ -173,6 +176,7 @@ export class Ledger {
           erasures: [],
           decisions: [],
           revivals: [],
+          copyErasures: [],
           touchedBy: new Map(),
           isOnNewLine: changedLines.size === 0,
         });
@@ -182,6 +186,7 @@ export class Ledger {
       item.erasures.push(attempt);
       if (!isComment(item.key)) item.mayBeGone = true;
     }
+    for (const word of lostCopies(before, after)) this.items.get(word)?.copyErasures.push(attempt);
     for (const fragment of onlyIn(before, after, fragmentsIn))
       for (const item of this.typedWordsStartingWith(fragment)) item.mayBeGone = true;
     if (after.split('\n').length < before.split('\n').length) attempt.deletesLine = true;
@@ -213,6 +218,13 @@ export class Ledger {
       (each, i) => each.value === value && !all.slice(i + 1).some((later) => replaces(later.attempt, each.attempt)),
     );
   }
+}
+
+/** Returns the words that `before` has twice, and `after` once. */
+function lostCopies(before: string, after: string): string[] {
+  const [had, has] = [wordsIn(before), wordsIn(after)];
+  const repeated = new Set(had.filter((word, at) => had.indexOf(word) < at));
+  return [...repeated].filter((word) => countOf(word, had) === 2 && countOf(word, has) === 1);
 }
 
 /** Returns the parts of `text` that `other` lacks. */
