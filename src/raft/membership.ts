@@ -157,6 +157,7 @@ export function promoteCaughtUpLearners(core: Core): void {
   for (const learner of promotableLearners(core.log.configuration)) {
     const progress = role.peers.get(learner);
     if (progress === undefined || progress.heardAtMs === null || progress.isResting) continue;
+    if (progress.pendingJoinIndex !== null) continue;
     if (progress.matchIndex < progress.catchUp.targetIndex) continue;
     const { electionTimeoutMs } = core.timing;
     const caughtUp = core.nowMs - progress.catchUp.startedAtMs < electionTimeoutMs;
@@ -265,10 +266,10 @@ function invalidRequest(
   return null;
 }
 
-/** True if making this member a voter would delay commits: it is more than one message behind, or unresponsive. */
+/** True if this member is not ready to vote: it is unresponsive, more than one message behind, or lacks the entry that added it. */
 function isBehind(core: Core, leader: Leader, member: MemberId): boolean {
   const progress = leader.peers.get(member);
-  if (progress === undefined || progress.heardAtMs === null) return true;
+  if (progress === undefined || progress.heardAtMs === null || progress.pendingJoinIndex !== null) return true;
   if (silentForMs(core, leader, member) >= core.timing.electionTimeoutMs) return true;
   return progress.matchIndex + limits.messageEntries < core.log.lastIndex;
 }

@@ -172,6 +172,17 @@ describe('A learner', () => {
     expect(leader.status.configuration.voters).toEqual([A, B]);
   });
 
+  it('is not promoted, even on request, until it has the entry that added it', () => {
+    const leader = TestMember.settledLeader({ voters: [A] });
+    leader.requestChange(add(B));
+    leader.accept(B, 2);
+    leader.requestChange([{ type: 'promote', member: B }], 2);
+    expect(leader.settled.at(-1)).toMatchObject({ outcome: { type: 'refused', reason: 'learner-behind' } });
+    expect(leader.status.configuration.learners).toEqual([B]);
+    leader.accept(B, 3);
+    expect(leader.status.configuration.voters).toEqual([A, B]);
+  });
+
   it('that is removed and added again in one term starts without its old acknowledgements', () => {
     const leader = TestMember.settledLeader();
     const staleRound = leader.lastRoundTo(C);
