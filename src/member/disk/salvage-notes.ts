@@ -12,6 +12,7 @@ import {
   type SnapshotMetadata,
   type Term,
 } from '../../raft/types.ts';
+import { exists } from '../../storage/archive.ts';
 import type { SalvagedLog } from '../../storage/log/log-salvage.ts';
 import { openSnapshotStore } from '../../storage/snapshot/snapshot-store.ts';
 import type { StoragePorts } from '../../storage/data-directory.ts';
@@ -91,6 +92,9 @@ async function newestReadable(
   upTo: number,
   ports: StoragePorts,
 ): Promise<{ readonly snapshot: SnapshotMetadata | null; readonly notes: NotesState }> {
+  const none = { snapshot: null, notes: new NotesState() };
+  // Opening the store would create the folder, and the real one could then be archived under another name.
+  if (!(await exists(path, ports.files))) return none;
   try {
     const { store, damaged } = await openSnapshotStore(path, ports);
     for (const error of damaged) missing.push(shortened(error.message));
@@ -109,7 +113,7 @@ async function newestReadable(
     if (isIoError(error)) throw error;
     missing.push(shortened(`The snapshots cannot be read: ${messageOf(error)}`));
   }
-  return { snapshot: null, notes: new NotesState() };
+  return none;
 }
 
 /** Replays a log like a member would. After a gap, it only applies commands that need no earlier state. */

@@ -43,7 +43,10 @@ export class ClusterOpener {
   /** Opens the cluster specified in `member.json`, or starts repairing it. */
   async open(): Promise<void> {
     const { directory, record, network } = this.#parts;
-    if (this.#selfRepair.awaitsAdmission) return this.#requestAdmission();
+    if (this.#selfRepair.awaitsAdmission) {
+      await this.#selfRepair.completeArchive();
+      return this.#requestAdmission();
+    }
     if (await this.#repairIfRestored()) return;
     const opened = await openOrDiagnose(network.self, this.#parts);
     switch (opened.type) {

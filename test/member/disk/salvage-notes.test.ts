@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -53,6 +53,11 @@ describe('Notes salvaged from a corrupt log', () => {
     const { notes, index, completeUpTo, reached, missing } = await read(entries);
     expect(notes.note(camp)).toMatchObject({ title: 'Camp', text: 'tents' });
     expect({ index, completeUpTo, reached, missing }).toEqual({ index: 2, completeUpTo: 2, reached: 2, missing: [] });
+  });
+
+  it('are read without creating a missing snapshot folder', async () => {
+    await read([at(1, create(camp, 'Camp'))]);
+    expect(await readdir(folder)).toEqual([]);
   });
 
   it('reflect a duplicated command only once', async () => {

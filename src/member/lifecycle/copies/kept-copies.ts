@@ -133,7 +133,6 @@ export class KeptCopies {
     const { keptIn, clusterId } = this.#line(record);
     const notesIn = record.damaged === undefined ? keptIn : join(directory.damagedPath, record.damaged);
     try {
-      // Check that the files exist first, because opening the snapshot store would create a missing folder.
       const found = new Set(await directory.files.list(notesIn));
       if (!found.has('log') && !found.has('snapshots')) throw new Error('it contains neither a log nor a snapshot');
       const log = await salvageLog(join(notesIn, 'log'), directory.files);

@@ -5,10 +5,11 @@ import { asMemberId } from '../../../raft/types.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
 import { moveToArchive, unusedDamagedPath, unusedArchivePath } from '../../../storage/archive.ts';
 import type { KeptCopyRecord, MemberAddress, MemberFile, RejoinLimits, RepairRecord } from '../../../storage/types.ts';
+import { logger } from '../../../system/logger.ts';
 import type { DiskRetry } from '../../disk/disk-retry.ts';
 import { requireDiskSpace } from '../../disk/disk-trial.ts';
 import { linkAttachments } from '../../disk/link-attachments.ts';
-import { ApiError } from '../../errors.ts';
+import { ApiError, messageOf } from '../../errors.ts';
 import type { Approval } from '../joining/join-by-request.ts';
 import { recoveredElsewhere } from '../../cluster/membership/recovery/majority-recovery.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';
@@ -144,6 +145,15 @@ export class SelfRepair {
     const members = record.file.members ?? repair.members;
     await record.save({ repair: isIntact ? undefined : { ...repair, over: undefined, members } });
     return isIntact;
+  }
+
+  /** Call this at startup, in case a crash has interrupted the move of a rejoin's files. If it fails, `admitted` tries again. */
+  async completeArchive(): Promise<void> {
+    const { repair } = requireRepair(this.#options.record.file);
+    if (repair.over?.decided !== true) return;
+    await this.#archiveFiles(repair).catch((error: unknown) => {
+      logger.warn(`the earlier notes could not be archived yet: ${messageOf(error)}`);
+    });
   }
 
   /** Moves damaged files away, then asks the other members until there is an outcome. */
