@@ -2,6 +2,7 @@ import type { Results } from '../../../../src/api/contract.ts';
 import type { Splice } from '../../../../src/notes/text/splices.ts';
 import type { NoteWindow } from '../../support/note-window.ts';
 import type { Attempt } from '../model/ledger.ts';
+import { rejoinStepOf } from '../model/member-state.ts';
 import { fragmentsIn, isComment, shortNoteId, wordPattern, wordsIn } from '../model/words.ts';
 import { Skip } from '../model/world.ts';
 import type { Action, Turn } from './turn.ts';
@@ -111,10 +112,13 @@ export class SeenNote {
     const { session } = window;
     const {
       laptop,
+      ledger,
       world: { time, succeededMethods },
     } = this.#turn;
     while (window.takesKeys && !(session.isSettled && session.unsent === null)) {
       if (laptop.isAwake && laptop.member.recordedCluster === null) throw new Skip();
+      // Nobody approves the rejoin of a removed laptop, so its window keeps the text.
+      if (laptop.isAwake && ledger.removals.has(laptop) && rejoinStepOf(laptop)?.type === 'approval') throw new Skip();
       await time.delay(20);
     }
     if (!window.takesKeys) throw new Skip();
