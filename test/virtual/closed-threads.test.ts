@@ -58,6 +58,17 @@ it.each([
   for (const laptop of [ana, chen]) expect((await call(laptop, 'inbox.list', {})).mentions.total).toBe(0);
 });
 
+it.each([
+  ['a window', { intent: 'decide' }],
+  ['a script', {}],
+] as const)("the author's question is kept if a reply arrives just before %s resolves the thread", async (_, flags) => {
+  const { ana, bo, replace, closedFor } = await report(onChairs(question));
+  await replace(ana, question, question + answer);
+  // This is Bo's edit after it has been rebased over the reply.
+  await replace(bo, onChairs(question), 'chairs', flags);
+  expect(await closedFor(ana)).toEqual([['resolved by Bo', 'How many?', 'Order twenty.']]);
+});
+
 it('a thread that is deleted with its text stays readable until its note is permanently deleted', async () => {
   const { office, time, ana, bo, note, call, replace, closedFor } = await report(onChairs(question));
   await replace(ana, `We need ${onChairs(question)} soon.`, '');

@@ -19,7 +19,7 @@ export interface ThreadRemoval {
   readonly thread: CommentThread;
   /** The comments that were removed. Never empty. */
   readonly removed: readonly NoteComment[];
-  /** True if the text still has comments of this thread. */
+  /** True if the thread is still open. A reply that outlives its highlight does not count, because it crossed the closing edit. */
   readonly isPartial: boolean;
   readonly outcome: ThreadOutcome;
 }
@@ -32,11 +32,12 @@ export function threadRemovals(change: TextChange, intent?: EditIntent): ThreadR
   if (!deletesComments(change.changes, change.before)) return [];
   const marks = criticMarksIn(change.after.toString());
   const sources = new Set(marks.map(({ source }) => source));
-  const openKeys = new Set(threadsOf(marks).threads.map(({ key }) => key));
+  const remaining = new Map(threadsOf(marks).threads.map((thread) => [thread.key, thread]));
   return threadsOf(criticMarksIn(change.before.toString())).threads.flatMap((thread) => {
     const removed = thread.comments.filter(({ source }) => !sources.has(source));
     if (removed.length === 0) return [];
-    const isPartial = openKeys.has(thread.key);
+    const rest = remaining.get(thread.key);
+    const isPartial = rest !== undefined && (hasHighlight(rest) || !hasHighlight(thread));
     const isDecision = !isPartial && (intent === undefined ? !deletesAround(thread, change) : intent === 'decide');
     return { thread, removed, isPartial, outcome: isDecision ? outcomeOf(thread, change) : 'removed' };
   });
@@ -55,6 +56,8 @@ export function commentSources(text: Text): Set<string> {
   const comments = criticMarksIn(text.toString()).filter(({ type }) => type === 'comment');
   return new Set(comments.map(({ source }) => source));
 }
+
+const hasHighlight = ({ places }: CommentThread): boolean => places.some(({ tail }) => tail[0]?.type === 'end');
 
 function deletesAround({ places }: CommentThread, { before, changes }: TextChange): boolean {
   let deletes = false;
