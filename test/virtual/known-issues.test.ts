@@ -204,6 +204,45 @@ knownIssue(
   (text) => expect(text).toBe(`Bring a {==rope==}${question}.`),
 );
 
+knownIssue(
+  'a comment keeps its passage if a colleague joins a longer line to it',
+  { base: '- tents\n- [ ] rope\n- old town maps', isOffline: true },
+  async ({ office: { time }, note, ana, bo }) => {
+    const edit = (laptop: Laptop, splices: Splice[]) => time.finish(laptop.call('notes.edit', { note, splices }));
+    await edit(ana, [
+      { from: 7, to: 7, insert: '\n- old town maps' },
+      { from: 18, to: 34, insert: '' },
+    ]);
+    await edit(ana, threadSplices(30, 'rope', 'aaaaaa', question));
+    await edit(bo, [{ from: 18, to: 21, insert: ' with pegs, nails, hammers and ' }]);
+  },
+  (text) => expect(text).toContain('{==rope==}'),
+);
+
+describe('a known issue of removals', () => {
+  let closed: number;
+  beforeAll(async () => {
+    const office = await Office.open({ laptops: 5 });
+    const { time } = office;
+    const [ana, bo, chen] = office.laptops as [Laptop, Laptop, Laptop];
+    const note = await office.createNote(thread);
+    office.arrange('AB', 'CDE');
+    await time.pass(15_000);
+    const splices = replacing(thread, `{==chairs==}${question}${answer}`, 'chairs');
+    await time.finish(bo.call('notes.edit', { note, splices }));
+    await time.pass(5_000);
+    office.arrange('ACDE');
+    await time.pass(15_000);
+    await time.finish(chen.call('remove', { members: [bo.member.self] }));
+    office.arrange('ABCDE');
+    await time.pass(15_000);
+    expect((await time.finish(ana.call('notes.read', { note }))).text).toBe('We need chairs.');
+    closed = (await time.finish(ana.call('threads.closed', { note }))).threads.length;
+    await office.close();
+  });
+  it.fails('a thread that a removed laptop had resolved offline stays readable', () => expect(closed).toBe(1));
+});
+
 const resolvable = `- tent\n- {==rope==}${question} and pegs\n- maps`;
 knownIssue(
   'a resolved thread stays closed when an edit keeps its deleted line',
