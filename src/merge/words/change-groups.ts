@@ -101,22 +101,23 @@ function combinedText(base: readonly string[], a: WordChange, b: WordChange): st
 const separator = /^\s*[,;，、；]/;
 
 /**
- * Two insertions at the same position are both kept. If one is a prefix of the other, a complete entry or sentence is
- * deduplicated, while a partial one is a conflict (null), except in a comma-separated list. Two answers after a colon
- * also conflict.
+ * Two insertions at the same position are both kept. If one is part of the other, a complete entry or sentence is
+ * deduplicated, while words that would be repeated in one sentence are a conflict (null), except in a comma-separated
+ * list. Two answers after a colon also conflict.
  *
  *     Coming: Ana    “, Chris” and “, Christina”    Coming: Ana, Chris, Christina
  *     Coming: Ana    “, Bo” and “, Bo, Chen”        Coming: Ana, Bo, Chen
  *     Parking?       “ no” and “ no problem”        a conflict
+ *     Book a         “ red” and “ big red”          a conflict
  *     Price:         “ 10” and “ 25”                a conflict
  */
 function bothInsertions(previous: string, texts: PerSide<string>): string | null {
   const [short, long] = texts[0].length < texts[1].length ? texts : [texts[1], texts[0]];
   const isEnumeration = texts.every((text) => separator.test(text));
   const areSentences = texts.every((text) => tokensOf(text).some(endsSentence));
-  if (hasWords(short) && long.startsWith(short)) {
-    if (endsAtEntry(short, long.slice(short.length))) return long;
-    if (!isEnumeration) return null;
+  if (hasWords(short)) {
+    if (containsEntries(long, short)) return long;
+    if (!isEnumeration && (long.startsWith(short) || (!areSentences && hasInFirstSentence(long, short)))) return null;
   }
   if (/^[:：]$/.test(previous) && texts.every(hasWords) && !areSentences) return null;
   const [first, later] = inReadingOrder(previous, texts);
@@ -126,10 +127,27 @@ function bothInsertions(previous: string, texts: PerSide<string>): string | null
   return first + (needsSpace ? ' ' : '') + second;
 }
 
-/** Whether `start`, the prefix that both sides inserted, consists of complete list entries or sentences. */
+/** Whether `part` occurs in `text` as complete list entries or sentences. */
+function containsEntries(text: string, part: string): boolean {
+  for (let at = text.indexOf(part); at !== -1; at = text.indexOf(part, at + part.length)) {
+    const startsAtEntry = at === 0 || separator.test(part) || /[.!?。！？]/.test(text.slice(0, at).trimEnd().slice(-1));
+    if (startsAtEntry && endsAtEntry(part, text.slice(at + part.length))) return true;
+  }
+  return false;
+}
+
+/** Whether an entry or sentence ends between `start` and `rest`. */
 function endsAtEntry(start: string, rest: string): boolean {
   const isWholeSentence = /[。！？]$|[.!?]\s$/.test(start) || (/[.!?]$/.test(start) && /^\s/.test(rest));
   return isWholeSentence || rest.trim() === '' || (separator.test(start) && separator.test(rest));
+}
+
+/** Whether the first sentence of `text` contains `part` as whole words. */
+function hasInFirstSentence(text: string, part: string): boolean {
+  const tokens = tokensOf(text);
+  const end = tokens.findIndex(endsSentence);
+  const delimited = (words: readonly string[]): string => `\0${words.join('\0')}\0`;
+  return delimited(end === -1 ? tokens : tokens.slice(0, end)).includes(delimited(tokensOf(part)));
 }
 
 /** The parts of a text around the end of a sentence, in the order in which they are read. */
