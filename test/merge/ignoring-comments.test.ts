@@ -74,6 +74,18 @@ describe.each([log, 'Ana'])('a comment that %s has written', (writer) => {
     expect(note.text.toString()).toBe(withThreads(marked.replace(old, insert)));
   });
 
+  it.each([
+    ['on its own', [], '- tents\n- «rope» with pegs, nails, hammers and old town maps'],
+    ['above a new item', ['rope{>\n- tea}'], '- «rope» with pegs, nails, hammers and old town maps'],
+  ])('follows a moved item %s, to which a colleague has joined a long line', (_name, changes, expected) => {
+    const base = committed('- tents\n- rope\n- old town maps');
+    const moved = edited(base, 'Ana', ['{\n- old town maps>}', 'tents{>\n- old town maps}', ...changes], writer);
+    const bo = edited(base, 'Bo', ['rope{\n- > with pegs, nails, hammers and }']);
+    const context = { nextStamp: () => nextStamp(bo.clock, 'merger'), sign, wasDeleted: () => false, arrived: [] };
+    const { note } = mergeNotes(commentedOn(moved, 'rope', writer), bo, context);
+    expect(note.text.toString()).toContain(withThreads(expected));
+  });
+
   it('does not duplicate an item that both sides added', () => {
     const base = committed('- tents');
     const ana = commentedOn(edited(base, 'Ana', ['tents{>\n- rope}'], writer), 'rope', writer);

@@ -204,21 +204,6 @@ knownIssue(
   (text) => expect(text).toBe(`Bring a {==rope==}${question}.`),
 );
 
-knownIssue(
-  'a comment keeps its passage if a colleague joins a longer line to it',
-  { base: '- tents\n- [ ] rope\n- old town maps', isOffline: true },
-  async ({ office: { time }, note, ana, bo }) => {
-    const edit = (laptop: Laptop, splices: Splice[]) => time.finish(laptop.call('notes.edit', { note, splices }));
-    await edit(ana, [
-      { from: 7, to: 7, insert: '\n- old town maps' },
-      { from: 18, to: 34, insert: '' },
-    ]);
-    await edit(ana, threadSplices(30, 'rope', 'aaaaaa', question));
-    await edit(bo, [{ from: 18, to: 21, insert: ' with pegs, nails, hammers and ' }]);
-  },
-  (text) => expect(text).toContain('{==rope==}'),
-);
-
 describe('a known issue of removals', () => {
   let closed: number;
   beforeAll(async () => {

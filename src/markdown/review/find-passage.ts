@@ -113,11 +113,17 @@ function isCoincidence(
   const fitsOldPlace = sharedWeight(original, after.contextOf(mapped)) > sharedWeight(original, match.context);
   const isReplaced = fitsOldPlace && proseWords(after.slice(mapped)).some(isAdded);
   if (isReplaced && !wasPasted(match, before, after)) return true;
+  if (continuesLine(match.context, original)) return false;
 
   const neighbours = new Set(original.flat());
   const kept = [...wordsOf(after.slice(match)), ...match.context.flat().filter((word) => neighbours.has(word))];
   const changed = adjacentWeight(original, isRemoved) + adjacentWeight(match.context, isAdded);
   return changed >= coincidenceRatio * totalWeight(kept);
+}
+
+/** Whether a line starts with all the words of the original line. It has then only grown, by typing or by a join. */
+function continuesLine(line: Context, original: Context): boolean {
+  return line[0].length === original[0].length && sharedWeight(original, line) === totalWeight(original.flat());
 }
 
 /**
