@@ -1,4 +1,4 @@
-/** Reproduces the rejoin bug in docs/reference/known-issues.md. See test/virtual/known-issues.test.ts. */
+/** Reproduces the rejoin bugs in docs/reference/known-issues.md. See test/virtual/known-issues.test.ts. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { SplitGroup, textsOn } from './split-group.ts';
 
@@ -20,4 +20,26 @@ describe('a known issue', () => {
     texts = textsOn(ana);
   });
   it.fails('a rejoin does not rescue a note for a restore that its deleter had seen', () => expect(texts).toEqual([]));
+});
+
+describe('a known issue of rescues', () => {
+  let texts: string[];
+  beforeEach(async () => {
+    const group = await SplitGroup.open({ laptops: 5 });
+    const [ana, bo, chen] = group.laptops;
+    const note = await group.office.createNote('Bring tea. We leave at six.');
+    await group.arrange('BC', 'ADE');
+    await group.replace(bo, note, 'tea', 'green tea');
+    await group.arrange('ADE');
+    await group.recover(bo);
+    await group.purge(ana, note);
+    await group.replace(bo, note, 'green', 'hot green');
+    await group.replace(chen, note, 'six', 'ten');
+    await group.arrange('ABCDE');
+    await group.rejoin(bo);
+    texts = textsOn(ana);
+  });
+  it.fails('two rescues of a shared draft merge without a conflict', () =>
+    expect(texts).toEqual(['Bring hot green tea. We leave at ten.']),
+  );
 });
