@@ -56,9 +56,9 @@ export class Dispatcher {
   constructor(parts: LaptopParts, inUse: NotesInUse) {
     this.#parts = parts;
     this.#inUse = inUse;
-    const drafts = (this.#drafts = new DraftManager(parts, inUse));
     const neighbourhood = (this.#neighbourhood = new Neighbourhood(parts, inUse));
     const contact = (this.#contact = new LeaderContact(parts, neighbourhood));
+    const drafts = (this.#drafts = new DraftManager(parts, inUse, contact));
     this.#sharingPolicy = new DraftSharingPolicy(contact, neighbourhood, inUse);
     this.#committed = new CommittedChanges(parts, inUse, drafts);
     this.#sender = new LogSender(parts, inUse, contact, this.#committed);
@@ -147,6 +147,7 @@ export class Dispatcher {
     const { isInShortOutage, hasBeenOffline } = this.#contact;
     const { guardsEditsAfterBreak } = rulesOf(this.#parts.notes.featureLevel);
     if (!this.#contact.caughtUp()) return;
+    this.#drafts.resumeRescues(this.#index);
     for (const note of [...this.#inUse.behind.keys()]) this.#inUse.stopWaiting(note);
     for (const open of [...this.#inUse.open.values()]) {
       open.session.log.skipUsedNumbers(this.#parts.notes);
@@ -302,6 +303,7 @@ export class Dispatcher {
 
   /** Advances the given notes, and any that have just been loaded from the outbox or rescued. */
   #advanceAll(notes: readonly NoteInUse[]): void {
+    this.#drafts.resumeRescues(this.#index);
     for (let open = this.#inUse.takeArrived(); open !== undefined; open = this.#inUse.takeArrived()) this.#resume(open);
     for (const open of notes) if (this.#inUse.has(open.session)) this.#advance(open);
     if (!this.#proposer.isWanted) return;

@@ -23,6 +23,7 @@ import { restamp } from '../../notes/stamps/steps.ts';
 import { tombstoneCoversVersion } from '../../notes/state/tombstone.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import { limits, type NoEffectReason, type NoteId } from '../../notes/types.ts';
+import type { LeaderContact } from './leader-contact.ts';
 import { MergeNotices } from './merge-notices.ts';
 import type { LaptopParts, NoteInUse, NotesInUse } from './notes-in-use.ts';
 import { RejectedDrafts } from './rejected-drafts.ts';
@@ -40,10 +41,14 @@ export class DraftManager {
   readonly notices: MergeNotices;
   readonly #parts: LaptopParts;
   readonly #inUse: NotesInUse;
+  readonly #contact: Pick<LeaderContact, 'isCatchingUp'>;
+  /** Purged notes whose drafts have not moved to a new note yet. See `#mustPostponeRescue`. */
+  readonly #postponed = new Set<NoteId>();
 
-  constructor(parts: LaptopParts, inUse: NotesInUse) {
+  constructor(parts: LaptopParts, inUse: NotesInUse, contact: Pick<LeaderContact, 'isCatchingUp'>) {
     this.#parts = parts;
     this.#inUse = inUse;
+    this.#contact = contact;
     this.writer = new LocalWriter(
       () => parts.host.random(),
       () => rulesOf(parts.notes.featureLevel),
@@ -220,7 +225,15 @@ export class DraftManager {
   purged(note: NoteId, index: number): void {
     const open = this.#inUse.open.get(note);
     const openDraft = open?.session.hasOwnChanges === true ? this.begin(open) : null;
-    this.#inUse.purged(note, index, openDraft !== null && (this.#wasCommitted(openDraft) || this.#rescue(openDraft)));
+    this.#postponed.delete(note);
+    if (openDraft === null || this.#wasCommitted(openDraft)) this.#inUse.purged(note, index, openDraft !== null);
+    else if (this.#mustPostponeRescue(note)) this.#postponed.add(note);
+    else this.#inUse.purged(note, index, this.#rescue(openDraft));
+  }
+
+  /** Call this whenever the log or the contact with the leader may have changed. */
+  resumeRescues(index: number): void {
+    for (const note of this.#postponed) if (!this.#mustPostponeRescue(note)) this.purged(note, index);
   }
 
   /** Protects local steps from a version vector that claims to include steps this laptop never made. */
@@ -322,6 +335,12 @@ export class DraftManager {
     if (openDraft === null) return false;
     this.#inUse.rescued(openDraft.open, session.note, session.toSave());
     return true;
+  }
+
+  /** Entries that this laptop has yet to apply may contain the note that a rejoin made. */
+  #mustPostponeRescue(note: NoteId): boolean {
+    const successor = this.#parts.host.derivedId(note);
+    return this.#contact.isCatchingUp && ![successor, asHeldId(successor)].some((id) => this.#inUse.isKnown(id));
   }
 
   /** A note is rescued only once, so this draft joins the note that a rejoin may already have made. */

@@ -80,6 +80,42 @@ it.each(['before', 'after'])(
   },
 );
 
+describe('an offline laptop that learns of the purge before it learns of the rescue', () => {
+  async function untilPurgeArrives() {
+    const group = await SplitGroup.open({ laptops: 5 });
+    const [ana, , , dee, eva] = group.laptops;
+    const note = await group.office.createNote('Monday\n\nBus\n');
+    await group.arrange('ABC');
+    await group.recover(eva);
+    await group.purge(ana, note);
+    await group.replace(eva, note, 'Monday', 'Friday');
+    await group.replace(dee, note, 'Bus', 'Train');
+    await group.arrange('ABCE');
+    await group.rejoin(eva);
+    group.office.arrange('ABCDE');
+    await group.until('Dee has applied the purge', () => notesOn(dee).isDeleted(note), 1);
+    expect(textsOn(dee)).toEqual([]);
+    return { group, dee, note };
+  }
+
+  it('adds its changes to the rescued note, including those made meanwhile', async () => {
+    const { group, dee, note } = await untilPurgeArrives();
+    await group.call(dee, 'notes.edit', { note, splices: [{ from: 13, to: 13, insert: ' at six' }] });
+    expect((await group.office.gather()).map(({ text }) => text)).toEqual(['Friday\n\nTrain at six\n']);
+  });
+
+  it.each(['is cut off again', 'crashes'])('keeps its changes if it %s', async (fault) => {
+    const { group, dee, note } = await untilPurgeArrives();
+    group.office.arrange('ABCE');
+    if (fault === 'crashes') await group.restart(dee);
+    await group.arrange('ABCE');
+    const { notes } = await group.call(dee, 'notes.list', {});
+    expect(notes[0]!.note).not.toBe(note);
+    expect(await group.read(dee, notes[0]!.note)).toBe('Monday\n\nTrain\n');
+    expect((await group.office.gather()).map(({ text }) => text).join()).toMatch(/Friday.*Train|Train.*Friday/s);
+  });
+});
+
 it.each([{ type: 'all' }, { type: 'tag', tag: 'trip' }] as const)(
   'a link to $type notes loses a note that an offline laptop rescued once a rejoin adds to it, until someone shares it',
   async (scope) => {
