@@ -20,13 +20,17 @@ stories("an entry is kept even if it is a prefix of the other side's", [
 stories("words are not repeated if they are also part of the other side's insertion", [
   ['at its end', 'Book a bus', ['a{> red}'], ['a{> big red}'], 'Book a big red bus ‖ Book a red bus', 'two-versions'],
   ['in its middle', 'Book a bus', ['a{> red}'], ['a{> big red city}'], 'Book a big red city bus ‖ Book a red bus', 'two-versions'],
-  ['in a comma-separated list', 'Coming: Ana', ['Ana{>, Bo}'], ['Ana{>, Chen, Bo}'], 'Coming: Ana, Chen, Bo', 'doubt'],
-  ['in a comma-separated Chinese list', '报名：张伟', ['伟{>、李明}'], ['伟{>、王丽、李明}'], '报名：张伟、王丽、李明', 'doubt'],
-  ['as a whole sentence', 'Bring tea.', ['tea.{> Pay.}'], ['tea.{> Go. Pay.}'], 'Bring tea. Go. Pay.', 'silent'],
   ['but part of a word does not count', 'Book a bus', ['a{> red}'], ['a{> big reddish}'], 'Book a big reddish red bus', 'doubt'],
   ['nor does part of an entry', 'Coming: Ana', ['Ana{>, Li}'], ['Ana{>, Bo, Li Wei}'], 'Coming: Ana, Bo, Li Wei, Li', 'doubt'],
   ['nor does a word of another sentence', 'Book a bus', ['bus{> today}'], ['bus{>. Pay today.}'], 'Book a bus today. Pay today.', 'silent'],
   ['nor does the end of a sentence', 'Bring tea.', ['tea.{> Pay.}'], ['tea.{> Use Apple Pay.}'], 'Bring tea. Pay. Use Apple Pay.', 'silent'],
+]);
+
+// prettier-ignore
+stories("an insertion is not dropped just because the other side's ends the same way", [
+  ['in a number', 'Price: ', [': {>50}'], [': {>12.50}'], 'Price: 12.50 ‖ Price: 50', 'two-versions'],
+  ['in another list', 'Coming: Ana', ['Ana{>, Bo}'], ['Ana{>. Away: Chen, Bo}'], 'Coming: Ana, Bo. Away: Chen, Bo', 'silent'],
+  ['in another answer', 'Bus?', ['?{> Yes.}'], ['?{> No. Hotel? Yes.}'], 'Bus? No. Hotel? Yes. Yes.', 'silent'],
 ]);
 
 // prettier-ignore

@@ -101,9 +101,9 @@ function combinedText(base: readonly string[], a: WordChange, b: WordChange): st
 const separator = /^\s*[,;，、；]/;
 
 /**
- * Two insertions at the same position are both kept. If one is part of the other, a complete entry or sentence is
- * deduplicated, while words that would be repeated in one sentence are a conflict (null), except in a comma-separated
- * list. Two answers after a colon also conflict.
+ * Two insertions at the same position are both kept. If one is a prefix of the other, a complete entry or sentence is
+ * deduplicated, while a partial one is a conflict (null), except in a comma-separated list. So are words that would be
+ * repeated in one sentence, and two answers after a colon.
  *
  *     Coming: Ana    “, Chris” and “, Christina”    Coming: Ana, Chris, Christina
  *     Coming: Ana    “, Bo” and “, Bo, Chen”        Coming: Ana, Bo, Chen
@@ -115,10 +115,11 @@ function bothInsertions(previous: string, texts: PerSide<string>): string | null
   const [short, long] = texts[0].length < texts[1].length ? texts : [texts[1], texts[0]];
   const isEnumeration = texts.every((text) => separator.test(text));
   const areSentences = texts.every((text) => tokensOf(text).some(endsSentence));
-  if (hasWords(short)) {
-    if (containsEntries(long, short)) return long;
-    if (!isEnumeration && (long.startsWith(short) || (!areSentences && hasInFirstSentence(long, short)))) return null;
+  if (hasWords(short) && long.startsWith(short)) {
+    if (endsAtEntry(short, long.slice(short.length))) return long;
+    if (!isEnumeration) return null;
   }
+  if (!isEnumeration && !areSentences && hasInFirstSentence(long, short)) return null;
   if (/^[:：]$/.test(previous) && texts.every(hasWords) && !areSentences) return null;
   const [first, later] = inReadingOrder(previous, texts);
   const second = continuation(tokensOf(first), tokensOf(later))?.join('');
@@ -127,27 +128,22 @@ function bothInsertions(previous: string, texts: PerSide<string>): string | null
   return first + (needsSpace ? ' ' : '') + second;
 }
 
-/** Whether `part` occurs in `text` as complete list entries or sentences. */
-function containsEntries(text: string, part: string): boolean {
-  for (let at = text.indexOf(part); at !== -1; at = text.indexOf(part, at + part.length)) {
-    const startsAtEntry = at === 0 || separator.test(part) || /[.!?。！？]/.test(text.slice(0, at).trimEnd().slice(-1));
-    if (startsAtEntry && endsAtEntry(part, text.slice(at + part.length))) return true;
-  }
-  return false;
-}
-
-/** Whether an entry or sentence ends between `start` and `rest`. */
+/** Whether `start`, the prefix that both sides inserted, consists of complete list entries or sentences. */
 function endsAtEntry(start: string, rest: string): boolean {
   const isWholeSentence = /[。！？]$|[.!?]\s$/.test(start) || (/[.!?]$/.test(start) && /^\s/.test(rest));
   return isWholeSentence || rest.trim() === '' || (separator.test(start) && separator.test(rest));
 }
 
-/** Whether the first sentence of `text` contains `part` as whole words. */
-function hasInFirstSentence(text: string, part: string): boolean {
+/** A longer phrase is not searched for, which bounds the work. */
+const maxPhraseLength = 200;
+
+/** Whether the first sentence of `text` contains `phrase` as whole words. */
+function hasInFirstSentence(text: string, phrase: string): boolean {
+  if (!hasWords(phrase) || phrase.length > maxPhraseLength) return false;
   const tokens = tokensOf(text);
   const end = tokens.findIndex(endsSentence);
   const delimited = (words: readonly string[]): string => `\0${words.join('\0')}\0`;
-  return delimited(end === -1 ? tokens : tokens.slice(0, end)).includes(delimited(tokensOf(part)));
+  return delimited(end === -1 ? tokens : tokens.slice(0, end)).includes(delimited(tokensOf(phrase)));
 }
 
 /** The parts of a text around the end of a sentence, in the order in which they are read. */
