@@ -86,6 +86,33 @@ describe.each([log, 'Ana'])('a comment that %s has written', (writer) => {
     expect(note.text.toString()).toContain(withThreads(expected));
   });
 
+  it('stays on an item to which a colleague has added many words, while joining the next two', () => {
+    const base = committed('- tents\n- [ ] rope\n- maps and tea');
+    const bo = edited(base, 'Bo', [
+      'rope{>\n- with pegs\n- or hammers\n- [ ] soup}',
+      'rope{\n- > }',
+      'soup{\n- > }',
+      'pegs{\n- > }',
+    ]);
+    const context = { nextStamp: () => nextStamp(bo.clock, 'merger'), sign, wasDeleted: () => false, arrived: [] };
+    const { note } = mergeNotes(commentedOn(base, 'rope', writer), bo, context);
+    expect(note.text.toString()).toBe(
+      withThreads('- tents\n- [ ] «rope» with pegs or hammers\n- [ ] soup maps and tea'),
+    );
+  });
+
+  it.each([
+    ['deletes', '{- rope\n>}', ''],
+    ['rewords', '{rope>cord}', '- '],
+  ])('does not move to a new line that starts with the item that a colleague %s', (_name, change, marker) => {
+    const base = committed('- tents\n- rope\n- soup\n\nNotes\n\nEnd');
+    const line = `${marker}rope bridges near the old mill are closed until further notice`;
+    const bo = edited(base, 'Bo', [change, `Notes{>\n\n${line}}`]);
+    const context = { nextStamp: () => nextStamp(bo.clock, 'merger'), sign, wasDeleted: () => false, arrived: [] };
+    const { note } = mergeNotes(commentedOn(base, 'rope', writer), bo, context);
+    expect(note.text.toString()).toContain(`\n${line}\n`);
+  });
+
   it('does not duplicate an item that both sides added', () => {
     const base = committed('- tents');
     const ana = commentedOn(edited(base, 'Ana', ['tents{>\n- rope}'], writer), 'rope', writer);

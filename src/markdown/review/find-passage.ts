@@ -7,6 +7,7 @@ import { commonEnds } from '../../notes/text/common-ends.ts';
 import { weightOf, wordsOf, wouldJoinWords } from '../../notes/text/tokens.ts';
 import type { SourceRange } from '../parsed-note.ts';
 import { headlessEditor } from '../typing/headless-editor.ts';
+import { itemStart } from '../typing/line-marks.ts';
 import { passageIn } from '../typing/passages.ts';
 
 /** The number of characters on each side of a passage that are compared. */
@@ -62,6 +63,11 @@ export class SearchableText {
     return allowed !== null && this.slice(allowed) === this.slice(range).trim();
   }
 
+  lineAt(position: number): string {
+    const end = this.text.indexOf('\n', position);
+    return this.text.slice(this.text.lastIndexOf('\n', position) + 1, end === -1 ? undefined : end);
+  }
+
   slice({ from, to }: SourceRange): string {
     return this.text.slice(from, to);
   }
@@ -96,8 +102,25 @@ export function findPassage(
   const shift = match.from - whole.from;
   const found = { from: passage.from + shift, to: passage.to + shift };
   const hasMoved = found.from < mapped.from || mapped.to < found.to;
-  if (hasMoved && isCoincidence(match, before.contextOf(whole), before, after, mapped)) return null;
+  if (
+    hasMoved &&
+    !hasItemGrown(whole, match, before, after, mapped) &&
+    isCoincidence(match, before.contextOf(whole), before, after, mapped)
+  )
+    return null;
   return after.canHoldMarks(found) ? found : null;
+}
+
+/** Whether the line of `match` is the passage's list item with more text at its end, and nothing replaced the passage. */
+function hasItemGrown(
+  passage: SourceRange,
+  match: SourceRange,
+  before: SearchableText,
+  after: SearchableText,
+  mapped: SourceRange,
+): boolean {
+  const item = before.lineAt(passage.from);
+  return mapped.from === mapped.to && itemStart.test(item) && after.lineAt(match.from).startsWith(item);
 }
 
 /** Whether the passage was more likely reworded or deleted, and the same words were written elsewhere. */
@@ -113,17 +136,11 @@ function isCoincidence(
   const fitsOldPlace = sharedWeight(original, after.contextOf(mapped)) > sharedWeight(original, match.context);
   const isReplaced = fitsOldPlace && proseWords(after.slice(mapped)).some(isAdded);
   if (isReplaced && !wasPasted(match, before, after)) return true;
-  if (continuesLine(match.context, original)) return false;
 
   const neighbours = new Set(original.flat());
   const kept = [...wordsOf(after.slice(match)), ...match.context.flat().filter((word) => neighbours.has(word))];
   const changed = adjacentWeight(original, isRemoved) + adjacentWeight(match.context, isAdded);
   return changed >= coincidenceRatio * totalWeight(kept);
-}
-
-/** Whether a line starts with all the words of the original line. It has then only grown, by typing or by a join. */
-function continuesLine(line: Context, original: Context): boolean {
-  return line[0].length === original[0].length && sharedWeight(original, line) === totalWeight(original.flat());
 }
 
 /**
