@@ -42,7 +42,7 @@ export class DraftManager {
   readonly #parts: LaptopParts;
   readonly #inUse: NotesInUse;
   readonly #contact: Pick<LeaderContact, 'isCatchingUp'>;
-  /** Purged notes whose drafts have not moved to a new note yet. See `#mustPostponeRescue`. */
+  /** Purged notes whose drafts have not moved to a new note yet. */
   readonly #postponed = new Set<NoteId>();
 
   constructor(parts: LaptopParts, inUse: NotesInUse, contact: Pick<LeaderContact, 'isCatchingUp'>) {
@@ -221,19 +221,23 @@ export class DraftManager {
     this.#end(open, reason);
   }
 
-  /** Called when a note is permanently deleted. This laptop's uncommitted changes move to a new note. */
+  /**
+   * Called when a note is permanently deleted. This laptop's uncommitted changes move to a new note, but not while it is
+   * catching up, because later entries may show that another laptop has already made that note.
+   */
   purged(note: NoteId, index: number): void {
     const open = this.#inUse.open.get(note);
     const openDraft = open?.session.hasOwnChanges === true ? this.begin(open) : null;
     this.#postponed.delete(note);
     if (openDraft === null || this.#wasCommitted(openDraft)) this.#inUse.purged(note, index, openDraft !== null);
-    else if (this.#mustPostponeRescue(note)) this.#postponed.add(note);
+    else if (this.#contact.isCatchingUp) this.#postponed.add(note);
     else this.#inUse.purged(note, index, this.#rescue(openDraft));
   }
 
-  /** Call this whenever the log or the contact with the leader may have changed. */
+  /** Call this whenever the contact with the leader may have changed. */
   resumeRescues(index: number): void {
-    for (const note of this.#postponed) if (!this.#mustPostponeRescue(note)) this.purged(note, index);
+    if (this.#contact.isCatchingUp) return;
+    for (const note of this.#postponed) this.purged(note, index);
   }
 
   /** Protects local steps from a version vector that claims to include steps this laptop never made. */
@@ -335,12 +339,6 @@ export class DraftManager {
     if (openDraft === null) return false;
     this.#inUse.rescued(openDraft.open, session.note, session.toSave());
     return true;
-  }
-
-  /** Entries that this laptop has yet to apply may contain the note that a rejoin made. */
-  #mustPostponeRescue(note: NoteId): boolean {
-    const successor = this.#parts.host.derivedId(note);
-    return this.#contact.isCatchingUp && ![successor, asHeldId(successor)].some((id) => this.#inUse.isKnown(id));
   }
 
   /** A note is rescued only once, so this draft joins the note that a rejoin may already have made. */

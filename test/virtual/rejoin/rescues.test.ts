@@ -80,6 +80,21 @@ it.each(['before', 'after'])(
   },
 );
 
+it('a laptop that is catching up merges its changes with the latest version of the rescued note', async () => {
+  const group = await SplitGroup.open({ laptops: 5 });
+  const [ana, , , dee, eva] = group.laptops;
+  const note = await group.office.createNote('Bring tea.\n\nWe leave at six.');
+  await group.arrange('ABC');
+  await group.purge(ana, note);
+  await group.replace(eva, note, 'We leave at six.', '');
+  await group.replace(dee, note, 'six', 'eight');
+  await group.arrange('ABCE');
+  const { notes } = await group.call(ana, 'notes.list', {});
+  await group.replace(eva, notes[0]!.note, 'tea.\n\n', 'tea.\n\nWe leave at six.');
+  await group.arrange('ABCDE');
+  expect(textsOn(dee)).toEqual(['Bring tea.\n\nWe leave at eight.']);
+});
+
 describe('an offline laptop that learns of the purge before it learns of the rescue', () => {
   async function untilPurgeArrives() {
     const group = await SplitGroup.open({ laptops: 5 });
