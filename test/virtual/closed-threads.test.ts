@@ -69,6 +69,17 @@ it.each([
   expect(await closedFor(ana)).toEqual([['resolved by Bo', 'How many?', 'Order twenty.']]);
 });
 
+it('a thread is recorded if the laptop that resolves it leaves straight away', async () => {
+  const { time, bo, chen, note, call, closedFor } = await report(onChairs(question));
+  const from = 'We need '.length;
+  const splices = [{ from, to: from + onChairs(question).length, insert: 'chairs' }];
+  chen.hardware.syncMs = () => 500;
+  await call(chen, 'notes.edit', { note, splices });
+  await call(chen, 'leave', {});
+  await time.pass(3_000);
+  expect(await closedFor(bo)).toEqual([['resolved by Chen', 'How many?']]);
+});
+
 it('a thread that is deleted with its text stays readable until its note is permanently deleted', async () => {
   const { office, time, ana, bo, note, call, replace, closedFor } = await report(onChairs(question));
   await replace(ana, `We need ${onChairs(question)} soon.`, '');

@@ -17,9 +17,12 @@ import type { Removal } from '../cluster/membership/admissions.ts';
 import { keptCopyOfRejoin, withKeptCopy, type SelfRepair } from './repair/self-repair.ts';
 import type { CurrentCluster, MemberParts } from './current-cluster.ts';
 import { saveFoundTexts } from './found/save-found-texts.ts';
+import { waitUntil } from './rejoin/wait-until.ts';
 
 /** The streams stay open for this long, so that the last messages about the removal still arrive. */
 const lingerMs = 400;
+/** How long leaving waits for pending changes. Any text that is still pending afterwards is saved as recovered text. */
+const pendingChangesMs = 5_000;
 /**
  * Just enough for `member.json` and a few folders. Leaving must work on a nearly full disk, so that the archive can
  * then be deleted.
@@ -59,7 +62,10 @@ export class LeaveCoordinator {
   async leaveNow({ force, timeoutMs }: Departure): Promise<string> {
     const { cluster } = this.#current;
     if (cluster === null) return await this.#leaveDuringRepair();
-    if (!force) await cluster.parts.images.handOver(timeoutMs);
+    if (!force) {
+      await commitPendingChanges(cluster, Math.min(timeoutMs, pendingChangesMs));
+      await cluster.parts.images.handOver(timeoutMs);
+    }
     await requireDiskSpace(this.#parts.directory, bytesToLeave(cluster));
     this.#isLeaving = true;
     this.#wasRemoved = false;
@@ -208,6 +214,15 @@ export class LeaveCoordinator {
     await saveFoundTexts(this.#parts, keptIn, copy.clusterName, copy.appliedIndex);
     await record.save({ leaving: undefined });
   }
+}
+
+/** Waits for this laptop's changes, because its removal could otherwise cut off the second half of one. */
+async function commitPendingChanges({ parts }: Cluster, limitMs: number): Promise<void> {
+  const { clock, consensus, documents } = parts;
+  const deadlineMs = clock.awakeMs() + limitMs;
+  const isOver = (): boolean =>
+    documents.waitingCount() === 0 || consensus.status().leader === null || clock.awakeMs() >= deadlineMs;
+  if (!isOver()) await waitUntil(parts, isOver);
 }
 
 /**
