@@ -77,8 +77,9 @@ function trailingEntries(core: Core): number {
 
 /** See the `compact` input. */
 export function compactBefore(core: Core, index: LogIndex): void {
-  invariant(index <= snapshotIndex(core), 'a snapshot covers the compacted entries');
-  compactThrough(core, index - 1);
+  const through = index - 1;
+  invariant(through <= snapshotIndex(core), 'a snapshot covers the compacted entries');
+  compactThrough(core, through);
 }
 
 function compactThrough(core: Core, through: number): void {

@@ -15,7 +15,7 @@ import type {
 import { logger } from '../../system/logger.ts';
 import { ApiError, messageOf } from '../errors.ts';
 import { logMembershipChange, logRaftEvent } from '../monitoring/raft-events.ts';
-import { decodeCommand } from '../raft/command-codec.ts';
+import { readCommand } from '../raft/command-codec.ts';
 import { notifyOfRecovery } from '../raft/notify-of-recovery.ts';
 import type { Replica, SnapshotEffect } from '../raft/raft-driver.ts';
 import { newerClusterError } from '../shared/update-needed.ts';
@@ -61,6 +61,8 @@ export class LogApplier implements Replica {
   readonly #parts: LogApplierParts;
   /** True while replaying the entries that were committed before startup. */
   #isReplaying = true;
+  /** Whether the replay included a command for a note that had already been purged. */
+  #hasReplayedLateCommand = false;
   #isRaisingLevel = false;
   /** The Raft core's status after the previous step. */
   #previous: RaftStatus | null = null;
@@ -74,6 +76,7 @@ export class LogApplier implements Replica {
     const { snapshots, divergence, admissions, purge } = this.#parts;
     this.#isReplaying = false;
     if (this.#hasUnappliedPurge()) purge.expectDeletion();
+    else if (this.#hasReplayedLateCommand) purge.repeat();
     else purge.startIfDue();
     snapshots.takeIfDue();
     divergence.replayed();
@@ -179,7 +182,14 @@ export class LogApplier implements Replica {
     for (const note of renamed) noteListChanges.changed(note);
     for (const event of applied.events) this.#report(event, member, isFresh);
     if (!this.#isReplaying && applied.events.some(({ type }) => type === 'note-purged')) this.#parts.purge.startIfDue();
+    if ('note' in command && notes.isPurged(command.note)) this.#purgeLateCommand();
     return applied.outcome;
+  }
+
+  /** A command that is committed after its note's permanent deletion has no effect, but can contain the note's text. */
+  #purgeLateCommand(): void {
+    if (this.#isReplaying) this.#hasReplayedLateCommand = true;
+    else this.#parts.purge.repeat();
   }
 
   #report(event: NotesEvent, by: MemberId, isFresh: boolean): void {
@@ -347,15 +357,6 @@ export class LogApplier implements Replica {
     const { disk, events } = this.#parts;
     const reason = diskAdvice(error, disk.path) ?? `The log could not be written: ${messageOf(error)}.`;
     events.halt(new ApiError('storage-failed', `${reason} Every acknowledged change is on disk.`));
-  }
-}
-
-/** Returns null if the payload is malformed or needs a higher feature level. Every member skips such an entry. */
-export function readCommand(payload: Uint8Array, featureLevel?: number): ReturnType<typeof decodeCommand> | null {
-  try {
-    return decodeCommand(payload, featureLevel);
-  } catch {
-    return null;
   }
 }
 

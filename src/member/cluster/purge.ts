@@ -9,6 +9,7 @@ import type { Disk } from '../disk/disk.ts';
 import { lastPurgedNote, type PurgeRecord } from '../disk/purge-record.ts';
 import type { Snapshots } from '../disk/snapshots.ts';
 import { messageOf } from '../errors.ts';
+import { readCommand } from '../raft/command-codec.ts';
 import type { Consensus } from '../raft/consensus.ts';
 import type { ClusterEvents } from '../shared/cluster-events.ts';
 import type { Documents } from './editing/documents.ts';
@@ -16,8 +17,8 @@ import type { MergeBases } from './merge-bases/merge-bases.ts';
 
 export interface PurgeOptions {
   readonly clock: LaptopClock;
-  readonly notes: Pick<NotesState, 'purgedNotes'>;
-  readonly consensus: Pick<Consensus, 'status' | 'input' | 'persistCommitIndex' | 'purgeLog'>;
+  readonly notes: Pick<NotesState, 'featureLevel' | 'isPurged' | 'purgedNotes'>;
+  readonly consensus: Pick<Consensus, 'status' | 'entries' | 'input' | 'persistCommitIndex' | 'purgeLog'>;
   readonly snapshots: Pick<Snapshots, 'cover' | 'lacksSpace'>;
   readonly snapshotStore: Pick<SnapshotStore, 'keepTwice' | 'removeBefore'>;
   readonly documents: Pick<Documents, 'isRestored' | 'syncOutbox' | 'purgeOutbox'>;
@@ -72,6 +73,11 @@ export class Purge {
     if (lastPurgedNote(notes) !== (this.#target ?? record).note) this.#start(consensus.status().appliedIndex);
   }
 
+  /** Call this if the log has gained the content of a note that was already deleted permanently. */
+  repeat(): void {
+    this.#start(this.#options.consensus.status().appliedIndex);
+  }
+
   /** Withholds the log until more of it is applied, because it contains a deletion that may already be committed. */
   expectDeletion(): void {
     this.#start(asLogIndex(this.#options.consensus.status().appliedIndex + 1));
@@ -102,7 +108,7 @@ export class Purge {
   }
 
   async #takeSnapshot(): Promise<void> {
-    const { consensus, snapshots, documents } = this.#options;
+    const { consensus, snapshots, documents, record } = this.#options;
     // No snapshot can be taken before the current term is durable.
     await consensus.persistCommitIndex();
     // Sync the outbox first. Otherwise a restart from the clean snapshot could mistake a committed edit in it for
@@ -110,6 +116,8 @@ export class Purge {
     await documents.syncOutbox();
     const target = this.#target;
     if (target === null) return;
+    // Once the snapshot exists, only the record can make a repeated purge start over after a crash.
+    if (record.note !== '' && record.note === target.note) await record.save('');
     // During a repair, the outbox is only read once the notes have arrived.
     const isReady = (await snapshots.cover(target.index)) && documents.isRestored;
     if (isReady) this.#schedule(catchUpMs, () => this.#removeOldFiles(target));
@@ -122,7 +130,7 @@ export class Purge {
     // The old files are the fallback for a damaged snapshot, so a second copy must replace them first.
     const { snapshotIndex } = consensus.status();
     await snapshotStore.keepTwice(snapshotIndex);
-    await consensus.purgeLog(snapshotIndex);
+    await consensus.purgeLog(this.#firstEntryToKeep(snapshotIndex));
     await documents.purgeOutbox();
     await snapshotStore.removeBefore(snapshotIndex);
     await record.save(target.note);
@@ -130,6 +138,15 @@ export class Purge {
     this.#lacksSpace = false;
     if (this.#target === target) this.#target = null;
     else this.#schedule(0, () => this.#takeSnapshot());
+  }
+
+  /** The snapshot's last entry stays for a follower that lacks nothing else, unless it refers to a purged note. */
+  #firstEntryToKeep(snapshotIndex: LogIndex): LogIndex {
+    const { consensus, notes } = this.#options;
+    const [entry] = consensus.entries(snapshotIndex, snapshotIndex);
+    const command = entry?.kind === 'command' ? readCommand(entry.payload, notes.featureLevel) : null;
+    const isLate = command !== null && 'note' in command && notes.isPurged(command.note);
+    return isLate ? asLogIndex(snapshotIndex + 1) : snapshotIndex;
   }
 
   /** Runs the next of the two steps as soon as the current one has ended. */

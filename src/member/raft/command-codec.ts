@@ -379,3 +379,12 @@ export function changePartFromWire(wire: raftpad.ChangePart): ChangeJson[number]
   if (wire.replace) return [wholeNumber(wire.replace.deleted, 'change.deleted'), ...wire.replace.insertedLines];
   throw new DecodeError('change is of an unknown kind');
 }
+
+/** Returns null if the payload is malformed or needs a higher feature level. Every member skips such an entry. */
+export function readCommand(payload: Uint8Array, featureLevel?: number): LogCommand | null {
+  try {
+    return decodeCommand(payload, featureLevel);
+  } catch {
+    return null;
+  }
+}

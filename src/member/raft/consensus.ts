@@ -147,7 +147,7 @@ export class Consensus {
     return this.#driver.persistCommitIndex();
   }
 
-  /** Removes all entries before the index of a snapshot from memory and disk. */
+  /** Removes the entries before an index from memory and disk. A snapshot must cover them. */
   purgeLog(before: LogIndex): Promise<void> {
     return this.#driver.purgeLog(before);
   }

@@ -260,7 +260,7 @@ export class RaftDriver {
     await this.#lastWrite;
   }
 
-  /** Removes all entries before the index of a snapshot from memory and disk. Throws like `LogStore.rewrite`. */
+  /** Removes the entries before an index from memory and disk. A snapshot must cover them. Throws like `LogStore.rewrite`. */
   async purgeLog(before: LogIndex): Promise<void> {
     // The core compacts only durable entries.
     await this.#lastWrite;

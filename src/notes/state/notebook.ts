@@ -342,6 +342,10 @@ export class Notebook {
     return this.#bin.get(id) !== undefined || this.#tombstones.has(id);
   }
 
+  isPurged(id: NoteId): boolean {
+    return this.#tombstones.has(id);
+  }
+
   // Includes notes in the bin, whose late edits still need rebasing.
 
   history(id: NoteId, fromVersion: number): readonly AcceptedEdit[] | null {

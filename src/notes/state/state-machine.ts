@@ -266,6 +266,11 @@ export class NotesState {
     return this.#notebook.isDeleted(id);
   }
 
+  /** Whether the note was permanently deleted, and still has a tombstone. */
+  isPurged(id: NoteId): boolean {
+    return this.#notebook.isPurged(id);
+  }
+
   /** Returns the edits after `fromVersion`, or null if the note or version is unknown or too old. */
   history(id: NoteId, fromVersion: number): readonly AcceptedEdit[] | null {
     return this.#notebook.history(id, fromVersion);

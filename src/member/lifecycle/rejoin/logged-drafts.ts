@@ -3,7 +3,7 @@ import { decodeNoteDelta } from '../../../notes/stamps/encoding.ts';
 import { StagedMerges } from '../../../notes/state/staged-merges.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { LogEntry } from '../../../raft/types.ts';
-import { readCommand } from '../../cluster/log-applier.ts';
+import { readCommand } from '../../raft/command-codec.ts';
 
 export type LoggedDrafts = ReadonlyMap<NoteId, readonly NoteDelta[]>;
 

@@ -3,13 +3,13 @@ import type { StampedNote } from '../../../notes/stamps/stamped-note.ts';
 import { covers } from '../../../notes/stamps/version-vector.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
-import { readCommand } from '../../cluster/log-applier.ts';
+import { readCommand } from '../../raft/command-codec.ts';
 import type { AbandonedEpoch } from './abandoned-epoch.ts';
 import { AbandonedNotes, type AbandonedNote } from './abandoned-notes.ts';
 import { deliveredPartOf } from './disputed-commands.ts';
 import { lastUserEditIndex } from './last-user-edit.ts';
 import type { NoteDelivery } from './note-delivery.ts';
-import { isPurged, type PermanentDeletions } from './permanent-deletions.ts';
+import type { PermanentDeletions } from './permanent-deletions.ts';
 import { pinsToReplay } from './pins-to-replay.ts';
 import { hasOnlyMergedFrom, mayHaveBeenRestored } from './unseen-changes.ts';
 
@@ -52,7 +52,7 @@ export class NoteReplayer {
 
   async #carry(own: AbandonedNote, pinned: boolean | undefined): Promise<boolean> {
     const { note, session, drafts, closedThreads, isDeleted } = own;
-    if (isPurged(this.#surviving.notes, note)) return await this.#permanentDeletions.accept(own);
+    if (this.#surviving.notes.isPurged(note)) return await this.#permanentDeletions.accept(own);
     const isOverruled = isDeleted && (this.#hasUnseenChange(own) || this.#hasUnappliedChange(own));
     const deletes = isDeleted && !isOverruled && !this.#isDeletionSettled(own);
     const haveOthersWritten = this.#delivery.watchOthers(note);

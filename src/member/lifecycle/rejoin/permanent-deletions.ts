@@ -2,7 +2,6 @@ import { heldVersion, withHoldMark } from '../../../sync/drafts/held-rescue.ts';
 import { rescuedVersion } from '../../../sync/drafts/rescued-version.ts';
 import type { StampedNote } from '../../../notes/stamps/stamped-note.ts';
 import { covers } from '../../../notes/stamps/version-vector.ts';
-import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { tombstoneCoversEdit, encodeTombstone } from '../../../notes/state/tombstone.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
@@ -91,7 +90,7 @@ export class PermanentDeletions {
     const { notes } = this.#surviving;
     const [own, theirs] = [this.#abandoned.notes.tombstone(note), notes.tombstone(note)];
     return (
-      isPurged(notes, note) &&
+      notes.isPurged(note) &&
       covers(theirs.clock, own.clock) &&
       own.lastEdits.every((edit) => tombstoneCoversEdit(theirs, edit))
     );
@@ -153,16 +152,12 @@ export class PermanentDeletions {
     // A laptop that was offline may have rescued the note first. If that was in the abandoned epoch, its stamps are untranslated.
     const isRescued = notes.clock(ordinary) !== null && notes.clock(held) === null;
     const isCompatible = this.#abandoned.notes.clock(ordinary) === null || !canStampsCollide(this.#abandoned);
-    return isRescued && isCompatible && !isPurged(this.#abandoned.notes, ordinary) ? ordinary : held;
+    return isRescued && isCompatible && !this.#abandoned.notes.isPurged(ordinary) ? ordinary : held;
   }
 
   #heldSuccessorOf(note: NoteId): NoteId {
     const successor = heldNoteId(note);
-    const isGone = isPurged(this.#surviving.notes, successor) || isPurged(this.#abandoned.notes, successor);
+    const isGone = this.#surviving.notes.isPurged(successor) || this.#abandoned.notes.isPurged(successor);
     return isGone ? this.#heldSuccessorOf(successor) : successor;
   }
-}
-
-export function isPurged(notes: NotesState, note: NoteId): boolean {
-  return notes.isDeleted(note) && notes.deletedIndex(note) === null;
 }

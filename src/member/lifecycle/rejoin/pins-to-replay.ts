@@ -1,6 +1,6 @@
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { NoteId } from '../../../notes/types.ts';
-import { readCommand } from '../../cluster/log-applier.ts';
+import { readCommand } from '../../raft/command-codec.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import { logOf, type AbandonedEpoch } from './abandoned-epoch.ts';
 import { deliveredPartOf } from './disputed-commands.ts';

@@ -3,7 +3,7 @@ import { ownRegisters } from '../../../notes/state/registers.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import { asMemberId, type MemberId } from '../../../raft/types.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
-import { readCommand } from '../../cluster/log-applier.ts';
+import { readCommand } from '../../raft/command-codec.ts';
 import { decodeFacts } from '../../cluster/membership/recovery/recovery-facts.ts';
 import type { AbandonedEpoch } from './abandoned-epoch.ts';
 import { waitUntil } from './wait-until.ts';

@@ -80,7 +80,7 @@ const purge: readonly MemberMutation[] = [
   {
     name: 'A purge keeps the old log',
     file: 'member/cluster/purge.ts',
-    snippet: 'await consensus.purgeLog(snapshotIndex);',
+    snippet: 'await consensus.purgeLog(this.#firstEntryToKeep(snapshotIndex));',
     replacement: '',
     foundBy: { swarmWith: ['purging'] },
   },
