@@ -74,3 +74,16 @@ it('an untouched line between the parts of a split line keeps its author', () =>
   const lines = linesOf(merge(ana, bo).note).filter(({ text }) => text === '- green tea');
   expect(lines.map(({ edit }) => edit?.editor)).toEqual(['Dee']);
 });
+
+it.each([
+  ['Ana', 'Bo'],
+  ['Bo', 'Ana'],
+])('a new line between the parts of a split line stays deleted if %s deletes it during the merge', (author, other) => {
+  const base = committed('- rice beans salt');
+  const added = edited(base, author, ['beans{ >\n- }', 'beans{>\n- green tea}']);
+  const merged = merge(added, edited(base, other, ['rice{ >\n- }', '{ salt>}'])).note;
+  expect(merged.text.toString()).toBe('- rice\n- beans\n- green tea');
+
+  const deleted = edited(added, author, ['{\n- green tea>}']);
+  expect(merge(merged, deleted, 'Chen').note.text.toString()).toBe('- rice\n- beans');
+});

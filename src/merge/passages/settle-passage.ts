@@ -153,16 +153,19 @@ function quoteDeletedParagraph(
 }
 
 /**
- * Returns the IDs that the merged lines keep, by index, so that later keystrokes find their lines. If a side has the
- * same number of lines, its IDs are used. Otherwise the lines around each of the first side's breaks keep theirs: if it
- * split `A B C` into `A` and `B C`, and the result is `A`, `B` and `C`, a second Enter still lands between `A` and `B`.
+ * Returns the IDs that the merged lines keep, by index, so that later keystrokes find their lines. If a side's lines
+ * correspond to them one to one, its IDs are used. Otherwise the lines around each of the first side's breaks keep
+ * theirs: if it split `A B C` into `A` and `B C`, and the result is `A`, `B` and `C`, a second Enter still lands between
+ * `A` and `B`. The second side's intact lines also keep theirs.
  */
 function keptIds(
   texts: readonly string[],
   first: readonly StampedLine[],
   second: readonly StampedLine[],
 ): Map<number, LineId> {
-  const model = [first, second].find(({ length }) => length === texts.length);
+  const isShifted = ({ text }: StampedLine, i: number): boolean =>
+    text !== texts[i] && hasWords(text) && texts.includes(text);
+  const model = [first, second].find((lines) => lines.length === texts.length && !lines.some(isShifted));
   if (model !== undefined) return new Map(model.map(({ id }, i) => [i, id]));
   const ids = new Map<number, LineId>();
   let next = 0;
@@ -174,6 +177,11 @@ function keptIds(
     const position = Math.max(0, found);
     ids.set(position, line.id);
     next = position + 1;
+  }
+  const taken = new Set(ids.values());
+  for (const { id, text } of second) {
+    const position = texts.indexOf(text);
+    if (position !== -1 && hasWords(text) && !ids.has(position) && !taken.has(id)) ids.set(position, id);
   }
   return ids;
 }
