@@ -87,3 +87,11 @@ it.each([
   const deleted = edited(added, author, ['{\n- green tea>}']);
   expect(merge(merged, deleted, 'Chen').note.text.toString()).toBe('- rice\n- beans');
 });
+
+it('a later keystroke follows a line that its author had joined to another', () => {
+  const base = committed('rice beans salt\ntea milk');
+  const ana = edited(base, 'Ana', ['salt{> apple}', 'apple{\n> }', 'milk{>\nberry cocoa}']);
+  const merged = merge(ana, edited(base, 'Bo', ['salt{>\ndates eggs}', 'beans{> figs}'])).note;
+  const later = edited(ana, 'Ana', ['milk{> grape}']);
+  expect(merge(merged, later, 'Chen').note.text.toString()).toContain('tea milk grape');
+});

@@ -87,6 +87,10 @@ function settle(passage: Passage, context: Context): void {
   const quote = (version: readonly string[], firstLines: number): StampedLine[] =>
     (other.edit === null ? version : quoteVersion(version, context.sign(other.edit), firstLines)).map(added);
   const ids = keptIds(texts, lines[first], lines[otherSide(first)]);
+  for (const { base, lines: each } of passage.places) {
+    const line = each[otherSide(first)];
+    if (base === null && line !== null) keepIdIfIntact(line, texts, ids);
+  }
   const { edit } = isCleanMerge(merged) && merged.versions[0] !== textOf(lines[first]) ? other : kept;
   let result = texts.map((text, i): StampedLine => ({
     id: ids.get(i) ?? firstAddedId(other) + i,
@@ -156,7 +160,7 @@ function quoteDeletedParagraph(
  * Returns the IDs that the merged lines keep, by index, so that later keystrokes find their lines. If a side's lines
  * correspond to them one to one, its IDs are used. Otherwise the lines around each of the first side's breaks keep
  * theirs: if it split `A B C` into `A` and `B C`, and the result is `A`, `B` and `C`, a second Enter still lands between
- * `A` and `B`. The second side's intact lines also keep theirs.
+ * `A` and `B`.
  */
 function keptIds(
   texts: readonly string[],
@@ -178,12 +182,13 @@ function keptIds(
     ids.set(position, line.id);
     next = position + 1;
   }
-  const taken = new Set(ids.values());
-  for (const { id, text } of second) {
-    const position = texts.indexOf(text);
-    if (position !== -1 && hasWords(text) && !ids.has(position) && !taken.has(id)) ids.set(position, id);
-  }
   return ids;
+}
+
+/** Gives a new line its own ID if it is in the result unchanged, unless that position or ID is taken. */
+function keepIdIfIntact({ id, text }: StampedLine, texts: readonly string[], ids: Map<number, LineId>): void {
+  const position = hasWords(text) ? texts.indexOf(text) : -1;
+  if (position !== -1 && !ids.has(position) && ![...ids.values()].includes(id)) ids.set(position, id);
 }
 
 /**
