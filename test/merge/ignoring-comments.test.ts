@@ -86,18 +86,19 @@ describe.each([log, 'Ana'])('a comment that %s has written', (writer) => {
     expect(note.text.toString()).toContain(withThreads(expected));
   });
 
-  it('stays on an item to which a colleague has added many words, while joining the next two', () => {
+  it('stays on an item that a colleague has ticked and extended, while joining the next two', () => {
     const base = committed('- tents\n- [ ] rope\n- maps and tea');
     const bo = edited(base, 'Bo', [
       'rope{>\n- with pegs\n- or hammers\n- [ ] soup}',
       'rope{\n- > }',
       'soup{\n- > }',
       'pegs{\n- > }',
+      '[{ >x}] rope',
     ]);
     const context = { nextStamp: () => nextStamp(bo.clock, 'merger'), sign, wasDeleted: () => false, arrived: [] };
     const { note } = mergeNotes(commentedOn(base, 'rope', writer), bo, context);
     expect(note.text.toString()).toBe(
-      withThreads('- tents\n- [ ] «rope» with pegs or hammers\n- [ ] soup maps and tea'),
+      withThreads('- tents\n- [x] «rope» with pegs or hammers\n- [ ] soup maps and tea'),
     );
   });
 

@@ -119,8 +119,9 @@ function hasItemGrown(
   after: SearchableText,
   mapped: SourceRange,
 ): boolean {
-  const item = before.lineAt(passage.from);
-  return mapped.from === mapped.to && itemStart.test(item) && after.lineAt(match.from).startsWith(item);
+  const [item, line] = [before.lineAt(passage.from), after.lineAt(match.from)];
+  if (mapped.from !== mapped.to || !itemStart.test(item) || !itemStart.test(line)) return false;
+  return line.replace(itemStart, '').startsWith(item.replace(itemStart, ''));
 }
 
 /** Whether the passage was more likely reworded or deleted, and the same words were written elsewhere. */
