@@ -140,7 +140,10 @@ export class Purge {
     else this.#schedule(0, () => this.#takeSnapshot());
   }
 
-  /** The snapshot's last entry stays for a follower that lacks nothing else, unless it refers to a purged note. */
+  /**
+   * Keeps the snapshot's last entry, so that a follower that is one entry behind needs no snapshot, unless that entry
+   * refers to a purged note.
+   */
   #firstEntryToKeep(snapshotIndex: LogIndex): LogIndex {
     const { consensus, notes } = this.#options;
     const [entry] = consensus.entries(snapshotIndex, snapshotIndex);

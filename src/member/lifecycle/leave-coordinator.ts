@@ -62,17 +62,15 @@ export class LeaveCoordinator {
   async leaveNow({ force, timeoutMs }: Departure): Promise<string> {
     const { cluster } = this.#current;
     if (cluster === null) return await this.#leaveDuringRepair();
-    if (!force) {
-      await commitPendingChanges(cluster, Math.min(timeoutMs, pendingChangesMs));
-      await cluster.parts.images.handOver(timeoutMs);
-    }
+    const waitedMs = force ? 0 : await commitPendingChanges(cluster, Math.min(timeoutMs / 2, pendingChangesMs));
+    if (!force) await cluster.parts.images.handOver(timeoutMs);
     await requireDiskSpace(this.#parts.directory, bytesToLeave(cluster));
     this.#isLeaving = true;
     this.#wasRemoved = false;
     try {
       const leaving = this.#membersToRemove(cluster);
       if (leaving.length > 0) {
-        await cluster.remove(leaving, timeoutMs).catch((error: unknown) => {
+        await cluster.remove(leaving, Math.max(1, timeoutMs - waitedMs)).catch((error: unknown) => {
           // The removal may have committed even if the response was lost. An observer can always leave, because no
           // majority depends on it.
           if (!force && !this.#wasRemoved && !cluster.isObserver()) throw error;
@@ -216,13 +214,18 @@ export class LeaveCoordinator {
   }
 }
 
-/** Waits for this laptop's changes, because its removal could otherwise cut off the second half of one. */
-async function commitPendingChanges({ parts }: Cluster, limitMs: number): Promise<void> {
+/**
+ * Waits for this laptop's changes, and returns how long that took. A change can span several commands, and the removal
+ * could otherwise be committed between them.
+ */
+async function commitPendingChanges({ parts }: Cluster, limitMs: number): Promise<number> {
   const { clock, consensus, documents } = parts;
-  const deadlineMs = clock.awakeMs() + limitMs;
+  const startMs = clock.awakeMs();
+  const waitedMs = (): number => Math.round(clock.awakeMs() - startMs);
   const isOver = (): boolean =>
-    documents.waitingCount() === 0 || consensus.status().leader === null || clock.awakeMs() >= deadlineMs;
+    documents.waitingCount() === 0 || consensus.status().leader === null || waitedMs() >= limitMs;
   if (!isOver()) await waitUntil(parts, isOver);
+  return waitedMs();
 }
 
 /**
