@@ -24,7 +24,17 @@ export function splicesBetween(current: string, wanted: string): Splice[] {
     if (isChance) splices.splice(-1, 1, { ...last, to, insert: last.insert + current.slice(last.to, from) + insert });
     else splices.push({ from, to, insert });
   }
-  return splices;
+  return splices.map((splice, i) => withTrailingSpace(splice, current, splices[i + 1]));
+}
+
+/**
+ * Deleted words can take the space on either side with them. The choice must not depend on the rest of the text, or two
+ * people who restore the same version at once would delete both spaces.
+ */
+function withTrailingSpace(splice: Splice, text: string, next: Splice | undefined): Splice {
+  const { from, to, insert } = splice;
+  const canShift = insert === '' && text[from] === ' ' && text[to] === ' ' && next?.from !== to;
+  return canShift ? { from: from + 1, to: to + 1, insert } : splice;
 }
 
 /** Widens changes that begin or end inside a comment mark, because a concurrent edit would tear such a mark apart. */

@@ -29,3 +29,12 @@ it.each(Object.entries({ replacement, diffText, changeBetweenTexts }))(
     fc.assert(property, { numRuns: 1_000 });
   },
 );
+
+it('two concurrent replacements that delete the same word leave one space, whatever else they change', () => {
+  const wanted = '# Trip\n\n- rope pegs\n- tea\n';
+  const base = '# Trip soon\n\n- rope long pegs\n- tea\n';
+  for (const tail of ['', '- maps\n', '- long maps\n']) {
+    const deletionIn = (text: string) => splicesBetween(text, wanted).find(({ from }) => from > base.indexOf('rope'));
+    expect(deletionIn(base + tail)).toEqual({ from: base.indexOf('long'), to: base.indexOf('pegs'), insert: '' });
+  }
+});
