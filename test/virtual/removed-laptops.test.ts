@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Laptop } from './support/laptop.ts';
 import { Office } from './support/office.ts';
+import { Sidebar } from './swarm/model/sidebar.ts';
 
 const budget = 'Pay 500 to the boat club.\nBring the tent.\nMeet on Monday.';
 
@@ -137,6 +138,18 @@ describe("a removed laptop's changes", () => {
     await office.time.finish(ana.call('notes.delete', { note }));
     await replace(eva, '500', '9000');
     expect(await reunite()).toEqual([]);
+  });
+
+  it('disappear from the bin of a colleague who has deleted them', async () => {
+    await removeEvaUnnoticed();
+    const sidebar = new Sidebar(dee);
+    const created = await office.time.finish(eva.call('notes.create', { title: 'Eva' }));
+    await office.time.pass(3_000);
+    void dee.call('notes.delete', { note: created.note }).catch(() => undefined);
+    await office.time.pass(3_000);
+    expect(sidebar.bin).toEqual([created.note]);
+    await reunite();
+    expect(sidebar.bin).toEqual([]);
   });
 
   it('do not reach the log through a forwarder', async () => {

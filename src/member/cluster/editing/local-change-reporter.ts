@@ -48,6 +48,8 @@ export class LocalChangeReporter {
         return memberEvents.documentChanged.emit({ type: 'deleted', note });
       case 'settled': {
         const { upTo, result } = event;
+        // The rejected change may have been a deletion, which the bin already shows.
+        if (typeof result !== 'number') noteList.binChanged();
         return this.waiters.settle(note, upTo, typeof result === 'number' ? result : noEffectError(result));
       }
       case 'lost':
