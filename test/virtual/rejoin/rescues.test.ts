@@ -80,6 +80,25 @@ it.each(['before', 'after'])(
   },
 );
 
+it('a rescued note leaves the bin if someone restores and edits the original during the rescue', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, , chen] = group.laptops;
+  const note = await group.office.createNote('Monday');
+  await group.arrange('AB');
+  await group.recover(chen);
+  await group.purge(chen, note);
+  await group.replace(ana, note, 'Monday', 'Friday');
+  await group.call(ana, 'notes.delete', { note });
+  await group.arrange('ABC');
+  await group.beginRejoin(chen);
+  chen.hardware.syncMs = () => 100;
+  await group.until('the rescue has begun', () => textsOn(ana).length > 0, 1);
+  await group.call(ana, 'bin.restore', { note });
+  await group.call(ana, 'notes.append', { note, text: 'Train' });
+  await group.rejoined(chen);
+  expect(textsOn(ana)).toEqual(['Friday\nTrain\n']);
+});
+
 it('a laptop that is catching up merges its changes with the latest version of the rescued note', async () => {
   const group = await SplitGroup.open({ laptops: 5 });
   const [ana, , , dee, eva] = group.laptops;

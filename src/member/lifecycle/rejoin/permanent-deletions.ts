@@ -100,13 +100,14 @@ export class PermanentDeletions {
   async #moveToBin(note: NoteId): Promise<boolean> {
     const { notes } = this.#surviving;
     const { received, base } = this.#abandoned;
-    const wasInBin = notes.deletedIndex(note) !== null;
+    let wasInBin = true;
     let mustRescue = mayHaveBeenRestored(note, notes, received, base);
     let checked: StampedNote | null;
     // Someone may still be typing.
     const isChanged = (): boolean => checked !== notes.stamped(note);
     do {
       checked = notes.stamped(note);
+      wasInBin &&= notes.deletedIndex(note) !== null;
       mustRescue ||=
         hasUnseenSurvivingChange(note, this.#abandoned, notes) ||
         hasUnseenClosedThread(note, notes, received, this.#abandoned.notes);
