@@ -17,7 +17,7 @@ export function isContestedReplacement(ledger: Ledger, word: string, wasWarned: 
 
 /**
  * A tick never moves to a different task, so a merge keeps both the ticked task and its rewritten version. True if `word` is
- * in exactly these two lines, two people changed the task, and one of them erased a word that only the ticked line has.
+ * in exactly these two lines, and someone else erased a word that only the ticked line has, or finished typing it.
  */
 export function isInTickedAndRewrittenTask(ledger: Ledger, word: string, text: string): boolean {
   const lines = text.split('\n').flatMap((line) =>
@@ -30,7 +30,9 @@ export function isInTickedAndRewrittenTask(ledger: Ledger, word: string, text: s
     const items = ledger.itemsOf(ticked);
     const isRewritten = ({ key, erasures, touchedBy }: Item): boolean =>
       erasures.length > 0 && touchedBy.size > 1 && !lines[1 - i]!.includes(key);
-    return ticked.startsWith('- [x]') && items.some(isRewritten);
+    const isCompleted = (fragment: string): boolean =>
+      ledger.typedWordsStartingWith(fragment).some(({ key }) => key !== fragment && lines[1 - i]!.includes(key));
+    return ticked.startsWith('- [x]') && (items.some(isRewritten) || ticked.split(' ').some(isCompleted));
   });
 }
 
