@@ -35,11 +35,12 @@ export const attachments = {
 export const backups = {
   async saveBackup(turn) {
     const path = await newBackupPath(turn);
+    const versions = await versionsOfNotes(turn);
     const before = await shownNotes(turn);
     turn.say();
     const { waiting } = await turn.call('backup.save', { path, local: true });
     const ports = await otherComputer(turn, path, turn.laptop.disk.contentOf(path));
-    if (waiting > 0 || before !== (await shownNotes(turn))) return;
+    if (waiting > 0 || before !== (await shownNotes(turn)) || versions !== (await versionsOfNotes(turn))) return;
     const state = await notesIn((await openBackup(path, ports)).file, ports.clock);
     const saved = describeNotes(state.notes().map(({ note }) => state.note(note)!));
     if (saved !== before) turn.world.fail('backup differs', `${turn.laptop.name} saved ${saved} instead of ${before}`);
@@ -97,6 +98,12 @@ async function otherComputer({ world }: Turn, path: string, content: Uint8Array)
 async function shownNotes(turn: Turn): Promise<string> {
   const { notes } = await turn.call('notes.list', {});
   return describeNotes(await Promise.all(notes.map(({ note }) => turn.call('notes.read', { note, local: true }))));
+}
+
+/** Reveals a key that was typed and erased again, which leaves the text as it was. */
+async function versionsOfNotes(turn: Turn): Promise<string> {
+  const { notes } = await turn.call('notes.list', {});
+  return notes.map(({ version }) => version).join();
 }
 
 function describeNotes(notes: readonly { note: string; title: string; text: string }[]): string {
