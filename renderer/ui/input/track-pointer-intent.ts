@@ -23,6 +23,8 @@ export function trackPointerIntent(report: (isAiming: boolean) => void): (list: 
       if (restMs !== null) timer = setTimeout(end, restMs);
     };
     const pointed = ({ buttons }: PointerEvent): void => aim(buttons === 0 ? pointerRestMs : null);
+    // If this move starts a drag, the browser has yet to look up which row is at the pressed position.
+    const pointerLeft = ({ buttons }: PointerEvent): void => (buttons === 0 ? end() : aim(0));
     const pressed = ({ key }: KeyboardEvent): void => {
       if (/^(?:Arrow|Page|Home$|End$)/.test(key)) aim(keyRestMs);
     };
@@ -31,7 +33,8 @@ export function trackPointerIntent(report: (isAiming: boolean) => void): (list: 
     };
     const listeners = [
       ...(['pointermove', 'pointerdown', 'pointerup'] as const).map((type) => on(list, type, pointed)),
-      ...(['click', 'pointerleave'] as const).map((type) => on(list, type, end)),
+      on(list, 'click', end),
+      on(list, 'pointerleave', pointerLeft),
       on(list, 'keydown', pressed),
       on(list, 'focusout', focusLeft),
     ];

@@ -317,6 +317,24 @@ it("the arrow keys step through the note list in order, even while a colleague's
   }
 });
 
+it('a quick drag takes the pressed note, even if a colleague has reordered the list meanwhile', async () => {
+  const other = await openNewNote('');
+  const note = await openNewNote('');
+  await bo.call('notes.append', { note, text: 'Pressed', ...asBo });
+  await app.page.locator('[data-note]').first().filter({ hasText: 'Pressed' }).hover();
+  await app.page.mouse.down();
+  const tag = app.page.locator('[data-tag=money]');
+  const tagged = async () => Number(/\d+/.exec(await tag.innerText())![0]);
+  const before = await tagged();
+  await bo.call('notes.append', { note: other, text: '#money', ...asBo });
+  // The new count proves that the window has the updated list.
+  await expect.poll(tagged).toBe(before + 1);
+  const { x, y, height } = (await tag.boundingBox())!;
+  for (const offset of [40, 45, 50]) await app.page.mouse.move(x + offset, y + height / 2);
+  await app.page.mouse.up();
+  await expect.poll(() => textOf(note)).toContain('#money');
+});
+
 it('on a busy desktop, background edits reach both the open note and another note', async () => {
   const note = await openNewNote('');
   let updates = 0;
