@@ -4,7 +4,7 @@ import { mergeChecked, type CheckedMerge } from '../../src/merge/gate/gate.ts';
 import { mergeNotes } from '../../src/merge/merge-notes.ts';
 import { nextStamp } from '../../src/notes/stamps/version-vector.ts';
 import { linesOf, type StampedNote } from '../../src/notes/stamps/stamped-note.ts';
-import { committed, edited, log, sign, type Change } from './apart.ts';
+import { committed, edited, log, merge, sign, type Change } from './apart.ts';
 import { brokenMerger, type Damage } from './broken-merger.ts';
 
 const stamp = { writer: 'merger', step: 1 };
@@ -211,4 +211,12 @@ describe('line order', () => {
     const { note } = mergeAs('office', edited(added, 'Ana', ['{rope>tent}'], log), mergeAs('train', added, moved).note);
     expect(note.text.toString()).toBe('# Gear\n- tent\n# Food\n- tea\n- milk\nEnd');
   });
+});
+
+it('each side can remove its copy of a word, even if the draft has forgotten the text that it replaced', () => {
+  const shared = edited(committed('# Ana\n- te\n- jam\n# Bo\n- rope'), 'Bo', ['rope{>\n- te}']);
+  const ana = { ...edited(shared, 'Ana', ['Ana{\n- te>}'], log), earlier: [] };
+  const bo = edited(shared, 'Bo', ['rope\n- te{>nt}', '{rope>pegs}']);
+  const forgetful = { ...bo, earlier: bo.earlier.filter(({ text }) => text !== '- te') };
+  expect(merge(ana, forgetful).note.text.toString()).toBe('# Ana\n- jam\n# Bo\n- pegs\n- tent');
 });

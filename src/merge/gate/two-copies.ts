@@ -2,7 +2,7 @@
  * A word that both sides have may only be dropped if the base has it twice and each side deleted a different copy, as
  * often happens with “the”. This file detects the two cases in which that is still a loss.
  */
-import { stampKey } from '../../notes/stamps/version-vector.ts';
+import { isLogWriter, stampKey } from '../../notes/stamps/version-vector.ts';
 import type { StampedLine } from '../../notes/stamps/lines.ts';
 import { groupBy } from '../places/group-by.ts';
 import { isTouchedBy, textOn, type LinePlace } from '../places/places.ts';
@@ -25,17 +25,29 @@ export function lostCopies(missing: WordCounts, touched: TouchedLines, plain: Pl
  * assembled line by line: if two partitions joined `Pay Bo.` to different lines, it contains those words twice although
  * nobody deleted them.
  */
-function deletedByPeople({ notes, lines, histories }: PlainMerge): WordCounts {
+function deletedByPeople(plain: PlainMerge): WordCounts {
+  const { notes, lines, histories } = plain;
   const draft = notes[1].earlier.length > 0 ? 1 : 0;
   const unseen = notes[draft].earlier.filter(({ until }) => !histories.isCommon(until));
   const merges = new Set(unseen.filter(({ replacedBy }) => replacedBy === null).map(({ until }) => stampKey(until)));
   const isTyped = ({ stamp }: StampedLine): boolean => !histories.isCommon(stamp) && !merges.has(stampKey(stamp));
-  const typed = new Map(
-    [...unseen, ...lines[draft]].filter(isTyped).map(({ id, stamp, text }) => [`${id} ${stampKey(stamp)}`, text]),
-  );
-  const replaced = unseen.filter(({ replacedBy }) => replacedBy !== null).map(({ text }) => text);
-  return WordCounts.in(replaced).without(WordCounts.in([...typed.values()]));
+  const typed = new Map([...unseen, ...lines[draft]].filter(isTyped).map((line) => [keyOf(line), line.text]));
+  const replaced = [...unseen.filter(({ replacedBy }) => replacedBy !== null), ...forgottenLines(draft, plain)];
+  return WordCounts.in(replaced.map(({ text }) => text)).without(WordCounts.in([...typed.values()]));
 }
+
+/** A draft forgets a text that its own writer has replaced. Returns those that the other side still has. */
+function forgottenLines(draft: Side, { notes, lines, histories }: PlainMerge): StampedLine[] {
+  const writers = new Map(lines[draft].map(({ id, stamp }) => [id, stamp.writer]));
+  const remembered = new Set([...lines[draft], ...notes[draft].earlier].map(keyOf));
+  return lines[otherSide(draft)].filter((line) => {
+    const { id, stamp } = line;
+    const isOwn = writers.get(id) === stamp.writer && !isLogWriter(stamp.writer);
+    return isOwn && histories.isCommon(stamp) && !remembered.has(keyOf(line));
+  });
+}
+
+const keyOf = ({ id, stamp }: StampedLine): string => `${id} ${stampKey(stamp)}`;
 
 /**
  * If a list has `- milk` twice and two people each delete a different copy, both mean to keep one. That doesn't apply
