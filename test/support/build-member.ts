@@ -1,6 +1,6 @@
 import { buildIfNeeded } from '../../build/build.ts';
 
-/** Builds the member and the CLI for tests that start real members, and the preload script for its own test. */
+/** Builds the member and the CLI for tests that start real members, and the shell's bundles for their own tests. */
 export async function setup(): Promise<void> {
-  await buildIfNeeded(['member', 'word-worker', 'command', 'preload']);
+  await buildIfNeeded(['member', 'word-worker', 'command', 'preload', 'main']);
 }
