@@ -21,6 +21,7 @@ import type { Replica, SnapshotEffect } from '../raft/raft-driver.ts';
 import { newerClusterError } from '../shared/update-needed.ts';
 import { diskAdvice } from '../disk/disk.ts';
 import { checkLeader, type ClusterParts } from './cluster-parts.ts';
+import { refersToPurgedNote } from './purge.ts';
 import { heldNoteId } from './sharing/held-notes.ts';
 
 type LogApplierParts = Pick<
@@ -182,11 +183,10 @@ export class LogApplier implements Replica {
     for (const note of renamed) noteListChanges.changed(note);
     for (const event of applied.events) this.#report(event, member, isFresh);
     if (!this.#isReplaying && applied.events.some(({ type }) => type === 'note-purged')) this.#parts.purge.startIfDue();
-    if ('note' in command && notes.isPurged(command.note)) this.#purgeLateCommand();
+    if (refersToPurgedNote(command, notes)) this.#purgeLateCommand();
     return applied.outcome;
   }
 
-  /** A command that is committed after its note's permanent deletion has no effect, but can contain the note's text. */
   #purgeLateCommand(): void {
     if (this.#isReplaying) this.#hasReplayedLateCommand = true;
     else this.#parts.purge.repeat();

@@ -1,5 +1,6 @@
 import type { ClusterStatus } from '../../api/contract.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
+import type { Command } from '../../notes/types.ts';
 import { asLogIndex, type LogIndex } from '../../raft/types.ts';
 import { isDiskFull } from '../../storage/errors.ts';
 import type { SnapshotStore } from '../../storage/types.ts';
@@ -42,6 +43,11 @@ const retryMs = 5_000;
  * take two.
  */
 const finishLimitMs = 1_500;
+
+/** A command that is committed after its note's permanent deletion has no effect, but can contain the note's text. */
+export function refersToPurgedNote(command: Command, notes: Pick<NotesState, 'isPurged'>): boolean {
+  return 'note' in command && notes.isPurged(command.note);
+}
 
 /**
  * Erases permanently deleted notes from the log, the snapshots, the merge bases and the outbox, and withholds their
@@ -148,8 +154,7 @@ export class Purge {
     const { consensus, notes } = this.#options;
     const [entry] = consensus.entries(snapshotIndex, snapshotIndex);
     const command = entry?.kind === 'command' ? readCommand(entry.payload, notes.featureLevel) : null;
-    const isLate = command !== null && 'note' in command && notes.isPurged(command.note);
-    return isLate ? asLogIndex(snapshotIndex + 1) : snapshotIndex;
+    return command !== null && refersToPurgedNote(command, notes) ? asLogIndex(snapshotIndex + 1) : snapshotIndex;
   }
 
   /** Runs the next of the two steps as soon as the current one has ended. */

@@ -314,7 +314,7 @@ export class Dispatcher {
   /** Resumes a note that was loaded from the outbox or rescued. */
   #resume(open: NoteInUse): void {
     const { session } = open;
-    if (this.#inUse.isPurged(session.note)) return this.#drafts.purged(session.note, this.#index);
+    if (this.#parts.notes.isPurged(session.note)) return this.#drafts.purged(session.note, this.#index);
     this.#parts.outbox.save(session);
     this.#route(open, 'restart');
     this.#guard.watchSkipped(session);

@@ -333,8 +333,8 @@ export class DraftManager {
     do {
       [note, version] = this.#successorOf(note, version);
       // A neighbour has already rescued these changes, and someone has permanently deleted that note too.
-      if (this.#inUse.isPurged(note) && tombstoneCoversVersion(notes.tombstone(note), version)) return true;
-    } while (this.#inUse.isPurged(note));
+      if (notes.isPurged(note) && tombstoneCoversVersion(notes.tombstone(note), version)) return true;
+    } while (notes.isPurged(note));
     const openDraft = this.include(note, version);
     if (openDraft === null) return false;
     this.#inUse.rescued(openDraft.open, session.note, session.toSave());

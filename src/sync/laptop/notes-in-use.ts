@@ -76,7 +76,7 @@ export class NotesInUse {
    */
   restore(entries: OutboxEntries, unsent: OutboxEntries): void {
     for (const [note, saved] of savedSessions(entries)) {
-      if (this.#committedInBin.has(note) && this.isPurged(note)) this.#parts.outbox.forget(note);
+      if (this.#committedInBin.has(note) && this.#parts.notes.isPurged(note)) this.#parts.outbox.forget(note);
       else this.#restoreNote(note, saved);
     }
     for (const [note, saved] of savedSessions(unsent)) this.#reportUnsent(note, saved);
@@ -107,11 +107,6 @@ export class NotesInUse {
     for (let open = this.#arrived.shift(); open !== undefined; open = this.#arrived.shift())
       if (this.#open.get(open.session.note) === open) return open;
     return undefined;
-  }
-
-  /** Returns true if the note has been permanently deleted. */
-  isPurged(note: NoteId): boolean {
-    return this.#parts.notes.isDeleted(note) && this.document(note) === null;
   }
 
   /** Returns false for a session that has ended. */
@@ -310,7 +305,7 @@ export class NotesInUse {
     const open = this.#begin(note, saved, options);
     if (open === null) {
       // If the log hasn't reached the note's creation or base version yet, the commands have to wait.
-      if (this.isPurged(note)) this.#rescueSaved(note, saved);
+      if (this.#parts.notes.isPurged(note)) this.#rescueSaved(note, saved);
       else this.#behind.set(note, saved);
     } else if (open.session.isWaiting || open.session.log.late !== null) this.#arrived.push(open);
     else {
