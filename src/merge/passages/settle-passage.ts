@@ -10,6 +10,7 @@ import { isDelimiterRow } from '../words/line-syntax.ts';
 import { isCleanMerge } from '../words/merged-text.ts';
 import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import { unwrapLines } from '../words/wrapping.ts';
+import { keptIds } from './kept-ids.ts';
 import { mergePassage, textOf } from './merge-passage.ts';
 import { changedPassages, type Passage } from './passages.ts';
 import { quotesIn, unquote, type Quote } from './quotes.ts';
@@ -86,11 +87,7 @@ function settle(passage: Passage, context: Context): void {
   const added = (text: string): StampedLine => ({ id: nextId++, text, stamp: context.stamp, edit: other.edit });
   const quote = (version: readonly string[], firstLines: number): StampedLine[] =>
     (other.edit === null ? version : quoteVersion(version, context.sign(other.edit), firstLines)).map(added);
-  const ids = keptIds(texts, lines[first], lines[otherSide(first)]);
-  for (const { base, lines: each } of passage.places) {
-    const line = each[otherSide(first)];
-    if (base === null && line !== null) keepIdIfIntact(line, texts, ids);
-  }
+  const ids = keptIds(texts, passage, first);
   const { edit } = isCleanMerge(merged) && merged.versions[0] !== textOf(lines[first]) ? other : kept;
   let result = texts.map((text, i): StampedLine => ({
     id: ids.get(i) ?? firstAddedId(other) + i,
@@ -154,41 +151,6 @@ function quoteDeletedParagraph(
     const line = place?.lines[side];
     if (place?.result.length === 0 && line?.text === '') place.result = [{ ...line, stamp }];
   }
-}
-
-/**
- * Returns the IDs that the merged lines keep, by index, so that later keystrokes find their lines. If a side's lines
- * correspond to them one to one, its IDs are used. Otherwise the lines around each of the first side's breaks keep
- * theirs: if it split `A B C` into `A` and `B C`, and the result is `A`, `B` and `C`, a second Enter still lands between
- * `A` and `B`.
- */
-function keptIds(
-  texts: readonly string[],
-  first: readonly StampedLine[],
-  second: readonly StampedLine[],
-): Map<number, LineId> {
-  const isShifted = ({ text }: StampedLine, i: number): boolean =>
-    text !== texts[i] && hasWords(text) && texts.includes(text);
-  const model = [first, second].find((lines) => lines.length === texts.length && !lines.some(isShifted));
-  if (model !== undefined) return new Map(model.map(({ id }, i) => [i, id]));
-  const ids = new Map<number, LineId>();
-  let next = 0;
-  for (const [k, line] of first.entries()) {
-    const isPart = (text: string): boolean =>
-      text !== '' && (k === 0 ? line.text.endsWith(text) : line.text.startsWith(text));
-    const found = first.length > 1 ? texts.findIndex((text, i) => i >= next && isPart(text)) : -1;
-    if (found === -1 && k > 0) continue;
-    const position = Math.max(0, found);
-    ids.set(position, line.id);
-    next = position + 1;
-  }
-  return ids;
-}
-
-/** Gives a new line its own ID if it is in the result unchanged, unless that position or ID is taken. */
-function keepIdIfIntact({ id, text }: StampedLine, texts: readonly string[], ids: Map<number, LineId>): void {
-  const position = hasWords(text) ? texts.indexOf(text) : -1;
-  if (position !== -1 && !ids.has(position) && ![...ids.values()].includes(id)) ids.set(position, id);
 }
 
 /**
