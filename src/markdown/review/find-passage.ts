@@ -102,25 +102,14 @@ export function findPassage(
   const shift = match.from - whole.from;
   const found = { from: passage.from + shift, to: passage.to + shift };
   const hasMoved = found.from < mapped.from || mapped.to < found.to;
-  if (
-    hasMoved &&
-    !hasItemGrown(whole, match, before, after, mapped) &&
-    isCoincidence(match, before.contextOf(whole), before, after, mapped)
-  )
-    return null;
+  const isInOwnItem = mapped.from === mapped.to && hasItemGrown(before.lineAt(whole.from), after.lineAt(match.from));
+  if (hasMoved && !isInOwnItem && isCoincidence(match, before.contextOf(whole), before, after, mapped)) return null;
   return after.canHoldMarks(found) ? found : null;
 }
 
-/** Whether the line of `match` is the passage's list item with more text at its end, and nothing replaced the passage. */
-function hasItemGrown(
-  passage: SourceRange,
-  match: SourceRange,
-  before: SearchableText,
-  after: SearchableText,
-  mapped: SourceRange,
-): boolean {
-  const [item, line] = [before.lineAt(passage.from), after.lineAt(match.from)];
-  if (mapped.from !== mapped.to || !itemStart.test(item) || !itemStart.test(line)) return false;
+/** Whether `line` is the list item `item`, with or without more text at its end. */
+function hasItemGrown(item: string, line: string): boolean {
+  if (!itemStart.test(item) || !itemStart.test(line)) return false;
   return line.replace(itemStart, '').startsWith(item.replace(itemStart, ''));
 }
 
