@@ -22,4 +22,8 @@ const plantBug: Plugin = {
   },
 };
 
-export default defineConfig({ plugins: [plantBug], test: { ...usual.test, globalSetup: [], fsModuleCache: true } });
+export default defineConfig({
+  plugins: [plantBug],
+  // These tests are meant to fail, so they must not be reported to the summary of the run.
+  test: { ...usual.test, reporters: ['default'], globalSetup: [], fsModuleCache: true },
+});
