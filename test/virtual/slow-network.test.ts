@@ -57,6 +57,17 @@ it("waiting for a commit fails at the caller's timeout, or after ten seconds wit
   expect(await failsAfterMs('Alone')).toBeCloseTo(10_000, -3);
 });
 
+it('leaving gives up within its timeout, including the wait for pending changes', async () => {
+  const [laptop, note] = await slowGroup('follower');
+  for (const other of office.laptops) if (other !== laptop) other.hardware.syncMs = () => 10_000;
+  await office.time.finish(laptop.call('notes.append', { note, text: 'Goodbye' }));
+  const beganAtMs = office.time.nowMs;
+  await expect(office.time.finish(laptop.call('leave', { timeoutMs: 4_000 }))).rejects.toMatchObject({
+    code: 'timeout',
+  });
+  expect(office.time.nowMs - beganAtMs).toBeCloseTo(4_000, -3);
+});
+
 /** Like `VirtualTime.finish`, for work that also waits for the real disk. */
 async function withRealFiles<T>(work: Promise<T>): Promise<T> {
   const over = Promise.allSettled([work]).then(() => true);
