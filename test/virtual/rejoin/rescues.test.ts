@@ -202,75 +202,66 @@ it('a hidden note stays hidden when it is purged in turn, and an offline laptop 
   expect([textsOn(ana), mia.titles]).toEqual([['Sunday'], []]);
 });
 
-it.each([
-  { who: 'writer', log: 'complete' },
-  { who: 'deleter', log: 'complete' },
-  { who: 'deleter', log: 'compacted' },
-])('a rescue keeps only the threads closed since the fork when the $who rejoins a $log log', async ({ who, log }) => {
-  const group = await SplitGroup.open({ laptops: 3 });
-  const [ana, , chen] = group.laptops;
-  const note = await group.office.createNote('{==Monday==}{>>When?<<}\n\n{==Bus==}{>>Which?<<}');
-  await group.replace(ana, note, '{==Monday==}{>>When?<<}', 'Monday');
-  await group.office.gather();
-  await group.arrange('AB');
-  await group.call(ana, 'notes.pin', { note, pinned: true });
-  await group.arrange('A', 'B', 'C');
-  await group.recover(ana);
-  await group.recover(chen);
-  await group.purge(chen, note);
-  await group.replace(ana, note, '{==Bus==}{>>Which?<<}', 'Bus');
-  if (log === 'compacted') await group.compact(ana);
-  await group.arrange('AC');
-  await group.rejoin(who === 'deleter' ? chen : ana);
-  const notes = notesOn(ana);
-  expect(notes.closedThreadsOf(notes.notes()[0]!.note)).toMatchObject([{ comments: ['{>>Which?<<}'] }]);
-});
-
-it.each(['writer', 'deleter'])(
-  'newly closed threads are rescued if only the deleter has a merge base, and the %s rejoins',
-  async (who) => {
+describe('a rescue keeps only the threads that were closed since the fork', () => {
+  /** Creates a note with two threads, and closes the first. */
+  async function withClosedThread() {
     const group = await SplitGroup.open({ laptops: 3 });
     const [ana, bo, chen] = group.laptops;
-    const unrelated = await group.office.createNote('Unrelated');
     const note = await group.office.createNote('{==Monday==}{>>When?<<}\n\n{==Bus==}{>>Which?<<}');
     await group.replace(ana, note, '{==Monday==}{>>When?<<}', 'Monday');
+    const closeSecondThread = () => group.replace(ana, note, '{==Bus==}{>>Which?<<}', 'Bus');
+    return { group, ana, bo, chen, note, closeSecondThread };
+  }
+
+  it.each([
+    { who: 'writer', log: 'complete' },
+    { who: 'deleter', log: 'complete' },
+    { who: 'deleter', log: 'compacted' },
+  ])('when the $who rejoins a $log log', async ({ who, log }) => {
+    const { group, ana, chen, note, closeSecondThread } = await withClosedThread();
+    await group.office.gather();
+    await group.arrange('AB');
+    await group.call(ana, 'notes.pin', { note, pinned: true });
+    await group.arrange('A', 'B', 'C');
+    await group.recover(ana);
+    await group.recover(chen);
+    await group.purge(chen, note);
+    await closeSecondThread();
+    if (log === 'compacted') await group.compact(ana);
+    await group.arrange('AC');
+    await group.rejoin(who === 'deleter' ? chen : ana);
+    expect(closedCommentsOn(ana)).toEqual(['{>>Which?<<}']);
+  });
+
+  it.each(['writer', 'deleter'])('if only the deleter has a merge base, and the %s rejoins', async (who) => {
+    const { group, ana, bo, chen, note, closeSecondThread } = await withClosedThread();
     await group.office.gather();
     await group.arrange('AB');
     await group.recover(chen);
     await group.purge(chen, note);
-    await group.replace(ana, note, '{==Bus==}{>>Which?<<}', 'Bus');
-    // A purge leaves neither log entries nor older snapshots.
-    await group.purge(ana, unrelated);
+    await closeSecondThread();
     for (const laptop of [ana, bo]) await group.compact(laptop);
     await group.arrange(who === 'deleter' ? 'ABC' : 'AC');
     await group.rejoin(who === 'deleter' ? chen : ana);
-    const notes = notesOn(ana);
-    expect(notes.closedThreadsOf(notes.notes()[0]!.note)).toMatchObject([{ comments: ['{>>Which?<<}'] }]);
-  },
-);
+    expect(closedCommentsOn(ana)).toEqual(['{>>Which?<<}']);
+  });
 
-it.each(['writer', 'deleter'])(
-  'newly closed threads are rescued if neither side has a merge base, and the %s rejoins',
-  async (who) => {
-    const group = await SplitGroup.open({ laptops: 3 });
-    const [ana, bo, chen] = group.laptops;
-    const note = await group.office.createNote('{==Monday==}{>>When?<<}\n\n{==Bus==}{>>Which?<<}');
-    await group.replace(ana, note, '{==Monday==}{>>When?<<}', 'Monday');
+  it.each(['writer', 'deleter'])('if neither side has a merge base, and the %s rejoins', async (who) => {
+    const { group, ana, chen, note, closeSecondThread } = await withClosedThread();
     await group.call(ana, 'setName', { name: 'Anna' });
     await group.office.gather();
     await group.arrange('AB');
     await group.recover(chen);
     await group.purge(chen, note);
-    await group.replace(ana, note, '{==Bus==}{>>Which?<<}', 'Bus');
-    for (const laptop of [ana, bo, chen]) await group.compact(laptop);
+    await closeSecondThread();
+    for (const laptop of group.laptops) await group.compact(laptop);
     await group.loseMergeBases(chen);
     expect(group.laptops.flatMap(mergeBasesOn)).toEqual([]);
     await group.arrange(who === 'deleter' ? 'ABC' : 'AC');
     await group.rejoin(who === 'deleter' ? chen : ana);
-    const notes = notesOn(ana);
-    expect(notes.closedThreadsOf(notes.notes()[0]!.note)).toMatchObject([{ comments: ['{>>Which?<<}'] }]);
-  },
-);
+    expect(closedCommentsOn(ana)).toEqual(['{>>Which?<<}']);
+  });
+});
 
 it.each(['writer', 'deleter'])(
   'a comment that was written and resolved offline is rescued when the %s rejoins',
@@ -289,16 +280,9 @@ it.each(['writer', 'deleter'])(
     await group.arrange('ABC');
     await group.arrange(who === 'deleter' ? 'ABCD' : 'AD');
     await group.rejoin(who === 'deleter' ? dee : ana);
-    const notes = notesOn(ana);
-    expect(
-      [...notes.notes(), ...notes.deletedNotes()].flatMap((each) => notes.closedThreadsOf(each.note)),
-    ).toMatchObject([{ comments: ['{>>When?<<}'] }]);
+    expect(closedCommentsOn(ana)).toEqual(['{>>When?<<}']);
   },
 );
-
-function rescuesToldTo({ notices }: Laptop): string[] {
-  return notices.flatMap((notice) => (notice.type === 'note-rescued' ? notice.title : [])).sort();
-}
 
 it('a note is rescued once, with every key, whenever Bo types in it during the rejoin', async () => {
   for (let delayMs = 0, isEditable = true; isEditable; delayMs += 5) {
@@ -322,3 +306,14 @@ it('a note is rescued once, with every key, whenever Bo types in it during the r
     expect([delayMs, textsOn(ana), group.copies()]).toEqual([delayMs, [isEditable ? 'Tents' : 'Tent'], []]);
   }
 }, 60_000);
+
+function rescuesToldTo({ notices }: Laptop): string[] {
+  return notices.flatMap((notice) => (notice.type === 'note-rescued' ? notice.title : [])).sort();
+}
+
+/** Includes the notes in the bin. */
+function closedCommentsOn(laptop: Laptop): string[] {
+  const notes = notesOn(laptop);
+  const threads = [...notes.notes(), ...notes.deletedNotes()].flatMap(({ note }) => notes.closedThreadsOf(note));
+  return threads.flatMap(({ comments }) => comments);
+}
