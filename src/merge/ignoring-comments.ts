@@ -6,7 +6,7 @@
 import { ChangeSet, type Line, type Text } from '@codemirror/state';
 import { mapAroundComments } from '../markdown/review/around-comments.ts';
 import { findPassage, SearchableText } from '../markdown/review/find-passage.ts';
-import { anchorsIn, reattachThreads, type Anchors } from '../markdown/review/thread-anchors.ts';
+import { anchorsIn, reattachThreads, repeatedFirstComments, type Anchors } from '../markdown/review/thread-anchors.ts';
 import { sameStamp, type Stamp } from '../notes/stamps/version-vector.ts';
 import { linesOf, type StampedNote } from '../notes/stamps/stamped-note.ts';
 import { CommentFreeText } from '../notes/text/comment-free-text.ts';
@@ -63,11 +63,13 @@ export function mergeIgnoringComments(
   };
 }
 
-/** Returns the anchors of both sides, except where they give the same thread different passages. */
+/** Returns the anchors of both sides, except where they give the same thread different passages or one has identical threads. */
 function agreedAnchors({ notes }: PlainMerge): Anchors {
-  const sides = notes.map(({ text }) => anchorsIn(bareByLine(text)));
+  const texts = notes.map(({ text }) => bareByLine(text));
+  const sides = texts.map(anchorsIn);
+  const repeated = new Set(texts.flatMap(({ marks }) => [...repeatedFirstComments(threadsOf(marks).threads)]));
   const isAgreed = (comment: string, passage: string): boolean =>
-    sides.every((side) => (side.get(comment)?.passage ?? passage) === passage);
+    !repeated.has(comment) && sides.every((side) => (side.get(comment)?.passage ?? passage) === passage);
   return new Map(sides.flatMap((side) => [...side]).filter(([comment, { passage }]) => isAgreed(comment, passage)));
 }
 

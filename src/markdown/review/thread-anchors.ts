@@ -77,18 +77,25 @@ function needsLabel({ from, to, thread }: Move, moves: readonly Move[], note: Co
   return containsMarks || overlapsMove || note.text.slice(from, to).includes('\n');
 }
 
-/** Omits threads from other apps that start with identical comments, because nothing tells them apart. */
-function threadsByFirstComment(note: CommentFreeText): Map<string, CommentThread> {
-  const threads = new Map<string, CommentThread>();
-  const seen = new Set<string>();
-  for (const thread of threadsOf(note.marks).threads) {
-    const comment = thread.comments[0]?.source ?? '';
-    if (seen.has(comment)) threads.delete(comment);
-    else threads.set(comment, thread);
+/** Returns the comments that start more than one thread, which only happens with threads from other apps. */
+export function repeatedFirstComments(threads: readonly CommentThread[]): Set<string> {
+  const [seen, repeated] = [new Set<string>(), new Set<string>()];
+  for (const comment of threads.map(firstCommentOf)) {
+    if (seen.has(comment)) repeated.add(comment);
     seen.add(comment);
   }
-  return threads;
+  return repeated;
 }
+
+/** Omits threads that start with identical comments, because nothing tells them apart. */
+function threadsByFirstComment(note: CommentFreeText): Map<string, CommentThread> {
+  const { threads } = threadsOf(note.marks);
+  const repeated = repeatedFirstComments(threads);
+  const unique = threads.filter((thread) => !repeated.has(firstCommentOf(thread)));
+  return new Map(unique.map((thread) => [firstCommentOf(thread), thread]));
+}
+
+const firstCommentOf = ({ comments }: CommentThread): string => comments[0]?.source ?? '';
 
 function bareRange(note: CommentFreeText, { from, to }: SourceRange): SourceRange {
   return { from: note.positionOf(from), to: note.positionOf(to) };

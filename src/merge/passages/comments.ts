@@ -3,15 +3,7 @@
  * merged as a set, and reinserted into each version of the result. If one side comments on “nine” and the other changes
  * it to “ten”, the comment ends up on “ten”.
  */
-import { createUniqueNamer, threadsOf } from '../../notes/text/comment-threads.ts';
-import {
-  criticMarksIn,
-  labelOf,
-  passageStart,
-  readComment,
-  withoutCriticMarks,
-  type CriticMark,
-} from '../../notes/text/critic-marks.ts';
+import { passageStart, readComment, withoutCriticMarks } from '../../notes/text/critic-marks.ts';
 import { tokensOf } from '../../notes/text/tokens.ts';
 import { groupBy } from '../places/group-by.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
@@ -19,15 +11,7 @@ import { splitMarker } from '../words/line-syntax.ts';
 import type { MergedText } from '../words/merged-text.ts';
 import { otherSide, type PerSide, type Side } from '../words/sides.ts';
 import { wordChanges } from '../words/word-changes.ts';
-
-interface PlacedMark extends Pick<CriticMark, 'type' | 'source'> {
-  /** Identifies this mark across the base and both sides. */
-  readonly id: string;
-  /** The same for all marks of a thread. */
-  readonly thread: string;
-  /** The position in the text without marks. */
-  readonly at: number;
-}
+import { placedMarks, type MarkPosition, type PlacedMark } from './placed-marks.ts';
 
 /**
  * Reinserts the comments into `merged`, the merge of `texts` with their marks stripped. If `base` is null, no mark
@@ -39,9 +23,9 @@ export function reinsertComments(
   texts: PerSide<string>,
   budget: DiffBudget,
 ): MergedText {
-  const oldMarks = placedMarks(base ?? '');
+  const mapperFrom = (bare: string) => positionsIn(merged.versions[0], bare, budget);
+  const { old: oldMarks, marks } = placedMarks(base ?? '', texts, mapperFrom);
   const old = new Set(oldMarks.map(({ id }) => id));
-  const marks = [placedMarks(texts[0]), placedMarks(texts[1])] as const;
   const ids = marks.map((side) => new Set(side.map(({ id }) => id)));
   const isKept = ({ id }: PlacedMark): boolean => !old.has(id) || ids.every((side) => side.has(id));
   const versionOf = (first: Side, text: string): string => {
@@ -59,30 +43,11 @@ export function reinsertComments(
   return { ...merged, versions: [text, text] };
 }
 
-function placedMarks(text: string): PlacedMark[] {
-  const marks = criticMarksIn(text);
-  const keys = new Map<CriticMark | null, string>();
-  for (const { key, places } of threadsOf(marks).threads)
-    for (const mark of places.flatMap(({ start, tail }) => [start, ...tail])) keys.set(mark, key);
-  const numbered = createUniqueNamer();
-  let removed = 0;
-  return marks.map((mark) => {
-    const { type, source } = mark;
-    const key = keys.get(mark);
-    const at = mark.from - removed;
-    removed += source.length;
-    // A start keeps its identity when a merge labels it.
-    const label = type === 'start' ? labelOf(mark) : null;
-    const id = numbered(type === 'comment' ? source : `${type} ${label ?? key ?? ''}`);
-    return { type, source, id, thread: key ?? id, at };
-  });
-}
-
 /**
  * Returns a function that maps a mark's position into `after`. A commented range grows to include words that replace
  * its edge.
  */
-function positionsIn(after: string, before: string, budget: DiffBudget): (mark: PlacedMark) => number {
+function positionsIn(after: string, before: string, budget: DiffBudget): (mark: MarkPosition) => number {
   const tokens = tokensOf(before);
   const offsets = [0];
   for (const token of tokens) offsets.push((offsets.at(-1) ?? 0) + token.length);

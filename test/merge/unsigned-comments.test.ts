@@ -1,0 +1,75 @@
+/** Comments from other apps have no author, time or thread ID, so several of them can be identical. */
+import { ChangeSet } from '@codemirror/state';
+import { describe, expect, it } from 'vitest';
+import { mergeNotes } from '../../src/merge/merge-notes.ts';
+import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
+import { applyStep } from '../../src/notes/stamps/steps.ts';
+import { nextStamp } from '../../src/notes/stamps/version-vector.ts';
+import { committed, editBy, sign } from './apart.ts';
+import { typed } from './typing.ts';
+
+const words = ['tea', 'milk', 'rice'];
+const subsets = words.reduce<string[][]>((sets, word) => sets.flatMap((set) => [set, [...set, word]]), [[]]);
+
+const thread = (word: string): string => `{==${word}==}{>>Why?<<}`;
+const listWith = (commented: readonly string[]): string =>
+  words.map((word) => (commented.includes(word) ? thread(word) : word)).join(' and ');
+
+describe.each([
+  { edits: 'no other edits', ofAna: [], ofBo: [], start: 'Bring', end: 'today.' },
+  {
+    edits: 'edits before and after them',
+    ofAna: ['Bring{> some more}'],
+    ofBo: ['today{> or tomorrow}'],
+    start: 'Bring some more',
+    end: 'today or tomorrow.',
+  },
+])('identical comments in one line, with $edits', ({ ofAna, ofBo, start, end }) => {
+  it.each(subsets.map((old) => ({ old })))('are added and removed independently, starting from $old', ({ old }) => {
+    const base = committed(`Bring ${listWith(old)} today.`);
+    for (const byAna of subsets)
+      for (const byBo of subsets) {
+        const ana = typed(withComments(base, 'Ana', old, byAna), 'Ana', ofAna);
+        const bo = typed(withComments(base, 'Bo', old, byBo), 'Bo', ofBo);
+        const expected = words.filter((word) =>
+          old.includes(word)
+            ? byAna.includes(word) && byBo.includes(word)
+            : byAna.includes(word) || byBo.includes(word),
+        );
+        const text = merged(ana, bo);
+        expect({ byAna, byBo, text }).toEqual({ byAna, byBo, text: `${start} ${listWith(expected)} ${end}` });
+      }
+  });
+});
+
+it('identical replies to different threads are both kept', () => {
+  const base = committed('Bring {==tea==}{>>Green?<<} and {==milk==}{>>Oat?<<}.');
+  const [ana, bo] = [
+    replaced(base, 'Ana', 'Green?<<}', 'Green?<<}{>>Yes<<}'),
+    replaced(base, 'Bo', 'Oat?<<}', 'Oat?<<}{>>Yes<<}'),
+  ];
+  expect(merged(ana, bo)).toBe('Bring {==tea==}{>>Green?<<}{>>Yes<<} and {==milk==}{>>Oat?<<}{>>Yes<<}.');
+});
+
+/** Adds and removes threads until exactly the `wanted` words have one. */
+function withComments(
+  note: StampedNote,
+  editor: string,
+  old: readonly string[],
+  wanted: readonly string[],
+): StampedNote {
+  for (const word of words.filter((each) => old.includes(each) !== wanted.includes(each)))
+    note = old.includes(word) ? replaced(note, editor, thread(word), word) : replaced(note, editor, word, thread(word));
+  return note;
+}
+
+function replaced(note: StampedNote, editor: string, old: string, insert: string): StampedNote {
+  const from = note.text.toString().indexOf(old);
+  const changes = ChangeSet.of({ from, to: from + old.length, insert }, note.text.length);
+  return applyStep(note, changes, nextStamp(note.clock, editor), editBy(editor));
+}
+
+function merged(a: StampedNote, b: StampedNote): string {
+  const context = { nextStamp: () => ({ writer: 'Chen', step: 1 }), sign, wasDeleted: () => false, arrived: [] };
+  return mergeNotes(a, b, context).note.text.toString();
+}
