@@ -94,8 +94,9 @@ function chooseThread({ text }: SeenNote, turn: Turn): CommentThread {
   return turn.choose(threadsOf(criticMarksIn(text)).threads, ({ key }) => key);
 }
 
-/** Lists a note's suggestions. Skips the step if the text has changed since the person read it. */
-async function suggestionsIn({ note, text }: SeenNote, turn: Turn): Promise<readonly SuggestionLine[]> {
+/** Lists a note's suggestions. Skips the step unless their positions refer to the text that the person read. */
+async function suggestionsIn({ note, text, matchesMember }: SeenNote, turn: Turn): Promise<readonly SuggestionLine[]> {
+  if (!matchesMember) throw new Skip();
   const listed = await turn.call('suggestions.list', { note });
   if ((await turn.call('notes.read', { note, local: true })).text !== text) throw new Skip();
   return listed.suggestions;

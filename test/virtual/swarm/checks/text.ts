@@ -98,7 +98,9 @@ function checkNothingUndone(world: World, { note, text }: NoteView): void {
       (attempt) => attempt.note === note && ledger.bindsNote(attempt) && !isOverruled(attempt),
     );
     if (isErased && revivals.length === 0) world.fail(`erased ${kindOf(item)} returns`, describeItem(item));
-    if (tick?.note === note && ledger.bindsNote(tick) && text.includes(`[ ] ${key}`) && !text.includes(`[x] ${key}`))
+    // If whoever ticked a task then deleted it, a concurrent edit brings back the line as its editor saw it.
+    const isTicked = tick?.note === note && ledger.bindsNote(tick) && !erasures.some(({ by }) => by === tick.by);
+    if (isTicked && text.includes(`[ ] ${key}`) && !text.includes(`[x] ${key}`))
       world.fail('tick lost', describeItem(item));
   }
 }
