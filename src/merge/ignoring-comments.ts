@@ -63,7 +63,10 @@ export function mergeIgnoringComments(
   };
 }
 
-/** Returns the anchors of both sides, except where they give the same thread different passages or one has identical threads. */
+/**
+ * Returns the anchors of both sides. Omits a thread if the sides disagree on its passage, or if either side has several
+ * threads that start with its first comment.
+ */
 function agreedAnchors({ notes }: PlainMerge): Anchors {
   const texts = notes.map(({ text }) => bareByLine(text));
   const sides = texts.map(anchorsIn);

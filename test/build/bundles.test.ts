@@ -22,7 +22,7 @@ it('the preload script imports only electron, and uses no Node APIs', () => {
   expect(electron.contextBridge.exposeInMainWorld).toHaveBeenCalledWith('raftpad', expect.anything());
 });
 
-// Loading TLS starts a thread that reads certificates. If the app exits first, as a second launch does, that thread aborts it.
+// Loading TLS starts a thread that reads certificates. If the app exits first, as a second launch does, that thread can crash it.
 it('the main process bundle does not load TLS', () => {
   const source = readFileSync(path.join(outputDirectory, 'main.cjs'), 'utf8');
   expect(source.match(/\brequire\(.(?:node:)?(?:tls|https|http2).\)/g)).toBeNull();

@@ -51,6 +51,24 @@ it('identical replies to different threads are both kept', () => {
   expect(merged(ana, bo)).toBe('Bring {==tea==}{>>Green?<<}{>>Yes<<} and {==milk==}{>>Oat?<<}{>>Yes<<}.');
 });
 
+// prettier-ignore
+it.each([
+  ['a deleted phrase takes only its own comment', 'Bring «tea» and «milk» now.', 'Buy «tea» and «milk» now.', 'Bring «milk» now.', 'Buy «milk» now.'],
+  ['a moved comment stays removed', 'Bring «tea». We leave at nine from school.', 'We leave at nine from school. Bring «tea».', 'Bring tea. We leave at nine from school.', 'We leave at nine from school. Bring tea.'],
+  ['a comment stays removed if its passage is reworded', 'Bring «tea» now.', 'Bring «milk» now.', 'Bring tea now.', 'Bring milk now.'],
+  ['a reworded passage is not mistaken for one that lost its comment', '«Tea» and «milk» now.', 'Tea and «rice» now.', '«Tea» and milk now.', 'Tea and rice now.'],
+  ['a comment without a passage stays removed', 'Bring milk.¶', 'Bring milk. Also rice.¶', 'Bring milk.', 'Bring milk. Also rice.'],
+  ['new comments without a passage are both kept', 'Bring tea. Buy milk.', 'Bring tea.¶ Buy milk.', 'Bring tea. Buy milk.¶', 'Bring tea.¶ Buy milk.¶'],
+  ['removing an inner comment keeps the outer one', '«Tea and «milk» now» today.', '«Tea and milk now» today.', '«Tea and «milk» now» soon.', '«Tea and milk now» soon.'],
+  ['new comments on adjacent words are both kept', '带茶牛奶和米饭。', '带«茶»牛奶和米饭。', '带茶«牛奶»和米饭。', '带«茶»«牛奶»和米饭。'],
+])('%s', (_name, before, ofAna, ofBo, expected) => {
+  const spelledOut = (text: string): string =>
+    text.replaceAll('«', '{==').replaceAll('»', '==}¶').replaceAll('¶', '{>>Why?<<}');
+  const base = committed(spelledOut(before));
+  const rewritten = (editor: string, text: string) => replaced(base, editor, spelledOut(before), spelledOut(text));
+  expect(merged(rewritten('Ana', ofAna), rewritten('Bo', ofBo))).toBe(spelledOut(expected));
+});
+
 /** Adds and removes threads until exactly the `wanted` words have one. */
 function withComments(
   note: StampedNote,

@@ -102,13 +102,13 @@ export function findPassage(
   const shift = match.from - whole.from;
   const found = { from: passage.from + shift, to: passage.to + shift };
   const hasMoved = found.from < mapped.from || mapped.to < found.to;
-  const isInOwnItem = mapped.from === mapped.to && hasItemGrown(before.lineAt(whole.from), after.lineAt(match.from));
+  const isInOwnItem = mapped.from === mapped.to && startsWithItem(before.lineAt(whole.from), after.lineAt(match.from));
   if (hasMoved && !isInOwnItem && isCoincidence(match, before.contextOf(whole), before, after, mapped)) return null;
   return after.canHoldMarks(found) ? found : null;
 }
 
 /** Whether `line` is the list item `item`, with or without more text at its end. */
-function hasItemGrown(item: string, line: string): boolean {
+function startsWithItem(item: string, line: string): boolean {
   if (!itemStart.test(item) || !itemStart.test(line)) return false;
   return line.replace(itemStart, '').startsWith(item.replace(itemStart, ''));
 }

@@ -44,7 +44,7 @@ const retryMs = 5_000;
  */
 const finishLimitMs = 1_500;
 
-/** A command that is committed after its note's permanent deletion has no effect, but can contain the note's text. */
+/** Whether the command is for a permanently deleted note. It then has no effect, but can still contain the note's text. */
 export function refersToPurgedNote(command: Command, notes: Pick<NotesState, 'isPurged'>): boolean {
   return 'note' in command && notes.isPurged(command.note);
 }

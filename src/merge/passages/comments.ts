@@ -3,15 +3,26 @@
  * merged as a set, and reinserted into each version of the result. If one side comments on “nine” and the other changes
  * it to “ten”, the comment ends up on “ten”.
  */
-import { passageStart, readComment, withoutCriticMarks } from '../../notes/text/critic-marks.ts';
+import { CommentFreeText } from '../../notes/text/comment-free-text.ts';
+import { createUniqueNamer, marksOfPlace, threadsOf } from '../../notes/text/comment-threads.ts';
+import { labelOf, passageStart, readComment, type CriticMark } from '../../notes/text/critic-marks.ts';
 import { tokensOf } from '../../notes/text/tokens.ts';
 import { groupBy } from '../places/group-by.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { splitMarker } from '../words/line-syntax.ts';
 import type { MergedText } from '../words/merged-text.ts';
-import { otherSide, type PerSide, type Side } from '../words/sides.ts';
+import { mapSides, otherSide, type PerSide, type Side } from '../words/sides.ts';
 import { wordChanges } from '../words/word-changes.ts';
-import { placedMarks, type MarkPosition, type PlacedMark } from './placed-marks.ts';
+import { nameUnsignedComments } from './unsigned-comments.ts';
+
+interface PlacedMark extends Pick<CriticMark, 'type' | 'source'> {
+  /** Identifies this mark across the base and both sides. */
+  readonly id: string;
+  /** The same for all marks of a thread. */
+  readonly thread: string;
+  /** The position in the text without marks. */
+  readonly at: number;
+}
 
 /**
  * Reinserts the comments into `merged`, the merge of `texts` with their marks stripped. If `base` is null, no mark
@@ -23,14 +34,16 @@ export function reinsertComments(
   texts: PerSide<string>,
   budget: DiffBudget,
 ): MergedText {
-  const mapperFrom = (bare: string) => positionsIn(merged.versions[0], bare, budget);
-  const { old: oldMarks, marks } = placedMarks(base ?? '', texts, mapperFrom);
+  const [bareBase, bare] = [new CommentFreeText(base ?? ''), mapSides((side) => new CommentFreeText(texts[side]))];
+  const unsignedNames = nameUnsignedComments(bareBase, bare);
+  const oldMarks = placedMarks(bareBase, unsignedNames);
   const old = new Set(oldMarks.map(({ id }) => id));
+  const marks = mapSides((side) => placedMarks(bare[side], unsignedNames));
   const ids = marks.map((side) => new Set(side.map(({ id }) => id)));
   const isKept = ({ id }: PlacedMark): boolean => !old.has(id) || ids.every((side) => side.has(id));
   const versionOf = (first: Side, text: string): string => {
     const kept = [first, otherSide(first)].flatMap((side) => {
-      const map = positionsIn(text, withoutCriticMarks(texts[side]), budget);
+      const map = positionsIn(text, bare[side].text, budget);
       const own = marks[side].filter((mark) => isKept(mark) && (side === first || ids[first]?.has(mark.id) !== true));
       return own.map((mark) => ({ ...mark, at: map(mark) }));
     });
@@ -39,15 +52,32 @@ export function reinsertComments(
   const [a, b] = merged.versions;
   if (a !== b) return { ...merged, versions: [versionOf(0, a), versionOf(1, b)] };
   // Take the marks' positions from the side that changed the words, since it has the best information.
-  const text = versionOf(withoutCriticMarks(texts[0]) === withoutCriticMarks(base ?? '') ? 1 : 0, a);
+  const text = versionOf(bare[0].text === bareBase.text ? 1 : 0, a);
   return { ...merged, versions: [text, text] };
+}
+
+function placedMarks(text: CommentFreeText, unsignedNames: ReadonlyMap<CriticMark, string>): PlacedMark[] {
+  const keys = new Map<CriticMark, string>();
+  for (const { key, places } of threadsOf(text.marks).threads) {
+    const head = places[0].tail.find(({ type }) => type === 'comment');
+    for (const mark of places.flatMap(marksOfPlace)) keys.set(mark, (head && unsignedNames.get(head)) ?? key);
+  }
+  const numbered = createUniqueNamer();
+  return text.marks.map((mark) => {
+    const { type, source } = mark;
+    const key = keys.get(mark);
+    // A start keeps its identity when a merge labels it.
+    const label = type === 'start' ? labelOf(mark) : null;
+    const id = unsignedNames.get(mark) ?? numbered(type === 'comment' ? source : `${type} ${label ?? key ?? ''}`);
+    return { type, source, id, thread: key ?? id, at: text.positionOf(mark.from) };
+  });
 }
 
 /**
  * Returns a function that maps a mark's position into `after`. A commented range grows to include words that replace
  * its edge.
  */
-function positionsIn(after: string, before: string, budget: DiffBudget): (mark: MarkPosition) => number {
+function positionsIn(after: string, before: string, budget: DiffBudget): (mark: PlacedMark) => number {
   const tokens = tokensOf(before);
   const offsets = [0];
   for (const token of tokens) offsets.push((offsets.at(-1) ?? 0) + token.length);

@@ -8,8 +8,8 @@ import type { Passage } from './passages.ts';
 type KeptIds = Map<number, LineId>;
 
 /**
- * Uses the IDs of a side whose lines correspond one to one to the merged lines, or else those around the breaks of the
- * `first` side. A line that the other side added also keeps its ID if it is in the result unchanged.
+ * Uses the IDs of a side whose lines correspond one to one to the merged lines, or else the IDs of the lines next
+ * to the `first` side's line breaks. A line that the other side added also keeps its ID if it is in the result unchanged.
  */
 export function keptIds(texts: readonly string[], { lines, places }: Passage, first: Side): KeptIds {
   const second = otherSide(first);

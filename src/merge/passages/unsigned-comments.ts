@@ -1,0 +1,95 @@
+/**
+ * Recognises unsigned comments across a passage's base and both sides. They come from other apps and have no ID, so
+ * identical ones are told apart by the words that they are about. Positions would not do, because text can move.
+ */
+import type { CommentFreeText } from '../../notes/text/comment-free-text.ts';
+import { threadsOf } from '../../notes/text/comment-threads.ts';
+import { readComment, type CriticMark } from '../../notes/text/critic-marks.ts';
+import { groupBy } from '../places/group-by.ts';
+import { mapSides, type PerSide } from '../words/sides.ts';
+
+/** A comment without a passage is taken to be about this many characters before it. */
+const impliedPassageLength = 8;
+
+interface Occurrence {
+  readonly mark: CriticMark;
+  /** The text that contains it, without marks. */
+  readonly text: string;
+  readonly from: number;
+  readonly to: number;
+}
+
+type Pair = readonly [Occurrence, Occurrence];
+
+/** Names each unsigned comment. A name is unique within a text, and shared by the same comment in the other texts. */
+export function nameUnsignedComments(base: CommentFreeText, sides: PerSide<CommentFreeText>): Map<CriticMark, string> {
+  const [inBase, inSides] = [occurrencesIn(base), mapSides((side) => occurrencesIn(sides[side]))];
+  const names = new Map([...inBase, ...inSides.flat()].map(({ mark }, i) => [mark, `unsigned ${i}`]));
+  const kept = inSides.flatMap((inSide) => pairWithBase(inBase, inSide));
+  const [first, second] = mapSides((side) => unpaired(inSides[side], kept));
+  for (const [original, copy] of [...kept, ...pairByPassage(first, second)])
+    names.set(copy.mark, names.get(original.mark) ?? '');
+  return names;
+}
+
+function occurrencesIn(note: CommentFreeText): Occurrence[] {
+  const places = threadsOf(note.marks).threads.flatMap((thread) => thread.places);
+  return places.flatMap((place) => {
+    const [start, to] = [note.positionOf(place.from), note.positionOf(place.to)];
+    const from = start < to ? start : Math.max(0, to - impliedPassageLength);
+    const marks = place.tail.filter(({ type, source }) => type === 'comment' && readComment(source).signature === null);
+    return marks.map((mark) => ({ mark, text: note.text, from, to }));
+  });
+}
+
+function pairWithBase(inBase: readonly Occurrence[], inSide: readonly Occurrence[]): Pair[] {
+  const unchanged = pairByPassage(inBase, inSide);
+  const [old, own] = [bySource(unpaired(inBase, unchanged)), bySource(unpaired(inSide, unchanged))];
+  return [...unchanged, ...[...old].flatMap(([source, each]) => pairReworded(each, own.get(source) ?? []))];
+}
+
+function pairByPassage(first: readonly Occurrence[], second: readonly Occurrence[]): Pair[] {
+  const keyOf = (each: Occurrence): string => each.mark.source + passageOf(each);
+  const candidates = groupBy(second, keyOf);
+  return [...groupBy(first, keyOf)].flatMap(([key, each]) => zip(each, candidates.get(key) ?? []));
+}
+
+/**
+ * Pairs identical comments whose passages differ. Usually the passage has been reworded. But if each text also has the
+ * other's passage, then one comment was removed and another was added.
+ */
+function pairReworded(old: readonly Occurrence[], own: readonly Occurrence[]): Pair[] {
+  const [restOfOld, restOfOwn] = [textOutside(old), textOutside(own)];
+  const looksRemoved = (each: Occurrence): boolean => restOfOwn.includes(passageOf(each));
+  const looksAdded = (each: Occurrence): boolean => restOfOld.includes(passageOf(each));
+  const pairs = zip(moveToEnd(old, looksRemoved), moveToEnd(own, looksAdded));
+  return pairs.filter(([before, after]) => !(looksRemoved(before) && looksAdded(after)));
+}
+
+/** Returns the text around the passages, which must all be in the same text. */
+function textOutside(occurrences: readonly Occurrence[]): string {
+  const parts: string[] = [];
+  let end = 0;
+  for (const { text, from, to } of occurrences.toSorted((a, b) => a.from - b.from)) {
+    parts.push(text.slice(end, Math.max(end, from)));
+    end = Math.max(end, to);
+  }
+  return [...parts, occurrences[0]?.text.slice(end)].join('\n');
+}
+
+function unpaired(occurrences: readonly Occurrence[], pairs: readonly Pair[]): Occurrence[] {
+  const paired = new Set(pairs.flat());
+  return occurrences.filter((each) => !paired.has(each));
+}
+
+function zip(first: readonly Occurrence[], second: readonly Occurrence[]): Pair[] {
+  return first.flatMap((each, i): Pair[] => (second[i] === undefined ? [] : [[each, second[i]]]));
+}
+
+function moveToEnd(occurrences: readonly Occurrence[], test: (each: Occurrence) => boolean): Occurrence[] {
+  return [...occurrences.filter((each) => !test(each)), ...occurrences.filter(test)];
+}
+
+const bySource = (occurrences: readonly Occurrence[]) => groupBy(occurrences, ({ mark }) => mark.source);
+
+const passageOf = ({ text, from, to }: Occurrence): string => text.slice(from, to);
