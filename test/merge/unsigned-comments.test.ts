@@ -19,9 +19,9 @@ describe.each([
   { edits: 'no other edits', ofAna: [], ofBo: [], start: 'Bring', end: 'today.' },
   {
     edits: 'edits before and after them',
-    ofAna: ['Bring{> some more}'],
+    ofAna: ['{>Friday: }Bring'],
     ofBo: ['today{> or tomorrow}'],
-    start: 'Bring some more',
+    start: 'Friday: Bring',
     end: 'today or tomorrow.',
   },
 ])('identical comments in one line, with $edits', ({ ofAna, ofBo, start, end }) => {

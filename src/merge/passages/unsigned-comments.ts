@@ -10,6 +10,8 @@ import { mapSides, type PerSide } from '../words/sides.ts';
 
 /** A comment without a passage is taken to be about this many characters before it. */
 const impliedPassageLength = 8;
+/** The number of characters on each side that tell a passage from the same words elsewhere. */
+const contextLength = 4;
 
 interface Occurrence {
   readonly mark: CriticMark;
@@ -27,7 +29,7 @@ export function nameUnsignedComments(base: CommentFreeText, sides: PerSide<Comme
   const names = new Map([...inBase, ...inSides.flat()].map(({ mark }, i) => [mark, `unsigned ${i}`]));
   const kept = inSides.flatMap((inSide) => pairWithBase(inBase, inSide));
   const [first, second] = mapSides((side) => unpaired(inSides[side], kept));
-  for (const [original, copy] of [...kept, ...pairByPassage(first, second)])
+  for (const [original, copy] of [...kept, ...pairBy(passageOf, first, second)])
     names.set(copy.mark, names.get(original.mark) ?? '');
   return names;
 }
@@ -43,38 +45,32 @@ function occurrencesIn(note: CommentFreeText): Occurrence[] {
 }
 
 function pairWithBase(inBase: readonly Occurrence[], inSide: readonly Occurrence[]): Pair[] {
-  const unchanged = pairByPassage(inBase, inSide);
-  const [old, own] = [bySource(unpaired(inBase, unchanged)), bySource(unpaired(inSide, unchanged))];
-  return [...unchanged, ...[...old].flatMap(([source, each]) => pairReworded(each, own.get(source) ?? []))];
+  let pairs = pairBy(excerptOf, inBase, inSide);
+  pairs = [...pairs, ...pairBy(passageOf, unpaired(inBase, pairs), unpaired(inSide, pairs))];
+  const [old, own] = [bySource(unpaired(inBase, pairs)), bySource(unpaired(inSide, pairs))];
+  return [...pairs, ...[...old].flatMap(([source, each]) => pairReworded(each, own.get(source) ?? []))];
 }
 
-function pairByPassage(first: readonly Occurrence[], second: readonly Occurrence[]): Pair[] {
-  const keyOf = (each: Occurrence): string => each.mark.source + passageOf(each);
+/** Pairs identical comments that are about the same words, in document order. */
+function pairBy(
+  wordsOf: (each: Occurrence) => string,
+  first: readonly Occurrence[],
+  second: readonly Occurrence[],
+): Pair[] {
+  const keyOf = (each: Occurrence): string => each.mark.source + wordsOf(each);
   const candidates = groupBy(second, keyOf);
   return [...groupBy(first, keyOf)].flatMap(([key, each]) => zip(each, candidates.get(key) ?? []));
 }
 
 /**
- * Pairs identical comments whose passages differ. Usually the passage has been reworded. But if each text also has the
- * other's passage, then one comment was removed and another was added.
+ * Pairs identical comments whose passages differ. Usually the passage has been reworded. But if both texts contain both
+ * passages in the same context, then one comment was removed and another was added.
  */
 function pairReworded(old: readonly Occurrence[], own: readonly Occurrence[]): Pair[] {
-  const [restOfOld, restOfOwn] = [textOutside(old), textOutside(own)];
-  const looksRemoved = (each: Occurrence): boolean => restOfOwn.includes(passageOf(each));
-  const looksAdded = (each: Occurrence): boolean => restOfOld.includes(passageOf(each));
+  const looksRemoved = (each: Occurrence): boolean => own[0]?.text.includes(excerptOf(each)) === true;
+  const looksAdded = (each: Occurrence): boolean => old[0]?.text.includes(excerptOf(each)) === true;
   const pairs = zip(moveToEnd(old, looksRemoved), moveToEnd(own, looksAdded));
   return pairs.filter(([before, after]) => !(looksRemoved(before) && looksAdded(after)));
-}
-
-/** Returns the text around the passages, which must all be in the same text. */
-function textOutside(occurrences: readonly Occurrence[]): string {
-  const parts: string[] = [];
-  let end = 0;
-  for (const { text, from, to } of occurrences.toSorted((a, b) => a.from - b.from)) {
-    parts.push(text.slice(end, Math.max(end, from)));
-    end = Math.max(end, to);
-  }
-  return [...parts, occurrences[0]?.text.slice(end)].join('\n');
 }
 
 function unpaired(occurrences: readonly Occurrence[], pairs: readonly Pair[]): Occurrence[] {
@@ -93,3 +89,6 @@ function moveToEnd(occurrences: readonly Occurrence[], test: (each: Occurrence) 
 const bySource = (occurrences: readonly Occurrence[]) => groupBy(occurrences, ({ mark }) => mark.source);
 
 const passageOf = ({ text, from, to }: Occurrence): string => text.slice(from, to);
+
+const excerptOf = ({ text, from, to }: Occurrence): string =>
+  text.slice(Math.max(0, from - contextLength), to + contextLength);
