@@ -1,6 +1,5 @@
 import type { ClusterStatus } from '../../api/contract.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
-import type { Command } from '../../notes/types.ts';
 import { asLogIndex, type LogIndex } from '../../raft/types.ts';
 import { isDiskFull } from '../../storage/errors.ts';
 import type { SnapshotStore } from '../../storage/types.ts';
@@ -10,7 +9,7 @@ import type { Disk } from '../disk/disk.ts';
 import { lastPurgedNote, type PurgeRecord } from '../disk/purge-record.ts';
 import type { Snapshots } from '../disk/snapshots.ts';
 import { messageOf } from '../errors.ts';
-import { readCommand } from '../raft/command-codec.ts';
+import { readCommand, type LogCommand } from '../raft/command-codec.ts';
 import type { Consensus } from '../raft/consensus.ts';
 import type { ClusterEvents } from '../shared/cluster-events.ts';
 import type { Documents } from './editing/documents.ts';
@@ -45,7 +44,7 @@ const retryMs = 5_000;
 const finishLimitMs = 1_500;
 
 /** Whether the command is for a permanently deleted note. It then has no effect, but can still contain the note's text. */
-export function refersToPurgedNote(command: Command, notes: Pick<NotesState, 'isPurged'>): boolean {
+export function refersToPurgedNote(command: LogCommand, notes: Pick<NotesState, 'isPurged'>): boolean {
   return 'note' in command && notes.isPurged(command.note);
 }
 
