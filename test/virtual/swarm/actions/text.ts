@@ -1,5 +1,7 @@
 /** Actions that edit the text of a note. */
 import { Text } from '@codemirror/state';
+import { threadsOf } from '../../../../src/notes/text/comment-threads.ts';
+import { criticMarksIn } from '../../../../src/notes/text/critic-marks.ts';
 import { keepVersion, conflictAt } from '../../../../src/notes/text/second-version.ts';
 import type { Splice } from '../../../../src/notes/text/splices.ts';
 import { takeSide } from '../../../../src/notes/text/take-side.ts';
@@ -66,6 +68,7 @@ export const reshaping = {
     const target = seen.chooseItem(seen.listItems.filter((item) => item.to < from - 1 || item.to > to));
     turn.ledger.record(seen.note, 'lines reshaped');
     turn.ledger.touches(turn.laptop, text);
+    forgetSplitPassages(seen.text, { from, to }, turn);
     seen.edit({ from: Math.max(0, from - 1), to, insert: '' }, { from: target.to, to: target.to, insert: `\n${text}` });
   }),
 } satisfies Actions;
@@ -147,4 +150,12 @@ async function pressKeys(word: string, window: NoteWindow, { world, laptop, rand
     else window.type(word.charAt(length));
     length += goesBack ? -1 : 1;
   }
+}
+
+/** Moving a line that has only one end of a comment's passage takes the comment off its word, without any merge. */
+function forgetSplitPassages(text: string, line: { from: number; to: number }, { ledger }: Turn): void {
+  const isInLine = (position: number): boolean => line.from <= position && position <= line.to;
+  for (const { comments, places } of threadsOf(criticMarksIn(text)).threads)
+    if (places.some(({ from, to }) => isInLine(from) !== isInLine(to)))
+      for (const item of ledger.itemsOf(comments[0]?.source ?? '')) delete item.passage;
 }
