@@ -1,6 +1,7 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { expect } from 'vitest';
 import type { CheckedMerge } from '../../src/merge/gate/gate.ts';
+import { mergeNotes } from '../../src/merge/merge-notes.ts';
 import { mergeRuleBased } from '../../src/merge/merge-rule-based.ts';
 import type { ConflictSigner } from '../../src/merge/passages/settle-passage.ts';
 import { logWriter, nextStamp } from '../../src/notes/stamps/version-vector.ts';
@@ -38,6 +39,24 @@ export function edited(note: StampedNote, editor: string, changes: readonly Chan
     (each, change) => applyStep(each, changesOf(each, change), nextStamp(each.clock, writer), editBy(editor)),
     note,
   );
+}
+
+/** Makes each replacement as a step of its own. Unlike a `Change`, a replacement may contain braces. */
+export function replaced(
+  start: StampedNote,
+  by: string,
+  ...replacements: [old: string, insert: string][]
+): StampedNote {
+  return replacements.reduce((note, [old, insert]) => {
+    const from = note.text.toString().indexOf(old);
+    const changes = ChangeSet.of({ from, to: from + old.length, insert }, note.text.length);
+    return applyStep(note, changes, nextStamp(note.clock, by), editBy(by === 'Bo' ? 'Bo' : 'Ana'));
+  }, start);
+}
+
+/** Merges two versions as a laptop does, without the checks of `merge`. */
+export function mergedBy(writer: string, a: StampedNote, b: StampedNote): StampedNote {
+  return mergeNotes(a, b, { nextStamp: () => ({ writer, step: 1 }), sign, wasDeleted: () => false, arrived: [] }).note;
 }
 
 /**

@@ -24,7 +24,7 @@ import {
   withThreads,
   wordsIn,
 } from '../markdown/review/support/reports.ts';
-import { committed, editBy, edited, log, merge, sign } from './apart.ts';
+import { committed, editBy, edited, log, merge, replaced, sign } from './apart.ts';
 
 function commented(note: StampedNote, from: number, to: number, writer: string, id = 'c', text = 'Why?'): StampedNote {
   const marks = threadSplices(from, note.text.sliceString(from, to), id.padStart(6, '0'), comment(id, text));
@@ -265,15 +265,6 @@ describe.each([log, 'Ana'])('a thread that %s has resolved', (writer) => {
   const reply = comment('c', 'To climb');
   const line = `- long ${thread}`;
   const base = committed(`- tents\n- maps\n${line}\n- soup`);
-
-  /** Makes each replacement as a step of its own. */
-  function replaced(start: StampedNote, by: string, ...replacements: [old: string, insert: string][]): StampedNote {
-    return replacements.reduce((note, [old, insert]) => {
-      const from = note.text.toString().indexOf(old);
-      const changes = ChangeSet.of({ from, to: from + old.length, insert }, note.text.length);
-      return applyStep(note, changes, nextStamp(note.clock, by), editBy(by === 'Bo' ? 'Bo' : 'Ana'));
-    }, start);
-  }
 
   const resolved = replaced(base, writer, ['long', 'short'], [thread, 'rope']);
   const moveAndReword = (ending = '') =>

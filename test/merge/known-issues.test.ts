@@ -1,8 +1,7 @@
 /** Reproduces the bugs in docs/reference/known-issues.md that need no members. See test/virtual/known-issues.test.ts. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { mergeNotes } from '../../src/merge/merge-notes.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
-import { committed, sign } from './apart.ts';
+import { committed, mergedBy } from './apart.ts';
 import { typed, type Action } from './typing.ts';
 
 /** Line IDs break ties between new lines and differ in every run of a scene, so a single run could pass by luck. */
@@ -15,9 +14,6 @@ function knownIssue(claim: string, play: () => StampedNote, expectFixed: (note: 
     it.fails(claim, () => notes.forEach(expectFixed));
   });
 }
-
-const mergedBy = (writer: string, a: StampedNote, b: StampedNote): StampedNote =>
-  mergeNotes(a, b, { nextStamp: () => ({ writer, step: 1 }), sign, wasDeleted: () => false, arrived: [] }).note;
 
 const apart = (base: StampedNote, ofAna: Action[], ofBo: Action[]) =>
   [typed(base, 'Ana', ofAna), typed(base, 'Bo', ofBo)] as const;

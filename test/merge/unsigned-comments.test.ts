@@ -1,11 +1,7 @@
 /** Comments from other apps have no author, time or thread ID, so several of them can be identical. */
-import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import { mergeNotes } from '../../src/merge/merge-notes.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
-import { applyStep } from '../../src/notes/stamps/steps.ts';
-import { nextStamp } from '../../src/notes/stamps/version-vector.ts';
-import { committed, editBy, sign } from './apart.ts';
+import { committed, mergedBy, replaced } from './apart.ts';
 import { typed } from './typing.ts';
 
 const words = ['tea', 'milk', 'rice'];
@@ -45,8 +41,8 @@ describe.each([
 it('identical replies to different threads are both kept', () => {
   const base = committed('Bring {==tea==}{>>Green?<<} and {==milk==}{>>Oat?<<}.');
   const [ana, bo] = [
-    replaced(base, 'Ana', 'Green?<<}', 'Green?<<}{>>Yes<<}'),
-    replaced(base, 'Bo', 'Oat?<<}', 'Oat?<<}{>>Yes<<}'),
+    replaced(base, 'Ana', ['Green?<<}', 'Green?<<}{>>Yes<<}']),
+    replaced(base, 'Bo', ['Oat?<<}', 'Oat?<<}{>>Yes<<}']),
   ];
   expect(merged(ana, bo)).toBe('Bring {==tea==}{>>Green?<<}{>>Yes<<} and {==milk==}{>>Oat?<<}{>>Yes<<}.');
 });
@@ -59,13 +55,15 @@ it.each([
   ['a reworded passage is not mistaken for one that lost its comment', '«Tea» and «milk» now.', 'Tea and «rice» now.', '«Tea» and milk now.', 'Tea and rice now.'],
   ['a comment without a passage stays removed', 'Bring milk.¶', 'Bring milk. Also rice.¶', 'Bring milk.', 'Bring milk. Also rice.'],
   ['new comments without a passage are both kept', 'Bring tea. Buy milk.', 'Bring tea.¶ Buy milk.', 'Bring tea. Buy milk.¶', 'Bring tea.¶ Buy milk.¶'],
+  ['comments on the same word are told apart by their context', 'Buy «tea» now, or «tea» later.', 'Buy tea now, or «tea» later.', 'Buy «tea» now, or «tea» later on.', 'Buy tea now, or «tea» later on.'],
+  ['reordered passages keep their own comments', 'Buy «tea» and «milk» now.', 'Buy «milk», «tea» now.', 'Buy tea and «milk» now.', 'Buy «milk», tea now.'],
   ['removing an inner comment keeps the outer one', '«Tea and «milk» now» today.', '«Tea and milk now» today.', '«Tea and «milk» now» soon.', '«Tea and milk now» soon.'],
   ['new comments on adjacent words are both kept', '带茶牛奶和米饭。', '带«茶»牛奶和米饭。', '带茶«牛奶»和米饭。', '带«茶»«牛奶»和米饭。'],
 ])('%s', (_name, before, ofAna, ofBo, expected) => {
   const spelledOut = (text: string): string =>
     text.replaceAll('«', '{==').replaceAll('»', '==}¶').replaceAll('¶', '{>>Why?<<}');
   const base = committed(spelledOut(before));
-  const rewritten = (editor: string, text: string) => replaced(base, editor, spelledOut(before), spelledOut(text));
+  const rewritten = (editor: string, text: string) => replaced(base, editor, [spelledOut(before), spelledOut(text)]);
   expect(merged(rewritten('Ana', ofAna), rewritten('Bo', ofBo))).toBe(spelledOut(expected));
 });
 
@@ -77,17 +75,12 @@ function withComments(
   wanted: readonly string[],
 ): StampedNote {
   for (const word of words.filter((each) => old.includes(each) !== wanted.includes(each)))
-    note = old.includes(word) ? replaced(note, editor, thread(word), word) : replaced(note, editor, word, thread(word));
+    note = old.includes(word)
+      ? replaced(note, editor, [thread(word), word])
+      : replaced(note, editor, [word, thread(word)]);
   return note;
 }
 
-function replaced(note: StampedNote, editor: string, old: string, insert: string): StampedNote {
-  const from = note.text.toString().indexOf(old);
-  const changes = ChangeSet.of({ from, to: from + old.length, insert }, note.text.length);
-  return applyStep(note, changes, nextStamp(note.clock, editor), editBy(editor));
-}
-
 function merged(a: StampedNote, b: StampedNote): string {
-  const context = { nextStamp: () => ({ writer: 'Chen', step: 1 }), sign, wasDeleted: () => false, arrived: [] };
-  return mergeNotes(a, b, context).note.text.toString();
+  return mergedBy('Chen', a, b).text.toString();
 }
