@@ -28,9 +28,9 @@ export function nameUnsignedComments(base: CommentFreeText, sides: PerSide<Comme
   const [inBase, inSides] = [occurrencesIn(base), mapSides((side) => occurrencesIn(sides[side]))];
   const names = new Map([...inBase, ...inSides.flat()].map(({ mark }, i) => [mark, `unsigned ${i}`]));
   const kept = inSides.flatMap((inSide) => pairWithBase(inBase, inSide));
-  const [first, second] = mapSides((side) => unpaired(inSides[side], kept));
-  for (const [original, copy] of [...kept, ...pairBy(passageOf, first, second)])
-    names.set(copy.mark, names.get(original.mark) ?? '');
+  const added = mapSides((side) => unpaired(inSides[side], kept));
+  const addedByBoth = pairBy(passageOf, added[0], added[1]);
+  for (const [original, copy] of [...kept, ...addedByBoth]) names.set(copy.mark, names.get(original.mark) ?? '');
   return names;
 }
 
@@ -44,11 +44,14 @@ function occurrencesIn(note: CommentFreeText): Occurrence[] {
   });
 }
 
+/** Pairs a side's comments with those of the base, starting with the most certain matches. */
 function pairWithBase(inBase: readonly Occurrence[], inSide: readonly Occurrence[]): Pair[] {
-  let pairs = pairBy(excerptOf, inBase, inSide);
-  pairs = [...pairs, ...pairBy(passageOf, unpaired(inBase, pairs), unpaired(inSide, pairs))];
-  const [old, own] = [bySource(unpaired(inBase, pairs)), bySource(unpaired(inSide, pairs))];
-  return [...pairs, ...[...old].flatMap(([source, each]) => pairReworded(each, own.get(source) ?? []))];
+  const inSameContext = pairBy(excerptOf, inBase, inSide);
+  const inNewContext = pairBy(passageOf, unpaired(inBase, inSameContext), unpaired(inSide, inSameContext));
+  const intact = [...inSameContext, ...inNewContext];
+  const [old, own] = [bySource(unpaired(inBase, intact)), bySource(unpaired(inSide, intact))];
+  const reworded = [...old].flatMap(([source, each]) => pairReworded(each, own.get(source) ?? []));
+  return [...intact, ...reworded];
 }
 
 /** Pairs identical comments that are about the same words, in document order. */
@@ -63,8 +66,8 @@ function pairBy(
 }
 
 /**
- * Pairs identical comments whose passages differ. Usually the passage has been reworded. But if both texts contain both
- * passages in the same context, then one comment was removed and another was added.
+ * Pairs identical comments whose passages differ. Usually the passage has been reworded, as when “tea” becomes
+ * “milk”. But if both texts say “tea and milk”, then one comment was removed and another was added.
  */
 function pairReworded(old: readonly Occurrence[], own: readonly Occurrence[]): Pair[] {
   const looksRemoved = (each: Occurrence): boolean => own[0]?.text.includes(excerptOf(each)) === true;
