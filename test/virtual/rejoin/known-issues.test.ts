@@ -1,6 +1,7 @@
 /** Reproduces the rejoin bugs in docs/reference/known-issues.md. See test/virtual/known-issues.test.ts. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { notesOn, SplitGroup, textsOn } from './split-group.ts';
+import { untilPurgeArrives } from './purge-before-rescue.ts';
+import { SplitGroup, textsOn } from './split-group.ts';
 
 describe('a known issue', () => {
   let texts: string[];
@@ -47,23 +48,12 @@ describe('a known issue of rescues', () => {
 describe('a known issue of interrupted rescues', () => {
   let texts: string[];
   beforeEach(async () => {
-    const group = await SplitGroup.open({ laptops: 5 });
-    const [ana, , , dee, eva] = group.laptops;
-    const note = await group.office.createNote('Monday\n\nBus');
-    await group.arrange('ABC');
-    await group.recover(eva);
-    await group.purge(ana, note);
-    await group.replace(eva, note, 'Monday', 'Friday');
-    await group.replace(dee, note, 'Bus', 'Train');
-    await group.arrange('ABCE');
-    await group.rejoin(eva);
-    group.office.arrange('ABCDE');
-    await group.until('Dee has applied the purge', () => notesOn(dee).isPurged(note), 1);
+    const { group, dee } = await untilPurgeArrives();
     await group.arrange('ABCE');
     await group.arrange('ABCDE');
-    texts = textsOn(ana);
+    texts = textsOn(dee);
   });
   it.fails('a laptop that is cut off between the purge and the rescue does not create a second note', () =>
-    expect(texts).toEqual(['Friday\n\nTrain']),
+    expect(texts).toEqual(['Friday\n\nTrain\n']),
   );
 });

@@ -5,6 +5,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Laptop } from '../support/laptop.ts';
 import { Reader } from '../visitors/reader.ts';
+import { untilPurgeArrives } from './purge-before-rescue.ts';
 import { mergeBasesOn, notesOn, SplitGroup, textsOn } from './split-group.ts';
 
 describe.each([
@@ -115,23 +116,6 @@ it('a laptop that is catching up merges its changes with the latest version of t
 });
 
 describe('an offline laptop that learns of the purge before it learns of the rescue', () => {
-  async function untilPurgeArrives() {
-    const group = await SplitGroup.open({ laptops: 5 });
-    const [ana, , , dee, eva] = group.laptops;
-    const note = await group.office.createNote('Monday\n\nBus\n');
-    await group.arrange('ABC');
-    await group.recover(eva);
-    await group.purge(ana, note);
-    await group.replace(eva, note, 'Monday', 'Friday');
-    await group.replace(dee, note, 'Bus', 'Train');
-    await group.arrange('ABCE');
-    await group.rejoin(eva);
-    group.office.arrange('ABCDE');
-    await group.until('Dee has applied the purge', () => notesOn(dee).isDeleted(note), 1);
-    expect(textsOn(dee)).toEqual([]);
-    return { group, dee, note };
-  }
-
   it('adds its changes to the rescued note, including those made meanwhile', async () => {
     const { group, dee, note } = await untilPurgeArrives();
     await group.call(dee, 'notes.edit', { note, splices: [{ from: 13, to: 13, insert: ' at six' }] });
