@@ -45,7 +45,8 @@ export class Disk {
   #isNearlyFull = false;
   #timer: Timer | null = null;
   #placeTimer: Timer | null = null;
-  #stopped = false;
+  /** A cluster's files are also opened just to inspect or repair them, and then nothing would stop the timers. */
+  #isRunning = false;
 
   constructor(clock: LaptopClock, files: DiskFiles, path: string) {
     this.#files = files;
@@ -54,12 +55,13 @@ export class Disk {
   }
 
   start(): void {
+    this.#isRunning = true;
     void this.#poll();
     void this.#checkPlace();
   }
 
   stop(): void {
-    this.#stopped = true;
+    this.#isRunning = false;
     this.#timer?.cancel();
     this.#placeTimer?.cancel();
   }
@@ -85,7 +87,7 @@ export class Disk {
   }
 
   #changedNow(): void {
-    if (this.#stopped) return;
+    if (!this.#isRunning) return;
     this.changed.emit();
     this.#wakeIn(pollFullMs);
   }
@@ -98,7 +100,7 @@ export class Disk {
   async #poll(): Promise<void> {
     // An error here does not mean that the disk is full.
     const free = await this.#files.freeSpace(this.path).catch(() => null);
-    if (this.#stopped) return;
+    if (!this.#isRunning) return;
     const before = JSON.stringify(this.status());
     this.#freeBytes = free?.freeBytes ?? null;
     this.#isNearlyFull = free !== null && free.freeBytes < (this.#isNearlyFull ? usableAgainBytes : fullBytes);
@@ -108,7 +110,7 @@ export class Disk {
 
   async #checkPlace(): Promise<void> {
     const files = await this.#files.displacedFiles?.(this.path);
-    if (files === undefined || this.#stopped) return;
+    if (files === undefined || !this.#isRunning) return;
     if (files[0] !== undefined) return this.displaced.emit(displacedError(files[0], this.path));
     this.#placeTimer = this.#clock.after(placeCheckMs, () => void this.#checkPlace()).unref();
   }
