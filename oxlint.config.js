@@ -88,6 +88,11 @@ export default defineConfig({
             property: 'mock',
             message: 'Test files share their modules. See test/support/replace-built-in.ts.',
           },
+          ...['runAllTimers', 'runAllTimersAsync'].map((property) => ({
+            object: 'vi',
+            property,
+            message: 'This never ends if an earlier test left a timer that repeats. Advance by a fixed time instead.',
+          })),
         ],
       },
     },

@@ -22,18 +22,24 @@ test('40 peers are all sent a hello, at most 16 at a time', async () => {
   const { greetings, startedAtMs } = startGreetings(true);
   for (let count = 0; count < 40; count += 1) greetings.request(asMemberId(`peer ${count}`));
   expect(startedAtMs).toHaveLength(16);
-  await vi.runAllTimersAsync();
+  await vi.advanceTimersByTimeAsync(4_000);
   expect(startedAtMs).toHaveLength(40);
 });
 
-test('a failing hello is tried three times with backoff, which carries over to the next request', async () => {
+test('a failing hello is tried three times, with backoff', async () => {
   const { greetings, startedAtMs } = startGreetings(false);
   greetings.request(peer);
-  await vi.runAllTimersAsync();
+  await vi.advanceTimersByTimeAsync(60_000);
   expect(startedAtMs).toEqual([0, 1_100, 3_200]);
+});
+
+test('the backoff carries over to the next request', async () => {
+  const { greetings, startedAtMs } = startGreetings(false);
   greetings.request(peer);
-  await vi.advanceTimersByTimeAsync(5_000);
-  expect(startedAtMs.slice(3)).toEqual([7_300]);
+  await vi.advanceTimersByTimeAsync(4_000);
+  greetings.request(peer);
+  await vi.advanceTimersByTimeAsync(4_000);
+  expect(startedAtMs).toEqual([0, 1_100, 3_200, 7_300]);
 });
 
 test('a delayed hello is sent on time even if it is requested again, unless the peer says hello first', async () => {
@@ -41,9 +47,9 @@ test('a delayed hello is sent on time even if it is requested again, unless the 
   greetings.request(peer, 1_500);
   await vi.advanceTimersByTimeAsync(1_000);
   greetings.request(peer, 1_500);
-  await vi.runAllTimersAsync();
+  await vi.advanceTimersByTimeAsync(4_000);
   greetings.request(peer, 1_500);
   greetings.exchanged(peer);
-  await vi.runAllTimersAsync();
+  await vi.advanceTimersByTimeAsync(4_000);
   expect(startedAtMs).toEqual([1_500]);
 });

@@ -43,7 +43,7 @@ describe('A draft channel', () => {
     sender.send(Buffer.from('first'));
     sender.send(Buffer.from('second'));
     stream.isFull = false;
-    vi.runAllTimers();
+    vi.advanceTimersByTime(1_000);
     expect(deliver().map(String)).toEqual(['first', 'second']);
   });
 

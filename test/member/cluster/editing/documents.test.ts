@@ -1,5 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { ApiError } from '../../../../src/member/errors.ts';
 import { limits } from '../../../../src/notes/types.ts';
 import type { Command } from '../../../../src/notes/types.ts';
@@ -11,6 +11,7 @@ function documentsOf(notes: Machine, propose: (command: Command) => void, keepRe
   const outbox = new Map<string, Uint8Array>();
   const notice = (each: unknown): void => void notices.push(each);
   const documents = testDocuments({ editor: 'me', notes, outbox, propose, keepRejected, notice });
+  onTestFinished(() => documents.stop());
   documents.restore();
   const context = { index: 1, member: 'me' };
   return {
@@ -47,7 +48,6 @@ it.each(['edit', 'rename'] as const)(
     const ownLine = next === 'edit' ? 'new kept' : 'kept';
     expect(machine.text.split('\n').sort()).toEqual([ownLine, 'x'.repeat(limits.historyLength + 1)]);
     expect(notices).toEqual([]);
-    documents.stop();
   },
 );
 
@@ -80,7 +80,6 @@ it.each(['an edit', 'a new note'])(
     expect(saved()).toContain('an otter');
     finishKeeping();
     await expect.poll(saved).not.toContain('an otter');
-    documents.stop();
   },
 );
 
@@ -90,6 +89,7 @@ it('after a restart, no sequence number is used while an edit from the previous 
   const introduction = new Promise<void>((resolve) => (introduced = resolve));
   const propose = (command: Command): void => void sent.push(command);
   const documents = testDocuments({ editor: 'me', notes, outbox: new Map(), introduction, propose, notice() {} });
+  onTestFinished(() => documents.stop());
   documents.restore();
   await documents.rename(note, 'Camp', 1_000);
   await setImmediate();
@@ -99,7 +99,6 @@ it('after a restart, no sequence number is used while an edit from the previous 
   documents.applied(forgotten, { index: 1, member: 'me' }, notes.run(forgotten, 'me'));
   introduced();
   await expect.poll(() => sent).toMatchObject([{ type: 'rename-note', sequence: 2 }]);
-  documents.stop();
 });
 
 it('an edit is in the outbox before its caller gets a commit timeout', async () => {
@@ -107,7 +106,6 @@ it('an edit is in the outbox before its caller gets a commit timeout', async () 
   await setImmediate();
   await expect(documents.edit(note, [{ from: 0, to: 0, insert: 'an otter' }], 1)).rejects.toThrow(ApiError);
   expect(saved()).toContain('an otter');
-  documents.stop();
 });
 
 it('any number of notes can have pending edits', async () => {
@@ -119,7 +117,6 @@ it('any number of notes can have pending edits', async () => {
     await documents.edit(id, [{ from: 0, to: 0, insert: 'x' }], null);
   }
   expect(documents.waitingCount()).toBe(50);
-  documents.stop();
 });
 
 it('creating a note beyond the limit fails immediately, stating the limit and what to do', () => {

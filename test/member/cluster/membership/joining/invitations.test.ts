@@ -1,4 +1,4 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { InviteAges } from '../../../../../src/member/cluster/membership/joining/invite-ages.ts';
 import { Invitations } from '../../../../../src/member/cluster/membership/joining/invitations.ts';
 import { ApiError } from '../../../../../src/member/errors.ts';
@@ -79,6 +79,7 @@ class FakeCluster {
     };
     const invites = new Invitations(options);
     this.#members.push(invites);
+    onTestFinished(() => invites.stop());
     return invites;
   }
 

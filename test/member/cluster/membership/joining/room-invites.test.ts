@@ -248,7 +248,7 @@ describe('the guests of an invite', () => {
       { clock: systemClock, random: systemRandomness, network },
       readInvitation(link),
     ).run();
-    await vi.runAllTimersAsync().finally(() => vi.useRealTimers());
+    await vi.advanceTimersByTimeAsync(60_000).finally(() => vi.useRealTimers());
     expect(await outcome).toMatchObject({ type: 'approved' });
   });
 });

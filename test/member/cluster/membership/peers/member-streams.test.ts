@@ -40,6 +40,6 @@ it('in a small cluster, everybody gets the new list of members at once', () => {
 it('in a large cluster, only lagging laptops are sent the member list, and changes are batched', () => {
   const { streams, told } = streamsWith(30);
   for (let change = 0; change < 5; change += 1) streams.introduceMembers();
-  vi.runAllTimers();
+  vi.advanceTimersByTime(60_000);
   expect(told).toEqual(['0']);
 });
