@@ -45,7 +45,7 @@ export class Disk {
   #isNearlyFull = false;
   #timer: Timer | null = null;
   #placeTimer: Timer | null = null;
-  /** A cluster's files are also opened just to inspect or repair them, and then nothing would stop the timers. */
+  /** Timers run only between `start` and `stop`, because files that are opened for a repair never get either call. */
   #isRunning = false;
 
   constructor(clock: LaptopClock, files: DiskFiles, path: string) {
