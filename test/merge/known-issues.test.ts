@@ -1,7 +1,7 @@
 /** Reproduces the bugs in docs/reference/known-issues.md that need no members. See test/virtual/known-issues.test.ts. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
-import { committed, mergedBy } from './apart.ts';
+import { committed, mergedBy, replaced } from './apart.ts';
 import { typed, type Action } from './typing.ts';
 
 /** Line IDs break ties between new lines and differ in every run of a scene, so a single run could pass by luck. */
@@ -43,4 +43,26 @@ knownIssue(
     return mergedBy('Chen', ...apart(base, splits, ['there.{>\nCall.}']));
   },
   ({ text }) => expect(text.toString()).toContain('It rains.\n\nBring your boots.'),
+);
+
+const unsigned = (word: string): string => `{==${word}==}{>>Why?<<}`;
+
+knownIssue(
+  'a new unsigned comment is kept if its word swaps places with the passage of a removed one',
+  () => {
+    const base = committed(`Buy ${unsigned('tea')} and milk now.`);
+    const ana = replaced(base, 'Ana', [`${unsigned('tea')} and milk`, `${unsigned('milk')} and tea`]);
+    return mergedBy('Chen', ana, replaced(base, 'Bo', [unsigned('tea'), 'tea']));
+  },
+  ({ text }) => expect(text.toString()).toBe(`Buy ${unsigned('milk')} and tea now.`),
+);
+
+knownIssue(
+  'an unsigned comment that both sides added appears once, although one of them changed its word',
+  () => {
+    const base = committed('Buy tea now.');
+    const ana = replaced(base, 'Ana', ['tea', unsigned('tea')]);
+    return mergedBy('Chen', ana, replaced(base, 'Bo', ['tea', unsigned('milk')]));
+  },
+  ({ text }) => expect(text.toString()).toBe(`Buy ${unsigned('milk')} now.`),
 );

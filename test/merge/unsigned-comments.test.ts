@@ -8,21 +8,26 @@ const words = ['tea', 'milk', 'rice'];
 const subsets = words.reduce<string[][]>((sets, word) => sets.flatMap((set) => [set, [...set, word]]), [[]]);
 
 const thread = (word: string): string => `{==${word}==}{>>Why?<<}`;
-const listWith = (commented: readonly string[]): string =>
-  words.map((word) => (commented.includes(word) ? thread(word) : word)).join(' and ');
+const withThreads = (text: string, commented: readonly string[]): string =>
+  commented.reduce((marked, word) => marked.replace(word, thread(word)), text);
 
 describe.each([
-  { edits: 'no other edits', ofAna: [], ofBo: [], start: 'Bring', end: 'today.' },
+  { edits: 'no other edits', ofAna: [], ofBo: [], result: 'Bring tea and milk and rice today.' },
   {
     edits: 'edits before and after them',
     ofAna: ['{>Friday: }Bring'],
     ofBo: ['today{> or tomorrow}'],
-    start: 'Friday: Bring',
-    end: 'today or tomorrow.',
+    result: 'Friday: Bring tea and milk and rice today or tomorrow.',
   },
-])('identical comments in one line, with $edits', ({ ofAna, ofBo, start, end }) => {
+  {
+    edits: 'edits next to them',
+    ofAna: ['{and>or}'],
+    ofBo: ['{today>now}'],
+    result: 'Bring tea or milk and rice now.',
+  },
+])('identical comments in one line, with $edits', ({ ofAna, ofBo, result }) => {
   it.each(subsets.map((old) => ({ old })))('are added and removed independently, starting from $old', ({ old }) => {
-    const base = committed(`Bring ${listWith(old)} today.`);
+    const base = committed(withThreads('Bring tea and milk and rice today.', old));
     for (const byAna of subsets)
       for (const byBo of subsets) {
         const ana = typed(withComments(base, 'Ana', old, byAna), 'Ana', ofAna);
@@ -33,7 +38,7 @@ describe.each([
             : byAna.includes(word) || byBo.includes(word),
         );
         const text = merged(ana, bo);
-        expect({ byAna, byBo, text }).toEqual({ byAna, byBo, text: `${start} ${listWith(expected)} ${end}` });
+        expect({ byAna, byBo, text }).toEqual({ byAna, byBo, text: withThreads(result, expected) });
       }
   });
 });
@@ -58,6 +63,17 @@ it.each([
   ['comments on the same word are told apart by their context', 'Buy «tea» now, or «tea» later.', 'Buy tea now, or «tea» later.', 'Buy «tea» now, or «tea» later on.', 'Buy tea now, or «tea» later on.'],
   ['reordered passages keep their own comments', 'Buy «tea» and «milk» now.', 'Buy «milk», «tea» now.', 'Buy tea and «milk» now.', 'Buy «milk», tea now.'],
   ['removing an inner comment keeps the outer one', '«Tea and «milk» now» today.', '«Tea and milk now» today.', '«Tea and «milk» now» soon.', '«Tea and milk now» soon.'],
+  ['new comments on two occurrences of a word are both kept', 'Buy tea now, or tea later.', 'Buy «tea» now, or tea later.', 'Buy tea now, or «tea» later.', 'Buy «tea» now, or «tea» later.'],
+  ['a new comment on another occurrence of a word is not the removed one', 'Buy «tea» now, or tea later.', 'Buy tea now, or «tea» later.', 'Buy tea now, or tea later.', 'Buy tea now, or «tea» later.'],
+  ['a new comment is not the one that was deleted with its passage', 'Bring «tea» and some milk now.', 'Bring some «milk» now.', 'Bring tea and some milk now.', 'Bring some «milk» now.'],
+  ['a new comment on a new word is not the removed one next to it', '带«茶»来。', '带茶«杯»来。', '带茶来。', '带茶«杯»来。'],
+  ['a comment stays removed if the words around its passage change', 'Buy «tea» now.', 'Get «tea» soon.', 'Buy tea now.', 'Get tea soon.'],
+  ['a comment that both sides added appears once, although the words around it changed', 'Buy tea now.', 'Get «tea» soon.', 'Buy «tea» now.', 'Get «tea» soon.'],
+  ['a comment stays removed if its passage is moved and reworded', 'Bring «tea». We leave at nine from school.', 'We leave at nine from school. Bring «green tea».', 'Bring tea. We leave at nine from school.', 'We leave at nine from school. Bring green tea.'],
+  ['a comment stays removed if its word is repeated before it', 'Bring «tea» now.', 'Bring tea cups and «tea» now.', 'Bring tea now.', 'Bring tea cups and tea now.'],
+  ['a comment stays removed if it moves to a place that had its word', 'The tea is hot. «The» bus is cheap.', '«The» bus is cheap. The tea is hot.', 'The tea is hot. The bus is cheap.', 'The bus is cheap. The tea is hot.'],
+  ['a comment without a passage stays removed if its sentence moves', 'The tea is hot. The¶ bus is cheap.', 'The¶ bus is cheap. The tea is hot.', 'The tea is hot. The bus is cheap.', 'The bus is cheap. The tea is hot.'],
+  ['a comment that both sides added appears once, although one moved it', 'Bring tea. We leave at nine from school.', 'We leave at nine from school. Bring «tea».', 'Bring «tea». We leave at nine from school.', 'We leave at nine from school. Bring «tea».'],
   ['new comments on adjacent words are both kept', '带茶牛奶和米饭。', '带«茶»牛奶和米饭。', '带茶«牛奶»和米饭。', '带«茶»«牛奶»和米饭。'],
 ])('%s', (_name, before, ofAna, ofBo, expected) => {
   const spelledOut = (text: string): string =>

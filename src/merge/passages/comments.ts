@@ -12,7 +12,7 @@ import type { DiffBudget } from '../words/diff-budget.ts';
 import { splitMarker } from '../words/line-syntax.ts';
 import type { MergedText } from '../words/merged-text.ts';
 import { mapSides, otherSide, type PerSide, type Side } from '../words/sides.ts';
-import { wordChanges } from '../words/word-changes.ts';
+import { splicesOf, wordChanges } from '../words/word-changes.ts';
 import { nameUnsignedComments } from './unsigned-comments.ts';
 
 interface PlacedMark extends Pick<CriticMark, 'type' | 'source'> {
@@ -35,7 +35,7 @@ export function reinsertComments(
   budget: DiffBudget,
 ): MergedText {
   const [bareBase, bare] = [new CommentFreeText(base ?? ''), mapSides((side) => new CommentFreeText(texts[side]))];
-  const unsignedNames = nameUnsignedComments(bareBase, bare);
+  const unsignedNames = nameUnsignedComments(bareBase, bare, budget);
   const oldMarks = placedMarks(bareBase, unsignedNames);
   const old = new Set(oldMarks.map(({ id }) => id));
   const marks = mapSides((side) => placedMarks(bare[side], unsignedNames));
@@ -79,17 +79,13 @@ function placedMarks(text: CommentFreeText, unsignedNames: ReadonlyMap<CriticMar
  */
 function positionsIn(after: string, before: string, budget: DiffBudget): (mark: PlacedMark) => number {
   const tokens = tokensOf(before);
-  const offsets = [0];
-  for (const token of tokens) offsets.push((offsets.at(-1) ?? 0) + token.length);
-  const changes = wordChanges(tokens, tokensOf(after), budget);
+  const splices = splicesOf(tokens, wordChanges(tokens, tokensOf(after), budget));
   return ({ type, at }) => {
     let shift = 0;
-    for (const change of changes) {
-      const [from = 0, to = 0] = [offsets[change.from], offsets[change.to]];
-      const { length } = change.insert.join('');
+    for (const { from, to, insert } of splices) {
       if (at < from || (at === from && (type !== 'start' || from < to))) break;
-      if (at < to) return afterMarker(after, from + shift + (type === 'start' ? 0 : length));
-      shift += length - (to - from);
+      if (at < to) return afterMarker(after, from + shift + (type === 'start' ? 0 : insert.length));
+      shift += insert.length - (to - from);
     }
     return afterMarker(after, at + shift);
   };

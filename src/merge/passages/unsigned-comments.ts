@@ -1,97 +1,93 @@
 /**
  * Recognises unsigned comments across a passage's base and both sides. They come from other apps and have no ID, so
- * identical ones are told apart by the words that they are about. Positions would not do, because text can move.
+ * identical ones are told apart by their passages. Either mistake has a cost: a new comment that is taken for an old one
+ * is lost if the other side removed that, and an old one that is taken for new loses the other side's reply.
  */
 import type { CommentFreeText } from '../../notes/text/comment-free-text.ts';
-import { threadsOf } from '../../notes/text/comment-threads.ts';
-import { readComment, type CriticMark } from '../../notes/text/critic-marks.ts';
+import type { CriticMark } from '../../notes/text/critic-marks.ts';
 import { groupBy } from '../places/group-by.ts';
+import type { DiffBudget } from '../words/diff-budget.ts';
 import { mapSides, type PerSide } from '../words/sides.ts';
+import {
+  contextOf,
+  mapBothWays,
+  passageOf,
+  unsignedCommentsIn,
+  type MappedComment,
+  type Range,
+  type UnsignedComment,
+} from './comment-anchors.ts';
 
-/** A comment without a passage is taken to be about this many characters before it. */
-const impliedPassageLength = 8;
-/** The number of characters on each side that tell a passage from the same words elsewhere. */
-const contextLength = 4;
+type Pair = readonly [CriticMark, CriticMark];
+/** Decides whether identical comments in two texts are the same comment. */
+type Match<Comment = MappedComment> = (a: Comment, b: Comment) => boolean;
 
-interface Occurrence {
-  readonly mark: CriticMark;
-  /** The text that contains it, without marks. */
-  readonly text: string;
-  readonly from: number;
-  readonly to: number;
-}
-
-type Pair = readonly [Occurrence, Occurrence];
+const isUnchanged: Match = (a, b) => passageOf(a) === passageOf(b) && overlaps(a.inOtherText, b);
+/** A diff can mistake a common word that has moved for another occurrence, so the context counts as evidence too. */
+const isMoved: Match = (a, b) =>
+  passageOf(a) === passageOf(b) && (!a.isIntact || !b.isIntact || matchingSides(a, b) > 0);
+const isReworded: Match = (a, b) => overlaps(a.inOtherText, b) && (!a.isIntact || !b.isIntact);
+const isMovedAndReworded: Match = (a, b) => !a.isIntact && !b.isIntact;
 
 /** Names each unsigned comment. A name is unique within a text, and shared by the same comment in the other texts. */
-export function nameUnsignedComments(base: CommentFreeText, sides: PerSide<CommentFreeText>): Map<CriticMark, string> {
-  const [inBase, inSides] = [occurrencesIn(base), mapSides((side) => occurrencesIn(sides[side]))];
-  const names = new Map([...inBase, ...inSides.flat()].map(({ mark }, i) => [mark, `unsigned ${i}`]));
-  const kept = inSides.flatMap((inSide) => pairWithBase(inBase, inSide));
+export function nameUnsignedComments(
+  base: CommentFreeText,
+  sides: PerSide<CommentFreeText>,
+  budget: DiffBudget,
+): Map<CriticMark, string> {
+  const [inBase, inSides] = [unsignedCommentsIn(base), mapSides((side) => unsignedCommentsIn(sides[side]))];
+  const kept = inSides.flatMap((inSide) =>
+    pairUp(inBase, inSide, [isUnchanged, isMoved, isReworded, isMovedAndReworded], budget),
+  );
   const added = mapSides((side) => unpaired(inSides[side], kept));
-  const addedByBoth = pairBy(passageOf, added[0], added[1]);
-  for (const [original, copy] of [...kept, ...addedByBoth]) names.set(copy.mark, names.get(original.mark) ?? '');
+  const addedByBoth = pairUp(added[0], added[1], [isUnchanged, isMoved], budget);
+
+  const names = new Map([...inBase, ...inSides.flat()].map(({ mark }, i) => [mark, `unsigned ${i}`]));
+  for (const [original, copy] of [...kept, ...addedByBoth]) names.set(copy, names.get(original) ?? '');
   return names;
 }
 
-function occurrencesIn(note: CommentFreeText): Occurrence[] {
-  const places = threadsOf(note.marks).threads.flatMap((thread) => thread.places);
-  return places.flatMap((place) => {
-    const [start, to] = [note.positionOf(place.from), note.positionOf(place.to)];
-    const from = start < to ? start : Math.max(0, to - impliedPassageLength);
-    const marks = place.tail.filter(({ type, source }) => type === 'comment' && readComment(source).signature === null);
-    return marks.map((mark) => ({ mark, text: note.text, from, to }));
+/** Pairs comments whose passage and context are equal, which needs no diff, and then tries each match on the rest. */
+function pairUp(
+  first: readonly UnsignedComment[],
+  second: readonly UnsignedComment[],
+  matches: readonly Match[],
+  budget: DiffBudget,
+): Pair[] {
+  let pairs = pairWhere(first, second, (a, b) => passageOf(a) === passageOf(b) && matchingSides(a, b) === 2);
+  const rest = mapBothWays(unpaired(first, pairs), unpaired(second, pairs), budget);
+  for (const match of matches)
+    pairs = [...pairs, ...pairWhere(unpaired(rest[0], pairs), unpaired(rest[1], pairs), match)];
+  return pairs;
+}
+
+/** Pairs identical comments that match, in document order. */
+function pairWhere<Comment extends UnsignedComment>(
+  first: readonly Comment[],
+  second: readonly Comment[],
+  match: Match<Comment>,
+): Pair[] {
+  const bySource = groupBy(second, ({ mark }) => mark.source);
+  return first.flatMap((each): Pair[] => {
+    const candidates = bySource.get(each.mark.source) ?? [];
+    const index = candidates.findIndex((candidate) => match(each, candidate));
+    return index < 0 ? [] : candidates.splice(index, 1).map(({ mark }) => [each.mark, mark]);
   });
 }
 
-/** Pairs a side's comments with those of the base, starting with the most certain matches. */
-function pairWithBase(inBase: readonly Occurrence[], inSide: readonly Occurrence[]): Pair[] {
-  const inSameContext = pairBy(excerptOf, inBase, inSide);
-  const inNewContext = pairBy(passageOf, unpaired(inBase, inSameContext), unpaired(inSide, inSameContext));
-  const intact = [...inSameContext, ...inNewContext];
-  const [old, own] = [bySource(unpaired(inBase, intact)), bySource(unpaired(inSide, intact))];
-  const reworded = [...old].flatMap(([source, each]) => pairReworded(each, own.get(source) ?? []));
-  return [...intact, ...reworded];
-}
-
-/** Pairs identical comments that are about the same words, in document order. */
-function pairBy(
-  wordsOf: (each: Occurrence) => string,
-  first: readonly Occurrence[],
-  second: readonly Occurrence[],
-): Pair[] {
-  const keyOf = (each: Occurrence): string => each.mark.source + wordsOf(each);
-  const candidates = groupBy(second, keyOf);
-  return [...groupBy(first, keyOf)].flatMap(([key, each]) => zip(each, candidates.get(key) ?? []));
-}
-
-/**
- * Pairs identical comments whose passages differ. Usually the passage has been reworded, as when “tea” becomes
- * “milk”. But if both texts say “tea and milk”, then one comment was removed and another was added.
- */
-function pairReworded(old: readonly Occurrence[], own: readonly Occurrence[]): Pair[] {
-  const looksRemoved = (each: Occurrence): boolean => own[0]?.text.includes(excerptOf(each)) === true;
-  const looksAdded = (each: Occurrence): boolean => old[0]?.text.includes(excerptOf(each)) === true;
-  const pairs = zip(moveToEnd(old, looksRemoved), moveToEnd(own, looksAdded));
-  return pairs.filter(([before, after]) => !(looksRemoved(before) && looksAdded(after)));
-}
-
-function unpaired(occurrences: readonly Occurrence[], pairs: readonly Pair[]): Occurrence[] {
+function unpaired<Comment extends UnsignedComment>(comments: readonly Comment[], pairs: readonly Pair[]): Comment[] {
   const paired = new Set(pairs.flat());
-  return occurrences.filter((each) => !paired.has(each));
+  return comments.filter(({ mark }) => !paired.has(mark));
 }
 
-function zip(first: readonly Occurrence[], second: readonly Occurrence[]): Pair[] {
-  return first.flatMap((each, i): Pair[] => (second[i] === undefined ? [] : [[each, second[i]]]));
+/** Counts the sides, before and after, on which two passages have the same context. */
+function matchingSides(a: UnsignedComment, b: UnsignedComment): number {
+  const ofB = contextOf(b);
+  return contextOf(a).filter((text, side) => text === ofB[side]).length;
 }
 
-function moveToEnd(occurrences: readonly Occurrence[], test: (each: Occurrence) => boolean): Occurrence[] {
-  return [...occurrences.filter((each) => !test(each)), ...occurrences.filter(test)];
+/** Adjacent ranges do not overlap, but an empty range overlaps whatever it touches. */
+function overlaps(a: Range, b: Range): boolean {
+  if (a.from === a.to || b.from === b.to) return a.from <= b.to && b.from <= a.to;
+  return a.from < b.to && b.from < a.to;
 }
-
-const bySource = (occurrences: readonly Occurrence[]) => groupBy(occurrences, ({ mark }) => mark.source);
-
-const passageOf = ({ text, from, to }: Occurrence): string => text.slice(from, to);
-
-const excerptOf = ({ text, from, to }: Occurrence): string =>
-  text.slice(Math.max(0, from - contextLength), to + contextLength);

@@ -1,6 +1,7 @@
 /** Finds the changes of one side as a person would describe them: in whole words, phrases and sentences. */
 import { diffArrays } from 'diff';
 import { commonEnds } from '../../notes/text/common-ends.ts';
+import type { Splice } from '../../notes/text/splices.ts';
 import { endsSentence, hasWords, isCjkToken, weightOf } from '../../notes/text/tokens.ts';
 import type { DiffBudget } from './diff-budget.ts';
 import type { Side } from './sides.ts';
@@ -41,6 +42,17 @@ export function wordChanges(base: readonly string[], changed: readonly string[],
 /** Like `wordChanges`, but doesn't combine adjacent changes into phrases or sentences. */
 export function smallestChanges(base: readonly string[], changed: readonly string[], budget: DiffBudget): WordChange[] {
   return joinWhere(base, differences(base, changed, budget), (last, next) => next.from <= last.to);
+}
+
+/** Converts token-level changes to character splices. */
+export function splicesOf(base: readonly string[], changes: readonly WordChange[]): Splice[] {
+  const offsets = [0];
+  for (const token of base) offsets.push((offsets.at(-1) ?? 0) + token.length);
+  return changes.map(({ from, to, insert }) => ({
+    from: offsets[from] ?? 0,
+    to: offsets[to] ?? 0,
+    insert: insert.join(''),
+  }));
 }
 
 /** Returns the text after changes, which must be in order. */

@@ -21,7 +21,7 @@ import {
 } from './line-syntax.ts';
 import { cleanMerge, isCleanMerge, conflictingMerge, type MergedText } from './merged-text.ts';
 import { mapSides, otherSide, sides, type PerSide } from './sides.ts';
-import { smallestChanges } from './word-changes.ts';
+import { smallestChanges, splicesOf } from './word-changes.ts';
 
 /** No editor wraps text narrower than this. */
 const leastWidth = 30;
@@ -140,15 +140,12 @@ function needsSpace(left: string, right: string): boolean {
 /** Maps the line breaks into a changed text. A break that followed a changed word still follows it. */
 function movedBreaks({ text, breaks }: Unwrapped, after: string, budget: DiffBudget): LineBreaks {
   const tokens = tokensOf(text);
-  const offsets = [0];
-  for (const token of tokens) offsets.push((offsets.at(-1) ?? 0) + token.length);
-  const changes = smallestChanges(tokens, tokensOf(after), budget);
+  const splices = splicesOf(tokens, smallestChanges(tokens, tokensOf(after), budget));
   const positionOf = (at: number): number => {
     let shift = 0;
-    for (const change of changes) {
-      const [from = 0, to = 0] = [offsets[change.from], offsets[change.to]];
+    for (const { from, to, insert } of splices) {
       if (at < from || (at === from && from < to)) break;
-      shift += change.insert.join('').length - (Math.min(at, to) - from);
+      shift += insert.length - (Math.min(at, to) - from);
     }
     return at + shift;
   };
