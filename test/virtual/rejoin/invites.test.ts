@@ -101,3 +101,22 @@ it('an inviter’s own revocation survives a recovery and a compaction, which le
   await group.rejoin(bo);
   expect([revoked, kept].map(({ invite }) => notesOn(ana).invite(invite)?.state.type)).toEqual(['revoked', 'open']);
 });
+
+it.each(['her own', 'Bo’s'])(
+  'Eva’s revocation of %s invite reaches the team through Chen’s recovery',
+  async (whose) => {
+    const group = await SplitGroup.open({ laptops: 5 });
+    const [ana, bo, chen, , eva] = group.laptops;
+    const { invite } = await group.call(whose === 'her own' ? eva : bo, 'createInvite', {});
+    await group.office.gather();
+    await group.arrange('ABD');
+    await group.recover(chen);
+    await group.recover(eva);
+    await group.call(eva, 'revokeInvite', { invite });
+    await group.arrange('ABD', 'CE');
+    await group.rejoin(eva);
+    await group.arrange('ABCD');
+    await group.rejoin(chen);
+    expect(notesOn(ana).invite(invite)?.state.type).toBe('revoked');
+  },
+);

@@ -51,14 +51,19 @@ export async function awaitRevocations(abandoned: AbandonedEpoch, cluster: Clust
   const hasAccess = (laptop: MemberId): boolean => cluster.members().includes(laptop) || former.mayReturn(laptop);
   return (
     !uncarriedRemovals(abandoned, cluster).some(hasAccess) &&
-    invitesToRevoke(abandoned, cluster.parts.notes).length === 0
+    !invitesToRevoke(abandoned, cluster.parts.notes).some(isOpen)
   );
 }
 
+/**
+ * Includes invites that the surviving side has only revoked automatically. If that side is abandoned in turn, its rejoin
+ * would not carry those over.
+ */
 function invitesToRevoke(abandoned: AbandonedEpoch, surviving: NotesState): Invite[] {
   return surviving
     .invites()
-    .filter((invite) => isOpen(invite) && wasEnded(abandoned.notes.invite(invite.id), abandoned));
+    .filter((invite) => isOpen(invite) || isRevokedAutomatically(invite))
+    .filter((invite) => wasEnded(abandoned.notes.invite(invite.id), abandoned));
 }
 
 function uncarriedRemovals(abandoned: AbandonedEpoch, cluster: Cluster): MemberId[] {
