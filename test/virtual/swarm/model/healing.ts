@@ -133,13 +133,16 @@ function recoverIfNoQuorumRemains(world: World): void {
   if (voter !== undefined) click(world, voter, 'recover', { clusterName: 'Office' });
 }
 
-/** Counts every voter that still has this epoch's log, or could get its log back by cancelling a rejoin. */
+/**
+ * Counts every voter that still has this epoch's log, or could get its log back by cancelling a rejoin. A voter with a
+ * longer log does not count, because this laptop's configuration may be out of date.
+ */
 function canReachQuorum(world: World, laptop: Laptop): boolean {
-  const { epoch, configuration } = partsOf(laptop).consensus.status();
+  const { epoch, configuration, lastIndex } = partsOf(laptop).consensus.status();
   const hasLog = (other: Laptop): boolean =>
     other.member.lifecycle.cluster === null
       ? canCancelRejoin(other) && world.epochs.get(other) === epoch
-      : epochOf(other) === epoch && hasReachedJoinEntry(other);
+      : epochOf(other) === epoch && hasReachedJoinEntry(other) && clusterOf(other).lastIndex <= lastIndex;
   const present = world.laptops.filter(hasLog).map((other) => world.ids.get(other));
   return hasReachedJoinEntry(laptop) && quorumOf(configuration).outcome((voter) => present.includes(voter)) === 'won';
 }
