@@ -1,5 +1,6 @@
 import { expect, it, vi } from 'vitest';
 import type { Params } from '../../../src/api/contract.ts';
+import { revokeThroughChen } from './relayed-revocation.ts';
 import { membersOn, notesOn, SplitGroup } from './split-group.ts';
 
 /** Chen creates an invite, and then recovers alone while the others keep their majority. */
@@ -106,17 +107,10 @@ it.each(['her own', 'Bo’s'])(
   'Eva’s revocation of %s invite reaches the team through Chen’s recovery',
   async (whose) => {
     const group = await SplitGroup.open({ laptops: 5 });
-    const [ana, bo, chen, , eva] = group.laptops;
+    const [ana, bo, , , eva] = group.laptops;
     const { invite } = await group.call(whose === 'her own' ? eva : bo, 'createInvite', {});
     await group.office.gather();
-    await group.arrange('ABD');
-    await group.recover(chen);
-    await group.recover(eva);
-    await group.call(eva, 'revokeInvite', { invite });
-    await group.arrange('ABD', 'CE');
-    await group.rejoin(eva);
-    await group.arrange('ABCD');
-    await group.rejoin(chen);
+    await revokeThroughChen(group, invite);
     expect(notesOn(ana).invite(invite)?.state.type).toBe('revoked');
   },
 );

@@ -1,6 +1,7 @@
 /** Reproduces the rejoin bugs in docs/reference/known-issues.md. See test/virtual/known-issues.test.ts. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { untilPurgeArrives } from './purge-before-rescue.ts';
+import { revokeThroughChen } from './relayed-revocation.ts';
 import { notesOn, SplitGroup, textsOn } from './split-group.ts';
 
 describe('a known issue', () => {
@@ -62,18 +63,11 @@ describe('a known issue of invites', () => {
   let state: string | undefined;
   beforeEach(async () => {
     const group = await SplitGroup.open({ laptops: 5 });
-    const [ana, , chen, , eva] = group.laptops;
+    const [ana, , , , eva] = group.laptops;
     await group.arrange('ABDE');
     await group.lead(ana);
     const { invite } = await group.call(eva, 'createInvite', {});
-    await group.arrange('ABD');
-    await group.recover(chen);
-    await group.recover(eva);
-    await group.call(eva, 'revokeInvite', { invite });
-    await group.arrange('ABD', 'CE');
-    await group.rejoin(eva);
-    await group.arrange('ABCD');
-    await group.rejoin(chen);
+    await revokeThroughChen(group, invite);
     state = notesOn(ana).invite(invite)?.state.type;
   });
   it.fails('a revocation reaches the team through a side that never had the invite', () =>
