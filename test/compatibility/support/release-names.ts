@@ -7,6 +7,7 @@ const commits: ReadonlyMap<string, string> = new Map([
   ['0.5', 'bb58c43'],
   ['0.6', 'e4f8245'],
   ['0.7', '63a29cb'],
+  ['0.8', '7687124'],
 ]);
 
 /** Oldest first. */
