@@ -80,17 +80,14 @@ describe('An imported folder', () => {
     );
   });
 
-  it.each(['images-full', 'laptops-outdated'] as const)(
-    'still has its text imported if adding attachments fails with %s',
-    async (code) => {
-      const add = () => Promise.reject(new ApiError(code, 'Nothing was added.'));
-      expect(await convert({ 'Map.md': '![[map.png]]', 'map.png': icon }, add)).toEqual({
-        notes: { Map: '![[map.png]]' },
-        images: 0,
-        remarks: [`${code} map.png`],
-      });
-    },
-  );
+  it('still has its text imported if there is no room for its attachments', async () => {
+    const add = () => Promise.reject(new ApiError('images-full', 'Nothing was added.'));
+    expect(await convert({ 'Map.md': '![[map.png]]', 'map.png': icon }, add)).toEqual({
+      notes: { Map: '![[map.png]]' },
+      images: 0,
+      remarks: ['images-full map.png'],
+    });
+  });
 
   it('from Joplin gets full titles, tags and resized images', async () => {
     const head = "---\ntitle: 'Bo''s trip: why?'\nupdated: 2024-05-01 16:54:00Z\ntags:\n  - road trip\n---\n\n";

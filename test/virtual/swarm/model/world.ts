@@ -133,7 +133,7 @@ export class World {
     if (parts === undefined) return;
     this.epochs.set(laptop, parts.recovery.epoch);
     const { notes, documents, events } = parts;
-    if (events.isOver || !documents.isRestored || !notes.rules.hasDrafts) return;
+    if (events.isOver || !documents.isRestored || !notes.hasStamps) return;
     const inUse = [...documents.waitingNotes(), ...documents.openNotes()];
     this.#sync.check(
       laptop.name,
