@@ -50,8 +50,6 @@ function encodeArguments(args: readonly string[]): string {
 }
 
 function decodeArguments(data: unknown): string[] {
-  const encoded = z.object({ args: z.string() }).safeParse(data).data?.args;
-  // Releases up to 0.6 use a different format.
-  if (encoded === undefined) return process.argv.slice(1);
+  const encoded = z.object({ args: z.string() }).safeParse(data).data?.args ?? '';
   return Buffer.from(encoded, 'base64').toString().split('\0').slice(0, -1);
 }

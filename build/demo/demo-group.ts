@@ -82,7 +82,7 @@ export async function formGroup(
   const [founder, ...others] = members;
   if (founder === undefined) throw new RangeError('A group needs at least one laptop.');
   // As in the app. With the API's default rule, laptops give up their votes, and the last one would commit alone.
-  await founder.call('create', { clusterName: 'Demo', votes: 'keep' });
+  await founder.call('create', { clusterName: 'Demo' });
   const { note } = await founder.call('notes.create', { title });
   if (text !== '') await founder.call('notes.append', { note, text });
   for (const member of others) {

@@ -86,8 +86,6 @@ export const editorFiles = [
 /** The editor tests whose keys and selections differ on a Mac. The thorough run emulates a Mac for the others too. */
 export const macFiles = editorFiles.filter((file) => /\/(editor|formatting|hidden-text|shared-editing)\./.test(file));
 export const quickLanFiles = ['test/lan/joining.test.ts'];
-/** Builds release 0.4, which CI does not need otherwise. */
-export const thoroughLanFiles = ['test/lan/older-laptop.test.ts'];
 
 /** Returns the test files in the folders that match a glob, with `/` as the separator on every platform. */
 export function testFiles(folders: string): string[] {

@@ -15,7 +15,6 @@ import {
   slowUnitPaths,
   testFiles,
   thoroughDesktopFiles,
-  thoroughLanFiles,
   thoroughUnitPaths,
   updatesFolder,
 } from './files.ts';
@@ -68,7 +67,7 @@ function quickPlan(): Plan {
 
 function slowPlan(): Plan {
   const unitFilters = [...slowUnitPaths, ...thoroughUnitPaths.map(excluding)];
-  const lanFiles = without(testFiles('test/lan/**'), [...quickLanFiles, ...thoroughLanFiles]);
+  const lanFiles = without(testFiles('test/lan/**'), quickLanFiles);
   const desktopFiles = without(allDesktopFiles(), [...quickDesktopFiles, ...thoroughDesktopFiles]);
   return {
     steps: [
@@ -106,7 +105,6 @@ function thoroughPlan(): Plan {
       { title: 'Known vulnerabilities', script: 'lint', args: ['thorough'] },
       { title: 'Build every release', script: 'build-releases', variables },
       { title: 'Rolling updates from every release', script: 'test:unit', args: [updatesFolder], variables },
-      { title: 'A laptop of 0.4 in a LAN', script: 'test:lan', args: thoroughLanFiles, obstacle: lanObstacle },
       { title: 'Seeded LAN tests with new seeds', script: 'test:lan', args: seededLanFiles(), obstacle: lanObstacle },
       { title: 'Fresh installations, and the Windows API', script: 'test:release', obstacle: releaseObstacle },
       {

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -97,7 +98,7 @@ export function parseMemberCommand(args: string[]): MemberCommand {
     awayMs: awayMs(values['away-seconds']),
     ...voteRule(values.votes),
   };
-  const group = groupOption(values.join, values.create?.trim());
+  const group = groupOption(values.join, values.create?.trim(), options.dataDirectory);
   if (group?.type === 'join' && options.listen === listenNowhere)
     throw new Error('--join needs a network. Remove --listen none.');
   if (options.announce !== undefined && options.listen === listenNowhere)
@@ -112,10 +113,10 @@ function dataDirectory(given = defaultDirectory): string {
   return resolve(given);
 }
 
-function groupOption(link: string | undefined, name: string | undefined): GroupOption | null {
+function groupOption(link: string | undefined, name: string | undefined, folder: string): GroupOption | null {
   if (link !== undefined && name !== undefined) throw new Error('Use either --join or --create, not both.');
-  // Validate these before any files are created.
-  if (link !== undefined) readInvitation(link);
+  // Validate these before any files are created. A service that has already joined needs no readable link.
+  if (link !== undefined && !existsSync(folder)) readInvitation(link);
   if (name !== undefined) requireName(name);
   if (link !== undefined) return { type: 'join', link };
   return name === undefined ? null : { type: 'create', name };

@@ -1,6 +1,7 @@
 import { rejoinOffers } from '../api/cluster/left-behind.ts';
 import type { ErrorCode } from '../api/contract.ts';
 import { inviteIdOf, inviteKey } from '../network/invite/invite-proof.ts';
+import type { Invitation } from '../network/types.ts';
 import { limits } from '../notes/types.ts';
 import { ApiError } from './errors.ts';
 import { readInvitation } from './lifecycle/joining/join-by-invite.ts';
@@ -27,6 +28,13 @@ export async function applyGroupOption(member: Member, option: GroupOption): Pro
 }
 
 async function join({ lifecycle }: Member, link: string): Promise<string> {
+  const phase = lifecycle.phase();
+  const invitation = tryReadInvitation(link);
+  if (invitation instanceof ApiError) {
+    if (!['member', 'repairing', 'rejoining', 'read-only'].includes(phase.type))
+      throw new GroupOptionError(invitation.message);
+    return 'this member is in a group already, and ignores the unreadable link';
+  }
   const { standing, clusterName } = lifecycle.joining.readInvite(link);
   if (standing === 'same') return `this member is in the group “${clusterName}” already`;
   if (standing === 'other') {
@@ -34,7 +42,6 @@ async function join({ lifecycle }: Member, link: string): Promise<string> {
       `This member is in another group, not “${clusterName}”, and will stay there. Start it without --join, or with another --data-dir.`,
     );
   }
-  const phase = lifecycle.phase();
   try {
     await lifecycle.joining.byInvite(link, undefined);
   } catch (error) {
@@ -57,7 +64,8 @@ export async function rejectInviteOfLaterEpoch(
   { lifecycle, events, nearbyChanged }: Member,
   link: string,
 ): Promise<void> {
-  const invitation = readInvitation(link);
+  const invitation = tryReadInvitation(link);
+  if (invitation instanceof ApiError) return;
   const { publicKey } = await inviteKey(invitation.secret, invitation.clusterId, invitation.inviter.member);
   const id = Buffer.from(inviteIdOf(publicKey.raw, invitation)).toString('hex');
   const mayBeOld = (): boolean => {
@@ -78,8 +86,18 @@ export async function rejectInviteOfLaterEpoch(
   if (mayBeOld()) return;
   throw new GroupOptionError(
     'The group continued without this member, and --join does not replace its notes. The link is still unused. ' +
-      'Start the member without --join, then run “raftpad rejoin --merge” or “raftpad join --merge LINK”.',
+      'Start the member without --join, then run “raftpad rejoin” or “raftpad join LINK”.',
   );
+}
+
+/** A service keeps passing the link with which it once joined, however old that has become. */
+function tryReadInvitation(link: string): Invitation | ApiError {
+  try {
+    return readInvitation(link);
+  } catch (error) {
+    if (error instanceof ApiError) return error;
+    throw error;
+  }
 }
 
 async function create({ lifecycle }: Member, name: string): Promise<string> {

@@ -63,7 +63,7 @@ function plainHandlers(member: Member): Handlers {
       await member.setName(name);
       return {};
     },
-    create: async ({ clusterName, name, votes = 'shrink' }) => {
+    create: async ({ clusterName, name, votes = 'keep' }) => {
       await lifecycle.create(clusterName, name, emptyBootstrap(votes));
       return {};
     },
@@ -93,7 +93,7 @@ function plainHandlers(member: Member): Handlers {
       lifecycle.cancelJoin();
       return {};
     },
-    createInvite: ({ expiresInMs = defaultInviteMs, room = false, guestsVote = true, timeoutMs = defaultTimeoutMs }) =>
+    createInvite: ({ expiresInMs = defaultInviteMs, room = false, guestsVote = !room, timeoutMs = defaultTimeoutMs }) =>
       invitations().create(expiresInMs, timeoutMs, inviteKind(room, guestsVote)),
     revokeInvite: async ({ invite, timeoutMs = defaultTimeoutMs }) => {
       await invitations().revoke(invite, timeoutMs);
@@ -106,8 +106,8 @@ function plainHandlers(member: Member): Handlers {
       return result;
     },
     readInvite: ({ link }) => lifecycle.readInvite(link),
-    joinByInvite: async ({ link, name, merge = false }) => {
-      await lifecycle.joinByInvite(link, name, merge);
+    joinByInvite: async ({ link, name }) => {
+      await lifecycle.joinByInvite(link, name);
       return {};
     },
     approve: async ({ members, codes = {}, timeoutMs = defaultTimeoutMs }) => ({
@@ -153,8 +153,8 @@ function plainHandlers(member: Member): Handlers {
       await lifecycle.recovery.recover(clusterName);
       return {};
     },
-    rejoin: async ({ epoch, merge = false }) => {
-      await lifecycle.repair.rejoin(epoch, merge);
+    rejoin: async ({ epoch }) => {
+      await lifecycle.repair.rejoin(epoch);
       return {};
     },
     cancelRejoin: async () => {

@@ -18,7 +18,7 @@ import type { Host } from './transport/host.ts';
 import { InterfaceWatcher } from './transport/interface-watcher.ts';
 import type { InterfaceChange } from './transport/interface-watcher.ts';
 import type {
-  HeldInvitation,
+  Invitation,
   InviteAnswer,
   JoinAnswer,
   KnownMember,
@@ -206,7 +206,7 @@ class LibP2PNetwork implements Network {
 
   joinByInvite(
     { peer, addresses }: Pick<NearbyPeer, 'peer' | 'addresses'>,
-    invitation: HeldInvitation,
+    invitation: Invitation,
     signal: AbortSignal,
   ): Promise<InviteAnswer> {
     return this.#invite.ask(this.#target(peer, addresses), invitation, signal);

@@ -2,7 +2,7 @@ import type { MemberId } from '../raft/types.ts';
 import type { Diagnosis } from './diagnosis/network-diagnosis.ts';
 import type { VersionMismatch } from './shared/protocol-versions.ts';
 import type {
-  HeldInvitation,
+  Invitation,
   InviteAnswer,
   JoinAnswer,
   KnownMember,
@@ -78,7 +78,7 @@ export interface Network {
   /** Joins with an invite. Throws UnreachableError. */
   joinByInvite(
     member: Pick<NearbyPeer, 'peer' | 'addresses'>,
-    invitation: HeldInvitation,
+    invitation: Invitation,
     signal: AbortSignal,
   ): Promise<InviteAnswer>;
   /**

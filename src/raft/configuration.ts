@@ -15,6 +15,10 @@ export function configurationOfOne(member: MemberId, votes?: VoteRule): Configur
   return { ...emptyConfiguration, voters: [member], ...(votes === undefined ? {} : { votes }) };
 }
 
+export function voteRuleOf({ votes = 'keep' }: Configuration): VoteRule {
+  return votes;
+}
+
 /** Returns the quorum rule. While the configuration is joint, the old and the new voters each need a majority (§6). */
 export function quorumOf({ voters, votersOutgoing }: Configuration): Quorum {
   return votersOutgoing.length === 0 ? majority(voters) : joint(majority(voters), majority(votersOutgoing));

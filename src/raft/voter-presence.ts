@@ -1,5 +1,5 @@
 import { appendAccepted } from './append.ts';
-import { applyChanges, isVoter, promotableLearners, spareVotes, votersOf } from './configuration.ts';
+import { applyChanges, isVoter, promotableLearners, spareVotes, voteRuleOf, votersOf } from './configuration.ts';
 import { appendConfiguration, changeBlockedBy } from './membership.ts';
 import { isPresent, silentForMs } from './peer-contact.ts';
 import { startRound } from './replication.ts';
@@ -41,7 +41,7 @@ export function restState(core: Core): RestState {
 }
 
 function keepsVote({ self, log: { configuration } }: Core): boolean {
-  return configuration.votes === 'keep' && configuration.voters.includes(self) && spareVotes(configuration) <= 0;
+  return voteRuleOf(configuration) === 'keep' && configuration.voters.includes(self) && spareVotes(configuration) <= 0;
 }
 
 /** A leader that wants to rest transfers its leadership first. */
@@ -61,7 +61,7 @@ export function moveVotes(core: Core): void {
   if (role.type !== 'leader' || !(role.presenceCheckDue || role.presenceRound !== null)) return;
   role.presenceCheckDue = false;
   const { configuration } = core.log;
-  const changes = configuration.votes === 'keep' ? changesToKeep(core, role) : changesToShrink(core, role);
+  const changes = voteRuleOf(configuration) === 'keep' ? changesToKeep(core, role) : changesToShrink(core, role);
   if (changes.length === 0) return;
   appendConfiguration(core, role, applyChanges(configuration, changes), changes, core.self);
 }

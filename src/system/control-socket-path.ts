@@ -10,7 +10,7 @@ export function controlSocketPath(dataDirectory: string): string {
 
 /**
  * Returns all of the socket's paths. On Windows, the pipe has a second name if the directory's path is not canonical,
- * such as `c:\x` for `C:\x`. Older releases only know the first.
+ * such as `c:\x` for `C:\x`.
  */
 export function controlSocketPaths(dataDirectory: string): string[] {
   const spellings = process.platform === 'win32' ? [dataDirectory, realPathOf(dataDirectory)] : [dataDirectory];

@@ -36,10 +36,6 @@ export class Recorder {
     this.topics = schemas.subscribe.shape.topics.element.options;
   }
 
-  has(method: Method): boolean {
-    return this.#methods.includes(method);
-  }
-
   /** Returns the release's methods and events that no recorded step covers. */
   uncovered(): string[] {
     const methods = this.steps.flatMap((step) => ('method' in step ? [step.method] : []));

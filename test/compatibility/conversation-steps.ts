@@ -111,3 +111,17 @@ export class ConversationMembers {
     return laptop;
   }
 }
+
+/** An invite link, and what `readInvite` said about it. Unlike conversations, these are kept for every release. */
+export interface RecordedInvite {
+  readonly link: string;
+  readonly description: object;
+}
+
+export function writeInvite(folder: string, invite: RecordedInvite): Promise<void> {
+  return writeFile(path.join(folder, 'invite.json'), `${JSON.stringify(invite, null, 1)}\n`);
+}
+
+export async function readInvite(folder: string): Promise<RecordedInvite> {
+  return JSON.parse(await readFile(path.join(folder, 'invite.json'), 'utf8')) as RecordedInvite;
+}

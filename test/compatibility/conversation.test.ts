@@ -1,58 +1,39 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
-import { describe, expect, it, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { invitationLine, readInvitation } from '../../src/member/lifecycle/joining/join-by-invite.ts';
+import { breaks } from './conversation-breaks.ts';
 import { ValueMatcher } from './conversation-matching.ts';
-import { readConversation, ConversationMembers, type Json, type Step } from './conversation-steps.ts';
+import { readConversation, readInvite, ConversationMembers, type Json, type Step } from './conversation-steps.ts';
 import { fixturePath } from './support/fixtures.ts';
 import { releaseNames } from './support/release-names.ts';
 
-/** Parts of a release's API that have since been removed. docs/releases.md must list each one. */
-const gone: Readonly<Record<string, { readonly events: string[]; readonly fields: string[] }>> = {
-  '0.1': { events: ['notes'], fields: ['notes.preview', 'invites.expiresAtMs', 'readInvite.expiresAtMs'] },
-};
+const lastRelease = releaseNames.at(-1)!;
 
-it('the replay skips only what the documentation lists under "Upgrading scripts"', async () => {
-  const page = await readFile(path.join(import.meta.dirname, '../../docs/releases.md'), 'utf8');
-  const section = page.split(/^## /m).find((text) => text.startsWith('Upgrading scripts')) ?? '';
-  const listed = [...section.matchAll(/^\| (.+?) +\|/gm)].map(([, firstColumn]) => firstColumn);
-  for (const { events, fields } of Object.values(gone)) {
-    for (const topic of events) expect(listed).toContain(`event \`${topic}\``);
-    for (const field of fields) expect(listed).toContain(`\`${field}\``);
+it.each(breaks)('the changelog lists the break that the replay allows for: $changelog', async ({ changelog }) => {
+  expect(await readFile(path.join(import.meta.dirname, '../../CHANGELOG.md'), 'utf8')).toContain(changelog);
+});
+
+it(`a program written for ${lastRelease} gets the same responses and events, except for the listed breaks`, async () => {
+  const room = new ConversationMembers();
+  const matching = new ValueMatcher(breaks.flatMap(({ fields = [] }) => fields));
+  try {
+    for (const [number, recorded] of (await readConversation(fixturePath(lastRelease))).entries()) {
+      for (const step of breaks.reduce((steps, { adapt }) => steps.flatMap(adapt), [recorded])) {
+        await replay(step, room, matching).catch((cause: unknown) => {
+          throw new Error(`Line ${number + 1} of the conversation failed.`, { cause });
+        });
+      }
+    }
+  } finally {
+    await room.close();
   }
 });
 
-// Run the releases one at a time. Concurrently, each test's timeout would have to cover the work of all of them.
-describe.each(releaseNames)('A program written for release %s', (release) => {
-  const folder = fixturePath(release);
-
-  it('gets the same responses and events as it did from that release', async () => {
-    const { events = [], fields = [] } = gone[release] ?? {};
-    const room = new ConversationMembers();
-    const matching = new ValueMatcher(fields);
-    try {
-      for (const [number, step] of (await readConversation(folder)).entries()) {
-        if (step.type === 'event' && events.includes(step.topic)) continue;
-        await replay(step, room, matching).catch((cause: unknown) => {
-          throw new Error(`Line ${number + 1} of the conversation with ${release} failed.`, { cause });
-        });
-      }
-    } finally {
-      await room.close();
-    }
-  });
-
-  it('can read an invite link from that release', async () => {
-    const steps = (await readConversation(folder)).flatMap((step) => (step.type === 'call' ? [step] : []));
-    const { params, answer } = steps.filter(({ method }) => method === 'readInvite').at(-1)!;
-    const { result } = answer as { result: { expiresAtMs?: number } };
-    const { expiresAtMs = null } = result;
-    expect(invitationLine(readInvitation((params as { link: string }).link), null, Date.now())).toEqual({
-      ...result,
-      expiresAtMs,
-      expired: expiresAtMs !== null && expiresAtMs <= Date.now(),
-    });
-  });
+// The conversion of a 0.1 group revokes its invites.
+it.each(releaseNames.slice(1))('an invite link from %s can be read', async (release) => {
+  const { link, description } = await readInvite(fixturePath(release));
+  expect(invitationLine(readInvitation(link), null)).toEqual(description);
 });
 
 async function replay(step: Step, room: ConversationMembers, matching: ValueMatcher): Promise<void> {

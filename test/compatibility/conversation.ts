@@ -5,7 +5,7 @@ import type { MemberStatus, Params } from '../../src/api/contract.ts';
 import { png } from '../member/support/images.ts';
 import { reviewed, saveWordFile } from '../word/support/reviewed.ts';
 import { Recorder } from './conversation-recorder.ts';
-import { writeConversation } from './conversation-steps.ts';
+import { writeConversation, writeInvite } from './conversation-steps.ts';
 
 type Updates = Params<'notes.push'>['updates'];
 
@@ -26,17 +26,17 @@ export async function recordConversation(checkout: string, folder: string): Prom
     const ana = await talk.start('Ana');
     await writeAlone(talk);
     await useRegisters(talk);
-    if (talk.has('history.list')) await organize(talk);
-    if (talk.has('tasks.list')) await useTasksAndTags(talk);
-    if (talk.has('doubts.list')) await useDoubtsAndUnsentWords(talk);
-    if (talk.has('suggestions.add')) await useSuggestions(talk);
-    if (talk.has('reviews.import')) await useReviews(talk, files);
+    await organize(talk);
+    await useTasksAndTags(talk);
+    await useDoubtsAndUnsentWords(talk);
+    await useSuggestions(talk);
+    await useReviews(talk, files);
     await useFiles(talk, files, backup);
     const bo = await admit(talk, ana);
-    if (talk.has('presence.show')) await writeTogether(talk);
-    if (talk.has('setVotes')) await manageVotes(talk);
+    await writeTogether(talk);
+    await manageVotes(talk);
     await loseMajority(talk, bo.member);
-    await leave(talk, bo.member);
+    await leave(talk, bo.member, folder);
     await startAfterDamage(talk, backup);
     const uncovered = talk.uncovered();
     if (uncovered.length > 0) throw new Error(`Add steps to conversation.ts for: ${uncovered.join(', ')}`);
@@ -85,8 +85,7 @@ async function writeAlone(talk: Recorder): Promise<void> {
   await talk.call('Ana', 'notes.create', { note: list, title: 'List' });
   const { epoch, version } = await talk.call('Ana', 'notes.open', { note: list });
   const update = { clientId: 'editor', changes: [[0, 'tent', 'See [[Plan]]'] as [number, ...string[]]] };
-  // The first release has no `continues`.
-  const updates = [talk.has('presence.show') ? { ...update, continues: false } : update] as Updates;
+  const updates = [{ ...update, continues: false }] as Updates;
   await talk.fails('Ana', 'notes.push', { note: list, epoch: 'other', version, updates }, 'stale-document');
   await talk.call('Ana', 'notes.push', { note: list, epoch, version, updates });
   await talk.event('Ana', 'document', ({ type }) => type === 'updates');
@@ -109,8 +108,8 @@ async function useRegisters(talk: Recorder): Promise<void> {
 async function organize(talk: Recorder): Promise<void> {
   await talk.call('Ana', 'notes.pin', { note: plan, pinned: true });
   await talk.call('Ana', 'notes.backlinks', { note: plan });
-  if (talk.has('links.targets')) await talk.call('Ana', 'links.targets', { title: 'Plan' });
-  if (talk.has('history.authors')) await talk.call('Ana', 'history.authors', { note: plan });
+  await talk.call('Ana', 'links.targets', { title: 'Plan' });
+  await talk.call('Ana', 'history.authors', { note: plan });
   await talk.call('Ana', 'tags.list', {});
   await talk.call('Ana', 'tags.notes', { tag: 'travel' });
   await talk.call('Ana', 'search', { text: 'boats', limit: 5 });
@@ -137,11 +136,9 @@ async function useTasksAndTags(talk: Recorder): Promise<void> {
   await talk.call('Ana', 'notes.list', { named: 'Chores' });
   await talk.call('Ana', 'search', { text: 'tag:home is:task', operators: true, all: true });
   await talk.call('Ana', 'mentions.list', {});
-  if (talk.has('inbox.list')) {
-    const { mentions } = await talk.call('Ana', 'inbox.list', {});
-    await talk.call('Ana', 'inbox.see', {});
-    await talk.call('Ana', 'inbox.setDone', { note: chores, mention: mentions.lines[0]!.mention });
-  }
+  const { mentions } = await talk.call('Ana', 'inbox.list', {});
+  await talk.call('Ana', 'inbox.see', {});
+  await talk.call('Ana', 'inbox.setDone', { note: chores, mention: mentions.lines[0]!.mention });
   const { tasks } = await talk.call('Ana', 'tasks.list', { mine: true });
   await talk.call('Ana', 'tasks.tick', { note: chores, task: tasks[0]!.task, committed: true });
   await talk.fails('Ana', 'tasks.tick', { note: chores, task: 'other' }, 'unknown-task');
@@ -163,26 +160,23 @@ async function shareTag(talk: Recorder): Promise<void> {
   await talk.call('Ana', 'visits.list', {});
   await talk.call('Ana', 'visits.previewRename', { tag: 'home', to: 'travel' });
   await talk.fails('Ana', 'tags.rename', { tag: 'home', to: 'travel' }, 'shares-more');
-  if (talk.has('visits.extend')) {
-    await talk.call('Ana', 'visits.extend', { visit });
-    await talk.call('Ana', 'visits.preview', { step: { type: 'add-tag', tag: 'travel', notes: [chores] } });
-    await talk.call('Ana', 'visits.shareNow', { notes: [chores] });
-    await talk.fails('Ana', 'tags.move', { tag: 'home', to: 'travel', notes: [chores] }, 'shares-more');
-    await talk.call('Ana', 'tags.move', { tag: 'home/garden', to: 'home/shed', notes: [chores] });
-  }
+  await talk.call('Ana', 'visits.extend', { visit });
+  await talk.call('Ana', 'visits.preview', { step: { type: 'add-tag', tag: 'travel', notes: [chores] } });
+  await talk.call('Ana', 'visits.shareNow', { notes: [chores] });
+  await talk.fails('Ana', 'tags.move', { tag: 'home', to: 'travel', notes: [chores] }, 'shares-more');
+  await talk.call('Ana', 'tags.move', { tag: 'home/garden', to: 'home/shed', notes: [chores] });
   await talk.call('Ana', 'visits.end', { visit });
 }
 
 /** Creates no real merge warning, because the group's stored files already cover that. */
 async function useDoubtsAndUnsentWords(talk: Recorder): Promise<void> {
   await talk.call('Ana', 'doubts.list', { note: plan, mine: true, limit: 5 });
-  if (talk.has('doubts.versions')) await talk.call('Ana', 'doubts.versions', { note: plan });
+  await talk.call('Ana', 'doubts.versions', { note: plan });
   await talk.fails('Ana', 'doubts.settle', { note: plan, doubt: 1, take: 0 }, 'unknown-doubt');
   const { clusterId } = await talk.call('Ana', 'unsent.read', {});
   const notes = [{ note: plan, knownTitle: 'Plan', typedTitle: 'Plan for', comments: [] }];
   await talk.call('Ana', 'unsent.write', { clusterId: clusterId!, notes });
   await talk.call('Ana', 'unsent.read', {});
-  if (!talk.has('viewed.write')) return;
   await talk.call('Ana', 'viewed.write', { texts: [{ note: plan, text: 'Tents' }] });
   await talk.call('Ana', 'viewed.read', {});
 }
@@ -233,13 +227,10 @@ async function useFiles(talk: Recorder, files: string, backup: string): Promise<
   await talk.fails('Ana', 'backup.inspect', { path: path.join(files, 'missing') }, 'file-unreadable');
   const { folder } = await talk.call('Ana', 'notes.export', { path: files, untitled: 'Untitled' });
   await talk.fails('Ana', 'backup.inspect', { path: path.join(folder, 'Plan.md') }, 'not-a-backup');
-  if (!talk.has('notes.import')) return;
 
   await talk.file(path.join(folder, 'Menu.md'), Buffer.from('Soup and bread\n'));
-  if (talk.has('notes.previewImport')) {
-    await talk.call('Ana', 'notes.previewImport', { path: folder });
-    await talk.call('Ana', 'notes.cancelImport', {});
-  }
+  await talk.call('Ana', 'notes.previewImport', { path: folder });
+  await talk.call('Ana', 'notes.cancelImport', {});
   await talk.call('Ana', 'notes.import', { path: folder, mark: ' (imported)' });
   await talk.call('Ana', 'mirror.start', { path: await talk.folder() });
   await talk.call('Ana', 'mirror.check', {});
@@ -252,20 +243,17 @@ async function useFiles(talk: Recorder, files: string, backup: string): Promise<
   await talk.event('Ana', 'images');
   await talk.call('Ana', 'images.list', {});
   await talk.call('Ana', 'images.check', { name });
-  if (talk.has('images.addPiece'))
-    await talk.call('Ana', 'images.addPiece', {
-      content: content.toString('base64'),
-      offset: 0,
-      bytes: content.length,
-    });
-  if (!talk.has('files.add')) return;
+  await talk.call('Ana', 'images.addPiece', {
+    content: content.toString('base64'),
+    offset: 0,
+    bytes: content.length,
+  });
 
   await talk.file(path.join(files, 'Offer.pdf'), Buffer.from('%PDF-1.7\n'));
   const offer = await talk.call('Ana', 'files.add', { path: path.join(files, 'Offer.pdf') });
   await talk.event('Ana', 'files');
   await talk.call('Ana', 'files.list', {});
   await talk.call('Ana', 'files.check', { name: offer.name });
-  if (!talk.has('files.read')) return;
 
   await talk.call('Ana', 'files.read', { name: offer.name });
   await talk.call('Ana', 'files.space', {});
@@ -359,11 +347,11 @@ async function loseMajority(talk: Recorder, bo: string): Promise<void> {
   await talk.call('Ana', 'found.add', { id: texts[0]!.id, title: 'From Ana' });
   await talk.call('Ana', 'found.discard', { id: texts[1]!.id });
   await talk.fails('Bo', 'remove', { members: [bo] }, 'refused');
-  if (talk.has('declineRemoval')) await talk.fails('Bo', 'declineRemoval', { member: bo }, 'refused');
+  await talk.fails('Bo', 'declineRemoval', { member: bo }, 'refused');
 }
 
 /** Ana removes Bo, who returns with an invite and leaves. */
-async function leave(talk: Recorder, bo: string): Promise<void> {
+async function leave(talk: Recorder, bo: string, folder: string): Promise<void> {
   await talk.call('Bo', 'notes.list', { linearizable: true });
   await talk.call('Ana', 'remove', { members: [bo] });
   await talk.until('Bo', inPhase('removed'));
@@ -381,7 +369,7 @@ async function leave(talk: Recorder, bo: string): Promise<void> {
   await talk.fails('Bo', 'readInvite', { link: 'https://example.org' }, 'not-an-invite');
   await talk.fails('Bo', 'readInvite', { link: 'raftpad://join/AQ' }, 'invite-cut-off');
   const { link } = await talk.call('Ana', 'createInvite', { expiresInMs: 600_000 });
-  await talk.call('Bo', 'readInvite', { link });
+  await writeInvite(folder, { link, description: await talk.call('Bo', 'readInvite', { link }) });
   await talk.call('Bo', 'joinByInvite', { link, name: 'Bo' });
   await talk.until('Ana', allVote(2));
   await talk.until('Bo', allVote(2));
@@ -401,5 +389,5 @@ async function startAfterDamage(talk: Recorder, backup: string): Promise<void> {
   await talk.call('Bo', 'backup.startAnew', { clusterName: 'Anew' });
   await talk.until('Bo', allVote(1));
   await talk.call('Bo', 'notes.read', { note: plan });
-  if (talk.has('unplug')) await talk.call('Bo', 'unplug', {});
+  await talk.call('Bo', 'unplug', {});
 }

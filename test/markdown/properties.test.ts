@@ -3,8 +3,6 @@ import { markdownToHtml } from '../../renderer/screens/files/export/note-markdow
 import { frontMatterOf } from '../../src/markdown/grammar/front-matter.ts';
 import { linkTitlesIn } from '../../src/markdown/link-titles.ts';
 import { tagsAndLinksOf } from '../../src/markdown/note-contents.ts';
-import { hasLegacyTag } from '../../src/markdown/tags/legacy-reading.ts';
-import { runToCompletion } from '../../src/notes/text/run-to-completion.ts';
 import { titleKey } from '../../src/notes/text/tags-and-links.ts';
 
 const note = (yaml: string, text = 'Text'): string => `---\n${yaml}\n---\n${text}`;
@@ -99,28 +97,16 @@ it('punctuation between two words ends a tag', () => {
 });
 
 it.each([
-  [note('tags: [work]'), true],
-  [note('title: a: b', '#work'), true],
-  [note('tag: a\ntags: work', '#work'), true],
-  [note('title: a: b\ntags: [work]'), false],
-  [note('\ntags: [work]'), false],
-  [note('tag: a\ntags: work'), false],
-  [note('tags: work/col·legi'), false],
-  [note('tags: work，a、b'), true],
-  [note('tags: a、work'), false],
-  [note('title: a: b\n```', '#work'), false],
-])('release 0.4 found #work in %j: %s', (text, wasFound) => {
-  expect([tagsOf(text).some((tag) => tag.startsWith('work')), runToCompletion(hasLegacyTag(text, 'work'))]).toEqual([
-    true,
-    wasFound,
-  ]);
-});
-
-it.each([
-  ['tags: work plan', false],
-  ['tags: plan work', false],
-  ['tags: work/a plan', true],
-  ['tags: work', true],
-])('a #work link created by 0.4 shares a note with the unquoted tags %j: %s', (yaml, isShown) => {
-  expect(runToCompletion(hasLegacyTag(note(yaml), 'work'))).toBe(isShown);
+  note('tags: [work]'),
+  note('title: a: b', '#work'),
+  note('tag: a\ntags: work', '#work'),
+  note('title: a: b\ntags: [work]'),
+  note('\ntags: [work]'),
+  note('tag: a\ntags: work'),
+  note('tags: work/col·legi'),
+  note('tags: work，a、b'),
+  note('tags: a、work'),
+  note('title: a: b\n```', '#work'),
+])('%j has the tag #work', (text) => {
+  expect(tagsOf(text).some((tag) => tag.startsWith('work'))).toBe(true);
 });

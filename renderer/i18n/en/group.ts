@@ -168,7 +168,7 @@ export const groupEn = {
     introduceMember: (name: string): string => `Member name set to ${name}`,
     nameCluster: (name: string): string => `Group name set to ${name}`,
     invites: 'Invite list updated',
-    raiseFeatureLevel: (level: number): string => `Feature level ${level} enabled, now that all laptops support it`,
+    raiseFeatureLevel: (level: number): string => `Feature level ${level} enabled`,
     withdrawn: 'An edit was withdrawn because it is now part of a draft',
     digestMark: 'All laptops compare their notes at this point',
     digestReport: (mark: number, digest: string): string => `Checksum of the notes at entry ${mark}: ${digest}`,

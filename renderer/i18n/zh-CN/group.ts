@@ -135,7 +135,7 @@ export const groupZhCN: typeof groupEn = {
     introduceMember: (name) => `成员名称设为${name}`,
     nameCluster: (name) => `小组名称设为${name}`,
     invites: '邀请列表有变化',
-    raiseFeatureLevel: (level) => `所有电脑都支持功能级别 ${level}，从此处开始使用`,
+    raiseFeatureLevel: (level) => `从此处开始使用功能级别 ${level}`,
     withdrawn: '一次修改已撤回，因为它已成为草稿的一部分',
     digestMark: '所有电脑在此核对各自的笔记',
     digestReport: (mark, digest) => `条目 ${mark} 处的笔记校验值：${digest}`,

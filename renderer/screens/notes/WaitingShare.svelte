@@ -34,7 +34,6 @@
         <b>{isHeld ? t.heldTitle : t.title}</b>
         <Audience {links} />
         <p class="hint">{isHeld ? t.heldHint(tags.length > 0) : t.hint}</p>
-        {#if links.some((link) => 'isEarlier' in link)}<p class="hint">{t.earlierLink}</p>{/if}
       </div>
       <div class="buttons">
         {#if tags.length > 0}

@@ -64,8 +64,7 @@ export class UnsentTexts {
   }
 
   /** To be called with each `VisitorWelcome.hostKey`. */
-  welcomed(hostKey: string | undefined): void {
-    if (hostKey === undefined) return;
+  welcomed(hostKey: string): void {
     this.#ofHost = new HostStorage(hostKey, this.#storage.id);
     this.#ofOtherLinks = this.#ofHost.readOtherLinks().flatMap((json) => JSON.parse(json) as TextToCopy[]);
   }

@@ -51,7 +51,9 @@ export class VisitState {
     this.text = new VisitorNotes(this.connection, storage, (note) => this.notes.find(note)?.title);
     this.unsent = new UnsentTexts(storage, this.text, this.notes);
     this.ownComments = new OwnComments(storage);
-    this.connection.onConnected(() => this.unsent.welcomed(this.link.welcome?.hostKey));
+    this.connection.onConnected(() => {
+      if (this.link.welcome !== null) this.unsent.welcomed(this.link.welcome.hostKey);
+    });
   }
 
   /** True while something exists only in this tab, or is on its way to the host. */

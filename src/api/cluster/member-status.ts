@@ -70,10 +70,9 @@ export interface InvitationLine {
   readonly clusterName: string;
   readonly inviter: string;
   readonly inviterFingerprint: string;
-  /** Null unless the link includes an expiry time, which only links from the first release do. */
-  readonly expiresAtMs: number | null;
-  /** Whether `expiresAtMs` has passed according to this laptop's clock. */
-  readonly expired: boolean;
+  /** A link has no expiry time. `createInvite` returns it, and `joinByInvite` fails with `invite-expired`. */
+  readonly expiresAtMs: null;
+  readonly expired: false;
   /** Whether this laptop is in no cluster, the link's cluster, or a different one. */
   readonly standing: 'none' | 'same' | 'other';
   /** Set if this is the laptop's own cluster, which has continued without it. `joinByInvite` then works like `rejoin`. */

@@ -15,10 +15,13 @@ const inviteId = z.string().regex(/^[0-9a-f]{32}$/, '32 hex digits');
 /** See `ClusterStatus.votes`. */
 const votes = z.enum(['keep', 'shrink']);
 
+/** Has no effect, because every rejoin merges. */
+const merge = z.literal(true, 'a rejoin always merges, so leave out `merge`').optional();
+
 export const membershipMethods = {
-  /** Creates a cluster with this laptop as its only member. `votes` defaults to `shrink`. */
+  /** Creates a cluster with this laptop as its only member. `votes` defaults to `keep`. */
   create: z.object({ clusterName: name, name: name.optional(), votes: votes.optional() }).strict(),
-  /** Changes what happens to the votes of offline members. Fails with `refused` if a member is too old to support it. */
+  /** Changes what happens to the votes of offline members. */
   setVotes: z.object({ votes, ...wait }).strict(),
   /** Asks to join a cluster nearby, or the cluster of the laptop at `address`. `status.phase` shows the decision. */
   requestJoin: z.union([
@@ -38,10 +41,7 @@ export const membershipMethods = {
     .object({
       /** If true, the link admits multiple laptops as guests until it expires. By default it admits one laptop. */
       room: z.boolean().optional(),
-      /**
-       * Pass false to make the room's guests observers, which never vote. That fails with `refused` below feature level
-       * 3.
-       */
+      /** Pass true to give the room's guests a vote. By default they are observers, which never vote. */
       guestsVote: z.boolean().optional(),
       expiresInMs: z
         .number()
@@ -57,8 +57,8 @@ export const membershipMethods = {
   removeGuests: z.object({ invite: inviteId, ...wait }).strict(),
   /** Decodes an invite link without using the network. */
   readInvite: z.object({ link: inviteLink }).strict(),
-  /** Joins the cluster of the invite. Resolves when this laptop is a member. `status.phase` shows the progress. `merge`: see `rejoin`. */
-  joinByInvite: z.object({ link: inviteLink, name: name.optional(), merge: z.boolean().optional() }).strict(),
+  /** Joins the cluster of the invite. Resolves when this laptop is a member. `status.phase` shows the progress. */
+  joinByInvite: z.object({ link: inviteLink, name: name.optional(), merge }).strict(),
   /**
    * Approves join requests in a single membership change. Returns the admitted laptops, omitting any that have
    * cancelled their request. Fails with `unknown-member` if none are left.
@@ -86,16 +86,16 @@ export const membershipMethods = {
   handOver: z.object({ to: memberId.optional(), ...wait }).strict(),
   /**
    * Continues the cluster on this laptop alone after the majority has been lost. Fails with `refused` while a leader
-   * exists or can be elected. The user types `clusterName` as confirmation.
+   * exists or can be elected, or while a full member with an older Raftpad is nearby. The user types `clusterName` as
+   * confirmation.
    */
   recover: z.object({ clusterName: z.string().max(200) }).strict(),
   /**
    * Joins another epoch of this cluster, taken from `cluster.elsewhere` or from a repair's `recovered` step. This
-   * laptop's files are archived, and its revocations and permanent deletions carry over. `found.list` then contains all
-   * text that exists only here. With `merge: true`, this laptop's work is merged, and only what cannot be merged is
-   * listed.
+   * laptop's files are archived, its work is merged, and its revocations and permanent deletions carry over.
+   * `found.list` then contains any text that could not be merged.
    */
-  rejoin: z.object({ epoch: z.number().int().min(0), merge: z.boolean().optional() }).strict(),
+  rejoin: z.object({ epoch: z.number().int().min(0), merge }).strict(),
   /** Cancels `rejoin`. Fails with `refused` if the other members have already admitted this laptop. */
   cancelRejoin: none,
   /** Declines one of `cluster.proposedRemovals`, keeping the member. */

@@ -92,13 +92,15 @@ export type Phase =
 /** Why a join request got no decision. */
 export type RequestFailure = 'unreachable' | 'no-cluster' | 'other-cluster' | 'cluster-full' | 'busy' | 'timed-out';
 
-/** Why joining with an invite failed. The last four are temporary, so the same invite may work later. */
+/** Why joining with an invite failed. The last five are temporary, so the same invite may work later. */
 export type InviteFailure =
   | 'expired'
   | 'used'
   | 'revoked'
   /** None of the cluster's reachable laptops knows the invite. */
   | 'not-known'
+  /** The laptops that responded run an incompatible release. */
+  | 'other-version'
   | 'unreachable'
   | 'no-majority'
   | 'cluster-full'

@@ -15,7 +15,7 @@ interface MemberWithDoubts {
   call(method: 'doubts.list', params: { note: string; limit: number }): Promise<DoubtResults['doubts.list']>;
 }
 
-/** Members older than 0.5, or with corrupt files, cannot list merge warnings. The export must still succeed. */
+/** A member with corrupt files cannot list merge warnings. The export must still succeed. */
 export async function countDoubts(member: MemberWithDoubts, note: string): Promise<number> {
   const answer = await member.call('doubts.list', { note, limit: 0 }).catch(() => null);
   return answer?.total ?? 0;

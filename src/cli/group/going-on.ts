@@ -35,7 +35,7 @@ export const recover = subcommand({
         `“${name}” will continue with this member's notes, without ${missing || 'the others'}. Changes that only they have will be left out.`,
         ...elsewhere.map(
           ({ by }) =>
-            `${by} has already recovered the group, so this would split it. Use “raftpad rejoin --merge” to avoid that.`,
+            `${by} has already recovered the group, so this would split it. Use “raftpad rejoin” to avoid that.`,
         ),
       ];
       await terminal.confirm(consequences.join('\n'), options.yes);

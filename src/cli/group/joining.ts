@@ -12,14 +12,10 @@ import type { Terminal } from '../shared/terminal.ts';
 const patienceMs = 60_000;
 const pollMs = 200;
 
-const mergeOption = {
-  merge: { help: "after a recovery, merge this member's changes into the group's notes" },
-} as const;
+const mergeOption = { merge: { help: 'has no effect, because every rejoin merges' } } as const;
 
-const rejoinConsequence = (merge: boolean): string =>
-  merge
-    ? 'This member will rejoin the group and merge its changes. Text that cannot be merged is kept as recovered text.'
-    : 'This member will rejoin the group. Text that exists only here is kept as recovered text; use --merge to merge it instead.';
+const rejoinConsequence =
+  'This member will rejoin the group and merge its changes. Text that cannot be merged is kept as recovered text.';
 
 export const join = subcommand({
   operands: 'LINK',
@@ -28,15 +24,14 @@ export const join = subcommand({
   options: { ...mergeOption, ...yesOption, ...memberOptions },
   async run({ operands: [link = ''], options, terminal }) {
     const { member } = await findMember(options);
-    const { merge } = options;
     const { standing, clusterName, rejoins = false } = await member.call('readInvite', { link });
     if (standing === 'other') {
       const advice = 'Run “raftpad call leave” first, or start another member with its own --data-dir.';
       throw new CommandFailure('refused', `This member is in another group, not “${clusterName}”. ${advice}`);
     }
-    if (rejoins) await terminal.confirm(rejoinConsequence(merge), options.yes);
+    if (rejoins) await terminal.confirm(rejoinConsequence, options.yes);
     terminal.progress(`Joining “${clusterName}”…`);
-    if (rejoins || standing === 'none') await member.call('joinByInvite', { link, ...(merge && { merge }) });
+    if (rejoins || standing === 'none') await member.call('joinByInvite', { link });
     else terminal.remark('The link was not used, because this member is already in that group.');
     printMembership(await untilMember(member, terminal), terminal);
     return 'done';
@@ -48,14 +43,13 @@ export const rejoin = subcommand({
   description:
     'Rejoins a group that has continued without this member. No invite is needed.\n' +
     'If the group was recovered on several laptops, EPOCH selects which one to join.',
-  examples: ['raftpad rejoin --merge'],
+  examples: ['raftpad rejoin'],
   options: { ...mergeOption, ...yesOption, ...memberOptions },
   async run({ operands: [chosen], options, terminal }) {
     const { member, status } = await findMember(options);
-    const { merge } = options;
     const { epoch, by } = chooseEpoch(status, chosen);
-    await terminal.confirm(`The group continued with ${by}. ${rejoinConsequence(merge)}`, options.yes);
-    await member.call('rejoin', { epoch, ...(merge && { merge }) });
+    await terminal.confirm(`The group continued with ${by}. ${rejoinConsequence}`, options.yes);
+    await member.call('rejoin', { epoch });
     printMembership(await untilMember(member, terminal), terminal);
     return 'done';
   },
@@ -70,7 +64,7 @@ function chooseEpoch(status: MemberStatus, chosen: string | undefined): Recovere
   }
   const [first, ...others] = all.filter(({ epoch }) => chosen === undefined || String(epoch) === chosen);
   if (first !== undefined && others.length === 0) return first;
-  const lines = all.map(({ epoch, by }) => `  raftpad rejoin --merge ${epoch}   (with ${by})`);
+  const lines = all.map(({ epoch, by }) => `  raftpad rejoin ${epoch}   (with ${by})`);
   const reason = first === undefined ? 'notFound' : 'ambiguous';
   throw new CommandFailure(reason, ['Choose one of these:', ...lines].join('\n'), { candidates: all });
 }

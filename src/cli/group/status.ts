@@ -1,13 +1,8 @@
-/**
- * `raftpad status` and `raftpad invite`. Both predate the other subcommands, and keep their original default member and
- * exit statuses.
- */
+/** `raftpad status` and `raftpad invite`. */
 import { setTimeout } from 'node:timers/promises';
 import type { MemberLine, MemberStatus } from '../../api/contract.ts';
 import { problemsOf, describeMembership, warningsOf } from '../../api/cluster/condition.ts';
-import { headlessDataDirectory } from '../members/data-directories.ts';
-import { findMember, memberOptions, type FoundMember, type MemberChoice } from '../members/find-member.ts';
-import { CommandFailure } from '../shared/failure.ts';
+import { findMember, memberOptions, type FoundMember } from '../members/find-member.ts';
 import { subcommand } from '../shared/subcommand.ts';
 
 /** How long to wait for a leader, so that an ordinary election does not raise an alarm. */
@@ -16,18 +11,15 @@ const pollMs = 100;
 
 export const status = subcommand({
   operands: '',
-  description:
-    "Shows the headless member's group, which laptops are online, any problems, and the Raft term and commit index.\n" +
-    'To query the app instead, use --group.',
+  description: "Shows the member's group, which laptops are online, any problems, and the Raft term and commit index.",
   examples: ['raftpad status', 'raftpad status --check > /dev/null || echo "Raftpad needs help"'],
   options: {
-    check: { help: 'exit with 2 if the member is unhealthy, or 69 if it does not respond' },
+    check: { help: 'exit with 2 if the member is unhealthy' },
     ...memberOptions,
   },
   async run({ options, terminal }) {
-    const current = options.check
-      ? await afterElection(await ownMember(options))
-      : (await ownMember(options).catch(withStatusOne)).status;
+    const found = await findMember(options);
+    const current = options.check ? await afterElection(found) : found.status;
     const problems = problemsOf(current);
     terminal.result({ ...current, problems, warnings: warningsOf(current) }, linesOf(current));
     return options.check && problems.length > 0 ? 'unhealthy' : 'done';
@@ -36,28 +28,18 @@ export const status = subcommand({
 
 export const invite = subcommand({
   operands: '',
-  description:
-    'Prints a single-use invite link that is valid for one hour. Uses the headless member, or the app with --group.',
+  description: 'Prints a single-use invite link that is valid for one hour.',
   examples: ['raftpad invite'],
   options: memberOptions,
   async run({ options, terminal }) {
-    const { member } = await ownMember(options).catch(withStatusOne);
-    const created = await member.call('createInvite', {}).catch(withStatusOne);
+    const { member } = await findMember(options);
+    const created = await member.call('createInvite', {});
     terminal.result(created, [created.link]);
     const until = new Date(created.expiresAtMs).toLocaleString();
     terminal.remark(`This link admits one laptop and is valid until ${until}. Treat it like a password.`);
     return 'done';
   },
 });
-
-function ownMember(choice: MemberChoice): Promise<FoundMember> {
-  if (choice.group !== undefined || choice['data-dir'] !== undefined) return findMember(choice);
-  return findMember({ ...choice, 'data-dir': headlessDataDirectory() });
-}
-
-function withStatusOne(error: unknown): never {
-  throw error instanceof CommandFailure ? new CommandFailure('failed', error.message, error.details) : error;
-}
 
 async function afterElection({ member, status: first }: FoundMember): Promise<MemberStatus> {
   const isElecting = ({ cluster }: MemberStatus): boolean => cluster?.leader === null && cluster.lostMajority === null;

@@ -1,9 +1,8 @@
 /** Where members on this computer store their data. */
-import { existsSync, readdirSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';
 import { groupFolders } from '../../api/shell/groups.ts';
-import { controlSocketPath } from '../../system/control-socket-path.ts';
 
 /** The folder of the systemd service in `docs/command.md`. */
 const serviceDirectory = '/var/lib/raftpad';
@@ -20,16 +19,6 @@ export function defaultDataDirectory(): string {
   if (process.platform === 'darwin') return path.join(applicationData(), 'Raftpad Member');
   if (process.platform === 'win32' && localData !== '') return path.join(localData, 'Raftpad Member');
   return path.join(folderIn('XDG_DATA_HOME', '.local', 'share'), 'raftpad', 'member');
-}
-
-/**
- * Returns the directory of this user's headless member. If there has never been one, falls back to an accessible system
- * service.
- */
-export function headlessDataDirectory(): string {
-  const own = defaultDataDirectory();
-  const isService = process.platform === 'linux' && !existsSync(own) && existsSync(controlSocketPath(serviceDirectory));
-  return directoryFromEnvironment() ?? (isService ? serviceDirectory : own);
 }
 
 /** Returns the folders in which a member may run: the headless member's, and one per group in each app profile. */

@@ -59,7 +59,7 @@ function frontMatterSource(text: string): string | null {
 export const maskVariables = (yaml: string): string =>
   yaml.replace(/\{\{[^{}\n]*\}\}/g, (variable) => 'x'.repeat(variable.length));
 
-export const beginsWithEmptyLine = (source: string): boolean => /^---[ \t]*\n[ \t]*\n/.test(source);
+const beginsWithEmptyLine = (source: string): boolean => /^---[ \t]*\n[ \t]*\n/.test(source);
 
 const withoutLastDashes = (source: string): string => source.slice(0, source.lastIndexOf('\n') + 1);
 

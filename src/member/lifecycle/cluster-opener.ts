@@ -188,7 +188,7 @@ export class ClusterOpener {
   }
 
   /** Joins another epoch of the cluster that nearby laptops are in. Throws ApiError. */
-  rejoin(epoch: number, merges: boolean): Promise<void> {
+  rejoin(epoch: number): Promise<void> {
     return this.#current.transitions.run(async () => {
       const { cluster } = this.#current;
       const repairing = this.#selfRepair.phase();
@@ -198,7 +198,7 @@ export class ClusterOpener {
       if (target === undefined || repairing?.step.type === 'catching-up') {
         throw new ApiError('unreachable', 'No known laptop from that cluster is on this network now.');
       }
-      await this.startRejoin(merges ? target : { ...target, skipsMerge: true });
+      await this.startRejoin(target);
     });
   }
 

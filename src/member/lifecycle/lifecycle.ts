@@ -151,10 +151,10 @@ export class Lifecycle implements ClusterEntry {
   }
 
   /** Resolves when this laptop is a member. Throws ApiError. */
-  async joinByInvite(link: string, name: string | undefined, merges: boolean): Promise<void> {
+  async joinByInvite(link: string, name: string | undefined): Promise<void> {
     const invitation = readInvitation(link);
     if (this.#rejoinByInvite.targetOf(invitation) === null) await this.joining.byInvite(link, name);
-    else await this.#rejoinByInvite.join(invitation, merges);
+    else await this.#rejoinByInvite.join(invitation);
   }
 
   cancelJoin(): void {

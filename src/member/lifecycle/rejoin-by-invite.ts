@@ -32,7 +32,7 @@ export class RejoinByInvite {
   }
 
   /** Resolves once this laptop is a member of the other epoch. If it throws ApiError, nothing has changed. */
-  join(invitation: Invitation, merges: boolean): Promise<void> {
+  join(invitation: Invitation): Promise<void> {
     return this.#current.transitions.run(async () => {
       const target = this.targetOf(invitation);
       if (target === null)
@@ -45,11 +45,7 @@ export class RejoinByInvite {
         if (this.#selfRepair.awaitsAdmission) await this.#repair.open();
         throw error;
       });
-      await this.#repair.beginRejoin({
-        ...target,
-        skipsMerge: merges ? undefined : true,
-        ...(needsApproval && { needsApproval }),
-      });
+      await this.#repair.beginRejoin({ ...target, ...(needsApproval && { needsApproval }) });
       await this.#repair.enterAdmitted(approval).catch((error: unknown) => {
         // The rejoin resumes after a restart.
         if (!(error instanceof ApiError)) this.#parts.events.halt(error);

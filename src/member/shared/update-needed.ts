@@ -13,10 +13,7 @@ export class UpdateNeededError extends ApiError {
   }
 }
 
-/**
- * The cluster uses a feature level that this version does not support. All members supported it when it was raised, so
- * this laptop has either been downgraded or was joining at that moment.
- */
+/** The log has reached a feature level that this version does not support. */
 export function newerClusterError(): UpdateNeededError {
   const detail =
     'The cluster uses features that this version of Raftpad does not support. No text was lost. ' +

@@ -2,7 +2,6 @@ import type { Connection, Stream } from '@libp2p/interface';
 import { asMemberId, type MemberId } from '../../raft/types.ts';
 import { ProtocolError } from '../errors.ts';
 import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
-import { isUnsupported } from '../shared/protocol-versions.ts';
 import { FramedStream } from '../transport/framed-stream.ts';
 import type { Host } from '../transport/host.ts';
 import { networkLimits, protocols } from '../types.ts';
@@ -101,9 +100,8 @@ export class NeighboursProtocol {
           neighbour.isAsked = false;
         },
       });
-    } catch (error) {
-      // Older releases cannot relay, so don't ask them again.
-      neighbour.isAsked = isUnsupported(error);
+    } catch {
+      neighbour.isAsked = false;
     }
   }
 

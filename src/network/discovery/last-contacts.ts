@@ -61,7 +61,12 @@ export class LastContacts {
   }
 
   /** @param roundTripMs null if the peer initiated the exchange */
-  helloExchanged(hello: NearbyPeer, roundTripMs: number | null, nowMs: number): void {
+  helloExchanged(
+    hello: NearbyPeer,
+    roundTripMs: number | null,
+    nowMs: number,
+    helloMismatch: VersionMismatch | null,
+  ): void {
     const known = this.of(hello.peer);
     this.#update(hello.peer, {
       hello,
@@ -69,7 +74,7 @@ export class LastContacts {
       roundTripMs: roundTripMs ?? known.roundTripMs,
       // A hello from the peer does not prove that this laptop can reach the peer.
       failedAtMs: roundTripMs === null ? known.failedAtMs : null,
-      helloMismatch: null,
+      helloMismatch,
     });
   }
 

@@ -5,7 +5,7 @@ import { fieldLimits } from '../codec/frame-codec.ts';
 import type { HelloMessage } from '../codec/frame-codec.ts';
 import { IncompatibleVersionError, UnreachableError } from '../errors.ts';
 import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
-import type { VersionMismatch } from '../shared/protocol-versions.ts';
+import { levelMismatch, type VersionMismatch } from '../shared/protocol-versions.ts';
 import { timeout } from '../shared/timeout.ts';
 import { dialOrder } from '../transport/address-order.ts';
 import { withoutPeerId } from '../transport/addresses.ts';
@@ -270,7 +270,7 @@ export class PeerDiscovery implements PeerDirectory, HelloListener, MdnsListener
     const isHidden = this.hello.isHiddenFrom(peer.peer);
     // Strangers from the internet are not nearby, and would crowd the members out of these lists.
     if (isHidden && roundTripMs === null && this.#options.member.hello().cluster !== null) return;
-    this.contacts.helloExchanged(peer, roundTripMs, performance.now());
+    this.contacts.helloExchanged(peer, roundTripMs, performance.now(), levelMismatch(sent, peer));
     this.#greetings.exchanged(peer.peer);
     const [told, own] = [summaryOf(sent), isHidden ? blankSummary : this.#ownSummary()];
     this.#told.set(peer.peer, told);

@@ -14,7 +14,6 @@ interface InviteProof {
   readonly signature: Uint8Array;
   readonly name: string;
   readonly addresses: readonly string[];
-  readonly featureLevel?: number | undefined;
 }
 export type InviteReply =
   | { readonly type: 'challenge'; readonly nonce: Uint8Array; readonly proof: Uint8Array }
@@ -34,8 +33,8 @@ export function decodeInviteHello(bytes: Uint8Array): InviteHello {
   });
 }
 
-export function encodeInviteProof({ signature, name, addresses, featureLevel = 1 }: InviteProof): Uint8Array {
-  return raftpad.InviteAsk.encode({ proof: { signature, name, addresses: [...addresses], featureLevel } });
+export function encodeInviteProof({ signature, name, addresses }: InviteProof): Uint8Array {
+  return raftpad.InviteAsk.encode({ proof: { signature, name, addresses: [...addresses] } });
 }
 export function decodeInviteProof(bytes: Uint8Array): InviteProof {
   return guardDecode('invite proof', () => {
@@ -44,7 +43,6 @@ export function decodeInviteProof(bytes: Uint8Array): InviteProof {
       signature: ofLength(proof.signature, inviteBytes.signature, 'signature'),
       name: text(proof.name, fieldLimits.nameLength, 'name'),
       addresses: checkStrings(proof.addresses, fieldLimits.addresses, fieldLimits.addressLength, 'addresses'),
-      featureLevel: proof.featureLevel,
     };
   });
 }

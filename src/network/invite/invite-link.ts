@@ -20,7 +20,6 @@ import { dialableAddresses, hostOf, isHostName, portOf } from '../transport/addr
 import { isPeerId } from '../codec/entry-codec.ts';
 import { fieldLimits } from '../codec/frame-codec.ts';
 import { inviteBytes } from './invite-proof.ts';
-import { readTimedBody } from './timed-link.ts';
 import { cleanTypedText } from '../shared/typed-text.ts';
 import type { Invitation, KnownMember } from '../types.ts';
 
@@ -101,13 +100,7 @@ export function parseInviteLink(pasted: string, supportedLevel = 1): Invitation 
   const checked = bytes.subarray(0, headerBytes + bodyBytes);
   if (missing < 0 || !checkOf(checked).equals(bytes.subarray(checked.byteLength))) throw new InviteLinkError('damaged');
   try {
-    return guardDecode('invite', () => {
-      const body = checked.subarray(headerBytes);
-      const timed = readTimedBody(body);
-      return timed === null
-        ? invitationFromWire(body)
-        : { ...invitationFromWire(timed.body), expiresAtMs: timed.expiresAtMs };
-    });
+    return guardDecode('invite', () => invitationFromWire(checked.subarray(headerBytes)));
   } catch (error) {
     if (error instanceof DecodeError) throw new InviteLinkError('damaged');
     throw error;

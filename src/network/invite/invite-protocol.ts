@@ -4,7 +4,7 @@ import { asMemberId } from '../../raft/types.ts';
 import type { MemberId } from '../../raft/types.ts';
 import { DecodeError } from '../../wire/checks.ts';
 import { longDialTimeouts } from '../transport/dialing.ts';
-import { ProtocolError, reasonOf, UnreachableError } from '../errors.ts';
+import { IncompatibleVersionError, ProtocolError, reasonOf, UnreachableError } from '../errors.ts';
 import { fieldLimits } from '../codec/frame-codec.ts';
 import { closeAfterLastFrame, exchangeFrames, readFrame, writeFrame } from '../transport/framing.ts';
 import type { Host } from '../transport/host.ts';
@@ -20,10 +20,11 @@ import type { InviteReply } from './invite-frame-codec.ts';
 import * as proofs from './invite-proof.ts';
 import { maxApprovalBytes, encodeWithinLimit } from '../shared/approval-size.ts';
 import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
+import { detectNewerVersion, isUnsupported } from '../shared/protocol-versions.ts';
 import { OpenRequestLimit, RateLimit, remoteHost } from '../shared/rate-limit.ts';
 import { timeout } from '../shared/timeout.ts';
 import { networkLimits, protocols } from '../types.ts';
-import type { HeldInvitation, InviteAnswer, InviteRegistry, LocalMember } from '../types.ts';
+import type { Invitation, InviteAnswer, InviteRegistry, LocalMember } from '../types.ts';
 
 /**
  * Covers the DNS lookup, connecting and the challenge. It is short because the newcomer can try other members if this
@@ -62,10 +63,10 @@ export class InviteProtocol {
     await this.#host.libp2p.handle(protocols.invite, handler, { maxInboundStreams: 2, maxOutboundStreams: 2 });
   }
 
-  /** Throws UnreachableError, even if the exchange fails after connecting. */
+  /** Throws IncompatibleVersionError or UnreachableError, even if the exchange fails after connecting. */
   async ask(
     { peer, addresses: knownAddresses }: { readonly peer: MemberId; readonly addresses: Iterable<string> },
-    invitation: HeldInvitation,
+    invitation: Invitation,
     signal: AbortSignal,
   ): Promise<InviteAnswer> {
     const connecting = timeout(signal, connectTimeoutMs);
@@ -73,12 +74,18 @@ export class InviteProtocol {
     let stream: Stream | null = null;
     try {
       const connection = await this.#host.connect(peer, knownAddresses, connecting.signal, longDialTimeouts);
-      stream = await connection.newStream(protocols.invite, { signal: connecting.signal });
+      stream = await connection
+        .newStream(protocols.invite, { signal: connecting.signal })
+        .catch(async (error: unknown) => {
+          if (!isUnsupported(error)) throw error;
+          throw new IncompatibleVersionError(await detectNewerVersion(connection, protocols.invite, connecting.signal));
+        });
       return await this.#prove(stream, peer, invitation, {
         connecting: connecting.signal,
         answering: answering.signal,
       });
     } catch (error) {
+      if (error instanceof IncompatibleVersionError) throw error;
       if (error instanceof DecodeError) this.#notices.raise('bad-frame', peer, `invite reply: ${error.message}`);
       throw new UnreachableError(`Joining by invite failed: ${reasonOf(error)}.`);
     } finally {
@@ -91,7 +98,7 @@ export class InviteProtocol {
   async #prove(
     stream: Stream,
     peer: MemberId,
-    { secret, clusterId, inviter, featureLevel, ...kind }: HeldInvitation,
+    { secret, clusterId, inviter, ...kind }: Invitation,
     { connecting, answering }: { readonly connecting: AbortSignal; readonly answering: AbortSignal },
   ): Promise<InviteAnswer> {
     const key = await proofs.inviteKey(secret, clusterId, inviter.member);
@@ -112,7 +119,7 @@ export class InviteProtocol {
     if (!proofs.isMemberProof(challenge.proof, publicKey, exchange)) return { type: 'not-known' };
     const signature = await proofs.newcomerProof(key, exchange);
     const addresses = this.#host.addresses().slice(0, fieldLimits.addresses);
-    const proof = encodeInviteProof({ signature, name: this.#member.hello().name, addresses, featureLevel });
+    const proof = encodeInviteProof({ signature, name: this.#member.hello().name, addresses });
     const reply = decodeInviteReply(await exchangeFrames(stream, proof, maxApprovalBytes, answering));
     if (reply.type === 'challenge') throw new ProtocolError('a second challenge');
     if (reply.type === 'refused') return reply;
@@ -170,10 +177,10 @@ export class InviteProtocol {
         proof: proofs.memberProof(publicKey, exchange),
       });
       const frame = await exchangeFrames(stream, challenge, networkLimits.publicFrameBytes, timed.signal);
-      const { signature, name, addresses, featureLevel = 1 } = decodeInviteProof(frame);
+      const { signature, name, addresses } = decodeInviteProof(frame);
       const isProven = await proofs.isNewcomerProof(signature, publicKey, exchange);
       if (!isProven || found === null || invites === null) return null;
-      const answer = await invites.admit(hello.inviteId, { peer, name, addresses, featureLevel });
+      const answer = await invites.admit(hello.inviteId, { peer, name, addresses });
       return answer.type === 'refused' ? answer : { type: 'answer', answer };
     } finally {
       timed.clear();

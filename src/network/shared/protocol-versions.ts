@@ -1,11 +1,20 @@
 /** Detects peers that run another version of a Raftpad protocol. */
 import type { Connection } from '@libp2p/interface';
+import type { HelloInfo } from '../types.ts';
 
 /**
  * `newer` means that the peer runs a newer Raftpad, so this laptop needs an update. `unsure` means that either side
  * could be the older one.
  */
 export type VersionMismatch = 'newer' | 'unsure';
+
+/** Compares the feature levels in two hellos. A laptop that is in no cluster does not state one. */
+export function levelMismatch({ cluster: own }: HelloInfo, { cluster: theirs }: HelloInfo): VersionMismatch | null {
+  if (own === null || theirs === null) return null;
+  const lead = (theirs.featureLevel ?? 1) - (own.featureLevel ?? 1);
+  if (lead === 0) return null;
+  return lead > 0 ? 'newer' : 'unsure';
+}
 
 export function isUnsupported(error: unknown): boolean {
   return error instanceof Error && error.name === 'UnsupportedProtocolError';

@@ -69,7 +69,7 @@ function checkVoteRule(before: Configuration, { index, configuration, changes }:
   if (configuration.votes !== before.votes && !changes.some(({ type }) => type === 'set-votes'))
     violated('votes-are-kept', `entry ${index} changes the rule for votes without a request`);
   const takesVote = changes.some((change) => change.type === 'demote' && change.because !== undefined);
-  if (configuration.votes === 'keep' && takesVote && !everyMajorityCommits(configuration))
+  if (configuration.votes !== 'shrink' && takesVote && !everyMajorityCommits(configuration))
     violated('votes-are-kept', `after entry ${index}, some majority of the members cannot commit`);
 }
 

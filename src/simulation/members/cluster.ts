@@ -34,7 +34,7 @@ export class SimulatedCluster extends Environment {
   start(prepare?: (disk: VirtualDisk, number: number) => void): void {
     const ids = Array.from({ length: this.settings.members }, (_, number) => memberName(number));
     // The copies share the same entry object, because the invariants compare entries by identity.
-    const disk = foundersDisk(ids, this.settings.votes);
+    const disk = foundersDisk(ids, this.settings.votes ?? 'shrink');
     const founders = ids.map((_, number) => {
       const copy = disk.copy();
       prepare?.(copy, number);
@@ -132,7 +132,7 @@ export class SimulatedCluster extends Environment {
 }
 
 /** The disk of a founder: one committed configuration with all founders. */
-function foundersDisk(voters: readonly MemberId[], votes: VoteRule | undefined): VirtualDisk {
+function foundersDisk(voters: readonly MemberId[], votes: VoteRule): VirtualDisk {
   const [founder = memberName(0)] = voters;
   const index = asLogIndex(1);
   const term = asTerm(1);
@@ -146,7 +146,7 @@ function foundersDisk(voters: readonly MemberId[], votes: VoteRule | undefined):
         learners: [],
         votersOutgoing: [],
         demoted: [],
-        ...(votes === undefined ? {} : { votes }),
+        votes,
       },
       changes: [{ type: 'create', member: founder }],
       requestedBy: founder,

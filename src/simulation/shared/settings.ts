@@ -46,7 +46,7 @@ export interface WorldSettings {
   /** See `Timing`. Default: 0, which the lab needs to replay the links of earlier releases. */
   readonly giveWayMs?: number;
   readonly spareBatchMs?: number;
-  /** The vote policy in the initial configuration. */
+  /** The vote policy in the initial configuration. Default: `shrink`, on which the lab's lessons rely. */
   readonly votes?: VoteRule;
   /** See `RaftOptions`. */
   readonly extensions?: Extensions;

@@ -12,7 +12,7 @@ interface Race {
  * merge may have included its draft.
  */
 const minLosses = 2;
-/** Laptops running 0.5 don't give way, so after this many losses the others stop waiting in vain. */
+/** After this many losses, giving way evidently does not help, so the others stop waiting. */
 const maxLosses = 6;
 
 /**

@@ -325,7 +325,6 @@ export declare namespace raftpad {
         head?: number;
         draft?: string;
         visitors: raftpad.VisitorPresence[];
-        sharedTags: string[];
     }
     namespace Presence {
         const codec: () => Codec<Presence>;
@@ -1069,7 +1068,6 @@ export declare namespace raftpad {
             signature?: Uint8Array;
             name?: string;
             addresses: string[];
-            featureLevel?: number;
         }
         namespace Proof {
             const codec: () => Codec<Proof>;

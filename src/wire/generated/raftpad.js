@@ -2183,19 +2183,12 @@ export var raftpad;
                             raftpad.VisitorPresence.codec().encode(value, w);
                         }
                     }
-                    if (obj.sharedTags != null && obj.sharedTags.length > 0) {
-                        for (const value of obj.sharedTags) {
-                            w.uint32(58);
-                            w.string(value);
-                        }
-                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
                 }, (reader, length, opts = {}) => {
                     const obj = {
-                        visitors: [],
-                        sharedTags: []
+                        visitors: []
                     };
                     const end = length == null ? reader.len : reader.pos + length;
                     while (reader.pos < end) {
@@ -2228,13 +2221,6 @@ export var raftpad;
                                 obj.visitors.push(raftpad.VisitorPresence.codec().decode(reader, reader.uint32(), {
                                     limits: opts.limits?.visitors$
                                 }));
-                                break;
-                            }
-                            case 7: {
-                                if (opts.limits?.sharedTags != null && obj.sharedTags.length === opts.limits.sharedTags) {
-                                    throw new MaxLengthError('Decode error - repeated field "sharedTags" had too many elements');
-                                }
-                                obj.sharedTags.push(reader.string());
                                 break;
                             }
                             default: {
@@ -6931,10 +6917,6 @@ export var raftpad;
                                 w.string(value);
                             }
                         }
-                        if (obj.featureLevel != null) {
-                            w.uint32(32);
-                            w.uint32(obj.featureLevel);
-                        }
                         if (opts.lengthDelimited !== false) {
                             w.ldelim();
                         }
@@ -6959,10 +6941,6 @@ export var raftpad;
                                         throw new MaxLengthError('Decode error - repeated field "addresses" had too many elements');
                                     }
                                     obj.addresses.push(reader.string());
-                                    break;
-                                }
-                                case 4: {
-                                    obj.featureLevel = reader.uint32();
                                     break;
                                 }
                                 default: {

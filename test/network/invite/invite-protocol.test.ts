@@ -74,9 +74,7 @@ const joinAt = (newcomer: App, at: App, by = invitation): Promise<InviteAnswer> 
 test('a newcomer with the invite is admitted with its name and addresses', async () => {
   const newcomer = await startApp({ name: 'Bo' });
   expect(await joinAt(newcomer, member)).toEqual(keeper.answer);
-  expect(keeper.honoured).toEqual([
-    { peer: newcomer.self, name: 'Bo', addresses: newcomer.network.addresses(), featureLevel: 1 },
-  ]);
+  expect(keeper.honoured).toEqual([{ peer: newcomer.self, name: 'Bo', addresses: newcomer.network.addresses() }]);
 });
 
 test('any member admits the holder of an invite', async () => {

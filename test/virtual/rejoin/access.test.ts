@@ -214,26 +214,23 @@ it('the traveller’s recovery does not revoke the team’s invites', async () =
   expect(notesOn(ana).invite(invite)?.state.type).toBe('open');
 });
 
-it.each([true, false])(
-  'a note that the traveller withdrew from visitors stays withdrawn (merge: %s)',
-  async (merge) => {
-    const group = await SplitGroup.open({ laptops: 3 });
-    const [, , chen] = group.laptops;
-    await group.office.createNote('Tents\n\n#work', 'Offer');
-    const note = await group.office.createNote('Bo earns 71,000.\n\n#work', 'Salaries');
-    const { visit } = await group.call(chen, 'visits.create', { scope: { type: 'tag', tag: 'work' }, access: 'read' });
-    await group.arrange('AB');
-    await group.recover(chen);
-    await group.replace(chen, note, '#work', '');
-    await group.arrange('ABC');
-    await group.call(chen, 'rejoin', { epoch: 0, merge });
-    await group.rejoined(chen);
-    const mia = new Reader(chen, visit);
-    await group.office.time.finish(mia.connect());
-    await group.office.time.pass(30_000);
-    expect([mia.titles, mia.hasSeen('earns')]).toEqual([['Offer'], false]);
-  },
-);
+it('a note that the traveller withdrew from visitors stays withdrawn', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [, , chen] = group.laptops;
+  await group.office.createNote('Tents\n\n#work', 'Offer');
+  const note = await group.office.createNote('Bo earns 71,000.\n\n#work', 'Salaries');
+  const { visit } = await group.call(chen, 'visits.create', { scope: { type: 'tag', tag: 'work' }, access: 'read' });
+  await group.arrange('AB');
+  await group.recover(chen);
+  await group.replace(chen, note, '#work', '');
+  await group.arrange('ABC');
+  await group.call(chen, 'rejoin', { epoch: 0 });
+  await group.rejoined(chen);
+  const mia = new Reader(chen, visit);
+  await group.office.time.finish(mia.connect());
+  await group.office.time.pass(30_000);
+  expect([mia.titles, mia.hasSeen('earns')]).toEqual([['Offer'], false]);
+});
 
 it('guests whom the traveller removed stay removed, and the team’s invite for them is revoked', async () => {
   const group = await SplitGroup.open({ laptops: 3 });

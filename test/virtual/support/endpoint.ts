@@ -4,7 +4,7 @@ import { SnapshotBrokenOffError, SnapshotRefusedError, UnreachableError } from '
 import { inviteIdOf, inviteKey } from '../../../src/network/invite/invite-proof.ts';
 import type { Network } from '../../../src/network/network.ts';
 import type {
-  HeldInvitation,
+  Invitation,
   InviteAnswer,
   NearbyPeer,
   NetworkOptions,
@@ -140,12 +140,12 @@ export class Endpoint implements Network, NetworkHost {
     }
   }
 
-  async joinByInvite({ peer }: Pick<NearbyPeer, 'peer'>, invitation: HeldInvitation): Promise<InviteAnswer> {
-    const { secret, clusterId, inviter, featureLevel = 1 } = invitation;
+  async joinByInvite({ peer }: Pick<NearbyPeer, 'peer'>, invitation: Invitation): Promise<InviteAnswer> {
+    const { secret, clusterId, inviter } = invitation;
     const invites = this.#network.reach(this, peer)?.options.invites;
     if (invites === undefined) throw new UnreachableError('The member is not in this room.');
     const { publicKey } = await inviteKey(secret, clusterId, inviter.member);
-    const newcomer = { peer: this.self, name: this.name, addresses: this.addresses(), featureLevel };
+    const newcomer = { peer: this.self, name: this.name, addresses: this.addresses() };
     return await invites.admit(inviteIdOf(publicKey.raw, invitation), newcomer);
   }
 

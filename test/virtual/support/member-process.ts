@@ -30,6 +30,8 @@ export interface ProcessOptions {
   readonly awayMs: number;
   readonly listener: ProcessListener;
   readonly votes?: MemberOptions['votes'];
+  /** The identity of a recorded data directory. By default, it is derived from `name`. */
+  readonly privateKey?: Uint8Array;
   /** The endpoint class to use. The default supports neither hellos nor join requests. */
   readonly endpoint?: typeof Endpoint;
 }
@@ -118,7 +120,15 @@ function memberOptions({ name, snapshots, awayMs, votes }: ProcessOptions): Memb
   };
 }
 
-function portsInMemory({ name, clock, random, disk, network, endpoint }: ProcessOptions): MemberPorts {
+function portsInMemory({
+  name,
+  clock,
+  random,
+  disk,
+  network,
+  endpoint,
+  privateKey: given,
+}: ProcessOptions): MemberPorts {
   return {
     clock,
     random: {
@@ -143,7 +153,8 @@ function portsInMemory({ name, clock, random, disk, network, endpoint }: Process
         logSizes,
         release: () => Promise.resolve(),
       };
-      const privateKey = privateKeyToProtobuf(await generateKeyPairFromSeed('Ed25519', Buffer.alloc(32, name)));
+      const privateKey =
+        given ?? privateKeyToProtobuf(await generateKeyPairFromSeed('Ed25519', Buffer.alloc(32, name)));
       return { directory, privateKey, record: await MemberRecord.open(directory, name) };
     },
   };

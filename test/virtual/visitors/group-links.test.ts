@@ -3,6 +3,7 @@ import type { SharingStep } from '../../../src/api/contract.ts';
 import { dataPath } from '../support/member-process.ts';
 import { readWholeFile } from '../../../src/storage/files/file-layer.ts';
 import { writeFileDurably } from '../../../src/storage/files/durable-file.ts';
+import type { SavedVisits } from '../../../src/member/visitors/links/links-file.ts';
 import { setUpSharedTag } from './scene.ts';
 
 describe("a colleague of a link's host", () => {
@@ -127,30 +128,47 @@ it('a move to a shared tag needs consent, and a move away from it closes the not
   expect(mia.titles).toEqual(['Plan']);
 });
 
-it('a link from release 0.4 keeps its notes after the update, and gains none from the new tag parsing until its host agrees', async () => {
-  const { office, time, ana, bo, mia, call, restart } = await setUpSharedTag();
-  const broken = '---\ntitle: Q1: bonuses\ntags: [work]\n---\n';
-  const bonuses = await office.createNote(broken, 'Bonuses');
-  await time.pass(1_000);
-  const files = ana.disk.forThisProcess(() => Promise.resolve());
-  const path = `${dataPath}/visits.json`;
-  const { port, links } = JSON.parse(Buffer.from(await readWholeFile(path, files)).toString());
-  await writeFileDurably(path, Buffer.from(JSON.stringify({ port, links })), files);
-  await files.removeTree(`${dataPath}/sharing.json`);
-  await restart(ana);
-  await time.pass(500);
-  expect(mia.titles).toEqual(['Offer']);
+describe('a stored link that dates from release 0.4', () => {
+  type Scene = Awaited<ReturnType<typeof setUpSharedTag>>;
 
-  const later = await office.createNote(broken, 'Later');
-  await call(bo, 'visits.shareNow', { notes: [bonuses] });
-  await restart(ana);
-  await time.pass(30_000);
-  expect(mia.titles).toEqual(['Offer']);
-  expect((await call(ana, 'visits.list', {})).visits[0]?.waiting).toEqual([bonuses, later].sort());
+  /** Ana's laptop restarts with the files as `change` leaves them. */
+  async function restartWith({ ana, time }: Scene, name: string, change: (file: never) => object): Promise<void> {
+    await time.finish(ana.quit());
+    ana.disk.restartProcess();
+    const [path, files] = [`${dataPath}/${name}`, ana.disk.forThisProcess()];
+    const file = JSON.parse(Buffer.from(await readWholeFile(path, files)).toString()) as never;
+    await writeFileDurably(path, Buffer.from(JSON.stringify(change(file))), files);
+    await time.finish(ana.start());
+    await time.pass(30_000);
+  }
 
-  await call(ana, 'visits.shareNow', { notes: [bonuses] });
-  await time.pass(1_000);
-  await restart(ana);
-  await time.pass(500);
-  expect([...mia.titles].sort()).toEqual(['Bonuses', 'Offer']);
+  it.each([
+    ['as 0.4 saved it', ({ port, links }: SavedVisits) => ({ port, links })],
+    ['as 0.8 saved it', (file: SavedVisits) => ({ ...file, links: [{ ...file.links[0], isEarlier: true }] })],
+  ])('%s holds its notes back until someone shares them', async (_, change) => {
+    const scene = await setUpSharedTag();
+    const { office, time, ana, mia, offer, call, restart } = scene;
+    const bonuses = await office.createNote('---\ntitle: Q1: bonuses\ntags: [work]\n---\n', 'Bonuses');
+    await restartWith(scene, 'visits.json', change);
+    expect(mia.titles).toEqual([]);
+    expect((await call(ana, 'visits.list', {})).visits[0]?.held).toEqual([bonuses, offer].sort());
+
+    await call(ana, 'visits.shareNow', { notes: [offer] });
+    await time.pass(1_000);
+    await restart(ana);
+    await time.pass(30_000);
+    expect(mia.titles).toEqual(['Offer']);
+  });
+
+  it('keeps holding back the notes whose tag a colleague’s 0.4 did not recognise', async () => {
+    const scene = await setUpSharedTag();
+    const { office, ana, mia, visit, call } = scene;
+    const note = await office.createNote('Bo earns 71,000. #wor', 'Bonuses');
+    await call(ana, 'notes.edit', { note, splices: [{ from: 21, to: 21, insert: 'k' }], committed: true });
+    await restartWith(scene, 'sharing.json', (file: { holds: object }) => ({
+      ...file,
+      holds: { ...file.holds, mixed: [visit] },
+    }));
+    expect(mia.titles).toEqual(['Offer']);
+  });
 });

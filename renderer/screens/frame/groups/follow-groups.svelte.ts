@@ -72,7 +72,7 @@ async function arrive(app: AppState, arrival: Arrival, { phase }: MemberStatus):
 
 async function join(app: AppState, link: string, name: string): Promise<void> {
   try {
-    await app.connection.call('joinByInvite', { link, name, merge: true });
+    await app.connection.call('joinByInvite', { link, name });
   } catch (error) {
     // The welcome screen explains a failed attempt, and a cancelled one needs no explanation.
     if (app.member.status?.phase.type !== 'invite-failed' && failureCode(error) !== 'refused') throw error;

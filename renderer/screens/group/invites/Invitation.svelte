@@ -57,7 +57,7 @@
         if (phase.type === 'joining' || phase.type === 'invite-failed') resolve();
       });
     });
-    const joined = app.connection.call('joinByInvite', { link, name: laptopName.trim(), merge: true });
+    const joined = app.connection.call('joinByInvite', { link, name: laptopName.trim() });
     joined.catch(() => undefined);
     if (await joining.run(() => Promise.race([joined, underWay]))) app.invitations.close();
     stop();

@@ -72,10 +72,10 @@
         <span data-testid="member-through">{t.attendance.through(app.member.nameOf(member.through))}</span>
       {/if}
       {#if since !== null}<span data-testid="member-since">{t.attendance.since(since)}</span>{/if}
-      {#if member.foreign !== null}
+      {#if member.foreign !== 'newer' && cluster.featureLevel.heldBackBy.some((each) => each.member === member.member)}
+        <span class="warn" data-testid="member-outdated">{t.update.needed}</span>
+      {:else if member.foreign !== null}
         <span class="warn" data-testid="member-foreign">{t.network.peers.foreign[member.foreign]}</span>
-      {:else if cluster.featureLevel.heldBackBy.some((each) => each.member === member.member)}
-        <span data-testid="member-outdated">{t.history.needsUpdate}</span>
       {:else if member.appVersion !== null && member.appVersion !== ownVersion}
         <span class="warn" data-testid="member-version"
           >{t.network.peers.versionDiffers(member.appVersion, ownVersion)}</span

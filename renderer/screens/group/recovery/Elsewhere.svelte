@@ -16,7 +16,7 @@
 
   async function rejoin(): Promise<void> {
     if (app.notes.notes !== null) app.unread.forgetIndexes(app.notes.notes);
-    await app.connection.call('rejoin', { epoch: elsewhere.epoch, merge: true });
+    await app.connection.call('rejoin', { epoch: elsewhere.epoch });
   }
 </script>
 

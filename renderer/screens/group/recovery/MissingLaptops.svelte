@@ -18,6 +18,7 @@
   const t = $derived(i18n.messages);
   const words = $derived(t.recovery);
   const { lostMajority: lost, recovery } = $derived(cluster);
+  const outdatedNearby = $derived(cluster.featureLevel.heldBackBy.filter(({ nearby }) => nearby));
   const missing = $derived(
     (lost?.missing ?? []).map((laptop) => ({
       ...laptop,
@@ -39,6 +40,11 @@
 <SoloScreen title={isAfterUpdate ? words.update.banner : words.screen} onback={() => app.back()}>
   {#if isAfterUpdate}
     <AfterUpdate {cluster} onrecover={() => (isAsked = true)} />
+  {:else if lost !== null && outdatedNearby.length > 0}
+    <section data-testid="update-first">
+      <h1 class="title">{t.update.neededOn(outdatedNearby.map(({ member }) => app.member.nameOf(member)))}</h1>
+      <p class="lead">{t.update.mergedLater}</p>
+    </section>
   {:else if lost !== null}
     <section data-testid="lost-majority">
       <div class="people"><Faces people={app.member.people} size={56} /></div>

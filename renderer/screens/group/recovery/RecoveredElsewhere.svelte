@@ -20,7 +20,7 @@
     class="button primary large"
     disabled={rejoining.busy}
     data-testid="rejoin-button"
-    onclick={() => void rejoining.run(() => app.connection.call('rejoin', { epoch: elsewhere.epoch, merge: true }))}
+    onclick={() => void rejoining.run(() => app.connection.call('rejoin', { epoch: elsewhere.epoch }))}
   >
     {t.recovery.goOverTo(elsewhere.by)}
   </button>

@@ -13,9 +13,7 @@
 
   function submit(event: SubmitEvent): void {
     event.preventDefault();
-    void start.run(() =>
-      app.connection.call('create', { clusterName: clusterName.trim(), votes: 'keep', name: laptopName }),
-    );
+    void start.run(() => app.connection.call('create', { clusterName: clusterName.trim(), name: laptopName }));
   }
 </script>
 

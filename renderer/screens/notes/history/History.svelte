@@ -185,7 +185,7 @@
       >
       {#if restoring.failure !== null}
         <p class="error" role="alert">
-          {restoring.failure === 'too-large' ? t.history.tooLarge : t.failures[restoring.failure]}
+          {t.failures[restoring.failure]}
         </p>
       {/if}
     </footer>

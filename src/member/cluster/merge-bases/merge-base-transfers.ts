@@ -28,7 +28,7 @@ interface Download {
 
 /** Distinguishes merge bases from snapshots, which use the same protocol. */
 const session = numberLimit - 1;
-/** No log reaches this index, so releases up to 0.7, which see an ordinary request for a snapshot, ignore it. */
+/** The frame requires an index. No log reaches this one, so no ordinary snapshot can answer the request. */
 const atLeast = asLogIndex(numberLimit - 1);
 /** How long to wait for an offer. Members that lack the merge base do not answer at all. */
 const offerTimeoutMs = 4_000;

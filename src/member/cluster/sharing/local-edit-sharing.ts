@@ -10,7 +10,6 @@ import { sliceMs } from '../catalog/local-texts.ts';
 import type { LocalEdit } from '../editing/documents.ts';
 import type { Presence } from '../editing/presence.ts';
 import type { Decisions } from './decisions.ts';
-import type { LegacyLinks } from './legacy-links.ts';
 import type { GroupLinks, TagLink } from './group-links.ts';
 import type { CursorTagReporter } from './cursor-tag-reporter.ts';
 import type { TaggedNotes } from './tagged-notes.ts';
@@ -20,7 +19,6 @@ export interface LocalEditSharingOptions {
   readonly presence: Pick<Presence, 'ownCursor'>;
   readonly links: GroupLinks;
   readonly decisions: Decisions;
-  readonly earlier: LegacyLinks;
   readonly tagged: TaggedNotes;
   readonly cursor: Pick<CursorTagReporter, 'hostLacksEdits'>;
 }
@@ -63,7 +61,7 @@ export class LocalEditSharing {
 
   /** Shares whichever of the notes are being held back. If `tag` is given, only links that cover it are affected. */
   async shareNow(notes: readonly NoteId[], tag?: string): Promise<NoteId[]> {
-    const { links, decisions, earlier, tagged } = this.#options;
+    const { links, decisions, tagged } = this.#options;
     const tagLinks = links.forTags().filter((link) => tag === undefined || isWithin(tag, link.tag));
     const found = await tagged.withTags(
       tagLinks.map((link) => link.tag),
@@ -73,7 +71,6 @@ export class LocalEditSharing {
     for (const link of tagLinks) {
       const withTag = (found.get(link.tag) ?? []).map(({ note }) => note);
       const waiting = withTag.filter((note) => !decisions.isShared(link, note));
-      earlier.agree(link, withTag);
       this.#share(link, waiting);
       for (const note of waiting) shared.add(note);
     }
@@ -117,8 +114,6 @@ export class LocalEditSharing {
    */
   async #givesWhole(edit: LocalEdit, link: TagLink, hadTag: boolean): Promise<boolean> {
     if (!edit.shares) return false;
-    const note = { note: edit.session.note, text: edit.after };
-    if ((await this.#options.earlier.allowed(link, [note])).length === 0) return false;
     if (edit.before.length === 0 || (edit.kind === 'revision' && !hadTag)) return true;
     const written =
       (await runInSlices(this.#options.clock, findTagOccurrences(edit.after.toString()), sliceMs, {})) ?? [];

@@ -16,7 +16,6 @@ import type { Presence } from '../editing/presence.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import type { MemberDirectory } from '../membership/peers/member-directory.ts';
 import type { Decisions } from './decisions.ts';
-import type { LegacyLinks } from './legacy-links.ts';
 import type { GroupLinks, TagLink } from './group-links.ts';
 
 export interface PendingSharesOptions {
@@ -29,7 +28,6 @@ export interface PendingSharesOptions {
   readonly directory: Pick<MemberDirectory, 'peers'>;
   readonly links: GroupLinks;
   readonly decisions: Decisions;
-  readonly earlier: LegacyLinks;
 }
 
 interface NoteWait {
@@ -66,10 +64,9 @@ export class PendingShares {
     return this.#waits.size + this.#untagged.size > 0;
   }
 
-  /** @param withTag all notes that have the tag */
-  async look(withTag: readonly SearchableNote[]): Promise<void> {
-    const { clock, links, decisions, earlier } = this.#options;
-    const tagged = await earlier.allowed(this.#link, withTag);
+  /** @param tagged all notes that have the tag */
+  async look(tagged: readonly SearchableNote[]): Promise<void> {
+    const { clock, links, decisions } = this.#options;
     const held = new Set(links.heldBy(this.#link));
     const waiting = tagged.filter(({ note }) => !held.has(note) && !decisions.isShared(this.#link, note));
     const hasGap = clock.uptimeMs() - this.#lookedAtMs > longestGapMs;

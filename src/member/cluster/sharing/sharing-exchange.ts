@@ -9,13 +9,11 @@ import { Throttle } from '../../shared/emitter.ts';
 import { SerialQueue } from '../../shared/serial-queue.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import type { Decisions } from './decisions.ts';
-import type { AgreedNote, LegacyLinks } from './legacy-links.ts';
 import type { GroupLinks, StoredReport, SavedReports } from './group-links.ts';
 import type { HeldNotes, SavedHolds } from './held-notes.ts';
 
 export interface SavedSharing extends SavedReports {
   readonly decisions: readonly SharingDecision[];
-  readonly agreed: readonly AgreedNote[];
   readonly holds?: SavedHolds | undefined;
 }
 
@@ -28,7 +26,6 @@ export interface SharingExchangeOptions {
   readonly disk: Pick<Disk, 'status'>;
   readonly links: GroupLinks;
   readonly decisions: Decisions;
-  readonly earlier: LegacyLinks;
   readonly held: HeldNotes;
   /** Never rejects. */
   readonly save: (saved: SavedSharing) => Promise<void>;
@@ -81,13 +78,12 @@ export class SharingExchange {
 
   /** Resolves once all changes so far have been written, or the write has failed. */
   save(): Promise<void> {
-    const { links, decisions, earlier, held, save } = this.#options;
+    const { links, decisions, held, save } = this.#options;
     return this.#writes.run(async () => {
       if (!this.#isUnsaved) return;
       this.#isUnsaved = false;
       decisions.keepOnly((visit) => links.knows(visit));
-      const agreed = earlier.agreed().filter(({ visit }) => links.knows(visit));
-      await save({ ...links.toSave(), decisions: decisions.all(), agreed, holds: held.toSave() });
+      await save({ ...links.toSave(), decisions: decisions.all(), holds: held.toSave() });
     });
   }
 

@@ -1,4 +1,5 @@
 import type { InvitationLine, InviteFailure, Phase } from '../../../api/contract.ts';
+import { IncompatibleVersionError } from '../../../network/errors.ts';
 import { InviteLinkError, parseInviteLink } from '../../../network/invite/invite-link.ts';
 import type { Network } from '../../../network/network.ts';
 import type { Invitation, InviteAnswer, KnownMember } from '../../../network/types.ts';
@@ -64,7 +65,7 @@ export class JoinByInvite {
     invitation: Invitation,
     only: readonly string[] | null = null,
   ) {
-    const { clusterName, inviter } = invitationLine(invitation, null, clock.dateMs());
+    const { clusterName, inviter } = invitationLine(invitation, null);
     this.clusterId = invitation.clusterId;
     this.clusterName = clusterName;
     this.inviter = inviter;
@@ -98,12 +99,8 @@ export class JoinByInvite {
       if (signal.aborted) return { type: 'cancelled' };
       if (typeof outcome !== 'string') return { type: 'approved', approval: outcome };
       const isPassing = outcome === 'unreachable' || outcome === 'busy' || outcome === 'no-majority';
-      if (round >= roundsAfter(outcome) && !(isPassing && this.#clock.awakeMs() < patientUntilMs)) {
-        // Current members do not know invites from the first release, so only the link itself can show that one has
-        // expired.
-        const isOver = !isFinal(outcome) && invitationLine(this.#invitation, null, this.#clock.dateMs()).expired;
-        return { type: 'failed', reason: isOver ? 'expired' : outcome };
-      }
+      if (round >= roundsAfter(outcome) && !(isPassing && this.#clock.awakeMs() < patientUntilMs))
+        return { type: 'failed', reason: outcome };
       await pause(this.#clock, pauseMs * (0.5 + this.#random.fraction()), signal);
     }
   }
@@ -114,8 +111,7 @@ export class JoinByInvite {
     let reason: InviteFailure = 'unreachable';
     for (const { member, addresses } of this.#candidates()) {
       if (this.#abort.signal.aborted) break;
-      const answer = await this.#ask(member, addresses);
-      const outcome = answer === null ? 'unreachable' : outcomeOf(answer);
+      const outcome = await this.#ask(member, addresses);
       // The candidate has proved that it knows the invite, so every other member would give the same answer.
       if (typeof outcome !== 'string' || isFinal(outcome) || outcome === 'cluster-full') return outcome;
       // Guests that have just joined do not have the log yet.
@@ -125,16 +121,15 @@ export class JoinByInvite {
     return reason;
   }
 
-  async #ask(member: MemberId, addresses: readonly string[]): Promise<InviteAnswer | null> {
+  async #ask(member: MemberId, addresses: readonly string[]): Promise<InviteFailure | Approval> {
     const attempt = new AbortController();
     const abort = (): void => attempt.abort();
     const timer = this.#clock.after(attemptLimitMs, abort);
     this.#abort.signal.addEventListener('abort', abort);
-    const held = { ...this.#invitation, featureLevel: supportedFeatureLevel };
     try {
-      return await this.#network.joinByInvite({ peer: member, addresses }, held, attempt.signal);
-    } catch {
-      return null;
+      return outcomeOf(await this.#network.joinByInvite({ peer: member, addresses }, this.#invitation, attempt.signal));
+    } catch (error) {
+      return error instanceof IncompatibleVersionError ? 'other-version' : 'unreachable';
     } finally {
       timer.cancel();
       this.#abort.signal.removeEventListener('abort', abort);
@@ -164,12 +159,13 @@ export class JoinByInvite {
 const weight: Readonly<Record<InviteFailure, number>> = {
   unreachable: 0,
   'not-known': 1,
-  busy: 2,
-  'no-majority': 3,
-  'cluster-full': 4,
-  expired: 5,
-  used: 5,
-  revoked: 5,
+  'other-version': 2,
+  busy: 3,
+  'no-majority': 4,
+  'cluster-full': 5,
+  expired: 6,
+  used: 6,
+  revoked: 6,
 };
 
 const isFinal = (reason: InviteFailure): boolean => reason === 'expired' || reason === 'used' || reason === 'revoked';
@@ -177,7 +173,7 @@ const isFinal = (reason: InviteFailure): boolean => reason === 'expired' || reas
 function roundsAfter(reason: InviteFailure): number {
   if (isFinal(reason)) return 1;
   if (reason === 'cluster-full') return maxRoundsWhenFull;
-  return reason === 'not-known' ? maxRoundsWhenNotKnown : maxRounds;
+  return reason === 'not-known' || reason === 'other-version' ? maxRoundsWhenNotKnown : maxRounds;
 }
 
 function outcomeOf(answer: InviteAnswer): InviteFailure | Approval {
@@ -212,17 +208,16 @@ export function readInvitation(link: string): Invitation {
 
 /** Describes an invite for the window. `ownClusterId` is null if this laptop is not in a cluster. */
 export function invitationLine(
-  { clusterId, clusterName, inviter, expiresAtMs }: Invitation,
+  { clusterId, clusterName, inviter }: Invitation,
   ownClusterId: string | null,
-  nowMs: number,
 ): InvitationLine {
   return {
     clusterId,
     clusterName: sanitizeName(clusterName, clusterId.slice(0, 8)),
     inviter: sanitizeName(inviter.name, fingerprint(inviter.member)),
     inviterFingerprint: fingerprint(inviter.member),
-    expiresAtMs: expiresAtMs ?? null,
-    expired: expiresAtMs !== undefined && nowMs >= expiresAtMs,
+    expiresAtMs: null,
+    expired: false,
     standing: ownClusterId === null ? 'none' : ownClusterId === clusterId ? 'same' : 'other',
   };
 }
@@ -245,6 +240,11 @@ export function joiningError(reason: InviteFailure, clusterName: string, isForRo
       );
     case 'not-known':
       return new ApiError('unknown-invite', `The reachable laptops in ${clusterName} do not know this invite.`);
+    case 'other-version':
+      return new ApiError(
+        'other-version',
+        `The laptops in ${clusterName} have another version of Raftpad. Update the older side, then use the invite again.`,
+      );
     case 'unreachable':
       return new ApiError(
         'unreachable',

@@ -140,8 +140,7 @@ export class JoinCoordinator {
 
   /** Throws ApiError. */
   readInvite(link: string): InvitationLine {
-    const { record, clock } = this.#options;
-    return invitationLine(readInvitation(link), record.file.cluster?.id ?? null, clock.dateMs());
+    return invitationLine(readInvitation(link), this.#options.record.file.cluster?.id ?? null);
   }
 
   /** Resolves when this laptop is a member. Throws ApiError if the attempt fails, and `phase()` shows the failure too. */

@@ -37,7 +37,7 @@ export async function mergeAbandonedEpoch(
   let abandoned: AbandonedEpoch | undefined;
   while (!events.isOver) {
     try {
-      if (abandoned === undefined && terms.skipsMerge !== true) await mergeBaseTransfers.fetchMissing();
+      if (abandoned === undefined) await mergeBaseTransfers.fetchMissing();
       abandoned ??= await readAbandonedEpoch(folder, cluster.parts, { clock, files, compression });
       return await merge(parts, cluster, abandoned, terms);
     } catch (error) {
@@ -53,13 +53,13 @@ async function merge(
   parts: MemberParts,
   cluster: Cluster,
   abandoned: AbandonedEpoch,
-  { needsApproval, skipsMerge }: RejoinLimits,
+  { needsApproval }: RejoinLimits,
 ): Promise<number> {
   const { notes, consensus, commitProgress, admissions, sharing, mentionWatch } = cluster.parts;
   const isTrusted = needsApproval !== true && !cluster.isObserver();
   await consensus.read(commitProgress.stallLimit());
   if (isTrusted) await replayRevocations(abandoned, cluster);
-  const maySendText = skipsMerge !== true && (isTrusted || (await awaitRevocations(abandoned, cluster)));
+  const maySendText = isTrusted || (await awaitRevocations(abandoned, cluster));
   cluster.restoreEdits();
   const delivery = new NoteDelivery(cluster.parts, abandoned.folder, parts.directory.files);
   const permanentDeletions = new PermanentDeletions(abandoned, cluster.parts, delivery);
@@ -71,12 +71,11 @@ async function merge(
   const origin = { clusterName: cluster.name, nowMs: parts.clock.dateMs() };
   const present = { notes, commonIndex: abandoned.commonIndex, wasMergeAttempted: unmerged !== null };
   const texts = textsOnlyIn(abandoned, present, origin).filter(({ note }) => unmerged?.has(note) ?? true);
-  if (skipsMerge !== true) await replayTagRemovals(texts, abandoned, cluster.parts);
+  await replayTagRemovals(texts, abandoned, cluster.parts);
   sharing.held.keepWithdrawn(texts.map(({ note }) => note));
   await sharing.exchange.save();
   const count = await storeFoundTexts(parts, abandoned.folder, texts);
-  if (skipsMerge !== true && abandoned.isIntact)
-    await mentionWatch.lookSince(new AbandonedNotes(abandoned, cluster.parts).shown());
+  if (abandoned.isIntact) await mentionWatch.lookSince(new AbandonedNotes(abandoned, cluster.parts).shown());
   if (unmerged !== null && abandoned.isIntact)
     for (const merged of epochsMergedFrom(abandoned)) await admissions.rejoins.merged(merged);
   logger.info(`rejoined from epoch ${abandoned.epoch}; recovered texts: ${count}`);

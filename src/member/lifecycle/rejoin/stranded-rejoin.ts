@@ -118,13 +118,9 @@ export class StrandedRejoin {
     return members;
   }
 
-  /**
-   * Returns the rejoin in progress. Ignores one that a script started without merging, which is left to that script, as
-   * in earlier releases.
-   */
   #rejoin(): RepairRecord | null {
     const { repair } = this.#parts.record.file;
-    return repair?.over !== undefined && repair.over.skipsMerge !== true ? repair : null;
+    return repair?.over === undefined ? null : repair;
   }
 }
 

@@ -108,7 +108,7 @@ export class SelfRepair {
   }
 
   /** Records that this laptop joins another epoch of the cluster. Otherwise like `begin`. */
-  async beginRejoin({ epoch, by, laptops, needsApproval, skipsMerge }: RejoinTarget): Promise<void> {
+  async beginRejoin({ epoch, by, laptops, needsApproval }: RejoinTarget): Promise<void> {
     const { directory, record, network } = this.#options;
     const { cluster, repair, members = [] } = record.file;
     if (cluster === null) throw new Error('a rejoin needs a cluster');
@@ -122,7 +122,7 @@ export class SelfRepair {
     const damage = repair?.damage ?? null;
     // A rejoin that changes its target keeps the archive that it has already made.
     const { from = cluster.name, decided = false } = repair?.over ?? {};
-    const over = { epoch, by, from, decided, needsApproval, skipsMerge };
+    const over = { epoch, by, from, decided, needsApproval };
     await record.save({ repair: { damage, over, keptIn, sinceMs, members: targets, letIn: false } });
     this.cancel();
   }

@@ -20,7 +20,7 @@ const savedLink = z.object({
   access: visitAccess,
   createdAtMs: z.number(),
   expiresAtMs: z.number(),
-  /** Set if the link was created by 0.4: see `LegacyLinks`. */
+  /** Set if the link was created by 0.4: see `migrateLinks`. */
   isEarlier: z.literal(true).optional(),
   /** The photos that visitors have uploaded. They count towards the budget, and visitors may refer to them in notes. */
   photos: z.array(z.object({ name: z.string(), bytes: z.number() })).default(() => []),
@@ -32,7 +32,7 @@ const savedVisits = z.object({
   /** The port in the URLs that have been handed out. */
   port: z.number().int().min(1).max(65_535).nullable(),
   links: z.array(savedLink),
-  /** Absent in files written by 0.4, whose links share every note that has their tag. */
+  /** Absent in files written by 0.4. */
   hasDecisions: z.literal(true).optional(),
   /** Absent up to release 0.5. */
   savedAt: savedTime.optional(),
@@ -52,7 +52,8 @@ type Directory = Pick<DataDirectory, 'path' | 'files'>;
 /** Returns no links if the file is missing or corrupt, so the user has to share again. Throws I/O errors. */
 export async function readLinks({ path, files }: Directory): Promise<SavedVisits> {
   await removeTemporaries(path, fileName, files);
-  return (await readOptionalJson(join(path, fileName), savedVisits, files)) ?? { port: null, links: [] };
+  const saved = (await readOptionalJson(join(path, fileName), savedVisits, files)) ?? { port: null, links: [] };
+  return saved.hasDecisions ? saved : { ...saved, links: saved.links.map((link) => ({ ...link, isEarlier: true })) };
 }
 
 /** Restores a saved link. If the clock has been set back since `savedAt`, its expiry moves back by the same amount. */

@@ -20,7 +20,7 @@ const searchingPauseMs = 8_000;
 const longestPauseMs = 64_000;
 /** The first three queries ignore previously known apps, because the first couple may be lost. */
 const beginningMs = 5_000;
-/** The intervals between announcements (section 8.3). Older releases only dial when they hear one after 1.5 s. */
+/** The intervals between announcements (section 8.3). */
 const announcementPausesMs = [1_000, 2_000];
 /** Apps that react to the same event must not send at the same moment (sections 5.2 and 6). */
 const delay = { minMs: 20, maxMs: 120 };

@@ -127,7 +127,7 @@ it('attachments are shared with drafts, and included in exports and backups', as
 });
 
 /** Bo adds an image offline, while Ana recovers the group. Then he rejoins. */
-async function rejoinWithImage(merge: boolean) {
+async function rejoinWithImage() {
   const [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as Members;
   const shared = await addImage(ana);
   const note = await writeNote(ana, 'Plan', shared.markdown);
@@ -143,24 +143,33 @@ async function rejoinWithImage(merge: boolean) {
 
   const back = await laptops.restart(bo);
   const { cluster } = await back.until('it hears of the recovery', (status) => status.cluster?.elsewhere.length === 1);
-  await back.call('rejoin', { epoch: cluster!.elsewhere[0]!.epoch, merge });
-  return { alone, back, shared, own };
+  await back.call('rejoin', { epoch: cluster!.elsewhere[0]!.epoch });
+  return { alone, shared, own };
 }
 
 it('the new image of a rejoining laptop reaches the group', async () => {
-  const { alone, shared, own } = await rejoinWithImage(true);
+  const { alone, shared, own } = await rejoinWithImage();
   await waitForImage(alone, own);
   expect(await imageFiles(alone.dataDirectory)).toEqual(namesOf(shared, own));
 });
 
-it("after a recovery, a returning laptop's archived copy and recovered text keep their images", async () => {
-  const { back, shared, own } = await rejoinWithImage(false);
-  await back.until('it is back', ({ phase, foundTexts }) => phase.type === 'member' && foundTexts === 1);
+it("a removed laptop's archived copy and recovered text keep their images", async () => {
+  const [ana, bo, chen] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as Members;
+  const shared = await addImage(ana);
+  const note = await writeNote(ana, 'Plan', shared.markdown);
+  await waitForImage(bo, shared);
+  await Promise.all([ana.end('SIGKILL'), chen.end('SIGKILL')]);
+  const own = await addImage(bo);
+  await bo.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: own.markdown }] });
+  await bo.end('SIGKILL');
+  const [remover] = await Promise.all([laptops.restart(ana), laptops.restart(chen)]);
+  await remover.call('remove', { members: [idOf(bo)], timeoutMs: 45_000 });
+  const back = await laptops.restart(bo);
+  await back.until('it is removed', ({ phase, foundTexts }) => phase.type === 'removed' && foundTexts === 1);
   const path = join(await laptops.folder(), 'before.raftpad');
   await back.call('backup.save', { path, copy: (await back.call('copies.list', {})).copies[0]!.copy });
   expect(await back.call('backup.inspect', { path })).toMatchObject({ images: 1 });
 
-  await back.call('leave', {});
   for (const { copy } of (await back.call('copies.list', {})).copies) await back.call('copies.delete', { copy });
   await back.call('create', { clusterName: 'Others' });
   expect(await imageFiles(back.dataDirectory)).toEqual(namesOf());

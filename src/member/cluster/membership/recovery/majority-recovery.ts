@@ -5,7 +5,7 @@ import { ownRegisters } from '../../../../notes/state/registers.ts';
 import type { NotesState } from '../../../../notes/state/state-machine.ts';
 import { sanitizeName } from '../../../../notes/text/names.ts';
 import { fullMembersOf, isMember, isObserver, membersOf, quorumOf } from '../../../../raft/configuration.ts';
-import type { MemberId } from '../../../../raft/types.ts';
+import { asMemberId, type MemberId } from '../../../../raft/types.ts';
 import type { RecoveryFacts } from '../../../../storage/types.ts';
 import type { LaptopClock } from '../../../../system/clock.ts';
 import { ApiError } from '../../../errors.ts';
@@ -13,6 +13,7 @@ import type { AbsenceTracker } from './absence-tracker.ts';
 import type { NeighboursWithLeader } from './neighbours-with-leader.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
 import type { ClusterIdentity, MemberDirectory } from '../peers/member-directory.ts';
+import { isOutdated, outdatedMembers } from '../peers/outdated-members.ts';
 import type { Introduction, TrustedPeers } from '../peers/trusted-peers.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
 import { fingerprint } from '../../../shared/names.ts';
@@ -22,7 +23,7 @@ export interface MajorityRecoveryOptions {
   readonly clock: LaptopClock;
   readonly identity: ClusterIdentity;
   readonly network: Pick<Network, 'self' | 'nearby'>;
-  readonly notes: Pick<NotesState, 'register'>;
+  readonly notes: Pick<NotesState, 'register' | 'member'>;
   readonly consensus: Pick<Consensus, 'status' | 'propose'>;
   readonly connected: ConnectedPeers;
   readonly trusted: Pick<TrustedPeers, 'isIntroduced' | 'isObserver'>;
@@ -162,6 +163,14 @@ export class MajorityRecovery {
         `${directory.nameOf(led)} reaches the leader, so the cluster still works. A recovery would split it.`,
       );
     }
+    // An outdated laptop cannot say whether it has a leader.
+    const outdated = outdatedMembers(this.#options).find(
+      ({ member, nearby }) => nearby && !isObserver(configuration, asMemberId(member)),
+    );
+    if (outdated !== undefined)
+      throw refused(
+        `${outdated.name} is nearby, but has an older Raftpad. Update it there, because a recovery would split the cluster.`,
+      );
     if (!isMember(configuration, network.self) || lastIndex < (identity.introduction?.configurationIndex ?? 0)) {
       throw refused('This laptop has not received all notes yet, so it must not continue alone.');
     }
@@ -262,11 +271,11 @@ export interface OwnEpoch {
   readonly isKnown: (peer: MemberId) => boolean;
 }
 
-/** Returns the other epochs of a cluster, as announced in the hellos of known laptops. */
+/** Returns the other epochs of a cluster, as announced in the hellos of known laptops that could admit this one. */
 export function recoveredElsewhere(nearby: readonly NearbyPeer[], own: OwnEpoch): readonly RecoveredElsewhere[] {
   const found = new Map<number, RecoveredElsewhere>();
   for (const { peer, name, cluster } of nearby) {
-    if (cluster?.id !== own.clusterId || !own.isKnown(peer)) continue;
+    if (cluster?.id !== own.clusterId || !own.isKnown(peer) || isOutdated(cluster)) continue;
     const { epoch } = cluster;
     if (epoch === undefined || epoch === own.epoch) continue;
     const laptop = { member: peer, fingerprint: fingerprint(peer), name: sanitizeName(name, fingerprint(peer)) };
@@ -291,9 +300,7 @@ function relationTo(
   const { by, atMs, before } = theirs.recovery;
   const recovery = { by: sanitizeName(by, '?'), atMs };
   if (own.epoch !== null && !before.includes(own.epoch)) return { type: 'apart', ...recovery };
-  // In release 0.6 and earlier, the recovered side cannot rejoin the original.
-  const isReturning = own.hasMajority && theirs.hasMajority !== undefined;
-  return { type: 'behind', ...recovery, ...(isReturning && { returning: true }) };
+  return { type: 'behind', ...recovery, ...(own.hasMajority && { returning: true }) };
 }
 
 function descendsFrom({ epoch, facts, hasMajority }: OwnEpoch, ancestor: number | undefined): boolean {
