@@ -22,6 +22,10 @@ export const breaks: readonly Break[] = [
     adapt: (step) => [isCall(step, 'createInvite') ? withDefaults(step, { guestsVote: true }) : step],
   },
   {
+    changelog: 'no `raise-feature-level` entry',
+    adapt: (step) => [withoutRaisedLevel(step)],
+  },
+  {
     changelog: '`rejoin` and `join` always merge',
     adapt: withoutUnmergedText,
     fields: ['foundTexts', 'waitingEdits', 'notice.found', 'found.list.texts'],
@@ -40,6 +44,14 @@ function withoutUnmergedText(step: Step): Step[] {
     { ...step, method: 'notes.create', params: { note, title }, answer },
     { ...step, method: 'notes.edit', params: { note, splices, committed: true }, answer },
   ];
+}
+
+function withoutRaisedLevel(step: Step): Step {
+  const revive = (key: string, value: unknown): unknown =>
+    key === 'entries' && Array.isArray(value)
+      ? value.filter((entry) => entry.what?.type !== 'raise-feature-level')
+      : value;
+  return JSON.parse(JSON.stringify(step), revive) as Step;
 }
 
 function isCall<M extends string>(step: Step, method: M): step is Call & { readonly method: M } {

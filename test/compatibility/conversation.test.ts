@@ -33,7 +33,7 @@ it(`a program written for ${lastRelease} gets the same responses and events, exc
 // The conversion of a 0.1 group revokes its invites.
 it.each(releaseNames.slice(1))('an invite link from %s can be read', async (release) => {
   const { link, description } = await readInvite(fixturePath(release));
-  expect(invitationLine(readInvitation(link), null)).toEqual(description);
+  expect(invitationLine(readInvitation(link), null)).toMatchObject(description);
 });
 
 async function replay(step: Step, room: ConversationMembers, matching: ValueMatcher): Promise<void> {

@@ -60,5 +60,5 @@ function imageOfFixture(release: string): DiskImage {
 
 function identityOfFixture(release: string): Promise<Uint8Array> {
   const missing = () => Promise.reject(new Error('The fixture has no identity.'));
-  return loadIdentity(fixturePath(release, 'alone', 'identity'), missing, () => undefined);
+  return loadIdentity(fixturePath(release, 'alone', 'identity.key'), missing, () => undefined);
 }

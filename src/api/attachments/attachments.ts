@@ -10,7 +10,7 @@ export const attachmentLimits = {
   /** The maximum file size and pixel count of an image. */
   bytes: 20 * 1024 * 1024,
   pixels: 50_000_000,
-  /** The same for a JPEG, from feature level 2. Cameras with "64 megapixels" have up to 9,280 × 6,944. */
+  /** The same for a JPEG. Cameras with "64 megapixels" have up to 9,280 × 6,944. */
   photoBytes: 32 * 1024 * 1024,
   photoPixels: 64_500_000,
   /** The maximum size of any other file. */

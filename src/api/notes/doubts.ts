@@ -1,4 +1,4 @@
-/** Merge warnings ("doubts"): places where a merge had to guess, including in drafts. Available from feature level 4. */
+/** Merge warnings ("doubts"): places where a merge had to guess, including in drafts. */
 import { z } from 'zod';
 import { noteId, wait } from '../shared/parameters.ts';
 import type { MatchRange } from './notes.ts';
@@ -17,7 +17,7 @@ export const doubtMethods = {
    * a single note, and `mine` for only those where this laptop wrote one side. `limit` defaults to 1,000.
    */
   'doubts.list': listed,
-  /** Like `doubts.list`, for a note's conflicts. These are in its text, at every feature level. */
+  /** Like `doubts.list`, for a note's conflicts. These are in its text. */
   'doubts.versions': listed,
   /**
    * Clears a merge warning for everyone. `take` replaces the merged text with that side's, keeping the replaced text in

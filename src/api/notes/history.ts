@@ -18,7 +18,7 @@ export const historyMethods = {
    * history. Open threads stay open unless their passage disappears, and a restored passage regains the threads that
    * were deleted with it.
    *
-   * Changes nothing if the replaced text would not fit in the history at feature level 1 (`too-large`), or has
+   * Changes nothing if the replaced text has
    * uncommitted changes (`no-majority`). With `local`, uncommitted changes are replaced too, and are only kept in the
    * history if the restore is a large deletion or follows a pause.
    */
@@ -40,10 +40,7 @@ export interface AuthorLine {
   readonly member: string;
   /** The member's name. */
   readonly name: string;
-  /**
-   * The visitor's self-chosen, unverified name. Omitted below feature level 4, where their edits are attributed to the
-   * member.
-   */
+  /** The visitor's self-chosen, unverified name. */
   readonly visitor?: string;
 }
 
@@ -54,7 +51,7 @@ export interface LineAuthors {
    */
   readonly epoch: string;
   readonly version: number;
-  /** False at feature level 1, which does not track line authors. */
+  /** False until notes stored at feature level 1 have been migrated. */
   readonly isRecorded: boolean;
   /** Whole lines in ascending order, without the last line break. */
   readonly ranges: readonly {
@@ -70,7 +67,7 @@ export interface LineAuthors {
 
 /**
  * The text of a note after a revision. A revision ends after a five-minute pause, after an hour, or when someone
- * deletes a lot of text or another person's words. From feature level 7, changes to comments are added to the latest
+ * deletes a lot of text or another person's words. Changes to comments are added to the latest
  * revision.
  */
 export interface VersionLine {

@@ -34,7 +34,7 @@ export const noteMethods = {
   'notes.rename': z.object({ note: noteId, title, ...wait }).strict(),
   /** Pins or unpins a note for the whole group, without affecting the time or author of its last change. */
   'notes.pin': z.object({ note: noteId, pinned: z.boolean(), ...wait }).strict(),
-  /** Pass `moved` if the note was moved to another group. The bin records this from feature level 4. */
+  /** Pass `moved` if the note was moved to another group. The bin records this. */
   'notes.delete': z.object({ note: noteId, moved: z.boolean().optional(), ...wait }).strict(),
   /** Returns the other notes with a `[[link]]` that opens this note, last changed first. */
   'notes.backlinks': z.object({ note: noteId }).strict(),

@@ -1,4 +1,4 @@
-/** Suggested changes. They are comments in the local text, so they need neither a majority nor a feature level. */
+/** Suggested changes. They are comments in the local text, so they need no majority. */
 import { z } from 'zod';
 import { noteId as note, offset, wait } from '../shared/parameters.ts';
 import type { MatchRange } from './notes.ts';

@@ -1,4 +1,4 @@
-/** Comment threads that are no longer in a note's text. Recorded from feature level 6. */
+/** Comment threads that are no longer in a note's text. */
 import { z } from 'zod';
 import { noteId as note } from '../shared/parameters.ts';
 

@@ -19,7 +19,7 @@ import { mapAroundComments, type CommentFreeEdit } from './around-comments.ts';
 
 export interface KnownClosings {
   readonly closed: readonly ClosedThread[];
-  /** False if a thread may have been deleted without a record here: below feature level 6, or on another offline laptop. */
+  /** False if a thread may have been deleted without a record here, on another offline laptop. */
   readonly isComplete: boolean;
 }
 

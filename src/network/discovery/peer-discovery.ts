@@ -270,7 +270,7 @@ export class PeerDiscovery implements PeerDirectory, HelloListener, MdnsListener
     const isHidden = this.hello.isHiddenFrom(peer.peer);
     // Strangers from the internet are not nearby, and would crowd the members out of these lists.
     if (isHidden && roundTripMs === null && this.#options.member.hello().cluster !== null) return;
-    this.contacts.helloExchanged(peer, roundTripMs, performance.now(), levelMismatch(sent, peer));
+    this.contacts.helloExchanged(peer, roundTripMs, performance.now(), levelMismatch(sent.info, peer));
     this.#greetings.exchanged(peer.peer);
     const [told, own] = [summaryOf(sent), isHidden ? blankSummary : this.#ownSummary()];
     this.#told.set(peer.peer, told);

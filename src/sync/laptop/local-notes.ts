@@ -182,7 +182,7 @@ export class LocalNotes {
     return this.#dispatcher.bring(note, version);
   }
 
-  // Neighbours: members of the same epoch, from feature level 2 on
+  // Neighbours: members of the same epoch
 
   connected(peer: EditorId): void {
     this.#dispatcher.connected(peer);

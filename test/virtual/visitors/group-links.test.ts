@@ -132,13 +132,14 @@ describe('a stored link that dates from release 0.4', () => {
   type Scene = Awaited<ReturnType<typeof setUpSharedTag>>;
 
   /** Ana's laptop restarts with the files as `change` leaves them. */
-  async function restartWith({ ana, time }: Scene, name: string, change: (file: never) => object): Promise<void> {
+  async function restartWith({ ana, time, mia }: Scene, name: string, change: (file: never) => object): Promise<void> {
     await time.finish(ana.quit());
     ana.disk.restartProcess();
     const [path, files] = [`${dataPath}/${name}`, ana.disk.forThisProcess()];
     const file = JSON.parse(Buffer.from(await readWholeFile(path, files)).toString()) as never;
     await writeFileDurably(path, Buffer.from(JSON.stringify(change(file))), files);
     await time.finish(ana.start());
+    await time.finish(mia.connect());
     await time.pass(30_000);
   }
 

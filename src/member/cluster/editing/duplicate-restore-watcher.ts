@@ -24,7 +24,7 @@ interface Watched {
 
 /**
  * Removes the duplicate when this laptop and another restore the same text concurrently. The removal is an ordinary
- * edit, so it needs no feature level, and only one of the two laptops has to support it.
+ * edit, so it needs no feature level.
  */
 export class DuplicateRestoreWatcher {
   readonly #options: DuplicateRestoreWatcherOptions;

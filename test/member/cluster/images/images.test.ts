@@ -3,7 +3,7 @@ import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { attachmentsIn, fileMarkdown } from '../../../../src/api/attachments/attachments.ts';
-import { joinAt, Laptops, type MemberProcess } from '../../support/harness.ts';
+import { idOf, joinAt, Laptops, type MemberProcess } from '../../support/harness.ts';
 import { addImage, imageFiles, namesOf, png, waitForImage } from '../../support/images.ts';
 import { writeNote } from '../../support/notes.ts';
 

@@ -6,7 +6,7 @@ export interface SavedNames {
 
 /**
  * This laptop's previous names in its cluster. Notes keep names as they were written, so old ones must still identify
- * the same person. The log only records them from feature level 4, and only if it has seen them.
+ * the same person. The log only records those that it has seen.
  */
 export class FormerNames {
   #names: readonly string[];
