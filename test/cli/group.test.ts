@@ -1,6 +1,8 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { readInvite } from '../compatibility/conversation-steps.ts';
+import { fixturePath } from '../compatibility/support/fixtures.ts';
 import { addressOf, idOf, Laptops, type MemberProcess } from '../member/support/harness.ts';
 import { longTimeout, writeNote } from '../member/support/notes.ts';
 import { step } from '../support/story.ts';
@@ -37,7 +39,7 @@ describe('a headless member', () => {
     });
     await step('starting the service with an unused invite exits with advice on rejoining', async () => {
       const { link } = await ana.call('createInvite', longTimeout);
-      expect(await waitForExit(asService(link))).toMatchObject(failure(64, 'raftpad rejoin --merge'));
+      expect(await waitForExit(asService(link))).toMatchObject(failure(64, '“raftpad rejoin”'));
     });
     await step('starting the service with its original, already used invite changes nothing', async () => {
       const service = asService(usedLink);
@@ -46,17 +48,30 @@ describe('a headless member', () => {
       service.stderr.setEncoding('utf8').on('data', (text: string) => (log += text));
       try {
         await expect.poll(() => log).toContain('The group continued with Ana');
-        expect(await shell.run('status', '--check')).toMatchObject(unhealthy('raftpad rejoin --merge'));
+        expect(await shell.run('status', '--check')).toMatchObject(unhealthy('“raftpad rejoin”'));
       } finally {
         await watch.end('SIGKILL');
       }
     });
-    await step('rejoin fetches the new notes', async () => {
+    await step('a service that has joined also starts with a link that has become unreadable', async () => {
+      const { link } = await readInvite(fixturePath('0.1'));
+      const service = asService(link);
+      const watch = new ProcessWatch('The service', service);
+      try {
+        await expect.poll(() => shell.run('status', '--check')).toMatchObject(unhealthy('“raftpad rejoin”'));
+      } finally {
+        await watch.end('SIGKILL');
+      }
+    });
+    await step('rejoin fetches the new notes, and merges the local ones', async () => {
       shelf = await laptops.restart(shelf);
       await shelf.until('it has heard of Ana', ({ cluster }) => cluster?.elsewhere.length === 1);
-      expect(await shell.run('rejoin')).toMatchObject(failure(77, 'recovered text'));
+      expect(await shell.run('rejoin', '--merge')).toMatchObject(failure(77, 'merge its changes'));
+      expect(await shell.run('call', 'rejoin', '{"epoch":1,"merge":false}')).toMatchObject(
+        failure(64, 'always merges'),
+      );
       await shell.output('new', 'Offline', 'written alone');
-      await shell.output('rejoin', '--merge', '--yes');
+      await shell.output('rejoin', '--yes');
       await expect.poll(async () => (await Shell.of(ana).run('cat', 'Offline')).stdout).toContain('written alone');
       expect(await shell.output('cat', 'Later', '--committed')).toBe('after the loss');
       expect((await ana.now()).cluster?.members.map(({ member }) => member)).toContain(idOf(shelf));

@@ -119,15 +119,17 @@ it(
       await member.call('create', { clusterName });
       await writeNote(member, 'Plan', `of ${clusterName}`);
     };
+    expect(await own.run('status')).toMatchObject(failure(69, 'No member'));
     await start('.config/Raftpad/member-2', 'Class');
     expect(await own.output('cat', 'Plan')).toBe('of Class');
-    expect(await own.run('status')).toMatchObject(failure(1, 'No member'));
-    expect(await own.output('status', '--group', 'class')).toContain('is in the group “Class”');
+    expect(await own.output('status')).toContain('is in the group “Class”');
 
     await start('.local/share/raftpad/member', 'Home');
     const { status, stderr } = await own.run('cat', 'Plan');
     expect([status, stderr]).toEqual([67, expect.stringMatching(/--group[^]*“Home”[^]*“Class”/)]);
     expect(await own.output('cat', 'Plan', '--group', 'Home')).toBe('of Home');
-    expect(await own.output('status')).toContain('is in the group “Home”');
+    for (const command of ['status', 'invite'])
+      expect(await own.run(command)).toMatchObject(failure(67, 'Several members'));
+    expect(await own.output('status', '--group', 'home')).toContain('is in the group “Home”');
   },
 );

@@ -333,7 +333,7 @@ async function useInvites(examples: ExampleRunner, ana: MemberProcess, bo: Membe
 
   const { invite } = await examples.run(ana, 'createInvite');
   await examples.run(ana, 'revokeInvite', { invite });
-  const room = await ana.call('createInvite', { room: true });
+  const room = await ana.call('createInvite', { room: true, guestsVote: true });
   await examples.run(bo, 'readInvite', { link: room.link });
   await examples.run(bo, 'joinByInvite', { link: room.link });
   await untilBothCommit(ana, bo);
@@ -385,10 +385,7 @@ async function settleDoubt(examples: ExampleRunner): Promise<void> {
   await examples.run(fay, 'doubts.settle', { note, doubt: doubts[0]!.doubt });
 }
 
-/**
- * Dee recovers the group alone, while Eli has two pieces of text that nobody else has. Eli cancels his first attempt to
- * rejoin.
- */
+/** Dee recovers the group alone. Eli cancels his first attempt to rejoin, and later leaves with two unsent texts. */
 async function recoverGroup(examples: ExampleRunner): Promise<void> {
   const hasNoMajority = ({ cluster }: MemberStatus): boolean => (cluster?.lostMajority ?? null) !== null;
   let [dee, eli] = (await laptops.cluster('Dee', 'Eli')) as [MemberProcess, MemberProcess];
@@ -396,8 +393,6 @@ async function recoverGroup(examples: ExampleRunner): Promise<void> {
   await notesOf(dee);
   await dee.end('SIGKILL');
   await eli.until('it has no majority', hasNoMajority);
-  for (const note of notes)
-    await eli.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'Only here. ' }] });
   await eli.end('SIGKILL');
 
   dee = await laptops.restart(dee);
@@ -414,9 +409,16 @@ async function recoverGroup(examples: ExampleRunner): Promise<void> {
   dee = await laptops.restart(dee);
   await eli.until('it hears of the recovery again', knowsRecovery);
   await eli.call('rejoin', { epoch });
-  await eli.until('it has found both texts', ({ foundTexts }) => foundTexts === 2);
+  await eli.until('it has rejoined', ({ phase }) => phase.type === 'member');
   await everyoneVotes([dee, eli]);
   await examples.run(dee, 'declineRemoval', { member: eli.status.self.member });
+
+  await dee.end('SIGKILL');
+  for (const note of notes)
+    await eli.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'Only here. ' }] });
+  await eli.call('leave', { force: true });
+  await eli.until('it has found both texts', ({ foundTexts }) => foundTexts === 2);
+  await eli.call('create', { clusterName: 'Home' });
   const { texts } = await examples.run(eli, 'found.list');
   await examples.run(eli, 'found.read', { id: texts[0]!.id });
   await examples.run(eli, 'found.add', { id: texts[0]!.id });

@@ -98,7 +98,7 @@ describe('An idle leader', () => {
 
   it('notices a voter that has been silent for a long time', () => {
     const awayMs = 3 * idleAfterMs;
-    const leader = TestMember.leader({ idleAfterMs, awayMs });
+    const leader = TestMember.leader({ idleAfterMs, awayMs, votes: 'shrink' });
     leader.accept(C, leader.status.lastIndex);
     while (leader.now < awayMs + 2 * idleHeartbeatMs) {
       leader.accept(B, leader.status.lastIndex);

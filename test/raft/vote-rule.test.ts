@@ -8,10 +8,9 @@ import { A, B, C, D, E, changesOf, configurationOf, electionTimeoutMs } from './
 const awayMs = 2_000;
 const aWhile = 4 * electionTimeoutMs;
 
-/** A cluster led by A under the `keep` policy. The `learners` are absent. */
+/** A cluster led by A with no stored policy, so that `keep` applies. The `learners` are absent. */
 function keeping(voters: readonly MemberId[], learners: readonly MemberId[] = []): TestCluster {
   const cluster = TestCluster.ledBy(A, voters, {}, { awayMs, learners });
-  cluster.of(B).requestChange([{ type: 'set-votes', member: B, votes: 'keep' }]);
   cluster.pass(aWhile);
   return cluster;
 }

@@ -4,10 +4,12 @@ import { asRequestId, type MemberId } from '../../src/raft/types.ts';
 import { A, B, C, D, E, TestMember, appendRequest, electionTimeoutMs, heartbeatMs } from './support/test-member.ts';
 
 const awayMs = 5_000;
+/** `vote-rule.test.ts` covers `keep`. */
+const votes = 'shrink';
 
 /** A leader whose first entry is committed and held by all. */
 function settledLeader(voters: readonly MemberId[] = [A, B, C]): TestMember {
-  const leader = TestMember.leader({ voters, awayMs });
+  const leader = TestMember.leader({ voters, awayMs, votes });
   for (const voter of voters) if (voter !== A) answer(leader, voter);
   leader.clear();
   return leader;
@@ -86,7 +88,7 @@ describe('A voter that is resting (about to shut down)', () => {
   });
 
   it('is demoted together with a silent voter even if the rest form a quorum, so that another failure can be tolerated', () => {
-    const cluster = TestCluster.ledBy(A, [A, B, C, D, E], {}, { awayMs });
+    const cluster = TestCluster.ledBy(A, [A, B, C, D, E], {}, { awayMs, votes });
     cluster.crash(C);
     cluster.of(B).step({ type: 'rest', resting: true });
     expect(cluster.passUntil(() => !votersOf(cluster.of(A)).includes(B), 3 * electionTimeoutMs)).toBe(true);
@@ -111,7 +113,7 @@ describe('A voter that is resting (about to shut down)', () => {
   });
 
   it('may shut down once its demotion is committed', () => {
-    const cluster = TestCluster.ledBy(A, [A, B, C]);
+    const cluster = TestCluster.ledBy(A, [A, B, C], {}, { votes });
     cluster.of(B).step({ type: 'rest', resting: true });
     expect(cluster.of(B).status.rest).toBe('waiting');
     expect(cluster.passUntil(() => cluster.of(B).status.rest === 'resting', electionTimeoutMs)).toBe(true);
@@ -189,7 +191,7 @@ describe('A silent voter', () => {
   });
 
   it('that has never responded is timed from when the leader was elected', () => {
-    const leader = TestMember.leader({ awayMs }); // C has never answered
+    const leader = TestMember.leader({ awayMs, votes }); // C has never answered
     passWith(leader, awayMs - heartbeatMs, B);
     expect(votersOf(leader)).toEqual([A, B, C]);
   });

@@ -117,10 +117,12 @@ function tcpPacketsOf(pid: number): number {
 
 /** All guests use one room invite at once. Versions without room invites admit them one at a time. */
 async function invite(host: MemberProcess, guests: readonly MemberProcess[]): Promise<void> {
-  const forRoom = await host.call('createInvite', { room: true, timeoutMs }).catch((error: unknown) => {
-    if (error instanceof CallError && error.code === 'invalid-request') return null;
-    throw error;
-  });
+  const forRoom = await host
+    .call('createInvite', { room: true, guestsVote: true, timeoutMs })
+    .catch((error: unknown) => {
+      if (error instanceof CallError && error.code === 'invalid-request') return null;
+      throw error;
+    });
   if (forRoom !== null) {
     await Promise.all(guests.map((guest) => guest.call('joinByInvite', { link: forRoom.link })));
     return;

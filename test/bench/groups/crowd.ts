@@ -50,7 +50,7 @@ async function form(clusterName: string, members: readonly MemberProcess[]): Pro
   if (host === undefined) return;
   await host.call('create', { clusterName, votes: 'keep' });
   await host.until('it can invite a room', ({ cluster }) => (cluster?.featureLevel.current ?? 1) > 1, timeoutMs);
-  const { link } = await host.call('createInvite', { room: true, timeoutMs });
+  const { link } = await host.call('createInvite', { room: true, guestsVote: true, timeoutMs });
   await Promise.all(guests.map((guest) => guest.call('joinByInvite', { link })));
   await everyoneVotes(members, members.length, timeoutMs);
 }

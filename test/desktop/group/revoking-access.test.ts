@@ -17,7 +17,7 @@ describe('revoking access', () => {
       MemberProcess,
     ];
     const note = await writeNote(ana, 'Budget', 'Pay 500 to the boat club.');
-    const { link } = await ana.call('createInvite', { room: true });
+    const { link } = await ana.call('createInvite', { room: true, guestsVote: true });
     await app.requestJoinAt(link, 'Bo');
     await app.get('confirm-button').click();
     await everyoneVotes([ana, chen, dana], 4);

@@ -4,6 +4,7 @@ import { readFrame, writeFrame } from '../../../src/network/transport/framing.ts
 import { networkLimits, protocols } from '../../../src/network/types.ts';
 import { IncompatibleVersionError } from '../../../src/network/errors.ts';
 import type { PeerTestStep } from '../../../src/network/diagnosis/peer-test.ts';
+import { levelMismatch } from '../../../src/network/shared/protocol-versions.ts';
 import { asMemberId, type MemberId } from '../../../src/raft/types.ts';
 import { startApp, stopAllApps, type App } from '../support/apps.ts';
 import { HostilePeer } from '../support/hostile-peer.ts';
@@ -55,11 +56,24 @@ test.each(['opens the stream', 'waits for it'])(
       const info = { appVersion: '9.0.0', name: 'Dana', cluster: null };
       writeFrame(stream, encodeHello({ info, addresses: [], admissions: [], membership: { type: 'member' } }));
     });
-    await other.libp2p.handle('/raftpad/raft/2', (stream) => stream.abort(new Error('not spoken here')));
+    await other.libp2p.handle('/raftpad/raft/3', (stream) => stream.abort(new Error('not spoken here')));
     app.network.setMembers(new Map([[peer, [other.libp2p.getMultiaddrs()[0]!.toString()]]]));
     await app.until(() => app.network.versionMismatch(peer) === 'newer', 'the newer version is recognized');
   },
 );
+
+test.each([
+  { theirs: 7, mismatch: 'unsure' },
+  { theirs: 8, mismatch: null },
+  { theirs: 9, mismatch: 'newer' },
+])('a hello at feature level $theirs means $mismatch to a laptop at level 8', ({ theirs, mismatch }) => {
+  const at = (featureLevel: number) => ({
+    appVersion: '1',
+    name: 'A',
+    cluster: { id: 'a', name: 'B', memberCount: 1, featureLevel },
+  });
+  expect(levelMismatch(at(8), at(theirs))).toBe(mismatch);
+});
 
 test('a connection test reports the incompatible version', async () => {
   let last: readonly PeerTestStep[] = [];

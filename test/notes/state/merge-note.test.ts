@@ -8,6 +8,7 @@ import { retitle } from '../../../src/notes/stamps/steps.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';
 import { limits } from '../../../src/notes/types.ts';
 import type { Command } from '../../../src/notes/types.ts';
+import { raftpad } from '../../../src/wire/generated/raftpad.js';
 import { machineWithNote, noEffect, note, otherNote, raiseLevel } from '../support/commands.ts';
 import { bytesOf, snapshotOf } from '../support/snapshots.ts';
 import { StampedLog } from '../support/stamped-log.ts';
@@ -42,7 +43,10 @@ describe('upgrading from feature level 1', () => {
   it('is required before a draft can be merged', () => {
     const log = new StampedLog('List');
     const [command] = log.bringing(laptops().ana.append(log.committed, '!'));
-    expect(() => decodeCommand(encodeCommand(command!), 1)).toThrow('needs feature level 2');
+    const { body = new Uint8Array() } = raftpad.CommandEnvelope.decode(encodeCommand(command!));
+    expect(() => decodeCommand(raftpad.CommandEnvelope.encode({ featureLevel: 2, body }), 1)).toThrow(
+      'needs feature level 2',
+    );
     expect(machineWithNote('Plan', 1).run(command!)).toEqual(noEffect('bad-command'));
   });
 });

@@ -41,7 +41,7 @@ it('a removed guest cannot rejoin with any room invite that it has already used'
   ];
   const links: string[] = [];
   while (links.length < 2) {
-    const { link } = await ana.call('createInvite', { room: true });
+    const { link } = await ana.call('createInvite', { room: true, guestsVote: true });
     links.push(link);
     await bo.call('joinByInvite', { link });
     await everyoneVotes([ana, bo]);

@@ -45,7 +45,7 @@ const untilBack = (member: MemberProcess) =>
 it('after a recovery, a guest needs approval or a new invite to rejoin, and everyone sees who came back', async () => {
   const [ana] = (await realLaptops.cluster('Ana')) as [MemberProcess];
   const guests = await Promise.all(['Bo', 'Chen'].map((name) => realLaptops.start({ name })));
-  const old = await ana.call('createInvite', { room: true });
+  const old = await ana.call('createInvite', { room: true, guestsVote: true });
   await Promise.all(guests.map((guest) => guest.call('joinByInvite', { link: old.link })));
   await everyoneVotes([ana, ...guests]);
   await Promise.all(guests.map(waitForStoredCommits));
