@@ -2,7 +2,7 @@
 import { globSync, readFileSync, statSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { defaultSnapshotPolicy } from '../../src/member/disk/snapshots.ts';
-import { supportedFeatureLevel } from '../../src/notes/feature-levels.ts';
+import { supportedFeatureLevel } from '../../src/notes/supported-level.ts';
 import { lanTiming } from '../../src/raft/types.ts';
 import { Random } from '../../src/simulation/shared/random.ts';
 import { loadIdentity } from '../../src/storage/identity/identity.ts';

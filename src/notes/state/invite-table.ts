@@ -88,7 +88,7 @@ export class InviteTable {
     const invite = this.#invites.get(id);
     if (invite === undefined) return 'unknown-invite';
     if (invite.state.type === 'used') return 'invite-used';
-    if (isOpenOrReopenable(invite, rules)) this.#set(invite, { type: how, member });
+    if (rules.reopensInvites ? isOpenOrReopenable(invite) : isOpen(invite)) this.#set(invite, { type: how, member });
     return null;
   }
 
@@ -141,8 +141,8 @@ export function isOpen({ state }: Invite): boolean {
 }
 
 /** Whether an invite is open, or only closed because of a repair or recovery. Revocations and removals must cover both. */
-export function isOpenOrReopenable(invite: Invite, rules: LevelRules): boolean {
-  return isOpen(invite) || (rules.reopensInvites && isRevokedAsInviter(invite));
+export function isOpenOrReopenable(invite: Invite): boolean {
+  return isOpen(invite) || isRevokedAsInviter(invite);
 }
 
 /** Returns true if the inviter has revoked the invite, or has lost its membership. */

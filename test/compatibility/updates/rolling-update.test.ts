@@ -4,7 +4,7 @@ import path from 'node:path';
 import { afterEach, beforeAll, expect, it } from 'vitest';
 import { appVersion } from '../../../build/project.ts';
 import { problemsOf, warningsOf } from '../../../src/api/cluster/condition.ts';
-import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
+import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
 import { addressOf, Laptops } from '../../member/support/harness.ts';
 import { expectSameNotes, longTimeout, notesOf, writeNote } from '../../member/support/notes.ts';
 import { step } from '../../support/story.ts';

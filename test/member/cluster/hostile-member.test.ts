@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
+import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
 import { encodeCommand } from '../../../src/member/raft/command-codec.ts';
 import type { Command } from '../../../src/notes/types.ts';
 import { asLogIndex, asMemberId, asRequestId, asSequence, type LogEntry } from '../../../src/raft/types.ts';

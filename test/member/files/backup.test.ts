@@ -2,7 +2,7 @@ import { watch } from 'node:fs';
 import { readFile, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
-import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
+import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
 import { readBackup } from '../../../src/storage/snapshot/backup-file.ts';
 import type { NotesState } from '../../../src/notes/state/state-machine.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';

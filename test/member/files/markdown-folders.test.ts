@@ -1,7 +1,7 @@
 import { stat, utimes } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
+import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
 import { markdownIn, writeFolder, type FolderContents } from '../support/folders.ts';
 import { Laptops, type MemberProcess } from '../support/harness.ts';
 import { appendText, readText, writeNote } from '../support/notes.ts';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { parseMemberCommand } from '../../../src/member/command-line.ts';
 import { parseInviteLink } from '../../../src/network/invite/invite-link.ts';
-import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
+import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
 import { idOf, Laptops, type MemberProcess } from '../support/harness.ts';
 
 const laptops = new Laptops();

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { encodeCommand } from '../../../src/member/raft/command-codec.ts';
-import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
+import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
 import type { Command } from '../../../src/notes/types.ts';
 import { asLogIndex, asSequence, type LogEntry } from '../../../src/raft/types.ts';
 import { openLogStore } from '../../../src/storage/log/log-store.ts';

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { rulesOf, supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
+import { rulesOf } from '../../../src/notes/feature-levels.ts';
+import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
 import { NoteSession } from '../../../src/sync/session/note-session.ts';
 import { walkRevisions } from '../../../src/notes/revisions/versions.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';

@@ -1,5 +1,5 @@
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
-import { supportedFeatureLevel } from '../../../src/notes/feature-levels.ts';
+import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
 import type { ApplyResult } from '../../../src/notes/state/apply-result.ts';
 import type { ChangeJson, Command, NoEffectReason } from '../../../src/notes/types.ts';
 

@@ -4,7 +4,7 @@ import { InviteLinkError, parseInviteLink } from '../../../network/invite/invite
 import type { Network } from '../../../network/network.ts';
 import type { Invitation, InviteAnswer, KnownMember } from '../../../network/types.ts';
 import { sanitizeName } from '../../../notes/text/names.ts';
-import { supportedFeatureLevel } from '../../../notes/feature-levels.ts';
+import { supportedFeatureLevel } from '../../../notes/supported-level.ts';
 import type { MemberId } from '../../../raft/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import type { Randomness } from '../../../system/randomness.ts';

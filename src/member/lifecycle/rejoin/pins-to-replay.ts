@@ -1,3 +1,4 @@
+import { rulesOf } from '../../../notes/feature-levels.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import { readCommand } from '../../raft/command-codec.ts';
@@ -54,7 +55,7 @@ class PinHistory {
 
   constructor({ notes, entries, committed }: PinnedLog, base: NotesState | null) {
     this.#notes = notes;
-    this.#isRecorded = base?.rules.recordsPins === true;
+    this.#isRecorded = base !== null && rulesOf(base.featureLevel).recordsPins;
     this.#firstIndex = entries[0]?.index ?? committed + 1;
     for (const entry of this.#isRecorded ? [] : entries) {
       const command = entry.kind === 'command' ? readCommand(entry.payload, notes.featureLevel) : null;

@@ -2,6 +2,7 @@
  * Decides whether the other epoch changed a permanently deleted note without its deleter's knowledge. If in doubt, we
  * assume so.
  */
+import { rulesOf } from '../../../notes/feature-levels.ts';
 import { covers, hasSeen, type VersionVector } from '../../../notes/stamps/version-vector.ts';
 import type { StampedNote } from '../../../notes/stamps/stamped-note.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
@@ -91,7 +92,7 @@ export function mayHaveBeenRestored(
   if (notes.document(note) === null) return false;
   const earlier = known.notes ?? base;
   if (earlier?.isDeleted(note) === true || (notes.captureOf(note)?.restoredIndex ?? 0) > known.index) return true;
-  if (earlier?.rules.recordsRestores === true) return false;
+  if (earlier !== null && rulesOf(earlier.featureLevel).recordsRestores) return false;
   // At earlier feature levels, the only trace is that deleting and restoring each use up a sequence number.
   const isRepinned = notes.captureOf(note)?.pinned !== (earlier?.captureOf(note)?.pinned ?? false);
   return commandsSinceEditing(note, notes, earlier) - Number(isRepinned) >= 2;

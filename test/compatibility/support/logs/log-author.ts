@@ -1,6 +1,6 @@
 import { ChangeSet, type ChangeSpec } from '@codemirror/state';
 import { encodeCommand } from '../../../../src/member/raft/command-codec.ts';
-import { supportedFeatureLevel } from '../../../../src/notes/feature-levels.ts';
+import { supportedFeatureLevel } from '../../../../src/notes/supported-level.ts';
 import { nextStamp } from '../../../../src/notes/stamps/version-vector.ts';
 import type { EditRef } from '../../../../src/notes/stamps/lines.ts';
 import type { StampedNote } from '../../../../src/notes/stamps/stamped-note.ts';

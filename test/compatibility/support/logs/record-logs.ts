@@ -1,7 +1,8 @@
 /** `node record-logs.ts FOLDER`: records all stories. `record.ts` runs a copy of this folder in the checkout of a release. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { rulesOf, supportedFeatureLevel } from '../../../../src/notes/feature-levels.ts';
+import { rulesOf } from '../../../../src/notes/feature-levels.ts';
+import { supportedFeatureLevel } from '../../../../src/notes/supported-level.ts';
 import { limits } from '../../../../src/notes/types.ts';
 import { LogAuthor } from './log-author.ts';
 import { logExtension, writeRecordedLog } from './recorded-log.ts';

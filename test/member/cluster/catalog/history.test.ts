@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { supportedFeatureLevel } from '../../../../src/notes/feature-levels.ts';
+import { supportedFeatureLevel } from '../../../../src/notes/supported-level.ts';
 import { fill } from '../../support/filled-log.ts';
 import { joinAt, Laptops, everyoneVotes, type MemberProcess } from '../../support/harness.ts';
 import { appendText, readText } from '../../support/notes.ts';

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import type { InviteLine, MemberStatus } from '../../../../src/api/contract.ts';
 import { encodeInviteLink, parseInviteLink } from '../../../../src/network/invite/invite-link.ts';
-import { supportedFeatureLevel } from '../../../../src/notes/feature-levels.ts';
+import { supportedFeatureLevel } from '../../../../src/notes/supported-level.ts';
 import type { Invitation } from '../../../../src/network/types.ts';
 import { everyoneVotes, idOf, Laptops, type MemberProcess } from '../../support/harness.ts';
 import { VirtualLaptops } from '../../support/virtual-laptops.ts';

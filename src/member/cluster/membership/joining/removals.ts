@@ -65,7 +65,7 @@ export class Removals {
     const { notes } = this.#options;
     return notes
       .invites()
-      .filter((invite) => isOpenOrReopenable(invite, notes.rules))
+      .filter(isOpenOrReopenable)
       .map(({ id }) => id);
   }
 }

@@ -1,7 +1,7 @@
 import type { Network } from '../../../../network/network.ts';
 import { isAnnouncedAddress } from '../../../../network/transport/addresses.ts';
 import type { JoinAnswer, KnownMember, PeerFrame } from '../../../../network/types.ts';
-import { supportedFeatureLevel } from '../../../../notes/feature-levels.ts';
+import { supportedFeatureLevel } from '../../../../notes/supported-level.ts';
 import type { NotesState } from '../../../../notes/state/state-machine.ts';
 import { limits } from '../../../../notes/types.ts';
 import { membersOf } from '../../../../raft/configuration.ts';

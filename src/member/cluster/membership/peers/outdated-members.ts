@@ -1,7 +1,7 @@
 import type { OutdatedMember } from '../../../../api/cluster/cluster-status.ts';
 import type { Network } from '../../../../network/network.ts';
 import type { HelloInfo } from '../../../../network/types.ts';
-import { supportedFeatureLevel } from '../../../../notes/feature-levels.ts';
+import { supportedFeatureLevel } from '../../../../notes/supported-level.ts';
 import type { NotesState } from '../../../../notes/state/state-machine.ts';
 import { membersOf } from '../../../../raft/configuration.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
