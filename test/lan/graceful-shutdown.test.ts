@@ -10,6 +10,7 @@ test('writes pause for less than 2 s while four of five members shut down one af
   lan = await Lan.open();
   const laptops = await lan.cluster('Ana', 'Bo', 'Chen', 'Dora', 'Eva');
   const first = await leaderAmong(laptops);
+  await first.member.call('setVotes', { votes: 'shrink' });
   const [last, ...others] = laptops.filter((laptop) => laptop !== first);
   if (last === undefined) throw new Error('the cluster has five members');
   const clients = await Clients.start([last]);

@@ -18,7 +18,7 @@ describe('the window', () => {
       desktop.members.start({ name: 'Ana’s laptop', awaySeconds: 2 }),
       desktop.members.start({ name: 'Bo’s ThinkPad', awaySeconds: 2 }),
     ]);
-    await ana.call('create', { clusterName: 'Field team' });
+    await ana.call('create', { clusterName: 'Field team', votes: 'shrink' });
     await joinAt(ana, bo);
     await app.join(ana, 'This laptop');
     await everyoneVotes([ana, bo], 3);

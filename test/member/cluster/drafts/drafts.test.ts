@@ -116,6 +116,7 @@ it('two of five laptops write together, and one commits the drafts while their a
 
 it('a returning laptop gets notes and cursors from its only neighbour, and keeps the drafts when it leaves', async () => {
   const [ana, bo, away] = (await realLaptops.cluster('Ana', 'Bo', 'Chen')) as Five;
+  await ana.call('setVotes', { votes: 'shrink' });
   await away.end('SIGTERM');
   await ana.until('two vote', ({ cluster }) => cluster?.members.filter(({ vote }) => vote).length === 2);
   const long = Array.from({ length: 20_000 }, (_, i) => `第 ${i} 行 of a long note\n`).join('');
@@ -153,6 +154,7 @@ it("a recovery commits the drafts, including text that was never in the recoveri
   const [ana, bo, away] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as Five;
   const plan = await writeNote(ana, 'Plan', 'Monday\n');
   await readText(away, plan);
+  await ana.call('setVotes', { votes: 'shrink' });
   await away.end('SIGTERM');
   await ana.until('two vote', ({ cluster }) => cluster?.members.filter(({ vote }) => vote).length === 2);
   await ana.call('notes.edit', { note: plan, splices: [{ from: 7, to: 7, insert: 'Tuesday\n' }], committed: true });

@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 import { InviteAges } from '../../../../../src/member/cluster/membership/joining/invite-ages.ts';
 import { Invitations } from '../../../../../src/member/cluster/membership/joining/invitations.ts';
 import { ApiError } from '../../../../../src/member/errors.ts';
-import { parseInviteLink } from '../../../../../src/network/invite/invite-link.ts';
+import { readInvitation } from '../../../../../src/member/lifecycle/joining/join-by-invite.ts';
 import { inviteIdOf, inviteKey } from '../../../../../src/network/invite/invite-proof.ts';
 import type { JoinAnswer } from '../../../../../src/network/types.ts';
 import type { Invite } from '../../../../../src/notes/state/invite-table.ts';
@@ -96,9 +96,9 @@ class FakeCluster {
   }
 }
 
-const newcomer = (peer: MemberId) => ({ peer, name: 'Newcomer', addresses: [], featureLevel: 1 });
+const newcomer = (peer: MemberId) => ({ peer, name: 'Newcomer', addresses: [] });
 async function idOf(link: string): Promise<Uint8Array> {
-  const { secret, inviter } = parseInviteLink(link);
+  const { secret, inviter } = readInvitation(link);
   return inviteIdOf((await inviteKey(secret, clusterId, inviter.member)).publicKey.raw);
 }
 
@@ -116,7 +116,7 @@ describe('Invitations', () => {
 
   it('the log does not contain the secret of an invite', async () => {
     const { link } = await invites.create(60_000, timeoutMs);
-    const { secret } = parseInviteLink(link);
+    const { secret } = readInvitation(link);
     const kept = Buffer.concat([...cluster.notes.capture().chunks()]);
     expect(kept.includes(Buffer.from(secret))).toBe(false);
   });

@@ -80,7 +80,7 @@ async function writeWithoutAna([ana, bo, chen]: Three): Promise<{ camp: string; 
   return { camp, list };
 }
 
-it('a laptop that rejoins a recovered cluster offers all text that only it has, whether acknowledged or pending', async () => {
+it('a laptop that rejoins a recovered cluster merges all text that only it has, whether acknowledged or pending', async () => {
   const three = (await realLaptops.cluster('Ana', 'Bo', 'Chen')) as Three;
   const { camp, list } = await writeWithoutAna(three);
   const ana = await realLaptops.restart(three[0]);
@@ -97,52 +97,21 @@ it('a laptop that rejoins a recovered cluster offers all text that only it has, 
   expect(ana.status.cluster?.members).toHaveLength(1);
   await rejoin(bo, cluster!.elsewhere[0]!.epoch);
   await bo.until('it is back', ({ phase }) => phase.type === 'member');
-  expect(await notesOf(bo)).toEqual([
-    ['Camp', 'shared; after the recovery; '],
-    ['List', 'tent'],
-  ]);
-  const textOf = async (member: MemberProcess): Promise<[string, string][]> => {
-    const { texts } = await member.call('found.list', {});
-    return await Promise.all(
-      texts.map(async ({ id, title }): Promise<[string, string]> => [
-        title,
-        (await member.call('found.read', { id })).text,
-      ]),
-    );
-  };
-  const kept = [
-    ['Camp', 'shared; on a majority; waiting on Bo; '],
+  await bo.until('nothing waits', ({ waitingEdits }) => waitingEdits === 0);
+  const merged = await notesOf(ana);
+  expect(merged).toEqual([
+    ['Camp', expect.stringMatching(/^(?=.*after the recovery; )(?=.*on a majority; waiting on Bo; )/s)],
     ['List', 'tent, stove'],
     ['New', 'by Chen, on a majority'],
-  ];
-  expect(await textOf(bo)).toEqual(kept);
-  expect(bo.notices).toContainEqual(expect.objectContaining({ type: 'rejoined', found: 3 }));
+  ]);
+  expect(bo.notices).toContainEqual(expect.objectContaining({ type: 'rejoined', found: 0 }));
   const [before] = (await bo.call('copies.list', {})).copies;
   expect(before).toMatchObject({ clusterName, cameOver: true, by: null });
   expect((await bo.call('copies.open', { copy: before!.copy })).notes).toHaveLength(3);
-  expect((await bo.now()).waitingEdits).toBe(0);
-
-  // Recovered text survives restarts until the user has reviewed it.
-  await bo.end('SIGKILL');
-  const again = await realLaptops.restart(bo);
-  expect(again.status.foundTexts).toBe(3);
-  expect(await textOf(again)).toEqual(kept);
-  const { texts } = await again.call('found.list', {});
-  await everyoneVotes([ana, again]);
-  for (const { id, title } of texts.slice(0, 2)) await again.call('found.add', { id, title: `${title} (from Bo)` });
-  await again.call('found.add', { id: texts[2]!.id });
-  await again.until('no text is left', ({ foundTexts }) => foundTexts === 0);
-  expect(await notesOf(ana)).toEqual([
-    ['Camp (from Bo)', 'shared; on a majority; waiting on Bo; '],
-    ['Camp', 'shared; after the recovery; '],
-    ['List (from Bo)', 'tent, stove'],
-    ['List', 'tent'],
-    ['New', 'by Chen, on a majority'],
-  ]);
 
   await ana.until('only Chen is missing', ({ cluster: now }) => now?.recovery?.former.length === 1);
 
-  // Chen rejoins later, through Ana or Bo. Only one piece of his text is still missing from the cluster.
+  // Chen rejoins later, through Ana or Bo. Bo has already brought all of his text.
   const chen = await realLaptops.restart(three[2]);
   const seen = await chen.until(
     'it hears of the recovery',
@@ -150,8 +119,8 @@ it('a laptop that rejoins a recovered cluster offers all text that only it has, 
   );
   await rejoin(chen, seen.cluster!.elsewhere[0]!.epoch);
   await chen.until('it is back', ({ phase }) => phase.type === 'member');
-  expect((await textOf(chen)).map(([title]) => title)).toEqual(['Camp']);
-  await everyoneVotes([ana, again, chen]);
+  await everyoneVotes([ana, bo, chen]);
+  expect([await notesOf(chen), (await chen.now()).foundTexts]).toEqual([merged, 0]);
   expect((await chen.call('notes.list', {})).notes.find(({ note }) => note === list)?.title).toBe('List');
   expect(idOf(chen)).toBe(idOf(three[2]));
 });
