@@ -63,7 +63,7 @@ describe('the app', () => {
       };
       return shown;
     });
-    await boris.call('create', { clusterName: written.group });
+    await boris.call('create', { clusterName: written.group, votes: 'shrink' });
     await app.join(boris, 'Anneke');
     await app.createNote(written.typed.title);
     await app.type(written.typed.text);
