@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { resolve } from 'node:path';
+import { resolve, sep } from 'node:path';
 import { parseArgs } from 'node:util';
 import { listenNowhere, parseAnnouncedAddress } from '../network/transport/addresses.ts';
 import { lanTiming } from '../raft/types.ts';
@@ -33,6 +33,8 @@ In a checkout: npm run member -- [invite | status] --data-dir DIR [OPTIONS]
   --create NAME         start a group with this name, unless this member is already in a group
   --data-dir DIR        the folder for the identity, the notes and the API's control.sock
                         (${defaultDirectory === undefined ? 'required without RAFTPAD_DATA_DIR' : `default: ${defaultDirectory}`})
+  --backup-dir DIR      save a backup in this existing folder every day that the notes change, and delete old ones.
+                        The folder is remembered; none: stop making backups
   --name N              this laptop's name, until someone changes it (default: host name)
   --listen ADDR         host:port or multiaddr to listen on (default: all interfaces); none: use no network at all
   --first-port N        listen on the first free port from N, unless --listen specifies one (default: 47101)
@@ -59,6 +61,7 @@ export function parseMemberCommand(args: string[]): MemberCommand {
     args,
     options: {
       'data-dir': { type: 'string' },
+      'backup-dir': { type: 'string' },
       help: { type: 'boolean', short: 'h' },
       join: { type: 'string' },
       create: { type: 'string' },
@@ -77,8 +80,10 @@ export function parseMemberCommand(args: string[]): MemberCommand {
     },
   });
   if (values.help === true) return { type: 'help' };
+  const directory = dataDirectory(values['data-dir']);
   const options: MemberOptions = {
-    dataDirectory: dataDirectory(values['data-dir']),
+    dataDirectory: directory,
+    backupFolder: backupFolder(values['backup-dir'], directory),
     stateDirectory: defaultStateDirectory(),
     defaultName: (values.name ?? hostname()).trim().slice(0, 80) || 'Laptop',
     listen: values.listen ?? null,
@@ -98,7 +103,7 @@ export function parseMemberCommand(args: string[]): MemberCommand {
     awayMs: awayMs(values['away-seconds']),
     ...voteRule(values.votes),
   };
-  const group = groupOption(values.join, values.create?.trim(), options.dataDirectory);
+  const group = groupOption(values.join, values.create?.trim(), directory);
   if (group?.type === 'join' && options.listen === listenNowhere)
     throw new Error('--join needs a network. Remove --listen none.');
   if (options.announce !== undefined && options.listen === listenNowhere)
@@ -111,6 +116,15 @@ export function parseMemberCommand(args: string[]): MemberCommand {
 function dataDirectory(given = defaultDirectory): string {
   if (given === undefined) throw new Error('--data-dir is missing');
   return resolve(given);
+}
+
+function backupFolder(given: string | undefined, directory: string): MemberOptions['backupFolder'] {
+  if (given === undefined) return undefined;
+  if (given === 'none') return null;
+  if (given === '') throw new Error('--backup-dir needs a folder, or none.');
+  const folder = resolve(given);
+  if ((folder + sep).startsWith(directory + sep)) throw new Error('--backup-dir must be outside the data directory.');
+  return folder;
 }
 
 function groupOption(link: string | undefined, name: string | undefined, folder: string): GroupOption | null {

@@ -1,4 +1,5 @@
 import '../network/transport/polyfills.ts';
+import { backupFolderSchema } from '../api/shell/member-summary.ts';
 import { listenNowhere } from '../network/transport/addresses.ts';
 import { configureLog, logger } from '../system/logger.ts';
 import { unblockTerminalOutput } from '../system/terminal-output.ts';
@@ -102,6 +103,7 @@ async function runMember({ options, metricsPort, group }: Extract<MemberCommand,
         servePort(port, handlers, chosen, (client) => forwardEvents(started, client));
       else if (type === 'chosen-file') chosen.add(message, (answer) => parent.postMessage(answer));
       else if (type === 'siblings') started.takeSiblings(message);
+      else if (type === 'backup-folder') started.automaticBackups.setFolder(backupFolderSchema.parse(message).folder);
       else if (type === 'diagnose') parent.postMessage({ type: 'diagnostics', diagnostics: diagnosticsOf(started) });
       else if (type === 'sleep') void started.sleep();
       else if (type === 'wake') started.wake();

@@ -7,7 +7,9 @@ import { FoundTextStore } from '../storage/found-text-store.ts';
 import { logger } from '../system/logger.ts';
 import { finishDeletions } from './lifecycle/copies/kept-copy-deletion.ts';
 import { KeptCopies } from './lifecycle/copies/kept-copies.ts';
+import { AutomaticBackups } from './files/automatic-backups/automatic-backups.ts';
 import { Backups } from './files/backups.ts';
+import { UnfinishedFiles } from './files/shared/unfinished-files.ts';
 import { FoundTexts } from './lifecycle/found/found-texts.ts';
 import { shutdownTimeoutMs, type ShutdownResult } from './cluster/graceful-shutdown.ts';
 import { nearbyStatus } from './cluster/nearby-status.ts';
@@ -56,6 +58,8 @@ export interface MemberOptions extends ClusterPolicies {
   readonly logSizes: DataDirectory['logSizes'];
   /** The vote policy for clusters that have none yet. */
   readonly votes?: VoteRule;
+  /** The folder for automatic backups, or null to turn them off. By default, the last choice applies. */
+  readonly backupFolder?: string | null | undefined;
 }
 
 /** A laptop that is still awake this long after `sleep` asks for its vote again. */
@@ -77,6 +81,7 @@ export class Member {
   readonly lifecycle: Lifecycle;
   readonly keptCopies: KeptCopies;
   readonly backups: Backups;
+  readonly automaticBackups: AutomaticBackups;
   readonly folders: MarkdownFolders;
   readonly mirror: Mirror;
   readonly foundTexts: FoundTexts;
@@ -89,6 +94,7 @@ export class Member {
   readonly visits: Visits;
   readonly #parts: MemberParts;
   readonly #fileWork: FileTaskRunner;
+  readonly #unfinishedFiles: UnfinishedFiles;
   readonly #lastSeen: LastSeen;
   readonly #addressFile: AddressFile;
   readonly #mdns: boolean;
@@ -154,6 +160,8 @@ export class Member {
     }
     await member.visits.resume().catch((error: unknown) => failures.push(error));
     stopListening();
+    void member.#unfinishedFiles.removeLeftovers();
+    member.automaticBackups.start(options.backupFolder);
     if (failures.length === 0) return member;
     await member.stop();
     throw failures[0];
@@ -182,10 +190,13 @@ export class Member {
     this.keptCopies = new KeptCopies({ clock, directory, record, events, transitions: lifecycle.current.transitions });
     this.#fileWork = new FileTaskRunner(events);
     this.#lastSeen = new LastSeen(clock, directory);
-    const files = { directory, record, lifecycle, keptCopies: this.keptCopies, work: this.#fileWork };
+    const unfinished = new UnfinishedFiles(parts);
+    this.#unfinishedFiles = unfinished;
+    const files = { directory, record, lifecycle, keptCopies: this.keptCopies, work: this.#fileWork, unfinished };
     this.folders = new MarkdownFolders(files);
     this.foundTexts = new FoundTexts({ clock, texts: foundTextStore, directory, events, lifecycle });
     this.backups = new Backups({ ...files, foundTexts: this.foundTexts, foundTextStore, events });
+    this.automaticBackups = new AutomaticBackups({ ...parts, lifecycle, backups: this.backups });
     this.unsentFile = new UnsentFile(parts);
     this.viewedFile = new ViewedFile(parts, lifecycle);
     this.networkReports = new NetworkReports(network, () => lifecycle.cluster?.status().members ?? []);
@@ -244,12 +255,14 @@ export class Member {
     this.traceWatches.stop();
     this.unplugging.stop();
     this.keptCopies.stop();
+    this.automaticBackups.stop();
     await this.visits.stop();
     await Promise.all([this.mirror.close(), this.viewedFile.close(), this.lifecycle.cluster?.parts.purge.finish()]);
     await this.lifecycle.stop();
     await this.#lastSeen.stop();
     await this.#parts.network.stop();
     await this.#addressFile.stop();
+    await this.#unfinishedFiles.stop();
     await this.#parts.diskWait.flush();
     this.events.stop();
     await this.#parts.directory.release();
@@ -279,6 +292,7 @@ export class Member {
     const { cluster } = lifecycle;
     const clusterStatus = lifecycle.clusterStatus();
     const { previousLaptop } = lifecycle.migration;
+    const automaticBackups = this.automaticBackups.status();
     return {
       self: {
         member: this.self,
@@ -304,6 +318,7 @@ export class Member {
       keptCopies: this.keptCopies.size,
       ...(previousLaptop !== null && { previousLaptop }),
       backup: this.#fileWork.current,
+      ...(automaticBackups !== null && { automaticBackups }),
       unpluggedUntilMs: this.unplugging.untilMs,
     };
   }

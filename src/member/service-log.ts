@@ -14,6 +14,7 @@ const endings: Readonly<Record<LastingKind, string>> = {
   'disk-full': 'The disk has space again.',
   'other-disks-full': 'A majority of the laptops have disk space again.',
   'notes-differ': "This member's notes match the majority's again.",
+  'no-backup': 'Automatic backups are no longer failing.',
 };
 
 /** Logs a headless member's phase changes, and when each problem starts and ends. */

@@ -67,7 +67,7 @@ export function diagnosticsOf(member: Member): unknown {
 }
 
 function summaryOf({ recordedCluster, lifecycle, keptCopies, visits }: Member, status: MemberStatus): MemberSummary {
-  const { self, phase, cluster, joinRequests, waitingEdits, foundTexts } = status;
+  const { self, phase, cluster, joinRequests, waitingEdits, foundTexts, automaticBackups } = status;
   const wantedName = 'clusterName' in phase && phase.type !== 'removed' ? phase.clusterName : null;
   return {
     member: self.member,
@@ -88,6 +88,8 @@ function summaryOf({ recordedCluster, lifecycle, keptCopies, visits }: Member, s
     mention: lifecycle.cluster?.parts.arrivals.latest ?? undefined,
     newLines: lifecycle.cluster?.parts.inbox.newCount ?? 0,
     linkEndsSoon: visits.hasLinkThatEndsSoon,
+    isOnlyCopy: cluster?.members.length === 1 && (lifecycle.cluster?.parts.notes.noteCount ?? 0) > 0,
+    automaticBackups,
     otherVersions: (cluster?.members ?? [])
       .filter(({ appVersion, foreign }) => (appVersion === null ? foreign === 'newer' : appVersion !== self.appVersion))
       .map(({ name, appVersion }) => ({ name, version: appVersion })),

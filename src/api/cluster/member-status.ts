@@ -31,6 +31,8 @@ export interface MemberStatus {
   readonly previousLaptop?: string;
   /** The backup, restore, import or export in progress. */
   readonly backup: BackupWork | null;
+  /** Omitted if no backup folder is set. */
+  readonly automaticBackups?: AutomaticBackupStatus;
   /** When this laptop will reconnect to the others after a call to `unplug`. */
   readonly unpluggedUntilMs: number | null;
 }
@@ -104,6 +106,23 @@ export interface BackupWork {
   readonly done: number;
   /** 0 if not yet known. */
   readonly total: number;
+}
+
+/** The daily backups of this laptop's cluster. */
+export interface AutomaticBackupStatus {
+  readonly folder: string;
+  /** The time of the latest backup in that folder, or null if there is none yet. */
+  readonly savedAtMs: number | null;
+  readonly failure: BackupFailure | null;
+}
+
+/** Every attempt since `sinceMs` has failed. The member keeps trying. */
+export interface BackupFailure {
+  /** `missing`: the folder does not exist, as when its drive is unplugged. */
+  readonly reason: 'missing' | 'full' | 'unwritable';
+  readonly sinceMs: number;
+  /** True after a week. */
+  readonly isOverdue: boolean;
 }
 
 /** A summary of a backup file. */

@@ -6,16 +6,21 @@ import { name, path, wait } from '../shared/parameters.ts';
 
 export const backupMethods = {
   /**
-   * Saves the committed notes to a single file, overwriting anything except another group's backup. Does not require a
-   * majority.
+   * Saves the notes to a single file, with drafts and pending changes as if they were committed. Overwrites anything
+   * except another group's backup. Does not require a majority.
    *
    * - `copy`: as in `notes.export`.
-   * - `local`: also saves the current cluster's drafts and pending changes, as if they were committed.
+   * - `local`: has no effect.
    * - `setAside`: if the existing file is a corrupt backup, or the one this group was restored from, renames it instead
    *   of failing.
    */
   'backup.save': z
-    .object({ path, copy: copyId.optional(), local: z.boolean().optional(), setAside: z.boolean().optional() })
+    .object({
+      path,
+      copy: copyId.optional(),
+      local: z.literal(true, 'A backup always includes unsent work. Remove `local`.').optional(),
+      setAside: z.boolean().optional(),
+    })
     .strict(),
   /** Checks every byte of a backup and describes its contents. */
   'backup.inspect': z.object({ path }).strict(),
@@ -52,7 +57,7 @@ export const backupMethods = {
 export interface BackupResults {
   /**
    * - `index`: the last entry in the backup.
-   * - `waiting`: the number of uncommitted edits that were left out.
+   * - `waiting`: the number of uncommitted edits that had to be left out, as in an archived copy or a full group.
    * - `missingImages`: the number of images in the notes that this laptop does not have.
    * - `keptAs`: the new path of a file that was set aside.
    */

@@ -16,6 +16,15 @@ export const folderContentsSchema = z.object({
 /** `by` is the author's name, or the host's if `visitor` is set. `title` is the note's title. */
 const newMention = z.object({ atMs: z.number(), by: name, visitor: name.optional(), title: name });
 
+/** See `AutomaticBackupStatus`. */
+const automaticBackups = z.object({
+  folder: z.string(),
+  savedAtMs: z.number().nullable(),
+  failure: z
+    .object({ reason: z.enum(['missing', 'full', 'unwritable']), sinceMs: z.number(), isOverdue: z.boolean() })
+    .nullable(),
+});
+
 export const memberSummarySchema = z.object({
   member: z.string().max(200),
   contents: folderContentsSchema,
@@ -32,6 +41,9 @@ export const memberSummarySchema = z.object({
   newLines: z.number().optional(),
   /** Whether a visitor link expires within five minutes. */
   linkEndsSoon: z.boolean().optional(),
+  /** Whether there are notes, and no other laptop has them. */
+  isOnlyCopy: z.boolean().optional(),
+  automaticBackups: automaticBackups.optional(),
   /** Members running a different version of Raftpad. `version` is null if it is too new to communicate with this laptop. */
   otherVersions: z.array(z.object({ name, version: z.string().max(200).nullable() })),
 });
@@ -40,6 +52,9 @@ export type NewMention = z.output<typeof newMention>;
 
 /** The other members of the same app, and their clusters. */
 export const siblingsSchema = z.object({ members: z.array(z.string()), clusterIds: z.array(z.string()) });
+
+/** The app's folder for automatic backups, or null if they are off. */
+export const backupFolderSchema = z.object({ folder: z.string().min(1).nullable() });
 
 export type Siblings = z.output<typeof siblingsSchema>;
 export type FolderContents = z.output<typeof folderContentsSchema>;

@@ -3,10 +3,11 @@ import type { BackupLine, Results } from '../../api/contract.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { BackupFile } from '../../storage/snapshot/backup-file.ts';
 import { collectReferences, referencesInTexts } from '../cluster/images/references.ts';
-import { attachmentsOf, notesIn, openBackup, saveBackup } from '../lifecycle/save-backup.ts';
+import { attachmentsOf, notesIn, openBackup, saveBackup, type BackupSource } from '../lifecycle/save-backup.ts';
 import type { FoundTexts } from '../lifecycle/found/found-texts.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { nothingChangedError } from '../disk/disk-trial.ts';
+import { temporaryPathBeside } from '../../storage/files/temporary-names.ts';
 import { ApiError } from '../errors.ts';
 import { requireOutsideDataDirectory } from './shared/user-files.ts';
 import { bootstrapFromNotes } from '../lifecycle/cluster-bootstrap.ts';
@@ -15,6 +16,7 @@ import { notesSource, type NotesSources } from './shared/notes-source.ts';
 import { BackupDestination } from './backup-destination.ts';
 import { startFromLocalCopy } from './own-cluster.ts';
 import { withLocalChanges } from './local-backup.ts';
+import type { UnfinishedFiles } from './shared/unfinished-files.ts';
 import type { ImportResult } from './import/add-notes.ts';
 import type { MemberParts } from '../lifecycle/current-cluster.ts';
 import type { Departure } from '../lifecycle/leave-coordinator.ts';
@@ -24,6 +26,7 @@ export interface BackupsOptions
   extends NotesSources, Pick<MemberParts, 'directory' | 'record' | 'foundTextStore' | 'events'> {
   readonly work: FileTaskRunner;
   readonly foundTexts: FoundTexts;
+  readonly unfinished: UnfinishedFiles;
 }
 
 interface RestoreChoices {
@@ -45,19 +48,28 @@ export class Backups {
     this.#options = options;
   }
 
-  save(path: string, copy: string | undefined, isLocal: boolean, setAside = false): Promise<Results['backup.save']> {
-    return this.#options.work.run('saving', async () => {
-      const { directory, record } = this.#options;
-      const committed = await notesSource(this.#options, copy);
-      await requireOutsideDataDirectory(directory.path, path, directory.files);
-      const place = new BackupDestination(path, committed, setAside, directory);
-      await place.check();
-      const { cluster } = this.#options.lifecycle;
-      const addsLocal = isLocal && committed.notes === cluster?.parts.notes;
-      const source = addsLocal ? await withLocalChanges(committed, cluster.parts) : committed;
-      const saved = await saveBackup(source, path, record.file.name, directory, (written) => place.take(written));
-      return { ...saved, ...(place.keptAs !== null && { keptAs: place.keptAs }) };
-    });
+  save(path: string, copy?: string, setAside = false): Promise<Results['backup.save']> {
+    return this.#options.work.run('saving', async () => await this.write(await this.source(copy), path, setAside));
+  }
+
+  /** Returns the notes as the user sees them, including unsent work, or those of an archived copy. Throws ApiError. */
+  async source(copy?: string): Promise<BackupSource> {
+    const committed = await notesSource(this.#options, copy);
+    const { cluster } = this.#options.lifecycle;
+    return committed.notes === cluster?.parts.notes ? await withLocalChanges(committed, cluster.parts) : committed;
+  }
+
+  /** Writes a backup into one of the user's folders, without waiting for other file tasks. Throws ApiError. */
+  async write(source: BackupSource, path: string, setAside: boolean): Promise<Results['backup.save']> {
+    const { directory, record, unfinished } = this.#options;
+    await requireOutsideDataDirectory(directory.path, path, directory.files);
+    const destination = new BackupDestination(path, source, setAside, directory);
+    await destination.check();
+    const temporary = temporaryPathBeside(path);
+    const saved = await unfinished.track(temporary, () =>
+      saveBackup(source, path, record.file.name, directory, { temporary, place: () => destination.take(temporary) }),
+    );
+    return { ...saved, ...(destination.keptAs !== null && { keptAs: destination.keptAs }) };
   }
 
   inspect(path: string): Promise<BackupLine> {

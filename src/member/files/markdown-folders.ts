@@ -10,11 +10,13 @@ import type { FileTaskRunner } from './shared/file-task-runner.ts';
 import { exportNotes } from './export/note-export.ts';
 import type { FolderImportOptions } from './import/note-import.ts';
 import { notesSource, type NotesSources } from './shared/notes-source.ts';
+import type { UnfinishedFiles } from './shared/unfinished-files.ts';
 import { requireOutsideDataDirectory } from './shared/user-files.ts';
 
 export interface MarkdownFoldersOptions extends NotesSources {
   readonly directory: DataDirectory;
   readonly work: FileTaskRunner;
+  readonly unfinished: UnfinishedFiles;
 }
 
 /** Exports notes to a folder of Markdown files, and imports such a folder or a Word file. */
@@ -31,15 +33,16 @@ export class MarkdownFolders {
     { untitled = '', copy, note: only, notes: several, createPath }: Omit<Params<'notes.export'>, 'path'>,
   ): Promise<Results['notes.export']> {
     return this.#options.work.run('exporting', async () => {
-      const { directory, lifecycle } = this.#options;
+      const { directory, lifecycle, unfinished } = this.#options;
       const { notes: state, cluster, attachments, shown } = await notesSource(this.#options, copy);
       if (createPath === true) {
         await mkdir(parent, { recursive: true }).catch((error: unknown) => {
           throw fileError(error, 'file-unwritable');
         });
       }
-      await requireOutsideDataDirectory(directory.path, temporaryPathIn(parent));
-      // Unlike a backup, an export always includes drafts and pending edits, because the user can see them.
+      const temporary = temporaryPathIn(parent);
+      await requireOutsideDataDirectory(directory.path, temporary);
+      // An export includes drafts and pending edits, because the user can see them.
       const parts = copy === undefined && lifecycle.readOnly === null ? lifecycle.requireNotes().parts : null;
       const list = parts?.noteList ?? shown;
       const chosen = only === undefined ? several && new Set(several) : new Set([only]);
@@ -56,7 +59,8 @@ export class MarkdownFolders {
       if (name === undefined) throw noEffectError('unknown-note');
       const progress = this.#options.work.progress('exporting');
       try {
-        return await exportNotes(parent, notes, { name, untitled, attachments, progress });
+        const options = { name, untitled, attachments, progress, temporary };
+        return await unfinished.track(temporary, () => exportNotes(parent, notes, options));
       } catch (error) {
         throw fileError(error, 'file-unwritable');
       }

@@ -7,7 +7,13 @@ import { limits } from '../../notes/types.ts';
 import type { LogIndex } from '../../raft/types.ts';
 import type { StoragePorts } from '../../storage/data-directory.ts';
 import type { BackupAttachment } from '../../storage/snapshot/backup-attachments.ts';
-import { BackupError, readBackup, writeBackup, type BackupFile } from '../../storage/snapshot/backup-file.ts';
+import {
+  BackupError,
+  readBackup,
+  writeBackup,
+  type BackupFile,
+  type BackupPlacement,
+} from '../../storage/snapshot/backup-file.ts';
 import type { LaptopClock } from '../../system/clock.ts';
 import type { AttachmentReader } from '../cluster/images/attachment-store.ts';
 import { identifyAs, identifyImage, type Attachment } from '../cluster/images/identify-image.ts';
@@ -39,7 +45,6 @@ export interface BackupSource {
  * Writes the current notes to a backup file, without blocking other work.
  *
  * @param savedBy this laptop's name
- * @param place see `writeBackup`
  * @throws ApiError
  */
 export async function saveBackup(
@@ -47,7 +52,7 @@ export async function saveBackup(
   path: string,
   savedBy: string,
   ports: StoragePorts,
-  place?: (verified: string) => Promise<void>,
+  placement?: BackupPlacement,
 ): Promise<Results['backup.save']> {
   const { notes: state, cluster, waiting, missing } = source;
   const captured = source.capture();
@@ -58,7 +63,7 @@ export async function saveBackup(
     );
   }
   const { index } = captured;
-  const notes = state.notes().length;
+  const notes = state.noteCount;
   // A backup has no bin, so it must not reveal the images of deleted notes either.
   const names = await collectReferences(ports.clock, referencesInHistory(state, state.texts()));
   const absent = new Set<string>();
@@ -80,7 +85,7 @@ export async function saveBackup(
   const data = interruptible(ports.clock, captured.state.forBackup().chunks());
   try {
     const description = Buffer.from(JSON.stringify(metadata));
-    const { bytes } = await writeBackup(path, index, description, data, attachments(), ports, place);
+    const { bytes } = await writeBackup(path, index, description, data, attachments(), ports, placement);
     const { size: missingImages } = await collectReferences(ports.clock, referencesInTexts(state), absent);
     return { path, bytes, notes, index, waiting, missingImages };
   } catch (error) {

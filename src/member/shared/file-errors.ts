@@ -14,7 +14,7 @@ export function fileError(error: unknown, otherwise: 'file-unreadable' | 'file-u
   if (error instanceof SnapshotError) {
     return new ApiError(error.problem === 'newer-format' ? 'backup-newer' : 'backup-damaged', error.message);
   }
-  if (error instanceof DiskFullError) return new ApiError('file-unwritable', error.message);
+  if (error instanceof DiskFullError) return new ApiError('file-unwritable', error.message, { cause: error });
   if (errorCode(error) === null) return error;
   const what = otherwise === 'file-unwritable' ? 'The file could not be written' : 'The file could not be read';
   return new ApiError(otherwise, `${what}: ${messageOf(error).replace(/\.$/, '')}. Nothing else was changed.`, {

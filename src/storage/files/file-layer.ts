@@ -1,5 +1,5 @@
 import * as fs from 'node:fs';
-import { sep } from 'node:path';
+import { dirname, sep } from 'node:path';
 import { promisify } from 'node:util';
 import { errorCode, nullIfMissing } from '../errors.ts';
 import { renameFile, retryWhileLocked } from './rename.ts';
@@ -32,6 +32,8 @@ export interface FileLayer {
    * still succeed, and are gone after a restart. Absent in layers that no other program can change.
    */
   displacedFiles?(directory: string): Promise<string[]>;
+  /** Whether a file system is mounted at `path`. Absent in layers that have only one. */
+  isMountPoint?(path: string): Promise<boolean>;
   /** Returns the space available to this user on the disk containing `path`. */
   freeSpace(path: string): Promise<{ readonly freeBytes: number; readonly totalBytes: number }>;
 }
@@ -109,6 +111,10 @@ export const nodeFiles: FileLayer = {
     } finally {
       await close(fd);
     }
+  },
+  async isMountPoint(path) {
+    const real = await fs.promises.realpath(path);
+    return (await fs.promises.stat(real)).dev !== (await fs.promises.stat(dirname(real))).dev;
   },
   async freeSpace(path) {
     const { bavail, blocks, bsize } = await statfs(path);

@@ -66,12 +66,19 @@ export interface BackupFile {
   data(): AsyncIterable<Uint8Array>;
 }
 
+/** How a backup gets to its path. */
+export interface BackupPlacement {
+  /** An unused path in the same folder. */
+  readonly temporary: string;
+  /** Moves the verified temporary file into place. */
+  readonly place: () => Promise<void>;
+}
+
 /**
  * Writes a backup with mode 0600, reads it back, and then atomically moves it to `path`. An interrupted call may leave
  * a `.tmp` file behind.
  *
- * @param place moves the verified file into place
- * @throws DiskFullError, system errors, or whatever `place` throws, leaving any existing file unchanged
+ * @throws DiskFullError, system errors, or whatever `placement.place` throws, leaving any existing file unchanged
  */
 export async function writeBackup(
   path: string,
@@ -80,10 +87,10 @@ export async function writeBackup(
   data: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   attachments: AsyncIterable<BackupAttachment> | Iterable<BackupAttachment>,
   { files = nodeFiles, compression = threadPoolCompression }: BackupPorts = {},
-  place = (verified: string): Promise<void> => files.rename(verified, path),
+  placement?: BackupPlacement,
 ): Promise<{ readonly bytes: number }> {
   if (metadata.length > maxMetadataBytes) throw new RangeError(`Metadata of ${metadata.length} bytes`);
-  const temporary = temporaryPathBeside(path);
+  const temporary = placement?.temporary ?? temporaryPathBeside(path);
   try {
     const file = await files.open(temporary, 'create');
     try {
@@ -95,7 +102,7 @@ export async function writeBackup(
       await file.close();
     }
     const { bytes } = await readBackup(temporary, { files, compression });
-    await place(temporary);
+    await (placement?.place() ?? files.rename(temporary, path));
     await files.syncDirectory(dirname(path));
     return { bytes };
   } catch (error) {

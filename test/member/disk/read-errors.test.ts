@@ -61,7 +61,7 @@ beforeEach(async () => {
   await member.lifecycle.create('Camp', undefined);
   await addNote('Plan');
   // Restoring a backup gives the member a snapshot and an archived copy.
-  await member.backups.save(join(root, 'camp.raftpad'), undefined, false);
+  await member.backups.save(join(root, 'camp.raftpad'));
   await member.backups.restore(join(root, 'camp.raftpad'), { clusterName: undefined, departure });
 });
 

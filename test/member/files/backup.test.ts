@@ -150,7 +150,7 @@ describe('A backup', () => {
     },
   );
 
-  it("can be saved without a majority, using this laptop's copy of the notes", async () => {
+  it('can be saved without a majority, and always includes unsent work', async () => {
     const [ana, bo] = await laptops.cluster('Ana', 'Bo');
     const note = await writeNote(ana!, 'Camp', 'tents');
     await bo!.end('SIGKILL');
@@ -158,8 +158,10 @@ describe('A backup', () => {
     await ana!.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: 'waiting ' }] });
     const path = join(await laptops.folder(), 'camp.raftpad');
     const saved = await ana!.call('backup.save', { path });
-    expect(saved).toMatchObject({ notes: 1, index: (await ana!.now()).cluster?.appliedIndex, waiting: 1 });
-    expect((await stateIn(path)).note(note)?.text).toBe('tents');
+    expect(saved).toMatchObject({ notes: 1, waiting: 0 });
+    expect((await stateIn(path)).note(note)?.text).toBe('waiting tents');
+    expect(await ana!.call('backup.save', { path, local: true })).toMatchObject({ notes: 1, waiting: 0 });
+    await expect(ana!.client.request('backup.save', { path, local: false })).rejects.toThrow('always includes unsent');
   });
 
   it('contains no address, and nothing that lets another person act as a member', async () => {

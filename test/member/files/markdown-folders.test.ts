@@ -1,4 +1,6 @@
-import { stat, utimes } from 'node:fs/promises';
+import { once } from 'node:events';
+import { watch } from 'node:fs';
+import { readdir, stat, utimes } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
@@ -71,5 +73,17 @@ describe('A member', () => {
       `${kept} ![[Plan (2)#Day|Plan?]] [C](C%23%20%5B1%5D.md)\n\n| [[Meeting 3 May\\|Meeting: 3 May]] |\n|-|`,
     );
     expect(Object.keys(files)).toEqual(expect.arrayContaining(['Plan (2).md', 'C# [1].md', 'Meeting 3 May.md']));
+  });
+
+  it('removes the hidden folder of an export that was killed', async () => {
+    const files = Array.from({ length: 100 }, (_, count) => [`${count}.md`, 'text'] as const);
+    await ana.call('notes.import', { path: await folderOf(Object.fromEntries(files)) });
+    const path = await laptops.folder();
+    const watcher = watch(path);
+    ana.call('notes.export', { path }).catch(() => undefined);
+    await once(watcher, 'change').finally(() => watcher.close());
+    await ana.end('SIGKILL');
+    ana = await laptops.restart(ana);
+    await expect.poll(async () => (await readdir(path)).filter((name) => name.startsWith('.'))).toEqual([]);
   });
 });

@@ -45,14 +45,14 @@ beforeAll(async () => {
   const member = await start('sound');
   await member.lifecycle.create('Camp', undefined);
   await addNote(member, 'Saved');
-  await member.backups.save(backup, undefined, false);
+  await member.backups.save(backup);
   await addNote(member, 'Later');
   await member.stop();
 
   const restored = await start('damaged');
   await restored.backups.restore(backup, { clusterName: undefined });
   backupOfDamaged = join(root, 'restored.raftpad');
-  await restored.backups.save(backupOfDamaged, undefined, false);
+  await restored.backups.save(backupOfDamaged);
   await restored.stop();
   const log = join(root, 'damaged', 'log');
   for (const name of await readdir(log)) if (name.endsWith('.log')) await writeFile(join(log, name), 'damaged');
@@ -188,7 +188,7 @@ it("if leaving a cluster fails to move its files, the next cluster's files are n
 it('a partial backup of corrupt notes never overwrites a complete one', async () => {
   await cp(join(root, 'damaged'), join(root, 'partial'), { recursive: true });
   const member = await start('partial');
-  await expect(member.backups.save(backupOfDamaged, undefined, false)).rejects.toThrow('is complete');
+  await expect(member.backups.save(backupOfDamaged)).rejects.toThrow('is complete');
   await member.stop();
 });
 

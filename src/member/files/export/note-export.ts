@@ -31,6 +31,8 @@ export interface ExportOptions {
   readonly untitled: string;
   readonly attachments: AttachmentReader;
   readonly progress: (done: number, total: number) => void;
+  /** An unused path in the parent folder. */
+  readonly temporary?: string;
 }
 
 /**
@@ -42,9 +44,8 @@ export interface ExportOptions {
 export async function exportNotes(
   parent: string,
   notes: readonly ExportedNote[],
-  { name, untitled, attachments, progress }: ExportOptions,
+  { name, untitled, attachments, progress, temporary = temporaryPathIn(parent) }: ExportOptions,
 ): Promise<Results['notes.export']> {
-  const temporary = temporaryPathIn(parent);
   await mkdir(temporary);
   try {
     const stems = fileStems(notes, untitled);

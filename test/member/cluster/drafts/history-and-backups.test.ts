@@ -82,8 +82,7 @@ it('a local backup contains everything the user sees, and restores with its atta
   await ana.call('bin.restore', { note: binned });
 
   const path = join(await laptops.folder(), 'camp.raftpad');
-  expect(await ana.call('backup.save', { path })).toMatchObject({ notes: 2 });
-  expect(await ana.call('backup.save', { path, local: true })).toMatchObject({ notes: 3, waiting: 0 });
+  expect(await ana.call('backup.save', { path })).toMatchObject({ notes: 3, waiting: 0 });
   expect(await ana.call('notes.read', { note: plan })).toMatchObject({ title: 'Plan', text: 'Monday\n' });
 
   const chen = await laptops.start({ name: 'Chen' });

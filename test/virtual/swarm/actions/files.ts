@@ -38,7 +38,7 @@ export const backups = {
     const versions = await versionsOfNotes(turn);
     const before = await shownNotes(turn);
     turn.say();
-    const { waiting } = await turn.call('backup.save', { path, local: true });
+    const { waiting } = await turn.call('backup.save', { path });
     const ports = await otherComputer(turn, path, turn.laptop.disk.contentOf(path));
     if (waiting > 0 || before !== (await shownNotes(turn)) || versions !== (await versionsOfNotes(turn))) return;
     const state = await notesIn((await openBackup(path, ports)).file, ports.clock);
