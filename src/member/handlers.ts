@@ -349,8 +349,8 @@ function plainHandlers(member: Member): Handlers {
       return {};
     },
     'mirror.check': async () => ({ mirror: await member.mirror.check() }),
-    'backup.save': ({ path, copy, local = false, setAside = false }, client) =>
-      member.backups.save(client.pathOf(path, 'write'), copy, local, setAside),
+    'backup.save': ({ path, copy, setAside }, client) =>
+      member.backups.save(client.pathOf(path, 'write'), copy, setAside),
     'backup.inspect': ({ path }, client) => member.backups.inspect(client.pathOf(path, 'read')),
     'backup.restore': async ({ path, clusterName, name, leave }, client) => {
       const departure = leave && { force: leave.force ?? false, timeoutMs: defaultTimeoutMs };

@@ -48,7 +48,7 @@
 
   async function saveAs(path: string, name: string, setAside = false): Promise<void> {
     try {
-      const result = await app.connection.call('backup.save', { path, local: true, setAside, ...of });
+      const result = await app.connection.call('backup.save', { path, setAside, ...of });
       done = { type: 'saved', name, result };
       inTheWay = null;
     } catch (error) {
