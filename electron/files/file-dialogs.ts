@@ -66,6 +66,16 @@ export async function askForFile(
   }
 }
 
+/** Suggests no folder, because Documents is often synced to a cloud. Returns null if the user cancels. */
+export async function askForBackupFolder(window: BrowserWindow, messages: Messages): Promise<string | null> {
+  return firstOf(
+    await dialog.showOpenDialog(window, {
+      title: messages.backupFolder,
+      properties: ['openDirectory', 'createDirectory'],
+    }),
+  );
+}
+
 /** Asks where to save exported notes. Returns null if the user cancels. */
 export function askForExportFile(
   window: BrowserWindow,

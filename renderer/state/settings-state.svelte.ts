@@ -1,4 +1,11 @@
-import type { AvailableUpdate, Settings, Shell, ShellInfo, ShellSettings } from '../../src/api/shell/shell.ts';
+import type {
+  AutomaticBackupOverview,
+  AvailableUpdate,
+  Settings,
+  Shell,
+  ShellInfo,
+  ShellSettings,
+} from '../../src/api/shell/shell.ts';
 import { i18n } from '../i18n/i18n.svelte.ts';
 import { loadTranslations } from '../i18n/needed-languages.ts';
 
@@ -8,6 +15,7 @@ export class SettingsState {
   #current = $state.raw<ShellSettings | null>(null);
   #info = $state.raw<ShellInfo | null>(null);
   #update = $state.raw<AvailableUpdate | null>(null);
+  #backups = $state.raw<AutomaticBackupOverview>({ folder: null, groups: {}, unprotectedSinceMs: null });
 
   constructor(shell: Shell) {
     this.#shell = shell;
@@ -25,15 +33,21 @@ export class SettingsState {
     return this.#update;
   }
 
+  get backups(): AutomaticBackupOverview {
+    return this.#backups;
+  }
+
   /** Resolves once the translations for the chosen language have loaded. */
   async load(): Promise<void> {
     const shell = this.#shell;
     shell.onSettings((settings) => void this.#take(settings));
     shell.onUpdate((update) => (this.#update = update));
+    shell.onAutomaticBackups((backups) => (this.#backups = backups));
     await Promise.all([
       shell.getSettings().then((settings) => this.#take(settings)),
       shell.info().then((info) => (this.#info = info)),
       shell.update().then((update) => (this.#update = update)),
+      shell.automaticBackups().then((backups) => (this.#backups = backups)),
     ]);
   }
 

@@ -14,7 +14,8 @@ export const groupsEn = {
   justWrite: 'Just write',
   justWriteHint: '(private notes, only on this laptop)',
   onlyHere: 'Only on this laptop',
-  privateLead: 'Private notes never reach the network, so no other laptop has a copy. Save a backup from time to time.',
+  privateLead:
+    'Private notes never reach the network, so no other laptop has a copy. Automatic backups in Settings keep them safe.',
   notEncrypted: 'They are not encrypted, so anyone with access to your files can read them.',
   firstPrivate: 'Your private notes',
   writeFirst: 'Write a note',

@@ -14,7 +14,7 @@ export const groupsZhCN: typeof groupsEn = {
   justWrite: '直接开始写',
   justWriteHint: '（私人笔记，只在这台电脑上）',
   onlyHere: '只在这台电脑上',
-  privateLead: '私人笔记不会通过网络传输，其他电脑上没有副本。请定期备份。',
+  privateLead: '私人笔记不会通过网络传输，其他电脑上没有副本。设置里的自动备份可以保护它们。',
   notEncrypted: '私人笔记未加密，任何能访问你文件的人都可以查看。',
   firstPrivate: '你的私人笔记',
   writeFirst: '写一篇笔记',

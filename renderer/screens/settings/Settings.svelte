@@ -7,6 +7,7 @@
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import About from './About.svelte';
+  import AutomaticBackups from './AutomaticBackups.svelte';
   import Background from './Background.svelte';
   import Laptop from './Laptop.svelte';
   import Space from './Space.svelte';
@@ -32,6 +33,7 @@
       <Background />
       <FileSettings />
       <Space />
+      <AutomaticBackups />
       <section>
         <h2>{t.backup.title}</h2>
         <p class="hint">{t.backup.hint} {app.groups.isPrivate ? t.backup.privateOnly : t.backup.groupOnly}</p>

@@ -1,4 +1,5 @@
-import { readdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { checkScreen } from '../support/appearance.ts';
 import type { DesktopApp } from '../support/desktop.ts';
@@ -86,6 +87,35 @@ describe('a backup', () => {
     await ana.get('backup-facts').filter({ hasText: 'Field team' }).waitFor();
     await ana.get('confirm-button').click();
     await ana.page.getByText('0 notes were imported. 1 note was already here.').waitFor();
+  });
+
+  it('is offered after a few days, and then made of every group in the chosen folder', async () => {
+    const folder = desktop.file('backups');
+    await mkdir(folder);
+    expect(await ana.get('backup-offer').count()).toBe(0);
+    await ana.page.evaluate(
+      `raftpad.callGroup({ folder: 'member-private', method: 'create', params: { clusterName: 'Private' } })`,
+    );
+    await ana.close();
+    const unprotectedSinceMs = Date.now() - 4 * 24 * 3_600_000;
+    await writeFile(join(ana.dataFolder, 'backups.json'), JSON.stringify({ unprotectedSinceMs }));
+    await ana.start();
+    await ana.get('nav-settings').click();
+    await ana.get('backup-offer').waitFor();
+    await checkScreen(ana, 'backup-offer');
+
+    await ana.chooseInDialogs(folder);
+    await ana.get('accept-backups').press('Enter');
+    await ana.get('backup-offer').waitFor({ state: 'detached' });
+    await ana.get('group-backup').filter({ hasText: 'Last backed up' }).nth(1).waitFor();
+    expect((await readdir(folder)).map((name) => name.split(/ \d/)[0]).sort()).toEqual(['Field team', 'Private']);
+    await ana.get('automatic-backups').scrollIntoViewIfNeeded();
+    await checkScreen(ana, 'automatic-backups');
+
+    await ana.get('stop-backups').click();
+    const member = await ana.connectToMember();
+    await expect.poll(async () => (await member.call('status', {})).automaticBackups).toBeUndefined();
+    member.close();
   });
 
   it('cannot be saved by the renderer to a path that the user did not choose', async () => {

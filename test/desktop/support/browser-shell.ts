@@ -104,6 +104,7 @@ export class BrowserShell {
       openLink: (address) => void (this.openedLink = address),
       takeInviteLink: () => null,
       takeOpenedBackup: () => null,
+      automaticBackups: () => ({ folder: null, groups: {}, unprotectedSinceMs: null }),
       takeOpenedRecording: () => null,
       update: () => null,
       startsAtLogin: () => false,

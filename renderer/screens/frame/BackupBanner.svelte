@@ -1,0 +1,42 @@
+<!-- Reports automatic backups that keep failing, or offers them for notes that exist only on this laptop. -->
+<script lang="ts">
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import Banner from '../../ui/feedback/Banner.svelte';
+  import { BackupChoice } from '../files/backups/backup-choice.svelte.ts';
+
+  /** Rounded up to the next midnight, so the offer appears on the fourth day. */
+  const offerAfterMs = 2 * 24 * 3_600_000;
+
+  const { settings, groups, shell } = useApp();
+  const t = $derived(i18n.messages.automaticBackups);
+  const { unprotectedSinceMs } = $derived(settings.backups);
+  const overdue = $derived(
+    groups.lines.flatMap(({ folder, clusterId }) => {
+      const failure = settings.backups.groups[folder]?.failure;
+      return clusterId !== null && failure?.isOverdue === true ? [{ name: groups.nameOf(folder), failure }] : [];
+    }),
+  );
+  const choice = new BackupChoice(shell);
+</script>
+
+<div role="status">
+  {#if overdue[0] !== undefined}
+    <Banner
+      title={t.overdue(i18n.list(overdue.map(({ name }) => name)))}
+      text={choice.problem ?? t.reasons[overdue[0].failure.reason]}
+      testId="backups-overdue"
+    >
+      <button type="button" class="button" onclick={() => choice.choose()}>{t.change}</button>
+    </Banner>
+  {:else if unprotectedSinceMs !== null && i18n.isPastDay(unprotectedSinceMs + offerAfterMs)}
+    <Banner title={t.offer} text={choice.problem ?? t.offerText} isNews testId="backup-offer">
+      <button type="button" class="button" data-testid="accept-backups" onclick={() => choice.choose()}
+        >{t.choose}</button
+      >
+      <button type="button" class="button quiet" data-testid="decline-backups" onclick={() => choice.decline()}
+        >{t.decline}</button
+      >
+    </Banner>
+  {/if}
+</div>
