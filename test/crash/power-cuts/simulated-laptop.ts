@@ -6,6 +6,7 @@ import { DiskRetry } from '../../../src/member/disk/disk-retry.ts';
 import { StartupCounters } from '../../../src/member/disk/startup-counters.ts';
 import { Lifecycle } from '../../../src/member/lifecycle/lifecycle.ts';
 import { MemberMetrics } from '../../../src/member/monitoring/metrics/member-metrics.ts';
+import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
 import type { MemberId } from '../../../src/raft/types.ts';
 import { pathsIn, type DataDirectory } from '../../../src/storage/data-directory.ts';
 import { FoundTextStore } from '../../../src/storage/found-text-store.ts';
@@ -84,6 +85,7 @@ export class SimulatedLaptop {
           id: present.id,
           name: present.name,
           memberCount: Math.max(1, present.members().length),
+          featureLevel: supportedFeatureLevel,
         };
         return { appVersion: 'test', name: this.name, cluster: named };
       },

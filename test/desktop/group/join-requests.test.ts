@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
 import type { ControlClient } from '../../member/support/harness.ts';
 import type { DesktopApp } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';
@@ -6,7 +7,12 @@ import { captureScreen, checkScreen } from '../support/appearance.ts';
 import { ScriptedLaptop } from '../support/scripted-laptop.ts';
 
 const clusterName = '网络实验室';
-const otherCluster = { id: '00112233445566778899aabbccddeeff', name: 'Reading group', memberCount: 2 };
+const otherCluster = {
+  id: '00112233445566778899aabbccddeeff',
+  name: 'Reading group',
+  memberCount: 2,
+  featureLevel: supportedFeatureLevel,
+};
 
 /** Join requests that fail, sent and received by one app. The other laptops are scripted. */
 describe('the window, when laptops join or leave,', () => {
