@@ -72,9 +72,12 @@
     const latest = events[countUntil(events, atMs) - 1];
     return latest !== undefined && atMs - latest.atMs < sentenceMs ? latest : undefined;
   });
+  const outdated = $derived(
+    playback.isFollowing ? (app.member.cluster?.featureLevel.heldBackBy.map(({ name }) => name) ?? []) : [],
+  );
   const sentence = $derived(
     event === undefined
-      ? idleSentence(view, playback.replay.story.committedBefore(atMs - behindMs, atMs), words.names, t.live)
+      ? idleSentence(view, playback.replay.story.committedBefore(atMs - behindMs, atMs), words.names, outdated, t.live)
       : liveEventSentence(event, names, t),
   );
   const moment = $derived(playback.isFollowing ? t.live.now : i18n.exactTime(atMs));

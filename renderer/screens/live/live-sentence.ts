@@ -44,11 +44,13 @@ function tracedRoles(members: readonly MemberView[], { lab, live, stage }: Messa
  *
  * @param dueIndex a member without this entry is behind. If null, all committed entries are due.
  * @param names the laptops in the ring
+ * @param outdated the laptops that need an update, which may be guests outside the ring
  */
 export function idleSentence(
   view: LabView,
   dueIndex: number | null,
   names: readonly string[],
+  outdated: readonly string[],
   t: Messages['live'],
 ): string {
   const { members } = view;
@@ -60,6 +62,7 @@ export function idleSentence(
       : t.leads(names[number] ?? '', leader.term);
   const away = names.filter((_, member) => members[member]?.power === 'off');
   if (away.length > 0) return t.sentences(first, t.away(away));
+  if (outdated.length > 0) return t.sentences(first, t.away(outdated));
   if (members.length === 1) return t.sentences(first, t.alone);
   // Logs are not recorded until someone is watching.
   if (leader === undefined || members.some(({ lastIndex }) => lastIndex === 0)) return first;

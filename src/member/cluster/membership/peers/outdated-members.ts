@@ -4,6 +4,7 @@ import type { HelloInfo } from '../../../../network/types.ts';
 import { supportedFeatureLevel } from '../../../../notes/supported-level.ts';
 import type { NotesState } from '../../../../notes/state/state-machine.ts';
 import { membersOf } from '../../../../raft/configuration.ts';
+import type { MemberId } from '../../../../raft/types.ts';
 import type { Consensus } from '../../../raft/consensus.ts';
 import type { ConnectedPeers } from './connected-peers.ts';
 import type { MemberDirectory } from './member-directory.ts';
@@ -19,10 +20,13 @@ interface VersionSources {
 /**
  * Returns the members that last ran an older release. A hello or a raft stream takes precedence over the roster, which
  * cannot record an update without a majority.
+ *
+ * @param returning nearby laptops that a recovery has left out, and that cannot rejoin without the update
  */
-export function outdatedMembers({ network, notes, consensus, connected, directory }: VersionSources): OutdatedMember[] {
+export function outdatedMembers(sources: VersionSources, returning: readonly MemberId[] = []): OutdatedMember[] {
+  const { network, notes, consensus, connected, directory } = sources;
   const hellos = new Map(network.nearby().map(({ peer, cluster }) => [peer, cluster]));
-  return membersOf(consensus.status().configuration).flatMap((member) => {
+  return [...new Set([...membersOf(consensus.status().configuration), ...returning])].flatMap((member) => {
     if (member === network.self || connected.has(member)) return [];
     const hello = hellos.get(member) ?? null;
     const lastKnown = hello ?? notes.member(member);
