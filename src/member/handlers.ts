@@ -352,9 +352,9 @@ function plainHandlers(member: Member): Handlers {
     'backup.save': ({ path, copy, setAside }, client) =>
       member.backups.save(client.pathOf(path, 'write'), copy, setAside),
     'backup.inspect': ({ path }, client) => member.backups.inspect(client.pathOf(path, 'read')),
-    'backup.restore': async ({ path, clusterName, name, leave }, client) => {
+    'backup.restore': async ({ path, clusterName, name, leave, share }, client) => {
       const departure = leave && { force: leave.force ?? false, timeoutMs: defaultTimeoutMs };
-      await member.backups.restore(client.pathOf(path, 'read'), { clusterName, name, departure });
+      await member.backups.restore(client.pathOf(path, 'read'), { clusterName, name, departure, share });
       return {};
     },
     'backup.startAnew': async ({ clusterName }) => ({ keptIn: await member.backups.startAnew(clusterName) }),
@@ -362,8 +362,10 @@ function plainHandlers(member: Member): Handlers {
       await member.backups.restoreCopied(clusterName);
       return {};
     },
-    'backup.import': ({ path, mark = '', timeoutMs = defaultTimeoutMs }, client) =>
-      member.backups.import(client.pathOf(path, 'read'), mark, timeoutMs),
+    'backup.compare': ({ path, mark = '' }, client) => member.backups.compare(client.pathOf(path, 'read'), mark),
+    'backup.read': ({ path, note }, client) => member.backups.read(client.pathOf(path, 'read'), note),
+    'backup.import': ({ path, mark = '', notes, share = false, timeoutMs = defaultTimeoutMs }, client) =>
+      member.backups.import(client.pathOf(path, 'read'), { mark, only: notes, share, stallMs: timeoutMs }),
 
     'images.add': (params, client) => {
       const { images } = lifecycle.requireCluster().parts;

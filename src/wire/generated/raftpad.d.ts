@@ -1466,6 +1466,7 @@ export declare namespace raftpad {
         settleDoubt?: raftpad.SettleDoubt;
         reopenInvite?: raftpad.ReopenInvite;
         recordThreads?: raftpad.RecordThreads;
+        addHistory?: raftpad.AddHistory;
     }
     namespace Command {
         const codec: () => Codec<Command>;
@@ -1587,6 +1588,19 @@ export declare namespace raftpad {
         const codec: () => Codec<MergeNote>;
         function encode(obj: Partial<MergeNote>): Uint8Array;
         function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<MergeNote>): MergeNote;
+    }
+    interface AddHistory {
+        note?: string;
+        delta?: number;
+        part?: number;
+        parts?: number;
+        data?: Uint8Array;
+        atMs?: number;
+    }
+    namespace AddHistory {
+        const codec: () => Codec<AddHistory>;
+        function encode(obj: Partial<AddHistory>): Uint8Array;
+        function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<AddHistory>): AddHistory;
     }
     interface UpdateLinks {
         note?: string;

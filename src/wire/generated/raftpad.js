@@ -9265,6 +9265,10 @@ export var raftpad;
                         w.uint32(194);
                         raftpad.RecordThreads.codec().encode(obj.recordThreads, w);
                     }
+                    if (obj.addHistory != null) {
+                        w.uint32(242);
+                        raftpad.AddHistory.codec().encode(obj.addHistory, w);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -9418,6 +9422,12 @@ export var raftpad;
                                 });
                                 break;
                             }
+                            case 30: {
+                                obj.addHistory = raftpad.AddHistory.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.addHistory
+                                });
+                                break;
+                            }
                             default: {
                                 reader.skipType(tag & 7);
                                 break;
@@ -9425,6 +9435,8 @@ export var raftpad;
                         }
                     }
                     let found = 0;
+                    if (obj.addHistory != null && found++ > 0)
+                        delete obj.addHistory;
                     if (obj.recordThreads != null && found++ > 0)
                         delete obj.recordThreads;
                     if (obj.reopenInvite != null && found++ > 0)
@@ -10257,6 +10269,92 @@ export var raftpad;
         }
         MergeNote.decode = decode;
     })(MergeNote = raftpad.MergeNote || (raftpad.MergeNote = {}));
+    let AddHistory;
+    (function (AddHistory) {
+        let _codec;
+        AddHistory.codec = () => {
+            if (_codec == null) {
+                _codec = message((obj, w, opts = {}) => {
+                    if (opts.lengthDelimited !== false) {
+                        w.fork();
+                    }
+                    if (obj.note != null) {
+                        w.uint32(10);
+                        w.string(obj.note);
+                    }
+                    if (obj.delta != null) {
+                        w.uint32(16);
+                        w.uint64Number(obj.delta);
+                    }
+                    if (obj.part != null) {
+                        w.uint32(24);
+                        w.uint32(obj.part);
+                    }
+                    if (obj.parts != null) {
+                        w.uint32(32);
+                        w.uint32(obj.parts);
+                    }
+                    if (obj.data != null) {
+                        w.uint32(42);
+                        w.bytes(obj.data);
+                    }
+                    if (obj.atMs != null) {
+                        w.uint32(48);
+                        w.uint64Number(obj.atMs);
+                    }
+                    if (opts.lengthDelimited !== false) {
+                        w.ldelim();
+                    }
+                }, (reader, length, opts = {}) => {
+                    const obj = {};
+                    const end = length == null ? reader.len : reader.pos + length;
+                    while (reader.pos < end) {
+                        const tag = reader.uint32();
+                        switch (tag >>> 3) {
+                            case 1: {
+                                obj.note = reader.string();
+                                break;
+                            }
+                            case 2: {
+                                obj.delta = reader.uint64Number();
+                                break;
+                            }
+                            case 3: {
+                                obj.part = reader.uint32();
+                                break;
+                            }
+                            case 4: {
+                                obj.parts = reader.uint32();
+                                break;
+                            }
+                            case 5: {
+                                obj.data = reader.bytes();
+                                break;
+                            }
+                            case 6: {
+                                obj.atMs = reader.uint64Number();
+                                break;
+                            }
+                            default: {
+                                reader.skipType(tag & 7);
+                                break;
+                            }
+                        }
+                    }
+                    return obj;
+                });
+            }
+            return _codec;
+        };
+        function encode(obj) {
+            return encodeMessage(obj, AddHistory.codec());
+        }
+        AddHistory.encode = encode;
+        function decode(buf, opts) {
+            return decodeMessage(buf, AddHistory.codec(), opts);
+        }
+        AddHistory.decode = decode;
+    })(AddHistory = raftpad.AddHistory || (raftpad.AddHistory = {}));
     let UpdateLinks;
     (function (UpdateLinks) {
         let _codec;
