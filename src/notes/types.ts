@@ -224,6 +224,18 @@ export type Command =
       readonly onlyIfCovers: boolean;
     } & Timed)
   /**
+   * Adds versions, former titles and merge warnings from a backup or another epoch (from feature level 8). It leaves the
+   * text alone, and does not count as a change. Sent in parts like `merge-note`, and built by carried-history.ts.
+   */
+  | ({
+      readonly type: 'add-history';
+      readonly note: NoteId;
+      readonly delta: number;
+      readonly part: number;
+      readonly parts: number;
+      readonly data: Uint8Array;
+    } & Timed)
+  /**
    * Rewrites the links in `note` to use `target`'s new title. This doesn't count as anyone's edit (see link-update.ts).
    * `places` holds the positions of `oldTitle` at version `base`, in ascending order. Has no effect if `target` was
    * renamed again after the log index `titledIndex`.
@@ -323,6 +335,7 @@ export type NotesEvent =
         | 'note-deleted'
         | 'note-restored'
         | 'doubt-settled'
+        | 'history-added'
         | 'threads-recorded';
       readonly note: NoteId;
     }

@@ -24,6 +24,8 @@ export function logSentence(t: Messages, { what, term }: Pick<LogLine, 'what' | 
       return t.history.logEntry(what.title);
     case 'merge-note':
       return t.history.mergeEntry(what.title);
+    case 'add-history':
+      return t.history.addedEntry(what.title);
     case 'settle-doubt':
       return t.doubts.logEntry(what.title);
     case 'record-threads':

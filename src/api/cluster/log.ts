@@ -19,6 +19,7 @@ export interface LogLine {
           | 'restore-note'
           | 'begin-revision'
           | 'merge-note'
+          | 'add-history'
           | 'settle-doubt'
           | 'record-threads'
           | 'withhold-lines'

@@ -71,7 +71,7 @@ export interface LineAuthors {
  * revision.
  */
 export interface VersionLine {
-  /** Identifies the version: the log entry that began the revision. */
+  /** Identifies the version, and is higher for each later one. Usually the log entry that began the revision. */
   readonly index: number;
   /** In the order of their first edit. */
   readonly authors: readonly AuthorLine[];

@@ -93,6 +93,7 @@ function describeCommand(payload: Uint8Array, notes: NotesState): What {
     case 'restore-note':
     case 'begin-revision':
     case 'merge-note':
+    case 'add-history':
     case 'settle-doubt':
     case 'record-threads':
     case 'update-links':

@@ -8,7 +8,7 @@ import { maxTypedRanges, type TypedRange } from './typed-ranges.ts';
 
 /** A stretch of uninterrupted writing in one note. */
 export interface Revision {
-  /** The log index of the first command. */
+  /** Identifies the revision, and grows with each one: the log index of its first command, unless versions were inserted. */
   readonly index: number;
   /** The time of the last edit, by its author's clock. */
   readonly atMs: number;

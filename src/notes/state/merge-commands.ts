@@ -5,7 +5,7 @@ import type { MergeFinding } from '../stamps/findings.ts';
 import { derivedId } from '../stamps/lines.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { limits, type NoteId } from '../types.ts';
-import type { MergeCommand } from './staged-merges.ts';
+import type { MergeCommand, StagedPart } from './staged-merges.ts';
 
 /**
  * The target size of each part. A part must cross a slow link within an election timeout, or no leader will last long
@@ -29,7 +29,12 @@ export function mergeCommands(
   { onlyIfCovers, atMs, findings = [] }: MergeOptions,
 ): MergeCommand[] {
   const whole = deltaOf(draft, committed, findings);
-  const bytes = encodeNoteDelta(whole);
+  const parts = stagedParts(encodeNoteDelta(whole), whole.versions.length);
+  return parts.map((part) => ({ type: 'merge-note', note, ...part, onlyIfCovers, atMs }));
+}
+
+/** Splits `bytes` into parts for `StagedMerges` to join. */
+export function stagedParts(bytes: Uint8Array, minParts = 1): Omit<StagedPart, 'note'>[] {
   const delta = derivedId(
     ...new Hasher()
       .bytes(bytes)
@@ -37,10 +42,9 @@ export function mergeCommands(
       .map((word) => word >>> 0),
   );
   const smallParts = Math.min(Math.ceil(bytes.length / wantedPartBytes), limits.mergeParts);
-  const parts = Math.max(smallParts, whole.versions.length);
+  const parts = Math.max(smallParts, minParts);
   const size = Math.ceil(bytes.length / parts);
   return Array.from({ length: parts }, (_, part) => {
-    const data = bytes.subarray(part * size, (part + 1) * size);
-    return { type: 'merge-note', note, delta, part, parts, data, onlyIfCovers, atMs };
+    return { delta, part, parts, data: bytes.subarray(part * size, (part + 1) * size) };
   });
 }

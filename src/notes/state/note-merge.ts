@@ -111,7 +111,7 @@ export function evaluateDraft(
     const edits = version.edits.filter(({ editor }) => isKnown(editor));
     return { ...version, edits: edits.length > 0 ? edits : [proposer] };
   });
-  const indexes = draft.indexes.filter((index) => index > note.revisions.newestIndex);
+  const indexes = draft.indexes.filter((index) => rules.carriesHistory || index > note.revisions.newestIndex);
   const edits = authored.length > 0 ? authored.flatMap((version) => version.edits) : [proposer];
   const versions = (isAhead ? separateVersions(authored, indexes, committed.text, merged.text) : null) ?? [
     { ...authorship(edits), index: context.index, before: committed.text, changes },

@@ -184,6 +184,17 @@ export class Notebook {
     };
   }
 
+  /** Leaves a deleted note in the bin. */
+  addHistory(id: NoteId, ...carried: Parameters<Note['addHistory']>): ApplyResult {
+    const note = this.#require(id);
+    if (typeof note === 'string') return noEffect(note);
+    const { revisions } = note;
+    const refusal = note.addHistory(...carried);
+    if (refusal !== null) return noEffect(refusal);
+    this.#revisionBudget.changed(note, revisions);
+    return applied({ type: 'history-added', note: id });
+  }
+
   /** Has no effect on a note in the bin. */
   updateLinks(command: LinksCommand, context: ApplyContext, rules: LevelRules): ApplyResult {
     if (this.#writer === null) return noEffect('bad-command');

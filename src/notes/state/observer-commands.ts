@@ -12,6 +12,7 @@ export function isAllowedForObservers(command: Command, { member }: ApplyContext
     case 'record-threads':
     case 'edit-note':
     case 'merge-note':
+    case 'add-history':
     case 'update-links':
     case 'begin-revision':
     case 'delete-note':

@@ -8,6 +8,8 @@ import type { ApplyContext, Command, NoEffectReason, NoteId } from '../types.ts'
 import { isValidId } from './valid-values.ts';
 
 export type MergeCommand = Extract<Command, { type: 'merge-note' }>;
+/** `add-history` is sent in parts too. */
+export type StagedPart = Pick<MergeCommand, 'note' | 'delta' | 'part' | 'parts' | 'data'>;
 
 /** The parts of a delta received so far. See `MergeCommand`. */
 export interface StagedMerge {
@@ -32,7 +34,7 @@ export class StagedMerges {
 
   /** Returns the whole delta with the log indexes of its parts, null if more parts follow, or the reason for a rejection. */
   add(
-    command: MergeCommand,
+    command: StagedPart,
     { index, member }: ApplyContext,
   ): { data: Uint8Array; indexes: number[] } | NoEffectReason | null {
     const { note, delta, part, parts, data } = command;

@@ -23,3 +23,21 @@ export function parseAuthorId(id: string): Author {
   const at = id.indexOf(separator);
   return at === -1 ? { editor: id } : { editor: id.slice(0, at), visitor: id.slice(at + 1) };
 }
+
+const aliasPrefix = 'author:';
+
+/**
+ * Returns the ID under which the roster names an author from another cluster or epoch. Under its own ID, the laptop
+ * would count as a removed member.
+ */
+export function aliasOf(editor: EditorId): EditorId {
+  return aliasPrefix + withoutAlias(editor);
+}
+
+export function isAlias(id: string): boolean {
+  return id.startsWith(aliasPrefix);
+}
+
+export function withoutAlias(id: string): string {
+  return isAlias(id) ? id.slice(aliasPrefix.length) : id;
+}
