@@ -37,7 +37,7 @@ export class NoteReplayer {
     this.#permanentDeletions = permanentDeletions;
   }
 
-  /** Carries text, titles, attachments, closed threads, pins and the bin. Returns the notes that could not be merged. Throws ApiError. */
+  /** Carries whole notes, and the bin. Returns the notes that could not be merged. Throws ApiError. */
   async carryChanges(): Promise<Set<NoteId>> {
     const notes = new AbandonedNotes(this.#abandoned, this.#surviving);
     const pins = pinsToReplay(this.#abandoned, this.#surviving);
@@ -51,14 +51,14 @@ export class NoteReplayer {
   }
 
   async #carry(own: AbandonedNote, pinned: boolean | undefined): Promise<boolean> {
-    const { note, session, drafts, closedThreads, isDeleted } = own;
+    const { note, session, drafts, closedThreads, history, isDeleted } = own;
     if (this.#surviving.notes.isPurged(note)) return await this.#permanentDeletions.accept(own);
     const isOverruled = isDeleted && (this.#hasUnseenChange(own) || this.#hasUnappliedChange(own));
     const deletes = isDeleted && !isOverruled && !this.#isDeletionSettled(own);
     const haveOthersWritten = this.#delivery.watchOthers(note);
     const isOverruledSince = (): boolean => haveOthersWritten() && this.#hasUnseenChange(own);
     if (this.#wasRestored(own) || this.#hasHiddenWriting(own)) await this.#delivery.restore(note);
-    const isMerged = await this.#delivery.deliver(note, { drafts: drafts ?? [], closedThreads, pinned });
+    const isMerged = await this.#delivery.deliver(note, { drafts: drafts ?? [], closedThreads, pinned, history });
     await this.#delivery.settleDoubts(note, this.#settledDoubts(own));
     if (deletes)
       await this.#delivery.delete(note, isOverruledSince, session.isMoved || this.#abandoned.notes.isMoved(note));
@@ -67,10 +67,10 @@ export class NoteReplayer {
   }
 
   #settledDoubts({ note, session }: AbandonedNote): number[] {
-    const { notes, base } = this.#abandoned;
+    const { notes, base, delivered } = this.#abandoned;
     const open = new Set(notes.doubtsOf(note).map(({ id }) => id));
-    const atFork = base?.doubtsOf(note).map(({ id }) => id) ?? [];
-    return [...atFork.filter((id) => !open.has(id)), ...session.settledDoubts];
+    const earlier = [base, delivered.notes].flatMap((state) => state?.doubtsOf(note).map(({ id }) => id) ?? []);
+    return [...earlier.filter((id) => !open.has(id)), ...session.settledDoubts];
   }
 
   /** True if the abandoned side has taken the note out of the bin. */

@@ -1,6 +1,7 @@
 import { isOpen, isRevokedAsInviter, isRevokedAutomatically, type Invite } from '../../../notes/state/invite-table.ts';
 import { ownRegisters } from '../../../notes/state/registers.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
+import { isAlias } from '../../../notes/text/author-ids.ts';
 import { asMemberId, type MemberId } from '../../../raft/types.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { readCommand } from '../../raft/command-codec.ts';
@@ -84,6 +85,7 @@ export function excludedMembersIn(notes: NotesState): MemberId[] {
   const { former = [] } = decodeFacts(notes.register(ownRegisters.recovery)) ?? {};
   return notes
     .roster()
+    .filter(({ member }) => !isAlias(member))
     .map(({ member }) => asMemberId(member))
     .filter((laptop) => !notes.members.includes(laptop) && !former.includes(laptop));
 }

@@ -2,8 +2,7 @@
  * What must be the same after a rejoin as after being offline. These differences are intended, and none of them loses current text or
  * widens access:
  *
- * - A note's intermediate versions, its last author and the name of its deleter can differ, because a rejoin commits its side's work
- *   in one step.
+ * - A note's last author and the name of its deleter can differ, and its edits can be grouped into other versions.
  * - A link may use a former title on one side and the current one on the other. It opens the same note.
  * - A note that was changed and then deleted on one side, and purged on the other, is kept in the bin (see `rescues.test.ts`).
  * - When a change overrules a deletion, the author of the change may not be told, because on their side the note never left.

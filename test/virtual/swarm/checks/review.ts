@@ -50,7 +50,6 @@ async function checkSuggestions(world: World, { note, text }: NoteView, reader: 
 
 function checkSettledDoubts(world: World, { note, doubts }: NoteView): void {
   const { ledger } = world;
-  if (ledger.recoveries.length > 0) return; // a rejoin does not carry merge warnings
   for (const { attempt, doubt } of ledger.settledDoubts)
     if (attempt.note === note && ledger.isBinding(attempt) && doubts.some((line) => line.doubt === doubt))
       world.fail('settled warning returns', shortNoteId(note));
@@ -72,7 +71,6 @@ function checkAuthors(world: World, { note, text, authors }: NoteView): void {
 /** Checks that a word deleted by someone other than its author is still in an earlier version. */
 async function checkHistory(world: World, { note, versions }: NoteView, reader: Laptop): Promise<void> {
   const { ledger } = world;
-  if (ledger.recoveries.length > 0) return; // a rejoin does not carry intermediate versions
   const erased = [...ledger.items.values()].filter(
     ({ key, written, erasures, touchedBy }) =>
       !isComment(key) &&

@@ -125,7 +125,7 @@ const rejoin: readonly MemberMutation[] = [
   {
     name: 'A rejoin drops attachments',
     file: 'member/lifecycle/rejoin/note-delivery.ts',
-    snippet: 'copyAttachments(draft.text.toString(),',
+    snippet: 'copyAttachments(text,',
     replacement: "copyAttachments('',",
     foundBy: { test: 'test/virtual/rejoin/work.test.ts', title: 'brings an attachment' },
   },
