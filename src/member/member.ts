@@ -1,4 +1,5 @@
 import type { JoinRequestLine, MemberStatus, MetricsReport, NearbyStatus, NoteLine } from '../api/contract.ts';
+import { listenNowhere } from '../network/transport/addresses.ts';
 import type { NotesState } from '../notes/state/state-machine.ts';
 import type { NoteId } from '../notes/types.ts';
 import { asMemberId, type MemberId, type VoteRule } from '../raft/types.ts';
@@ -105,7 +106,8 @@ export class Member {
     try {
       const opened = await ports.openMember(options.dataDirectory, options.defaultName, options);
       try {
-        return await Member.#start(options, ports, opened);
+        const directory = { ...opened.directory, isPrivate: options.listen === listenNowhere };
+        return await Member.#start(options, ports, { ...opened, directory });
       } catch (error) {
         await opened.directory.release();
         throw error;

@@ -35,6 +35,8 @@ export interface DataDirectory extends StoragePorts {
   /** Recovered text. See `FoundTextStore`. */
   readonly foundPath: string;
   readonly holder: LockHolder;
+  /** True if the member runs without a network, so that its notes must not reach other laptops. */
+  readonly isPrivate: boolean;
   readonly logSizes: Pick<LogStoreOptions, 'segmentBytes' | 'spareBytes'>;
   /** Releases the lock. Close the stores first. Idempotent. */
   release(): Promise<void>;
@@ -63,6 +65,7 @@ export async function openDataDirectory(
   return {
     ...pathsIn(root),
     holder: lock.holder,
+    isPrivate: false,
     ...systemStorage,
     logSizes,
     release: () => lock.release(),

@@ -143,6 +143,8 @@ export interface BackupLine {
   readonly bytes: number;
   /** What is missing from a backup that was made from corrupt files. Null if the backup is complete. */
   readonly missing: readonly string[] | null;
+  /** Whether these are private notes. Null if a backup from release 0.8 or earlier does not show it. */
+  readonly isPrivate: boolean | null;
 }
 
 /** The Raftpad laptops on this network. */

@@ -5,7 +5,7 @@ import type { StateCapture } from '../../notes/state/state-capture.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { limits } from '../../notes/types.ts';
 import type { LogIndex } from '../../raft/types.ts';
-import type { StoragePorts } from '../../storage/data-directory.ts';
+import type { DataDirectory, StoragePorts } from '../../storage/data-directory.ts';
 import type { BackupAttachment } from '../../storage/snapshot/backup-attachments.ts';
 import {
   BackupError,
@@ -22,6 +22,7 @@ import { ApiError } from '../errors.ts';
 import { fileError } from '../shared/file-errors.ts';
 import { appVersion } from '../shared/version.ts';
 import { interruptible, restoreStateFrom } from '../disk/restore-state.ts';
+import { looksPrivate } from './private-backups.ts';
 
 /** The notes to back up, from a running cluster, an archived copy, or whatever is readable of corrupt files. */
 export interface BackupSource {
@@ -51,7 +52,7 @@ export async function saveBackup(
   source: BackupSource,
   path: string,
   savedBy: string,
-  ports: StoragePorts,
+  ports: StoragePorts & Pick<DataDirectory, 'isPrivate'>,
   placement?: BackupPlacement,
 ): Promise<Results['backup.save']> {
   const { notes: state, cluster, waiting, missing } = source;
@@ -80,6 +81,7 @@ export async function saveBackup(
     savedBy,
     cluster: { ...cluster, members: [...cluster.members] },
     notes,
+    isPrivate: ports.isPrivate,
     missing: missing === null ? null : [...missing],
   });
   const data = interruptible(ports.clock, captured.state.forBackup().chunks());
@@ -104,6 +106,8 @@ const backupMetadata = z.object({
   /** Contains names only, so that nobody can use a backup to act as a member. */
   cluster: z.object({ id: z.string().max(64), name, members: z.array(name).max(1_000) }),
   notes: z.int().min(0).max(limits.notes),
+  /** Absent up to release 0.8. */
+  isPrivate: z.boolean().optional(),
   /** Describes what could not be salvaged from corrupt files. Null if nothing is missing. */
   missing: z.array(z.string().max(1_000)).max(100).nullable(),
 });
@@ -122,12 +126,25 @@ export async function openBackup(path: string, ports: StoragePorts): Promise<Ope
     // The log of a new cluster continues after this index.
     if (file.index < 1 || file.index > maxIndex)
       throw new BackupError('damaged', 'The index of its last entry is invalid.');
-    const { cluster, savedBy, savedAtMs, notes, missing } = metadata;
+    const { cluster, savedBy, savedAtMs, notes, missing, isPrivate = looksPrivate(cluster) } = metadata;
     const { id: clusterId, name: clusterName, members } = cluster;
     const { index, bytes, imageCount: images, fileCount: files } = file;
     return {
       file,
-      description: { clusterId, clusterName, members, savedBy, savedAtMs, notes, images, files, index, bytes, missing },
+      description: {
+        clusterId,
+        clusterName,
+        members,
+        savedBy,
+        savedAtMs,
+        notes,
+        images,
+        files,
+        index,
+        bytes,
+        missing,
+        isPrivate,
+      },
     };
   } catch (error) {
     throw fileError(error, 'file-unreadable');

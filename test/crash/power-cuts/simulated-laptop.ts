@@ -164,6 +164,7 @@ function dataDirectory(files: DataDirectory['files']): DataDirectory {
     ...pathsIn(root),
     clock: systemClock,
     compression: synchronousCompression,
+    isPrivate: false,
     holder: { pid: 1, host: 'here', startedAtMs: 0 },
     files,
     logSizes,

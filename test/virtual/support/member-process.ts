@@ -146,6 +146,7 @@ function portsInMemory({
       await files.syncDirectory('/');
       const directory: DataDirectory = {
         ...pathsIn(dataPath),
+        isPrivate: false,
         holder: { pid: 1, host: name, startedAtMs: clock.dateMs() },
         files,
         clock,

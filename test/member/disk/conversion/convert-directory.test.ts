@@ -158,6 +158,7 @@ function directoryOn(files: SimulatedDisk, path = '/data'): DataDirectory {
     ...pathsIn(path),
     clock: systemClock,
     compression: threadPoolCompression,
+    isPrivate: false,
     holder: { pid: 1, host: 'here', startedAtMs: 0 },
     files,
     logSizes: { spareBytes: 1_024 },

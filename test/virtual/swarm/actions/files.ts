@@ -49,7 +49,7 @@ export const backups = {
     const { note, title, text } = await draftNote(turn);
     const path = await newBackupPath(turn);
     const ports = await otherComputer(turn, path, new Uint8Array());
-    await saveBackup(groupWith(note, title, text), path, 'Zoe', ports);
+    await saveBackup(groupWith(note, title, text), path, 'Zoe', { ...ports, isPrivate: false });
     const { disk } = turn.laptop;
     await disk.makeDirectory(backupFolder);
     await (await disk.open(path, 'create')).close();
