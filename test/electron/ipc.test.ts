@@ -30,6 +30,7 @@ function recorder(): { calls: unknown[]; handlers: ShellHandlers } {
     setProjector: note('setProjector', undefined),
     callGroup: note('callGroup', null),
     shareAttachment: note('shareAttachment', 'x'),
+    shareBackup: note('shareBackup', 'x'),
     memberState: note('memberState', { type: 'running' as const }),
     connectMember: note('connectMember', undefined),
     restartMember: note('restartMember', undefined),
