@@ -255,6 +255,8 @@ async function useBackups(examples: ExampleRunner, ana: MemberProcess): Promise<
   const path = join(await laptops.folder(), 'camp.raftpad');
   await examples.run(ana, 'backup.save', { path });
   await examples.run(ana, 'backup.inspect', { path });
+  await examples.run(ana, 'backup.compare', { path });
+  await examples.run(ana, 'backup.read', { path, note: (await ana.call('notes.list', {})).notes[0]!.note });
   await examples.run(ana, 'backup.import', { path });
   return path;
 }

@@ -2,7 +2,11 @@ import { z } from 'zod';
 import type { NewlyShared } from '../shared/newly-shared.ts';
 import { copyId } from '../notes/copies.ts';
 import type { BackupLine } from '../cluster/member-status.ts';
-import { name, path, wait } from '../shared/parameters.ts';
+import { name, noteId, path, wait } from '../shared/parameters.ts';
+
+const mark = z.string().max(40).optional();
+/** Allows private notes to reach a member with a network. Without it, such a call fails with `refused`. */
+const share = z.boolean().optional();
 
 export const backupMethods = {
   /**
@@ -34,13 +38,20 @@ export const backupMethods = {
       clusterName: name.optional(),
       name: name.optional(),
       leave: z.object({ force: z.boolean().optional() }).strict().optional(),
+      share,
     })
     .strict(),
+  /** Lists the notes that `backup.import` with the same `mark` would add, most recently changed first. */
+  'backup.compare': z.object({ path, mark }).strict(),
+  /** Returns one note of a backup. Calls that follow each other within a minute read the file only once. */
+  'backup.read': z.object({ path, note: noteId }).strict(),
   /**
-   * Adds the notes of a backup to this cluster, except for notes with the same text as an existing one. If another note has
-   * the same title, `mark` is appended to the new title. `timeoutMs` applies to each note.
+   * Adds the notes of a backup to this cluster as new notes, except for those with the same text as an existing one. They
+   * keep their history, closed threads, merge warnings, pins, dates and former titles. If another note has the same
+   * title, `mark` is appended to the new title. `notes` picks some of them by their ID in the backup. `timeoutMs` applies to
+   * each note.
    */
-  'backup.import': z.object({ path, mark: z.string().max(40).optional(), ...wait }).strict(),
+  'backup.import': z.object({ path, mark, notes: z.array(noteId).max(10_000).optional(), share, ...wait }).strict(),
   /**
    * In the `read-only` phase, creates a new cluster from the readable notes. The corrupt files are kept, with a backup
    * of the readable notes next to them. On an observer, leaves the cluster and creates a new one from its notes and
@@ -71,8 +82,21 @@ export interface BackupResults {
     keptAs?: string;
   };
   'backup.inspect': BackupLine;
+  'backup.compare': { notes: BackupNoteLine[] };
+  'backup.read': { title: string; text: string };
   'backup.restore': Record<string, never>;
   'backup.import': { imported: number; skipped: number } & NewlyShared;
   'backup.startAnew': { keptIn: string };
   'backup.restoreCopied': Record<string, never>;
+}
+
+/** A note in a backup that the cluster lacks, or has with another text. */
+export interface BackupNoteLine {
+  /** The note's ID in the backup. */
+  readonly note: string;
+  readonly title: string;
+  readonly preview: string;
+  readonly changedAtMs: number;
+  /** The cluster's version of the note, or null if it is missing. */
+  readonly differsFrom: string | null;
 }

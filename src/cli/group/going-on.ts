@@ -54,6 +54,7 @@ export const restore = subcommand({
   examples: ['raftpad restore "Field team 2027-03-14.raftpad"'],
   options: {
     name: { value: 'NAME', help: 'the name of the new group (default: the name in the backup)' },
+    share: { help: 'restore a backup of private notes, although other laptops can then ask to join them' },
     ...yesOption,
     ...memberOptions,
   },
@@ -73,7 +74,7 @@ export const restore = subcommand({
       );
     }
     const leave = hasGroup ? { force: status.cluster?.writable !== true } : undefined;
-    await callWithFile(member, terminal, 'backup.restore', { ...source, clusterName, leave });
+    await callWithFile(member, terminal, 'backup.restore', { ...source, clusterName, leave, share: options.share });
     printMembership(await member.status(), terminal);
     return 'done';
   },

@@ -1,11 +1,12 @@
 import { basename, join } from 'node:path';
 import type { BackupLine, Results } from '../../api/contract.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
+import type { NoteId } from '../../notes/types.ts';
 import type { BackupFile } from '../../storage/snapshot/backup-file.ts';
-import { collectReferences, referencesInTexts } from '../cluster/images/references.ts';
-import { attachmentsOf, notesIn, openBackup, saveBackup, type BackupSource } from '../lifecycle/save-backup.ts';
+import type { Timer } from '../../system/clock.ts';
+import { requireKeptPrivate } from '../lifecycle/private-backups.ts';
+import { notesIn, openBackup, saveBackup, type BackupSource } from '../lifecycle/save-backup.ts';
 import type { FoundTexts } from '../lifecycle/found/found-texts.ts';
-import type { Cluster } from '../cluster/cluster.ts';
 import { nothingChangedError } from '../disk/disk-trial.ts';
 import { temporaryPathBeside } from '../../storage/files/temporary-names.ts';
 import { ApiError } from '../errors.ts';
@@ -35,7 +36,19 @@ interface RestoreChoices {
   readonly name?: string | undefined;
   /** How to leave the current cluster. If absent, this laptop must not be in one. */
   readonly departure?: Departure | undefined;
+  /** Whether private notes may become a group that others can join. */
+  readonly share?: boolean | undefined;
 }
+
+interface ImportChoices {
+  readonly mark: string;
+  readonly only: readonly NoteId[] | undefined;
+  /** Whether private notes may be added to a group. */
+  readonly share: boolean;
+  readonly stallMs: number;
+}
+
+const previewMs = 60_000;
 
 /**
  * Saves the notes of a cluster in one file, and creates new clusters or new notes from it. A backup never restores a member,
@@ -43,6 +56,8 @@ interface RestoreChoices {
  */
 export class Backups {
   readonly #options: BackupsOptions;
+  #previewed: { readonly path: string; readonly notes: NotesState } | null = null;
+  #previewTimer: Timer | undefined;
 
   constructor(options: BackupsOptions) {
     this.#options = options;
@@ -79,11 +94,12 @@ export class Backups {
   }
 
   /** Creates a cluster from a backup, atomically with respect to crashes. */
-  restore(path: string, { clusterName, name, departure }: RestoreChoices): Promise<void> {
+  restore(path: string, { clusterName, name, departure, share = false }: RestoreChoices): Promise<void> {
     return this.#options.work.run('reading', async () => {
       const { lifecycle, record } = this.#options;
       if (departure === undefined) lifecycle.requireNoCluster();
       const { file, description } = await openBackup(path, this.#options.directory);
+      requireKeptPrivate(description, this.#options.directory, share);
       const newName = clusterName ?? description.clusterName;
       const bootstrap = bootstrapFromNotes(await this.#notesIn(file), file, newName);
       if (departure === undefined || record.file.cluster === null)
@@ -122,32 +138,52 @@ export class Backups {
     );
   }
 
-  import(path: string, mark: string, stallMs: number): Promise<ImportResult> {
+  /** Lists the notes of a backup that the cluster lacks, or has with another text. */
+  compare(path: string, mark: string): Promise<Results['backup.compare']> {
     return this.#options.work.run('reading', async () => {
-      const { importNotes } = await import('./import/note-import.ts');
+      const { compareBackup } = await import('./import/backup-import.ts');
       const cluster = this.#options.lifecycle.requireCluster();
-      const { file } = await openBackup(path, this.#options.directory);
-      const notes = await this.#notesIn(file);
-      const progress = this.#options.work.progress('importing');
-      const timeoutMs = cluster.parts.commitProgress.stallLimit(stallMs);
-      // Check for a majority first, so that a refused import leaves no images behind.
-      await cluster.parts.consensus.read(timeoutMs);
-      await importImages(cluster, file, notes);
-      return await importNotes(cluster, notes, { mark, timeoutMs, progress });
+      this.#previewed = null;
+      return { notes: await compareBackup(cluster, await this.#notesToPreview(path), mark) };
     });
+  }
+
+  read(path: string, note: NoteId): Promise<Results['backup.read']> {
+    return this.#options.work.run('reading', async () => {
+      const { summaryIn } = await import('./import/backup-import.ts');
+      const notes = await this.#notesToPreview(path);
+      return { title: summaryIn(notes, note).title, text: notes.note(note)?.text ?? '' };
+    });
+  }
+
+  import(path: string, { mark, only, share, stallMs }: ImportChoices): Promise<ImportResult> {
+    return this.#options.work.run('reading', async () => {
+      const { importBackup } = await import('./import/backup-import.ts');
+      const { lifecycle, directory, work } = this.#options;
+      const cluster = lifecycle.requireCluster();
+      const { file, description } = await openBackup(path, directory);
+      requireKeptPrivate(description, directory, share);
+      this.#previewed = null;
+      const notes = await this.#notesIn(file);
+      const timeoutMs = cluster.parts.commitProgress.stallLimit(stallMs);
+      return await importBackup(cluster, file, notes, { mark, only, timeoutMs, progress: work.progress('importing') });
+    });
+  }
+
+  /** Keeps the notes in memory for a while, so that someone can page through a large backup without waiting. */
+  async #notesToPreview(path: string): Promise<NotesState> {
+    const { directory } = this.#options;
+    const kept = this.#previewed?.path === path ? this.#previewed.notes : null;
+    const notes = kept ?? (await this.#notesIn((await openBackup(path, directory)).file));
+    this.#previewed = { path, notes };
+    this.#previewTimer?.cancel();
+    this.#previewTimer = directory.clock.after(previewMs, () => (this.#previewed = null)).unref();
+    return notes;
   }
 
   #notesIn(file: BackupFile): Promise<NotesState> {
     return notesIn(file, this.#options.directory.clock, (done) =>
       this.#options.work.progress('reading')(done, file.plainBytes),
     );
-  }
-}
-
-/** Imports the images that the notes currently use. History is not imported, so images in earlier versions are skipped. */
-async function importImages({ parts }: Cluster, file: BackupFile, notes: NotesState): Promise<void> {
-  const shown = await collectReferences(parts.clock, referencesInTexts(notes));
-  for await (const [content, described] of attachmentsOf(file)) {
-    if (shown.has(described.name)) await parts.attachments.add(content, described);
   }
 }

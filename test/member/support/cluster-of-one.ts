@@ -38,7 +38,8 @@ export function clusterOfOne(notes: NotesState, refuse: (command: Command) => Ap
       clock: systemClock,
       random: systemRandomness,
       notes,
-      consensus: { read: () => Promise.resolve() },
+      // Histories need a real member: see backup-import.test.ts.
+      consensus: { read: () => Promise.resolve(), run: () => Promise.resolve({ outcome: { type: 'applied' } }) },
       images: { addFile: identifyFile },
       documents: {
         isWaiting: () => false,

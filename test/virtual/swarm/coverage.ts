@@ -32,6 +32,8 @@ type ReadOnlyMethod =
   | 'files.space'
   | 'images.check'
   | 'backup.inspect'
+  | 'backup.compare'
+  | 'backup.read'
   | 'copies.open'
   | 'reviews.plan'
   | 'visits.preview'

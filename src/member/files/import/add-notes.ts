@@ -34,6 +34,12 @@ export interface IncomingNote extends NoteLookup {
   /** Called if the note is added even though the note `title` seems to be an earlier import of it. */
   readonly resembles?: (title: string) => void;
   readonly created?: (title: string, isChanged: boolean) => void;
+  /** False if links with this title open another note of the import. */
+  readonly isLinkTarget?: boolean;
+  /** Runs on the new, empty note. An interrupted import runs it again until the text is complete. */
+  readonly beforeText?: (note: NoteId) => Promise<void>;
+  /** Runs once the text is committed, and again whenever the import is repeated and finds the note unchanged. */
+  readonly afterText?: (note: NoteId) => Promise<void>;
 }
 
 /** How many notes may be awaiting a commit at once. */
@@ -117,7 +123,8 @@ class NoteAdder {
     let title = mayExist ? await this.#existing.find(incoming, text) : null;
     if (title !== null) this.#count('skipped');
     for (let attempt = 0; title === null; attempt += 1) title = this.#claim(incoming, text, attempt);
-    if (titleKey(title) !== titleKey(wanted)) this.#newTitles.set(titleKey(wanted), title);
+    if (incoming.isLinkTarget !== false && titleKey(title) !== titleKey(wanted))
+      this.#newTitles.set(titleKey(wanted), title);
   }
 
   /** Returns the title, or null if it belongs to another note, in the cluster or in this import. */
@@ -134,7 +141,7 @@ class NoteAdder {
 
   async #add(incoming: IncomingNote): Promise<void> {
     const target = this.#targets.get(incoming);
-    if (target === undefined) return;
+    if (target === undefined) return await this.#complete(incoming);
     const text = await incoming.text();
     if (text === null) return;
     const finalText = this.#finalText(incoming, text);
@@ -149,16 +156,25 @@ class NoteAdder {
     );
   }
 
+  /** An earlier import may have stopped right after the note's text. */
+  async #complete(incoming: IncomingNote): Promise<void> {
+    if (incoming.afterText === undefined) return;
+    const note = this.#existing.untouchedImportOf(incoming, (await incoming.text()) ?? '');
+    if (note !== undefined) await incoming.afterText(note);
+  }
+
   async #write(incoming: IncomingNote, { title, unfinished, seen }: ImportTarget, text: string): Promise<void> {
     const { clock, self, documents } = this.#cluster.parts;
     // Always give the note an explicit date, even if it is now, because that stops windows from marking it as unread.
     const dateMs = incoming.dateMs ?? clock.dateMs();
     const note = unfinished ?? (await this.#create(importedId(incoming.origin, { title, text }, self), title, dateMs));
+    await incoming.beforeText?.(note);
     const beginning = documents.use(note).text.toString();
     const merged = documents.withChangesSince(note, seen, text);
     const from = merged.startsWith(beginning) ? beginning.length : 0;
     const rest = { from, to: beginning.length, insert: merged.slice(from) };
     if (rest.insert !== '') await documents.edit(note, [rest], this.#options.timeoutMs, { atMs: dateMs, shares: true });
+    await incoming.afterText?.(note);
   }
 
   /**

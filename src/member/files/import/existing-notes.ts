@@ -84,6 +84,20 @@ export class ExistingNotes {
     return null;
   }
 
+  /** Returns the note that `sought` is another version of, if any. */
+  counterpartOf({ original, origin }: NoteLookup): NoteId | null {
+    if (original !== undefined && this.#textOf(original) !== undefined) return original;
+    return this.#byOrigin.get(origin)?.[0]?.note ?? null;
+  }
+
+  /** Returns the note that an earlier import made from `text`, unless someone has changed it since. */
+  untouchedImportOf({ origin }: NoteLookup, text: string): NoteId | undefined {
+    return this.#byOrigin
+      .get(origin)
+      ?.find((known) => this.#hasAny(known.note, [text]) && isUnchangedSinceImport(known.note, this.#contentOf(known)))
+      ?.note;
+  }
+
   /**
    * Returns the title of a note that may have come from a Word file, although `find` cannot be sure. Either the note has been edited
    * since, or 0.7 imported it, which derived the origin from the converted text instead of the file.

@@ -1,28 +1,15 @@
 import type { ImportPreview, ImportReport } from '../../../api/contract.ts';
-import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { fileError } from '../../shared/file-errors.ts';
-import { addNotes, type ImportResult, type ImportOptions, type IncomingNote } from './add-notes.ts';
+import { addNotes, type ImportOptions, type IncomingNote } from './add-notes.ts';
 import { LegacyImports } from './legacy-imports.ts';
 import { FolderNotes, type FolderNote } from './folder-notes.ts';
 import { withFolderTag } from './folder-tags.ts';
-import { originOf } from './imported-ids.ts';
 import { openSource } from './sources/open-source.ts';
 import { importWordNote, isWordFile, readWordNote } from './word-import.ts';
 
 export interface FolderImportOptions extends ImportOptions {
   readonly folderTags?: boolean;
-}
-
-/** Adds the notes of a backup, in the order of their last change. Throws like `addNotes`. */
-export function importNotes(cluster: Cluster, source: NotesState, options: ImportOptions): Promise<ImportResult> {
-  const notes = source.notes().map(({ note, title }) => ({
-    title,
-    origin: originOf(note),
-    original: note,
-    text: () => Promise.resolve(source.note(note)?.text ?? null),
-  }));
-  return addNotes(cluster, notes.reverse(), options);
 }
 
 /** Throws like `withFolder`. */

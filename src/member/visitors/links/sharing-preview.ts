@@ -76,7 +76,7 @@ async function notesAfter(parts: SharingPreviewParts, step: SharingStep): Promis
     case 'new-notes':
       return added(parts, step.notes);
     case 'import-backup':
-      return added(parts, fromBackup(parts, step.path));
+      return added(parts, fromBackup(parts, step.path, step.notes));
     case 'import': {
       const { readFolder } = await import('../../files/import/note-import.ts');
       return added(parts, readFolder(step.path, step.folderTags ?? false));
@@ -135,9 +135,15 @@ function fromBin({ notes, documents, noteList }: SharingPreviewParts, wanted: re
   });
 }
 
-async function* fromBackup({ storage, clock }: SharingPreviewParts, path: string): AsyncGenerator<AddedText> {
+async function* fromBackup(
+  { storage, clock }: SharingPreviewParts,
+  path: string,
+  only: readonly NoteId[] | undefined,
+): AsyncGenerator<AddedText> {
   const source = await notesIn((await openBackup(path, storage)).file, clock);
-  for (const { note, title } of source.notes()) yield { title, text: source.note(note)?.text ?? '' };
+  const chosen = only && new Set(only);
+  for (const { note, title } of source.notes((each) => chosen?.has(each) ?? true))
+    yield { title, text: source.note(note)?.text ?? '' };
 }
 
 async function tagsOf({ clock }: SharingPreviewParts, text: Text | string): Promise<readonly string[]> {
