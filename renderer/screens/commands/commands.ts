@@ -25,6 +25,7 @@ import { isMac, isShortcut, shortcutName } from '../../ui/input/shortcuts.ts';
 import { changeEach, duplicateOf } from '../../state/organizing/note-actions.ts';
 import { authorsToggle } from '../../state/notes/authors-toggle.svelte.ts';
 import { seenComments } from '../../state/notes/seen-comments.svelte.ts';
+import { whatStaysBehind } from '../../state/notes/stays-behind.ts';
 import { startSuggesting } from './start-suggesting.ts';
 import { decideSuggestion, goToSuggestion } from './suggestion-keys.ts';
 import { focusNextRegion, toggleSidebar } from './window-parts.ts';
@@ -149,7 +150,9 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
     icon: 'copy',
     run: onNote(async (note, app) => {
       const copy = await duplicateOf(app, note);
-      if (copy !== null) await createNote(app, { ...copy, cursor: 'title' });
+      if (copy === null) return;
+      await createNote(app, { ...copy, cursor: 'title' });
+      app.toast.show(`${i18n.messages.groups.duplicated} ${whatStaysBehind('copy')}`);
     }),
   },
   tag: { icon: 'tag', run: inText(beginTag) },

@@ -34,6 +34,11 @@ export class OpenedFilesState {
     return this.#backup;
   }
 
+  /** Throws MemberError. */
+  async open(ticket: string): Promise<void> {
+    this.#backup = { ticket, backup: await this.#connection.call('backup.inspect', { path: ticket }) };
+  }
+
   close(): void {
     this.#backup = null;
   }
@@ -58,9 +63,7 @@ export class OpenedFilesState {
   async #take(): Promise<void> {
     try {
       const file = await this.#shell.takeOpenedBackup();
-      if (file === null) return;
-      const backup = await this.#connection.call('backup.inspect', { path: file.ticket });
-      this.#backup = { ticket: file.ticket, backup };
+      if (file !== null) await this.open(file.ticket);
     } catch (error) {
       this.#toast.show(i18n.messages.failures[failureCode(error)]);
     }

@@ -1,19 +1,15 @@
-/** Copies notes to another group: title, text, comments and attachments. The history stays behind, because it holds deleted text. */
+/** Copies and moves notes to another group. `staysBehind` lists what they lose, which includes all deleted text. */
 import { attachmentAddress, attachmentsIn } from '../../../src/api/attachments/attachments.ts';
+import type { Carried } from '../../../src/notes/whole-note.ts';
 import { MemberError, type Member } from '../../client/rpc.ts';
 
 export interface CopySource {
-  readonly member: Member<'notes.read' | 'files.check'>;
+  readonly member: Member<'notes.list' | 'notes.read' | 'files.check'>;
   /** Returns a `path` from which the target can read one of the source's attachments. */
   pathOf(attachment: string): Promise<string>;
 }
 
-export type CopyTarget = Member<'files.add' | 'notes.create' | 'notes.edit' | 'notes.delete'>;
-
-interface NoteContent {
-  readonly title: string;
-  readonly text: string;
-}
+export type CopyTarget = Member<'files.add' | 'notes.create' | 'notes.edit' | 'notes.pin' | 'notes.delete'>;
 
 /** A copy needs no majority, so it does not wait for one. */
 const noWait = { timeoutMs: 1 };
@@ -24,14 +20,23 @@ const noWait = { timeoutMs: 1 };
  * @throws MemberError, with `attachment-missing` if this laptop lacks one of the attachments
  */
 export async function copyNotes(notes: readonly string[], source: CopySource, target: CopyTarget): Promise<string[]> {
-  const contents = await readNotes(notes, source);
+  const contents = (await readNotes(notes, source)).map((content) => ({ ...content, pinned: false }));
+  return await addNotes(contents, source, target);
+}
+
+async function addNotes(
+  contents: readonly Carried<'move'>[],
+  source: CopySource,
+  target: CopyTarget,
+): Promise<string[]> {
   const newNames = await copyAttachments(contents, source, target);
   const copies: string[] = [];
   try {
-    for (const { title, text } of contents) {
+    for (const { title, text, pinned } of contents) {
       const { note } = await target.call('notes.create', { title, ...noWait });
       copies.push(note);
       await target.call('notes.edit', { note, splices: [{ from: 0, to: 0, insert: withNames(text, newNames) }] });
+      if (pinned) await target.call('notes.pin', { note, pinned, ...noWait });
     }
   } catch (error) {
     await Promise.allSettled(copies.map((note) => target.call('notes.delete', { note, ...noWait })));
@@ -54,7 +59,10 @@ export async function moveNotes(
   target: CopyTarget,
 ): Promise<{ readonly copies: string[]; readonly outcome: MoveOutcome }> {
   const before = await readNotes(notes, source);
-  const copies = await copyNotes(notes, source, target);
+  const listed = await source.member.call('notes.list', {});
+  const pins = new Set(listed.notes.flatMap(({ note, pinned }) => (pinned ? note : [])));
+  const contents = before.map((content, index) => ({ ...content, pinned: pins.has(notes[index] ?? '') }));
+  const copies = await addNotes(contents, source, target);
   try {
     const after = await readNotes(notes, source);
     const isSame = after.every(
@@ -68,13 +76,13 @@ export async function moveNotes(
   }
 }
 
-function readNotes(notes: readonly string[], { member }: CopySource): Promise<NoteContent[]> {
+function readNotes(notes: readonly string[], { member }: CopySource): Promise<Carried<'copy'>[]> {
   return Promise.all(notes.map((note) => member.call('notes.read', { note, local: true })));
 }
 
 /** Returns the name of each attachment in the target. */
 async function copyAttachments(
-  contents: readonly NoteContent[],
+  contents: readonly Carried<'copy'>[],
   source: CopySource,
   target: CopyTarget,
 ): Promise<ReadonlyMap<string, string>> {

@@ -1,5 +1,6 @@
 /** Duplicates a note, and pins or deletes many notes. */
 import { withSuffix } from '../../../src/notes/text/names.ts';
+import type { Carried } from '../../../src/notes/whole-note.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import type { SharesState } from '../notes/shares-state.svelte.ts';
@@ -18,10 +19,7 @@ const notesAtOnce = 16;
  * Returns the contents for a duplicate, or null if the user declines to share it with visitors. It gets a different
  * title, so that links still point to the original.
  */
-export async function duplicateOf(
-  sources: DuplicateSources,
-  note: string,
-): Promise<{ title: string; text: string } | null> {
+export async function duplicateOf(sources: DuplicateSources, note: string): Promise<Carried<'copy'> | null> {
   const { connection, openNotes, shares } = sources;
   const original = await connection.call('notes.read', { note, local: true });
   const { list, notes: words } = i18n.messages;

@@ -1,6 +1,7 @@
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { writeNote } from '../../member/support/notes.ts';
 import { checkScreen } from '../support/appearance.ts';
 import type { DesktopApp } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';
@@ -61,32 +62,59 @@ describe('a backup', () => {
     await bo.untilCommitted('two tents and pegs');
   });
 
-  it('restores only deleted notes when it is imported', async () => {
+  it('offers the notes that are missing or different, with a preview', async () => {
     await ana.chooseInDialogs(file);
-    const importAll = async (): Promise<void> => {
+    const offered = async (state: string): Promise<void> => {
       await ana.get('nav-settings').click();
       await ana.get('import-backup').click();
-      await ana.get('confirm-button').click();
-      await ana.get('confirm-dialog').waitFor({ state: 'detached' });
+      await ana.get('backup-note').filter({ hasText: state }).waitFor();
+      await ana.get('preview-note').click();
+      await ana.get('backup-preview').filter({ hasText: 'two tents' }).waitFor();
     };
-    await importAll();
-    await outcome(ana, '0 notes were imported. 1 note was already here.');
+    await ana.openNote('Camp');
+    await ana.type(' and a stove');
+    await ana.get('note-item').filter({ hasText: 'stove' }).waitFor();
+    await offered('Different here');
+    expect(await ana.get('confirm-button').isDisabled()).toBe(true);
+    await checkScreen(ana, 'backup-notes');
+    await ana.get('cancel-button').click();
+
     await ana.openNote('Camp');
     await ana.chooseInMenu('delete-note');
     await ana.get('notes-empty').waitFor();
-    await importAll();
+    await offered('Missing here');
+    await ana.get('confirm-button').click();
     await outcome(ana, '1 note was imported.');
     await ana.openNote('Camp');
     await ana.untilText('two tents');
+  });
+
+  it('of private notes is restored as private notes, even from within a group', async () => {
+    const path = desktop.file('private.raftpad');
+    const old = await desktop.members.start({ name: 'Old laptop', listen: 'none' });
+    await old.call('create', { clusterName: 'Private' });
+    await writeNote(old, 'Appraisals', 'A raise');
+    await old.call('backup.save', { path });
+
+    const app = await desktop.start('New', '--no-mdns');
+    await app.createCluster('Team', 'Chen');
+    await app.chooseInDialogs(path);
+    await app.get('nav-settings').click();
+    await app.get('import-backup').click();
+    await app.get('confirm-dialog').filter({ hasText: 'Restore your private notes?' }).waitFor();
+    await checkScreen(app, 'restore-private');
+    await app.get('confirm-button').click();
+    await app.get('note-item').filter({ hasText: 'Appraisals' }).click();
+    await app.page.getByText('by Old laptop').waitFor();
+    expect(await app.get('sidebar').innerText()).toContain('Private');
   });
 
   it('can be opened from the file manager', async () => {
     await ana.electron.evaluate(({ app }, path) => {
       app.emit('second-instance', {}, ['/usr/bin/raftpad', path], '/');
     }, file);
-    await ana.get('backup-facts').filter({ hasText: 'Field team' }).waitFor();
-    await ana.get('confirm-button').click();
-    await ana.page.getByText('0 notes were imported. 1 note was already here.').waitFor();
+    await ana.get('confirm-dialog').filter({ hasText: 'Field team' }).waitFor();
+    await ana.get('nothing-to-import').waitFor();
   });
 
   it('is offered after a few days, and then made of every group in the chosen folder', async () => {

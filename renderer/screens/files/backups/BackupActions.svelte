@@ -9,7 +9,7 @@
   import type { ChosenBackup } from '../../../state/files/opened-files-state.svelte.ts';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import BackupProgress from './BackupProgress.svelte';
-  import ImportDialog from './ImportDialog.svelte';
+  import OpenedBackup from './OpenedBackup.svelte';
 
   type Done =
     | { readonly type: 'saved'; readonly name: string; readonly result: Results['backup.save'] }
@@ -125,10 +125,10 @@
   </ConfirmDialog>
 {/if}
 
-{#if chosen !== null}
-  <ImportDialog
+{#if chosen !== null && app.member.status !== null}
+  <OpenedBackup
     file={chosen}
-    {clusterName}
+    status={app.member.status}
     ondone={(text: string) => (done = { type: 'imported', text })}
     onclose={() => (chosen = null)}
   />

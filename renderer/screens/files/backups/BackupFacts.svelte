@@ -8,8 +8,10 @@
 </script>
 
 <dl class="facts" data-testid="backup-facts">
-  <dt>{t.backup.cluster}</dt>
-  <dd>{backup.clusterName}</dd>
+  {#if backup.isPrivate !== true}
+    <dt>{t.backup.cluster}</dt>
+    <dd>{backup.clusterName}</dd>
+  {/if}
   <dt>{t.backup.savedAt}</dt>
   <dd>{t.backup.savedBy(i18n.time(backup.savedAtMs), backup.savedBy)}</dd>
   <dt>{t.backup.contents}</dt>
@@ -20,8 +22,10 @@
       ...(backup.files > 0 ? [t.chips.count(backup.files)] : []),
     ])}
   </dd>
-  <dt>{t.backup.members}</dt>
-  <dd>{i18n.list(backup.members)}</dd>
+  {#if backup.isPrivate !== true}
+    <dt>{t.backup.members}</dt>
+    <dd>{i18n.list(backup.members)}</dd>
+  {/if}
 </dl>
 {#if backup.missing !== null}<p>{t.backup.missing}</p>{/if}
 

@@ -1,10 +1,14 @@
-<!-- Asks whether to import a backup's notes into the current group. -->
+<!-- Lists the notes of a backup that are missing or different, and imports the chosen ones into the current group. -->
 <script lang="ts">
+  import { onMount } from 'svelte';
+  import { SvelteSet } from 'svelte/reactivity';
+  import type { BackupNoteLine } from '../../../../src/api/import-export/backups.ts';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import type { ChosenBackup } from '../../../state/files/opened-files-state.svelte.ts';
-  import BackupFacts from './BackupFacts.svelte';
+  import { whatStaysBehind } from '../../../state/notes/stays-behind.ts';
+  import BackupNotes from './BackupNotes.svelte';
   import BackupProgress from './BackupProgress.svelte';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
 
@@ -18,28 +22,57 @@
   let { file, clusterName, ondone, onclose }: Props = $props();
   const app = useApp();
   const t = $derived(i18n.messages.backup);
-  const importing = new Action();
+  const work = new Action();
+  const picked = new SvelteSet<string>();
+  let notes = $state.raw<readonly BackupNoteLine[] | null>(null);
+
+  onMount(() => void work.run(compare));
+
+  async function compare(): Promise<void> {
+    ({ notes } = await app.connection.call('backup.compare', { path: file.ticket, mark: t.mark }));
+    // Most notes that differ have simply been edited since, so nobody wants an old copy of each.
+    for (const { note, differsFrom } of notes) if (differsFrom === null) picked.add(note);
+  }
 
   async function importNotes(): Promise<void> {
-    await importing.run(async () => {
-      if (!(await app.shares.allows({ type: 'import-backup', path: file.ticket }))) return;
-      const params = { path: file.ticket, mark: t.mark };
-      const { imported, skipped } = await app.connection.call('backup.import', params);
-      ondone(skipped === 0 ? t.imported(imported) : `${t.imported(imported)} ${t.skipped(skipped)}`);
-      onclose();
-    });
+    const chosen = { path: file.ticket, notes: [...picked] };
+    if (!(await app.shares.allows({ type: 'import-backup', ...chosen }))) return;
+    const { imported, skipped } = await app.connection.call('backup.import', { ...chosen, mark: t.mark });
+    ondone(skipped === 0 ? t.imported(imported) : `${t.imported(imported)} ${t.skipped(skipped)}`);
+    onclose();
   }
+
+  const step = $derived.by(() => {
+    const { app: words } = i18n.messages;
+    if (notes === null) return { label: work.failure === null ? t.importAction(0) : words.tryAgain, run: compare };
+    if (notes.length === 0) return { label: words.close, run: () => Promise.resolve(onclose()) };
+    return { label: t.importAction(picked.size), run: importNotes };
+  });
 </script>
 
 <ConfirmDialog
   title={t.importTitle(file.backup.clusterName)}
-  confirmLabel={t.importAction}
-  action={importing}
+  confirmLabel={step.label}
+  cancelLabel={notes?.length === 0 ? null : i18n.messages.app.cancel}
+  action={work}
   danger={false}
-  onconfirm={() => void importNotes()}
+  disabled={notes !== null && notes.length > 0 && picked.size === 0}
+  onconfirm={() => void work.run(step.run)}
   {onclose}
 >
-  <BackupFacts backup={file.backup} />
-  <p>{t.importText(clusterName)}</p>
+  <p data-testid="backup-facts">
+    {t.origin(t.notes(file.backup.notes), i18n.time(file.backup.savedAtMs), file.backup.savedBy)}
+    {#if file.backup.missing !== null}<b>{t.missing}</b>{/if}
+  </p>
+  {#if notes?.length === 0}
+    <p data-testid="nothing-to-import">{t.nothingToImport}</p>
+  {:else if notes !== null}
+    <BackupNotes ticket={file.ticket} {notes} {picked} />
+    <p>
+      {#if !app.groups.isPrivate}{t.importAudience(clusterName)}{/if}
+      {t.addsNotes}
+      {whatStaysBehind('import')}
+    </p>
+  {/if}
   <BackupProgress />
 </ConfirmDialog>

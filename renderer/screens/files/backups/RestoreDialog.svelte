@@ -1,51 +1,87 @@
-<!-- Asks whether to start a new group with the notes of a backup. -->
+<!-- Asks whether to restore a backup, as a new group or as this laptop's private notes. -->
 <script lang="ts">
+  import { privateFolder } from '../../../../src/api/shell/groups.ts';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import type { ChosenBackup } from '../../../state/files/opened-files-state.svelte.ts';
   import BackupFacts from './BackupFacts.svelte';
   import BackupProgress from './BackupProgress.svelte';
+  import Choices from '../../../ui/Choices.svelte';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+
+  type Audience = 'private' | 'group';
 
   let { file, laptopName, onclose }: { file: ChosenBackup; laptopName: string; onclose: () => void } = $props();
   const app = useApp();
   const t = $derived(i18n.messages.backup);
+  const groups = $derived(i18n.messages.groups);
   const restoring = new Action();
   // svelte-ignore state_referenced_locally
   let clusterName = $state(file.backup.clusterName);
+  // If the backup does not say, a hasty Enter shares nothing.
+  // svelte-ignore state_referenced_locally
+  let audience = $state<Audience>(file.backup.isPrivate === false ? 'group' : 'private');
+  const isPrivate = $derived(audience === 'private');
+
+  async function restoreAsGroup(): Promise<void> {
+    const params = { path: file.ticket, clusterName: clusterName.trim(), name: laptopName };
+    await app.connection.call('backup.restore', params);
+    app.show('notes');
+  }
+
+  /** Private notes that already exist are kept, and the user picks what to add to them. */
+  async function restoreAsPrivate(): Promise<void> {
+    const member = app.groups.memberOf(privateFolder);
+    const ticket = await app.shell.shareBackup({ ticket: file.ticket });
+    const isEmpty = (await member.call('status', {})).phase.type === 'alone';
+    if (isEmpty) await member.call('backup.restore', { path: ticket, clusterName: groups.private, name: laptopName });
+    await app.closing.switchTo(privateFolder, isEmpty ? undefined : { type: 'backup', ticket });
+  }
 
   async function restore(): Promise<void> {
-    const isDone = await restoring.run(async () => {
-      const params = { path: file.ticket, clusterName: clusterName.trim(), name: laptopName };
-      await app.connection.call('backup.restore', params);
-      app.show('notes');
-    });
-    if (isDone) onclose();
+    if (await restoring.run(isPrivate ? restoreAsPrivate : restoreAsGroup)) onclose();
   }
 </script>
 
 <ConfirmDialog
-  title={t.restoreAsk(file.backup.clusterName)}
-  confirmLabel={t.restoreAction}
+  title={file.backup.isPrivate === true ? t.restorePrivate.title : t.restoreAsk(file.backup.clusterName)}
+  confirmLabel={isPrivate ? t.restorePrivate.action : t.restoreAction}
   action={restoring}
   danger={false}
-  disabled={clusterName.trim() === ''}
+  disabled={!isPrivate && clusterName.trim() === ''}
   onconfirm={() => void restore()}
   {onclose}
 >
   <BackupFacts backup={file.backup} />
-  <p>{t.restoreText}</p>
-  <div class="field">
-    <label for="restored-name">{t.restoreName}</label>
-    <input
-      id="restored-name"
-      class="input"
-      maxlength="80"
-      autocomplete="off"
-      data-testid="restored-name"
-      bind:value={clusterName}
+  {#if file.backup.isPrivate === null}
+    <Choices
+      label={t.restorePrivate.question}
+      choices={[
+        { value: 'private', name: t.restorePrivate.asPrivate, description: groups.onlyHere },
+        { value: 'group', name: t.restorePrivate.asGroup, description: t.restorePrivate.othersJoin },
+      ]}
+      current={audience}
+      columns={2}
+      testId="restore-as"
+      onchoose={(chosen: Audience) => (audience = chosen)}
     />
-  </div>
+  {/if}
+  {#if isPrivate}
+    <p>{t.restorePrivate.text}</p>
+  {:else}
+    <p>{t.restoreText}</p>
+    <div class="field">
+      <label for="restored-name">{t.restoreName}</label>
+      <input
+        id="restored-name"
+        class="input"
+        maxlength="80"
+        autocomplete="off"
+        data-testid="restored-name"
+        bind:value={clusterName}
+      />
+    </div>
+  {/if}
   <BackupProgress />
 </ConfirmDialog>

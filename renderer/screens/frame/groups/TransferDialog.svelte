@@ -7,6 +7,7 @@
   import { copyNotes, moveNotes } from '../../../state/group/copy-notes.ts';
   import type { NoteTransfer } from '../../../state/group/groups-state.svelte.ts';
   import { preparePrivateNotes } from '../../../state/group/private-notes.ts';
+  import { whatStaysBehind } from '../../../state/notes/stays-behind.ts';
   import { Action } from '../../../ui/action.svelte.ts';
   import Choices from '../../../ui/Choices.svelte';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
@@ -138,7 +139,7 @@
         onchoose={(folder: GroupFolder) => (chosen = folder)}
       />
     </div>
-    <p>{t.groups.historyStays}</p>
+    <p>{t.groups.included} {whatStaysBehind(type)}</p>
     {#if type === 'move' && work.failure !== null}
       <p><b>{t.groups.notMoved}</b></p>
     {:else if type === 'move'}

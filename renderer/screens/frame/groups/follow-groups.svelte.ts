@@ -40,7 +40,7 @@ function startAfresh(app: AppState): void {
 }
 
 function isReadyFor(app: AppState, { type }: Arrival, { phase }: MemberStatus): boolean {
-  if (type === 'write' || type === 'note') return phase.type === 'member';
+  if (type === 'write' || type === 'note' || type === 'backup') return phase.type === 'member';
   return type !== 'kept' || app.copies.lines.length > 0;
 }
 
@@ -61,6 +61,8 @@ async function arrive(app: AppState, arrival: Arrival, { phase }: MemberStatus):
       const [from, to] = arrival.place;
       return app.openNote(arrival.note, from === undefined || to === undefined ? undefined : [from, to]);
     }
+    case 'backup':
+      return await app.openedFiles.open(arrival.ticket);
     case 'join':
       return await join(app, arrival.link, arrival.laptopName);
     case 'invite':

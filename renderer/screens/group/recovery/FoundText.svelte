@@ -2,7 +2,7 @@
   import type { FoundTextLine } from '../../../../src/api/contract.ts';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import CopyButton from '../../shared/CopyButton.svelte';
-  import FoundDifferences from './FoundDifferences.svelte';
+  import TextDifferences from '../../shared/differences/TextDifferences.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
@@ -66,7 +66,7 @@
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div class="text" role="region" aria-label={title} tabindex="0">
     {#if whole !== null && present !== null}
-      <FoundDifferences {title} recovered={whole} {present} />
+      <TextDifferences {title} recovered={whole} {present} />
     {:else}
       {whole ?? text.excerpt}{whole === null && isCut ? '…' : ''}
     {/if}

@@ -85,6 +85,11 @@ it('a move deletes an original only if its copy is complete', async () => {
   expect((await moveNotes([note], source, after(write))).outcome).toBe('changed');
   expect((await moveNotes([note], { ...source, remove: fail }, target)).outcome).toBe('undeleted');
   expect(await notesOf(member)).toEqual([['Plan', expect.stringContaining('Pegs')]]);
-  expect((await moveNotes([note], source, target)).outcome).toBe('moved');
+  await member.call('notes.pin', { note, pinned: true });
+  const { copies, outcome } = await moveNotes([note], source, target);
+  expect(outcome).toBe('moved');
+  expect((await target.call('notes.list', {})).notes.filter(({ pinned }) => pinned)).toMatchObject([
+    { note: copies[0] },
+  ]);
   expect(await notesOf(member)).toEqual([]);
 });

@@ -1,8 +1,8 @@
-<!-- Shows recovered text as a diff against the group's version of the note. -->
+<!-- Shows text that was recovered, or read from a backup, as a diff against the group's version of the note. -->
 <script lang="ts">
   import { EditorState, Text } from '@codemirror/state';
   import { EditorView } from '@codemirror/view';
-  import { highlightDifferences } from '../../shared/differences/differences.ts';
+  import { highlightDifferences } from './differences.ts';
 
   let { title, recovered, present }: { title: string; recovered: string; present: string } = $props();
   let parent: HTMLDivElement;
