@@ -11,11 +11,10 @@ import { withoutCriticMarks } from '../text/critic-marks.ts';
 import type { Splice } from '../text/splices.ts';
 import { limits } from '../types.ts';
 import { hasSeen } from './version-vector.ts';
-import { lineDiffSplices } from './difference.ts';
 import type { EarlierLine } from './earlier-lines.ts';
-import { isMechanical, sameEdit } from './lines.ts';
+import { EvolvingText } from './evolving-text.ts';
+import { isMechanical, isRestore, sameEdit } from './lines.ts';
 import type { EditRef, LineId, StampedLine } from './lines.ts';
-import { pairEqualKeys } from './pair-lines.ts';
 import { linesOf } from './stamped-note.ts';
 import type { StampedNote } from './stamped-note.ts';
 
@@ -26,11 +25,12 @@ export interface DraftVersion {
   readonly back: readonly Splice[];
 }
 
-/** Beyond these limits, the oldest versions are combined. */
-export const versionLimits = { versions: 24, edits: 65, places: 100_000, textLength: 2 * limits.noteLength } as const;
-
-/** At most this many merges of one line get their own version. */
-const lastRound = 8;
+/**
+ * The size of the history that one merge can carry. Beyond it, the oldest versions are combined. Each version takes a log entry, so
+ * it is budgeted at 500 characters however little it changes.
+ */
+const textLength = 2 * limits.noteLength;
+export const versionLimits = { textLength, versions: textLength / 500, edits: 65, places: 100_000 } as const;
 
 /** A line being written or deleted. */
 interface LineEvent {
@@ -55,22 +55,12 @@ export function draftVersions(draft: StampedNote, committed: StampedNote | null)
   const unseen = [...earlier, ...lines].filter(({ stamp }) => !hasSeen(known, stamp));
   const rounds = inRounds(eventsOf(old, unseen, lines, earlier));
   const groups = rounds.flatMap((events) => grouped(events, committed?.text.length ?? 0)).flatMap(splitAtDeletedWords);
-  const order = orderOf(old, earlier, lines);
-  const texts = new Map<LineId, string | null>(old.map(({ id, text }) => [id, text]));
-  const present = (): Pick<StampedLine, 'id' | 'text'>[] =>
-    order.flatMap((id) => {
-      const text = texts.get(id) ?? null;
-      return text === null ? [] : [{ id, text }];
-    });
+  const text = new EvolvingText(orderOf(old, earlier, lines), old);
   const joined = groups.length - versionLimits.versions + 1;
   const kept = joined > 1 ? [groups.slice(0, joined).flat(), ...groups.slice(joined)] : groups;
-  let before: ReturnType<typeof present> | null = null;
   const versions = kept.map((events, i) => {
-    for (const { id, text } of events) texts.set(id, text);
-    const after = i === kept.length - 1 ? lines : present();
-    const back = before === null ? [] : splicesBetween(after, before);
-    before = after;
-    return { edits: events.flatMap(({ edit }) => edit ?? []), back };
+    const back = i > 0 && i === kept.length - 1 ? text.changesFrom(lines) : text.apply(events);
+    return { edits: events.flatMap(({ edit }) => edit ?? []), back: i === 0 ? [] : back };
   });
   return withinLimits(versions).map(({ edits, back }) => ({ edits: firstAndLast(edits), back }));
 }
@@ -89,7 +79,7 @@ function eventsOf(
   const events: LineEvent[] = [];
   const add = (id: LineId, text: string | null, edit: EditRef | null): void => {
     const previous = latest.get(id) ?? { text: null, atMs: 0, sequence: 0, round: 0 };
-    const round = Math.min(previous.round + Number(merged.delete(id)), lastRound);
+    const round = previous.round + Number(merged.delete(id));
     if (previous.text === text) return;
     const [was, is] = [bareLine(previous.text), bareLine(text)];
     const { start, end } = commonTextEnds(was, is);
@@ -120,20 +110,24 @@ const bareLine = (text: string | null): string => (text === null ? '' : `${witho
  * shut` is in round 1, which is dated at the end of round 0.
  */
 function inRounds(events: readonly LineEvent[]): LineEvent[][] {
-  const rounds = [events.filter(({ round }) => round === 0)];
-  for (let round = 1; events.some((event) => event.round === round); round += 1) {
-    const startMs = rounds.flat().reduce((latest, { edit }) => Math.max(latest, edit?.atMs ?? 0), 0);
-    const postponed = ({ edit, ...event }: LineEvent): LineEvent => ({
+  const rounds: LineEvent[][] = [[]];
+  for (const event of events) {
+    while (rounds.length <= event.round) rounds.push([]);
+    rounds[event.round]?.push(event);
+  }
+  let endMs = 0;
+  return rounds.map((round) => {
+    const startMs = endMs;
+    endMs = round.reduce((latest, { edit }) => Math.max(latest, edit?.atMs ?? 0), startMs);
+    return round.map(({ edit, ...event }) => ({
       ...event,
       edit: edit && { ...edit, atMs: Math.max(edit.atMs, startMs) },
       atMs: Math.max(event.atMs, startMs),
-    });
-    rounds.push(events.filter((event) => event.round === round).map(postponed));
-  }
-  return rounds;
+    }));
+  });
 }
 
-/** Begins a version after a pause, after an hour, and before a large deletion, like the revisions of the log. */
+/** Begins a version after a pause, after an hour, before a large deletion and around a restore, like the revisions of the log. */
 function grouped(events: readonly LineEvent[], committedLength: number): LineEvent[][] {
   const starts = new Set([0]);
   let [length, startMs] = [committedLength, events[0]?.atMs ?? 0];
@@ -144,7 +138,8 @@ function grouped(events: readonly LineEvent[], committedLength: number): LineEve
     const deleted = ofEdit.reduce((sum, { change }) => sum + change.to - change.from, 0);
     const growth = ofEdit.reduce((sum, { change }) => sum + change.length, -deleted);
     const isLater = !isWithinPause(atMs, events[i - 1]?.atMs ?? atMs) || atMs - startMs > limits.revisionMs;
-    if (isLater && atMs !== Infinity) {
+    const isAtRestore = isRestore(edit) || isRestore(events[i - 1]?.edit ?? null);
+    if ((isLater || isAtRestore) && atMs !== Infinity) {
       starts.add(i);
       [startMs, deletion] = [atMs, null];
     }
@@ -211,21 +206,6 @@ export function orderOf(
   const order: LineId[] = [];
   for (let id = below.get(null) ?? null; id !== null; id = below.get(id) ?? null) order.push(id);
   return order;
-}
-
-function splicesBetween(
-  from: readonly Pick<StampedLine, 'id' | 'text'>[],
-  to: readonly Pick<StampedLine, 'id' | 'text'>[],
-): Splice[] {
-  const pairs = pairEqualKeys(
-    from.map(({ id }) => id),
-    to.map(({ id }) => id),
-  );
-  return lineDiffSplices(
-    from.map(({ text }) => text),
-    to.map(({ text }) => text),
-    pairs,
-  );
 }
 
 function withinLimits(versions: readonly DraftVersion[]): DraftVersion[] {

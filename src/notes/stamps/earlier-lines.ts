@@ -2,7 +2,7 @@
 import { commonTextEnds } from '../text/common-ends.ts';
 import { limits } from '../types.ts';
 import type { Stamp } from './version-vector.ts';
-import { isMechanical, type EditRef, type LineId, type StampedLine } from './lines.ts';
+import { isMechanical, isRestore, type EditRef, type LineId, type StampedLine } from './lines.ts';
 
 export interface EarlierLine extends StampedLine {
   /**
@@ -27,6 +27,7 @@ const fewWords = 20;
 export function isWorthKeeping(line: StampedLine, { stamp, edit, text }: StampedLine): boolean {
   if (line.stamp.writer !== stamp.writer || edit === null || line.edit?.editor !== edit.editor) return true;
   if (line.edit.visitor !== edit.visitor || isMechanical(edit) || isMechanical(line.edit)) return true;
+  if (isRestore(edit) || isRestore(line.edit)) return true;
   const { start, end } = commonTextEnds(line.text, text);
   return Math.abs(edit.atMs - line.edit.atMs) >= pauseMs || line.text.length - start - end >= fewWords;
 }

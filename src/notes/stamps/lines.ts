@@ -23,6 +23,13 @@ export function isMechanical(edit: EditRef | null): boolean {
   return edit?.sequence === mechanicalSequence;
 }
 
+/** Reserved for a draft's edits that restore earlier text, which get a version of their own. Sorts after all other edits. */
+export const restoreSequence = 2 ** 48 - 1;
+
+export function isRestore(edit: EditRef | null): boolean {
+  return edit?.sequence === restoreSequence;
+}
+
 /** The last change of a line or title. */
 export interface Stamped {
   readonly stamp: Stamp;

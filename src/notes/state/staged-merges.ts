@@ -2,6 +2,7 @@ import { ByteReader } from '../encoding/byte-reader.ts';
 import { ByteWriter } from '../encoding/byte-writer.ts';
 import { Hasher } from '../encoding/hash128.ts';
 import type { Hash128 } from '../encoding/hash128.ts';
+import { versionLimits } from '../stamps/draft-versions.ts';
 import { draftLimits } from '../stamps/encoding.ts';
 import { limits } from '../types.ts';
 import type { ApplyContext, Command, NoEffectReason, NoteId } from '../types.ts';
@@ -36,6 +37,7 @@ export class StagedMerges {
   add(
     command: StagedPart,
     { index, member }: ApplyContext,
+    maxVersions: number = versionLimits.versions,
   ): { data: Uint8Array; indexes: number[] } | NoEffectReason | null {
     const { note, delta, part, parts, data } = command;
     const earlier = this.#merges.find((each) => each.member === member && each.note === note);
@@ -46,7 +48,7 @@ export class StagedMerges {
     if (part !== before.length) return 'edit-out-of-order';
     // Copy `data`, because it may be a view of a much larger buffer.
     const merge = { member, note, delta, parts, received: [...before, { index, data: new Uint8Array(data) }] };
-    const refusal = faultOf(merge);
+    const refusal = faultOf(merge, maxVersions);
     if (refusal !== null) return refusal;
     if (merge.received.length === parts) return joined(merge);
     this.#merges = [...this.#merges, merge];
@@ -57,7 +59,7 @@ export class StagedMerges {
   /** Adds a merge from a snapshot. Returns the reason for a rejection, or null. */
   restore(merge: StagedMerge): NoEffectReason | null {
     this.#merges = [...this.#merges, merge];
-    return faultOf(merge) ?? (this.#fits() ? null : 'too-large');
+    return faultOf(merge, versionLimits.versions) ?? (this.#fits() ? null : 'too-large');
   }
 
   /** The delta's hash already covers the parts' bytes. */
@@ -80,7 +82,7 @@ export function* stagedBlocks(block: ByteWriter, merge: StagedMerge): Generator<
 /** Parses the output of `stagedBlocks`, receiving one block per `yield`. */
 export function* parseStaged(): Generator<void, StagedMerge, Uint8Array> {
   const head = new ByteReader(yield);
-  const [member, note, delta, parts] = [head.text(), head.text(), head.number(), head.number(limits.mergeParts)];
+  const [member, note, delta, parts] = [head.text(), head.text(), head.number(), head.number(versionLimits.versions)];
   const indexes: number[] = [];
   while (!head.atEnd && indexes.length < parts - 1) indexes.push(head.number());
   head.end();
@@ -97,12 +99,14 @@ function headOf(block: ByteWriter, { member, note, delta, parts, received }: Sta
   return block.view();
 }
 
-function faultOf(merge: StagedMerge): NoEffectReason | null {
+/** Each version of a merge takes a part, so it may have more parts than its size requires. */
+function faultOf(merge: StagedMerge, maxVersions: number): NoEffectReason | null {
   const { member, note, delta, parts, received } = merge;
   if (!isValidId(member) || !isValidId(note)) return 'bad-id';
   if (!Number.isSafeInteger(delta) || delta < 0 || !Number.isInteger(parts) || parts < received.length)
     return 'bad-command';
-  const isTooLarge = parts > limits.mergeParts || received.some(({ data }) => data.length > mergePartBytes);
+  const isTooLarge =
+    parts > Math.max(limits.mergeParts, maxVersions) || received.some(({ data }) => data.length > mergePartBytes);
   return isTooLarge || sizeOf(merge) > draftLimits.bytes ? 'too-large' : null;
 }
 
