@@ -36,7 +36,7 @@ export class DraftMode {
     draft.take({ commands: commands.slice(0, steps), sent }, writer, true);
     draft.waiting.resume(
       0,
-      commands.slice(steps).filter(({ type }) => type !== 'begin-revision'),
+      commands.slice(steps).filter((each) => each.type !== 'begin-revision' || each.visitor === undefined),
     );
     const positions = isPrivate ? PositionalEdits.of({ commands, sent }) : null;
     const held = { draft, settledBefore };

@@ -366,7 +366,10 @@ export class NoteSession {
     const parsed = changesFromSplices(splices, this.text.length);
     if (parsed.type === 'invalid') return { type: 'refused', reason: 'bad-change', message: parsed.message };
     const result = this.#state.document.edit(parsed.changes);
-    if (beginsRevision && result.type === 'accepted') this.beginRevision(atMs);
+    if (beginsRevision && result.type === 'accepted') {
+      this.drafting.share();
+      this.#addText({ type: 'begin-revision' }, atMs);
+    }
     return this.#pushed(result, atMs);
   }
 
