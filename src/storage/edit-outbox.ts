@@ -4,7 +4,7 @@ import { makeDirectoryDurably, removeTemporaries } from './files/durable-file.ts
 import { DiskFullError, isDiskFull, OutboxDamagedError } from './errors.ts';
 import { nodeFiles } from './files/file-layer.ts';
 import type { FileLayer } from './files/file-layer.ts';
-import { createJournal, journalHeaderBytes, JournalWriter, scanJournal } from './files/journal-file.ts';
+import { createJournal, journalHeaderBytes, JournalWriter, salvageJournal, scanJournal } from './files/journal-file.ts';
 import type { ScannedJournal } from './files/journal-file.ts';
 import { GroupCommit } from './files/group-commit.ts';
 import { DiskSpace } from './files/disk-space.ts';
@@ -55,7 +55,7 @@ export async function openOutbox(
 }
 
 /**
- * Reads a damaged outbox up to the point of corruption, without modifying it. Do not send these edits, because later
+ * Reads the intact frames of an outbox that may be damaged, without modifying it. Do not send these edits, because later
  * changes to them may have been lost.
  */
 export async function salvageOutbox(
@@ -63,10 +63,9 @@ export async function salvageOutbox(
   files: FileLayer = nodeFiles,
 ): Promise<ReadonlyMap<string, Uint8Array>> {
   const live = new LiveEntries();
-  try {
-    await readJournal(join(directory, 'journal'), live, files);
-  } catch (error) {
-    if (!(error instanceof OutboxDamagedError)) throw error;
+  for (const record of await salvageJournal(join(directory, 'journal'), files)) {
+    const change = decode(record);
+    if (change !== null) live.apply(change);
   }
   return live.values;
 }

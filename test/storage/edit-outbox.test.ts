@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { DiskFullError, OutboxDamagedError, StorageFailedError } from '../../src/storage/errors.ts';
-import { openOutbox } from '../../src/storage/edit-outbox.ts';
+import { openOutbox, salvageOutbox } from '../../src/storage/edit-outbox.ts';
 import type { EditOutbox } from '../../src/storage/types.ts';
 import { failure, SimulatedDisk } from './support/simulated-disk.ts';
 import { seededRandom } from '../support/seeded-random.ts';
@@ -93,6 +93,31 @@ describe('the outbox', () => {
     writeFileSync(journal, bytes);
     await expect(openOutbox(directory)).rejects.toThrow(OutboxDamagedError);
     expect(readFileSync(journal)).toEqual(bytes);
+  });
+
+  it('salvages every frame that damage does not touch, even if it has lost its header', async () => {
+    const disk = new SimulatedDisk();
+    const path = '/outbox/journal';
+    const outbox = await openOutbox('/outbox', { files: disk });
+    const frames: { key: string; from: number; to: number }[] = [];
+    for (const key of 'abcd') {
+      const from = disk.contentOf(path).length;
+      await outbox.put(key, text(key.repeat(9)));
+      frames.push({ key, from, to: disk.contentOf(path).length });
+    }
+    const sound = disk.contentOf(path);
+    for (const length of [1, 30])
+      for (let start = 0; start + length <= sound.length; start += 1) {
+        const end = start + length;
+        disk.setContent(
+          path,
+          sound.map((byte, at) => (at >= start && at < end ? byte ^ 4 : byte)),
+        );
+        const untouched = frames.filter(({ from, to }) => to <= start || from >= end);
+        expect(await salvageOutbox('/outbox', disk), `${start} to ${end}`).toEqual(
+          new Map(untouched.map(({ key }) => [key, text(key.repeat(9))])),
+        );
+      }
   });
 
   it('rewrites the journal when most of it is obsolete', async () => {

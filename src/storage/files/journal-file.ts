@@ -12,7 +12,7 @@
  * frame.
  */
 import { randomBytes } from 'node:crypto';
-import { crc32c } from './crc32c.ts';
+import { crc32c, crc32cBefore } from './crc32c.ts';
 import { writeFileDurably } from './durable-file.ts';
 import { DiskFullError, isDiskFull, NewerFormatError, OutboxDamagedError } from '../errors.ts';
 import type { FileLayer, OpenFile } from './file-layer.ts';
@@ -130,10 +130,13 @@ export async function scanJournal(
             const couldBeUnfinishedWrite = isUnfinishedWrite(rest, end, salt);
             return { salt, end, tail: { reason: frame.reason, couldBeUnfinishedWrite } };
           }
-          case 'frame':
-            for (const record of splitRecords(path, end, frame.payload)) onRecord(record, end);
+          case 'frame': {
+            const records = splitRecords(frame.payload);
+            if (records === null) throw new OutboxDamagedError(path, end, 'a record does not fit its frame');
+            for (const record of records) onRecord(record, end);
             end += frameHeaderBytes + frame.payload.length;
             break;
+          }
           default: {
             const impossible: never = frame;
             throw new Error(`Unknown frame ${String(impossible)}`);
@@ -145,6 +148,53 @@ export async function scanJournal(
   } finally {
     await file.close();
   }
+}
+
+/**
+ * Returns the records of every intact frame of a damaged journal, oldest first. Changes nothing.
+ *
+ * @throws NewerFormatError
+ */
+export async function salvageJournal(path: string, files: FileLayer): Promise<Uint8Array[]> {
+  const file = await files.open(path, 'read');
+  const bytes = await file
+    .size()
+    .then((size) => readExactly(file, 0, size))
+    .finally(() => file.close());
+  const salt = saltOfDamaged(path, bytes);
+  const records: Uint8Array[] = [];
+  for (let at = journalHeaderBytes; salt !== null && at < bytes.length;) {
+    const frame = uncheckedFrame(bytes, at);
+    const isIntact = frame !== null && readFrame(bytes, at, bytes.length, salt).type === 'frame';
+    if (isIntact) for (const record of frame.records) records.push(record);
+    at = isIntact ? frame.end : at + 1;
+  }
+  return records;
+}
+
+/** Without a valid header, the salt is computed from a frame, and confirmed by the next frame or the end of the file. */
+function saltOfDamaged(path: string, bytes: Buffer): number | null {
+  try {
+    return readHeader(path, bytes.subarray(0, journalHeaderBytes));
+  } catch (error) {
+    if (!(error instanceof OutboxDamagedError)) throw error;
+  }
+  for (let at = journalHeaderBytes; at < bytes.length; at += 1) {
+    const end = uncheckedFrame(bytes, at)?.end;
+    if (end === undefined) continue;
+    const afterLength = crc32cBefore(bytes.subarray(at + frameHeaderBytes, end), bytes.readUInt32LE(at + 4));
+    const salt = crc32cBefore(bytes.subarray(at, at + 4), afterLength);
+    if (end === bytes.length || readFrame(bytes, end, bytes.length, salt).type === 'frame') return salt;
+  }
+  return null;
+}
+
+/** Returns null unless the lengths at `at` add up to a frame. This rules out nearly every position without a checksum. */
+function uncheckedFrame(bytes: Buffer, at: number): { records: Uint8Array[]; end: number } | null {
+  const start = at + frameHeaderBytes;
+  const end = start < bytes.length ? start + bytes.readUInt32LE(at) : Infinity;
+  const records = start < end && end <= bytes.length ? splitRecords(bytes.subarray(start, end)) : null;
+  return records && { records, end };
 }
 
 const chunkBytes = 1024 * 1024;
@@ -257,14 +307,14 @@ function frameChecksum(length: Uint8Array, payload: Uint8Array, salt: number): n
   return crc32c(payload, crc32c(length, salt));
 }
 
-function splitRecords(path: string, offset: number, payload: Uint8Array): Uint8Array[] {
-  const overrun = (): Error => new OutboxDamagedError(path, offset, 'a record exceeds its frame');
+/** Returns null unless the payload consists of whole records, none of them empty. */
+function splitRecords(payload: Uint8Array): Uint8Array[] | null {
   const view = new DataView(payload.buffer, payload.byteOffset, payload.byteLength);
   const records: Uint8Array[] = [];
   for (let at = 0; at < payload.length;) {
-    if (payload.length - at < 4) throw overrun();
+    if (payload.length - at < 4) return null;
     const length = view.getUint32(at, true);
-    if (length > payload.length - at - 4) throw overrun();
+    if (length === 0 || length > payload.length - at - 4) return null;
     records.push(payload.subarray(at + 4, at + 4 + length));
     at += 4 + length;
   }

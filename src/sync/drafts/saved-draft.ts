@@ -1,13 +1,15 @@
 /** A draft on disk: a whole version, followed by small records. The first byte of a record is its kind. */
+import type { ChangeSet } from '@codemirror/state';
 import { decodeDraft, draftLimits, encodeDraft } from '../../notes/stamps/encoding.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { applyStep } from '../../notes/stamps/steps.ts';
-import { parseChanges } from '../../notes/text/change-json.ts';
+import { parseChanges, parseChangesOfAnyLength } from '../../notes/text/change-json.ts';
 import { validAuthors } from '../../notes/text/edit-authors.ts';
 import { encodeDelta, applyDelta } from './byte-delta.ts';
 import type { DraftStep } from './messages.ts';
 
 const kinds = { whole: 1, delta: 2, steps: 3 } as const;
+const changesColumn = 5;
 
 export function encodeFullRecord(version: StampedNote): Uint8Array {
   return record(kinds.whole, encodeDraft(version));
@@ -31,13 +33,21 @@ export function replayRecords(records: readonly (Uint8Array | undefined)[]): Sta
   let version: StampedNote | null = null;
   for (const each of records) {
     if (each === undefined) return null;
-    version = afterRecord(version, each[0], each.subarray(1));
+    version = applyRecord(version, each);
     if (version === null) return null;
   }
   return version;
 }
 
-function afterRecord(version: StampedNote | null, kind: number | undefined, bytes: Uint8Array): StampedNote | null {
+/** Returns the changes in a record of steps, which can be read without the records before it. Other records have none. */
+export function changesInRecord(record: Uint8Array): ChangeSet[] {
+  const rows = record[0] === kinds.steps ? (parseRows(record.subarray(1)) ?? []) : [];
+  return rows.flatMap((row) => (Array.isArray(row) ? (parseChangesOfAnyLength(row[changesColumn]) ?? []) : []));
+}
+
+/** Returns null if the record is damaged, or needs an earlier version and there is none. */
+export function applyRecord(version: StampedNote | null, record: Uint8Array): StampedNote | null {
+  const [kind, bytes] = [record[0], record.subarray(1)];
   if (kind === kinds.whole) return decodeDraft(bytes);
   if (version === null) return null;
   if (kind === kinds.steps) return parseRows(bytes)?.reduce(afterRow, version) ?? null;

@@ -1,6 +1,7 @@
 import type { DocumentChange } from '../session/document-change.ts';
 import type { NoteCommand } from '../session/listed-commands.ts';
 import { remoteClientId } from '../session/local-document.ts';
+import { brokenDrafts } from '../session/broken-drafts.ts';
 import { NoteSession } from '../session/note-session.ts';
 import { savedSession, savedSessions, type OutboxEntries } from '../session/outbox-records.ts';
 import { savedText, savedTitle, soleSentEdit, unsentText, type LostEdits } from '../session/saved-session.ts';
@@ -80,6 +81,8 @@ export class NotesInUse {
       else this.#restoreNote(note, saved);
     }
     for (const [note, saved] of savedSessions(unsent)) this.#reportUnsent(note, saved);
+    for (const { note, title, text } of brokenDrafts(unsent))
+      if (text !== '') this.reportLost(note, title ?? this.document(note)?.title ?? '', { reason: 'damaged', text });
   }
 
   /**
