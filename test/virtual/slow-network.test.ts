@@ -57,6 +57,15 @@ it("waiting for a commit fails at the caller's timeout, or after ten seconds wit
   expect(await failsAfterMs('Alone')).toBeCloseTo(10_000, -3);
 });
 
+it('leaving waits for as long as unsent text makes progress', async () => {
+  const [laptop, note] = await slowGroup('follower');
+  await office.time.finish(laptop.call('notes.append', { note, text: longText }));
+  await office.time.finish(laptop.call('leave', {}));
+  const other = office.laptops.find((each) => each !== laptop)!;
+  const { text } = await office.time.finish(other.call('notes.read', { note }));
+  expect([text.length, laptop.member.foundTexts.list()]).toEqual([longText.length, []]);
+});
+
 it('leaving gives up within its timeout, including the wait for pending changes', async () => {
   const [laptop, note] = await slowGroup('follower');
   for (const other of office.laptops) if (other !== laptop) other.hardware.syncMs = () => 10_000;

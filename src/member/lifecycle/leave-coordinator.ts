@@ -14,6 +14,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { requireDiskSpace, nothingChangedError } from '../disk/disk-trial.ts';
 import { ApiError, messageOf, noClusterError } from '../errors.ts';
 import type { Removal } from '../cluster/membership/admissions.ts';
+import { deadlineOf } from '../shared/time-limits.ts';
 import { keptCopyOfRejoin, withKeptCopy, type SelfRepair } from './repair/self-repair.ts';
 import type { CurrentCluster, MemberParts } from './current-cluster.ts';
 import { saveFoundTexts } from './found/save-found-texts.ts';
@@ -21,8 +22,8 @@ import { waitUntil } from './rejoin/wait-until.ts';
 
 /** The streams stay open for this long, so that the last messages about the removal still arrive. */
 const lingerMs = 400;
-/** How long leaving waits for pending changes. Any text that is still pending afterwards is saved as recovered text. */
-const pendingChangesMs = 5_000;
+/** The share of the timeout for which pending changes may stall. The rest is kept for the removal. */
+const stallShare = 0.8;
 /**
  * Just enough for `member.json` and a few folders. Leaving must work on a nearly full disk, so that the archive can
  * then be deleted.
@@ -62,7 +63,7 @@ export class LeaveCoordinator {
   async leaveNow({ force, timeoutMs }: Departure): Promise<string> {
     const { cluster } = this.#current;
     if (cluster === null) return await this.#leaveDuringRepair();
-    const waitedMs = force ? 0 : await commitPendingChanges(cluster, Math.min(timeoutMs / 2, pendingChangesMs));
+    const stalledMs = force ? 0 : await commitPendingChanges(cluster, timeoutMs * stallShare);
     if (!force) await cluster.parts.images.handOver(timeoutMs);
     await requireDiskSpace(this.#parts.directory, bytesToLeave(cluster));
     this.#isLeaving = true;
@@ -70,7 +71,7 @@ export class LeaveCoordinator {
     try {
       const leaving = this.#membersToRemove(cluster);
       if (leaving.length > 0) {
-        await cluster.remove(leaving, Math.max(1, timeoutMs - waitedMs)).catch((error: unknown) => {
+        await cluster.remove(leaving, Math.max(1, timeoutMs - stalledMs)).catch((error: unknown) => {
           // The removal may have committed even if the response was lost. An observer can always leave, because no
           // majority depends on it.
           if (!force && !this.#wasRemoved && !cluster.isObserver()) throw error;
@@ -215,17 +216,16 @@ export class LeaveCoordinator {
 }
 
 /**
- * Waits for this laptop's changes, and returns how long that took. A change can span several commands, and the removal
- * could otherwise be committed between them.
+ * Waits for this laptop's changes until they stall for `stallMs`, and returns the time since they last made progress. A change
+ * can span several commands, and the removal could otherwise be committed between them. Any text that is still pending
+ * afterwards is saved as recovered text.
  */
-async function commitPendingChanges({ parts }: Cluster, limitMs: number): Promise<number> {
-  const { clock, consensus, documents } = parts;
-  const startMs = clock.awakeMs();
-  const waitedMs = (): number => Math.round(clock.awakeMs() - startMs);
-  const isOver = (): boolean =>
-    documents.waitingCount() === 0 || consensus.status().leader === null || waitedMs() >= limitMs;
-  if (!isOver()) await waitUntil(parts, isOver);
-  return waitedMs();
+async function commitPendingChanges({ parts }: Cluster, stallMs: number): Promise<number> {
+  const { clock, commitProgress, consensus, documents } = parts;
+  if (documents.waitingCount() === 0 || consensus.status().leader === null) return 0;
+  const [limit, startMs] = [commitProgress.stallLimit(stallMs), clock.awakeMs()];
+  await waitUntil(parts, () => documents.waitingCount() === 0 || clock.awakeMs() >= deadlineOf(limit, startMs));
+  return Math.round(clock.awakeMs() - Math.max(startMs, commitProgress.lastMs));
 }
 
 /**
