@@ -6,6 +6,7 @@ import type { Divergence } from '../divergence/divergence.ts';
 import { ApiError, messageOf } from '../../errors.ts';
 import type { Consensus } from '../../raft/consensus.ts';
 import type { ClusterEvents } from '../../shared/cluster-events.ts';
+import type { MajorityRecovery } from '../membership/recovery/majority-recovery.ts';
 import type { ImageUsage } from './image-usage.ts';
 
 export interface ImageCleanupOptions {
@@ -13,6 +14,7 @@ export interface ImageCleanupOptions {
   readonly attachments: AttachmentStore;
   readonly consensus: Pick<Consensus, 'read'>;
   readonly divergence: Pick<Divergence, 'hasDiverged'>;
+  readonly recovery: Pick<MajorityRecovery, 'facts'>;
   readonly events: Pick<ClusterEvents, 'isOver'>;
 }
 
@@ -51,7 +53,7 @@ export class ImageCleanup {
 
   /** Without a majority, this deletes nothing and throws ApiError. */
   async run(nowMs: number): Promise<void> {
-    const { attachments, consensus, divergence, events } = this.#options;
+    const { attachments, consensus, divergence, recovery, events } = this.#options;
     await attachments.load();
     await this.#markUnused(nowMs);
     const isDue = (name: string): boolean => nowMs - (attachments.get(name)?.unusedSinceMs ?? nowMs) >= keptMs;
@@ -62,6 +64,8 @@ export class ImageCleanup {
     await consensus.read(readTimeoutMs);
     await this.#markUnused(nowMs);
     if (events.isOver || divergence.hasDiverged) return;
+    // A laptop that a recovery left out cannot fetch anything, and may use any file when it returns.
+    if ((recovery.facts()?.former.length ?? 0) > 0) return;
     for (const { name } of due) await attachments.remove(name, () => isDue(name));
     const needed = await this.#usage.used(partials.filter((name) => attachments.get(name) === undefined));
     for (const name of partials) if (!needed.has(name)) await attachments.removePartial(name);

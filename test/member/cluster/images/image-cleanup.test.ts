@@ -5,6 +5,7 @@ import { noMajorityError } from '../../../../src/member/errors.ts';
 import { ImageCleanup, type ImageCleanupOptions } from '../../../../src/member/cluster/images/image-cleanup.ts';
 import { ImageUsage } from '../../../../src/member/cluster/images/image-usage.ts';
 import type { ChangeJson } from '../../../../src/notes/types.ts';
+import type { RecoveryFacts } from '../../../../src/storage/types.ts';
 import { systemClock } from '../../../../src/system/clock.ts';
 import { machineWithNote, note, type Machine } from '../../../notes/support/commands.ts';
 import { SimulatedDisk } from '../../../storage/support/simulated-disk.ts';
@@ -18,7 +19,10 @@ let disk: SimulatedDisk;
 let notes: Machine;
 let usage: ImageUsage;
 
+let facts: RecoveryFacts | null;
+
 beforeEach(async () => {
+  facts = null;
   outbox.clear();
   read.mockReset();
   disk = new SimulatedDisk();
@@ -43,6 +47,7 @@ async function survives(...days: readonly number[]): Promise<boolean> {
       attachments,
       consensus: { read },
       divergence: { hasDiverged: false },
+      recovery: { facts: () => facts },
       events: { isOver: false },
     };
     await new ImageCleanup(options, usage).run(day * dayMs).finally(() => attachments.close());
@@ -86,6 +91,13 @@ it('a laptop that was away deletes nothing before it has caught up', async () =>
   expect(await survives(21)).toBe(true);
 });
 
+it('an unused image is kept until the laptops that a recovery left out are back', async () => {
+  facts = { epoch: 1, by: 'ann', byName: 'Ann', atMs: 0, former: ['bo'], forks: [] };
+  expect(await survives(1, 9)).toBe(true);
+  facts = { ...facts, former: [] };
+  expect(await survives(10)).toBe(false);
+});
+
 it('a scan of 5,000 notes (50 MB) lets other work run, and the next scan reads only the changes', async () => {
   const text = `${'attachments and other words '.repeat(4)}\n`.repeat(89);
   for (let n = 0; n < 5_000; n += 1) {
@@ -118,7 +130,7 @@ it("setting the clock forward a year does not cut short an unused image's grace 
   let dateMs = dayMs;
   const clock = { ...systemClock, dateMs: () => dateMs };
   const attachments = new AttachmentStore('/attachments', disk);
-  const sound = { divergence: { hasDiverged: false }, events: { isOver: false } };
+  const sound = { divergence: { hasDiverged: false }, recovery: { facts: () => null }, events: { isOver: false } };
   const cleanup = new ImageCleanup({ clock, attachments, consensus: { read }, ...sound }, usage);
   await cleanup.run(dateMs);
   dateMs += 365 * dayMs;
