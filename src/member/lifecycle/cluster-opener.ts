@@ -182,6 +182,7 @@ export class ClusterOpener {
       if (found === null || cluster.parts.events.isOver) return;
       await this.#parts.diskWait.retry(() => this.#selfRepair.finish());
       cluster.restoreEdits();
+      cluster.parts.images.release.repaired();
       events.notice(over === undefined ? { type: 'repaired', keptIn } : { type: 'rejoined', keptIn, found });
       events.updateStatus();
     });
