@@ -23,6 +23,8 @@
 import { EditorState } from '@codemirror/state';
 import type { Extension, Transaction, TransactionSpec } from '@codemirror/state';
 import type { SourceRange } from '../parsed-note.ts';
+import { addedEscapes, setEscapes } from './added-escapes.ts';
+import { keepBackslashes, undoubleBackslashes } from './backslashes.ts';
 import { frameAt } from './frames.ts';
 import { adoptPastedPairs, applyStyles } from './inserted-styles.ts';
 import { insertionOf, type Insertion } from './insertion.ts';
@@ -34,6 +36,7 @@ import { addressOf, adjoiningPairsAt, isSummary, marksOf, pairsAround, textOf, t
 import { removalOf } from './removal.ts';
 import { Rewrite } from './rewrite.ts';
 import { brokenLabel, isSourceEdit } from './source-edits.ts';
+import { escapeStrayMarks } from './stray-marks.ts';
 import { cellAt } from './table-cells.ts';
 import { isJustTyped, setStyles, typingState } from './typing-state.ts';
 
@@ -41,9 +44,11 @@ import { isJustTyped, setStyles, typingState } from './typing-state.ts';
 const markCharacter = /^[*_~=`$\\<[\]%]$/;
 
 const filter = EditorState.transactionFilter.of((transaction) => {
-  if (continuesWord(transaction) && transaction.startState.field(typingState).styles.length === 0) return transaction;
+  const { startState } = transaction;
+  const isPending = startState.field(typingState).styles.length + startState.field(addedEscapes).length > 0;
+  if (!isPending && continuesWord(transaction)) return transaction;
   const edit = editOf(transaction);
-  if (edit === null || isSourceEdit(transaction.startState, edit)) return transaction;
+  if (edit === null || isSourceEdit(startState, edit)) return transaction;
   const label = brokenLabel(transaction, edit);
   return label === null ? rewritten(transaction, edit) : { selection: { anchor: label.from, head: label.to } };
 });
@@ -76,6 +81,9 @@ function rewritten(transaction: Transaction, edit: KeyEdit): Transaction | Trans
   rewrite.keepLabels();
   keepIndentation(state, rewrite, start);
   keepParagraph(state, rewrite, { from: start, to: range.to });
+  keepBackslashes(state, rewrite, edit);
+  if (edit.event === 'input.type' && edit.from === edit.to && !hasLineBreak(insertion.text))
+    escapeStrayMarks(transaction, rewrite);
   if (!markCharacter.test(edit.text)) rewrite.repair('grow', transaction);
 
   return resultOf(transaction, rewrite, [...styles, ...rewrite.pendingStyles], edit);
@@ -92,7 +100,7 @@ function resultOf(
   return {
     changes: rewrite.changes,
     selection: { anchor: rewrite.cursor },
-    effects: [...transaction.effects, setStyles.of(styles)],
+    effects: [...transaction.effects, setEscapes.of(rewrite.escapes), setStyles.of(styles)],
     userEvent: edit.event,
     scrollIntoView: true,
   };
@@ -240,4 +248,5 @@ function cursorAfterRemoval(state: EditorState, parts: readonly SourceRange[], {
   return isWholeLines && second !== undefined ? second.from : first.from;
 }
 
-export const keepMarks: Extension = [typingState, filter];
+/** Transaction filters run in reverse order. */
+export const keepMarks: Extension = [typingState, addedEscapes, undoubleBackslashes, filter];

@@ -1,6 +1,7 @@
 import { ChangeSet } from '@codemirror/state';
 import type { ChangeSpec, EditorState, Text, Transaction } from '@codemirror/state';
 import type { SourceRange } from '../parsed-note.ts';
+import { addedEscapes, mapEscapes } from './added-escapes.ts';
 import { contains, isParsed, nodeAround } from './nodes.ts';
 import { marksOf, pairsAt, styleOf, textOf, type Pair } from './pairs.ts';
 
@@ -15,6 +16,8 @@ export class Rewrite {
   doc: Text;
   cursor: number;
   pairs: readonly Pair[];
+  /** See `added-escapes.ts`. */
+  escapes: readonly number[];
   /**
    * Styles that the cursor left only because Markdown allows no space at their edge. They apply to the next character
    * typed.
@@ -29,6 +32,7 @@ export class Rewrite {
     this.doc = start.doc;
     this.cursor = start.selection.main.head;
     this.pairs = pairs;
+    this.escapes = start.field(addedEscapes, false) ?? [];
   }
 
   /**
@@ -54,12 +58,20 @@ export class Rewrite {
     this.#changes = this.#changes.compose(changes);
     this.doc = changes.apply(this.doc);
     this.cursor = changes.mapPos(this.cursor, -1);
+    this.escapes = mapEscapes(this.escapes, changes);
     this.pairs = this.pairs.map((pair) => ({
       ...pair,
       from: changes.mapPos(pair.from, 1),
       to: changes.mapPos(pair.to, -1),
     }));
     return changes;
+  }
+
+  /** Puts a backslash before the character at each position. */
+  escape(positions: readonly number[]): void {
+    if (positions.length === 0) return;
+    const changes = this.change(positions.map((from) => ({ from, insert: '\\' })));
+    this.escapes = [...this.escapes, ...positions.map((at) => changes.mapPos(at, -1))];
   }
 
   /** Removes the marks of pairs and keeps their text. */
@@ -177,17 +189,21 @@ export class Rewrite {
   }
 
   /**
-   * Inserts a space before a pair that a bare URL would absorb, and between a word and the `!` of an embed.
+   * Inserts a space before a pair that a bare URL would absorb, between a word and the `!` of an embed, and between a formula
+   * and a digit, which would turn it into two prices.
    *
    *     'a ‸![[b]]' Backspace → 'a‸ ![[b]]'
+   *     '$a$‸' "5" → '$a$ 5‸'
    */
   #keepApart(state: EditorState): boolean {
     const joined = this.pairs.filter(({ from, open }) => {
       const isEmbedded = open.startsWith('![[') && /[a-z\d]/i.test(state.sliceDoc(Math.max(0, from - 1), from));
       return isEmbedded || nodeAround(state, from, 0, ['URL']) !== null;
     });
-    if (joined.length > 0) this.change({ from: Math.min(...joined.map(({ from }) => from)), insert: ' ' });
-    return joined.length > 0;
+    const formulas = this.pairs.filter(({ open, to }) => open === '$' && /\d/.test(state.sliceDoc(to, to + 1)));
+    const gaps = [...joined.map(({ from }) => from), ...formulas.map(({ to }) => to)];
+    if (gaps.length > 0) this.change({ from: Math.min(...gaps), insert: ' ' });
+    return gaps.length > 0;
   }
 
   /** Returns the styles, and the addresses in angle brackets, whose marks the parser reads as text. */
