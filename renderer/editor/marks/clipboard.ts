@@ -7,6 +7,7 @@ import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
 import { clamp, contains, subtractRanges } from '../../../src/markdown/typing/nodes.ts';
 import { marksOf, pairsAround, textOf, type Pair } from '../../../src/markdown/typing/pairs.ts';
 import { Rewrite } from '../../../src/markdown/typing/rewrite.ts';
+import { copiedCells } from './copied-cells.ts';
 
 /**
  * Returns the selection as standalone Markdown. A partly selected pair gets its missing mark, and a multi-line selection starts
@@ -17,13 +18,17 @@ import { Rewrite } from '../../../src/markdown/typing/rewrite.ts';
  */
 export function copiedText(state: EditorState): string {
   const { main } = state.selection;
-  const [first, last] = [lineMarksAt(state, main.from), lineMarksAt(state, main.to)];
-  const copiesLineMarks = first.line.from < last.line.from && frameAt(state, main.from) === null;
-  let from = copiesLineMarks && main.from <= first.textFrom ? first.line.from : main.from;
+  return copiedCells(state, main, (range) => copiedRange(state, range)) ?? copiedRange(state, main);
+}
+
+function copiedRange(state: EditorState, range: SourceRange): string {
+  const [first, last] = [lineMarksAt(state, range.from), lineMarksAt(state, range.to)];
+  const copiesLineMarks = first.line.from < last.line.from && frameAt(state, range.from) === null;
+  let from = copiesLineMarks && range.from <= first.textFrom ? first.line.from : range.from;
   // A selection that ends before the text of a line leaves out the marks of that line.
-  let to = copiesLineMarks && main.to <= last.textFrom && main.to < last.line.to ? last.line.from : main.to;
+  let to = copiesLineMarks && range.to <= last.textFrom && range.to < last.line.to ? last.line.from : range.to;
   const cutAt = (at: number): Pair[] =>
-    pairsAround(state, at).filter((pair) => pair.kind !== 'symbol' && !contains(pair, main));
+    pairsAround(state, at).filter((pair) => pair.kind !== 'symbol' && !contains(pair, state.selection.main));
   const [opened, closed] = [cutAt(from), cutAt(to)];
   if (opened.length + closed.length === 0) return state.sliceDoc(from, to);
   for (const pair of opened) from = clamp(from, textOf(pair));

@@ -1,24 +1,48 @@
-import type { Extension } from '@codemirror/state';
+import { EditorSelection } from '@codemirror/state';
+import type { Extension, SelectionRange } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import { cellAt, tableOf } from '../../../src/markdown/typing/table-cells.ts';
+import { clamp } from '../../../src/markdown/typing/nodes.ts';
+import { cellAt, tableOf, type Cell } from '../../../src/markdown/typing/table-cells.ts';
 import { isPrimaryClick, isContextMenuClick } from '../../ui/input/shortcuts.ts';
 import { moveTo, insertParagraphBelow } from './table-edges.ts';
 
-/** A click beside the text of a cell goes to the nearest end of that text. CodeMirror could choose another cell. */
-const besideText = EditorView.domEventHandlers({
-  mousedown(event, view) {
-    const element = event.target instanceof Element ? event.target.closest('.cm-cell') : null;
-    if (element === null || !isPrimaryClick(event) || event.shiftKey || event.detail > 1) return false;
-    const place = cellAt(view.state, view.posAtDOM(element, element.childNodes.length));
-    const text = document.createRange();
-    text.selectNodeContents(element);
-    const { left, right } = text.getBoundingClientRect();
-    if (place === null || (event.clientX >= left && event.clientX <= right)) return false;
-    event.preventDefault();
-    view.focus();
-    return moveTo(view, event.clientX < left ? place.cell.from : place.cell.to);
-  },
+/** A click or drag beside the text of a cell goes to the nearest end of that text. CodeMirror could choose another cell. */
+const selectionInCells = EditorView.mouseSelectionStyle.of((view, start) => {
+  if (!isPrimaryClick(start) || start.detail > 1 || cellUnder(view, start) === null) return null;
+  let anchor = start.shiftKey ? view.state.selection.main.anchor : cursorAt(view, start).head;
+  return {
+    update({ changes }) {
+      anchor = changes.mapPos(anchor, -1);
+    },
+    get(event) {
+      const cursor = cursorAt(view, event);
+      return EditorSelection.create([cursor.head === anchor ? cursor : EditorSelection.range(anchor, cursor.head)]);
+    },
+  };
 });
+
+function cursorAt(view: EditorView, event: MouseEvent): SelectionRange {
+  const under = cellUnder(view, event);
+  if (under === null) return EditorSelection.cursor(view.posAtCoords(event, false));
+  const text = document.createRange();
+  text.selectNodeContents(under.element);
+  const { left, right, top, bottom } = text.getBoundingClientRect();
+  const { from, to } = under.cell;
+  const [leftEnd, rightEnd] = getComputedStyle(under.element).direction === 'rtl' ? [to, from] : [from, to];
+  const { clientX: x } = event;
+  const y = clamp(event.clientY, { from: top + 1, to: bottom - 1 });
+  const position = x < left ? leftEnd : x > right ? rightEnd : clamp(view.posAtCoords({ x, y }, false), under.cell);
+  // In `|a|b|`, the end of a cell is also the start of the next one.
+  return EditorSelection.cursor(position, -1);
+}
+
+/** Goes by coordinates, because the events of a drag may target an element that has since been redrawn. */
+function cellUnder(view: EditorView, { clientX, clientY }: MouseEvent): { element: Element; cell: Cell } | null {
+  const element = document.elementFromPoint(clientX, clientY)?.closest('.cm-cell') ?? null;
+  if (element === null || !view.contentDOM.contains(element)) return null;
+  const place = cellAt(view.state, view.posAtDOM(element, element.childNodes.length));
+  return place && { element, cell: place.cell };
+}
 
 /** If the text ends with a table, a click in the empty space below begins a paragraph there. */
 const belowTable = EditorView.domEventHandlers({
@@ -47,4 +71,4 @@ const beforeMenu = EditorView.domEventHandlers({
   },
 });
 
-export const tableClicks: Extension = [besideText, beforeMenu, belowTable];
+export const tableClicks: Extension = [selectionInCells, beforeMenu, belowTable];

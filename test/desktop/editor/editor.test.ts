@@ -138,6 +138,22 @@ describe('the editor', () => {
     await expect.poll(() => markdownOf('Typed table')).toContain('| Tents \\| two | 1200 |\n| 35 |  |');
   });
 
+  it('selects across table cells from the empty part of a cell, and copies them as a table', async () => {
+    await write('Drag', '| Item | Price |\n| - | -: |\n| A very long name | 1 |\n| Tent | 120 |\n\nEnd');
+    const boxOf = async (name: string) => (await app.page.getByRole('cell', { name, exact: true }).boundingBox())!;
+    const [price, tent] = [await boxOf('120'), await boxOf('Tent')];
+    await app.page.mouse.move(price.x + price.width - 3, price.y + 3);
+    await app.page.mouse.down();
+    await app.page.mouse.move(tent.x + 3, tent.y + tent.height - 3, { steps: 3 });
+    await app.page.mouse.up();
+    const copied = await app.page.evaluate(`(() => {
+      const clipboardData = new DataTransfer();
+      document.activeElement.dispatchEvent(new ClipboardEvent('copy', { clipboardData, bubbles: true, cancelable: true }));
+      return clipboardData.getData('text/plain');
+    })()`);
+    expect(copied).toBe('| Tent | 120 |\n| - | -: |');
+  });
+
   it('draws the cursor inside the current table cell', async () => {
     await write('Cursor', '| A | B | C |\n| - | - | - |\n|x|y|z|\n\nEnd');
     for (const name of ['B', 'y', 'z']) {
