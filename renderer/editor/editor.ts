@@ -15,6 +15,7 @@ import type { Extension, TransactionSpec } from '@codemirror/state';
 import { EditorView, placeholder, type EditorViewConfig } from '@codemirror/view';
 import type { FailureCode } from '../client/rpc.ts';
 import { androidInput } from './android-input.ts';
+import { cursorPlacement } from './commands/unplaced-cursor.ts';
 import { comments } from './comments/comments.ts';
 import { persistCommentDrafts, type CommentDraftStore } from './comments/kept-drafts.ts';
 import { commentDecorations } from './comments/decorations.ts';
@@ -111,6 +112,7 @@ export function createEditor(options: EditorOptions): EditorView {
       writeProtection.of([]),
       openNoteLinks(options.targets),
       mentionMarks(options.targets),
+      cursorPlacement,
       tableClicks,
       rememberReadingPosition(options.note),
       scrollAnchoring,

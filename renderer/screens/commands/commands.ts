@@ -11,6 +11,7 @@ import {
 import { privateFolder } from '../../../src/api/shell/groups.ts';
 import { beginTag } from '../../editor/commands/note-completion.ts';
 import { chooseFormat } from '../../editor/commands/selection-toolbar.ts';
+import { focusForWriting } from '../../editor/commands/unplaced-cursor.ts';
 import { beginComment, nextComment } from '../../editor/comments/commands.ts';
 import { undoAtFocus } from '../../editor/menu-undo.ts';
 import { openFind } from '../../editor/find/find-commands.ts';
@@ -52,6 +53,11 @@ const inText =
   (run: (view: EditorView) => unknown): CommandAction['run'] =>
   ({ edited }) =>
     edited?.view && run(edited.view);
+
+function chooseFormatAtCursor(view: EditorView): void {
+  focusForWriting(view);
+  chooseFormat(view);
+}
 
 const actions: Readonly<Record<AppCommandId, CommandAction>> = {
   'new-note': { icon: 'plus', run: (app) => createUntitledNote(app) },
@@ -138,7 +144,7 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
   'accept-suggestion': { icon: 'check', run: (app) => decideSuggestion(app, 'accepted') },
   'reject-suggestion': { icon: 'close', run: (app) => decideSuggestion(app, 'rejected') },
   rename: { icon: 'pen', run: onNote((note, app) => app.editTitle(note)) },
-  insert: { icon: 'plus', run: inText(chooseFormat) },
+  insert: { icon: 'plus', run: inText(chooseFormatAtCursor) },
   image: { icon: 'image', run: inText(chooseImages) },
   file: { icon: 'attachment', run: inText(chooseFiles) },
   pin: {

@@ -5,6 +5,7 @@
   import type { BarButton, BarEntry } from '../../editor/commands/format-bar.ts';
   import { indentLines, outdentLines } from '../../editor/commands/list-keys.ts';
   import type { ToolbarIcon } from '../../editor/commands/toolbar-button.ts';
+  import { focusForWriting, hasPlacedCursor } from '../../editor/commands/unplaced-cursor.ts';
   import { beginComment } from '../../editor/comments/commands.ts';
   import { canUndoOrRedo } from '../../editor/suggesting/mode-commands.ts';
   import { redoOnce, undoOnce } from '../../editor/undo-once.ts';
@@ -45,13 +46,14 @@
 
   function format({ run }: BarEntry): void {
     panel = null;
-    view.focus();
+    focusForWriting(view);
     run(view);
   }
 
   function comment(): void {
     panel = null;
-    if (!beginComment(view)) visit.toast.show(comments.needsText);
+    if (!hasPlacedCursor(view)) visit.toast.show(visitorPage.reviewHint);
+    else if (!beginComment(view)) visit.toast.show(comments.needsText);
   }
 
   function suggest(): void {

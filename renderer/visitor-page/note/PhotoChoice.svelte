@@ -6,6 +6,7 @@
   import type { EditorView } from '@codemirror/view';
   import { attachmentTypes } from '../../../src/api/attachments/attachments.ts';
   import { visitLimits } from '../../../src/api/visits/visitor.ts';
+  import { focusForWriting } from '../../editor/commands/unplaced-cursor.ts';
   import { insertFiles } from '../../editor/paste/dropped-files.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
 
@@ -19,6 +20,7 @@
 
   function add({ files }: HTMLInputElement): void {
     if (files === null || files.length === 0) return;
+    focusForWriting(view);
     void insertFiles(view, Array.from(files), false);
     onchosen();
   }
