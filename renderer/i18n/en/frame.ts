@@ -37,6 +37,7 @@ export const frameEn = {
     safeHint: 'A majority of the group has saved this text.',
     /** Appended to the save status. */
     upToEntry: (index: number): string => `, entry ${index}`,
+    saving: 'Saving…',
     sending: 'Saved here, sending…',
     othersSlow: 'Saved here, syncing slowly',
     /** Shown when there is no majority. A banner says who is offline. */

@@ -46,6 +46,7 @@ export const visitorPageEn = {
     onHost: (host: string) => `On ${laptop(host)}`,
     onLaptops: (holders: number, all: number) =>
       holders < all ? `On ${holders} of ${all} laptops` : all === 2 ? 'On both laptops' : `On all ${all} laptops`,
+    sending: 'Sending…',
     notSent: 'Not sent',
     notConnected: 'Not connected',
     readOnly: 'Read only',

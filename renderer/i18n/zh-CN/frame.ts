@@ -33,6 +33,7 @@ export const frameZhCN: typeof frameEn = {
     waitingHint: '在线的成员可以继续编辑。同步到足够多的电脑后，内容才算安全保存。',
     safeHint: '小组中的多数电脑已保存这些内容。',
     upToEntry: (index) => `，条目 ${index}`,
+    saving: '正在保存…',
     sending: '已保存在本机，正在发送…',
     othersSlow: '已保存在本机，其他电脑较慢',
     waiting: '已保存在本机',

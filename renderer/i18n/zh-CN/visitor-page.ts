@@ -36,6 +36,7 @@ export const visitorPageZhCN: typeof visitorPageEn = {
   saved: {
     onHost: (host) => `已保存在${laptop(host)}`,
     onLaptops: (holders, all) => (holders < all ? `已保存在 ${holders}/${all} 台电脑` : `已保存在 ${all} 台电脑`),
+    sending: '正在发送…',
     notSent: '尚未发送',
     notConnected: '未连接',
     readOnly: '只读',

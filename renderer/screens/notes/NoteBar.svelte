@@ -22,11 +22,12 @@
     view: EditorView | null;
     isNarrow: boolean;
     hasUnpublished: boolean;
+    hasUnconfirmed: boolean;
     isDeleted: boolean;
     /** Buttons for navigating within the note. */
     children: Snippet;
   }
-  let { note, pane, view, isNarrow, hasUnpublished, isDeleted, children }: Props = $props();
+  let { note, pane, view, isNarrow, hasUnpublished, hasUnconfirmed, isDeleted, children }: Props = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
   const line = $derived(app.notes.find(note));
@@ -50,7 +51,7 @@
     </div>
   {/if}
   <div class="sentences">
-    <SavedState {line} {hasUnpublished} />
+    <SavedState {line} {hasUnpublished} {hasUnconfirmed} />
     <span class="edited">
       {#if line !== null && line.changedAtMs > 0}
         {@const author = { name: line.changedBy, visitor: line.changedByVisitor }}

@@ -3,8 +3,15 @@
   import type { ClusterStatus, NoteLine } from '../../../src/api/contract.ts';
   import { writeBlockerOf, soleVoter } from '../../client/quorum.ts';
   import Icon from '../../ui/Icon.svelte';
+  import { LingeringFlag } from '../../ui/lingering-flag.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
-  import { countExpected, countHolders, DraftDelivery } from '../../state/group/delivery.ts';
+  import {
+    countExpected,
+    countHolders,
+    DraftDelivery,
+    isInFlight,
+    savingLingerMs,
+  } from '../../state/group/delivery.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
 
   interface Props {
@@ -12,22 +19,38 @@
     line: NoteLine | null;
     /** Whether text typed in suggesting mode is still only in the editor. */
     hasUnpublished?: boolean;
+    /** Whether the editor has changes that `line` does not account for yet. */
+    hasUnconfirmed?: boolean;
   }
-  let { line, hasUnpublished = false }: Props = $props();
+  let { line, hasUnpublished = false, hasUnconfirmed = false }: Props = $props();
   const app = useApp();
   const t = $derived(i18n.messages.window);
   const cluster = $derived(app.member.cluster);
   const waitingEdits = $derived(app.member.status?.waitingEdits ?? 0);
   const isUnkept = $derived(app.notes.unkept.length > 0);
   const draft = $derived(line?.draftHolders ?? null);
-  const isHeldUp = $derived(draft !== null || (app.member.delivery.isHeldUp && line?.waiting !== false));
+  const files = $derived.by(() => {
+    const note = line?.note ?? '';
+    return app.images.deliveryIn(() => app.openNotes.sessionOf(note)?.text ?? '', cluster?.members.length ?? 1);
+  });
+  const isHeldUp = $derived(
+    draft !== null || files.waiting || (app.member.delivery.isHeldUp && line?.waiting !== false),
+  );
   const standing = $derived.by(() => {
     if (isUnkept) return 'unkept';
     if (hasUnpublished) return 'typing';
     if (!app.member.connected) return 'unknown';
+    if (saving.holds) return 'saving';
     return isHeldUp ? 'waiting' : 'safe';
   });
-  const icons = { unkept: 'warning', typing: 'suggest', unknown: 'info', waiting: 'laptop', safe: 'check' } as const;
+  const icons = {
+    unkept: 'warning',
+    typing: 'suggest',
+    unknown: 'info',
+    saving: 'again',
+    waiting: 'laptop',
+    safe: 'check',
+  } as const;
   const hints = $derived(cluster?.members.some(({ observer }) => observer) ? i18n.messages.observers : t);
   const hint = $derived(standing === 'waiting' ? hints.waitingHint : standing === 'safe' ? hints.safeHint : undefined);
 
@@ -40,17 +63,25 @@
     return () => delivery?.stop();
   });
 
+  const saving = new LingeringFlag(() => {
+    if (hasUnconfirmed || app.images.isUploading) return true;
+    if (cluster === null || line === null) return false;
+    if (draft !== null) return line.changedByMember === app.member.self && draftHolders > draft.length;
+    return isInFlight(cluster.members, line, app.member.delivery);
+  }, savingLingerMs);
+
   function sentence(status: ClusterStatus): string {
     const { members, writable, slow, commitIndex } = status;
     const { delivery, connected } = app.member;
     if (isUnkept) return t.unkept;
     if (hasUnpublished) return i18n.messages.comments.mode.unsent;
     if (!connected) return t.reconnecting;
+    if (saving.holds) return t.saving;
     if (draft !== null && draftHolders > 1) return t.draftOn(draftHolders, app.member.laptops.length);
     if (isHeldUp && slow === true && writeBlockerOf(status) !== 'no-room') return t.othersSlow;
     if (isHeldUp) return writable ? t.sending : t.waiting;
     const change = line ?? { changedIndex: commitIndex, waiting: waitingEdits > 0 };
-    const holders = countHolders(members, change, delivery);
+    const holders = Math.min(countHolders(members, change, delivery), files.holders);
     if (holders > 1) {
       if (holders === members.length) return t.savedOnAll(holders);
       const expected = countExpected(members, change, delivery);
@@ -66,6 +97,7 @@
   <span
     class="saved"
     role="status"
+    aria-busy={standing === 'saving'}
     title={hint ?? sentence(cluster)}
     data-testid="saved"
     data-standing={standing}

@@ -1,4 +1,4 @@
-import { SvelteMap } from 'svelte/reactivity';
+import { SvelteMap, SvelteSet } from 'svelte/reactivity';
 import { attachmentAddress, isImageName } from '../../../src/api/attachments/attachments.ts';
 import type { FileLine, ImageLine } from '../../../src/api/attachments/images.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
@@ -9,6 +9,9 @@ export type PictureSource = Pick<ImagesState, 'find' | 'addressOf' | 'check'>;
 export class ImagesState {
   readonly #connection: MemberConnection;
   readonly #lines = new SvelteMap<string, FileLine | ImageLine>();
+  readonly #uploads = new SvelteSet<Promise<string>>();
+  /** The attachments that this page has added. */
+  readonly #added = new SvelteSet<string>();
 
   constructor(connection: MemberConnection) {
     this.#connection = connection;
@@ -40,18 +43,46 @@ export class ImagesState {
    * Stores a file, or an image if `fileName` is omitted, and returns its name. Strips location data from photos. Throws
    * MemberError.
    */
-  async add(original: Uint8Array<ArrayBuffer>, fileName?: string): Promise<string> {
+  add(original: Uint8Array<ArrayBuffer>, fileName?: string): Promise<string> {
+    return this.track(this.#store(original, fileName));
+  }
+
+  /** Makes the save status account for an upload, which resolves to the attachment's name. */
+  async track(upload: Promise<string>): Promise<string> {
+    this.#uploads.add(upload);
+    const name = await upload.finally(() => this.#uploads.delete(upload));
+    this.#added.add(name);
+    return name;
+  }
+
+  get isUploading(): boolean {
+    return this.#uploads.size > 0;
+  }
+
+  /** Returns how far the attachments that this page has added to a text have spread. Files travel more slowly than text. */
+  deliveryIn(textOf: () => string, members: number): Pick<FileLine, 'holders' | 'waiting'> {
+    const lines = [...this.#added].map((name) => this.stateOf(name) ?? { name, holders: 1, waiting: true });
+    const incomplete = lines.filter(({ holders }) => holders < members);
+    const text = incomplete.length === 0 ? '' : textOf();
+    const used = incomplete.filter(({ name }) => text.includes(name));
+    return {
+      holders: Math.min(members, ...used.map(({ holders }) => holders)),
+      waiting: used.some(({ waiting }) => waiting),
+    };
+  }
+
+  /** Makes the member fetch the image again if its file is damaged. */
+  check(name: string): void {
+    this.#connection.call('images.check', { name }).catch(() => undefined); // the note already shows the failure
+  }
+
+  async #store(original: Uint8Array<ArrayBuffer>, fileName: string | undefined): Promise<string> {
     const content = (await import('../../../src/api/files/photo-location.ts')).withoutLocation(original);
     const line = await (fileName === undefined
       ? this.#connection.call('images.add', { content })
       : this.#connection.call('files.add', { content, fileName }));
     this.#change([line], []);
     return line.name;
-  }
-
-  /** Makes the member fetch the image again if its file is damaged. */
-  check(name: string): void {
-    this.#connection.call('images.check', { name }).catch(() => undefined); // the note already shows the failure
   }
 
   #change(lines: readonly FileLine[], deleted: readonly string[]): void {

@@ -1,12 +1,15 @@
 /**
  * Counts the laptops that have a note. Keystrokes replicate within milliseconds, so an exact count would flicker. A
  * laptop that is keeping up therefore counts even while a change is in flight. Any other laptop only counts once it has
- * the text.
+ * the text. While this laptop's own change is in flight, the status shows no count at all (`isInFlight`).
  */
 import type { ClusterStatus, MemberLine, NoteLine } from '../../../src/api/contract.ts';
 
 /** How long a change may be in flight before it counts as late. */
 export const deliveryMs = 2_000;
+
+/** How long the status keeps saying that it is saving. Longer than the gaps in typing, and than the member's status reports take. */
+export const savingLingerMs = 1_000;
 
 export interface Delivery {
   /** The members that are reachable, and get each change within `deliveryMs`. */
@@ -32,6 +35,18 @@ export function countHolders(
   return members.filter(
     ({ member, self, matchIndex }) => self || keepingUp.has(member) || (!waiting && (matchIndex ?? 0) >= changedIndex),
   ).length;
+}
+
+/** Whether a change from this laptop is on its way to a laptop that `countHolders` already counts. */
+export function isInFlight(
+  members: readonly Replica[],
+  line: Pick<NoteLine, 'changedIndex' | 'changedByMember' | 'waiting' | 'draftHolders'>,
+  delivery: Delivery,
+): boolean {
+  if (line.draftHolders !== null) return false;
+  if (line.waiting) return !delivery.isHeldUp;
+  const isOwn = members.some(({ member, self }) => self && member === line.changedByMember);
+  return isOwn && countHolders(members, line, delivery) > countHolders(members, line, noDelivery);
 }
 
 /** Returns how many laptops have or should receive a note's last change. Offline observers aren't waited for. */

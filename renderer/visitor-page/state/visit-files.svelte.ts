@@ -17,7 +17,6 @@ export class VisitFiles implements PictureSource {
   #pictures: Promise<void> = Promise.resolve();
   /** The host accepts one upload at a time from each visitor. */
   #lastPhoto: Promise<unknown> = Promise.resolve();
-  #unsentPhotos = 0;
 
   constructor(connection: MemberConnection) {
     this.#connection = connection;
@@ -44,7 +43,12 @@ export class VisitFiles implements PictureSource {
   }
 
   get isSending(): boolean {
-    return this.#unsentPhotos > 0;
+    return this.#lines.isUploading;
+  }
+
+  /** See `ImagesState.deliveryIn`. */
+  deliveryIn(textOf: () => string, members: number): Pick<FileLine, 'holders' | 'waiting'> {
+    return this.#lines.deliveryIn(textOf, members);
   }
 
   /** Uploads a photo, and returns its name. Location data is stripped before it leaves the phone. Throws MemberError. */
@@ -55,8 +59,7 @@ export class VisitFiles implements PictureSource {
       this.#keepPicture(name, photo);
       return name;
     };
-    this.#unsentPhotos += 1;
-    const sent = this.#lastPhoto.then(send).finally(() => (this.#unsentPhotos -= 1));
+    const sent = this.#lines.track(this.#lastPhoto.then(send));
     this.#lastPhoto = sent.catch(() => undefined);
     return sent;
   }

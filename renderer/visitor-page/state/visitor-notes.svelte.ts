@@ -37,6 +37,7 @@ export class VisitorNotes {
   #parked = $state.raw<readonly UnsentOfNote[]>([]);
   /** The texts that were refused or may have arrived, and so are never sent again. */
   #returned = $state.raw<readonly TextToCopy[]>([]);
+  #isSending = $state(false);
   #isLate = $state(false);
   #isStored = $state(true);
   #isConnected = false;
@@ -70,6 +71,11 @@ export class VisitorNotes {
     this.#resume(JSON.parse(storage.getItem('text') ?? '{"waiting":[],"returned":[]}') as KeptJson);
   }
 
+  /** True from a keystroke until the host has confirmed that it is on its disk. */
+  get isSending(): boolean {
+    return this.#isSending;
+  }
+
   /** Whether edits are stuck, rather than just in flight. */
   get isLate(): boolean {
     return this.#isLate;
@@ -99,6 +105,7 @@ export class VisitorNotes {
 
   /** To be called after each local change. */
   changed(): void {
+    this.#isSending = true;
     this.#timer ??= setTimeout(() => this.#check(), checkMs);
   }
 
@@ -143,6 +150,7 @@ export class VisitorNotes {
     for (const [note] of unsent) this.#titleOf(note);
     const persisted = unsent.map(([note, { count }]) => `${note} ${count}`).join();
     if (persisted !== this.#progress.persisted) this.#progress = { persisted, atMs: performance.now() };
+    this.#isSending = unsent.length > 0;
     this.#isLate = unsent.length > 0 && (!this.#isConnected || performance.now() - this.#progress.atMs >= lateMs);
     if ((this.#isLate || unsent.length === 0) && identify(unsent) !== this.#storedEdits) this.store();
     if (unsent.length > 0) this.changed();

@@ -38,6 +38,19 @@ it("typing updates the note's row without iterating over the whole list", async 
   await expect.poll(() => app.page.evaluate('passes')).toBeGreaterThan(0);
 });
 
+it('the status claims nothing for text that the member has not confirmed', { tags: 'posix' }, async () => {
+  const saved = app.get('saved').and(app.page.locator('[data-standing=safe]'));
+  await saved.waitFor();
+  process.kill(app.memberPid()!, 'SIGSTOP');
+  try {
+    await app.get('editor').press('x');
+    expect((await app.get('saved').innerText()).trim()).toBe('Saving…');
+  } finally {
+    process.kill(app.memberPid()!, 'SIGCONT');
+  }
+  await saved.waitFor();
+});
+
 it(
   'the startup spinner gives way to a failure banner, and the note opens after the restart',
   { tags: 'posix' },

@@ -196,6 +196,7 @@ describe('a slow drop or paste', () => {
       document.activeElement.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
     })()`);
     await progress().getByText('Pasting image 1 of 1').waitFor();
+    await app.get('saved').filter({ hasText: 'Saving…' }).waitFor();
     await app.page.keyboard.type('Then');
     await release();
     await progress().waitFor({ state: 'detached' });

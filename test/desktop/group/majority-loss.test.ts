@@ -37,7 +37,7 @@ describe('after losing the majority', () => {
       await banner('lost').waitFor();
       await app.type(' Typed without a majority.');
       await app.get('pending-mark').waitFor();
-      expect((await app.get('saved').innerText()).trim()).toBe('Saved here');
+      await expect.poll(async () => (await app.get('saved').innerText()).trim()).toBe('Saved here');
       expect(await app.page.locator('.warn, .banner:not(.news)').count(), 'warnings').toBe(0);
       await checkScreen(app, 'recovery-1-lost');
       await banner('lost').getByTestId('recovery-banner-button').click();

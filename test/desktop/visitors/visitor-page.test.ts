@@ -95,6 +95,16 @@ describe('the visitor page on a phone', { tags: ['browser', 'linux'] }, () => {
       await showKeyboard(844);
     });
 
+    await step('before the first tap, a toolbar button starts a new line', async () => {
+      const before = await mia.text();
+      await mia.page.reload();
+      await mia.get('bar-task').tap();
+      await mia.type('Milk');
+      await expect.poll(() => bo.text()).toBe(`${before}\n- [ ] Milk`);
+      while ((await mia.text()) !== before) await mia.get('bar-undo').tap();
+      await expect.poll(() => bo.text()).toBe(before);
+    });
+
     await step('a tap ticks a task', async () => {
       await mia.page.getByRole('checkbox', { name: 'rope' }).tap();
       await expect.poll(() => bo.text()).toContain('- [ ] tent\n- [x] rope');
@@ -305,6 +315,7 @@ describe('the visitor page on a phone', { tags: ['browser', 'linux'] }, () => {
         await mia.tapBehind('Agreed');
         ana.child.kill('SIGSTOP');
         await mia.type(' one');
+        expect(await mia.get('saved').innerText()).toMatch(/Sending…|Not sent/);
         await mia.untilSaved('Not sent');
         ana.child.kill('SIGCONT');
         await mia.untilSaved('On Ana’s laptop');

@@ -1,9 +1,10 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import {
   countHolders,
   deliveryMs,
   DeliveryTracker,
   DraftDelivery,
+  isInFlight,
   noDelivery,
   type Replicas,
 } from '../../../../renderer/state/group/delivery.ts';
@@ -127,5 +128,26 @@ describe('The number of laptops that have a note', () => {
     header.note.waiting = false;
     header.bo.matchIndex = header.note.changedIndex;
     expect(header.look()).toBe(2);
+  });
+});
+
+describe('a change from this laptop', () => {
+  it('is in flight until every counted laptop has confirmed it, or has stopped counting', () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const header = new Header();
+    const look = (): [boolean, number] => {
+      const holders = header.look();
+      const line = { ...header.note, changedByMember: 'Ana', draftHolders: null };
+      return [isInFlight(header.members, line, header.delivery), holders];
+    };
+    expect(look()).toEqual([false, 3]);
+    header.note.waiting = true;
+    expect(look()).toEqual([true, 3]);
+    Object.assign(header.note, { waiting: false, changedIndex: 11 });
+    header.bo.matchIndex = 11;
+    expect(look()).toEqual([true, 3]);
+    vi.advanceTimersByTime(deliveryMs);
+    expect(look()).toEqual([false, 2]);
   });
 });
