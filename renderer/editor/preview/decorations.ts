@@ -53,7 +53,7 @@ const isPlain = nodeMatcher([
   'BulletList', 'OrderedList', 'FootnoteDefinition', 'TableHeader', 'TableRow', 'Paragraph', 'TableCell', 'ATXHeading1',
   'ATXHeading2', 'ATXHeading3', 'ATXHeading4', 'ATXHeading5', 'ATXHeading6', 'LinkReference', 'Emphasis',
   'StrongEmphasis', 'Strikethrough', 'Highlight', 'Subscript', 'Superscript', 'Summary', 'Comment', 'InlineCode',
-  'Escape', 'Entity', 'LineBreak', 'BlockId', 'HTMLTag', 'HardBreak', 'CalloutMark', 'CodeMark',
+  'Entity', 'LineBreak', 'BlockId', 'HTMLTag', 'HardBreak', 'CalloutMark', 'CodeMark',
   'FormulaMark', 'CommentMark', 'LinkMark', 'EmphasisMark', 'StrikethroughMark', 'HighlightMark', 'TagMark',
   'TaskMarker', 'CodeInfo', 'PropertyName', 'LinkLabel', 'ImageSize', 'LinkTitle', 'HTMLBlock',
   'CommentBlock', 'ProcessingInstructionBlock', 'ProcessingInstruction',
@@ -107,6 +107,8 @@ export function decorate(node: SyntaxNodeRef, preview: Preview, nesting: Nesting
     case 'PassageMark':
     case 'CriticComment':
       return void preview.hide(from, to);
+    case 'Escape':
+      return decorateEscape(node, preview);
     case 'TaggedText':
       return decorateTaggedText(node, preview);
     case 'DetailsStart':
@@ -147,6 +149,14 @@ function decorateUnderlined({ name, from, to }: SyntaxNodeRef, preview: Preview)
   preview.eachLine(from, to, (each) => {
     if (heading !== undefined) preview.add(each.to < to ? heading : underline, each.from);
   });
+}
+
+/** Someone who types one backslash must not see two, so a doubled one is a single character even at the cursor. */
+function decorateEscape(node: SyntaxNodeRef, preview: Preview): undefined {
+  const { from, to } = node;
+  if (preview.doc.sliceString(from + 1, to) !== '\\') return void preview.hideMarks(node);
+  preview.hide(from, from + 1);
+  preview.skip(from, to);
 }
 
 function decorateCalloutTitle({ node }: SyntaxNodeRef, preview: Preview): undefined {

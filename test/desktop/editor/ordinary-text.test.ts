@@ -54,6 +54,15 @@ it(
   },
 );
 
+it('a typed path is shown as it was typed, even at the cursor', async () => {
+  await openNote('Paths', 'See');
+  await app.get('editor').press('ControlOrMeta+End');
+  await app.page.keyboard.type(' \\\\nas\\_old\\');
+  expect(await app.shownText()).toBe('See \\\\nas\\_old\\');
+  await app.page.keyboard.press('Backspace');
+  await app.untilText(String.raw`See \\\nas\\_old`);
+});
+
 it('every row of a Hebrew table starts on the right, even one with no Hebrew in it', async () => {
   await openNote('Hebrew', 'ציוד\n\n| שם | כמות |\n|-|-|\n| rope | 2 |\n');
   const [head, row] = [app.page.getByRole('columnheader'), app.page.getByRole('cell')];
