@@ -9,6 +9,7 @@ export interface Judgement {
   readonly invented: readonly string[];
   /** Words that appear too often, outside conflicts and merge warnings. */
   readonly repeated: readonly string[];
+  readonly conflicts: number;
 }
 
 const heading = /^> \*\*\w+ · .*?(?:↑(\d+)\))?$/;
@@ -49,6 +50,7 @@ export class Judge {
       invented: [...all.keys()].filter((word) => !this.#typed.has(word)),
       // An edit wins over a deletion, so a deleted word may survive.
       repeated: words.filter((word) => surplusOf(word) > 0 && !this.#deleted.has(word) && !marked.has(word)),
+      conflicts: lines.filter((line) => heading.test(line)).length,
     };
   }
 }

@@ -13,34 +13,40 @@ if (values['own-sections']) await reportSections(seeds, playOwnSections);
 else reportStories();
 
 function reportStories(): void {
-  const totals = new Map<Shape, { cases: number; failed: number; repeated: number; mended: number }>();
+  const nothing = { cases: 0, failed: 0, warnings: 0, conflicts: 0, repeated: 0, mended: 0 };
+  const totals = new Map<Shape, typeof nothing>();
   for (let seed = seeds.first; seed <= seeds.last; seed++) {
     const story = storyOf(seed);
-    const { faults, hasUnmarkedRepetition, isMended, trace } = play(story);
+    const { faults, warnings, conflicts, hasUnmarkedRepetition, isMended, trace } = play(story);
     if (seeds.isReplay) console.log(trace.join('\n'));
     if (faults.length > 0)
       console.log(`\nSeed ${seed} fails: ${describeMinimalStory(story, (ending) => ending.faults.length > 0)}`);
-    const total = totals.get(story.shape) ?? { cases: 0, failed: 0, repeated: 0, mended: 0 };
+    const total = totals.get(story.shape) ?? { ...nothing };
     total.cases += 1;
     total.failed += Number(faults.length > 0);
+    total.warnings += warnings;
+    total.conflicts += conflicts;
     total.repeated += Number(hasUnmarkedRepetition);
     total.mended += Number(isMended);
     totals.set(story.shape, total);
   }
 
-  const rows = [...totals].map(([shape, { cases, failed, repeated, mended }]) => {
+  const rows = [...totals].map(([shape, { cases, failed, warnings, conflicts, repeated, mended }]) => {
     const percentOf = (count: number): number => Number(((100 * count) / cases).toFixed(2));
     return {
       shape,
       cases,
       failed,
+      warnings,
+      conflicts,
       'unmarked repetitions %': percentOf(repeated),
       'gate steps in %': percentOf(mended),
     };
   });
   console.table(rows);
-  const mended = [...totals.values()].reduce((sum, total) => sum + total.mended, 0);
-  const hidesBrokenRule = mended > Math.ceil(maxRepairRate * seeds.count);
+  const sumOf = (key: keyof typeof nothing): number => [...totals.values()].reduce((sum, total) => sum + total[key], 0);
+  console.log(`${sumOf('warnings')} warnings and ${sumOf('conflicts')} conflicts in ${seeds.count} stories.`);
+  const hidesBrokenRule = sumOf('mended') > Math.ceil(maxRepairRate * seeds.count);
   if (hidesBrokenRule) console.log('The gate steps in too often. A rule of the merge may be broken.');
   if (hidesBrokenRule || rows.some(({ failed }) => failed > 0)) process.exitCode = 1;
 }

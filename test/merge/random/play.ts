@@ -14,6 +14,9 @@ import { people, shrink, type Person, type RandomStory } from './story.ts';
 export interface StoryOutcome {
   readonly faults: readonly string[];
   readonly hasUnmarkedRepetition: boolean;
+  /** The merge warnings and conflicts that the final note shows. */
+  readonly warnings: number;
+  readonly conflicts: number;
   /** Whether the gate had to correct the merge. */
   readonly isMended: boolean;
   readonly trace: readonly string[];
@@ -99,12 +102,19 @@ class Group {
   ending(): StoryOutcome {
     const { text, doubts } = this.#notes.Ana;
     const shownDoubts = doubts.filter(({ from }) => from !== null).map((doubt) => doubt.text);
-    const { lost, invented, repeated } = this.#judge.read(text.toString(), shownDoubts);
+    const { lost, invented, repeated, conflicts } = this.#judge.read(text.toString(), shownDoubts);
     const faults = [...this.#faults];
     if (lost.length > 0) faults.push(`Lost: ${lost.join(' ')}`);
     if (invented.length > 0) faults.push(`Invented: ${invented.join(' ')}`);
     if (/^> >/m.test(text.toString())) faults.push('Versions nest.');
-    return { faults, hasUnmarkedRepetition: repeated.length > 0, isMended: this.#isMended, trace: this.#trace };
+    return {
+      faults,
+      hasUnmarkedRepetition: repeated.length > 0,
+      warnings: shownDoubts.length,
+      conflicts,
+      isMended: this.#isMended,
+      trace: this.#trace,
+    };
   }
 
   #hasLog(who: Person): boolean {

@@ -9,6 +9,7 @@ import { orders } from './orders.ts';
 const { seeds, values } = readCommandLine('1', {
   story: { type: 'string', help: 'only the stories whose name contains this text' },
   order: { type: 'string', help: 'only the orders whose name contains this text' },
+  verdicts: { type: 'boolean', help: 'print the verdict of every run, to compare two commits with diff' },
   trace: { type: 'boolean', help: 'print every trace' },
 });
 const chosenStories = stories.filter(({ name }) => name.includes(values.story ?? ''));
@@ -29,6 +30,8 @@ for (const story of chosenStories)
     const returns = await playReconnections(story, seed, chosenOrders);
     for (const { order, bosSide, ending, verdict } of returns) {
       table[order.name]![verdict.type] += 1;
+      if (values.verdicts)
+        console.log(`seed ${seed} | ${story.name} | ${order.name}, Bo is ${bosSide} | ${verdict.type}`);
       if (values.trace)
         console.log([`${story.name}: ${order.name}, Bo is ${bosSide}`, ...ending.trace, ending.text].join('\n'));
     }
