@@ -15,6 +15,7 @@ import type { Splice } from '../notes/text/splices.ts';
 import { repetitionsIn } from './doubts/repetitions.ts';
 import { mergeRuleBased } from './merge-rule-based.ts';
 import { isRow } from './words/line-syntax.ts';
+import { WordBag } from './words/word-bag.ts';
 
 /**
  * Describes how closely the authors were collaborating before they lost contact, which determines where both may add plain words:
@@ -35,6 +36,8 @@ const taskOrRow = /^\s*(?:\||(?:[-*+]|\d+[.)]) \[.?\])/;
 const markdownMark = /[*_~`=[\]{}|$]/;
 const letters = /^\p{L}+$/u;
 const longestSlip = 2;
+/** Bounds the changes on each side of a new line that `interruptsSplit` compares. */
+const nearSpots = 4;
 
 /** Like `canApplyBoth`, but also requires that the result needs no merge warning. */
 export function canMergeByPosition(base: Text, theirs: ChangeSet, own: Edit, closeness: Closeness): boolean {
@@ -59,6 +62,25 @@ export function needsPositionalMerge(base: Text, theirs: ChangeSet, own: ChangeS
 /** Returns true if pressing Enter moved part of a line onto another. */
 export function splitsLine(base: Text, theirs: ChangeSet, own: ChangeSet): boolean {
   return spotsOf(theirs, own).some((spot) => isSplit(spot, base));
+}
+
+/**
+ * Returns true if one side adds a line between two changes of the other that delete and insert the same word. A diff can
+ * describe a split that way, and the line would then end up between its parts.
+ */
+export function interruptsSplit(base: Text, theirs: ChangeSet, own: ChangeSet): boolean {
+  const spots = spotsOf(theirs, own);
+  const hands = (giver: Splice, taker: Splice): boolean =>
+    WordBag.of(base.sliceString(giver.from, giver.to)).shared(WordBag.of(taker.insert)) > 0;
+  return spots.some(({ from, insert, isOwn }, i) => {
+    if (!insert.includes('\n')) return false;
+    const { number } = base.lineAt(from);
+    const near = spots
+      .slice(Math.max(0, i - nearSpots), i + nearSpots + 1)
+      .filter((spot) => spot.isOwn !== isOwn && Math.abs(base.lineAt(spot.from).number - number) <= 1);
+    const [before, after] = [near.filter((spot) => spot.from <= from), near.filter((spot) => spot.to >= from)];
+    return before.some((a) => after.some((b) => hands(a, b) || hands(b, a)));
+  });
 }
 
 /** Returns true if two people have added nearly the same sentence to one paragraph. */

@@ -11,7 +11,13 @@ import { linesOf, type StampedNote } from '../notes/stamps/stamped-note.ts';
 import { applyStep } from '../notes/stamps/steps.ts';
 import { wordLevelChange, commonText } from './common-text.ts';
 import { reviewRepetitions } from './doubts/review.ts';
-import { canApplyBoth, needsPositionalMerge, repeatsText, splitsLine } from './can-merge-by-position.ts';
+import {
+  canApplyBoth,
+  interruptsSplit,
+  needsPositionalMerge,
+  repeatsText,
+  splitsLine,
+} from './can-merge-by-position.ts';
 import { orderSides, needsRuleBasedMerge } from './gate/gate.ts';
 import { proposedLines, type Merger } from './gate/proposal.ts';
 import type { PerSide } from './words/sides.ts';
@@ -48,6 +54,7 @@ export function positionMerger(theirs: StampedNote, own: StampedNote, arrived: r
   const isSplit = splitsLine(base, first.changes, second.changes);
   const closeness = isSplit ? 'same-note' : 'apart';
   if (!canApplyBoth(base, first.changes, { changes: second.changes, continues: false }, closeness)) return null;
+  if (interruptsSplit(base, first.changes, second.changes)) return null;
   const repeats = repeatsText(base, first.changes, second.changes);
   if (repeats && !isSplit) return null;
   return (notes, stamp) => ({

@@ -1,8 +1,9 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { mergeNotes } from '../../src/merge/merge-notes.ts';
-import { linesOf } from '../../src/notes/stamps/stamped-note.ts';
-import { committed, edited, merge, sign } from './apart.ts';
-import { formatConflicts, stories, typed } from './typing.ts';
+import { linesOf, type StampedNote } from '../../src/notes/stamps/stamped-note.ts';
+import { committed, edited, log, merge, mergedBy, sign } from './apart.ts';
+import { committed as asCommitted } from './random/play.ts';
+import { formatConflicts, stories, typed, type Action } from './typing.ts';
 
 // prettier-ignore
 stories('new lines do not come between the parts of a split line', [
@@ -29,6 +30,53 @@ stories('new lines stay next to the line that their author has changed', [
 ]);
 
 const context = { nextStamp: () => ({ writer: 'merger', step: 1 }), sign, wasDeleted: () => false, arrived: [] };
+
+describe('a new line next to a split', () => {
+  const apart = (base: StampedNote, ofAna: Action[], ofBo: Action[]) =>
+    [typed(base, 'Ana', ofAna), typed(base, 'Bo', ofBo)] as const;
+  /** Line IDs break ties between new lines and differ in every run, so a single run could pass by luck. */
+  const results = (base: string, ofAna: Action[], ofBo: Action[]): StampedNote[] =>
+    Array.from({ length: 20 }, () => mergedBy('Chen', ...apart(committed(base), ofAna, ofBo)));
+
+  // prettier-ignore
+  it.each<[string, string, Action[], Action[], string]>([
+    ['stays below both parts if a word was dropped', '- milk and eggs', ['milk{ and >\n- }'], ['eggs{>\n  - free range}'], '- milk\n- eggs\n  - free range'],
+    ['stays below both parts if the last word was changed', '- fresh organic oat milk, six eggs', ['milk{, >\n- }', '{eggs>rolls}'], ['eggs{>\n- jam\n- tea}'], '- fresh organic oat milk\n- six rolls\n- jam\n- tea'],
+    ['stays between two lines that were both split', 'We go at six. Be there.\nIt rains. Bring your boots.', ['six.{ >\n\n}', 'rains.{ >\n\n}', 'there.{>\n- jam}'], ['there.{>\nCall.}'], 'We go at six.\n\nBe there.\n- jam\nCall.\nIt rains.\n\nBring your boots.'],
+    ['stays between them if a diff mistakes the splits for a move', '- rice beans\n- salt pepper', ['rice{ >\n- }', 'beans{> dried}', 'salt{ >\n- }'], ['beans{>\n- tea}'], '- rice\n- beans dried\n- tea\n- salt\n- pepper'],
+  ])('%s', (_name, base, ofAna, ofBo, expected) => {
+    for (const { text } of results(base, ofAna, ofBo)) expect(text.toString()).toBe(expected);
+  });
+
+  it('is flagged if a new heading keeps it between the parts', () => {
+    const split = ['six.{ >\n\n## Food\n}', '{soup>rice}'];
+    for (const { text, doubts } of results('We go at six. We eat soup', split, ['soup{>\n- with bread}'])) {
+      expect(text.toString()).toBe('We go at six.\n- with bread\n\n## Food\nWe eat rice');
+      expect(doubts.map((doubt) => doubt.text)).toEqual(['- with bread']);
+    }
+  });
+});
+
+describe('a split paragraph becomes a conflict after two laptops have merged the same versions', () => {
+  const base = committed(
+    'First wash both pots. Then dry all cups. After that mop floors. Next lock each door. Never leave lamps burning.',
+  );
+
+  // prettier-ignore
+  it.each<[string, Action[], Action[], Action[], Action[], string]>([
+    ['if it is split afterwards', ['{wash>rinse}'], ['{lamps>fires}'], ['cups.{ >\n}'], ['each{> big}'], 'each big door'],
+    ['instead of repeating a word', ['cups.{ >\n}'], ['{>Please }Then'], ['{dry>wipe}'], ['{wash>rinse}', 'pots.{ >\n\n}'], 'First rinse'],
+    ['instead of restoring a deleted word', ['floors.{ >\n\n}', '{mop >}'], ['{>well }each', 'door.{ >\n}'], ['pots.{ >\n\n}'], ['{both >}'], 'wash pots.'],
+  ])('%s', (_name, ofAna, ofBo, laterOfAna, laterOfBo, kept) => {
+    const sides = [typed(base, 'Ana', ofAna), typed(base, 'Bo', ofBo)] as const;
+    const ana = typed(asCommitted(mergedBy('Chen', ...sides)), 'Ana', laterOfAna, log);
+    const bo = typed(mergedBy('Dee', ...sides), 'Bo', laterOfBo);
+    const text = mergedBy('Eva', ana, bo).text.toString();
+    expect(text).toContain('> **');
+    expect(text).toContain(kept);
+    expect(text).not.toContain('Please Please');
+  });
+});
 
 it('a new row stays in its table if the words of a cell move below it', () => {
   const head = '| what | state |\n| - | - |\n';

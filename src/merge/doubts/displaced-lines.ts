@@ -1,6 +1,7 @@
 /** Warns about a line whose surroundings the other side has changed. */
 import { isDistinctive } from '../lines/blocks.ts';
-import { plainItems } from '../lines/new-lines.ts';
+import { gapsIn, plainItems } from '../lines/new-lines.ts';
+import { splitParts } from '../lines/split-lines.ts';
 import { groupBy } from '../places/group-by.ts';
 import { flagStructure, isInCode, parentsIn, resultText, textOn } from '../places/places.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
@@ -38,6 +39,24 @@ export function flagDisplacedLines(
     if (wasDeleted || !doubtedParents.has(parent)) place.finding ??= 'doubt';
     doubtedParents.add(parent);
   }
+}
+
+/** Warns about a line that the merge could not keep out from between the parts of a line that the other side split. */
+export function flagLinesInSplits({ places }: AlignedLines): void {
+  for (const gap of gapsIn(places).filter(({ lines }) => lines.length > 1))
+    for (const side of sides) {
+      const run = gap.lines.filter(({ owner }) => owner === side);
+      if (run.length === gap.lines.length) continue;
+      const { last, first } = splitParts(gap, run);
+      // A heading that resembles a part is more likely the start of a new section.
+      const indexOf = (part: LinePlace | undefined): number | undefined =>
+        part === undefined || isHeading(resultText(part)) ? undefined : gap.lines.indexOf(part);
+      const [end = 0, start = Infinity] = [indexOf(run[last]), indexOf(run[first])];
+      const intruder = gap.lines.find(
+        (place, i) => (i < end || i > start) && place.lines[side] === null && hasBodyText(resultText(place)),
+      );
+      if (intruder !== undefined) flagStructure(intruder, 'displaced');
+    }
 }
 
 /**

@@ -11,7 +11,7 @@ import type { Passage } from '../passages/passages.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
 import type { PerSide } from '../words/sides.ts';
 import { flagCommentsInCode, flagAdjacentCodeEdits, flagDuplicateDefinitions } from './broken-structure.ts';
-import { flagDisplacedLines, flagEqualLines } from './displaced-lines.ts';
+import { flagDisplacedLines, flagEqualLines, flagLinesInSplits } from './displaced-lines.ts';
 import { repeatedRange } from './doubt-ranges.ts';
 import { doubtOf, collectMergeDoubts } from './merge-doubts.ts';
 import { overlap, repetitionsIn } from './repetitions.ts';
@@ -39,6 +39,7 @@ export function review(alignment: AlignedLines, record: MergeRecord, merged: Sta
   flagAdjacentCodeEdits(unarranged, parents);
   flagEqualLines(alignment, parents);
   flagDisplacedLines(alignment, parents, new Set(properties.flatMap(({ places }) => [...places])));
+  flagLinesInSplits(alignment);
   flagDuplicateDefinitions(alignment);
   flagCommentsInCode(alignment);
   const doubts = collectMergeDoubts(alignment, passages, merged);

@@ -7,13 +7,10 @@ import { isBlank, isHeading, parentsOf, hasBodyText } from '../words/line-syntax
 import { otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import { areFilledDifferently, blockEnds, continuesList } from './blocks.ts';
 import { dropDuplicate, type KeepBothPredicate } from './equal-lines.ts';
-import { restOfLine, startOfLine } from './split-lines.ts';
+import { attachedLines, type GapEdges } from './split-lines.ts';
 
-/** `above` is undefined at the start of the note, and `below` at its end. */
-interface Gap {
-  readonly above: LinePlace | undefined;
+interface Gap extends GapEdges {
   readonly lines: LinePlace[];
-  readonly below: LinePlace | undefined;
 }
 
 /** The lines that one side has in a gap. */
@@ -23,16 +20,24 @@ type TwinTest = (a: LinePlace, b: LinePlace) => boolean;
 
 /** Orders the lines that both sides added in one gap, and handles equal ones. */
 export function arrangeGaps(alignment: AlignedLines, areTwoAmounts: KeepBothPredicate): void {
-  const parts: LinePlace[][] = [];
+  alignment.places = gapsIn(alignment.places).flatMap((gap) => [
+    ...arrange(gap, alignment.stamp, areTwoAmounts),
+    ...(gap.below === undefined ? [] : [gap.below]),
+  ]);
+}
+
+/** Returns every gap, even an empty one, without the lines that were deleted from it. */
+export function gapsIn(places: readonly LinePlace[]): Gap[] {
+  const gaps: Gap[] = [];
   let above: LinePlace | undefined;
   let lines: LinePlace[] = [];
-  for (const place of alignment.places) {
+  for (const place of places) {
     if (place.owner === null) {
-      parts.push(arrange({ above, lines, below: place }, alignment.stamp, areTwoAmounts), [place]);
+      gaps.push({ above, lines, below: place });
       [above, lines] = [place, []];
     } else if (place.result.length > 0 || place.appended.length > 0) lines.push(place);
   }
-  alignment.places = [...parts, arrange({ above, lines, below: undefined }, alignment.stamp, areTwoAmounts)].flat();
+  return [...gaps, { above, lines, below: undefined }];
 }
 
 /**
@@ -101,8 +106,8 @@ function arrange(gap: Gap, stamp: Stamp, areTwoAmounts: KeepBothPredicate): Line
   const areOneLine = (a: LinePlace, b: LinePlace): boolean =>
     !areForms && isOneNewLine(a) && isOneNewLine(b) && resultText(a) === resultText(b) && !areTwoAmounts(a, b);
   const start = takeEqualStart(longer, shorter, areOneLine, stamp);
-  const ofAbove = runs.flatMap((run) => restOfLine(gap.above, run));
-  const ofBelow = runs.flatMap((run) => startOfLine(gap.below, run));
+  const attached = runs.map((run) => attachedLines(gap, run));
+  const [ofAbove, ofBelow] = [attached.flatMap(({ above }) => above), attached.flatMap(({ below }) => below)];
   const items = [takeItems(longer), takeItems(shorter)] as const;
   keepEqualItemsOnce(items, areOneLine, stamp);
   const remaining = runs.sort((a, b) => rankOf(a, gap) - rankOf(b, gap) || leaningOf(a, gap) - leaningOf(b, gap));

@@ -51,7 +51,9 @@ export function changedPassages(
     const linked = flows.linkedWith(start);
     const wide = linked.length > 1 ? passageOfLines(linked, flows) : null;
     if (wide?.places.some((place) => quoted.has(place)) === false && take(wide)) continue;
-    if (!take(passageOfParagraphs(paragraphs.withReplacement(start), flows))) take(passageOfLine(start));
+    // After criss-cross merges, no base of a split line tells which words belong to which part.
+    const base = linked.length > 1 && start.baseDoubts.rivals.length > 0 ? null : start.base;
+    if (!take(passageOfParagraphs(paragraphs.withReplacement(start), flows))) take(passageOfLine(start, base));
   }
   return passages;
 }
@@ -65,9 +67,9 @@ function passageOfParagraphs(span: ParagraphSpan | null, flows: WordFlows): Pass
   return host === undefined ? null : { host, places, base, lines, areParagraphs: true };
 }
 
-function passageOfLine(host: LinePlace): Passage | null {
+function passageOfLine(host: LinePlace, base: string | null): Passage | null {
   const [first, second] = host.lines;
-  return first && second && { host, places: [host], base: host.base, lines: [[first], [second]] };
+  return first && second && { host, places: [host], base, lines: [[first], [second]] };
 }
 
 /** Returns null if a side deleted all these lines, or if they aren't contiguous. */

@@ -7,6 +7,7 @@ import {
   isLogWriter,
   newestStamp,
   sameStamp,
+  stampKey,
   type Stamp,
   type Writer,
 } from '../../notes/stamps/version-vector.ts';
@@ -14,7 +15,7 @@ import type { EarlierLine } from '../../notes/stamps/earlier-lines.ts';
 import { sameEdit, type EditRef, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
 import { isRepeated } from '../../notes/stamps/repeated-edits.ts';
 import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
-import { mapSides, otherSide, type PerSide, type Side } from '../words/sides.ts';
+import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import { groupBy } from './group-by.ts';
 import { isCreatedBy, isPasted } from './origins.ts';
 
@@ -24,6 +25,8 @@ export class LineHistories {
   readonly #earlier: PerSide<ReadonlyMap<LineId, readonly EarlierLine[]>>;
   /** Caches `hasTraceOf`, which scans a whole note. */
   readonly #traces = new Map<string, boolean>();
+  #present: PerSide<ReadonlyMap<LineId, StampedLine>> | undefined;
+  #mergesOfRivals: ReadonlySet<string> | undefined;
 
   /** @param arrived see `commonText` */
   constructor(notes: PerSide<StampedNote>, arrived: readonly EditRef[] = []) {
@@ -64,11 +67,15 @@ export class LineHistories {
 
   /**
    * Returns the other candidate bases. Criss-cross merges leave several common texts, none of which supersedes the
-   * rest.
+   * rest. If one of those texts was split, a merge has carried the other's words into the new lines, so the text that it
+   * gave such a line is a candidate too.
    */
-  rivalsOf({ id, text }: EarlierLine): string[] {
-    const texts = this.#latestCommonTexts(id).flatMap((lines) => lines.map((line) => line.text));
-    return [...new Set(texts)].filter((each) => each !== text);
+  rivalsOf(base: EarlierLine): string[] {
+    const texts = this.#latestCommonTexts(base.id)
+      .flat()
+      .map(({ text }) => text);
+    if (new Set(texts).size === 1) texts.push(...sides.flatMap((side) => this.#crissCrossResults(base, side)));
+    return [...new Set(texts)].filter((each) => each !== base.text);
   }
 
   oldestCommonText(id: LineId): string | null {
@@ -136,6 +143,27 @@ export class LineHistories {
     return earlier
       .filter((text) => wasReplaced(text) && !isRecorded(text))
       .map((text) => ({ ...text, until, replacedBy: null }));
+  }
+
+  /** Returns what `side` made of a base when it merged rival texts of another line. */
+  #crissCrossResults({ id, stamp }: EarlierLine, side: Side): string[] {
+    const texts = this.textsOf(id, side);
+    return texts.flatMap(({ stamp: own, until, replacedBy }) => {
+      if (replacedBy !== null || !sameStamp(own, stamp) || !this.#crissCrossMerges.has(stampKey(until))) return [];
+      this.#present ??= mapSides((each) => new Map(linesOf(this.#notes[each]).map((line) => [line.id, line])));
+      return [...texts, this.#present[side].get(id)].find((line) => line && sameStamp(line.stamp, until))?.text ?? [];
+    });
+  }
+
+  /** The keys of the merges that only one side has seen, and that combined texts of a line which both have seen. */
+  get #crissCrossMerges(): ReadonlySet<string> {
+    this.#mergesOfRivals ??= new Set(
+      this.ids()
+        .map((id) => this.#latestCommonTexts(id).flat())
+        .filter((rivals) => new Set(rivals.map(({ text }) => text)).size > 1)
+        .flatMap((rivals) => rivals.map(({ until }) => stampKey(until))),
+    );
+    return this.#mergesOfRivals;
   }
 
   #commonTexts(id: LineId): PerSide<EarlierLine[]> {
