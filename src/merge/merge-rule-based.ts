@@ -20,7 +20,7 @@ import { mergeIgnoringComments } from './ignoring-comments.ts';
 import { alignColumns } from './lines/columns.ts';
 import { preserveAuthorOrder } from './lines/crossed-edits.ts';
 import { undoEarlyMerges } from './lines/early-merges.ts';
-import { keepBothPredicate } from './lines/equal-lines.ts';
+import { dropRepeatedChanges, keepBothPredicate } from './lines/equal-lines.ts';
 import { followJoins } from './lines/joins.ts';
 import { pairMoves } from './lines/moves.ts';
 import { arrangeGaps, followMoves } from './lines/new-lines.ts';
@@ -75,6 +75,7 @@ function applyRules(alignment: AlignedLines, sign: ConflictSigner): ProposedMerg
   keepChangedProperties(alignment, properties);
   const areTwoAmounts = keepBothPredicate(alignment, parents, budget);
   deduplicateRestoredText(alignment, parents, areTwoAmounts, budget);
+  dropRepeatedChanges(alignment, parents);
   followJoins(alignment, passages, sign, budget);
   const unarranged = alignment.places;
   arrangeGaps(alignment, areTwoAmounts);

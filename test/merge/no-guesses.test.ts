@@ -60,7 +60,7 @@ stories('a change does not move to a line that is merely similar', [
   ['in an empty item below', `${meier}\n- `, [dropMeier, `- {>${okafor.slice(2)}}`], [discount], `${withDiscount}\n${okafor}`, 'doubt'],
   ['in an empty item far away', `${invoices}\n- `, [dropMeier, `r\n- {>${okafor.slice(2)}}`], [discount], `${withDiscount}\n- Order paper\n${okafor}`, 'doubt'],
   ['typed over the next item', invoices, [dropMeier, `{Order paper>${okafor.slice(2)}}`], [discount], `${withDiscount}\n${okafor}`, 'doubt'],
-  ['below the emptied item', meier, [`{${meier.slice(2)}>}`, `- {>\n${okafor}}`], [discount], `${withDiscount}\n${okafor}`, 'silent'],
+  ['below the emptied item', meier, [`{${meier.slice(2)}>}`, `- {>\n${okafor}}`], [discount], `${withDiscount}\n${okafor}`, 'doubt'],
   ['a Chinese item', '- 把发票寄给王丽\n- 买纸', ['{- 把发票寄给王丽\n>}', '纸{>\n- 把发票寄给李明}'], ['丽{>，打八折}'], '- 把发票寄给王丽，打八折\n- 买纸\n- 把发票寄给李明', 'doubt'],
   ['a row', '| Meier | 12 | |\n| Li | 3 | |', ['{| Meier | 12 | |\n>}', paste('3 | |{>\n| Meier junior | 12 | |}')], ['12 | {>paid }'], '| Meier | 12 | paid |\n| Li | 3 | |\n| Meier junior | 12 | |', 'doubt'],
   ['a new sub-item', invoices, [dropMeier, `paper{>\n${okafor}}`], ['Meier{>\n  - 20 % off}'], `  - 20 % off\n- Order paper\n${okafor}`, 'doubt'],
@@ -81,7 +81,7 @@ stories('a line that is deleted and retyped elsewhere', [
   ['survives the other side clearing the original', '- milk\n- tea', ['{- milk\n>}', 'tea{>\n- milk}'], ['{milk>}'], '- \n- tea\n- milk', 'silent'],
   ['survives the other side replacing the original', '- milk\n- tea', ['{- milk\n>}', paste('tea{>\n- milk}')], ['{milk>beer}'], '- beer\n- tea\n- milk', 'doubt'],
   ['does not inherit a tick on the original', week, [dropGoats, goatsAgain], ['[{ >x}] Feed'], onThursday.replace('Mon', 'Mon\n- [x] Feed the goats'), 'doubt'],
-  ['is kept twice if the sides put it under different headings', `${week}\n# Fri`, [dropGoats, goatsAgain], [dropGoats, 'Fri{>\n- [ ] Feed the goats}'], `${onThursday}\n# Fri\n- [ ] Feed the goats`, 'silent'],
+  ['is kept twice if the sides put it under different headings', `${week}\n# Fri`, [dropGoats, goatsAgain], [dropGoats, 'Fri{>\n- [ ] Feed the goats}'], `${onThursday}\n# Fri\n- [ ] Feed the goats`, 'doubt'],
   ['survives even as part of another line', '- tea\n- milk', ['{\n- milk>}', 'tea{> and milk}'], ['{\n- milk>}'], '- tea and milk', 'silent'],
 ]);
 

@@ -23,6 +23,7 @@ export class DoubtFilter {
   readonly #budget: DiffBudget;
   /** The places whose line each side has changed or added. */
   readonly #changed: PerSide<readonly LinePlace[]>;
+  readonly #hasNewLines: PerSide<boolean>;
   readonly #parentsBefore: PerSide<Parents>;
   readonly #parentsNow: Parents;
   readonly #takenOver: ReadonlySet<LinePlace | undefined>;
@@ -34,6 +35,9 @@ export class DoubtFilter {
     this.#places = alignment.places;
     this.#budget = budget;
     this.#changed = mapSides((side) => kept.filter((place) => place.isChanged[side]));
+    this.#hasNewLines = mapSides((side) =>
+      this.#changed[side].some((place) => !hasBodyText(place.base ?? '') && hasBodyText(textOn(place, side))),
+    );
     this.#parentsBefore = parentsOnSides(alignment);
     this.#parentsNow = parentsIn(kept, resultText);
     this.#takenOver = takenOverHeadings(alignment.orders);
@@ -81,32 +85,14 @@ export class DoubtFilter {
 
   /**
    * A change wins over a deletion. That is harmless unless the line ends up under a different parent, is a fragment of
-   * a deleted or rewritten paragraph, or repeats words that the other side moved elsewhere or kept in a rewrite.
+   * a deleted or rewritten paragraph, or may not have been deleted at all: any new line of the other side could be the
+   * same line, moved and reworded.
    */
   #isHarmlessSurvivor(place: LinePlace, base: string, side: Side): boolean {
     const [before, now] = [this.#parentsBefore[side].get(place), this.#parentsNow.get(place)];
     if (now !== undefined && (now !== before || this.#takenOver.has(now))) return false;
-    if (this.#isFragment(place, side)) return false;
     const other = otherSide(side);
-    return !this.#wasTakenElsewhere(base, other) && !this.#wasRewrittenInPlace(place, base, other);
-  }
-
-  /**
-   * Returns true if `side` replaced a line with one that keeps at least half of its words. A single edit that changes
-   * both ends of a line and adds another line is recorded as such a replacement.
-   */
-  #wasRewrittenInPlace(place: LinePlace, base: string, side: Side): boolean {
-    const words = WordBag.of(base);
-    const at = this.#places.indexOf(place);
-    for (const direction of [-1, 1])
-      for (let i = at + direction; ; i += direction) {
-        const neighbour = this.#places[i];
-        if (neighbour?.lines.includes(null) !== true) break;
-        const text = newLine(neighbour, side)?.text ?? '';
-        if (!this.#budget.spend(text.length + 1)) return true;
-        if (words.size > 0 && 2 * words.shared(WordBag.of(text)) >= words.size) return true;
-      }
-    return false;
+    return !this.#hasNewLines[other] && !this.#isFragment(place, side) && !this.#wasTakenElsewhere(base, other);
   }
 
   /** Returns true if the other side deleted or added adjacent lines of the same paragraph. */

@@ -13,6 +13,7 @@ import { findDoubtLocations } from './doubt-locations.ts';
 import { DoubtRanges, type DoubtRange } from './doubt-ranges.ts';
 import { DoubtFilter } from './doubt-filter.ts';
 import { overlap, repetitionsIn } from './repetitions.ts';
+import { linesWithSurplusWords } from './surplus-words.ts';
 
 /** `merged` is the version that resulted from `alignment`. */
 export function collectMergeDoubts(
@@ -22,10 +23,8 @@ export function collectMergeDoubts(
 ): DraftDoubt[] {
   const budget = new DiffBudget();
   const doubted = findDoubtLocations(alignment, passages, budget);
-  const repetitions = repetitionsIn(
-    merged.text,
-    mapSides((side) => alignment.notes[side].text),
-  );
+  const texts = mapSides((side) => alignment.notes[side].text);
+  const repetitions = [...repetitionsIn(merged.text, texts), ...linesWithSurplusWords(alignment, merged, budget)];
   if (doubted.length + repetitions.length === 0) return [];
   const [judge, ranges] = [new DoubtFilter(alignment, budget), new DoubtRanges(alignment, merged)];
   const chosen: DoubtRange[] = [];

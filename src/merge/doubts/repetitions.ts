@@ -31,12 +31,12 @@ export function overlap(a: TextSpan, b: TextSpan): boolean {
   return a.from < b.to && b.from < a.to;
 }
 
-/** Drops the statements that occur equally often in all three texts. */
-function differing(readings: Readings): Readings {
+/** Drops the parts that occur equally often in all the texts. */
+export function differing<Part extends { readonly text: string }>(readings: readonly (readonly Part[])[]): Part[][] {
   const counts = new Map<string, number[]>();
   for (const [i, list] of readings.entries())
     for (const { text } of list) {
-      const count = counts.get(text) ?? [0, 0, 0];
+      const count = counts.get(text) ?? readings.map(() => 0);
       count[i] = (count[i] ?? 0) + 1;
       counts.set(text, count);
     }

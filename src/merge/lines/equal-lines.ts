@@ -5,13 +5,15 @@
  */
 import type { Stamp } from '../../notes/stamps/version-vector.ts';
 import { sameEdit } from '../../notes/stamps/lines.ts';
+import { groupBy } from '../places/group-by.ts';
 import { isPasted } from '../places/origins.ts';
-import { isInCode, resultText, type AlignedLines, type LinePlace, type Parents } from '../places/places.ts';
+import { haveSameParent, isInCode, newLine, resultText } from '../places/places.ts';
+import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { isReplaced } from '../words/likeness.ts';
 import { isHeading, hasBodyText } from '../words/line-syntax.ts';
 import { hasNumber } from '../words/names-and-numbers.ts';
-import { otherSide, type PerSide, type Side } from '../words/sides.ts';
+import { otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 
 /** Drops `side`'s line in `twin` as a duplicate of `kept`. */
 export function dropDuplicate(kept: LinePlace, twin: LinePlace, side: Side, stamp: Stamp, addsNotice = true): void {
@@ -23,6 +25,27 @@ export function dropDuplicate(kept: LinePlace, twin: LinePlace, side: Side, stam
   kept.lines[side] ??= dropped;
   twin.result = remaining === null ? [] : [{ ...remaining, stamp }];
   twin.finding = null;
+}
+
+/**
+ * An edit that rewrites a line and adds another is recorded as a deletion and two new lines. If the other side made the
+ * same change, as when both accept a suggestion, its line would survive that deletion and appear twice.
+ */
+export function dropRepeatedChanges({ places, stamp }: AlignedLines, parents: PerSide<Parents>): void {
+  const single = places.filter(({ result, lines }) => result.length === 1 && lines.includes(null));
+  for (const side of sides) {
+    const changed = single.filter((place) => place.isChanged[side] && hasBodyText(place.base ?? ''));
+    if (changed.length === 0) continue;
+    const added = groupBy(
+      single.filter((place) => newLine(place, otherSide(side)) !== null),
+      resultText,
+    );
+    for (const place of changed.filter((each) => hasBodyText(resultText(each)) && resultText(each) !== each.base)) {
+      const twin = added.get(resultText(place))?.pop();
+      if (twin !== undefined && haveSameParent(side === 0 ? [place, twin] : [twin, place], parents))
+        dropDuplicate(twin, place, side, stamp, false);
+    }
+  }
 }
 
 /** Returns true if two identical new lines must both be kept. */

@@ -18,12 +18,21 @@ export class WordBag {
     return new WordBag(wordsOf(bodyOf(line)));
   }
 
+  static ofLines(lines: readonly string[]): WordBag {
+    return new WordBag(lines.flatMap((line) => wordsOf(bodyOf(line))));
+  }
+
   /** Returns the number of words that both bags have. */
   shared(other: WordBag): number {
     if (other.size < this.size) return other.shared(this);
     let shared = 0;
     for (const [word, count] of this.#counts) shared += Math.min(count, other.#counts.get(word) ?? 0);
     return shared;
+  }
+
+  /** Returns the words that both bags have. */
+  within(other: WordBag): WordBag {
+    return this.without(this.without(other));
   }
 
   without(other: WordBag): WordBag {

@@ -72,5 +72,6 @@ it('the judge detects a lost copy, an invented word, and an unflagged duplicate'
     lost: ['banana'],
     invented: ['papaya'],
     repeated: ['tomato'],
+    conflicts: 0,
   });
 });
