@@ -53,6 +53,20 @@ describe.each([log, 'Ana'])('a comment that %s has written', (writer) => {
     expect(note.text.toString()).toBe(withThreads(expected));
   });
 
+  it.each([
+    ['No', 'No dogs'],
+    ['Maybe', 'Maybe not'],
+    ['Not sure', 'Not sure about it'],
+    ['Yes', 'Say Yes'],
+    ['不行', '不行的话打车'],
+  ])('does not move from the deleted item %j to the new item %j', (answer, rule) => {
+    const base = committed(`# Barbecue?\n- Later\n- ${answer}\n\n# Rules\n- Quiet at ten`);
+    const bo = edited(base, 'Bo', [`{- ${answer}\n>}`, `ten{>\n- ${rule}}`]);
+    const text = merge(commentedOn(base, answer, writer), bo).note.text;
+    expect(text.toString()).toContain('Why?');
+    expect(text.line(text.lines).text).toBe(`- ${rule}`);
+  });
+
   it('does not revive another thread of a deleted line', () => {
     const base = commented(committed('- tents\n- long rope\n- soup'), 10, 14, log, 'old', 'How long?');
     const { from, to } = base.text.line(2);

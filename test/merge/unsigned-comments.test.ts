@@ -74,6 +74,9 @@ it.each([
   ['a comment stays removed if it moves to a place that had its word', 'The tea is hot. «The» bus is cheap.', '«The» bus is cheap. The tea is hot.', 'The tea is hot. The bus is cheap.', 'The bus is cheap. The tea is hot.'],
   ['a comment without a passage stays removed if its sentence moves', 'The tea is hot. The¶ bus is cheap.', 'The¶ bus is cheap. The tea is hot.', 'The tea is hot. The bus is cheap.', 'The bus is cheap. The tea is hot.'],
   ['a comment that both sides added appears once, although one moved it', 'Bring tea. We leave at nine from school.', 'We leave at nine from school. Bring «tea».', 'Bring «tea». We leave at nine from school.', 'We leave at nine from school. Bring «tea».'],
+  ['a new comment is kept if its word swaps places with the passage of a removed one', 'Buy «tea» and milk now.', 'Buy «milk» and tea now.', 'Buy tea and milk now.', 'Buy «milk» and tea now.'],
+  ['a new comment is kept if its word has the same neighbours as the removed one', 'Buy «tea» now or buy tea now.', 'Buy tea now or buy «tea» now.', 'Buy tea now or buy tea now.', 'Buy tea now or buy «tea» now.'],
+  ['a new comment on new words is not the one that was deleted elsewhere', 'Bring «tea». We leave at nine from school.', 'We leave at nine from school. Ask «Eva» first.', 'Bring tea. We leave at nine from school.', 'We leave at nine from school. Ask «Eva» first.'],
   ['new comments on adjacent words are both kept', '带茶牛奶和米饭。', '带«茶»牛奶和米饭。', '带茶«牛奶»和米饭。', '带«茶»«牛奶»和米饭。'],
 ])('%s', (_name, before, ofAna, ofBo, expected) => {
   const spelledOut = (text: string): string =>

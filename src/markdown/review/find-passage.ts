@@ -7,7 +7,6 @@ import { commonEnds } from '../../notes/text/common-ends.ts';
 import { weightOf, wordsOf, wouldJoinWords } from '../../notes/text/tokens.ts';
 import type { SourceRange } from '../parsed-note.ts';
 import { headlessEditor } from '../typing/headless-editor.ts';
-import { itemStart } from '../typing/line-marks.ts';
 import { passageIn } from '../typing/passages.ts';
 
 /** The number of characters on each side of a passage that are compared. */
@@ -16,6 +15,8 @@ const contextLength = 80;
 const maxOccurrences = 100;
 /** A match is a coincidence if the changed words around it outweigh the matching ones by this factor. */
 const coincidenceRatio = 3;
+/** A passage up to this weight, about two words, can turn up in any new text. */
+const commonWeight = 10;
 
 /** The words to the left and right of a range, within its line, nearest first. */
 type Context = readonly [left: readonly string[], right: readonly string[]];
@@ -63,11 +64,6 @@ export class SearchableText {
     return allowed !== null && this.slice(allowed) === this.slice(range).trim();
   }
 
-  lineAt(position: number): string {
-    const end = this.text.indexOf('\n', position);
-    return this.text.slice(this.text.lastIndexOf('\n', position) + 1, end === -1 ? undefined : end);
-  }
-
   slice({ from, to }: SourceRange): string {
     return this.text.slice(from, to);
   }
@@ -102,15 +98,18 @@ export function findPassage(
   const shift = match.from - whole.from;
   const found = { from: passage.from + shift, to: passage.to + shift };
   const hasMoved = found.from < mapped.from || mapped.to < found.to;
-  const isInOwnItem = mapped.from === mapped.to && startsWithItem(before.lineAt(whole.from), after.lineAt(match.from));
-  if (hasMoved && !isInOwnItem && isCoincidence(match, before.contextOf(whole), before, after, mapped)) return null;
+  const isInPlace =
+    !hasMoved || (mapped.from === mapped.to && hasGrownInPlace(match, mapped.from, before.contextOf(whole), after));
+  if (!isInPlace && isCoincidence(match, before.contextOf(whole), before, after, mapped)) return null;
   return after.canHoldMarks(found) ? found : null;
 }
 
-/** Whether `line` is the list item `item`, with or without more text at its end. */
-function startsWithItem(item: string, line: string): boolean {
-  if (!itemStart.test(item) || !itemStart.test(line)) return false;
-  return line.replace(itemStart, '').startsWith(item.replace(itemStart, ''));
+/** Whether the passage was a whole line and now starts a longer one, with no other words between that line and its old position. */
+function hasGrownInPlace(match: Occurrence, at: number, original: Context, after: SearchableText): boolean {
+  if (original.flat().length > 0 || match.context[0].length > 0) return false;
+  const end = after.text.indexOf('\n', match.to);
+  const between = at < match.from ? { from: at, to: match.from } : { from: end === -1 ? at : end, to: at };
+  return between.to - between.from <= contextLength && proseWords(after.slice(between)).length === 0;
 }
 
 /** Whether the passage was more likely reworded or deleted, and the same words were written elsewhere. */
@@ -128,9 +127,11 @@ function isCoincidence(
   if (isReplaced && !wasPasted(match, before, after)) return true;
 
   const neighbours = new Set(original.flat());
-  const kept = [...wordsOf(after.slice(match)), ...match.context.flat().filter((word) => neighbours.has(word))];
-  const changed = adjacentWeight(original, isRemoved) + adjacentWeight(match.context, isAdded);
-  return changed >= coincidenceRatio * totalWeight(kept);
+  const keptNeighbours = match.context.flat().filter((word) => neighbours.has(word));
+  const kept = totalWeight([...wordsOf(after.slice(match)), ...keptNeighbours]);
+  const added = adjacentWeight(match.context, isAdded);
+  if (added > 0 && keptNeighbours.length === 0 && kept <= commonWeight) return true;
+  return added + adjacentWeight(original, isRemoved) >= coincidenceRatio * kept;
 }
 
 /**

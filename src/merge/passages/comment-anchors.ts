@@ -2,6 +2,7 @@
 import { ChangeSet, type ChangeDesc } from '@codemirror/state';
 import type { CommentFreeText } from '../../notes/text/comment-free-text.ts';
 import { threadsOf } from '../../notes/text/comment-threads.ts';
+import { commonEnds } from '../../notes/text/common-ends.ts';
 import { readComment, type CriticMark } from '../../notes/text/critic-marks.ts';
 import { tokensOf } from '../../notes/text/tokens.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
@@ -11,6 +12,8 @@ import { smallestChanges, splicesOf } from '../words/word-changes.ts';
 const maxImpliedLength = 8;
 /** The number of characters on each side that tell a passage from the same words elsewhere. */
 const contextLength = 4;
+/** Bounds the characters that `sharedContext` compares on each side. */
+const maxSharedContext = 200;
 
 export interface Range {
   readonly from: number;
@@ -69,6 +72,26 @@ export function passageOf(comment: UnsignedComment): string {
 export function contextOf(comment: UnsignedComment): [before: string, after: string] {
   const [{ text, to }, start] = [comment, startOf(comment)];
   return [text.slice(Math.max(0, start - contextLength), start), text.slice(to, to + contextLength)];
+}
+
+/** Returns how many characters before and after two passages are the same. */
+export function sharedContext(a: UnsignedComment, b: UnsignedComment): [before: number, after: number] {
+  const before = (each: UnsignedComment): string[] =>
+    each.text.slice(0, startOf(each)).slice(-maxSharedContext).split('').reverse();
+  const after = ({ text, to }: UnsignedComment): string => text.slice(to, to + maxSharedContext);
+  return [commonEnds(before(a), before(b)).start, commonEnds(after(a), after(b)).start];
+}
+
+/** Returns the comment as it would be on each occurrence of `words` outside its own passage. */
+export function otherOccurrences(words: string, comment: UnsignedComment): UnsignedComment[] {
+  const [{ text }, start] = [comment, startOf(comment)];
+  const found: UnsignedComment[] = [];
+  if (words === '') return found;
+  for (let from = text.indexOf(words); from !== -1; from = text.indexOf(words, from + words.length)) {
+    const to = from + words.length;
+    if (to <= start || comment.to <= from) found.push({ ...comment, from, to });
+  }
+  return found;
 }
 
 function startOf({ text, from, to }: UnsignedComment): number {

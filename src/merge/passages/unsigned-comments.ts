@@ -8,17 +8,20 @@ import type { CriticMark } from '../../notes/text/critic-marks.ts';
 import { groupBy } from '../places/group-by.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { mapSides, type PerSide } from '../words/sides.ts';
+import { WordBag } from '../words/word-bag.ts';
 import {
   contextOf,
   mapBothWays,
+  otherOccurrences,
   passageOf,
+  sharedContext,
   unsignedCommentsIn,
   type MappedComment,
   type Range,
   type UnsignedComment,
 } from './comment-anchors.ts';
 
-type Pair = readonly [CriticMark, CriticMark];
+type Pair = readonly [UnsignedComment, UnsignedComment];
 /** Decides whether identical comments in two texts are the same comment. */
 type Match<Comment = MappedComment> = (a: Comment, b: Comment) => boolean;
 
@@ -36,14 +39,18 @@ export function nameUnsignedComments(
   budget: DiffBudget,
 ): Map<CriticMark, string> {
   const [inBase, inSides] = [unsignedCommentsIn(base), mapSides((side) => unsignedCommentsIn(sides[side]))];
-  const kept = inSides.flatMap((inSide) =>
+  const paired = inSides.flatMap((inSide) =>
     pairUp(inBase, inSide, [isUnchanged, isMoved, isReworded, isMovedAndReworded], budget),
+  );
+  // If only one side seems to have kept a comment, the merge removes it, so a guess could lose a new comment.
+  const kept = [...groupBy(paired, ([{ mark }]) => mark).values()].flatMap((pairs) =>
+    pairs.length > 1 ? pairs : pairs.filter(([original, copy]) => !mayBeAnother(original, copy)),
   );
   const added = mapSides((side) => unpaired(inSides[side], kept));
   const addedByBoth = pairUp(added[0], added[1], [isUnchanged, isMoved], budget);
 
   const names = new Map([...inBase, ...inSides.flat()].map(({ mark }, i) => [mark, `unsigned ${i}`]));
-  for (const [original, copy] of [...kept, ...addedByBoth]) names.set(copy, names.get(original) ?? '');
+  for (const [original, copy] of [...kept, ...addedByBoth]) names.set(copy.mark, names.get(original.mark) ?? '');
   return names;
 }
 
@@ -71,13 +78,26 @@ function pairWhere<Comment extends UnsignedComment>(
   return first.flatMap((each): Pair[] => {
     const candidates = bySource.get(each.mark.source) ?? [];
     const index = candidates.findIndex((candidate) => match(each, candidate));
-    return index < 0 ? [] : candidates.splice(index, 1).map(({ mark }) => [each.mark, mark]);
+    return index < 0 ? [] : candidates.splice(index, 1).map((match) => [each, match]);
   });
 }
 
 function unpaired<Comment extends UnsignedComment>(comments: readonly Comment[], pairs: readonly Pair[]): Comment[] {
-  const paired = new Set(pairs.flat());
+  const paired = new Set(pairs.flat().map(({ mark }) => mark));
   return comments.filter(({ mark }) => !paired.has(mark));
+}
+
+/** Whether `copy` could just as well be a new comment, written by someone who removed `original`. */
+function mayBeAnother(original: UnsignedComment, copy: UnsignedComment): boolean {
+  const passage = passageOf(original);
+  const rivals = otherOccurrences(passage, copy);
+  if (passageOf(copy) === passage) {
+    const [before, after] = sharedContext(original, copy);
+    return rivals.map((rival) => sharedContext(original, rival)).some((fit) => fit[0] >= before && fit[1] >= after);
+  }
+  const hasSurvived = original.from < original.to && rivals.length > otherOccurrences(passage, original).length;
+  const isRelated = matchingSides(original, copy) > 0 || WordBag.of(passage).shared(WordBag.of(passageOf(copy))) > 0;
+  return hasSurvived || !isRelated;
 }
 
 /** Counts the sides, before and after, on which two passages have the same context. */
