@@ -67,7 +67,7 @@ describe('renaming or removing a tag neither revives nor duplicates text', () =>
     ['the same rename', ideas, [toOffice], [toOffice], 'Ideas\n- an idea #office\n- a plan'],
     ['two renames, of which the later one wins', properties, [toOffice], [rename('work', 'job')], '---\ntags: [job, club]\n---\nText'],
     ['a rename and a removal', ideas, [remove('work')], [toOffice], 'Ideas\n- an idea work\n- a plan'],
-    ['a merge into a tag that is removed', 'Do #work in the #office now', [toOffice], [remove('office')], 'Do #work in the #work now'],
+    ['a merge into a tag that is removed', 'Do #work in the #office now', [toOffice], [remove('office')], 'Do work in the office now'],
     ['a merge of a parent and its child', '#work #work/x #office', [toOffice], ['{>#new }#work'], '#new #office/x #office'],
     ['renames of two tags', '- a #work #club', [toOffice], [rename('club', 'choir')], '- a #office #choir'],
     ['a removed line of tags and a tag added to it', 'Text\n\n#work', [remove('work')], ['#work{> #soon}'], 'Text\n#soon'],
@@ -151,10 +151,15 @@ describe.each([
 it.each([
   ['Top\n\n#a #b', '#b{> #food}'],
   ['---\ntags: [a, b]\n---', 'b{>, food}'],
-])("opposing tag merges in %j keep a tag alongside a third person's new one", (base, adds) => {
+])("opposing tag merges in %j and a third person's new tag look like a rename, and are flagged", (base, adds) => {
   const two = merge(after(base, 'Chen', [adds], log), after(base, 'Bo', [rename('b', 'a')], 'Bo')).note;
-  const { text } = merge({ ...two, earlier: [] }, after(base, 'Ana', [rename('a', 'b')], 'Ana')).note;
-  expect(taggedLines(text.toJSON()).flatMap(({ tags }) => tags)).toEqual(['a', 'food']);
+  const { text, doubts } = merge({ ...two, earlier: [] }, after(base, 'Ana', [rename('a', 'b')], 'Ana')).note;
+  expect(taggedLines(text.toJSON()).flatMap(({ tags }) => tags)).toEqual(['food']);
+  expect(doubts).toHaveLength(1);
+  expect(doubts[0]?.sides.map((side) => side.text)).toEqual([
+    expect.stringMatching(/a.*food/),
+    expect.stringContaining('b'),
+  ]);
 });
 
 it.each(['#a #a/x', 'See #a and #a/x now', '---\ntags: [a, a/x]\n---'])(
@@ -167,5 +172,28 @@ it.each(['#a #a/x', 'See #a and #a/x now', '---\ntags: [a, a/x]\n---'])(
       );
       expect(taggedLines(note.text.toJSON()).flatMap(({ tags }) => tags)).not.toEqual([]);
     }
+  },
+);
+
+describe.each(['Top\n\n#a #b', '---\ntags: [a, b]\n---', '---\ntags:\n  - a\n  - b\n---'])(
+  'a tag that is merged into another in %j',
+  (base) => {
+    const outcome = (edit: TagEdit, writer: string) => {
+      const { text, doubts } = merge(
+        after(base, 'Ana', [rename('a', 'b')], 'Ana'),
+        after(base, 'Bo', [edit], writer),
+      ).note;
+      return { tags: taggedLines(text.toJSON()).flatMap(({ tags }) => tags), warnings: doubts.length };
+    };
+
+    it('follows that tag when it is renamed or removed', () => {
+      expect(outcome(rename('b', 'c'), 'Bo')).toEqual({ tags: ['c'], warnings: 0 });
+      expect(outcome(remove('b'), 'Bo')).toEqual({ tags: [], warnings: 0 });
+    });
+
+    it('is flagged if the log cannot tell that change from the opposite merge', () => {
+      expect(outcome(rename('b', 'c'), log)).toEqual({ tags: ['c'], warnings: 1 });
+      expect(outcome(remove('b'), log)).toEqual({ tags: ['a'], warnings: 1 });
+    });
   },
 );

@@ -37,7 +37,9 @@ export function areRelated(a: string, b: string): boolean {
  * note's tags afterwards: if `work` is not among them, `work/a` became `office/a` because `work` itself was renamed.
  */
 export function editsBetween(before: TaggedLine, after: TaggedLine, remaining: TagCounts): TagEdit[] | null {
-  const removed = tagsOnlyIn(before, after).filter((tag) => countAsWord(tag, after) > countAsWord(tag, before));
+  const removed = tagsOnlyIn(before, after).filter(
+    (tag) => countAsWord(tag, after.text) > countAsWord(tag, before.text),
+  );
   const lost = tagsOnlyIn(before, after).filter((tag) => !removed.includes(tag));
   const gained = gainedTags(before, after);
   if (gained.length > lost.length) return null;
@@ -79,7 +81,7 @@ export function renamesInDraft({ oldOrder, histories }: AlignedLines, side: Side
  * A removed tag can remain as a word, so changing `idea #work` to `idea work #soon` is a removal plus a new tag, not a
  * rename.
  */
-function countAsWord(tag: string, { text }: TaggedLine): number {
+export function countAsWord(tag: string, text: string): number {
   return text.replace(/#[^\s,.，。、]+/g, '').split(tag).length - 1;
 }
 

@@ -16,8 +16,9 @@ import {
   type TaggedLine,
 } from '../../markdown/tags/tagged-lines.ts';
 import { mayHaveTags } from '../../markdown/tags/tag-occurrences.ts';
-import type { Stamp } from '../../notes/stamps/version-vector.ts';
+import { isLogWriter, type Stamp } from '../../notes/stamps/version-vector.ts';
 import { isMechanical } from '../../notes/stamps/lines.ts';
+import { linesOf } from '../../notes/stamps/stamped-note.ts';
 import { tagKey, withParentTags } from '../../notes/text/tags-and-links.ts';
 import { groupBy } from '../places/group-by.ts';
 import {
@@ -29,19 +30,26 @@ import {
   type LinePlace,
 } from '../places/places.ts';
 import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
-import { areRelated, editsBetween, maxChanges, renamesInDraft } from './tag-changes.ts';
+import { areRelated, countAsWord, editsBetween, maxChanges, renamesInDraft } from './tag-changes.ts';
 import type { SideTagEdit, TagCounts } from './tag-changes.ts';
 
 type LineTags = ReadonlyMap<LinePlace, TaggedLine | undefined>;
 
-/** Returns the changes that `applyTagChanges` must make, in their order. */
-export function setAsideTagEdits(alignment: AlignedLines): SideTagEdit[] {
+interface TagChanges {
+  /** In the order in which they must be applied. */
+  readonly edits: readonly SideTagEdit[];
+  /** The remaining tags of merges that were ambiguous. */
+  readonly guessed: readonly string[];
+}
+
+/** Returns the changes that `applyTagChanges` must make. */
+export function setAsideTagEdits(alignment: AlignedLines): TagChanges {
   const { oldOrder, orders, stamp } = alignment;
   const touched = oldOrder.filter((place) => sides.some((side) => isTouchedBy(place, side)));
   const isAboutTags = ({ base, lines }: LinePlace): boolean =>
     mayHaveTags(base ?? '') || lines.some((line) => isMechanical(line?.edit ?? null));
   const mayHaveProperties = oldOrder[0]?.base?.startsWith('---') === true;
-  if (!mayHaveProperties && !touched.some(isAboutTags)) return [];
+  if (!mayHaveProperties && !touched.some(isAboutTags)) return { edits: [], guessed: [] };
   const old = tagsByPlace(oldOrder, ({ base }) => base ?? '');
   const present = mapSides((side) => tagsByPlace(orders[side], (place) => textOn(place, side)));
   const counts = mapSides((side) => countTags(present[side]));
@@ -60,11 +68,12 @@ export function setAsideTagEdits(alignment: AlignedLines): SideTagEdit[] {
       if (isContested && (edits !== null || (isUndo && place.lines.includes(null)))) setAside(place, side, stamp);
     }
   }
-  return inOrder(withoutOpposites(alignment, [...mechanical, ...takenTags(countTags(old), counts)], counts));
+  return withoutOpposites(alignment, [...mechanical, ...takenTags(countTags(old), counts)], counts);
 }
 
-export function applyTagChanges({ places, notes, stamp }: AlignedLines, changes: readonly SideTagEdit[]): void {
-  for (const { edit, side, by } of changes) {
+export function applyTagChanges(alignment: AlignedLines, { edits, guessed }: TagChanges): void {
+  const { places, notes, stamp } = alignment;
+  for (const { edit, side, by } of edits) {
     const lines = resultLines(places);
     const texts = applyTagEditToLines(
       lines.map(({ line }) => line.text),
@@ -81,6 +90,23 @@ export function applyTagChanges({ places, notes, stamp }: AlignedLines, changes:
       if (edit.type === 'remove' && by === null && place.base === null) flagStructure(place, 'tag');
     }
   }
+  for (const tag of new Set(guessed)) flagTag(alignment, tag);
+}
+
+/** Warns about the first line that has a tag. The warning shows each side's own line, with the edits that were set aside. */
+function flagTag({ places, notes, histories }: AlignedLines, tag: string): void {
+  const lines = resultLines(places);
+  const tagged = taggedLines(lines.map(({ line }) => line.text));
+  const place = lines[tagged.findIndex(({ tags }) => tags.some((each) => areRelated(each, tag)))]?.place;
+  if (place === undefined) return;
+  for (const side of sides) {
+    const line = linesOf(notes[side]).find(({ id }) => id === place.id);
+    // In a block list, a side's edit may have left this line alone and deleted another.
+    const retag = notes[side].earlier.findLast(({ replacedBy }) => isMechanical(replacedBy))?.replacedBy;
+    place.lines[side] = line === undefined ? null : { ...line, edit: retag ?? line.edit };
+    place.isChanged[side] = line !== undefined && (retag !== undefined || !histories.isCommon(line.stamp));
+  }
+  flagStructure(place, 'merged');
 }
 
 /** Resets a side to the base, as if it hadn't changed the line. */
@@ -107,11 +133,15 @@ function takenTags(old: TagCounts, counts: PerSide<TagCounts>): SideTagEdit[] {
 }
 
 /**
- * Cancels a merge of `b` into `a` if the other side merged `a` into `b` or removed `a`, since `#a #b` would otherwise
- * lose both tags. The note keeps `b`, which nobody removed. Side 1 yields first, because side 0 may be committed.
+ * Cancels a merge of `a` into `b` if the other side merged `b` into `a`, since `#a #b` would otherwise lose both tags. Side
+ * 1 yields first, because side 0 may be committed. If the other side removed `b`, then `a` goes with it.
+ *
+ * The log keeps only the result of a merge within a list. `#a` may therefore also mean that `b` was removed, and `#a #c`
+ * that it was renamed. The first is taken for a merge and the second for a rename, and both get a warning.
  */
-function withoutOpposites(alignment: AlignedLines, all: SideTagEdit[], counts: PerSide<TagCounts>): SideTagEdit[] {
+function withoutOpposites(alignment: AlignedLines, all: SideTagEdit[], counts: PerSide<TagCounts>): TagChanges {
   let changes = all;
+  const guessed: string[] = [];
   for (const side of [1, 0] as const) {
     const other = otherSide(side);
     if (!changes.some((change) => change.side === other)) continue;
@@ -120,16 +150,21 @@ function withoutOpposites(alignment: AlignedLines, all: SideTagEdit[], counts: P
     const visible = inOrder(changes).flatMap((each) =>
       each.side === side && each.edit.type === 'rename' ? each.edit : [],
     );
+    const recorded = renamesInDraft(alignment, other, counts[other]);
     for (const { tag, to } of [...renamesInDraft(alignment, side, counts[side]), ...visible]) {
       // The first change is the mechanical one, if there is one.
       const rival = changes.find((change) => change.side === other && areRelated(change.edit.tag, to));
       if (rival === undefined || !hasOnly(other, tag) || !hasOnly(side, to)) continue;
+      const renames = rival.edit.type === 'rename' ? [...recorded, rival.edit] : recorded;
+      const target = renames.find((each) => areRelated(each.tag, to))?.to;
+      const isVisible =
+        target === undefined ? remainsAsWord(alignment, other, to) : visible.some((each) => each.tag === tag);
+      const isCertain = isVisible || hasRecordedEdits(alignment, other, to);
+      if (!isCertain) guessed.push(target ?? tag);
+      if (target !== undefined && !areRelated(target, tag)) continue;
       const others = changes.filter((change) => change.side === other || !areRelated(change.edit.tag, tag));
-      if (rival.edit.type === 'rename' && !areRelated(rival.edit.to, tag)) {
-        // In a list, merging `a` into `b` and adding a tag also turns `#a #b` into `#b #c`, which only looks like a
-        // rename.
-        const isInList = !visible.some((each) => each.tag === tag);
-        if (isInList) changes = others;
+      if (target === undefined && isCertain) {
+        changes = [...others, { ...rival, side, edit: { type: 'remove', tag } }];
         continue;
       }
       const edit = { type: 'rename', tag: to, to: tag } as const;
@@ -137,7 +172,21 @@ function withoutOpposites(alignment: AlignedLines, all: SideTagEdit[], counts: P
       editContestedLines(alignment.orders[side], side, edit);
     }
   }
-  return changes;
+  return { edits: inOrder(changes), guessed };
+}
+
+/** Removing a tag from a sentence leaves its name behind. */
+function remainsAsWord({ oldOrder, notes }: AlignedLines, side: Side, tag: string): boolean {
+  const lines = new Map(linesOf(notes[side]).map(({ id, text }) => [id, text]));
+  return oldOrder.some(({ id, base }) => countAsWord(tag, lines.get(id) ?? '') > countAsWord(tag, base ?? ''));
+}
+
+/** Whether a side's earlier texts show each step by which a tag disappeared. Those of a committed note don't. */
+function hasRecordedEdits({ oldOrder, histories }: AlignedLines, side: Side, tag: string): boolean {
+  return oldOrder
+    .filter(({ base }) => tagKey(base ?? '').includes(tagKey(tag)))
+    .flatMap(({ id }) => histories.textsOf(id, side))
+    .some(({ until, replacedBy }) => replacedBy !== null && !isLogWriter(until.writer) && !histories.isCommon(until));
 }
 
 /**
