@@ -9,7 +9,6 @@ import type { EditRef, LineId, StampedLine } from '../../notes/stamps/lines.ts';
 import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { hasSeen, newestStamp, sameStamp, type Stamp } from '../../notes/stamps/version-vector.ts';
 import { withoutCriticMarks } from '../../notes/text/critic-marks.ts';
-import { hasWords, tokensOf } from '../../notes/text/tokens.ts';
 
 interface ForkedNote {
   readonly base: StampedNote;
@@ -62,10 +61,14 @@ export function withSharedDraftBases(own: StampedNote, { base, theirs, drafts, d
     const [sides, next] = [contested.get(line.id), successors.get(line.id)];
     if (sides === undefined || !hasSeen(theirs.clock, line.stamp)) return line;
     if (next !== undefined && !isShared(line.stamp)) return { ...line, until: next.stamp, replacedBy: next.edit };
-    // The shared text is lost. Knowing that its base is outdated, the merge shows a conflict instead of repeating or dropping words.
-    return looksOutdated(line, sides) && !isCurrent(line) ? { ...line, until: sharedStep } : line;
+    return looksUndone(line, sides) && !isCurrent(line) ? { ...line, until: sharedStep } : line;
   };
-  return { ...own, earlier: mergeEarlierLines(own.earlier, drafted).map(corrected) };
+  const earlier = mergeEarlierLines(own.earlier, drafted);
+  // An older base would repeat the draft's words, or restore one that a side has deleted since. With none, the line conflicts.
+  const hasBase = new Set(earlier.filter(isCurrent).map(({ id }) => id));
+  const isMisleading = ({ id, stamp }: EarlierLine): boolean =>
+    contested.get(id)?.includes(undefined) === false && !hasBase.has(id) && hasSeen(theirs.clock, stamp);
+  return { ...own, earlier: earlier.filter((line) => !isMisleading(line)).map(corrected) };
 }
 
 function contestedLines(own: StampedNote, theirs: StampedNote): Map<LineId, ContestedLine> {
@@ -81,11 +84,8 @@ function contestedLines(own: StampedNote, theirs: StampedNote): Map<LineId, Cont
   return contested;
 }
 
-/** True if both sides have the same new word, or if one has deleted the line and the other seems to have changed it back. */
-function looksOutdated(base: StampedLine, [own, theirs]: ContestedLine): boolean {
-  if (own === undefined || theirs === undefined)
-    return withoutCriticMarks((own ?? theirs)?.text ?? '') === withoutCriticMarks(base.text);
-  const wordsOf = ({ text }: StampedLine) => new Set(tokensOf(withoutCriticMarks(text)).filter(hasWords));
-  const [oldWords, theirWords] = [wordsOf(base), wordsOf(theirs)];
-  return [...wordsOf(own)].some((word) => theirWords.has(word) && !oldWords.has(word));
+/** True if one side has deleted the line and the other seems to have changed it back. */
+function looksUndone(base: StampedLine, [own, theirs]: ContestedLine): boolean {
+  if (own !== undefined && theirs !== undefined) return false;
+  return withoutCriticMarks((own ?? theirs)?.text ?? '') === withoutCriticMarks(base.text);
 }

@@ -1,5 +1,6 @@
 /** Bo recovers while he shares a draft, so that both logs commit its lines. */
-import { beforeEach, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { parseConflicts } from '../support/versions.ts';
 import { SplitGroup } from './split-group.ts';
 
 type Replacement = readonly [old: string, insert: string];
@@ -46,14 +47,12 @@ it('if both logs have compacted the draft, its line becomes a conflict instead o
   expect(text).toContain('Bring green tea. We leave at ten.');
 });
 
-describe('a known issue', () => {
-  let text: string;
-  beforeEach(async () => {
-    text = await textAfter(['six', 'ten'], ['green', 'hot green'], { compacts: true });
-  });
-  it.fails('a compacted draft merges without a conflict', () =>
-    expect(text).toContain('hot green tea. We leave at ten.'),
-  );
+it.each<[string, Replacement, Replacement]>([
+  ['the recovered side', ['six', 'ten'], ['green ', '']],
+  ['the team', ['green ', ''], ['six', 'ten']],
+])('a word of a compacted draft that %s has deleted returns only as a conflict', async (_name, ofAna, ofBo) => {
+  const { plain, quoted } = parseConflicts(await textAfter(ofAna, ofBo, { compacts: true }));
+  expect([plain[0], quoted[0]].sort()).toEqual(['Bring green tea. We leave at ten.', 'Bring tea. We leave at six.']);
 });
 
 describe.each(['Bo', 'Dee'])('Bo recovers with committed lines that he has only in a draft, and %s rejoins', (who) => {
