@@ -1,6 +1,7 @@
 /** The part of a draft that the log lacks. */
 import { firstStamp, hasSeen, newestStamp } from './version-vector.ts';
 import type { VersionVector, Stamp } from './version-vector.ts';
+import { unseenClosings } from './draft-closings.ts';
 import { unseenDoubts } from './draft-doubts.ts';
 import { draftVersions } from './draft-versions.ts';
 import type { DraftVersion } from './draft-versions.ts';
@@ -28,6 +29,7 @@ export interface NoteDelta {
   readonly findings: readonly MergeFinding[];
   /** The warnings from the same merges. The log stores them from feature level 4 on. */
   readonly doubts: readonly DraftDoubt[];
+  readonly closings?: StampedNote['closings'];
 }
 
 /** Returns what a draft adds to the committed note. `committed` is null if the note is not in the log. */
@@ -52,6 +54,7 @@ export function deltaOf(
     versions: draftVersions(draft, committed),
     findings,
     doubts: unseenDoubts(draft.doubts, known),
+    closings: draft.closings && unseenClosings(draft.closings, known),
   };
 }
 

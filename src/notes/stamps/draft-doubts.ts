@@ -1,5 +1,6 @@
 /** A draft carries the warnings from its own merges until they reach the log. */
-import { mapDoubts, type Doubt } from '../text/doubts.ts';
+import type { Doubt } from '../text/doubts.ts';
+import { followDoubts } from '../text/moved-doubts.ts';
 import { hasSeen, type VersionVector } from './version-vector.ts';
 import { changeBetween } from './difference.ts';
 import type { DraftDoubt, StampedNote } from './stamped-note.ts';
@@ -18,5 +19,5 @@ export function transferDoubts<Each extends Doubt>(
   before: StampedNote,
   after: StampedNote,
 ): readonly Each[] {
-  return doubts.length === 0 ? doubts : mapDoubts(doubts, changeBetween(before, after), after.text);
+  return doubts.length === 0 ? doubts : followDoubts(doubts, changeBetween(before, after), after.text);
 }

@@ -3,13 +3,16 @@
  * `ByteWriter`.
  *
  * The format is 1 unless a stamp needs feature level 3, so a laptop running 0.3 can read everything that its group
- * shares. It is 3 only if there is a merge warning or a visitor's name (level 4), and 4 only if there is a former title
- * (level 7). Relative numbers halve the size of a line that one edit wrote (`bench snapshot`).
+ * shares. It is 3 only if there is a merge warning or a visitor's name (level 4), 4 only if there is a former title
+ * (level 7), and 5 only if there is a closed thread (level 8). Relative numbers halve the size of a line that one edit
+ * wrote (`bench snapshot`).
  *
- *     draft    = format, stamps, title text, text, count, (id, id above + 1, stamp, edit, stamp and edit that replaced it, text)*, doubts, titles
- *     delta    = format, stamps, title text, base stamp, count, version*, text*, findings (findings.ts), doubts, titles
+ *     draft    = format, stamps, title text, text, count, (id, id above + 1, stamp, edit, stamp and edit that replaced it, text)*, trailer
+ *     delta    = format, stamps, title text, base stamp, count, version*, text*, findings (findings.ts), trailer
+ *     trailer  = doubts, titles, closings
  *     doubts   = from format 3: count, (stamp, doubt (doubt-encoding.ts))*
  *     titles   = from format 4: count, (stamp, edit, former title)*
+ *     closings = from format 5: count, (stamp, editor, length, bytes)*
  *     version  = count, edit*, count, (kept units, replaced units, text)*
  *     stamps   = clock, stamp and edit of the title, runs, repeated
  *     clock    = count, stamp*
@@ -33,6 +36,7 @@ import type { EditorId } from '../types.ts';
 import type { VersionVector } from './version-vector.ts';
 import type { NoteDelta } from './delta.ts';
 import { readDoubt, writeDoubt } from './doubt-encoding.ts';
+import { closingLimits } from './draft-closings.ts';
 import { versionLimits } from './draft-versions.ts';
 import type { DraftVersion } from './draft-versions.ts';
 import { earlierLineLimits } from './earlier-lines.ts';
@@ -68,7 +72,7 @@ export function encodeDraft(note: StampedNote): Uint8Array {
 
 /** Returns null if the bytes are damaged or exceed a limit. */
 export function decodeDraft(encoding: Uint8Array): StampedNote | null {
-  const draft = decoded(encoding, 4, (bytes, input) => {
+  const draft = decoded(encoding, 5, (bytes, input) => {
     const { lines, title, ...stamps } = input.stamps(draftLimits.textLength + 1);
     const stampedTitle = { ...title, text: readTitle(bytes) };
     const text = Text.of(readText(bytes).split('\n'));
@@ -104,7 +108,7 @@ export function encodeNoteDelta(delta: NoteDelta): Uint8Array {
 }
 
 /** Returns null if the bytes are damaged, exceed a limit, or have a format after `newest`. */
-export function decodeNoteDelta(encoding: Uint8Array, newest: StampFormat = 4): NoteDelta | null {
+export function decodeNoteDelta(encoding: Uint8Array, newest: StampFormat = 5): NoteDelta | null {
   return decoded(encoding, newest, (bytes, input) => {
     const { title, clock, runs, repeated } = input.stamps(draftLimits.textLength + 1);
     const stampedTitle = { ...title, text: readTitle(bytes) };
@@ -148,17 +152,17 @@ export function verifiedClock(encoding: Uint8Array, text: Text, editors: Iterabl
 }
 
 /** The parts that later formats have appended to both drafts and deltas. */
-type Trailer = Pick<StampedNote, 'doubts' | 'formerTitles'>;
+type Trailer = Pick<StampedNote, 'doubts' | 'formerTitles' | 'closings'>;
 
 function encoded(
-  { doubts, formerTitles = [] }: Trailer,
+  { doubts, formerTitles = [], closings = [] }: Trailer,
   write: (bytes: ByteWriter, out: StampWriter) => void,
 ): Uint8Array {
   const bytes = new ByteWriter();
   const out = new StampWriter(bytes, []);
   bytes.byte(0);
   write(bytes, out);
-  const format = formerTitles.length > 0 ? 4 : doubts.length > 0 ? 3 : out.format;
+  const format = closings.length > 0 ? 5 : formerTitles.length > 0 ? 4 : doubts.length > 0 ? 3 : out.format;
   if (format >= 3)
     out.list(doubts, (doubt) => {
       out.stamp(doubt.stamp);
@@ -169,6 +173,13 @@ function encoded(
       out.stamp(stamp);
       out.edit(edit);
       bytes.text(text);
+    });
+  if (format >= 5)
+    out.list(closings, ({ stamp, editor, changes }) => {
+      out.stamp(stamp);
+      bytes.text(editor);
+      bytes.number(changes.length);
+      bytes.bytes(changes);
     });
   const encoding = bytes.view().slice();
   encoding[0] = format;
@@ -190,7 +201,13 @@ function decoded<Value>(
       format < 3 ? [] : input.list(doubtLimits.doubts, () => ({ stamp: input.stamp(), ...readDoubt(bytes) }));
     const readFormerTitle = () => ({ stamp: input.stamp(), edit: input.edit(), text: readTitle(bytes) });
     const titles = format < 4 ? {} : { formerTitles: input.list(maxFormerTitles, readFormerTitle) };
-    return bytes.atEnd ? { ...value, doubts, ...titles } : null;
+    const readClosing = () => ({
+      stamp: input.stamp(),
+      editor: bytes.text(),
+      changes: Uint8Array.from(bytes.bytes(bytes.number(closingLimits.bytes))),
+    });
+    const closings = format < 5 ? {} : { closings: input.list(closingLimits.closings, readClosing) };
+    return bytes.atEnd ? { ...value, doubts, ...titles, ...closings } : null;
   } catch (error) {
     if (error instanceof SnapshotError) return null;
     throw error;

@@ -12,7 +12,7 @@ export type Series = 'step' | 'sequence' | 'time';
  * Format 2 adds the stamps of feature level 3, format 3 the merge warnings and visitors of level 4, and format 4 the
  * former titles of level 7. Everything else is encoded identically in all formats.
  */
-export type StampFormat = 1 | 2 | 3 | 4;
+export type StampFormat = 1 | 2 | 3 | 4 | 5;
 
 export function storableTime(atMs: number): number {
   return Number.isSafeInteger(atMs) && atMs >= 0 ? atMs : 0;

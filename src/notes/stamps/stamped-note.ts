@@ -2,6 +2,7 @@ import { Text } from '@codemirror/state';
 import type { Doubt } from '../text/doubts.ts';
 import { firstStamp } from './version-vector.ts';
 import type { VersionVector, Stamp } from './version-vector.ts';
+import type { DraftClosing } from './draft-closings.ts';
 import type { EarlierLine } from './earlier-lines.ts';
 import { LineRuns } from './line-runs.ts';
 import { derivedId, runOf } from './lines.ts';
@@ -29,6 +30,8 @@ export interface StampedNote {
   readonly earlier: readonly EarlierLine[];
   /** The merge warnings, oldest first. Empty in a committed note, where the state machine keeps them. */
   readonly doubts: readonly DraftDoubt[];
+  /** The threads that a draft has closed, oldest first. The state machine keeps those of a committed note. */
+  readonly closings?: readonly DraftClosing[] | undefined;
 }
 
 /** `stamp` identifies the merge that raised the warning. */
