@@ -1,7 +1,7 @@
 /** The closed comment threads of a note, oldest first: how they are updated, validated and stored. */
 import { ByteReader } from '../encoding/byte-reader.ts';
 import { ByteWriter } from '../encoding/byte-writer.ts';
-import { damagedSnapshotError } from '../encoding/snapshot-error.ts';
+import { damagedSnapshotError, SnapshotError } from '../encoding/snapshot-error.ts';
 import { isWellFormed } from '../text/unicode.ts';
 import { limits, threadOutcomes, type ClosedThread, type ThreadChanges } from '../types.ts';
 
@@ -95,6 +95,27 @@ export function decodeClosedThreads(block: Uint8Array): ClosedThread[] {
   if (lengthOfThreads(threads) > limits.closedThreadsLength)
     throw damagedSnapshotError('the closed threads are too large');
   return threads;
+}
+
+/** `changes = count, retracted comment*, thread*` */
+export function encodeThreadChanges({ closed, retracted }: ThreadChanges): Uint8Array {
+  const writer = new ByteWriter();
+  writer.number(retracted.length);
+  for (const source of retracted) writer.text(source);
+  writer.bytes(encodeClosedThreads(closed));
+  return writer.view().slice();
+}
+
+/** Returns null if the bytes are invalid. */
+export function decodeThreadChanges(bytes: Uint8Array): ThreadChanges | null {
+  const reader = new ByteReader(bytes);
+  try {
+    const retracted = Array.from({ length: reader.number(bytes.length) }, () => reader.text());
+    return { retracted, closed: reader.atEnd ? [] : decodeClosedThreads(bytes.subarray(reader.position)) };
+  } catch (error) {
+    if (error instanceof SnapshotError) return null;
+    throw error;
+  }
 }
 
 function readThread(reader: ByteReader): ClosedThread {

@@ -9,6 +9,7 @@ import type { VersionVector, Stamp, Writer } from '../stamps/version-vector.ts';
 import { linesOfDelta } from '../stamps/delta.ts';
 import type { NoteDelta } from '../stamps/delta.ts';
 import { changeBetween, changeBetweenTexts } from '../stamps/difference.ts';
+import { unseenClosings } from '../stamps/draft-closings.ts';
 import { unseenDoubts } from '../stamps/draft-doubts.ts';
 import type { DraftVersion } from '../stamps/draft-versions.ts';
 import { allTitlesOf } from '../stamps/former-titles.ts';
@@ -24,7 +25,8 @@ import { authorId, type Author } from '../text/author-ids.ts';
 import { locateDoubts, type Doubt, type DoubtSide } from '../text/doubts.ts';
 import { keepsSurrogatePairs } from '../text/unicode.ts';
 import { limits } from '../types.ts';
-import type { ApplyContext, EditorId, NoEffectReason } from '../types.ts';
+import type { ApplyContext, EditorId, NoEffectReason, ThreadChanges } from '../types.ts';
+import { decodeThreadChanges } from './closed-threads.ts';
 import { logStamp } from './note-stamps.ts';
 import { sanitizeTime } from './valid-values.ts';
 import type { MergeCommand } from './staged-merges.ts';
@@ -52,6 +54,8 @@ export interface AcceptedMerge {
   readonly usedUp: readonly EditRef[];
   /** The new merge warnings, located in the merged text. */
   readonly doubts: readonly Doubt[];
+  /** The threads that the draft's new steps have closed. */
+  readonly threadChanges: readonly ThreadChanges[];
   /** False if the draft only renamed or removed tags. Ignored below feature level 4. */
   readonly isWriting: boolean;
   /** The last author. Null if the merge changes neither title nor text. */
@@ -143,6 +147,9 @@ export function evaluateDraft(
     newEdits,
     usedUp,
     doubts,
+    threadChanges: unseenClosings(delta.closings, committed.clock).flatMap(
+      ({ changes }) => decodeThreadChanges(changes) ?? [],
+    ),
     isWriting,
     lastChange,
   };

@@ -1,7 +1,7 @@
 import type { Text } from '@codemirror/state';
 import type { LevelRules } from '../feature-levels.ts';
 import type { NoteHistory } from '../recent-edits/note-history.ts';
-import { addedComments, addsCommentIn, repeatsComment } from '../text/added-comments.ts';
+import { addedComments, addsCommentIn, overlapsNewThread, repeatsComment } from '../text/added-comments.ts';
 import { wouldJoinAddedLine } from '../text/added-lines.ts';
 import { countChangedRanges, insertedLength, parseChanges } from '../text/change-json.ts';
 import { rebaseOver } from '../text/rebase.ts';
@@ -58,6 +58,7 @@ export function rebaseEdit(
       return 'base-too-old';
     if (rules.returnsEditsAtAddedLines && wouldJoinAddedLine(accepted.changes, rebased)) return 'base-too-old';
     if (comments !== null && repeatsComment(accepted.changes, comments)) return 'base-too-old';
+    if (rules.returnsOverlappingThreads && overlapsNewThread(rebased.changes, accepted.changes)) return 'base-too-old';
     if (rules.returnsDeletionsOfEditedText) {
       const deleted = deletedRanges(rebased.changes);
       if (addsCommentIn(accepted.changes, deleted)) return 'base-too-old';

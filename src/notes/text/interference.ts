@@ -1,5 +1,5 @@
 import type { ChangeSet, Text } from '@codemirror/state';
-import { addedComments, addsCommentIn, repeatsComment } from './added-comments.ts';
+import { addedComments, addsCommentIn, overlapsNewThread, repeatsComment } from './added-comments.ts';
 import { criticMarksIn, readComment } from './critic-marks.ts';
 import { deletedRanges, includesWordStart, touchesAny } from './deleted-ranges.ts';
 import type { Edit } from './rebase.ts';
@@ -154,9 +154,12 @@ function deletionsAcrossLines(changes: ChangeSet, text: Text): ReturnType<typeof
   return deletedRanges(changes).filter(({ from, to }) => text.lineAt(from).to < to);
 }
 
-/** Whether both insert the same comment. A rebase would keep both copies of a reopened thread, whereas a merge keeps one. */
+/**
+ * Whether both insert the same comment, or comment on the same words. A rebase would keep both copies of a reopened
+ * thread or swap the passages of two new ones, whereas a merge does neither.
+ */
 export function addsSameComment(other: ChangeSet, { changes }: Edit): boolean {
-  return repeatsComment(other, addedComments(changes));
+  return repeatsComment(other, addedComments(changes)) || overlapsNewThread(changes, other);
 }
 
 /**

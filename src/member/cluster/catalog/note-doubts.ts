@@ -4,7 +4,8 @@ import { transferDoubts, unseenDoubts } from '../../../notes/stamps/draft-doubts
 import { newNote } from '../../../notes/stamps/stamped-note.ts';
 import { applyChanges } from '../../../notes/text/apply-changes.ts';
 import { reasonOf } from '../../../notes/text/doubt-reasons.ts';
-import { mapDoubts, joinDoubts, locateDoubts, type Doubt, type DoubtSide } from '../../../notes/text/doubts.ts';
+import { joinDoubts, locateDoubts, type Doubt, type DoubtSide } from '../../../notes/text/doubts.ts';
+import { followDoubts } from '../../../notes/text/moved-doubts.ts';
 import { takeSide } from '../../../notes/text/take-side.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import { ApiError } from '../../errors.ts';
@@ -108,7 +109,7 @@ export class NoteDoubts {
     doubts = locateDoubts(doubts, text);
     for (const { changes } of waitingEdits) {
       text = applyChanges(changes, text);
-      doubts = mapDoubts(doubts, changes, text);
+      doubts = followDoubts(doubts, changes, text);
     }
     return doubts.filter(({ id }) => !settledDoubts.includes(id));
   }
