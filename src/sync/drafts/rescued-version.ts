@@ -1,4 +1,5 @@
 import { firstStamp, hasSeen, type Stamp, type VersionVector, type Writer } from '../../notes/stamps/version-vector.ts';
+import { unseenClosings } from '../../notes/stamps/draft-closings.ts';
 import { LineRuns } from '../../notes/stamps/line-runs.ts';
 import { derivedId, type Stamped } from '../../notes/stamps/lines.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
@@ -14,7 +15,7 @@ const rescuedPrefix = 'was-';
  * `withoutPurgedLines`)
  */
 export function rescuedVersion(version: StampedNote, purged: VersionVector): StampedNote {
-  const { title, formerTitles, runs, clock, repeated, earlier, doubts } = version;
+  const { title, formerTitles, runs, clock, repeated, earlier, doubts, closings } = version;
   return {
     ...version,
     title: restamped(title),
@@ -28,6 +29,8 @@ export function rescuedVersion(version: StampedNote, purged: VersionVector): Sta
       until: renamedStamp(line.until),
     })),
     doubts: doubts.map((doubt) => ({ ...doubt, stamp: renamedStamp(doubt.stamp) })),
+    closings:
+      closings && unseenClosings(closings, purged).map((each) => ({ ...each, stamp: renamedStamp(each.stamp) })),
   };
 }
 

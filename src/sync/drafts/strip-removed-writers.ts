@@ -118,6 +118,9 @@ class Screening {
         doubts: locateDoubts(doubts, content.text),
         title,
         formerTitles: draft.formerTitles?.filter((former) => former !== title),
+        closings: draft.closings?.filter(
+          (each) => !this.editors.has(each.editor) || this.#suspicion.isEarlier(each.stamp),
+        ),
         clock: clockAfter(draft.clock, stamp),
         // Keep that text out of the note's history too. Committed lines remain, as the base for word-level merges.
         earlier: draft.earlier.filter((line) => !restored.has(line.id) || this.#isCommitted(line)),

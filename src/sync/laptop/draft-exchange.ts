@@ -77,7 +77,10 @@ export class DraftExchange {
     const { note } = session;
     if (draft.waiting.sentEdit !== null) return;
     if (draft.awaitsSequencer) return this.#offer(note);
-    if (draft.waiting.title !== null || draft.waiting.has('begin-revision')) return this.writeAlone(open);
+    // An edit for the sequencer cannot carry a title, a new revision or closed threads.
+    const hasClosings = !session.threadChanges.every((each) => draft.carries(each));
+    if (draft.waiting.title !== null || draft.waiting.has('begin-revision') || hasClosings)
+      return this.writeAlone(open);
     const edit = draft.takeForSending();
     this.#parts.outbox.save(session);
     if (edit !== null) this.#neighbourhood.send(parent, { type: 'edit', note, sequencer, hops: 0, ...edit });
