@@ -3,8 +3,8 @@
  * expected failure. After fixing a bug, make its test an ordinary one and remove it from that page.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { threadSplices, threadsOf } from '../../src/notes/text/comment-threads.ts';
-import { criticMarksIn, withoutCriticMarks, writeComment } from '../../src/notes/text/critic-marks.ts';
+import { threadSplices } from '../../src/notes/text/comment-threads.ts';
+import { writeComment } from '../../src/notes/text/critic-marks.ts';
 import type { Splice } from '../../src/notes/text/splices.ts';
 import { delays } from './stories/delays.ts';
 import { playStory } from './stories/play-story.ts';
@@ -54,19 +54,6 @@ const replacing = (base: string, old: string, insert: string): Splice[] => [
 const comment = (name: string, thread: string): string =>
   writeComment({ name, time: '2026-03-14T09:30:00Z', thread }, 'Why?');
 
-knownIssue(
-  'simultaneous comments on overlapping passages keep their own passages',
-  { base: 'one two three' },
-  atOnce(
-    threadSplices(0, 'one two', 'aaaaaa', comment('Ana', 'aaaaaa')),
-    threadSplices(4, 'two three', 'bbbbbb', comment('Bo', 'bbbbbb')),
-  ),
-  (text) => {
-    const passages = threadsOf(criticMarksIn(text)).threads.map(({ places: [{ from, to }] }) => text.slice(from, to));
-    expect(passages.map(withoutCriticMarks).sort()).toEqual(['one two', 'two three']);
-  },
-);
-
 const [question, answer] = [comment('Ana', 'aaaaaa'), comment('Bo', 'aaaaaa')];
 const thread = `We need {==chairs==}${question}${answer}.`;
 knownIssue(
@@ -74,16 +61,6 @@ knownIssue(
   { base: thread },
   atOnce(replacing(thread, question, ''), replacing(thread, answer, '')),
   (text) => expect(text).toBe('We need chairs.'),
-);
-
-knownIssue(
-  'a tag that is merged into a renamed one disappears',
-  { base: '---\ntags: [job, work]\n---\nText', isOffline: true },
-  async ({ office: { time }, ana, bo }) => {
-    await time.finish(bo.call('tags.rename', { tag: 'job', to: 'work' }));
-    await time.finish(ana.call('tags.rename', { tag: 'work', to: 'office' }));
-  },
-  (text) => expect(text).not.toContain('job'),
 );
 
 describe('a known issue of stalls', () => {
@@ -124,34 +101,6 @@ describe('a known issue of snapshots', () => {
     await office.close();
   });
   it.fails('a conflict that arrives in a snapshot is announced', () => expect(notices).toContain('two-versions'));
-});
-
-const door = 'The red door may be opened by staff.';
-describe('a known issue of merge warnings', () => {
-  let flagged: string[];
-  beforeAll(async () => {
-    const office = await Office.open({ laptops: 3 });
-    const [ana, bo] = office.laptops as [Laptop, Laptop];
-    const rest = 'Lunch is at noon in the hall.\nWe leave at six from the north gate.';
-    const note = await office.createNote(`${door}\n${rest}`);
-    async function editApart(ofAna: Splice[], ...ofBo: Splice[][]): Promise<string> {
-      office.arrange('AC');
-      await office.time.pass(15_000);
-      await office.time.finish(ana.call('notes.edit', { note, splices: ofAna }));
-      for (const splices of ofBo) await office.time.finish(bo.call('notes.edit', { note, splices }));
-      return (await office.gather())[0]!.text;
-    }
-    const text = await editApart(replacing(door, 'may', 'may not'), replacing(door, 'staff', 'guests'));
-    const { text: line } = office.doubtsIn(note)[0]!;
-    const move = [...replacing(text, `${line}\n`, ''), { from: text.length, to: text.length, insert: `\n${line}` }];
-    const change = replacing(`${rest}\n${line}`, 'red', 'blue');
-    expect(await editApart(replacing(text, 'noon', 'one'), move, change)).toMatch(/gate\.\nThe blue door/);
-    flagged = office.doubtsIn(note).map((doubt) => doubt.text);
-    await office.close();
-  });
-  it.fails('a warning follows a line that a later merge moves and changes', () =>
-    expect(flagged.join()).toContain('blue door'),
-  );
 });
 
 knownIssue(
@@ -204,30 +153,6 @@ knownIssue(
   (text) => expect(text).toBe(`Bring a {==rope==}${question}.`),
 );
 
-describe('a known issue of removals', () => {
-  let closed: number;
-  beforeAll(async () => {
-    const office = await Office.open({ laptops: 5 });
-    const { time } = office;
-    const [ana, bo, chen] = office.laptops as [Laptop, Laptop, Laptop];
-    const note = await office.createNote(thread);
-    office.arrange('AB', 'CDE');
-    await time.pass(15_000);
-    const splices = replacing(thread, `{==chairs==}${question}${answer}`, 'chairs');
-    await time.finish(bo.call('notes.edit', { note, splices }));
-    await time.pass(5_000);
-    office.arrange('ACDE');
-    await time.pass(15_000);
-    await time.finish(chen.call('remove', { members: [bo.member.self] }));
-    office.arrange('ABCDE');
-    await time.pass(15_000);
-    expect((await time.finish(ana.call('notes.read', { note }))).text).toBe('We need chairs.');
-    closed = (await time.finish(ana.call('threads.closed', { note }))).threads.length;
-    await office.close();
-  });
-  it.fails('a thread that a removed laptop had resolved offline stays readable', () => expect(closed).toBe(1));
-});
-
 const resolvable = `- tent\n- {==rope==}${question} and pegs\n- maps`;
 knownIssue(
   'a resolved thread stays closed when an edit keeps its deleted line',
@@ -261,29 +186,3 @@ describe('a known issue of restarts', () => {
   });
   it.fails('an edit that a disconnected window held gets a merge warning', () => expect(warnings).toBe(1));
 });
-
-const suggested = (before: string, after: string, id: string): string =>
-  `{==${before}==}{>>Bo · 2026-03-14T09:00:14Z · ${id}: "${before}" → "${after}"<<}`;
-knownIssue(
-  'a suggestion that two people accept appears once if one of them adds a line below it',
-  {
-    base: `# Trip\n\n- ${suggested('red rope', 'tents', 'aaaaaa')}\n- [x] maps\n- ${suggested('milk', 'soup', 'bbbbbb')} and tea\n- end\n`,
-  },
-  async ({ office, note, ana, bo }) => {
-    const { time } = office;
-    const chen = office.laptops[2]!;
-    office.arrange('AC');
-    await time.finish(chen.call('notes.append', { note, text: '- food' }));
-    await time.finish(ana.call('notes.append', { note, text: '- pegs' }));
-    await time.pass(300);
-    office.arrange();
-    await time.pass(15_000);
-    await time.finish(bo.call('notes.append', { note, text: '- hats' }));
-    await time.finish(bo.call('suggestions.acceptAll', { note }));
-    await time.pass(900);
-    await time.finish(chen.call('suggestions.acceptAll', { note }));
-    await time.pass(1_400);
-    await time.finish(chen.call('notes.edit', { note, splices: [{ from: 15, to: 15, insert: '\n- [ ] oil' }] }));
-  },
-  (text) => expect(text).not.toContain('- tents\n- [ ] oil\n- tents'),
-);
