@@ -110,11 +110,14 @@ export class KeptCopies {
       );
     const reading = this.#open?.copy === copy ? this.#open.notes : null;
     await reading?.catch(() => undefined); // Windows cannot move open files
-    return await deleteKeptCopy(directory, record, folder, () => {
+    const remainsIn = await deleteKeptCopy(directory, record, folder, () => {
       this.#deleted.add(folder);
       if (this.#open?.copy === copy) this.#open = null;
       events.updateStatus();
     });
+    // Names only differ by the second, so the next copy may get this one.
+    if (remainsIn === null) this.#deleted.delete(folder);
+    return remainsIn;
   }
 
   stop(): void {
