@@ -1,5 +1,6 @@
 import type { z } from 'zod';
 import { agendaMethods, type AgendaResults } from './notes/agenda.ts';
+import { binMethods, type BinResults } from './notes/bin.ts';
 import { inboxMethods, type InboxResults } from './notes/inbox.ts';
 import { backupMethods, type BackupResults } from './import-export/backups.ts';
 import { copyMethods, type CopyResults } from './notes/copies.ts';
@@ -25,6 +26,7 @@ import { visitMethods, type VisitResults } from './visits/visits.ts';
 /** All API methods and their parameter schemas. Each area declares its methods and results in one file. */
 export const methods = {
   ...agendaMethods,
+  ...binMethods,
   ...inboxMethods,
   ...backupMethods,
   ...copyMethods,
@@ -49,6 +51,7 @@ export const methods = {
 } as const;
 
 export type Results = AgendaResults &
+  BinResults &
   InboxResults &
   BackupResults &
   CopyResults &

@@ -1,14 +1,14 @@
 import type { Events, EventTopic } from '../api/contract.ts';
 import type { InviteKind } from '../network/types.ts';
 import { asMemberId } from '../raft/types.ts';
-import { backgroundDelay } from '../system/clock.ts';
+import { binHandlers } from './bin-handlers.ts';
 import { listClosedThreads } from './cluster/catalog/closed-thread-lines.ts';
 import { listTwoVersions } from './cluster/catalog/two-versions.ts';
 import type { Cluster } from './cluster/cluster.ts';
 import type { ClusterParts } from './cluster/cluster-parts.ts';
 import { appendingSplice, requireTextHash, textHashOf } from './cluster/editing/script-edits.ts';
 import { ImageAssembler } from './cluster/images/image-assembler.ts';
-import { ApiError, noMajorityError } from './errors.ts';
+import { ApiError } from './errors.ts';
 import { emptyBootstrap } from './lifecycle/cluster-bootstrap.ts';
 import { setVotes } from './lifecycle/vote-choice.ts';
 import type { Member } from './member.ts';
@@ -212,11 +212,9 @@ function plainHandlers(member: Member): Handlers {
     'notes.pin': async ({ note, pinned, timeoutMs }) => ({
       index: await soundParts().documents.pin(note, pinned, limitOf(timeoutMs)),
     }),
-    'notes.delete': async ({ note, moved, timeoutMs }) => {
-      const { notes, documents } = soundParts();
-      if (lifecycle.requireCluster().isObserver() && !notes.fitsInBin(note)) throw noEffectError('bin-full');
-      return { index: await documents.delete(note, limitOf(timeoutMs), moved) };
-    },
+    'notes.delete': async ({ note, moved, timeoutMs }) => ({
+      index: await soundParts().documents.delete(note, limitOf(timeoutMs), moved),
+    }),
     'notes.read': async ({ note, linearizable, local = false, timeoutMs }) => {
       await readIfLinearizable(linearizable, timeoutMs);
       const confirmed = member.notes().note(note);
@@ -289,6 +287,10 @@ function plainHandlers(member: Member): Handlers {
       await soundParts().inbox.setDone(note, mention, done);
       return {};
     },
+    'inbox.dismiss': async ({ notes = null }) => {
+      await soundParts().inbox.dismiss(notes);
+      return {};
+    },
 
     'doubts.list': ({ note = null, mine = false, limit = defaultAgendaLines }) =>
       soundParts().doubts.list({ note, mine }, limit),
@@ -307,31 +309,7 @@ function plainHandlers(member: Member): Handlers {
       index: await soundParts().versions.restore(note, index, local, limitOf(timeoutMs)),
     }),
 
-    'bin.list': () => {
-      const cluster = lifecycle.requireNotes();
-      return { notes: cluster.binLines(), index: cluster.parts.consensus.status().appliedIndex };
-    },
-    'bin.restore': async ({ note, timeoutMs }) => ({
-      index: await soundParts().documents.undelete(note, limitOf(timeoutMs), { shares: true }),
-    }),
-    'bin.empty': async ({ upTo: seenIndex = Infinity, timeoutMs }) => {
-      lifecycle.requireFullMember();
-      const cluster = lifecycle.requireNotes();
-      const upTo = Math.min(seenIndex, cluster.parts.consensus.status().appliedIndex);
-      // Commit pending restores first, or the command would purge notes that this laptop's bin does not show.
-      const { documents, notes } = cluster.parts;
-      const restored = documents.arrivingNotes().filter((note) => (notes.deletedIndex(note) ?? Infinity) <= upTo);
-      const flushed = await Promise.all(restored.map((note) => documents.flush(note, limitOf(timeoutMs))));
-      if (flushed.includes(false)) throw noMajorityError();
-      const index = committedIndex(
-        await cluster.run({ type: 'empty-bin', upTo }, 'Emptying the bin', limitOf(timeoutMs)),
-      );
-      await Promise.race([
-        cluster.parts.images.release.settled(),
-        backgroundDelay(cluster.parts.clock, timeoutMs ?? defaultTimeoutMs),
-      ]);
-      return { index };
-    },
+    ...binHandlers(lifecycle, limitOf),
     'notes.export': ({ path, ...options }, client) => member.folders.export(client.pathOf(path, 'write'), options),
     'notes.previewImport': ({ path }, client) => member.folders.preview(client.pathOf(path, 'read')),
     'notes.import': ({ path, mark = '', folderTags = false, timeoutMs = defaultTimeoutMs }, client) =>

@@ -1466,6 +1466,7 @@ export declare namespace raftpad {
         settleDoubt?: raftpad.SettleDoubt;
         reopenInvite?: raftpad.ReopenInvite;
         recordThreads?: raftpad.RecordThreads;
+        eraseNotes?: raftpad.EraseNotes;
         addHistory?: raftpad.AddHistory;
     }
     namespace Command {
@@ -1615,6 +1616,17 @@ export declare namespace raftpad {
         const codec: () => Codec<UpdateLinks>;
         function encode(obj: Partial<UpdateLinks>): Uint8Array;
         function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<UpdateLinks>): UpdateLinks;
+    }
+    interface EraseNotes {
+        notes: string[];
+        upTo?: number;
+        tombstone?: Uint8Array;
+        atMs?: number;
+    }
+    namespace EraseNotes {
+        const codec: () => Codec<EraseNotes>;
+        function encode(obj: Partial<EraseNotes>): Uint8Array;
+        function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<EraseNotes>): EraseNotes;
     }
     interface EmptyBin {
         upTo?: number;

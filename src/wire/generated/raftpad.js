@@ -9265,6 +9265,10 @@ export var raftpad;
                         w.uint32(194);
                         raftpad.RecordThreads.codec().encode(obj.recordThreads, w);
                     }
+                    if (obj.eraseNotes != null) {
+                        w.uint32(202);
+                        raftpad.EraseNotes.codec().encode(obj.eraseNotes, w);
+                    }
                     if (obj.addHistory != null) {
                         w.uint32(242);
                         raftpad.AddHistory.codec().encode(obj.addHistory, w);
@@ -9422,6 +9426,12 @@ export var raftpad;
                                 });
                                 break;
                             }
+                            case 25: {
+                                obj.eraseNotes = raftpad.EraseNotes.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.eraseNotes
+                                });
+                                break;
+                            }
                             case 30: {
                                 obj.addHistory = raftpad.AddHistory.codec().decode(reader, reader.uint32(), {
                                     limits: opts.limits?.addHistory
@@ -9437,6 +9447,8 @@ export var raftpad;
                     let found = 0;
                     if (obj.addHistory != null && found++ > 0)
                         delete obj.addHistory;
+                    if (obj.eraseNotes != null && found++ > 0)
+                        delete obj.eraseNotes;
                     if (obj.recordThreads != null && found++ > 0)
                         delete obj.recordThreads;
                     if (obj.reopenInvite != null && found++ > 0)
@@ -10456,6 +10468,83 @@ export var raftpad;
         }
         UpdateLinks.decode = decode;
     })(UpdateLinks = raftpad.UpdateLinks || (raftpad.UpdateLinks = {}));
+    let EraseNotes;
+    (function (EraseNotes) {
+        let _codec;
+        EraseNotes.codec = () => {
+            if (_codec == null) {
+                _codec = message((obj, w, opts = {}) => {
+                    if (opts.lengthDelimited !== false) {
+                        w.fork();
+                    }
+                    if (obj.notes != null && obj.notes.length > 0) {
+                        for (const value of obj.notes) {
+                            w.uint32(10);
+                            w.string(value);
+                        }
+                    }
+                    if (obj.upTo != null) {
+                        w.uint32(16);
+                        w.uint64Number(obj.upTo);
+                    }
+                    if (obj.tombstone != null) {
+                        w.uint32(26);
+                        w.bytes(obj.tombstone);
+                    }
+                    if (obj.atMs != null) {
+                        w.uint32(32);
+                        w.uint64Number(obj.atMs);
+                    }
+                    if (opts.lengthDelimited !== false) {
+                        w.ldelim();
+                    }
+                }, (reader, length, opts = {}) => {
+                    const obj = {
+                        notes: []
+                    };
+                    const end = length == null ? reader.len : reader.pos + length;
+                    while (reader.pos < end) {
+                        const tag = reader.uint32();
+                        switch (tag >>> 3) {
+                            case 1: {
+                                if (opts.limits?.notes != null && obj.notes.length === opts.limits.notes) {
+                                    throw new MaxLengthError('Decode error - repeated field "notes" had too many elements');
+                                }
+                                obj.notes.push(reader.string());
+                                break;
+                            }
+                            case 2: {
+                                obj.upTo = reader.uint64Number();
+                                break;
+                            }
+                            case 3: {
+                                obj.tombstone = reader.bytes();
+                                break;
+                            }
+                            case 4: {
+                                obj.atMs = reader.uint64Number();
+                                break;
+                            }
+                            default: {
+                                reader.skipType(tag & 7);
+                                break;
+                            }
+                        }
+                    }
+                    return obj;
+                });
+            }
+            return _codec;
+        };
+        function encode(obj) {
+            return encodeMessage(obj, EraseNotes.codec());
+        }
+        EraseNotes.encode = encode;
+        function decode(buf, opts) {
+            return decodeMessage(buf, EraseNotes.codec(), opts);
+        }
+        EraseNotes.decode = decode;
+    })(EraseNotes = raftpad.EraseNotes || (raftpad.EraseNotes = {}));
     let EmptyBin;
     (function (EmptyBin) {
         let _codec;
