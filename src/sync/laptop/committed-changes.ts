@@ -40,6 +40,7 @@ export class CommittedChanges {
       // After a restart, a command is sent again although it may already have been applied.
       const isDone = reason === null || reason === 'note-exists' || reason === 'duplicate-edit';
       const isDeleted = command.type === 'delete-note' && reason === 'note-deleted'; // by someone else
+      if (reason === 'bin-full') this.#reportFullBin(open);
       if (this.#inUse.document(command.note) !== null) this.#settled(open, isDone || isDeleted ? index : reason);
       else if (reason === 'note-deleted') this.#drafts.purged(command.note, index);
       else this.#inUse.rejected(open, reason ?? 'unknown-note');
@@ -57,8 +58,11 @@ export class CommittedChanges {
         continue;
       }
       if (session.title === null && notes.document(note)?.title !== open.title) this.#keepIfDeletedUnseen(note);
+      const wasDeleting = open.session.isDeleted;
       for (const change of session.log.caughtUp(notes)) this.#inUse.emit(open, change);
-      this.#settled(open, index);
+      const isRefused = wasDeleting && !session.isDeleted && !notes.fitsInBin(note);
+      if (isRefused) this.#reportFullBin(open);
+      this.#settled(open, isRefused ? 'bin-full' : index);
     }
   }
 
@@ -113,6 +117,10 @@ export class CommittedChanges {
     const open = this.#inUse.open.get(note);
     if (open === undefined) this.#inUse.forgetIfSaved(note);
     else this.#inUse.leaveIfDeleted(open);
+  }
+
+  #reportFullBin({ session, title }: NoteInUse): void {
+    this.#parts.host.report({ type: 'bin-full', note: session.note, title });
   }
 
   #settled(open: NoteInUse, result: number | NoEffectReason): void {

@@ -54,7 +54,7 @@ export class NotesInUse {
   readonly #behind = new Map<NoteId, unknown>();
   /** Notes that were read from the outbox or rescued, and have not sent anything yet. */
   readonly #arrived: NoteInUse[] = [];
-  /** Deleted notes whose changes in the outbox are all committed: see `checkBin`. */
+  /** Notes whose changes in the outbox are all committed: see `checkBin`. */
   readonly #committedInBin = new Set<NoteId>();
   /** The session count above which idle sessions are evicted. */
   #dropAt = maxIdleSessions;
@@ -86,13 +86,13 @@ export class NotesInUse {
   }
 
   /**
-   * Until `restore` has run, call this whenever the log is about to empty the bin. Once a note is gone, its committed
+   * Until `restore` has run, call this whenever the log is about to erase notes. Once a note is gone, its committed
    * changes in the outbox would look unsent and be rescued by mistake.
    */
   checkBin(entries: OutboxEntries): void {
     const { notes, self: editor } = this.#parts;
     for (const note of entries.keys()) {
-      if (notes.deletedIndex(note) === null) continue;
+      if (this.document(note) === null) continue;
       const result = NoteSession.open(notes, { note, editor, epoch: '', saved: savedSession(entries, note) });
       if (result.type !== 'open' || result.lost !== null) continue;
       if (!result.session.hasDraft && !result.session.hasWaitingText) this.#committedInBin.add(note);

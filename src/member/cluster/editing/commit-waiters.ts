@@ -38,6 +38,10 @@ export class CommitWaiters {
     });
   }
 
+  has(note: NoteId): boolean {
+    return this.#waiters.has(note);
+  }
+
   settle(note: NoteId, upTo: number, result: number | ApiError): void {
     for (const waiter of this.#waiters.get(note) ?? []) if (waiter.command <= upTo) waiter.settle(result);
   }

@@ -58,6 +58,10 @@ export class LocalChangeReporter {
         return events.notice({ ...event, type: 'note-rescued' });
       case 'returned':
         return this.#reportReturned(event);
+      case 'bin-full':
+        // A caller that is still waiting gets an error instead.
+        if (!this.waiters.has(note)) events.notice(event);
+        return;
       case 'merged':
         return this.#reportMerged(event);
       case 'drafted':

@@ -16,6 +16,8 @@ export class NoteListChanges {
    * cluster.
    */
   readonly reported = new Emitter<NoteListChange>();
+  /** Like `reported`, for changes to the bin and erasures. */
+  readonly binReported = new Emitter<void>();
   readonly #throttle: Throttle;
   readonly #binThrottle: Throttle;
   readonly #changed = new Set<NoteId>();
@@ -23,7 +25,10 @@ export class NoteListChanges {
 
   constructor(clock: LaptopClock, { binChanged }: Pick<MemberEvents, 'binChanged'>) {
     this.#throttle = new Throttle(clock, intervalMs, () => this.#report());
-    this.#binThrottle = new Throttle(clock, intervalMs, () => binChanged.emit());
+    this.#binThrottle = new Throttle(clock, intervalMs, () => {
+      this.binReported.emit();
+      binChanged.emit();
+    });
   }
 
   changed(note: NoteId): void {
