@@ -133,6 +133,8 @@ export type Notice =
       /** See `BinLine.moved`. */
       readonly moved?: true;
     }
+  /** A deletion that was made offline, or before a rejoin, found the bin full. The note was kept. */
+  | { readonly type: 'bin-full'; readonly note: string; readonly title: string }
   /** A laptop from before a recovery is a member again. */
   | { readonly type: 'came-back'; readonly member: string; readonly memberName: string }
   | { readonly type: 'peer-misbehaves'; readonly peer: string; readonly detail: string }

@@ -79,6 +79,8 @@ export const limits = {
   editorsForVisitors: 500,
   /** The size of the bin in a snapshot. The bin also has at most `notes` notes. */
   binBytes: 32 * 1024 * 1024,
+  /** The number of notes in one `erase-notes` command. */
+  erasedNotes: 500,
   /** How many permanently deleted notes are remembered, so that late edits are rejected with the right reason. */
   deletedNotes: 10_000,
   rosterEntries: 1_000,
@@ -183,7 +185,18 @@ export type Command =
       readonly visitor?: string;
     } & Timed)
   /**
-   * Permanently deletes the notes that were moved to the bin up to log index `upTo`, sparing later ones that the user
+   * Permanently deletes notes, in the bin or outside it (from feature level 8). With `upTo`, a note is spared if it was
+   * deleted, restored or changed after that log index. `tombstone` carries the encoded tombstone of a single note from
+   * another epoch.
+   */
+  | ({
+      readonly type: 'erase-notes';
+      readonly notes: readonly NoteId[];
+      readonly upTo?: number;
+      readonly tombstone?: Uint8Array;
+    } & Timed)
+  /**
+   * Only in logs up to 0.8. Permanently deletes the notes that were moved to the bin up to log index `upTo`, sparing later ones that the user
    * has not seen. From feature level 6, `only` restricts it to one note, and `tombstone` carries that note's encoded
    * tombstone from another epoch.
    */
@@ -295,8 +308,8 @@ export type NoEffectReason =
   | 'bad-color'
   | 'bad-level' // not above the current feature level, or not supported by every member
   | 'not-a-member' // the member to be introduced
-  | 'observer' // the sender may not change invites or the records of the cluster, or empty the bin
-  | 'bin-full' // the deletion by an observer would push other notes out of the bin
+  | 'observer' // the sender may not change invites or the records of the cluster, or erase notes
+  | 'bin-full' // the bin has no room for the note
   | 'bad-change' // wrong length, not a change set
   | 'bad-base' // an unknown version, or one before the last edit of this editor
   | 'base-too-old' // older than the kept history, too much work to rebase, or clashes with an edit that it has missed

@@ -173,9 +173,13 @@ async function useTagsAndBin(examples: ExampleRunner, ana: MemberProcess, trip: 
 
   await examples.run(ana, 'notes.delete', { note });
   await examples.run(ana, 'bin.list');
+  await examples.run(ana, 'bin.read', { note });
   await examples.run(ana, 'bin.restore', { note });
   await ana.call('notes.delete', { note });
+  await examples.run(ana, 'bin.previewEmpty');
   await examples.run(ana, 'bin.empty');
+  await examples.run(ana, 'bin.previewErase', { notes: [note] });
+  await examples.run(ana, 'bin.erase', { notes: [note] });
 }
 
 async function useVisits(examples: ExampleRunner, ana: MemberProcess): Promise<void> {
@@ -198,6 +202,7 @@ async function useTasks(examples: ExampleRunner, ana: MemberProcess): Promise<vo
   await examples.run(ana, 'tasks.tick', { note, task: tasks[0]!.task });
   await examples.run(ana, 'mentions.list');
   await examples.run(ana, 'inbox.see');
+  await examples.run(ana, 'inbox.dismiss', { notes: [note] });
   await examples.run(ana, 'inbox.setDone', { note, mention: mentions.lines[0]!.mention });
 }
 

@@ -75,7 +75,7 @@ describe('the inbox', () => {
   });
 
   it('stops counting a line that is deleted or ticked, or whose note is deleted', async () => {
-    const { time, bo, note, call, write, count } = await minutes();
+    const { time, ana, bo, note, call, write, count } = await minutes();
     await write(bo, 'Ask @Ana\n\n- [ ] @Ana books\n\n@Ana pays');
     await write(bo, '', 'Ask @Ana');
     expect(count()).toBe(2);
@@ -83,6 +83,7 @@ describe('the inbox', () => {
     expect(count()).toBe(1);
     await call(bo, 'notes.delete', { note });
     await time.pass(lookMs);
+    await call(ana, 'inbox.dismiss', { notes: [note] });
     expect(count()).toBe(0);
   });
 

@@ -171,6 +171,7 @@ it('the leader also refuses membership changes from a guest that skips its own c
     { type: 'end-invite', invite, how: 'expired' },
     { type: 'reopen-invite', invite },
     { type: 'empty-bin', upTo: 1_000 },
+    { type: 'erase-notes', notes: [] },
     { type: 'claim-invite', invite, newcomer: changes[2].member },
     { type: 'set-register', name: ownRegisters.admissions, value: new Uint8Array(0) },
     { type: 'set-register', name: ownRegisters.refusal, value: new Uint8Array(0) },
@@ -264,6 +265,7 @@ describe('a guest that deletes a note', () => {
     await hall.time.pass(1_000);
     for (const each of [note, untouched, own]) await done(deleter.call('notes.delete', { note: each }));
     await expect(done(deleter.call('bin.empty', {}))).rejects.toThrow('guest without a vote');
+    await expect(done(deleter.call('bin.erase', { notes: [own] }))).rejects.toThrow('guest without a vote');
     await hall.time.pass(1_000);
 
     expect([lecturer, writer, reader, deleter].map(toldOf)).toEqual([
@@ -305,8 +307,6 @@ describe('a guest that deletes a note', () => {
     await hall.time.pass(1_000);
 
     await expect(done(guest.call('notes.delete', { note: flood }))).rejects.toMatchObject({ code: 'bin-full' });
-    // The state machine enforces this too, in case two guests delete at the same time.
-    await expect(done(partsOf(guest).documents.delete(flood, 5_000))).rejects.toMatchObject({ code: 'bin-full' });
     expect((await done(guest.call('notes.list', {}))).notes).toMatchObject([{ note: flood }]);
     expect((await done(lecturer.call('bin.list', {}))).notes).toMatchObject([{ note }]);
   });

@@ -33,7 +33,7 @@ describe('emptying the bin', () => {
   it.each(['log', 'snapshot'])('takes effect on an offline member that later catches up from a %s', async (source) => {
     const [ana, bo] = await groupWithDeletedNote(3);
     ana.cutPower();
-    await call(bo, 'bin.empty', {});
+    await eraseBin(bo);
     if (source === 'snapshot') await office.time.pass(purgeMs);
     await office.time.finish(ana.start());
     await office.time.pass(purgeMs);
@@ -84,7 +84,8 @@ describe('emptying the bin', () => {
     await groupWithDeletedNote(3);
     const leader = office.laptops.find(({ member }) => member.lifecycle.requireCluster().status().role === 'leader')!;
     office.arrange();
-    leader.call('bin.empty', {}).catch(() => undefined);
+    const notes = (await call(leader, 'bin.list', {})).notes.map(({ note }) => note);
+    leader.call('bin.erase', { notes }).catch(() => undefined);
     await office.time.pass(100);
     await restart(leader);
     expect([(await call(leader, 'bin.list', {})).notes.length, await purgeOf(leader)]).toEqual([1, 'running']);
@@ -111,7 +112,7 @@ describe('emptying the bin', () => {
   it('does not bring back a committed edit whose author loses power before updating the outbox', async () => {
     const [ana, bo] = await groupWithDeletedNote(3);
     const outbox = ana.disk.contentOf('/data/outbox/journal').slice();
-    await call(bo, 'bin.empty', {});
+    await eraseBin(bo);
     await office.time.pass(1_000);
     ana.cutPower();
     ana.disk.setContent('/data/outbox/journal', outbox);
@@ -212,7 +213,7 @@ it('an edit committed through a sequencer does not revive a purged note if its a
   office.arrange(`${sequencer.name.charAt(0)}CDE`);
   await office.time.pass(15_000);
   await call(sequencer, 'notes.delete', { note });
-  await call(sequencer, 'bin.empty', {});
+  await eraseBin(sequencer);
   await office.time.pass(purgeMs);
   await office.gather();
   await office.time.pass(purgeMs);
@@ -236,7 +237,7 @@ describe.each(['stays on', 'loses power'])(
       expect(JSON.stringify(await call(bo, 'notes.read', { note }))).toContain(secret);
       await call(bo, 'notes.rename', { note, title: 'Obsolete' });
       await call(bo, 'notes.delete', { note });
-      await call(bo, 'bin.empty', {});
+      await eraseBin(bo);
       await office.time.pass(purgeMs);
       if (how === 'loses power') await office.time.finish(ana.start());
       await office.gather();
@@ -351,11 +352,16 @@ async function groupWithStalledOutbox(room: string) {
   return { ana, note };
 }
 
-/** Bo deletes the note permanently, and `laptop` loses power during its purge. */
+/** Erases everything in the bin, whoever wrote it. */
+async function eraseBin(laptop: Laptop): Promise<void> {
+  const { notes } = await call(laptop, 'bin.list', {});
+  await call(laptop, 'bin.erase', { notes: notes.map(({ note }) => note) });
+}
+
+/** Bo erases the note, and `laptop` loses power during its purge. */
 async function purgeAndCutPower(note: string, laptop: Laptop): Promise<void> {
   const bo = office.laptops[1]!;
-  await call(bo, 'notes.delete', { note });
-  await call(bo, 'bin.empty', {});
+  await call(bo, 'bin.erase', { notes: [note] });
   office.arrange('ABC');
   await office.time.pass(2_500);
   expect(await purgeOf(laptop)).toBe('running');

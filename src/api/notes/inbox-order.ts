@@ -1,6 +1,6 @@
 /** The inbox's sort order. The window also uses it to combine the inboxes of several groups. */
 import type { TaskLine } from './agenda.ts';
-import type { InboxMention } from './inbox.ts';
+import type { InboxDeletion, InboxMention } from './inbox.ts';
 
 type OrderedTask = Pick<TaskLine, 'due'> & { readonly isNew?: boolean };
 
@@ -10,8 +10,8 @@ export function compareTasks(a: OrderedTask, b: OrderedTask): number {
   return newFirst(a, b) || Number(first > second) - Number(first < second);
 }
 
-/** New mentions come first, and then the latest. */
-export function compareMentions(a: InboxMention, b: InboxMention): number {
+/** New mentions or deletions come first, and then the latest. */
+export function compareMentions(a: InboxMention | InboxDeletion, b: InboxMention | InboxDeletion): number {
   return newFirst(a, b) || (b.origin.atMs ?? 0) - (a.origin.atMs ?? 0);
 }
 

@@ -2,11 +2,13 @@
 import { z } from 'zod';
 import { none, noteId, withinMs } from '../shared/parameters.ts';
 import type { MentionLine, TaskLine } from './agenda.ts';
+import { noteIds } from './bin.ts';
 import type { ClosedThreadLine } from './threads.ts';
 
 export const inboxMethods = {
   /**
-   * Returns the user's open tasks, their mentions, replies and comments on their text, and the items marked as done.
+   * Returns the user's open tasks, their mentions, replies and comments on their text, the items marked as done, and
+   * their notes that others have deleted.
    *
    * - `limit`: the maximum length of each list, 1,000 by default.
    * - `newSinceMs`: lines seen at or after this time still count as new.
@@ -28,6 +30,8 @@ export const inboxMethods = {
    * `unknown-mention`.
    */
   'inbox.setDone': z.object({ note: noteId, mention: z.string().max(60), done: z.boolean().optional() }).strict(),
+  /** Removes the `deletions` of these notes from the inbox, or all of them. Does not change the bin. */
+  'inbox.dismiss': z.object({ notes: noteIds.optional() }).strict(),
 } as const;
 
 export interface InboxResults {
@@ -36,10 +40,12 @@ export interface InboxResults {
     tasks: PartialList<InboxTask>;
     mentions: PartialList<InboxMention>;
     done: PartialList<InboxMention>;
+    deletions: PartialList<InboxDeletion>;
     isComplete: boolean;
   };
   'inbox.see': Record<string, never>;
   'inbox.setDone': Record<string, never>;
+  'inbox.dismiss': Record<string, never>;
 }
 
 export interface PartialList<Line> {
@@ -87,3 +93,12 @@ export interface InboxMention extends AddressedLine, InboxLine {
   /** Identifies the mention within its note. */
   readonly mention: string;
 }
+
+/** What someone else did to notes that the user has written in. `origin` says who and when. */
+export type InboxDeletion = InboxLine &
+  (
+    | /** The note is in the bin. A `moved` one continues in another group. */
+      { readonly type: 'deleted' | 'moved'; readonly note: string; readonly title: string }
+      /** All notes that one member has erased. Their titles are gone too. */
+    | { readonly type: 'erased'; readonly notes: readonly string[] }
+  );

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import type { NewlyShared } from '../shared/newly-shared.ts';
-import { linearizable, none, noteId, offset, title, wait } from '../shared/parameters.ts';
+import { linearizable, noteId, offset, title, wait } from '../shared/parameters.ts';
 
 /** Longer than the longest note, so that a note that is too long fails with `too-large` instead of `invalid-request`. */
 const inserted = z.string().max(10_000_000);
@@ -88,15 +88,6 @@ export const noteMethods = {
     })
     .strict(),
   'notes.close': z.object({ note: noteId }).strict(),
-  /** Lists the deleted notes, most recently deleted first. */
-  'bin.list': none,
-  /** Restores a deleted note for everyone. */
-  'bin.restore': z.object({ note: noteId, ...wait }).strict(),
-  /**
-   * Permanently deletes the notes in the bin, except any deleted since this laptop last heard from the others. Pass the
-   * `index` from `bin.list` as `upTo` to delete only the notes in that list.
-   */
-  'bin.empty': z.object({ upTo: z.number().int().min(0).optional(), ...wait }).strict(),
   /**
    * Searches the titles and text of all notes, including drafts and pending edits. Ignores case, accents, character
    * width and Unicode composition. All words must match. A new search cancels the same client's previous one.
@@ -139,9 +130,6 @@ export interface NoteResults {
    */
   'notes.push': { refused: 'too-large' | 'tags-protected' | 'not-for-visitors' | 'comments-only' | null };
   'notes.close': Record<string, never>;
-  'bin.list': { notes: BinLine[]; index: number };
-  'bin.restore': { index: number | null } & NewlyShared;
-  'bin.empty': { index: number };
   /** Best hit first. Null if the search was cancelled by a newer one from the same client. */
   search: { hits: readonly SearchHit[] | null };
 }
@@ -185,23 +173,6 @@ export interface NoteLine extends ChangeLine {
   readonly waiting: boolean;
   /** The members known to have the note's current draft on disk, starting with this one. Null if there is no draft. */
   readonly draftHolders: readonly string[] | null;
-}
-
-/** A deleted note. */
-export interface BinLine {
-  readonly note: string;
-  readonly title: string;
-  /** The first characters of the text. */
-  readonly preview: string;
-  /** The name of the member that deleted the note. */
-  readonly deletedBy: string;
-  readonly deletedByMember: string;
-  /** The time of the deletion, see `NoteLine.changedAtMs`. */
-  readonly deletedAtMs: number;
-  /** Present if the note was deleted because it has moved to another group. */
-  readonly moved?: true;
-  /** The space that the note takes in the bin, which holds 32 MiB. */
-  readonly bytes: number;
 }
 
 /** The local text of an open note: the committed text or a draft, with this laptop's pending edits applied on top. */

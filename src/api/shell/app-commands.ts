@@ -274,6 +274,12 @@ const declared = {
   // Kept out of the palette, so that searching for this word cannot change the note for everyone. The same goes for
   // pins and tags.
   delete: { name: { en: 'Delete', 'zh-CN': '删除' }, needs: 'edited-note', inPalette: false },
+  erase: {
+    name: { en: 'Erase now…', 'zh-CN': '立即清除…' },
+    keywords: 'permanently delete note password secret 永久 删除 笔记 密码',
+    needs: 'edited-note',
+    menu: 'file',
+  },
   'export-all': {
     name: { en: 'Export all notes…', 'zh-CN': '导出全部笔记…' },
     keywords: 'save Markdown HTML PDF 另存',

@@ -27,6 +27,7 @@ export const methodsAcrossGroups = [
   'inbox.list',
   'inbox.see',
   'inbox.setDone',
+  'inbox.dismiss',
   'tasks.list',
   'tasks.tick',
   'doubts.list',

@@ -1,9 +1,8 @@
-import type { BinLine, ClusterStatus, LogLine } from '../../api/contract.ts';
+import type { ClusterStatus, LogLine } from '../../api/contract.ts';
 import type { SnapshotOffer, SnapshotReception } from '../../network/types.ts';
 import type { Command } from '../../notes/types.ts';
 import { fullMembersOf, isObserver, isVoter, membersOf, votersOf } from '../../raft/configuration.ts';
 import { asLogIndex, type LogEntry, type MemberId, type SnapshotMetadata } from '../../raft/types.ts';
-import { binLines } from './catalog/bin-list.ts';
 import { ApiError, divergedError } from '../errors.ts';
 import type { AppliedCommand } from '../raft/proposals.ts';
 import type { RecoveryPlan } from './membership/recovery/recovery-facts.ts';
@@ -178,10 +177,6 @@ export class Cluster {
   }
 
   /** Lists the notes in the bin, most recently deleted first. */
-  binLines(): BinLine[] {
-    return binLines(this.parts);
-  }
-
   log(limit: number): LogLine[] {
     const { consensus, notes, directory } = this.parts;
     const { lastIndex, commitIndex } = consensus.status();

@@ -100,6 +100,7 @@ function describeCommand(payload: Uint8Array, notes: NotesState): What {
       return { type: command.type, note: command.note, title: titleOf(command.note) };
     case 'pin-note':
       return { type: command.type, note: command.note, title: titleOf(command.note), pinned: command.pinned };
+    case 'erase-notes':
     case 'empty-bin':
       return { type: 'empty-bin' };
     case 'edit-note':

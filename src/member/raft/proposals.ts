@@ -148,7 +148,7 @@ export function noEffectError(reason: NoEffectReason): ApiError {
   if (reason === 'bin-full') {
     return new ApiError(
       'bin-full',
-      'The bin is full, so the note was not deleted. Ask a member with a vote to empty it.',
+      'The bin is full, so the note was not deleted. Empty the bin or erase some of its notes, and try again. A guest must ask a member with a vote.',
     );
   }
   if (reason === 'too-large') {

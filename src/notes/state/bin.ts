@@ -54,21 +54,20 @@ export class Bin {
     return [...this.#notes.values()].reverse();
   }
 
-  /** True if `add` would keep all other notes. */
   hasRoomFor(note: Note): boolean {
     return this.size < limits.notes && this.#bytes + bytesOf(note.capture()) <= limits.binBytes;
   }
 
-  /**
-   * Adds a deleted note, evicting the oldest ones if the bin is over its limits. The new note is always kept, so that
-   * its deletion can be undone. Returns the evicted notes.
-   */
-  add(note: Note, { index, member }: ApplyContext, deletion: Pick<Deletion, 'atMs' | 'moved'>): Note[] {
+  add(note: Note, { index, member }: ApplyContext, deletion: Pick<Deletion, 'atMs' | 'moved'>): void {
     this.restore(note, { index, by: member, ...deletion, bytes: bytesOf(note.capture()) });
+  }
+
+  /** Only for replaying logs below feature level 8. Drops and returns the oldest notes until the bin fits, except `newest`. */
+  evict(newest: Note): Note[] {
     const left: Note[] = [];
     for (const { note: oldest } of this.#notes.values()) {
       const fits = this.#bytes <= limits.binBytes && this.size <= limits.notes;
-      if (fits || oldest === note) break;
+      if (fits || oldest === newest) break;
       this.remove(oldest.id);
       left.push(oldest);
     }

@@ -10,6 +10,7 @@ import { isThreadChanges, noClosedThreads } from './closed-threads.ts';
 import { HistoryBudget } from './history-budget.ts';
 import type { LinksCommand } from './link-update.ts';
 import { Note, previewOf } from './note.ts';
+import { authorsOf } from './note-authors.ts';
 import type { NoteCapture } from './note-capture.ts';
 import { sanitizeTime } from './valid-values.ts';
 import type {
@@ -64,6 +65,7 @@ export interface NoteDocument {
 }
 
 type EmptyBinCommand = Extract<Command, { type: 'empty-bin' }>;
+type EraseCommand = Extract<Command, { type: 'erase-notes' }>;
 
 /** All notes, the bin, and the tombstones of permanently deleted notes. */
 export class Notebook {
@@ -232,11 +234,12 @@ export class Notebook {
     const deletedBy = context.member;
     const changedBy = note.changedSince(command.base, deletedBy);
     if (changedBy !== null) return noEffect('note-changed', { type: 'note-returned', note: id, changedBy, deletedBy });
-    if (isObserver && rules.guardsBin && !this.#bin.hasRoomFor(note)) return noEffect('bin-full');
+    const needsRoom = rules.refusesWhenBinIsFull || (isObserver && rules.guardsBin);
+    if (needsRoom && !this.#bin.hasRoomFor(note)) return noEffect('bin-full');
     this.#notes.delete(id);
     const mark = rules.knowsMoves ? movedFlag(command) : {};
-    const left = this.#bin.add(note, context, { atMs: sanitizeTime(command.atMs), ...mark });
-    return applied({ type: 'note-deleted', note: id }, ...this.#purged(left, rules));
+    this.#bin.add(note, context, { atMs: sanitizeTime(command.atMs), ...mark });
+    return applied({ type: 'note-deleted', note: id }, ...this.#purged(this.#bin.evict(note), rules));
   }
 
   restore(command: RestoreCommand, context: ApplyContext, rules: LevelRules): ApplyResult {
@@ -250,20 +253,40 @@ export class Notebook {
     return applied({ type: 'note-restored', note: note.id });
   }
 
+  erase(
+    { notes: ids, upTo = Infinity, tombstone, atMs }: EraseCommand,
+    { member }: ApplyContext,
+    rules: LevelRules,
+  ): ApplyResult {
+    const carried = tombstone && decodeTombstone(tombstone, rules);
+    const maxNotes = carried === undefined ? limits.erasedNotes : 1;
+    if (!rules.recordsErasures || carried === null || ids.length > maxNotes) return noEffect('bad-command');
+    if (!ids.every(isNoteId)) return noEffect('bad-id');
+    const events: NotesEvent[] = [];
+    for (const id of ids) {
+      const note = this.#find(id);
+      if (note === undefined) {
+        if (carried !== undefined) events.push(...this.#adoptTombstone(id, carried));
+        continue;
+      }
+      const capture = note.capture();
+      if ((this.deletedIndex(id) ?? Math.max(capture.changedIndex, capture.restoredIndex)) > upTo) continue;
+      const erasure = { by: member, atMs: sanitizeTime(atMs), ...carried?.erasure, authors: authorsOf(capture) };
+      this.#purge(note, mergeTombstones({ ...tombstoneOf(capture), erasure }, carried ?? blankTombstone));
+      events.push({ type: 'note-purged', note: id });
+    }
+    return applied(...events);
+  }
+
   emptyBin({ upTo, only, tombstone }: Omit<EmptyBinCommand, 'type'>, rules: LevelRules): ApplyResult {
-    const carried = tombstone && decodeTombstone(tombstone);
+    const carried = tombstone && decodeTombstone(tombstone, rules);
     if (carried === null) return noEffect('bad-command');
     const seen = this.#bin
       .notes()
       .filter(({ note, deletion }) => deletion.index <= upTo && (only === undefined || note.id === only));
-    const notes = seen.map(({ note }) => note).reverse();
-    for (const { id } of notes) this.#bin.remove(id);
-    const events = this.#purged(notes, rules);
-    if (carried !== undefined && isNoteId(only) && this.#find(only) === undefined) {
-      // Even a note that this log never had needs a tombstone, or another laptop could still commit it.
-      if (!this.#tombstones.has(only)) events.push({ type: 'note-purged', note: only });
-      this.#setTombstone(only, mergeTombstones(this.tombstone(only), carried));
-    }
+    const events = this.#purged(seen.map(({ note }) => note).reverse(), rules);
+    if (carried !== undefined && isNoteId(only) && this.#find(only) === undefined)
+      events.push(...this.#adoptTombstone(only, carried));
     return applied(...events);
   }
 
@@ -486,12 +509,23 @@ export class Notebook {
   }
 
   #purged(notes: readonly Note[], rules: LevelRules): NotesEvent[] {
-    for (const note of notes) {
-      this.#historyBudget.remove(note);
-      this.#revisionBudget.remove(note);
-      this.#setTombstone(note.id, rules.keepsTombstones ? tombstoneOf(note.capture()) : blankTombstone);
-    }
+    for (const note of notes) this.#purge(note, rules.keepsTombstones ? tombstoneOf(note.capture()) : blankTombstone);
     return notes.map(({ id }) => ({ type: 'note-purged', note: id }));
+  }
+
+  #purge(note: Note, tombstone: Tombstone): void {
+    this.#notes.delete(note.id);
+    this.#bin.remove(note.id);
+    this.#historyBudget.remove(note);
+    this.#revisionBudget.remove(note);
+    this.#setTombstone(note.id, tombstone);
+  }
+
+  /** Even a note that this log never had needs a tombstone, or another laptop could still commit it. */
+  #adoptTombstone(id: NoteId, carried: Tombstone): NotesEvent[] {
+    const isNew = !this.#tombstones.has(id);
+    this.#setTombstone(id, mergeTombstones(this.tombstone(id), carried));
+    return isNew ? [{ type: 'note-purged', note: id }] : [];
   }
 
   #setTombstone(id: NoteId, tombstone: Tombstone): void {
@@ -513,7 +547,7 @@ function hashOfAll(tombstones: ReadonlyMap<NoteId, Tombstone>): Hash128 {
   for (const [id, tombstone] of tombstones) {
     hasher.text(id);
     // Skip blank tombstones, so that digests at the released feature levels stay the same.
-    if (tombstone.clock.size > 0) writeTombstone(hasher, tombstone);
+    if (tombstone.clock.size > 0 || tombstone.erasure !== undefined) writeTombstone(hasher, tombstone);
   }
   return hasher.finish();
 }

@@ -25,6 +25,7 @@ export function isAllowedForObservers(command: Command, { member }: ApplyContext
       return !command.name.startsWith(ownRegisterPrefix);
     case 'introduce-member':
       return command.member === member;
+    case 'erase-notes':
     case 'raise-feature-level':
     case 'name-cluster':
     case 'create-invite':

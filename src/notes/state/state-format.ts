@@ -25,7 +25,8 @@
  *       threads  = if the flags say so: thread* (closed-threads.ts), oldest first
  *     then for each note in the bin: index, member, time and size of its deletion, and in format 4 a 1 for a moved note; then its blocks, as above
  *     deleted* = id*, up to `deletedPerBlock` in a block; in format 6, a tombstone block for each of these IDs follows
- *       tombstone = writers, (writer, step)*, edits, (editor, sequence, atMs)*
+ *       tombstone = writers, (writer, step)*, edits, (editor, sequence, atMs)*, in format 8: erasure?
+ *       erasure   = member, atMs, authors, author*
  *     for each register: name, value to the end of the block
  *     for each member:   id, name, feature level, in format 4: former names, former name*; then address*
  *     for each invite:   id, public key, inviter, duration, state, member, and in format 6 a 1 for an automatic revocation

@@ -207,7 +207,7 @@ function* parsePurged(notebook: Notebook, count: number, rules: LevelRules): Blo
   const ids = Array.from({ length: count }, () => readId(reader));
   reader.end();
   for (const id of ids) {
-    const tombstone = rules.keepsTombstones ? readTombstone(new ByteReader(yield)) : blankTombstone;
+    const tombstone = rules.keepsTombstones ? readTombstone(new ByteReader(yield), rules) : blankTombstone;
     accept(notebook.restorePurged(id, tombstone));
   }
 }

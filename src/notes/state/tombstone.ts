@@ -2,18 +2,30 @@ import { ByteReader } from '../encoding/byte-reader.ts';
 import { ByteWriter } from '../encoding/byte-writer.ts';
 import type { Hasher } from '../encoding/hash128.ts';
 import { damagedSnapshotError, SnapshotError } from '../encoding/snapshot-error.ts';
+import type { LevelRules } from '../feature-levels.ts';
 import { hasSeen, isLogWriter, maxWriters, stampKey, type VersionVector } from '../stamps/version-vector.ts';
 import { sameEdit, type EditRef, type StampedLine } from '../stamps/lines.ts';
 import { isRepeated, repeatLimits } from '../stamps/repeated-edits.ts';
 import { linesOf, type StampedNote } from '../stamps/stamped-note.ts';
-import { limits } from '../types.ts';
+import { limits, type EditorId } from '../types.ts';
 import type { NoteCapture } from './note-capture.ts';
+import { isValidId } from './valid-values.ts';
 
 /** Records which changes a permanently deleted note contained, without any of their content. */
 export interface Tombstone {
   readonly clock: VersionVector;
   /** The last accepted edit and the `otherEdit` of each member. A member has only one change in flight, so no earlier one can be unconfirmed. */
   readonly lastEdits: readonly EditRef[];
+  /** Absent for a note that was erased below feature level 8. */
+  readonly erasure?: Erasure | undefined;
+}
+
+/** Who erased whose note, so that even an author who catches up from a snapshot can be told. */
+export interface Erasure {
+  readonly by: EditorId;
+  readonly atMs: number;
+  /** See `authorsOf`. */
+  readonly authors: readonly EditorId[];
 }
 
 const maxEdits = 2 * limits.editors;
@@ -29,12 +41,18 @@ export function tombstoneOf({ stamps, editors }: NoteCapture): Tombstone {
   return { clock: stamps?.clock ?? new Map(), lastEdits: lastEdits.filter(({ sequence }) => sequence > 0) };
 }
 
-/** Returns the union of two tombstones, truncated to the snapshot format's limits. */
+/** Returns the union of two tombstones, truncated to the snapshot format's limits. If both name an eraser, `a` wins. */
 export function mergeTombstones(a: Tombstone, b: Tombstone): Tombstone {
   const clock = new Map(a.clock);
   for (const [writer, step] of b.clock) clock.set(writer, Math.max(step, clock.get(writer) ?? 0));
   const lastEdits = [...a.lastEdits, ...b.lastEdits.filter((edit) => !tombstoneCoversEdit(a, edit))];
-  return { clock: new Map([...clock].slice(-maxWriters)), lastEdits: lastEdits.slice(-maxEdits) };
+  const authors = [...new Set([a, b].flatMap(({ erasure }) => erasure?.authors ?? []))].slice(0, limits.editors);
+  const erasure = a.erasure ?? b.erasure;
+  return {
+    clock: new Map([...clock].slice(-maxWriters)),
+    lastEdits: lastEdits.slice(-maxEdits),
+    ...(erasure && { erasure: { ...erasure, authors } }),
+  };
 }
 
 /**
@@ -73,16 +91,16 @@ export function encodeTombstone(tombstone: Tombstone): Uint8Array {
 }
 
 /** Returns null if the bytes are invalid. */
-export function decodeTombstone(bytes: Uint8Array): Tombstone | null {
+export function decodeTombstone(bytes: Uint8Array, rules: LevelRules): Tombstone | null {
   try {
-    return readTombstone(new ByteReader(bytes));
+    return readTombstone(new ByteReader(bytes), rules);
   } catch (error) {
     if (error instanceof SnapshotError) return null;
     throw error;
   }
 }
 
-export function writeTombstone(out: ByteWriter | Hasher, { clock, lastEdits }: Tombstone): void {
+export function writeTombstone(out: ByteWriter | Hasher, { clock, lastEdits, erasure }: Tombstone): void {
   out.number(clock.size);
   for (const [writer, step] of clock) {
     out.text(writer);
@@ -94,10 +112,15 @@ export function writeTombstone(out: ByteWriter | Hasher, { clock, lastEdits }: T
     out.number(sequence);
     out.number(atMs);
   }
+  if (erasure === undefined) return;
+  out.text(erasure.by);
+  out.number(erasure.atMs);
+  out.number(erasure.authors.length);
+  for (const author of erasure.authors) out.text(author);
 }
 
 /** Reads a whole block. Throws a `SnapshotError`. */
-export function readTombstone(reader: ByteReader): Tombstone {
+export function readTombstone(reader: ByteReader, rules: LevelRules): Tombstone {
   const writers = reader.number(maxWriters);
   const clock = new Map(Array.from({ length: writers }, () => [reader.text(), reader.number()]));
   if (clock.size < writers) throw damagedSnapshotError('a deleted note lists a writer twice');
@@ -106,6 +129,14 @@ export function readTombstone(reader: ByteReader): Tombstone {
     sequence: reader.number(),
     atMs: reader.number(),
   }));
+  const erasure = rules.recordsErasures && !reader.atEnd ? readErasure(reader) : undefined;
   reader.end();
-  return { clock, lastEdits };
+  return { clock, lastEdits, ...(erasure && { erasure }) };
+}
+
+function readErasure(reader: ByteReader): Erasure {
+  const [by, atMs] = [reader.text(), reader.number()];
+  const authors = Array.from({ length: reader.number(limits.editors) }, () => reader.text());
+  if (![by, ...authors].every(isValidId)) throw damagedSnapshotError('an erasure names a member with no valid ID');
+  return { by, atMs, authors };
 }

@@ -60,7 +60,38 @@ it('a repeated deletion does not delete a restored note', () => {
   expect(machine.note(note)).not.toBeNull();
 });
 
-it('a full bin evicts the earliest deletions first, but never the latest', () => {
+it('a full bin refuses a deletion, and keeps its notes', () => {
+  const machine = machineWithNote();
+  machine.run({ type: 'create-note', note: otherNote, title: 'Late' });
+  machine.delete(note);
+  Object.assign(limits, { binBytes: machine.deletedNotes()[0]!.bytes + 1 });
+  expect(machine.delete(otherNote)).toEqual(noEffect('bin-full'));
+  expect([machine.notes(), machine.deletedNotes()]).toMatchObject([[{ note: otherNote }], [{ note }]]);
+});
+
+it('an erasure takes a note outside the bin, and a snapshot keeps who erased whose note', () => {
+  const machine = machineWithNote();
+  machine.edit('ben', 1, 0, [[0, 'tent']]);
+  machine.run({ type: 'pin-note', note, pinned: true, sequence: 1 }, 'gus');
+  const { events } = machine.run({ type: 'erase-notes', notes: [note], atMs: 5 }, 'eve');
+  expect([events, machine.notes()]).toEqual([[{ type: 'note-purged', note }], []]);
+  const restored = restoreState([snapshotOf(machine)]);
+  expect(restored.tombstone(note).erasure).toEqual({ by: 'eve', atMs: 5, authors: ['ben'] });
+  expect(restored.digest()).toBe(machine.digest());
+});
+
+it.each<[string, (machine: Machine) => unknown]>([
+  ['edited', (machine) => machine.edit('ben', 1, 0, [[0, 'tent']])],
+  ['restored', (machine) => machine.run({ type: 'restore-note', note, sequence: 1 }, 'ben')],
+  ['edited and deleted again', (machine) => [machine.edit('ben', 1, 0, [[0, 'tent']]), machine.delete(note)]],
+])('an erasure up to a log index spares a note that was %s since', (_what, change) => {
+  const machine = machineWithNote();
+  machine.delete(note); // log index 2
+  change(machine);
+  expect(machine.run({ type: 'erase-notes', notes: [note], upTo: 2 }).events).toEqual([]);
+});
+
+it('in the log of an earlier release, a full bin evicts the earliest deletions first, but never the latest', () => {
   const machine = new Machine();
   const [first, second, third] = [note, otherNote, 'c'.repeat(32)] as const;
   const inBin = () => machine.deletedNotes().map(({ note: id }) => id);

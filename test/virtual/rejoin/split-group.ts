@@ -88,9 +88,11 @@ export class SplitGroup {
     await this.office.time.pass(200);
   }
 
+  /** Deletes a note, and erases everything in the bin, whoever wrote it. */
   async purge(laptop: Laptop, note: string): Promise<void> {
     await this.call(laptop, 'notes.delete', { note });
-    await this.call(laptop, 'bin.empty', {});
+    const { notes } = await this.call(laptop, 'bin.list', {});
+    await this.call(laptop, 'bin.erase', { notes: notes.map((line) => line.note) });
   }
 
   /** Empties the bin, and waits until the purge has dropped the log and all older snapshots. */

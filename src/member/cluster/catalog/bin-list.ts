@@ -1,6 +1,8 @@
-import type { BinLine } from '../../../api/contract.ts';
+import type { BinLine, BinResults } from '../../../api/contract.ts';
 import { movedFlag } from '../../../notes/state/bin.ts';
 import { previewOf } from '../../../notes/state/note.ts';
+import type { NoteId } from '../../../notes/types.ts';
+import { noEffectError } from '../../raft/proposals.ts';
 import type { NoteListOptions } from './note-list.ts';
 
 /** Lists the notes in the bin, most recently deleted first. Reflects this laptop's pending changes. */
@@ -20,4 +22,15 @@ export function binLines({ self, notes, documents, directory, times }: NoteListO
     deletedByMember: each.deletedBy,
     deletedAtMs: times.shown(each.deletedAtMs),
   }));
+}
+
+/** Returns a note that `binLines` lists. Throws ApiError. */
+export function readBinned({ notes, documents }: NoteListOptions, note: NoteId): BinResults['bin.read'] {
+  const local = documents.local(note);
+  const found =
+    local?.isDeleted === true
+      ? { title: local.title ?? notes.captureOf(note)?.title ?? '', text: local.text }
+      : notes.deletedDocument(note);
+  if (found === null || documents.isArriving(note)) throw noEffectError('unknown-note');
+  return { note, title: found.title, text: found.text.toString() };
 }

@@ -7,10 +7,12 @@ import { ApiError } from '../../errors.ts';
 import { runInSlices } from '../../shared/time-slices.ts';
 import type { Agenda, InboxItem } from './agenda.ts';
 import type { ChangeTimes } from './change-times.ts';
+import type { DeletionWatcher } from './deletion-watcher.ts';
 import { defaultMark, type InboxMark, type InboxMarks } from './inbox-marks.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 import type { MentionWatcher } from './mention-watcher.ts';
 import type { LastEdits, NoteVersions } from './note-versions.ts';
+import type { SeenDeletions } from './seen-deletions.ts';
 import { DeadlineNoteIterator } from './deadline-note-iterator.ts';
 
 export interface InboxOptions extends TextSources {
@@ -20,6 +22,8 @@ export interface InboxOptions extends TextSources {
   readonly versions: Pick<NoteVersions, 'lastEdits' | 'aboutOwnText'>;
   readonly marks: InboxMarks;
   readonly mentionWatch: Pick<MentionWatcher, 'lookNow'>;
+  readonly seenDeletions: Pick<SeenDeletions, 'newCount' | 'markAsRead' | 'dismiss'>;
+  readonly deletionWatch: Pick<DeletionWatcher, 'look' | 'inboxLines'>;
 }
 
 interface InboxRequest {
@@ -44,12 +48,13 @@ export class Inbox {
   }
 
   get newCount(): number {
-    return this.#options.marks.newCount;
+    const { marks, seenDeletions } = this.#options;
+    return marks.newCount + seenDeletions.newCount;
   }
 
   async list({ limit, withinMs, newSinceMs, groupsReviews }: InboxRequest): Promise<InboxResults['inbox.list']> {
-    const { clock, agenda, mentionWatch } = this.#options;
-    await mentionWatch.lookNow();
+    const { clock, agenda, mentionWatch, deletionWatch } = this.#options;
+    await Promise.all([mentionWatch.lookNow(), deletionWatch.look()]);
     const notes = new DeadlineNoteIterator(clock, localTexts(this.#options), withinMs);
     const found = await agenda.ownLinesIn(notes);
     const all: InboxLines = { tasks: [], mentions: [], done: [] };
@@ -57,19 +62,26 @@ export class Inbox {
     const firstOf = <Line>(lines: Line[]): PartialList<Line> => ({ lines: lines.slice(0, limit), total: lines.length });
     const firstRows = (lines: InboxMention[]): PartialList<InboxMention> =>
       groupsReviews ? { lines: inboxRows(lines).slice(0, limit).flat(), total: lines.length } : firstOf(lines);
+    const deletions = deletionWatch.inboxLines((seenAtMs) => this.#isNew(seenAtMs, newSinceMs));
     return {
       tasks: firstOf(all.tasks.sort(compareTasks)),
       mentions: firstRows(all.mentions.sort(compareMentions)),
       done: firstRows(all.done.sort(compareMentions)),
+      deletions: firstOf(deletions.sort(compareMentions)),
       isComplete: notes.isComplete,
     };
   }
 
   async see(): Promise<void> {
-    const { clock, marks } = this.#options;
+    const { clock, marks, seenDeletions } = this.#options;
     await marks.load();
     marks.see(clock.dateMs());
-    await marks.save();
+    await Promise.all([marks.save(), seenDeletions.markAsRead()]);
+  }
+
+  /** @param notes null for all deletions */
+  async dismiss(notes: readonly NoteId[] | null): Promise<void> {
+    await this.#options.seenDeletions.dismiss(notes);
   }
 
   /** @param mention the ID of a mark, or the line's key if it had no mark when it was listed */
@@ -91,7 +103,7 @@ export class Inbox {
     found: ReadonlyMap<SearchableNote, readonly InboxItem[]>,
     newSinceMs: number,
   ): Generator<void, void> {
-    const { clock, agenda, marks, versions } = this.#options;
+    const { agenda, marks, versions } = this.#options;
     const { group } = agenda.reader();
     for (const [source, candidates] of found) {
       const { note } = source;
@@ -99,9 +111,7 @@ export class Inbox {
       const lastEdits = versions.lastEdits(note);
       for (const { key, line } of lines.filter(({ isTicked }) => !isTicked)) {
         const mark = marks.get(note, key);
-        const seenAtMs = mark === undefined ? -Infinity : mark.seenAtMs;
-        // A `seenAtMs` in the future means that the clock has been corrected since.
-        const isNew = seenAtMs === null || (seenAtMs >= newSinceMs && seenAtMs <= clock.dateMs());
+        const isNew = this.#isNew(mark === undefined ? -Infinity : mark.seenAtMs, newSinceMs);
         const { by, visitor, atMs } = mark?.origin ?? originInText(line, lastEdits);
         const origin = {
           by: by && group.presentName(by),
@@ -114,6 +124,11 @@ export class Inbox {
       }
       yield;
     }
+  }
+
+  /** A `seenAtMs` in the future means that the clock has been corrected since. */
+  #isNew(seenAtMs: number | null, newSinceMs: number): boolean {
+    return seenAtMs === null || (seenAtMs >= newSinceMs && seenAtMs <= this.#options.clock.dateMs());
   }
 
   /** A future timestamp would keep a line at the top of the inbox, so use the time when it was first seen instead. */

@@ -32,7 +32,7 @@ it('text typed offline restores a deleted note, or becomes a new note if the bin
   // A restarted member knows its leader before it has applied the last entries again. A linearizable read waits for them.
   expect(await titles(anaBack)).toEqual(['List', 'Plan']);
   await anaBack.call('notes.delete', { note: list });
-  await anaBack.call('bin.empty', {});
+  await anaBack.call('bin.erase', { notes: [list] });
   await anaBack.call('notes.delete', { note: plan });
   expect(await binOf(anaBack)).toEqual(['Plan']);
 

@@ -65,9 +65,8 @@ beforeEach(async () => {
 
 afterEach(async () => {
   expect(ana.output).not.toContain('heap out of memory');
-  for (const { note } of (await bo.call('notes.list', {})).notes)
-    await bo.call('notes.delete', { note, ...longTimeout });
-  await bo.call('bin.empty', longTimeout);
+  const notes = (await bo.call('notes.list', {})).notes.map(({ note }) => note);
+  await bo.call('bin.erase', { notes, ...longTimeout });
 });
 
 afterAll(() => laptops.close());

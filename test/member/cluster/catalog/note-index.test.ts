@@ -110,7 +110,7 @@ it('an offline rename restores no deleted notes, and merges with other edits to 
     timeoutMs: 60_000,
   });
   await eva.call('notes.delete', { note: codes });
-  await eva.call('bin.empty', {});
+  await eva.call('bin.erase', { notes: [codes] });
   await eva.call('notes.delete', { note: old });
   await laptops.restart(bo);
   await laptops

@@ -28,7 +28,7 @@ async function noteWith(members: readonly MemberProcess[], ...images: TestImage[
 
 async function purge(member: MemberProcess, note: string): Promise<void> {
   await member.call('notes.delete', { note, ...longTimeout });
-  await member.call('bin.empty', longTimeout);
+  await member.call('bin.erase', { notes: [note], ...longTimeout });
 }
 
 it('emptying the bin immediately deletes files that nothing else uses', async () => {

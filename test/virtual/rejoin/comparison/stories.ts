@@ -52,8 +52,8 @@ function create(title: string, text: string): Step {
 
 const deleteIndex: Step = (person, { index }) => person.call('notes.delete', { note: index });
 const restoreIndex: Step = (person, { index }) => person.call('bin.restore', { note: index });
-const emptyBin: Step = (person) => person.call('bin.empty', {});
-const purgeIndex = [deleteIndex, emptyBin];
+const eraseIndex: Step = (person, { index }) => person.call('bin.erase', { notes: [index] });
+const purgeIndex = [deleteIndex, eraseIndex];
 const renameTag: Step = (person) => person.call('tags.rename', { tag: 'work', to: 'job' });
 const removeTag: Step = (person) => person.call('tags.remove', { tag: 'work' });
 const createAndDelete: Step = async (person) =>
@@ -123,7 +123,7 @@ export const stories: Readonly<Record<string, Story>> = {
   'renaming a tag and a note': { chen: [renameTag, rename('Trip')] },
   'a deletion versus an edit': { ana: [append('index', 'more')], chen: [deleteIndex] },
   'a restore': { before: [deleteIndex], chen: [restoreIndex] },
-  'a restore versus a purge': { before: [deleteIndex], ana: [emptyBin], chen: [restoreIndex] },
+  'a restore versus a purge': { before: [deleteIndex], ana: [eraseIndex], chen: [restoreIndex] },
   'new notes': { ana: [create('Home', 'h')], chen: [create('Away', 'a'), create('Empty', ''), createAndDelete] },
   'replaced text': {
     ana: [append('index', 'more')],

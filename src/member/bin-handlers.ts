@@ -1,0 +1,31 @@
+import type { BinResults } from '../api/contract.ts';
+import { binLines, readBinned } from './cluster/catalog/bin-list.ts';
+import { Eraser } from './cluster/eraser.ts';
+import type { Lifecycle } from './lifecycle/lifecycle.ts';
+import type { Handlers } from './server/rpc.ts';
+import type { TimeLimit } from './shared/time-limits.ts';
+
+/** Implements the methods of `src/api/notes/bin.ts`. */
+export function binHandlers(
+  lifecycle: Pick<Lifecycle, 'requireNotes' | 'requireFullMember'>,
+  limitOf: (timeoutMs: number | undefined) => TimeLimit,
+): Pick<Handlers, keyof BinResults> {
+  const eraser = (): Eraser => {
+    lifecycle.requireFullMember();
+    return new Eraser(lifecycle.requireNotes());
+  };
+  return {
+    'bin.list': () => {
+      const { parts } = lifecycle.requireNotes();
+      return { notes: binLines(parts), index: parts.consensus.status().appliedIndex };
+    },
+    'bin.read': ({ note }) => readBinned(lifecycle.requireNotes().parts, note),
+    'bin.restore': async ({ note, timeoutMs }) => ({
+      index: await lifecycle.requireNotes().parts.documents.undelete(note, limitOf(timeoutMs), { shares: true }),
+    }),
+    'bin.previewEmpty': () => eraser().previewEmpty(),
+    'bin.empty': ({ upTo = Infinity, timeoutMs }) => eraser().empty(upTo, limitOf(timeoutMs)),
+    'bin.previewErase': async ({ notes }) => ({ writers: await eraser().previewErase(notes) }),
+    'bin.erase': async ({ notes, timeoutMs }) => ({ index: await eraser().erase(notes, limitOf(timeoutMs)) }),
+  };
+}
