@@ -61,6 +61,7 @@ const majorityMethods: ReadonlySet<Method> = new Set<Method>([
   'leave',
   'handOver',
   'bin.empty',
+  'bin.erase',
   'found.add',
   'notes.import',
   'backup.import',

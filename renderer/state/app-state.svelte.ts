@@ -29,6 +29,7 @@ import { InvitationsState } from './group/invitations-state.svelte.ts';
 import { MemberState } from './group/member-state.svelte.ts';
 import { NoteListState } from './notes/note-list-state.svelte.ts';
 import { NoticesState } from './notices-state.svelte.ts';
+import { isLocalObserver } from '../client/quorum.ts';
 import { MemberConnection } from '../client/rpc.ts';
 import { OpenedFilesState } from './files/opened-files-state.svelte.ts';
 import { failureCode } from '../client/failure.ts';
@@ -300,6 +301,11 @@ export class AppState {
     await Promise.all([this.unsent.save(), this.seenTexts.save()]);
   }
 
+  /** False on a guest's laptop. */
+  get canErase(): boolean {
+    return this.member.cluster !== null && !isLocalObserver(this.member.cluster);
+  }
+
   /** Deletes notes, and offers to undo that. */
   async deleteNotes(notes: readonly string[]): Promise<void> {
     const t = i18n.messages;
@@ -307,8 +313,14 @@ export class AppState {
     const isUnfinished = notes.some((note) => this.shares.linksAwaiting(note).length > 0);
     const isBeside = this.panes.other !== undefined && notes.some((note) => this.panes.shows(note));
     const knownLinks = this.shares.all.map(({ visit }) => visit);
+    let withoutRoom = 0;
     // Undo restores the last note first, which preserves their order.
-    const deleted = await changeEach([...notes].reverse(), (note) => this.notes.delete(note));
+    const deleted = await changeEach([...notes].reverse(), (note) =>
+      this.notes.delete(note).catch((error: unknown) => {
+        if (failureCode(error) === 'bin-full') withoutRoom += 1;
+        throw error;
+      }),
+    );
     const [only] = notes.length === 1 ? notes : [];
     const undo = async (): Promise<void> => {
       // Only ask if restoring could share more than visitors could see a moment ago.
@@ -318,7 +330,8 @@ export class AppState {
       if (only !== undefined) this.openNote(only, undefined, { isBeside });
     };
     const isNameless = only === undefined || this.projector.isOn;
-    this.toast.show(isNameless ? t.list.deleted(deleted.length) : t.window.deleted(title), {
+    const text = isNameless ? t.list.deleted(deleted.length) : t.window.deleted(title);
+    this.toast.show(withoutRoom > 0 ? t.bin.full.partly(deleted.length, withoutRoom) : text, {
       label: t.window.undo,
       run: () => void this.toasting(undo),
     });

@@ -143,6 +143,7 @@ const endedBy: Readonly<Partial<Record<WindowNotice['type'], WindowNotice['type'
 };
 const aboutMerge = new Set<WindowNotice['type']>([
   'deleted-by-guest',
+  'bin-full',
   'note-returned',
   'note-rescued',
   'two-versions',

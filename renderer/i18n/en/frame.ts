@@ -49,25 +49,6 @@ export const frameEn = {
 
     deleted: (title: string): string => `Deleted “${title}”`,
     undo: 'Undo',
-    bin: {
-      title: 'Bin',
-      lead: 'Anyone in the group can restore a note, with its history.',
-      empty: 'The bin is empty',
-      emptyHint: 'Deleted notes are kept here until the bin reaches 32 MB.',
-      deletedBy: (by: string | null, time: string | null): string =>
-        `${by ?? 'You'} deleted it ${time === null ? 'just now' : `on ${time}`}`,
-      restore: 'Restore',
-      restoreNamed: (title: string): string => `Restore ${title}`,
-      clear: 'Empty the bin…',
-      clearTitle: 'Empty the bin?',
-      clearText:
-        'These notes will be permanently erased from every laptop in the group. Offline laptops erase them when they reconnect.',
-      clearLimits:
-        'Copies can remain in backups, exports, the app’s cache, archived notes, recovered text and files set aside by a repair or update, on removed laptops or those with an older Raftpad, and in a colleague’s unsent edits.',
-      purgeNeedsSpace:
-        'Deleted notes are still on this laptop because its disk is full. Free some space, and they will be erased automatically.',
-      clearAction: 'Delete them',
-    },
   },
 
   /** The names of the commands are in `src/api/shell/app-commands.ts`. */

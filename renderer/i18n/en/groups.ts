@@ -20,10 +20,6 @@ export const groupsEn = {
   firstPrivate: 'Your private notes',
   writeFirst: 'Write a note',
   privateName: 'Your name in comments',
-  privateBin: 'You can restore a note, with its history.',
-  clearPrivateBin: 'These notes will be permanently deleted.',
-  clearPrivateBinLimits:
-    'Copies can remain in backups, exports, the app’s cache, archived notes, recovered text and files set aside by a repair or update.',
   pinPrivate: 'Pin',
   copied: {
     title: 'Your private notes came from another laptop',

@@ -1,4 +1,5 @@
 import { accessEn } from './access.ts';
+import { binEn } from './bin.ts';
 import { commentsEn } from './comments.ts';
 import { doubtsEn } from './doubts.ts';
 import { failuresEn } from './failures.ts';
@@ -32,6 +33,7 @@ export const notepadEn = {
   ...forMeEn,
   access: accessEn,
   ...writingAidsEn,
+  bin: binEn,
   comments: commentsEn,
   doubts: doubtsEn,
   formatting: formattingEn,

@@ -44,22 +44,6 @@ export const frameZhCN: typeof frameEn = {
 
     deleted: (title) => `已删除“${title}”`,
     undo: '撤销',
-    bin: {
-      title: '回收站',
-      lead: '小组里的每个人都可以恢复笔记及其历史。',
-      empty: '回收站是空的',
-      emptyHint: '已删除的笔记会保留在这里，总容量为 32 MB。',
-      deletedBy: (by, time) => `${by ?? '你'}${time === null ? '刚刚删除' : `删除于${time}`}`,
-      restore: '恢复',
-      restoreNamed: (title) => `恢复 ${title}`,
-      clear: '清空回收站…',
-      clearTitle: '清空回收站？',
-      clearText: '里面的笔记会从小组的所有电脑上永久清除。离线的电脑会在重新连接后清除。',
-      clearLimits:
-        '以下位置仍可能留有副本：备份、导出的文件、应用缓存、归档笔记、找回的文字、修复或更新时留存的文件、已移除或运行旧版 Raftpad 的电脑，以及同事尚未发送的修改。',
-      purgeNeedsSpace: '磁盘已满，已删除的笔记仍留在这台电脑上。腾出空间后会自动清除。',
-      clearAction: '全部删除',
-    },
   },
 
   search: {

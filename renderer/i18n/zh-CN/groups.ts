@@ -19,10 +19,6 @@ export const groupsZhCN: typeof groupsEn = {
   firstPrivate: '你的私人笔记',
   writeFirst: '写一篇笔记',
   privateName: '你在评论中的名字',
-  privateBin: '你可以恢复笔记及其历史。',
-  clearPrivateBin: '里面的笔记会被永久删除。',
-  clearPrivateBinLimits:
-    '备份、导出的文件、应用缓存、归档笔记、找回的文字，以及修复或更新时留存的文件中仍可能留有副本。',
   pinPrivate: '置顶',
   copied: {
     title: '你的私人笔记来自另一台电脑',

@@ -1,5 +1,6 @@
 import type { notepadEn } from '../en/notepad.ts';
 import { accessZhCN } from './access.ts';
+import { binZhCN } from './bin.ts';
 import { commentsZhCN } from './comments.ts';
 import { doubtsZhCN } from './doubts.ts';
 import { failuresZhCN } from './failures.ts';
@@ -32,6 +33,7 @@ export const notepadZhCN: typeof notepadEn = {
   ...forMeZhCN,
   access: accessZhCN,
   ...writingAidsZhCN,
+  bin: binZhCN,
   comments: commentsZhCN,
   doubts: doubtsZhCN,
   formatting: formattingZhCN,

@@ -178,6 +178,12 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
   export: { icon: 'export', run: onNotes((notes, { files }) => files.export(notes)) },
   print: { icon: 'print', run: onNotes((notes, { files }) => files.task?.type === 'print' || files.print(notes)) },
   delete: { icon: 'trash', run: onNotes((notes, app) => app.deleteNotes(notes)) },
+  erase: {
+    icon: 'warning',
+    run: onNotes((notes, app) =>
+      app.canErase ? (app.bin.erasing = notes) : app.toast.show(i18n.messages.observers.bin),
+    ),
+  },
   'export-all': { icon: 'export', run: (app) => app.files.export(null) },
   import: { icon: 'import', run: (app) => app.files.import('folder') },
   'import-archive': { icon: 'import', run: (app) => app.files.import('archive') },

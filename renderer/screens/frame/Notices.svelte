@@ -80,7 +80,7 @@
           <CopyButton text={notice.text} label={t.notices.copyText} />
         {:else if notice.type === 'deleted-by-guest'}
           <button type="button" class="button" data-testid="notice-restore" onclick={() => restore(id, notice.note)}>
-            {t.window.bin.restore}
+            {t.bin.restore}
           </button>
         {:else if notice.type === 'lines-withheld' && notice.isOffered}
           <button type="button" class="button" data-testid="notice-show-found" onclick={() => showFound(id)}>

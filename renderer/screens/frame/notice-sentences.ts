@@ -42,6 +42,12 @@ export function describeNotice(t: Messages, notice: WindowNotice, nameOf: (membe
       const title = sentence(notice.deletedBy, notice.title || t.notes.untitled);
       return { title, text: t.observers.deletedText, serious: false };
     }
+    case 'bin-full':
+      return {
+        title: t.bin.full.notice(notice.title || t.notes.untitled),
+        text: t.bin.full.noticeText,
+        serious: false,
+      };
     case 'came-back':
       return { title: t.access.former.cameBack(notice.memberName), text: null, serious: false };
     case 'peer-misbehaves':

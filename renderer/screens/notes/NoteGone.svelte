@@ -9,7 +9,7 @@
   const app = useApp();
   const t = $derived(i18n.messages);
   const restoring = new Action();
-  const deletion = $derived(app.bin.answer?.notes.find((line) => line.note === note));
+  const deletion = $derived(app.bin.find(note));
   let isReasonKnown = $state(false);
 
   onMount(async () => {
@@ -31,7 +31,7 @@
     class:primary={deletion?.moved !== true}
     disabled={restoring.busy}
     data-testid="restore-open"
-    onclick={() => void restoring.run(restore)}>{t.window.bin.restore}</button
+    onclick={() => void restoring.run(restore)}>{t.bin.restore}</button
   >
   <button type="button" class="button" data-testid="let-go" onclick={() => app.closeNote(note)}>{t.app.close}</button>
 </div>

@@ -4,11 +4,13 @@ import { Query } from '../query.svelte.ts';
 
 /** The deleted notes, most recent first. Kept up to date after the first call to `load`. */
 export class BinState extends Query<Results['bin.list']> {
-  readonly #connection: MemberConnection;
+  /** The deleted note whose preview is open. */
+  previewed = $state<string | null>(null);
+  /** The notes, deleted or not, whose erasure awaits confirmation. */
+  erasing = $state.raw<readonly string[] | null>(null);
 
   constructor(connection: MemberConnection) {
     super(() => connection.call('bin.list', {}));
-    this.#connection = connection;
     const refresh = (): void => {
       if (this.answer !== null) void this.load();
     };
@@ -16,9 +18,7 @@ export class BinState extends Query<Results['bin.list']> {
     connection.onConnected(refresh);
   }
 
-  /** Permanently deletes the notes that were in the bin as of log index `upTo`. */
-  async empty(upTo: number): Promise<void> {
-    await this.#connection.call('bin.empty', { upTo });
-    await this.load();
+  find(note: string): Results['bin.list']['notes'][number] | undefined {
+    return this.answer?.notes.find((line) => line.note === note);
   }
 }

@@ -1,6 +1,7 @@
 import { SvelteMap } from 'svelte/reactivity';
 import type {
   DoubtLine,
+  InboxDeletion,
   InboxMention,
   InboxTask,
   PartialList,
@@ -17,6 +18,7 @@ import { NoteQuery } from './note-query.svelte.ts';
 export type InGroup<Line> = Line & { readonly folder: GroupFolder };
 
 interface ForMeLines {
+  readonly deletions: InboxDeletion;
   readonly doubts: DoubtLine | TwoVersionsLine;
   readonly mentions: InboxMention;
   readonly mine: InboxTask | TaskLine;
@@ -59,6 +61,7 @@ export class ForMeState {
   readonly #shownQuery: NoteQuery<GroupAnswer>;
   readonly #queries = new SvelteMap<GroupFolder, Query<GroupAnswer>>();
   readonly #limits = $state({
+    deletions: firstLines,
     doubts: firstLines,
     mentions: firstLines,
     mine: firstLines,
@@ -71,6 +74,7 @@ export class ForMeState {
   #isStopped = false;
 
   readonly lists: MergedLists = $derived({
+    deletions: this.#merged('deletions', compareMentions),
     doubts: this.#merged('doubts', () => 0),
     mentions: this.#merged('mentions', compareMentions, inboxRows),
     mine: this.#merged('mine', compareTasks),
@@ -133,6 +137,15 @@ export class ForMeState {
     }
   }
 
+  async dismiss(line: InGroup<InboxDeletion> | 'all'): Promise<void> {
+    const chosen = line === 'all' ? {} : { notes: 'note' in line ? [line.note] : [...line.notes] };
+    const hasAny = (folder: GroupFolder): boolean => (lastAnswers.get(folder)?.lists.deletions.total ?? 0) > 0;
+    for (const folder of line === 'all' ? this.#folders.filter(hasAny) : [line.folder]) {
+      await this.#memberOf(folder).call('inbox.dismiss', chosen);
+      await this.#load(folder);
+    }
+  }
+
   get #folders(): readonly GroupFolder[] {
     return [this.#groups.shown, ...this.#groups.openOthers];
   }
@@ -187,13 +200,13 @@ export class ForMeState {
     const member = this.#memberOf(folder);
     const limit = Math.max(...Object.values(this.#limits));
     const reading = isFirst ? { withinMs: firstReadingMs } : {};
-    const [{ tasks: mine, mentions, done, isComplete }, merged, unmerged] = await Promise.all([
+    const [{ tasks: mine, mentions, done, deletions, isComplete }, merged, unmerged] = await Promise.all([
       member.call('inbox.list', { limit, groupsReviews: true, newSinceMs: this.#openedAtMs, ...reading }),
       member.call('doubts.list', { mine: true, limit }),
       member.call('doubts.versions', { mine: true, limit }),
     ]);
     const doubts = { lines: [...unmerged.versions, ...merged.doubts], total: unmerged.total + merged.total };
-    const own = { doubts, mentions, mine, done };
+    const own = { deletions, doubts, mentions, mine, done };
     // Other people's tasks are collapsed at the bottom of the page, so they can wait for the second response.
     if (isFirst && folder !== privateFolder)
       return { lists: { ...own, others: lastAnswers.get(folder)?.lists.others ?? noLines }, isComplete: false };

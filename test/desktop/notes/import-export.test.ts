@@ -61,8 +61,8 @@ describe('notes as files', () => {
   });
 
   beforeEach(async () => {
-    for (const { note } of (await bo.call('notes.list', {})).notes) await bo.call('notes.delete', { note });
-    await bo.call('bin.empty', {});
+    const notes = (await bo.call('notes.list', {})).notes.map(({ note }) => note);
+    await bo.call('bin.erase', { notes });
     await ana.get('note-item').first().waitFor({ state: 'detached' });
   });
 

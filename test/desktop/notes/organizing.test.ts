@@ -23,8 +23,8 @@ describe('two people organising their notes', () => {
 
   beforeEach(async () => {
     const { notes } = await chen.call('notes.list', {});
-    await Promise.all(notes.map(({ note }) => chen.call('notes.delete', { note })));
-    await chen.call('bin.empty', {});
+    const binned = (await chen.call('bin.list', {})).notes;
+    await chen.call('bin.erase', { notes: [...notes, ...binned].map(({ note }) => note) });
     for (const app of [ana, bo]) await app.get('note-item').first().waitFor({ state: 'detached' });
     await write('Offsite', 'We meet at the harbour. #travel\n\n## Budget\n\nBoat and dinner');
     await write('读书笔记', '下次#旅行 带上这本书。`#code`');

@@ -228,6 +228,9 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
   'the confirmation before leaving': dialog(onLaptops('leave-button')),
   'the confirmation before removing a laptop': dialog(onLaptops('remove-member')),
   'the confirmation before emptying the bin': dialog(click('nav-bin', 'empty-bin')),
+  'the preview of a deleted note': dialog(click('nav-bin', 'preview-note')),
+  'the confirmation before erasing a note': dialog(click('nav-bin', 'bin-select', 'erase-selected')),
+  'the filter of the bin': field(click('nav-bin', 'bin-filter')),
   'the closed threads': {
     ...dialog(click('review-button', 'next-comment', 'resolve-comment', 'review-button', 'show-closed-threads')),
     text: thread,

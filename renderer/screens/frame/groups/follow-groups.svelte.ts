@@ -40,7 +40,7 @@ function startAfresh(app: AppState): void {
 }
 
 function isReadyFor(app: AppState, { type }: Arrival, { phase }: MemberStatus): boolean {
-  if (type === 'write' || type === 'note' || type === 'backup') return phase.type === 'member';
+  if (['write', 'note', 'backup', 'preview', 'restore'].includes(type)) return phase.type === 'member';
   return type !== 'kept' || app.copies.lines.length > 0;
 }
 
@@ -63,6 +63,11 @@ async function arrive(app: AppState, arrival: Arrival, { phase }: MemberStatus):
     }
     case 'backup':
       return await app.openedFiles.open(arrival.ticket);
+    case 'preview':
+      app.bin.previewed = arrival.note;
+      return;
+    case 'restore':
+      return await app.restoreNote(arrival.note);
     case 'join':
       return await join(app, arrival.link, arrival.laptopName);
     case 'invite':

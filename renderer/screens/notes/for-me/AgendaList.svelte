@@ -10,8 +10,8 @@
   import type { PartialList } from '../../../../src/api/contract.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
+  import { gridKeys } from '../../../ui/input/grid-keys.ts';
   import { VirtualList } from '../../../ui/virtual-list.svelte.ts';
-  import { gridKeys } from './grid-keys.ts';
 
   interface Props {
     title: string;
@@ -24,8 +24,10 @@
     testId: string;
     onmore: () => void;
     row: Snippet<[Item, HTMLLiAttributes]>;
+    /** Buttons below the rows. */
+    children?: Snippet;
   }
-  let { title, list, items, keyOf, isFolded = false, testId, onmore, row }: Props = $props();
+  let { title, list, items, keyOf, isFolded = false, testId, onmore, row, children }: Props = $props();
   const hidden = $derived(list.total - list.lines.length);
   const isOpen = $derived(!isFolded || openFolds[testId] === true);
   const virtual = new VirtualList<Item>({
@@ -68,6 +70,7 @@
           >{i18n.messages.forMe.more(i18n.number(hidden))}</button
         >
       {/if}
+      {@render children?.()}
     {/if}
   </section>
 {/if}

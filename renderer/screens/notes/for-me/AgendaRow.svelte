@@ -7,6 +7,7 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import type { InGroup } from '../../../state/notes/for-me-state.svelte.ts';
   import { opensToSide } from '../../../ui/input/shortcuts.ts';
+  import InboxRow from './InboxRow.svelte';
 
   interface Props {
     line: InGroup<TaskLine | InboxTask | InboxMention | DoubtLine | TwoVersionsLine>;
@@ -47,12 +48,9 @@
   }
 </script>
 
-<li class:nested={isNested} data-testid={testId} data-new={isNew} {...attributes}>
+<InboxRow {text} {isNew} {isNested} {testId} {attributes} onopen={open} {action}>
   {@render children()}
-  <button type="button" data-testid="open-line" onclick={open}>
-    <span dir="auto" class:new={isNew}
-      >{#if isNew}<i class="dot" role="img" aria-label={t.forMe.isNew}></i>{/if}{text}</span
-    >
+  {#snippet details()}
     <small>
       {#if author !== null}<bdi>{author}</bdi> ·{/if}
       {#if atMs !== null}<time title={i18n.time(atMs)}>{i18n.shortTime(atMs)}</time> ·{/if}
@@ -65,58 +63,11 @@
         >{i18n.date(dayEndMs)}{isOverdue ? ` · ${t.forMe.overdue}` : ''}</time
       >
     {/if}
-  </button>
-  {@render action?.()}
-</li>
+  {/snippet}
+</InboxRow>
 
 <style>
-  li {
-    display: grid;
-    grid-template-columns: auto minmax(0, 1fr) auto;
-    padding: 2px 0;
-    border-top: 1px solid var(--hair);
-  }
-  .nested {
-    margin-inline-start: 32px;
-  }
-  button {
-    display: grid;
-    grid-template-columns: minmax(0, 1fr) auto;
-    column-gap: 12px;
-    padding: 7px 8px;
-    border: 0;
-    border-radius: var(--radius-small);
-    background: none;
-    text-align: start;
-  }
-  button:hover {
-    --ink-3: var(--ink-2);
-    background: var(--hover);
-  }
-  span {
-    grid-column: 1 / -1;
-    font-size: 14.5px;
-    overflow-wrap: anywhere;
-  }
-  .new {
-    font-weight: 600;
-  }
-  .dot {
-    display: inline-block;
-    width: 8px;
-    height: 8px;
-    margin-inline-end: 6px;
-    border-radius: 50%;
-    background: var(--gold);
-    vertical-align: 1px;
-  }
-  small,
-  time {
-    color: var(--ink-3);
-    font-size: 12.5px;
-    overflow-wrap: anywhere;
-  }
-  .overdue {
+  time.overdue[datetime] {
     color: var(--warn);
   }
 </style>

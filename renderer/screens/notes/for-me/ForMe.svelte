@@ -1,8 +1,15 @@
-<!-- The inbox across all groups: the user's mentions and tasks, and merge warnings about their text. -->
+<!-- The inbox across all groups: the user's mentions and tasks, merge warnings about their text, and their notes that others have deleted. -->
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import type { HTMLLiAttributes } from 'svelte/elements';
-  import type { DoubtLine, InboxMention, InboxTask, TaskLine, TwoVersionsLine } from '../../../../src/api/contract.ts';
+  import type {
+    DoubtLine,
+    InboxDeletion,
+    InboxMention,
+    InboxTask,
+    TaskLine,
+    TwoVersionsLine,
+  } from '../../../../src/api/contract.ts';
   import { readableSuggestion } from '../../../editor/comments/readable-text.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
@@ -16,6 +23,7 @@
   import { plainPreview } from '../plain-preview.ts';
   import AgendaList from './AgendaList.svelte';
   import AgendaRow from './AgendaRow.svelte';
+  import DeletionRow from './DeletionRow.svelte';
   import { mentionRows, type MentionRow } from './mention-rows.ts';
   import { reviewSummary } from './review-summary.ts';
 
@@ -27,7 +35,7 @@
   const expanded = $state<Record<string, boolean>>({});
   let isAiming = $state(false);
   const lists = $derived(isAiming ? untrack(() => page.lists) : page.lists);
-  const isEmpty = $derived(lists.doubts.total + lists.mentions.total + lists.mine.total === 0);
+  const isEmpty = $derived(lists.deletions.total + lists.doubts.total + lists.mentions.total + lists.mine.total === 0);
   onDestroy(() => page.stop());
 
   $effect(() => {
@@ -57,6 +65,8 @@
   const taskKey = ({ folder, note, task }: InGroup<TaskLine>): string => `${folder} ${note} ${task}`;
   const doubtKey = (line: InGroup<DoubtLine | TwoVersionsLine>): string =>
     `${line.folder} ${line.note} ${'doubt' in line ? line.doubt : line.line}`;
+  const deletionKey = (line: InGroup<InboxDeletion>): string =>
+    `${line.folder} ${'note' in line ? line.note : line.notes[0]}`;
   const mentionKey = ({ key }: MentionRow): string => key;
 
   /** Shows the user's own change immediately, even though the pointer is holding the list still. */
@@ -76,12 +86,21 @@
     void app.toasting(() => setDone(row, false));
   }
 
+  async function dismiss(line: InGroup<InboxDeletion> | 'all'): Promise<void> {
+    await app.toasting(() => page.dismiss(line));
+    isAiming = false;
+  }
+
   function ticked(task: FinishableLine, box: HTMLInputElement): void {
     void app.toasting(() => finish([task], wordsOf(task)).finally(() => (box.checked = false)));
   }
 </script>
 
 <svelte:window onfocus={() => page.load()} />
+
+{#snippet deletionRow(line: InGroup<InboxDeletion>, attributes: HTMLLiAttributes)}
+  <DeletionRow {line} {attributes} ondismiss={() => void dismiss(line)} />
+{/snippet}
 
 {#snippet doubtRow(line: InGroup<DoubtLine | TwoVersionsLine>, attributes: HTMLLiAttributes)}
   {@const names = line.sides.map((side) => ('by' in side ? side.by?.name : side.name) ?? t.doubts.unknown)}
@@ -154,6 +173,21 @@
       {:else if isEmpty && !page.isReading}
         <p class="lead">{t.forMe.empty} {t.forMe.emptyHint(app.member.status?.self.name ?? '')}</p>
       {/if}
+      <AgendaList
+        title={t.bin.forMe.title}
+        list={lists.deletions}
+        items={lists.deletions.lines}
+        keyOf={deletionKey}
+        row={deletionRow}
+        testId="deletions"
+        onmore={() => page.showMore('deletions')}
+      >
+        {#if lists.deletions.total > 1}
+          <button type="button" class="button quiet" data-testid="dismiss-deletions" onclick={() => void dismiss('all')}
+            >{t.bin.forMe.dismissAll}</button
+          >
+        {/if}
+      </AgendaList>
       <AgendaList
         title={t.doubts.forMe}
         list={lists.doubts}

@@ -1,0 +1,61 @@
+import type { binEn } from '../en/bin.ts';
+import { fullList, list, number } from './grammar.ts';
+
+const notes = (value: number): string => `${number(value)} 篇笔记`;
+
+export const binZhCN: typeof binEn = {
+  title: '回收站',
+  lead: '小组里的每个人都可以恢复笔记及其历史。',
+  privateLead: '你可以恢复笔记及其历史。',
+  empty: '回收站是空的',
+  emptyHint: '已删除的笔记会保留在这里，直到有人清除它们。',
+  deletedBy: (by, time) => `${by ?? '你'}${time === null ? '刚刚删除' : `删除于${time}`}`,
+  filter: '按标题、开头文字或姓名筛选',
+  noMatch: '没有符合筛选条件的已删除笔记。',
+  selectAll: '全选',
+  select: (title) => `选择 ${title}`,
+  restore: '恢复',
+  restoreNamed: (title) => `恢复 ${title}`,
+  restored: (restored) => `已恢复 ${notes(restored)}`,
+  purgeNeedsSpace: '磁盘已满，已删除的笔记仍留在这台电脑上。腾出空间后会自动清除。',
+  full: {
+    partly: (deleted, kept) =>
+      `已删除 ${notes(deleted)}。回收站已满，另有 ${number(kept)} 篇没有删除。请清空回收站以腾出空间。`,
+    notice: (title) => `“${title}”没有删除`,
+    noticeText: '回收站已满。腾出空间后，请再次删除这篇笔记。',
+  },
+  emptying: {
+    open: '清空回收站…',
+    title: '清空回收站？',
+    nothingTitle: '暂时没有可清除的笔记',
+    erases: (erased) => `${notes(erased)}会从小组的所有电脑上永久清除。离线的电脑会在重新连接后清除。`,
+    erasesPrivate: (erased) => `${notes(erased)}会被永久清除。`,
+    keeps: (kept, writers) =>
+      `${notes(kept)}会留在回收站，因为其中有 ${list(writers)} 写的内容。他人写的内容会保留 30 天。如需提前清除，请选中笔记并选择“立即清除”。`,
+    action: (erased) => `清除 ${notes(erased)}`,
+    kept: (erased, kept, writers) => `已清除 ${notes(erased)}。保留了 ${list(writers)} 参与撰写的 ${number(kept)} 篇。`,
+  },
+  erasing: {
+    title: (title) => `立即清除“${title}”？`,
+    titleForSeveral: (erased) => `立即清除 ${notes(erased)}？`,
+    text: (erased) =>
+      `${erased === 1 ? '这篇' : '这些'}笔记及其历史会从小组的所有电脑上永久清除。离线的电脑会在重新连接后清除。`,
+    privateText: (erased) => `${erased === 1 ? '这篇' : '这些'}笔记及其历史会被永久清除。`,
+    writers: (names, erased) =>
+      `${erased === 1 ? '这篇' : '这些'}笔记中有 ${fullList(names)} 写的内容。对方会得知你清除了其参与撰写的笔记，但不会看到标题。`,
+    action: '清除',
+    done: (erased) => `已清除 ${notes(erased)}`,
+  },
+  backups: '备份中仍会保留已清除的笔记，直到被更新的备份取代。',
+  copies:
+    '以下位置也可能留有副本：导出的文件、应用缓存、归档笔记、找回的文字、修复或更新时留存的文件、已移除的电脑，以及同事尚未发送的修改。',
+  privateCopies: '导出的文件、应用缓存、归档笔记、找回的文字，以及修复或更新时留存的文件中也可能留有副本。',
+  forMe: {
+    title: '被他人删除的笔记',
+    deleted: (name, title) => `${name} 删除了“${title}”`,
+    moved: (name, title) => `${name} 把“${title}”移出了小组`,
+    erased: (name, erased) => `${name} 永久清除了你参与撰写的 ${notes(erased)}`,
+    dismiss: '忽略',
+    dismissAll: '全部忽略',
+  },
+};

@@ -1,0 +1,76 @@
+<!-- A note of the user's that someone else has deleted or moved, or all those that one person has erased. -->
+<script lang="ts">
+  import type { HTMLLiAttributes } from 'svelte/elements';
+  import type { InboxDeletion } from '../../../../src/api/contract.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import type { InGroup } from '../../../state/notes/for-me-state.svelte.ts';
+  import Icon from '../../../ui/Icon.svelte';
+  import InboxRow from './InboxRow.svelte';
+
+  interface Props {
+    line: InGroup<InboxDeletion>;
+    attributes: HTMLLiAttributes;
+    ondismiss: () => void;
+  }
+  let { line, attributes, ondismiss }: Props = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages.bin);
+  const { by, atMs } = $derived(line.origin);
+  const text = $derived(
+    line.type === 'erased'
+      ? t.forMe.erased(by ?? '?', line.notes.length)
+      : t.forMe[line.type](by ?? '?', line.title || i18n.messages.notes.untitled),
+  );
+
+  /** Both need the note's own group, because restoring may share the note with its visitors. */
+  function open(type: 'preview' | 'restore'): void {
+    if (line.type === 'erased') return;
+    const arrival = { type, note: line.note };
+    if (line.folder === app.groups.shown) app.groups.arrival = arrival;
+    else void app.closing.switchTo(line.folder, arrival);
+  }
+</script>
+
+<InboxRow
+  {text}
+  isNew={line.isNew}
+  {attributes}
+  testId="deletion"
+  onopen={line.type === 'erased' ? null : () => open('preview')}
+>
+  <span class="icon"><Icon name={line.type === 'moved' ? 'folder' : 'trash'} /></span>
+  {#snippet details()}
+    <small>
+      {#if atMs !== null}<time title={i18n.time(atMs)}>{i18n.shortTime(atMs)}</time>{/if}
+      {#if app.groups.openOthers.length > 0}· <bdi>{app.groups.nameOf(line.folder)}</bdi>{/if}
+    </small>
+  {/snippet}
+  {#snippet action()}
+    <div>
+      {#if line.type !== 'erased'}
+        <button type="button" class="button soft" data-testid="restore-deleted" onclick={() => open('restore')}
+          >{t.restore}</button
+        >
+      {/if}
+      <button type="button" class="button quiet" data-testid="dismiss-deletion" onclick={ondismiss}
+        >{t.forMe.dismiss}</button
+      >
+    </div>
+  {/snippet}
+</InboxRow>
+
+<style>
+  .icon {
+    display: grid;
+    place-items: center;
+    width: 32px;
+    height: 36px;
+    color: var(--ink-3);
+  }
+  div {
+    display: flex;
+    align-items: center;
+    gap: 4px;
+  }
+</style>
