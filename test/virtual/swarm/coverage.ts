@@ -15,6 +15,8 @@ type ReadOnlyMethod =
   | 'cancelTest'
   | 'readInvite'
   | 'search'
+  | 'bin.previewEmpty'
+  | 'bin.previewErase'
   | 'notes.open'
   | 'notes.close'
   | 'notes.backlinks'
@@ -49,6 +51,8 @@ export const coverage: Record<Exclude<Method, ReadOnlyMethod>, ActionName | { re
   'notes.push': 'typeWord',
   'bin.restore': 'undelete',
   'bin.empty': 'emptyBin',
+  'bin.erase': 'eraseNow',
+  'inbox.dismiss': 'dismissDeletion',
   'history.restore': 'restoreVersion',
   'doubts.settle': 'settleDoubt',
   'suggestions.add': 'suggest',

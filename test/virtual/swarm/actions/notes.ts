@@ -85,32 +85,92 @@ export const bin = {
     turn.ledger.record(note, 'restored from bin');
     turn.ledger.assigns(turn.attempt(turn.call('bin.restore', { note }), note), 'exists', true);
   },
+  async dismissDeletion(turn) {
+    const { deletions } = await turn.call('inbox.list', {});
+    const listed = deletions.lines.flatMap((line) => ('note' in line ? line.note : line.notes));
+    const note = turn.choose(listed, (each) => each);
+    turn.say(shortNoteId(note));
+    turn.ledger.dismissals.add(`${turn.laptop.name} ${note}`);
+    await turn.call('inbox.dismiss', { notes: [note] });
+  },
 } satisfies Actions;
 
 export const purging = {
   delete: bin.delete,
   async emptyBin(turn) {
     turn.passTo(canManage);
-    const { ledger } = turn;
-    const state = partsOf(turn.laptop).notes;
+    const { ledger, laptop, world } = turn;
+    const { notes: state, trusted } = partsOf(laptop);
     const { notes, index } = await turn.call('bin.list', {});
     if (notes.length === 0) throw new Skip();
-    turn.say(notes.map(({ note }) => shortNoteId(note)).join(' '));
-    const binned = notes.map((line) => ({
-      ...line,
-      text: state.deletedDocument(line.note)?.text.toString() ?? '',
-      closed: state.closedThreadsOf(line.note).flatMap(({ comments }) => comments),
-    }));
-    for (const { note, text, closed } of binned) {
-      ledger.identify(note, text);
-      ledger.record(note, 'bin emptied');
-      for (const item of ledger.itemsOf(text + closed.join(''))) item.mayBeGone = true;
-    }
+    const doomed = notes.map((line) => aboutToErase(turn, line, { isForced: false }));
+    const colleagues = world.laptops.filter((each) => each !== laptop && !ledger.departures.has(each));
+    const members = colleagues.filter((each) => trusted.named().some((id) => id === world.ids.get(each)));
+    // No run lasts 30 days, so a colleague's word must keep its note in the bin.
+    const guarded = doomed.filter(({ note, text }) =>
+      ledger.itemsOf(text).some(({ written }) => written.note === note && members.includes(written.by)),
+    );
+    const isOnlyOwn = (note: string): boolean => {
+      const changes = ledger.assignments.filter(({ attempt }) => attempt.note === note);
+      return (
+        ledger.originalOf(note) === note && changes.length > 0 && changes.every(({ attempt }) => attempt.by === laptop)
+      );
+    };
     const emptied = turn.call('bin.empty', { upTo: index });
-    await emptied;
-    // A note is not purged if someone restored it in the meantime.
-    for (const { note, title, text, closed } of binned)
-      if (state.purgedNotes().includes(note))
-        ledger.purges.push({ attempt: turn.attempt(emptied, note), title, text, closed });
+    await recordPurges(turn, emptied, doomed);
+    for (const { note } of guarded)
+      if (
+        state.isPurged(note) &&
+        !ledger.erasures.some((each) => each.note === note && (each.isForced || each.by !== laptop))
+      )
+        world.fail("colleague's note emptied", shortNoteId(note));
+    for (const { note } of doomed)
+      if (
+        (state.deletedIndex(note) ?? Infinity) <= index &&
+        isOnlyOwn(note) &&
+        !ledger.had(note, 'restored from bin', 'copied')
+      )
+        world.fail('own note kept', shortNoteId(note));
+  },
+  async eraseNow(turn) {
+    turn.passTo(canManage);
+    const lists = [await turn.call('notes.list', {}), await turn.call('bin.list', {})];
+    const line = turn.choose(
+      lists.flatMap<{ note: string; title: string }>(({ notes }) => notes),
+      ({ note }) => note,
+    );
+    const doomed = aboutToErase(turn, line, { isForced: true });
+    await recordPurges(turn, turn.call('bin.erase', { notes: [line.note] }), [doomed]);
   },
 } satisfies Actions;
+
+/** Tells the ledger that the words which this person sees in a note may disappear, and returns them. */
+function aboutToErase(
+  turn: Turn,
+  { note, title }: { note: string; title: string },
+  { isForced }: { isForced: boolean },
+) {
+  const { ledger, laptop } = turn;
+  const { notes, documents } = partsOf(laptop);
+  const local = isForced ? documents.local(note) : null;
+  const text = (local ?? notes.captureOf(note))?.text.toString() ?? '';
+  const closed = localClosedThreads(notes, note, local).flatMap(({ comments }) => comments);
+  turn.say(shortNoteId(note));
+  ledger.identify(note, text);
+  ledger.record(note, 'bin emptied');
+  ledger.erasures.push({ by: laptop, note, isForced });
+  for (const item of ledger.itemsOf(text + closed.join(''))) item.mayBeGone = true;
+  return { note, title, text, closed };
+}
+
+async function recordPurges(
+  turn: Turn,
+  erased: Promise<unknown>,
+  doomed: readonly ReturnType<typeof aboutToErase>[],
+): Promise<void> {
+  const state = partsOf(turn.laptop).notes;
+  await erased;
+  // Emptying the bin spares the notes of others, and any that someone has restored in the meantime.
+  for (const { note, ...content } of doomed)
+    if (state.isPurged(note)) turn.ledger.purges.push({ attempt: turn.attempt(erased, note), ...content });
+}

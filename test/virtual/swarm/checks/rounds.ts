@@ -4,6 +4,7 @@ import { heal } from '../model/healing.ts';
 import { canManage } from '../model/member-state.ts';
 import type { World } from '../model/world.ts';
 import { checkAccess } from './access.ts';
+import { checkDeletions } from './deletions.ts';
 import { checkNotes } from './notes.ts';
 import { readOutcome } from './outcome.ts';
 import { checkReviews } from './review.ts';
@@ -38,6 +39,7 @@ async function checkGroup(world: World): Promise<void> {
   const views = await viewsOn(world.group[0]!);
   const outcome = await readOutcome(world, views);
   await checkConvergence(world, views);
+  await checkDeletions(world, outcome);
   checkText(world, outcome);
   await checkReviews(world, outcome);
   await checkAccess(world, outcome);
@@ -45,6 +47,6 @@ async function checkGroup(world: World): Promise<void> {
 }
 
 async function viewsWithInbox(laptop: Laptop) {
-  const { mentions, tasks } = await laptop.call('inbox.list', {});
-  return { ...(await viewsOn(laptop)), inbox: ignoreOrder([...mentions.lines, ...tasks.lines]) };
+  const { mentions, tasks, deletions } = await laptop.call('inbox.list', {});
+  return { ...(await viewsOn(laptop)), inbox: ignoreOrder([...mentions.lines, ...tasks.lines, ...deletions.lines]) };
 }

@@ -80,6 +80,10 @@ export class Ledger {
   readonly assignments: Assignment[] = [];
   /** The notes whose permanent deletion was acknowledged, as they were in the bin. */
   readonly purges: { attempt: Attempt; title: string; text: string; closed: readonly string[] }[] = [];
+  /** The attempts to erase a note, by emptying the bin or, if `isForced`, with "Erase now". */
+  readonly erasures: { by: Laptop; note: string; isForced: boolean }[] = [];
+  /** The deletions that people removed from their inbox, as a laptop's name and a note. */
+  readonly dismissals = new Set<string>();
   readonly attachments = new Map<string, Attempt>();
   readonly settledDoubts: { attempt: Attempt; doubt: number }[] = [];
   readonly doneMentions: { attempt: Attempt; mention: string }[] = [];

@@ -64,6 +64,20 @@ const sync: readonly MemberMutation[] = [
 
 const purge: readonly MemberMutation[] = [
   {
+    name: "Emptying the bin erases a colleague's note",
+    file: 'member/cluster/eraser.ts',
+    snippet: 'seenDeletions.ageMs(note, index) < graceMs',
+    replacement: 'false',
+    foundBy: { swarmWith: ['writing', 'purging'] },
+  },
+  {
+    name: 'Authors are not told of an erasure',
+    file: 'member/cluster/catalog/deletion-watcher.ts',
+    snippet: 'erasure.authors.includes(self)',
+    replacement: 'false',
+    foundBy: { swarmWith: ['writing', 'purging'] },
+  },
+  {
     name: 'Unsent changes to a purged note are not rescued',
     file: 'sync/laptop/draft-manager.ts',
     snippet: 'this.#wasCommitted(openDraft)',
