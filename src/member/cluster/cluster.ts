@@ -176,7 +176,6 @@ export class Cluster {
     return clusterStatus(this.parts);
   }
 
-  /** Lists the notes in the bin, most recently deleted first. */
   log(limit: number): LogLine[] {
     const { consensus, notes, directory } = this.parts;
     const { lastIndex, commitIndex } = consensus.status();

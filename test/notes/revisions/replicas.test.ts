@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { ChangeSet } from '@codemirror/state';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { rulesOf } from '../../../src/notes/feature-levels.ts';
+import { rulesOf } from '../../../src/notes/feature-levels.ts';
 import { earlierPassages, walkRevisions } from '../../../src/notes/revisions/versions.ts';
 import type { StateCapture } from '../../../src/notes/state/state-capture.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
@@ -164,7 +165,7 @@ class Run {
     if (command.type === 'edit-note') checkNewest(state, note);
 
     const sizes = this.#notes.map(({ id }) => state.past(id)!.revisions.encode().length);
-    assert.ok(Math.max(...sizes) <= state.rules.noteRevisionBytes);
+    assert.ok(Math.max(...sizes) <= rulesOf(state.featureLevel).noteRevisionBytes);
     assert.ok(sizes.reduce((sum, size) => sum + size, 0) <= limits.revisionBytes);
     const binned = state.deletedNotes().map(({ bytes }) => bytes);
     // The most recently deleted note is kept regardless of size, so that its deletion can be undone.
