@@ -6,7 +6,7 @@ import type { Consensus } from '../../../raft/consensus.ts';
 import type { AdmissionRecord } from './admission-record.ts';
 
 export interface RemovalsOptions {
-  readonly notes: Pick<NotesState, 'invites' | 'rules'>;
+  readonly notes: Pick<NotesState, 'invites'>;
   readonly consensus: Pick<Consensus, 'read'>;
   readonly record: AdmissionRecord;
 }
