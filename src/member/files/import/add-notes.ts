@@ -122,16 +122,16 @@ class NoteAdder {
     if (text === null) return;
     let title = mayExist ? await this.#existing.find(incoming, text) : null;
     if (title !== null) this.#count('skipped');
-    for (let attempt = 0; title === null; attempt += 1) title = this.#claim(incoming, text, attempt);
+    for (let attempt = 0; title === null; attempt += 1) title = this.#claim(incoming, attempt);
     if (incoming.isLinkTarget !== false && titleKey(title) !== titleKey(wanted))
       this.#newTitles.set(titleKey(wanted), title);
   }
 
   /** Returns the title, or null if it belongs to another note, in the cluster or in this import. */
-  #claim(incoming: IncomingNote, text: string, attempt: number): string | null {
+  #claim(incoming: IncomingNote, attempt: number): string | null {
     const title = markedTitle(incoming.title, this.#options.mark, attempt);
     if (attempt > 0 && this.#incomingKeys.has(titleKey(title))) return null;
-    const unfinished = this.#existing.takeUnfinished(title, incoming.forms?.(text)[0] ?? text);
+    const unfinished = this.#existing.takeUnfinished(title);
     const mayShareTitle = incoming.title === '' || this.#options.mark === '';
     if (unfinished === undefined && !mayShareTitle && this.#existing.knowsTitle(title)) return null;
     const begun = unfinished === undefined ? null : this.#cluster.parts.notes.document(unfinished);

@@ -1,6 +1,5 @@
 import type { Text } from '@codemirror/state';
 import { attachmentsIn } from '../../../api/attachments/attachments.ts';
-import { maxPieceLength } from '../../../sync/session/pending-commands.ts';
 import { titleKey } from '../../../notes/text/tags-and-links.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
@@ -138,25 +137,18 @@ export class ExistingNotes {
     });
   }
 
-  /** Claims a note left behind by an interrupted import, which is either empty or a prefix of `form`, the full text. */
-  takeUnfinished(title: string, form: string): NoteId | undefined {
+  /** Claims a note left behind by an interrupted import, which was created but never got its text. */
+  takeUnfinished(title: string): NoteId | undefined {
     const found = this.#byTitle
       .get(titleKey(title))
-      ?.find(({ note, title: own }) => own === title && !this.#taken.has(note) && this.#isBeginningOf(form, note));
+      ?.find(({ note, title: own }) => own === title && !this.#taken.has(note) && this.#isUnwritten(note));
     if (found !== undefined) this.#taken.add(found.note);
     return found?.note;
   }
 
-  #isBeginningOf(form: string, note: NoteId): boolean {
+  #isUnwritten(note: NoteId): boolean {
     const { notes, documents } = this.#parts;
-    const document = notes.document(note);
-    if (document === null || documents.isWaiting(note)) return false;
-    // An import's edits all have the maximum length, give or take half a surrogate pair. Anything shorter was typed by
-    // someone.
-    if (document.text.length < document.version * (maxPieceLength - 1)) return false;
-    // The text may end within a link.
-    const beginning = document.text.toString().replace(/\[\[[^\n\]]{0,600}\]?$/, '');
-    return this.#unmarked(form).startsWith(this.#unmarked(beginning));
+    return notes.document(note)?.version === 0 && !documents.isWaiting(note);
   }
 
   /** Returns the notes with this title or one that an earlier release would have chosen, with or without a mark. */
