@@ -77,9 +77,14 @@ export class DraftExchange {
     const { note } = session;
     if (draft.waiting.sentEdit !== null) return;
     if (draft.awaitsSequencer) return this.#offer(note);
-    // An edit for the sequencer cannot carry a title, a new revision or closed threads.
+    // An edit for the sequencer cannot carry a title, a new revision, closed threads or a large text.
     const hasClosings = !session.threadChanges.every((each) => draft.carries(each));
-    if (draft.waiting.title !== null || draft.waiting.has('begin-revision') || hasClosings)
+    if (
+      draft.waiting.title !== null ||
+      draft.waiting.has('begin-revision') ||
+      hasClosings ||
+      draft.waiting.startsWithLargeEdit
+    )
       return this.writeAlone(open);
     const edit = draft.takeForSending();
     this.#parts.outbox.save(session);

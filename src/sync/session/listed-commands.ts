@@ -4,12 +4,25 @@ import { isLargeDeletion, sizeOfChange } from '../../notes/revisions/deletions.t
 import { isWithinPause } from '../../notes/revisions/grouping.ts';
 import { movedFlag } from '../../notes/state/bin.ts';
 import { isThreadChanges } from '../../notes/state/closed-threads.ts';
-import { changesToJson, insertedLength, parseChangesOfAnyLength } from '../../notes/text/change-json.ts';
+import {
+  changesToJson,
+  countChangedRanges,
+  insertedLength,
+  parseChangesOfAnyLength,
+} from '../../notes/text/change-json.ts';
 import { authorsIn, isVisitorName, validAuthors } from '../../notes/text/edit-authors.ts';
 import { joinEdits } from '../../notes/text/recent-insertions.ts';
 import type { Edit } from '../../notes/text/rebase.ts';
 import { limits } from '../../notes/types.ts';
 import type { ChangeJson, Command, EditorId, NoteId, ThreadChanges } from '../../notes/types.ts';
+
+/**
+ * The maximum number of characters sent in one command. A larger one couldn't cross a slow link within an election
+ * timeout, so no leader would last long enough to commit it.
+ */
+export const maxCommandLength = 32_768;
+/** An edit of more places could exceed `limits.rebaseWork` on every attempt while others are typing. */
+export const maxEditPlaces = 500;
 
 /** Edits are coalesced up to roughly this length. */
 const joinedLength = 10_000;
@@ -36,10 +49,8 @@ export type PendingCommand =
   | { readonly type: 'record-threads'; readonly threads: ThreadChanges }
   | QueuedEdit;
 
-/** `isRest` marks the remainder of an edit that was too large for one command. Both parts are rejected together. */
 export interface QueuedEdit extends Edit {
   readonly type: 'edit-note';
-  readonly isRest: boolean;
   /** The time of the earliest edit coalesced into this one. */
   readonly sinceMs: number;
 }
@@ -119,7 +130,7 @@ export function appendEdit(
 /** Joins the last command to the one before it, if it is a small deletion. */
 function joinCorrection(commands: readonly QueuedCommand[]): readonly QueuedCommand[] {
   const [before, last] = commands.slice(-2);
-  if (before === undefined || last === undefined || !isEdit(last) || last.isRest) return commands;
+  if (before === undefined || last === undefined || !isEdit(last)) return commands;
   const size = sizeOfChange(last.changes.desc);
   const joined = size.deleted === 0 || isLargeDeletion(size) ? null : joinListed(before, last);
   return joined === null ? commands : [...commands.slice(0, -2), joined];
@@ -128,7 +139,7 @@ function joinCorrection(commands: readonly QueuedCommand[]): readonly QueuedComm
 /** Returns both commands as one edit, or null if they must remain separate. */
 function joinListed(last: QueuedCommand, next: QueuedCommand<QueuedEdit>): QueuedCommand | null {
   // A long text remains separate, so that its rejection does not affect other edits.
-  if (!isEdit(last) || last.isRest || isLong(last) || isLong(next)) return null;
+  if (!isEdit(last) || isLong(last) || isLong(next)) return null;
   const isSameRevision = isWithinPause(last.atMs, next.atMs) && next.atMs - last.sinceMs <= limits.revisionMs;
   const joined = isSameRevision ? joinEdits(last, next) : null;
   return joined === null ? null : { ...next, ...joined, sinceMs: last.sinceMs };
@@ -137,6 +148,11 @@ function joinListed(last: QueuedCommand, next: QueuedCommand<QueuedEdit>): Queue
 /** Records in a deletion that its author has not seen the edits after `version`. */
 export function withSeenVersion(command: QueuedCommand, version: number): QueuedCommand {
   return command.type === 'delete-note' ? { ...command, base: command.base ?? version } : command;
+}
+
+/** A large edit is committed as a draft, whose parts take effect together. */
+export function isLarge({ changes }: Edit): boolean {
+  return insertedLength(changes) > maxCommandLength || countChangedRanges(changes) > maxEditPlaces;
 }
 
 function isLong({ changes }: Edit): boolean {
@@ -174,8 +190,8 @@ export function commandToJson(command: QueuedCommand): PendingCommandsJson['comm
   if (type === 'settle-doubt') return { type, doubt: command.doubt, atMs };
   if (type === 'record-threads') return { type, threads: command.threads, atMs };
   if (type !== 'edit-note') return { type, title: command.title, atMs };
-  const { changes, continues, isRest, sinceMs } = command;
-  return { type, changes: changesToJson(changes), continues, isRest, sinceMs, atMs, ...authorsIn(command) };
+  const { changes, continues, sinceMs } = command;
+  return { type, changes: changesToJson(changes), continues, sinceMs, atMs, ...authorsIn(command) };
 }
 
 /** Returns null if the JSON is invalid. */
@@ -228,11 +244,11 @@ function parseEdit(json: JsonObject): (Edit & { readonly type: 'edit-note' }) | 
 
 function restoreCommand(json: unknown): QueuedCommand | null {
   if (!isRecord(json)) return null;
-  const { isRest, sinceMs, atMs } = json;
+  const { sinceMs, atMs } = json;
   const command = parsePlain(json) ?? parseEdit(json);
   if (command === null || !isCount(atMs)) return null;
   if (command.type !== 'edit-note') return { ...command, upTo: 0, atMs };
-  return typeof isRest === 'boolean' && isCount(sinceMs) ? { ...command, isRest, sinceMs, upTo: 0, atMs } : null;
+  return isCount(sinceMs) ? { ...command, sinceMs, upTo: 0, atMs } : null;
 }
 
 function restoreInFlight(json: unknown, note: NoteId, lastSequence: number): NoteCommand | null {

@@ -42,6 +42,11 @@ export class LogMode {
     return this.#state.late;
   }
 
+  /** See `PendingCommands.startsWithLargeEdit`. */
+  get startsWithLargeEdit(): boolean {
+    return this.#state.mode.type === 'follows-log' && this.#state.waiting.startsWithLargeEdit;
+  }
+
   get deletesText(): boolean {
     return this.#state.waiting.edits.some(({ changes }) => deletedRanges(changes).length > 0);
   }
@@ -51,13 +56,9 @@ export class LogMode {
     return this.#state.mode.type === 'follows-log' ? this.#state.waiting.takeForSending() : null;
   }
 
-  /** Like `takeForSending`, but only if a single edit is pending. A crash must not separate the chunks of a large edit. */
+  /** Like `takeForSending`, but only if a single edit is pending. */
   takeSoleEdit(): NoteCommand | null {
-    const { waiting } = this.#state;
-    const command = waiting.isSoleEdit ? this.takeForSending() : null;
-    if (command === null || waiting.isSoleEdit) return command;
-    this.sendAgain();
-    return null;
+    return this.#state.waiting.isSoleEdit ? this.takeForSending() : null;
   }
 
   /**

@@ -1,18 +1,16 @@
 import type { ChangeSet, Text } from '@codemirror/state';
 import { applyChanges } from '../../notes/text/apply-changes.ts';
 import { changesToJson, sameChanges } from '../../notes/text/change-json.ts';
-import { authorsIn, mapAuthors, visitorAt } from '../../notes/text/edit-authors.ts';
-import { RecentInsertions } from '../../notes/text/recent-insertions.ts';
+import { authorsIn, visitorAt } from '../../notes/text/edit-authors.ts';
 import { rebaseAll } from '../../notes/text/rebase.ts';
 import type { Edit } from '../../notes/text/rebase.ts';
-import { splitChanges } from '../../notes/text/split-changes.ts';
-import { limits } from '../../notes/types.ts';
 import type { AcceptedEdit, EditorId, NoEffectReason, NoteId, ThreadChanges } from '../../notes/types.ts';
 import {
   appendEdit,
   commandToJson,
   composeEdits,
   isEdit,
+  isLarge,
   isMetadata,
   isTextCommand,
   withSeenVersion,
@@ -20,12 +18,6 @@ import {
   parsePendingCommands,
 } from './listed-commands.ts';
 import type { QueuedCommand, NoteCommand, PendingCommand, PendingCommandsJson, QueuedEdit } from './listed-commands.ts';
-
-/**
- * The maximum number of characters sent in one edit. A larger edit couldn't cross a slow link within an election
- * timeout, so no leader would last long enough to commit it.
- */
-export const maxPieceLength = 32_768;
 
 /**
  * How many times an edit made during an outage can be sent back. Each round lets one laptop through, so when many
@@ -112,6 +104,12 @@ export class PendingCommands {
     return this.#commands.length === 1 && this.has('edit-note');
   }
 
+  /** True if the next command to send is too large for the log or a sequencer. The queue waits until a draft takes it. */
+  get startsWithLargeEdit(): boolean {
+    const [first] = this.#commands;
+    return this.#inFlight === null && first?.type === 'edit-note' && isLarge(first);
+  }
+
   /** The commands that have no sequence number yet. */
   get unnumbered(): readonly QueuedCommand[] {
     return this.#commands.slice(this.#inFlight === null ? 0 : 1);
@@ -152,7 +150,7 @@ export class PendingCommands {
   skipTo(version: number, merged: Pick<QueuedEdit, 'changes' | 'sinceMs'> | null): void {
     const commands = this.#commands.filter((each) => !isEdit(each)).map((each) => withSeenVersion(each, this.#version));
     if (merged?.changes.empty === false) {
-      const edit = { type: 'edit-note', ...merged, continues: false, isRest: false } as const;
+      const edit = { type: 'edit-note', ...merged, continues: false } as const;
       // Insert the edit before any pending deletion, or it would restore the note.
       const first = this.#inFlight === null || this.#inFlight.type === 'edit-note' ? 0 : 1;
       // A restored version must not replace the text before its revision has begun.
@@ -324,7 +322,7 @@ export class PendingCommands {
       if (last === undefined) this.#settled = upTo;
       else this.#commands = [...this.#commands.slice(0, -1), { ...last, upTo }];
     } else {
-      const added = { ...command, isRest: false, sinceMs: atMs, upTo, atMs };
+      const added = { ...command, sinceMs: atMs, upTo, atMs };
       // Never coalesce into the command in flight, or into an edit that restores a version.
       const restoreAt = this.#commands.map(({ type }) => type).lastIndexOf('begin-revision');
       const fixed = Math.max(this.#inFlight === null ? 0 : 1, restoreAt === -1 ? 0 : restoreAt + 2);
@@ -406,19 +404,15 @@ export class PendingCommands {
    * rejected.
    */
   refused(sequence: number, reason: NoEffectReason, confirmed: Text): RefusedEdit | null {
-    if (this.#inFlight?.type !== 'edit-note' || this.#inFlight.sequence !== sequence) return null;
+    const sent = this.sentEdit;
+    if (sent?.sequence !== sequence) return null;
     if (reason === 'base-too-old' || reason === 'duplicate-edit') {
-      // If others write very fast, only a smaller edit can arrive in time.
-      const isTooLate = reason === 'base-too-old' && !this.isGuarded;
       this.#guard.rounds -= 1;
-      this.#launch(isTooLate ? Math.ceil(this.#inFlight.changes.length / 2) : limits.editParts);
+      this.#launch();
       return null;
     }
-    const end = this.#commands.findIndex((command, i) => i > 0 && !(command.type === 'edit-note' && command.isRest));
-    const count = end === -1 ? this.#commands.length : end;
-    const changes = composeEdits(this.#commands.slice(0, count).filter(isEdit));
-    this.#drop(count);
-    if (changes === null) return null;
+    const { changes } = sent;
+    this.#drop(1);
     // Later edits are rebased as if another laptop had undone the rejected one.
     return { changes, undo: this.#rebase({ changes: changes.invert(confirmed), continues: false }) };
   }
@@ -477,26 +471,16 @@ export class PendingCommands {
     return rebased.accepted;
   }
 
-  /** Puts the first command in flight, with the current version as base and a new number. */
-  #launch(maxParts: number = limits.editParts): void {
-    const [first, ...others] = this.#commands;
-    if (first === undefined) return;
+  /** Puts the first command in flight, with the current version as base and a new number, unless it needs a draft. */
+  #launch(): void {
+    const [first] = this.#commands;
+    this.#inFlight = null;
+    if (first === undefined || this.startsWithLargeEdit) return;
     this.#isUnsent = true;
     const { note } = this;
     const { atMs } = first;
     if (first.type === 'edit-note') {
-      const { first: changes, rest } = splitChanges(
-        first.changes,
-        Math.min(maxPieceLength, limits.editLength),
-        maxParts,
-      );
-      if (rest !== null) {
-        // The second part of a long insertion must directly follow the first.
-        const continues = first.continues || RecentInsertions.empty.afterOwn(changes).isContinuedBy(rest);
-        others.unshift({ ...first, changes: rest, continues, isRest: true, ...mapAuthors(first, changes) });
-      }
-      const { continues } = first;
-      this.#commands = [{ ...first, changes, upTo: rest === null ? first.upTo : this.#settled }, ...others];
+      const { changes, continues } = first;
       const sequence = ++this.#sequence;
       const base = this.#version;
       const edit = {

@@ -24,12 +24,9 @@ export class PositionalEdits {
   /** True if every insertion directly follows text by the same author. */
   #continues = true;
 
-  /**
-   * Returns null if any command isn't an edit, or is a chunk of a large edit. Each late chunk would restart the whole
-   * draft.
-   */
+  /** Returns null if any command isn't an edit. */
   static of(taken: ExtractedTextCommands): PositionalEdits | null {
-    return taken.commands.every((each) => isEdit(each) && !each.isRest) ? new PositionalEdits(taken) : null;
+    return taken.commands.every(isEdit) ? new PositionalEdits(taken) : null;
   }
 
   private constructor({ commands, sent }: ExtractedTextCommands) {
@@ -43,7 +40,7 @@ export class PositionalEdits {
 
   add(edit: Edit, atMs: number): void {
     if (edit.changes.empty) return;
-    this.#append({ type: 'edit-note', ...edit, isRest: false, sinceMs: atMs, upTo: 0, atMs });
+    this.#append({ type: 'edit-note', ...edit, sinceMs: atMs, upTo: 0, atMs });
   }
 
   /** Returns true if the edits may be rebased over those that the log has accepted since `base`. */

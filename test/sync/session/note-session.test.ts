@@ -4,7 +4,9 @@ import type { DocumentChange } from '../../../src/sync/session/document-change.t
 import { NoteSession } from '../../../src/sync/session/note-session.ts';
 import { limits } from '../../../src/notes/types.ts';
 import type { Command, NotesEvent } from '../../../src/notes/types.ts';
-import { maxPieceLength, PendingCommands } from '../../../src/sync/session/pending-commands.ts';
+import { maxCommandLength, maxEditPlaces } from '../../../src/sync/session/listed-commands.ts';
+import type { Splice } from '../../../src/notes/text/splices.ts';
+import { PendingCommands } from '../../../src/sync/session/pending-commands.ts';
 import type { Machine } from '../../notes/support/commands.ts';
 import { machineWithNote, note } from '../../notes/support/commands.ts';
 
@@ -159,7 +161,7 @@ describe('pending edits', () => {
       version: 0,
       sequence: 0,
       inFlight: null,
-      commands: [{ type: 'edit-note', changes: [9, [0, 'x']], continues: true, isRest: false }],
+      commands: [{ type: 'edit-note', changes: [9, [0, 'x']], continues: true }],
     },
   ])('do not stop a note from opening if they are corrupt (%#)', (kept) => {
     const result = NoteSession.open(machineWithNote(), { note, editor: 'me', epoch: '', saved: kept });
@@ -220,36 +222,15 @@ describe('pending edits', () => {
     expect(machine.text).toBe('old new');
   });
 
-  it('are split if they are too large for one command', () => {
+  it.each<[string, Splice[]]>([
+    ['long', [{ from: 0, to: 0, insert: 'x'.repeat(maxCommandLength + 1) }]],
+    ['scattered', Array.from({ length: maxEditPlaces + 1 }, (_, n) => ({ from: 2 * n, to: 2 * n + 1, insert: '!' }))],
+  ])('wait for a draft if they are too %s for one command', (_kind, splices) => {
     const machine = machineWithNote();
+    others(machine, null, 0, '. '.repeat(1_000));
     const session = open(machine);
-    const text = `${'x'.repeat(maxPieceLength - 1)}😀${'y'.repeat(maxPieceLength)}\nend`;
-    type(session, 0, text);
-    let batches = 0;
-    for (let command = session.log.takeForSending(); command !== null; command = session.log.takeForSending()) {
-      expect(commit(machine, session, command).type).toBe('edited');
-      batches += 1;
-    }
-    expect(batches).toBe(3);
-    expect(machine.text).toBe(text);
-    // More splices than fit in one command.
-    const splices = Array.from({ length: limits.editParts }, (_, n) => ({ from: n * 2, to: n * 2 + 1, insert: '' }));
-    for (const half of [
-      splices.slice(0, splices.length / 2),
-      splices
-        .slice(splices.length / 2)
-        .map(({ from, to }) => ({ from: from - splices.length / 2, to: to - splices.length / 2, insert: '' })),
-    ]) {
-      session.edit(half, 1);
-    }
-    batches = 0;
-    for (let command = session.log.takeForSending(); command !== null; command = session.log.takeForSending()) {
-      expect(commit(machine, session, command).type).toBe('edited');
-      batches += 1;
-    }
-    expect(batches).toBe(3);
-    expect(machine.text).toBe(session.text.toString());
-    expect(machine.text).toHaveLength(text.length - limits.editParts);
+    session.edit(splices, 1);
+    expect([session.log.takeForSending(), session.log.startsWithLargeEdit]).toEqual([null, true]);
   });
 
   it('do not mask an incorrect local text, which is detected and repaired', () => {
@@ -261,34 +242,6 @@ describe('pending edits', () => {
     const repair = session.log.verify(Text.of(['abXdef']));
     expect(repair!.updates[0]!.changes).toEqual([2, [1, 'X'], 4]);
     expect(session.text.toString()).toBe('abXdef!');
-  });
-
-  it('are split into smaller edits if they keep arriving too late', () => {
-    const machine = machineWithNote();
-    others(machine, null, 0, '. '.repeat(1_000));
-    const session = open(machine);
-    // Replaces each full stop.
-    session.edit(
-      Array.from({ length: 1_000 }, (_, at) => ({ from: 2 * at, to: 2 * at + 1, insert: '!' })),
-      1,
-    );
-    let rejected = 0;
-    for (let command = session.log.takeForSending(); command !== null; command = session.log.takeForSending()) {
-      // Others make 300 edits before each command reaches the log.
-      for (let n = 0; n < 300; n += 1) others(machine, session, 0, 'x');
-      for (let sent: typeof command | null = command; sent !== null;) {
-        const outcome = commit(machine, session, sent);
-        if (outcome.type === 'edited') break;
-        rejected += 1;
-        expect(outcome).toEqual({ type: 'no-effect', reason: 'base-too-old' });
-        expect(session.log.refused((sent as { sequence: number }).sequence, 'base-too-old').lost).toBeNull();
-        sent = session.log.takeForSending();
-        for (let n = 0; n < 300; n += 1) others(machine, session, 0, 'x');
-      }
-    }
-    expect(rejected).toBeGreaterThan(0);
-    expect(machine.text.replaceAll('x', '')).toBe('! '.repeat(1_000));
-    expect(session.text.toString()).toBe(machine.text);
   });
 
   it('require that accepted edits are processed in order', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { EditCaller } from '../../../../src/sync/laptop/route.ts';
-import { maxPieceLength } from '../../../../src/sync/session/pending-commands.ts';
+import { maxCommandLength } from '../../../../src/sync/session/listed-commands.ts';
 import { seeds } from '../../../support/seeded-random.ts';
 import { note } from '../../../notes/support/commands.ts';
 import { Office } from '../support/office.ts';
@@ -47,13 +47,13 @@ describe('An edit to an idle note', () => {
     },
   );
 
-  it('waits for fsync if it is sent in pieces', () => {
+  it('waits for fsync if it is too large for one command', () => {
     const { ana, append } = atRest();
-    append('x'.repeat(maxPieceLength + 1), 'awaits-commit');
+    append('x'.repeat(maxCommandLength + 1), 'awaits-commit');
     ana.stepDisk();
     expect(ana.proposals).toHaveLength(0);
     ana.stepDisk();
-    expect(ana.proposals).toHaveLength(1);
+    expect(ana.proposals.map(({ command }) => command.type)).toEqual(['merge-note', 'merge-note']);
   });
 
   it('is saved after a second if the commit that its caller awaits has not arrived', () => {
