@@ -217,6 +217,8 @@ export type Command =
        * back if it misses a merge or another such edit.
        */
       readonly afterBreak?: true;
+      /** The author wants the edit sent back if it misses an edit of the same word. Sent from feature level 8 on. */
+      readonly guardsWords?: true;
       /** From feature level 4. Absent if no visitor contributed to the edit. */
       readonly authors?: readonly EditAuthor[];
     } & Timed)

@@ -7,6 +7,7 @@ import { countChangedRanges, insertedLength, parseChanges } from '../text/change
 import { rebaseOver } from '../text/rebase.ts';
 import type { Edit } from '../text/rebase.ts';
 import { deletedRanges, includesWordStart, touchesAny } from '../text/deleted-ranges.ts';
+import { touchesEditedWord } from '../text/edited-words.ts';
 import { validAuthors } from '../text/edit-authors.ts';
 import { keepsSurrogatePairs } from '../text/unicode.ts';
 import { limits } from '../types.ts';
@@ -25,7 +26,7 @@ export function isFromOutage({ sequence, afterBreak }: Pick<AcceptedEdit, 'seque
  * `ownVersion`.
  */
 export function rebaseEdit(
-  { base, changes: json, continues = false, afterBreak, authors }: Extract<Command, { type: 'edit-note' }>,
+  { base, changes: json, continues = false, afterBreak, guardsWords, authors }: Extract<Command, { type: 'edit-note' }>,
   ownVersion: number,
   history: NoteHistory,
   text: Text,
@@ -69,6 +70,8 @@ export function rebaseEdit(
   // Deleting a line or word that someone has just added to would attach their text to its neighbour.
   if (deletesEditedText && deletedRanges(rebased.changes).some((range) => includesWordStart(range, text)))
     return 'base-too-old';
+  // The author may have drafted the edit by now, and its letters would end up in the other person's side of the conflict.
+  if (guardsWords && touchesEditedWord(rebased.changes, since, text)) return 'base-too-old';
   if (rebased.changes.newLength > limits.noteLength) return 'too-large';
   return keepsSurrogatePairs(rebased.changes, text) ? rebased : 'bad-change';
 }

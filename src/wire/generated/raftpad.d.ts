@@ -1647,6 +1647,7 @@ export declare namespace raftpad {
         atMs?: number;
         afterBreak?: boolean;
         authors: raftpad.EditAuthor[];
+        guardsWords?: boolean;
     }
     namespace EditNote {
         const codec: () => Codec<EditNote>;

@@ -10652,6 +10652,10 @@ export var raftpad;
                             raftpad.EditAuthor.codec().encode(value, w);
                         }
                     }
+                    if (obj.guardsWords != null) {
+                        w.uint32(72);
+                        w.bool(obj.guardsWords);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -10704,6 +10708,10 @@ export var raftpad;
                                 obj.authors.push(raftpad.EditAuthor.codec().decode(reader, reader.uint32(), {
                                     limits: opts.limits?.authors$
                                 }));
+                                break;
+                            }
+                            case 9: {
+                                obj.guardsWords = reader.bool();
                                 break;
                             }
                             default: {
