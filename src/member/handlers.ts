@@ -244,8 +244,7 @@ function plainHandlers(member: Member): Handlers {
       client.openNotes.add(note);
       return state;
     },
-    'notes.push': ({ note, epoch, version, updates, original = null }) =>
-      soundParts().documents.push(note, epoch, version, updates, { original }),
+    'notes.push': (push) => soundParts().documents.push(push),
     'notes.close': ({ note }, client) => {
       client.openNotes.delete(note);
       lifecycle.cluster?.parts.documents.close(note, client);

@@ -79,12 +79,14 @@ export const noteMethods = {
       updates: z.array(documentUpdate).min(1).max(5000),
       /**
        * The updates as originally typed, composed into one change against an earlier `version`. Used to review late
-       * edits.
+       * edits. If they were typed in an earlier `epoch`, `back` turns that version into the text that they apply to.
        */
       original: z
-        .object({ version: z.number().int().min(0), changes: change })
+        .object({ version: z.number().int().min(0), changes: change, back: change.optional() })
         .strict()
         .optional(),
+      /** When the first update was typed, in milliseconds since 1970. Defaults to now, and is ignored for visitors. */
+      typedAtMs: z.number().int().min(0).optional(),
     })
     .strict(),
   'notes.close': z.object({ note: noteId }).strict(),
