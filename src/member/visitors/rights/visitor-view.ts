@@ -109,12 +109,14 @@ export class VisitorView implements Client {
         'not-for-visitors',
         `A visitor can have at most ${visitLimits.openNotes} notes open. Close one first.`,
       );
-    const state = parts.documents.open(note, this, { isVisitor: true });
+    const state = parts.documents.open(note, this);
     if (this.#openedIn.get(note) !== parts) this.#release(note);
     this.openNotes.delete(note); // keep the most recently opened note last
     this.openNotes.add(note);
     this.#openedIn.set(note, parts);
-    this.#openedRounds.set(note, this.host.shared.roundOf(this.link, note));
+    const round = this.host.shared.roundOf(this.link, note);
+    this.#openedRounds.set(note, round);
+    this.host.edits.originals.opened(this.link, parts.documents.use(note), round);
     this.host.changed.emit();
     const own = state.received.filter(({ clientId }) => this.isOwn(clientId));
     return { ...state, received: own.map((entry) => this.withoutPrefix(entry)) };
