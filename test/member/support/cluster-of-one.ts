@@ -20,7 +20,7 @@ export function clusterOfOne(notes: NotesState, refuse: (command: Command) => Ap
     index += 1;
     return { index, outcome: notes.apply(command, { index, member: 'bo' }).outcome };
   };
-  /** Divides a long text into several commands, as a member does. */
+  /** Divides a long text into several commands, because this cluster has no drafts. */
   const edit = async (note: string, [{ from, to, insert }]: readonly [Splice]): Promise<void> => {
     for (let done = 0; done < insert.length; done += limits.editLength) {
       const { text, version: base } = notes.document(note)!;

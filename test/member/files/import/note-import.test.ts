@@ -163,16 +163,6 @@ describe('Imported notes', () => {
     expect(await importedAfter({ 'map.png': icon })).toEqual(['Map (imported) 2']);
   });
 
-  it('complete a long note of which only the first edit has arrived', async () => {
-    const text = 'a line of the minutes\n'.repeat(10_000);
-    const path = await folderWith({ 'Minutes.md': text });
-    const here = new NotesState();
-    const afterFirstEdit = (command: Command) => (command.type === 'edit-note' && command.base > 0 ? noAnswer : null);
-    await expect(importFolder(cluster(here, afterFirstEdit), path, options)).rejects.toThrow('No answer');
-    await importFolder(cluster(here), path, options);
-    expect(listed(here)).toEqual([['Minutes', text]]);
-  });
-
   it('are not duplicated if a command from an interrupted import arrives during the next one', async () => {
     const [source, here] = [notesOf(['Camp', '1']), new NotesState()];
     const late: Command[] = [];
