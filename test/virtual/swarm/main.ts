@@ -2,7 +2,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { ScriptError } from '../../../build/project.ts';
 import { parseChoice, parseCount, readCommandLine } from '../../fuzz/command-line.ts';
-import { maxDuplicateRate } from '../days/ledger.ts';
 import { faults } from './actions/faults.ts';
 import { features, type Fault, type Feature } from './actions/features.ts';
 import { coverage } from './coverage.ts';
@@ -11,8 +10,6 @@ import { play, type RunResult } from './play.ts';
 import { shrink } from './shrink.ts';
 
 const traceFolder = 'test-results/swarm';
-/** A smaller sample says little about a rate of 0.1%. */
-const wordsForRate = 20_000;
 
 const { seeds, values } = readCommandLine('1..60', {
   with: { type: 'string', help: 'always enable these comma-separated features or faults' },
@@ -48,7 +45,7 @@ async function replay(): Promise<boolean> {
 }
 
 async function sweep(): Promise<boolean> {
-  const totals = { seeds: 0, failed: 0, words: 0, repeated: 0, recovered: 0, recoveredTwice: 0 };
+  const totals = { seeds: 0, failed: 0, recovered: 0, recoveredTwice: 0 };
   const unreached = new Set(Object.entries(coverage).flatMap(([method, by]) => (typeof by === 'string' ? method : [])));
   for (let seed = seeds.first; seed <= seeds.last && !(values.bail && totals.failed > 0); seed++) {
     const plan = planOf(seed, mix);
@@ -57,8 +54,6 @@ async function sweep(): Promise<boolean> {
     for (const method of result.succeededMethods) unreached.delete(method);
     totals.seeds += 1;
     totals.failed += Number(result.problems.length > 0);
-    totals.words += result.words;
-    totals.repeated += result.repeatedWords;
     totals.recovered += Number(result.recoveries > 0);
     totals.recoveredTwice += Number(result.recoveries > 1);
   }
@@ -67,9 +62,8 @@ async function sweep(): Promise<boolean> {
   if (totals.failed > 0) console.log(`Their traces are in ${traceFolder}.`);
   if (totals.recovered > 0)
     console.log(`${totals.recovered} had a recovery, and ${totals.recoveredTwice} had several.`);
-  console.log(`${totals.repeated} of ${totals.words} words were repeated without a warning.`);
   if (unreached.size > 0) console.log(`These methods never succeeded: ${[...unreached].join(', ')}.`);
-  return totals.failed === 0 && totals.repeated < maxDuplicateRate * Math.max(totals.words, wordsForRate);
+  return totals.failed === 0;
 }
 
 function reportFailure(plan: Plan, result: RunResult): void {

@@ -31,6 +31,8 @@ const pausesMs = [3, 30, 100, 100, 100, 100, 100, 100, 400, 2_000];
 const outageMs = 7_000;
 /** Long enough for members to take a snapshot because nobody is typing. */
 const breakMs = 30_000;
+/** One step of every 25th seed takes a note close to its size limit. */
+const [seedsPerLargeNote, fillingStep] = [25, 40];
 const usualChance = 0.28;
 const chances: Partial<Record<Feature | Fault, number>> = { writing: 0.7, partition: 0.9, recovery: 0 };
 
@@ -57,7 +59,7 @@ export function planOf(seed: number, mix: Mix = {}): Plan {
 }
 
 function stepsOf(
-  { laptops, hasSpare, snapshotsAtPauses }: Settings,
+  { seed, laptops, hasSpare, snapshotsAtPauses }: Settings,
   operations: readonly ActionName[],
   injected: readonly Fault[],
   random: Random,
@@ -67,7 +69,14 @@ function stepsOf(
   const add = (action: Step['action'], thenMs: number): void => {
     const id = steps.length + 1;
     const takesBreak = snapshotsAtPauses && id === stepCount / 3;
-    steps.push({ id, action, who, seed: random.below(2 ** 30), thenMs: takesBreak ? breakMs : thenMs });
+    const fillsNote = seed % seedsPerLargeNote === 0 && id === fillingStep;
+    steps.push({
+      id,
+      action: fillsNote ? 'fillNote' : action,
+      who,
+      seed: random.below(2 ** 30),
+      thenMs: takesBreak ? breakMs : thenMs,
+    });
   };
   for (let count = 1 + random.below(3); count > 0; count--) add('create', 500);
   while (steps.length < stepCount) {

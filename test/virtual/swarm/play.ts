@@ -16,8 +16,6 @@ export interface RunResult {
   /** A checksum of every network frame and its timing. */
   readonly checksum: number;
   readonly succeededMethods: ReadonlySet<Method>;
-  readonly words: number;
-  readonly repeatedWords: number;
   readonly recoveries: number;
 }
 
@@ -38,14 +36,12 @@ export async function play({ settings, steps }: Plan): Promise<RunResult> {
   process.off('unhandledRejection', onException);
   console.error = logError;
 
-  const { problems, succeededMethods, repeatedWords, ledger, office } = world;
+  const { problems, succeededMethods, ledger, office } = world;
   return {
     problems,
     trace: office.trace.lines.filter((line) => !line.includes(' stream')),
     checksum: office.trace.checksum,
     succeededMethods,
-    words: ledger.items.size,
-    repeatedWords: repeatedWords.size,
     recoveries: ledger.recoveries.filter(({ isAcknowledged }) => isAcknowledged).length,
   };
 }

@@ -4,7 +4,7 @@ import { attachments, backups } from './files.ts';
 import { administration, joining, leaving, recovery } from './membership.ts';
 import { bin, creating, pins, purging, titles } from './notes.ts';
 import { comments, suggestions } from './review.ts';
-import { conflicts, erasing, history, reshaping, typing, writing } from './text.ts';
+import { conflicts, erasing, history, largeEdits, reshaping, typing, writing } from './text.ts';
 import type { Action } from './turn.ts';
 import { visitors } from './visitors.ts';
 
@@ -38,6 +38,8 @@ export const features = {
 
 export type Feature = keyof typeof features;
 export type Fault = keyof typeof faults;
-export type ActionName = { [F in Feature]: keyof (typeof features)[F] }[Feature] | Fault;
+export type ActionName = { [F in Feature]: keyof (typeof features)[F] }[Feature] | keyof typeof largeEdits | Fault;
 
-export const actions = Object.assign({}, faults, ...Object.values(features)) as Readonly<Record<ActionName, Action>>;
+export const actions = Object.assign({}, faults, largeEdits, ...Object.values(features)) as Readonly<
+  Record<ActionName, Action>
+>;

@@ -6,6 +6,8 @@ import { keepVersion, conflictAt } from '../../../../src/notes/text/second-versi
 import type { Splice } from '../../../../src/notes/text/splices.ts';
 import { takeSide } from '../../../../src/notes/text/take-side.ts';
 import type { NoteWindow } from '../../support/note-window.ts';
+import { filler } from '../model/filler.ts';
+import { onlyIn } from '../model/ledger.ts';
 import { Skip } from '../model/world.ts';
 import { noteAction, SeenNote } from './seen-note.ts';
 import type { Actions, Turn } from './turn.ts';
@@ -50,23 +52,20 @@ export const typing = {
 } satisfies Actions;
 
 export const reshaping = {
-  splitLine: noteAction((seen, turn) => {
+  splitLine: noteAction((seen) => {
     const { from } = seen.chooseWords(/(?<=z) \w+z/g, seen.listItems);
-    turn.ledger.record(seen.note, 'lines reshaped');
     seen.edit({ from, to: from + 1, insert: '\n- ' });
   }),
-  joinLines: noteAction((seen, turn) => {
+  joinLines: noteAction((seen) => {
     const items = seen.listItems;
     const { from } = seen.chooseItem(
       items.filter((item, i) => items[i - 1]?.to === item.from - 1 && !item.text.startsWith('- [')),
     );
-    turn.ledger.record(seen.note, 'lines reshaped');
     seen.edit({ from: from - 1, to: from + 2, insert: ' ' });
   }),
   moveLine: noteAction((seen, turn) => {
     const { from, to, text } = seen.chooseItem();
     const target = seen.chooseItem(seen.listItems.filter((item) => item.to < from - 1 || item.to > to));
-    turn.ledger.record(seen.note, 'lines reshaped');
     turn.ledger.touches(turn.laptop, text);
     forgetSplitPassages(seen.text, { from, to }, turn);
     seen.edit({ from: Math.max(0, from - 1), to, insert: '' }, { from: target.to, to: target.to, insert: `\n${text}` });
@@ -87,6 +86,7 @@ export const conflicts = {
     const conflict = conflictAt(text, text.lineAt(Math.min(place[0], text.length)));
     if (conflict === null) throw new Skip();
     turn.ledger.record(note, 'merge reviewed');
+    turn.ledger.revisits(text.sliceString(conflict.from, conflict.to));
     seen.edit(keepVersion(conflict, turn.random.pick(['first', 'second', 'both'])));
   },
   async settleDoubt(turn) {
@@ -97,6 +97,7 @@ export const conflicts = {
     const splices = take === null ? [] : takeSide(Text.of(seen.text.split('\n')), ...place, sides[take].text);
     seen.say(splices.map((splice) => seen.describe(splice)).join());
     turn.ledger.record(note, 'merge reviewed');
+    turn.ledger.revisits(text, ...sides.flatMap((side) => side.text ?? []));
     const settled = turn.call('doubts.settle', { note, doubt, ...(take !== null && { take }) });
     const attempt =
       splices.length === 0 ? turn.attempt(settled, note) : seen.changesTo(seen.after(...splices), settled);
@@ -112,10 +113,20 @@ export const history = {
     const seen = await SeenNote.read(turn, note);
     seen.say(JSON.stringify(text));
     turn.ledger.record(note, 'version restored');
+    const linesOf = (each: string): string[] => each.split('\n');
+    turn.ledger.revisits(...onlyIn(text, seen.text, linesOf), ...onlyIn(seen.text, text, linesOf));
     const attempt = seen.changesTo(text, turn.call('history.restore', { note, local: true, index }));
     // Removing one's own comment retracts it, instead of closing its thread.
     for (const item of turn.ledger.itemsOf(seen.text))
       if (item.written.by === turn.laptop && item.erasures.includes(attempt)) item.mayBeGone = true;
+  }),
+} satisfies Actions;
+
+/** Too slow for a feature, so a plan has at most one such step. */
+export const largeEdits = {
+  fillNote: noteAction((seen) => {
+    const at = seen.chooseGap();
+    seen.edit({ from: at, to: at, insert: `\n${filler()}` });
   }),
 } satisfies Actions;
 

@@ -2,16 +2,12 @@
 import type { Attempt, Item, Ledger } from '../model/ledger.ts';
 import { isComment, wordsIn } from '../model/words.ts';
 
-/** Edits that cross within this time count as live co-editing. Later ones must produce a conflict or a merge warning. */
-const liveMs = 1_500;
-
 /** True if `word` replaced a word that another edit also replaced or deleted, so that a rebase can attach it to its neighbour. */
-export function isContestedReplacement(ledger: Ledger, word: string, wasWarned: boolean): boolean {
+export function isContestedReplacement(ledger: Ledger, word: string): boolean {
   const item = ledger.items.get(word);
   if (item === undefined) return false;
-  const crosses = (a: Attempt, b: Attempt): boolean => a !== b && (wasWarned || Math.abs(a.atMs - b.atMs) < liveMs);
   return [item.written, ...item.revivals].some((writing) =>
-    erasedWords(ledger, writing).some(({ erasures }) => erasures.some((other) => crosses(writing, other))),
+    erasedWords(ledger, writing).some(({ erasures }) => erasures.some((other) => other !== writing)),
   );
 }
 

@@ -14,7 +14,6 @@ export async function checkReviews(world: World, { notes, reader }: Outcome): Pr
     checkComments(world, view);
     checkSettledDoubts(world, view);
     await checkSuggestions(world, view, reader);
-    if (world.ledger.had(view.note, 'version restored', 'merge reviewed')) continue;
     checkAuthors(world, view);
     await checkHistory(world, view, reader);
   }
@@ -28,11 +27,11 @@ function checkComments(world: World, { note, text }: NoteView): void {
   // Deleting text can take one of a thread's marks with it. The other one is then hidden.
   if (inThreads.length < marks.length && !ledger.had(note, 'text erased', 'version restored', 'merge reviewed'))
     world.fail('mark without a thread', shortNoteId(note));
-  if (ledger.had(note, 'version restored', 'merge reviewed')) return;
   for (const { comments, places } of threadsOf(marks).threads) {
     const first = ledger.items.get(`>${comments[0]?.text}`);
     if (first?.passage === undefined || first.erasures.length > 0 || ledger.items.get(first.passage)?.mayBeGone)
       continue;
+    if (ledger.revisited.has(first.key) || ledger.revisited.has(first.passage)) continue;
     const passages = places.flatMap(({ from, to }) => wordsIn(text.slice(from, to)));
     if (!passages.includes(first.passage)) world.fail('comment leaves its word', describeItem(first));
   }
@@ -62,6 +61,7 @@ function checkAuthors(world: World, { note, text, authors }: NoteView): void {
     const written = items[0]?.written;
     if (written?.note !== note || !world.ledger.isBinding(written)) continue;
     if (items.some((item) => item.written !== written || item.touchedBy.size > 0 || !item.isOnNewLine)) continue;
+    if (items.some(({ key }) => world.ledger.revisited.has(key))) continue;
     const author = authors.find(({ from, to }) => from <= index && index < to)?.by;
     if (author?.member !== world.ids.get(written.by))
       world.fail('wrong author', `${line} is by ${written.by.name}, not ${author?.name}`);
@@ -74,6 +74,7 @@ async function checkHistory(world: World, { note, versions }: NoteView, reader: 
   const erased = [...ledger.items.values()].filter(
     ({ key, written, erasures, touchedBy }) =>
       !isComment(key) &&
+      !ledger.revisited.has(key) &&
       written.note === note &&
       ledger.isBinding(written) &&
       erasures.length > 0 &&

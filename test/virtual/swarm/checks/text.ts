@@ -1,6 +1,7 @@
 /** Checks that the notes contain what people wrote: all of it, once, and nothing else. */
 import { countOf, parseConflicts } from '../../support/versions.ts';
 import type { Attempt, Item, Ledger } from '../model/ledger.ts';
+import { filler, isFiller } from '../model/filler.ts';
 import { fragmentsIn, isComment, itemsIn, shortNoteId, wordsIn } from '../model/words.ts';
 import type { World } from '../model/world.ts';
 import {
@@ -19,8 +20,9 @@ export function checkText(world: World, outcome: Outcome): void {
     const isFlagged = parseConflicts(view.text).secondVersions > 0 || view.doubts.length > 0;
     checkNothingInvented(world, view, isFlagged);
     if (parseConflicts(view.text).hasNestedVersions) world.fail('conflicts nest', shortNoteId(view.note));
-    // In these notes, a person may have chosen to bring text back or to keep it twice.
-    if (world.ledger.had(view.note, 'version restored', 'merge reviewed', 'copied')) continue;
+    checkFillerIsWhole(world, view);
+    // Someone has added recovered text, which may repeat any part of the note.
+    if (world.ledger.had(view.note, 'copied')) continue;
     checkNothingRepeated(world, view, isFlagged);
     if (!isFlagged && !outcome.recovered.some(({ note }) => note === view.note)) checkNothingUndone(world, view);
   }
@@ -49,7 +51,7 @@ function checkNothingInvented(world: World, { note, text }: NoteView, isFlagged:
   const isAbandoned = (piece: string): boolean =>
     ledger.typedWordsStartingWith(piece).some(({ written }) => !written.isAcknowledged);
   const wasWarned = isFlagged || world.office.wasToldOfMerge(note);
-  const isReplacement = (piece: string): boolean => isContestedReplacement(ledger, piece, wasWarned);
+  const isReplacement = (piece: string): boolean => wasWarned && isContestedReplacement(ledger, piece);
   for (const fragment of fragmentsIn(text)) {
     if (isRecoveredTitle(ledger, fragment) && text.split('\n').includes(fragment)) continue;
     const pieces = fragment.split(/(?=[A-Z])/);
@@ -57,13 +59,8 @@ function checkNothingInvented(world: World, { note, text }: NoteView, isFlagged:
     const isGlued =
       pieces.some(isReplacement) && pieces.every((piece) => ledger.items.has(piece) || isAbandoned(piece));
     if (!isHalfTyped && !isGlued) world.fail('word torn', `${fragment} in ${shortNoteId(note)}`);
-    else if (
-      isHalfTyped &&
-      !isFlagged &&
-      !pieces.every(isAbandoned) &&
-      !ledger.had(note, 'version restored', 'merge reviewed')
-    )
-      world.repeatedWords.add(fragment);
+    else if (isHalfTyped && !isFlagged && !pieces.every(isAbandoned) && !ledger.revisited.has(fragment))
+      world.fail('half-typed word remains', `${fragment} in ${shortNoteId(note)}`);
   }
 }
 
@@ -80,8 +77,7 @@ function checkNothingRepeated(world: World, { note, text }: NoteView, isFlagged:
   for (const words of (isFlagged ? text.split('\n') : [text]).map(wordsIn))
     for (const word of new Set(words.filter((each) => countOf(each, words) > 1))) {
       if (!isFlagged && isInTickedAndRewrittenTask(world.ledger, word, text)) continue;
-      if (world.ledger.had(note, 'lines reshaped')) world.repeatedWords.add(word);
-      else world.fail('word repeated', `${word} in ${shortNoteId(note)}`);
+      if (!world.ledger.revisited.has(word)) world.fail('word repeated', `${word} in ${shortNoteId(note)}`);
     }
 }
 
@@ -89,6 +85,7 @@ function checkNothingUndone(world: World, { note, text }: NoteView): void {
   const { ledger } = world;
   for (const item of ledger.itemsOf(text)) {
     const { key, erasures, revivals, touchedBy, tick } = item;
+    if (ledger.revisited.has(key)) continue;
     // An edit wins over a concurrent deletion of its line.
     const isOverruled = (erasure: Attempt): boolean =>
       isComment(key)
@@ -103,6 +100,13 @@ function checkNothingUndone(world: World, { note, text }: NoteView): void {
     if (isTicked && text.includes(`[ ] ${key}`) && !text.includes(`[x] ${key}`))
       world.fail('tick lost', describeItem(item));
   }
+}
+
+/** People add and remove the filler only as a whole. */
+function checkFillerIsWhole(world: World, { note, text }: NoteView): void {
+  const lines = text.split('\n').filter(isFiller);
+  if (lines.length > 0 && lines.join('\n') !== filler())
+    world.fail('large edit torn', `${lines.length} lines in ${shortNoteId(note)}`);
 }
 
 function kindOf({ key }: Item): string {

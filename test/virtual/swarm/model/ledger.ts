@@ -58,7 +58,6 @@ export type NoteEvent =
   | 'bin emptied'
   | 'merge reviewed'
   | 'text erased'
-  | 'lines reshaped'
   | 'copied'
   | 'text withheld'
   | 'given shared tag';
@@ -103,6 +102,8 @@ export class Ledger {
   readonly fullDisks: Laptop[] = [];
   /** The recovered text that its owner discarded, or added as a separate note. */
   readonly unmergedTexts: Pick<Attempt, 'by' | 'note' | 'atMs'>[] = [];
+  /** The items and half-typed words that a person may have chosen to bring back or keep twice. */
+  readonly revisited = new Set<string>();
   readonly #originals = new Map<string, string>();
   readonly #events = new Set<string>();
 
@@ -150,6 +151,11 @@ export class Ledger {
   /** True if any of the events happened to the note, or to another note with the same original. */
   had(note: string, ...events: readonly NoteEvent[]): boolean {
     return events.some((event) => this.#events.has(`${this.originalOf(note)} ${event}`));
+  }
+
+  /** Records that a person has restored or reviewed these passages. */
+  revisits(...passages: readonly string[]): void {
+    for (const text of passages) for (const key of [...itemsIn(text), ...fragmentsIn(text)]) this.revisited.add(key);
   }
 
   itemsOf(text: string): Item[] {
@@ -232,7 +238,7 @@ function lostCopies(before: string, after: string): string[] {
 }
 
 /** Returns the parts of `text` that `other` lacks. */
-function onlyIn(text: string, other: string, partsOf: (text: string) => readonly string[]): Set<string> {
+export function onlyIn(text: string, other: string, partsOf: (text: string) => readonly string[]): Set<string> {
   const shared = new Set(partsOf(other));
   return new Set(partsOf(text).filter((part) => !shared.has(part)));
 }

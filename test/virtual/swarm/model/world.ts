@@ -8,6 +8,7 @@ import type { Laptop } from '../../support/laptop.ts';
 import { Office } from '../../support/office.ts';
 import type { VirtualTime } from '../../support/virtual-time.ts';
 import { CommitLedger } from './commit-ledger.ts';
+import { withoutFiller } from './filler.ts';
 import { Ledger } from './ledger.ts';
 import { isMember } from './member-state.ts';
 import { Sidebar } from './sidebar.ts';
@@ -42,8 +43,6 @@ export class World {
   readonly laptops: readonly Laptop[];
   readonly ledger = new Ledger();
   readonly problems: Problem[] = [];
-  /** Words that a merge repeated without a warning, in a situation where that is known to happen. Only their rate is limited. */
-  readonly repeatedWords = new Set<string>();
   readonly succeededMethods = new Set<Method>();
   readonly sidebars = new Map<Laptop, Sidebar>();
   /** Each laptop's member ID, which is also needed while it is switched off. */
@@ -89,7 +88,7 @@ export class World {
   }
 
   log(line: string): void {
-    this.office.trace.add(line);
+    this.office.trace.add(withoutFiller(line));
   }
 
   fail(kind: string, detail: string): void {
