@@ -63,6 +63,8 @@ export const editTiming = {
 
   /** People who take turns within this time count as writing together. */
   turnsWithinMs: 30_000,
+  /** After two people have deleted the same text unseen, what they type there within this time is their replacement of it. */
+  replacementMs: 2_000,
   /** Typing has paused once a note is unchanged for this long. */
   typingPauseMs: 2_000,
   /**

@@ -126,14 +126,14 @@ describe.each(['has a full disk', 'is reopening the note'])('an edit that is hel
 });
 
 describe.each(['before', 'after'])('a replacement held in an editor that was opened %s the disk filled up', (when) => {
-  it.each<[string, Splice, string[]]>([
+  it.each<[string, Splice, RegExp]>([
     [
-      'gets a warning if a colleague replaces the same word',
+      'becomes a conflict if a colleague replaces the same word',
       { from: 6, to: 9, insert: 'nine' },
-      ['Go at nine', 'Go at ten'],
+      /^Go at ten\n> \*\*Ana .*\n> Go at nine\n|^Go at nine\n> \*\*Bo .*\n> Go at ten\n/,
     ],
-    ['gets no warning if a colleague edits another line', paste(14, 's'), []],
-  ])('%s', async (_name, splice, sides) => {
+    ['needs no review if a colleague edits another line', paste(14, 's'), /^Go at ten\n\nMaps\n/],
+  ])('%s', async (_name, splice, expected) => {
     const { time } = office;
     const [ana, bo] = office.laptops as [Laptop, Laptop];
     const note = await office.createNote('Go at six\n\nMap');
@@ -157,7 +157,7 @@ describe.each(['before', 'after'])('a replacement held in an editor that was ope
     await time.pass(2_000);
 
     const { doubts } = await time.finish(ana.call('doubts.list', { note }));
-    expect(doubts.flatMap((doubt) => doubt.sides.map(({ text }) => text)).toSorted()).toEqual(sides);
-    expect((await time.finish(ana.call('notes.read', { note }))).text).toContain('ten');
+    expect(doubts).toEqual([]);
+    expect((await time.finish(ana.call('notes.read', { note }))).text).toMatch(expected);
   });
 });

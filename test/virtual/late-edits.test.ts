@@ -46,10 +46,10 @@ it.each<Stall>([{ stallMs: 2_000 }, { stallMs: 4_500 }, { stallMs: 4_500, idleMs
   },
 );
 
-it('a typo that both fix during a stall gets a warning', async () => {
+it('a typo that both fix during a stall is fixed once', async () => {
   const fix = { after: 'blank', type: 'e' };
-  const { warnings } = await play('We camp. Bring a blankt.', [fix, fix], { stallMs: 4_500 });
-  expect(warnings).toEqual([['Bring a blanket.', 'Bring a blanket.']]);
+  const { text, warnings } = await play('We camp. Bring a blankt.', [fix, fix], { stallMs: 4_500 });
+  expect([text, warnings]).toEqual(['We camp. Bring a blanket.', []]);
 });
 
 it('late edits in separate sentences get no warning', async () => {

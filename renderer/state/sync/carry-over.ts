@@ -23,9 +23,11 @@ export interface LocalEdits {
 }
 
 export interface CarryOver {
+  /** The text that `unconfirmed` is based on. */
+  readonly base: Text;
   /** The edits that the member does not hold. */
   readonly unconfirmed: readonly Edit[];
-  /** Transforms the text that `unconfirmed` is based on into the member's text. */
+  /** Transforms `base` into the member's text. */
   readonly difference: ChangeSet;
 }
 
@@ -37,7 +39,8 @@ export function carryOver(local: LocalEdits, current: Text, end: number): CarryO
   const plain = diffAcrossLines(text, current);
   const anchored = place === null ? null : differenceAround(text, place, current, end);
   // The author may have gone back to an older word that ends in the same character. So `end` only decides between equally small diffs.
-  return { unconfirmed, difference: anchored !== null && sizeOf(anchored) <= sizeOf(plain) ? anchored : plain };
+  const difference = anchored !== null && sizeOf(anchored) <= sizeOf(plain) ? anchored : plain;
+  return { base: text, unconfirmed, difference };
 }
 
 /** Edits must follow their words into another line if someone has split or joined a paragraph. */

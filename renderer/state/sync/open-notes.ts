@@ -115,7 +115,15 @@ export class OpenNotes {
     const { connection: member, onDoubt, onRefused } = this.#options;
     const onSettled = (): void => this.#settled(note);
     return new DocumentSession(
-      { member, note, clientId, onSettled, onDoubt: onDoubt?.bind(null, note), onRefused: onRefused?.bind(null, note) },
+      {
+        member,
+        note,
+        clientId,
+        clock: Date,
+        onSettled,
+        onDoubt: onDoubt?.bind(null, note),
+        onRefused: onRefused?.bind(null, note),
+      },
       view,
     );
   }

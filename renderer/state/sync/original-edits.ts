@@ -4,6 +4,7 @@ import { SideChangeExtractor } from '../../../src/notes/text/side-change-extract
 import { sharedChangesOf } from '../../editor/suggesting/mode-state.ts';
 import { syncProgressOf } from '../../editor/synchronization.ts';
 import { batchSize, sizeInBatch, toChange } from './batches.ts';
+import type { CarryOver } from './carry-over.ts';
 
 /** Small enough to fit in a visitor's call alongside a full batch. */
 const maxSize = batchSize / 16;
@@ -16,11 +17,23 @@ export class OriginalEdits {
   readonly #steps: { readonly changes: ChangeSet; readonly isOwn: boolean }[] = [];
   /** The number of unconfirmed edits that have been recorded. */
   #known = 0;
+  /** Turns `#version` into the text that the edits were typed on, if that text is from an earlier epoch. */
+  #back: ChangeSet | null = null;
 
   /** `base` is the member's text as of `state`. */
   constructor(base: Text, state: EditorState) {
     this.#own = new SideChangeExtractor(base);
     this.#version = syncProgressOf(state).version;
+  }
+
+  /** For edits that the transaction `resync` has carried over into a new epoch. */
+  static carriedOver({ base, unconfirmed, difference }: CarryOver, resync: Transaction): OriginalEdits {
+    const original = new OriginalEdits(base, resync.state);
+    for (const { changes } of unconfirmed) original.#steps.push({ changes, isOwn: true });
+    original.#steps.push({ changes: sharedChangesOf(resync), isOwn: false });
+    original.#known = unconfirmed.length;
+    original.#back = difference.empty ? null : difference.invert(base);
+    return original;
   }
 
   /** Call this for each transaction that comes from the member. */
@@ -34,13 +47,15 @@ export class OriginalEdits {
   /** Returns nothing if the edits are too large to send twice. */
   toPush(state: EditorState): Pick<Params<'notes.push'>, 'original'> {
     this.#addTyped(state);
-    const own = this.#own;
+    const [own, back] = [this.#own, this.#back];
     for (const { changes, isOwn } of this.#steps.splice(0)) {
       if (isOwn) own.include(changes);
       else own.exclude(changes);
     }
-    if (sizeInBatch(own.changes) > maxSize) return {};
-    return { original: { version: this.#version, changes: toChange(own.changes) } };
+    if (sizeInBatch(own.changes) + (back === null ? 0 : sizeInBatch(back)) > maxSize) return {};
+    return {
+      original: { version: this.#version, changes: toChange(own.changes), ...(back && { back: toChange(back) }) },
+    };
   }
 
   #addTyped(state: EditorState): void {

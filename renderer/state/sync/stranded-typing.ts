@@ -5,8 +5,10 @@
  */
 import { EditorSelection, Transaction, type ChangeSet, type ChangeSpec, type Text } from '@codemirror/state';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import { contestedWords } from '../../../src/notes/text/contested-words.ts';
 import { mayHaveCriticMarks, withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import { deletedRanges } from '../../../src/notes/text/deleted-ranges.ts';
+import type { Edit } from '../../../src/notes/text/rebase.ts';
 import { holdOf } from '../../editor/suggesting/mode-state.ts';
 import { combinedChanges, syncProgressOf } from '../../editor/synchronization.ts';
 import { accidentalJoins, splitLinesAt } from './joined-lines.ts';
@@ -81,6 +83,16 @@ export function repairStrandedTyping(received: Transaction, synced: Text): Trans
     annotations: [Transaction.remote.of(true), Transaction.addToHistory.of(false)],
     filter: false,
   });
+}
+
+/**
+ * Whether `received` and `unconfirmed` replace the same word of `synced`. The member turns that into a conflict,
+ * which a repair would only garble.
+ */
+export function replacesSameWord(received: readonly Edit[], unconfirmed: readonly Edit[], synced: Text): boolean {
+  return (
+    unconfirmed.length > 0 && contestedWords(combinedChanges(received), combinedChanges(unconfirmed), synced).length > 0
+  );
 }
 
 /** Returns the insertions of `typing` that have lost their word or line. Both changes produce the same text. */

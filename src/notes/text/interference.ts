@@ -1,5 +1,7 @@
 import type { ChangeSet, Text } from '@codemirror/state';
 import { addedComments, addsCommentIn, overlapsNewThread, repeatsComment } from './added-comments.ts';
+import { insertedLength } from './change-json.ts';
+import { contestedWords, maxWordLength } from './contested-words.ts';
 import { criticMarksIn, readComment } from './critic-marks.ts';
 import { deletedRanges, includesWordStart, touchesAny } from './deleted-ranges.ts';
 import type { Edit } from './rebase.ts';
@@ -8,8 +10,6 @@ import { wouldJoinWords } from './tokens.ts';
 
 export type Interference = (other: ChangeSet, edits: Edit, text: Text) => boolean;
 
-/** Limits the search for word boundaries in languages without spaces. */
-export const maxWordLength = 30;
 const wordBefore = /[^\s，。！？；：、]*$/;
 const wordAfter = /^[^\s，。！？；：、]*/;
 
@@ -65,37 +65,7 @@ export function strandsText(other: ChangeSet, edits: Edit, text: Text): boolean 
     extendsDeletedWord(edits.changes, other, text) ||
     typesInDeletedPassage(other, edits.changes, text) ||
     typesInDeletedPassage(edits.changes, other, text) ||
-    rewritesSamePassage(other, edits.changes, text)
-  );
-}
-
-/**
- * Whether both replace the same words with different texts, as when they choose opposite sides of a merge warning, or
- * change `10` to `15` and to `20`.
- */
-function rewritesSamePassage(a: ChangeSet, b: ChangeSet, text: Text): boolean {
-  const rewrites = new Map<number, { readonly to: number; readonly insert: Text }>();
-  a.iterChanges((from, to, _fromB, _toB, insert) => {
-    if (insert.length > 0 && spansWords(from, to, text)) rewrites.set(from, { to, insert });
-  });
-  if (rewrites.size === 0) return false;
-  let differs = false;
-  b.iterChanges((from, to, _fromB, _toB, insert) => {
-    const rival = rewrites.get(from);
-    differs ||= rival?.to === to && insert.length > 0 && !insert.eq(rival.insert);
-  });
-  return differs;
-}
-
-/** Whether a range reaches across the end of a word, or at least does not cut into one. */
-function spansWords(from: number, to: number, text: Text): boolean {
-  const [before, range, after] = [
-    text.sliceString(from - 2, from),
-    text.sliceString(from, to),
-    text.sliceString(to, to + 2),
-  ];
-  return (
-    /[\s，。！？]/.test(range) || (range !== '' && !wouldJoinWords(before, range) && !wouldJoinWords(range, after))
+    contestedWords(other, edits.changes, text).length > 0
   );
 }
 
@@ -152,6 +122,23 @@ function typesOnDeletedLine(typing: ChangeSet, deleting: ChangeSet, text: Text):
 
 function deletionsAcrossLines(changes: ChangeSet, text: Text): ReturnType<typeof deletedRanges> {
   return deletedRanges(changes).filter(({ from, to }) => text.lineAt(from).to < to);
+}
+
+/**
+ * Whether both delete the same characters of a word, and one of them has inserted nothing yet. With Backspace, that is
+ * how two replacements of one word begin, and a merge waits for the rest of them.
+ */
+export function erasesSameWord(other: ChangeSet, { changes }: Edit, text: Text): boolean {
+  if (insertedLength(other) > 0 && insertedLength(changes) > 0) return false;
+  const theirs = deletedRanges(other);
+  let next = 0;
+  return deletedRanges(changes).some(({ from, to }) => {
+    while ((theirs[next]?.to ?? Infinity) <= from) next += 1;
+    const rival = theirs[next];
+    if (rival === undefined || rival.from >= to) return false;
+    const shared = text.sliceString(Math.max(from, rival.from), Math.min(to, rival.to));
+    return /^[\p{L}\p{N}]+$/u.test(shared);
+  });
 }
 
 /**

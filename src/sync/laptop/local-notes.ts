@@ -1,15 +1,19 @@
+import type { ChangeSet } from '@codemirror/state';
 import type { DraftMessage } from '../drafts/messages.ts';
 import { refusedEdit, type DocumentChange, type LocalEditResult } from '../session/document-change.ts';
+import type { ClientPush } from '../session/push-history.ts';
 import type { NoteSession } from '../session/note-session.ts';
 import type { OutboxEntries } from '../session/outbox-records.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import type { ApplyResult } from '../../notes/state/apply-result.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import type { ApplyContext, Command, EditorId, NoteId } from '../../notes/types.ts';
+import { conflictAuthors } from './conflict-authors.ts';
 import { Dispatcher } from './dispatcher.ts';
 import type { GroupConnectivity, LocalWrite } from './host.ts';
 import { NotesInUse, type LaptopParts } from './notes-in-use.ts';
 import { OutboxWriter } from './outbox-writer.ts';
+import { ReplayedBases } from './replayed-bases.ts';
 import type { EditCaller } from './route.ts';
 import { UnacknowledgedChanges } from './unacknowledged-changes.ts';
 
@@ -27,6 +31,7 @@ export class LocalNotes {
   readonly #parts: LaptopParts;
   readonly #inUse: NotesInUse;
   readonly #dispatcher: Dispatcher;
+  #replayed: ReplayedBases | null = null;
   #wantsTick = false;
 
   constructor({ self, notes, host }: Pick<LaptopParts, 'self' | 'notes' | 'host'>) {
@@ -52,13 +57,16 @@ export class LocalNotes {
    */
   restore(entries: OutboxEntries, unsent: OutboxEntries): void {
     this.#parts.outbox.restore(entries);
-    this.#inUse.restore(entries, unsent);
+    this.#inUse.restore(entries, unsent, this.#replayed?.bases ?? new Map());
+    this.#replayed = null;
     this.#dispatcher.start(entries);
   }
 
-  /** See `NotesInUse.checkBin`. */
-  checkBin(entries: OutboxEntries): void {
-    this.#inUse.checkBin(entries);
+  /** Until `restore` has run, call this before each `NotesState.apply`. */
+  beforeReplaying(command: Command, entries: () => OutboxEntries): void {
+    if (command.type === 'empty-bin') this.#inUse.checkBin(entries());
+    else if ('note' in command)
+      (this.#replayed ??= new ReplayedBases(this.#parts.notes, entries())).beforeChange(command.note);
   }
 
   // User actions. Modify a session directly, then call `changed`.
@@ -103,6 +111,11 @@ export class LocalNotes {
     return open?.session === session
       ? this.#dispatcher.editMechanically(open, splices, atMs)
       : refusedEdit('stale-document');
+  }
+
+  /** See `NoteSession.conflictIn`. `visitor` is the name of the push's author, or null for the laptop's own user. */
+  conflictIn(session: NoteSession, push: ClientPush, visitor: string | null): ChangeSet | null {
+    return session.conflictIn(push, conflictAuthors(this.#parts, session, visitor));
   }
 
   /** Call this after the session accepts a command. `change` is its effect on the text. */

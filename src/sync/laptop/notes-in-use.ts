@@ -35,6 +35,15 @@ export interface NoteInUse {
   committed: StampedNote | null;
   /** The command most recently proposed to the log. */
   proposal: NoteCommand | null;
+  /** True after a restart if the pending edits clash with edits that have been committed since `committed`. */
+  needsDraft: boolean;
+}
+
+interface OpenOptions {
+  /** See `SavedSession`. */
+  readonly mustOpen?: boolean;
+  /** The note as it was when its commands were saved. */
+  readonly base?: StampedNote | undefined;
 }
 
 /** The number of sessions with no clients or pending commands to cache, for scripts that edit occasionally. */
@@ -73,12 +82,12 @@ export class NotesInUse {
 
   /**
    * Restores sessions from the outbox. `unsent` holds entries salvaged from a damaged outbox. They may be incomplete,
-   * so their text is shown to the user rather than sent.
+   * so their text is shown to the user rather than sent. See `ReplayedBases` for `bases`.
    */
-  restore(entries: OutboxEntries, unsent: OutboxEntries): void {
+  restore(entries: OutboxEntries, unsent: OutboxEntries, bases: ReadonlyMap<NoteId, StampedNote>): void {
     for (const [note, saved] of savedSessions(entries)) {
       if (this.#committedInBin.has(note) && this.#parts.notes.isPurged(note)) this.#parts.outbox.forget(note);
-      else this.#restoreNote(note, saved);
+      else this.#restoreNote(note, saved, { base: bases.get(note) });
     }
     for (const [note, saved] of savedSessions(unsent)) this.#reportUnsent(note, saved);
     for (const { note, title, text } of brokenDrafts(unsent))
@@ -146,7 +155,7 @@ export class NotesInUse {
   }
 
   enter(session: NoteSession): NoteInUse {
-    const open = { session, title: '', clients: 0, committed: null, proposal: null };
+    const open = { session, title: '', clients: 0, committed: null, proposal: null, needsDraft: false };
     this.#open.set(session.note, open);
     this.refresh(open);
     return open;
@@ -203,7 +212,7 @@ export class NotesInUse {
   emit({ session }: NoteInUse, change: DocumentChange, by?: EditorId): void {
     const { self, host } = this.#parts;
     const isRemote = change.updates[0]?.clientId === remoteClientId;
-    session.clientEdits?.record(change, isRemote ? (by ?? null) : self, host.now());
+    session.clientEdits?.history.record(change, isRemote ? (by ?? null) : self, host.now());
     host.report({ type: 'text', note: session.note, epoch: session.position().epoch, change, by });
   }
 
@@ -304,7 +313,7 @@ export class NotesInUse {
     host.report({ type: 'changed', note });
   }
 
-  #restoreNote(note: NoteId, saved: unknown, options = { mustOpen: false }): void {
+  #restoreNote(note: NoteId, saved: unknown, options: OpenOptions = {}): void {
     const open = this.#begin(note, saved, options);
     if (open === null) {
       // If the log hasn't reached the note's creation or base version yet, the commands have to wait.
@@ -341,11 +350,13 @@ export class NotesInUse {
     this.rescued(open, former, saved);
   }
 
-  #begin(note: NoteId, saved: unknown, { mustOpen }: { readonly mustOpen: boolean }): NoteInUse | null {
+  #begin(note: NoteId, saved: unknown, { mustOpen = false, base }: OpenOptions): NoteInUse | null {
     const { notes, self: editor, outbox } = this.#parts;
-    const result = NoteSession.open(notes, { note, editor, epoch: this.newEpoch(), saved, willSend: true, mustOpen });
+    const options = { note, editor, epoch: this.newEpoch(), saved, willSend: true, mustOpen, baseText: base?.text };
+    const result = NoteSession.open(notes, options);
     if (result.type !== 'open') return null;
     const open = this.enter(result.session);
+    if (result.needsDraft && base !== undefined) [open.committed, open.needsDraft] = [base, true];
     if (result.lost === null) return open;
     this.reportLost(note, open.title, result.lost);
     // Save the session now. Otherwise every startup would recover the text again, even after the user has discarded it.

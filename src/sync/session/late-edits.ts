@@ -52,8 +52,8 @@ export class LateEdits {
     this.#history.push(change);
   }
 
-  /** Returns null if nobody else has changed the text, or if the ordered changes do not lead to `present`. */
-  sidesOf(present: Text, self: EditorId): RebasedEdits | null {
+  /** Returns null if nobody else has changed the text, or if the ordered changes do not lead to `present`, if that is given. */
+  sidesOf(present: Text | null, self: EditorId): RebasedEdits | null {
     if (!this.#history.some(({ isTheirs }) => isTheirs)) return null;
     const { base, own, closeness } = this;
     const theirs = new SideChangeExtractor(base);
@@ -67,7 +67,7 @@ export class LateEdits {
       } else theirs.exclude(changes);
       rebased = rebased.compose(changes);
     }
-    if (rebased.newLength !== present.length) return null;
+    if (present !== null && rebased.newLength !== present.length) return null;
     return { base, own, theirs: theirs.changes, rebased, closeness, self, authors };
   }
 }

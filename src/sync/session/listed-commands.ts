@@ -259,7 +259,10 @@ function restoreInFlight(json: unknown, note: NoteId, lastSequence: number): Not
   if (command.type === 'create-note') return { ...command, note, atMs };
   if (!isCount(sequence) || sequence > lastSequence || base === null) return null;
   if (command.type !== 'edit-note') return numberedCommand({ ...command, upTo: 0, atMs }, note, sequence, 0);
-  return isCount(base) ? { ...command, changes: changesToJson(command.changes), note, base, sequence, atMs } : null;
+  const guard = json['guardsWords'] === true ? ({ guardsWords: true } as const) : {};
+  return isCount(base)
+    ? { ...command, changes: changesToJson(command.changes), note, base, sequence, atMs, ...guard }
+    : null;
 }
 
 function visitorIn({ visitor }: { readonly visitor?: unknown }): { readonly visitor?: string } {

@@ -104,10 +104,17 @@ export class LocalDocument {
   /**
    * Atomically accepts the updates that a window made after `version`. An update that makes the note too long is
    * accepted and immediately undone, because rejecting it would block all the window's later updates.
+   *
+   * @param repair applies to the result of `preview`. It forms one edit with the updates, so no other laptop sees the
+   * text in between
    */
-  push(version: number, pushed: readonly PushedUpdate[]): PushResult {
+  push(version: number, pushed: readonly PushedUpdate[], repair: ChangeSet | null = null): PushResult {
     const updates = this.#rebased(version, pushed, Infinity);
-    return typeof updates === 'string' ? refused(updates) : this.#acceptAll(updates);
+    const result = typeof updates === 'string' ? refused(updates) : this.#acceptAll(updates);
+    if (result.type === 'refused' || repair === null) return result;
+    const update = this.applyRemote({ changes: repair, continues: false });
+    const changes = composeEdits(result.edits)?.compose(repair) ?? repair;
+    return { ...result, updates: [...result.updates, update], edits: [{ changes, continues: false }] };
   }
 
   /** Returns the change that `push` would make. Updates that need too much rebasing count as stale. */
@@ -126,10 +133,15 @@ export class LocalDocument {
    * @param kept replaces the previewed change, with an extra update to correct the windows. Pass null to keep the whole
    * change
    */
-  pushReviewed(version: number, pushed: readonly PushedUpdate[], kept: ChangeSet | null): PushResult {
+  pushReviewed(
+    version: number,
+    pushed: readonly PushedUpdate[],
+    kept: ChangeSet | null,
+    repair: ChangeSet | null = null,
+  ): PushResult {
     const before = this.#text;
     const crossings = this.#crossings;
-    const result = this.push(version, pushed);
+    const result = this.push(version, pushed, repair);
     if (result.type === 'refused') return result;
     const updates = [...result.updates];
     if (kept !== null) {

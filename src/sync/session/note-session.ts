@@ -4,6 +4,7 @@ import type { VersionId } from '../drafts/messages.ts';
 import { allTitlesOf } from '../../notes/stamps/former-titles.ts';
 import { movedFlag } from '../../notes/state/bin.ts';
 import type { NoteDocument } from '../../notes/state/notebook.ts';
+import { applyChanges } from '../../notes/text/apply-changes.ts';
 import { authorOf, type Author } from '../../notes/text/author-ids.ts';
 import { byVisitor } from '../../notes/text/edit-authors.ts';
 import type { Edit } from '../../notes/text/rebase.ts';
@@ -11,16 +12,18 @@ import { mapSelection, type TextSelection } from '../../notes/text/selections.ts
 import { editsOnlyComments } from '../../notes/revisions/comment-markup.ts';
 import { changesFromSplices, type Splice } from '../../notes/text/splices.ts';
 import type { EditorId, NoteId, ThreadChanges } from '../../notes/types.ts';
+import { separateBlendedWords, type ConflictAuthors } from './blended-words.ts';
 import { visitorOf } from './client-ids.ts';
 import { refusedEdit } from './document-change.ts';
 import type { LocalEditResult, PendingRanges } from './document-change.ts';
 import { DraftMode } from './draft-mode.ts';
-import { LateClientEdits, type OriginalChanges } from './late-client-edits.ts';
+import { LateClientEdits } from './late-client-edits.ts';
 import { LineMergeMode } from './line-merge-mode.ts';
 import { isMetadata, parsePendingCommands, type PendingCommandsJson } from './listed-commands.ts';
 import { remoteClientId } from './local-document.ts';
 import type { PushedUpdate, PushRefusal, PushResult } from './local-document.ts';
 import { LogMode } from './log-mode.ts';
+import { PushHistory, type ClientPush } from './push-history.ts';
 import { recordReceivedUpdate, type ReceivedUpdates } from './received-updates.ts';
 import { restoreSession } from './saved-session.ts';
 import type { LostEdits, SavedSession, SessionNotes, SessionParts, UnopenedSession } from './saved-session.ts';
@@ -29,14 +32,21 @@ import { SessionState } from './session-state.ts';
 import { PendingCommands } from './pending-commands.ts';
 
 export type OpenResult =
-  { readonly type: 'open'; readonly session: NoteSession; readonly lost: LostEdits | null } | UnopenedSession;
+  | {
+      readonly type: 'open';
+      readonly session: NoteSession;
+      readonly lost: LostEdits | null;
+      readonly needsDraft: boolean;
+    }
+  | UnopenedSession;
 
 export interface ReviewedPush {
   /** See `LocalDocument.pushReviewed`. */
   readonly kept: ChangeSet | null;
   /** The visitor's name, or null to attribute the edit to the host. */
   readonly name: string | null;
-  readonly original: OriginalChanges | null;
+  /** See `NoteSession.conflictIn`. Null unless the whole change is kept. */
+  readonly conflict: ChangeSet | null;
 }
 
 /**
@@ -63,7 +73,6 @@ export class NoteSession {
   /** The visitors whose edits have only changed comments so far. */
   readonly #commenters = new Set<string | null>();
   #clientEdits: LateClientEdits | null = null;
-  #reviewsWindows = false;
 
   private constructor(parts: SessionParts, epoch: string) {
     this.#state = new SessionState(parts, epoch);
@@ -98,7 +107,7 @@ export class NoteSession {
     if (restored.type !== 'open') return restored;
     const session = new NoteSession(restored, options.epoch);
     if (restored.lost === null) session.#state.restoreLateEdits(options.saved);
-    return { type: 'open', session, lost: restored.lost };
+    return { type: 'open', session, lost: restored.lost, needsDraft: restored.needsDraft === true };
   }
 
   get editor(): EditorId {
@@ -241,19 +250,13 @@ export class NoteSession {
     return this.#state.document.text();
   }
 
-  /** Null until a visitor opens the note, or `reviewWindowEdits` is called. */
+  /** Null until a window or a visitor opens the note. */
   get clientEdits(): LateClientEdits | null {
     return this.#clientEdits;
   }
 
-  openedByVisitor(atMs: number): void {
-    this.#clientEdits ??= new LateClientEdits(this.#state.document.version, this.text, atMs);
-  }
-
-  /** Call this when windows have to hold their edits. They rebase them in the meantime, so the edits need a review. */
-  reviewWindowEdits(): void {
-    this.#reviewsWindows = true;
-    this.#clientEdits ??= new LateClientEdits(this.#state.document.version, this.text, -Infinity);
+  openedByClient(atMs: number): void {
+    this.#clientEdits ??= new LateClientEdits(new PushHistory(this.#state.document.version, this.text, atMs));
   }
 
   /** Returns the initial state for a window. From then on, the session can accept late updates based on this version. */
@@ -314,18 +317,30 @@ export class NoteSession {
     return mapSelection(selection, this.#state.edits.changes() ?? ChangeSet.empty(this.text.length), false);
   }
 
-  /** Applies the updates that a window made after `version`. Persist `toSave()` before the acknowledgement. */
-  push(
-    epoch: string,
-    version: number,
-    updates: readonly PushedUpdate[],
-    atMs: number,
-    original: OriginalChanges | null = null,
-  ): LocalEditResult {
+  /**
+   * Applies a window's updates. Persist `toSave()` before the acknowledgement.
+   * @param conflict the result of `conflictIn`
+   */
+  push(push: ClientPush, atMs: number, conflict: ChangeSet | null = null): LocalEditResult {
+    const { epoch, version, updates, typedAtMs = atMs } = push;
     if (epoch !== this.#state.document.epoch) return refusedEdit('stale-document');
-    const result = this.#state.document.push(version, updates);
-    if (result.type === 'accepted' && this.#reviewsWindows) this.#clientEdits?.pushed(version, updates, original, atMs);
-    return this.#pushed(result, atMs);
+    const result = this.#state.document.push(version, updates, conflict);
+    if (result.type === 'accepted') this.#clientEdits?.pushed(push, this.position().version, atMs);
+    return this.#pushed(result, atMs, Math.min(typedAtMs, atMs));
+  }
+
+  /** Returns the change that must follow a push to turn the words that it blends into a conflict, or null if it blends none. */
+  conflictIn(push: ClientPush, authors: ConflictAuthors): ChangeSet | null {
+    const changesOf = (): ChangeSet | null => {
+      const changes = this.preview(push.epoch, push.version, push.updates);
+      return typeof changes === 'string' ? null : changes;
+    };
+    for (const edits of this.#clientEdits?.possibleBlends(push, changesOf, this.editor) ?? []) {
+      const sides = edits.sidesOf(null, this.editor);
+      const conflict = sides && separateBlendedWords(sides, applyChanges(sides.rebased, sides.base), authors);
+      if (conflict !== null) return conflict;
+    }
+    return null;
   }
 
   /** See `LocalDocument.preview`. */
@@ -334,21 +349,16 @@ export class NoteSession {
   }
 
   /** Like `push`, for a visitor: see `LocalDocument.pushReviewed`. Each visitor's first change to the text begins a revision. */
-  pushReviewed(
-    epoch: string,
-    version: number,
-    updates: readonly PushedUpdate[],
-    { kept, name, original }: ReviewedPush,
-    atMs: number,
-  ): LocalEditResult {
+  pushReviewed(push: ClientPush, { kept, name, conflict }: ReviewedPush, atMs: number): LocalEditResult {
+    const { epoch, version, updates } = push;
     if (epoch !== this.#state.document.epoch) return refusedEdit('stale-document');
     const visitor = visitorOf(updates[0]?.clientId ?? '');
     const before = this.text;
     const isFirst =
       this.#commenters.has(visitor) || !this.#state.received.some(({ clientId }) => visitorOf(clientId) === visitor);
-    const result = this.#state.document.pushReviewed(version, updates, kept);
+    const result = this.#state.document.pushReviewed(version, updates, kept, conflict);
     if (result.type === 'refused') return refusedEdit(result.reason);
-    if (kept === null) this.#clientEdits?.pushed(version, updates, original, atMs);
+    if (kept === null) this.#clientEdits?.pushed(push, this.position().version, atMs);
     const onlyComments =
       isFirst && result.edits.every(({ changes }) => editsOnlyComments({ changes, before, after: this.text }));
     if (onlyComments) this.#commenters.add(visitor);
@@ -434,11 +444,12 @@ export class NoteSession {
       this.#state.mode.positions.add(command, atMs);
   }
 
-  #pushed(result: PushResult, atMs: number): LocalEditResult {
+  /** `sinceMs` is earlier than `atMs` if the edits have waited in a window. */
+  #pushed(result: PushResult, atMs: number, sinceMs = atMs): LocalEditResult {
     if (result.type === 'refused') return refusedEdit(result.reason);
     this.#state.turns.typed(atMs);
     for (const edit of result.edits) {
-      this.#addText({ type: 'edit-note', ...edit }, atMs);
+      this.#addText({ type: 'edit-note', ...edit, sinceMs }, atMs);
       this.#state.typed(edit);
     }
     for (const update of result.updates) this.#state.received = recordReceivedUpdate(this.#state.received, update);

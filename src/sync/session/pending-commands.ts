@@ -1,6 +1,7 @@
 import type { ChangeSet, Text } from '@codemirror/state';
 import { applyChanges } from '../../notes/text/apply-changes.ts';
 import { changesToJson, sameChanges } from '../../notes/text/change-json.ts';
+import { deletedRanges } from '../../notes/text/deleted-ranges.ts';
 import { authorsIn, visitorAt } from '../../notes/text/edit-authors.ts';
 import { rebaseAll } from '../../notes/text/rebase.ts';
 import type { Edit } from '../../notes/text/rebase.ts';
@@ -24,6 +25,9 @@ import type { QueuedCommand, NoteCommand, PendingCommand, PendingCommandsJson, Q
  * reconnect together, they eventually stop checking each other to avoid starvation.
  */
 const maxGuardedRounds = 6;
+
+/** `sinceMs` defaults to the time at which the edit is added. */
+type NewEdit = Omit<QueuedEdit, 'sinceMs'> & Partial<Pick<QueuedEdit, 'sinceMs'>>;
 
 /** The effect of an accepted edit on the pending ones. */
 export type AppliedEdit =
@@ -313,7 +317,7 @@ export class PendingCommands {
     return this.#composed.changes;
   }
 
-  add(command: Exclude<PendingCommand, QueuedEdit> | ({ readonly type: 'edit-note' } & Edit), atMs: number): void {
+  add(command: Exclude<PendingCommand, QueuedEdit> | NewEdit, atMs: number): void {
     const upTo = ++this.#added;
     const last = this.#commands.at(-1);
     if (command.type !== 'edit-note') {
@@ -322,7 +326,7 @@ export class PendingCommands {
       if (last === undefined) this.#settled = upTo;
       else this.#commands = [...this.#commands.slice(0, -1), { ...last, upTo }];
     } else {
-      const added = { ...command, sinceMs: atMs, upTo, atMs };
+      const added = { sinceMs: atMs, ...command, upTo, atMs };
       // Never coalesce into the command in flight, or into an edit that restores a version.
       const restoreAt = this.#commands.map(({ type }) => type).lastIndexOf('begin-revision');
       const fixed = Math.max(this.#inFlight === null ? 0 : 1, restoreAt === -1 ? 0 : restoreAt + 2);
@@ -408,7 +412,7 @@ export class PendingCommands {
     if (sent?.sequence !== sequence) return null;
     if (reason === 'base-too-old' || reason === 'duplicate-edit') {
       this.#guard.rounds -= 1;
-      this.#launch();
+      this.#launch({ isResent: true });
       return null;
     }
     const { changes } = sent;
@@ -472,7 +476,7 @@ export class PendingCommands {
   }
 
   /** Puts the first command in flight, with the current version as base and a new number, unless it needs a draft. */
-  #launch(): void {
+  #launch({ isResent = false } = {}): void {
     const [first] = this.#commands;
     this.#inFlight = null;
     if (first === undefined || this.startsWithLargeEdit) return;
@@ -481,6 +485,8 @@ export class PendingCommands {
     const { atMs } = first;
     if (first.type === 'edit-note') {
       const { changes, continues } = first;
+      // Only the first attempt is guarded, or a colleague who keeps typing at the same spot could starve the edit.
+      const guardsWords = !isResent && (!continues || deletedRanges(changes).length > 0);
       const sequence = ++this.#sequence;
       const base = this.#version;
       const edit = {
@@ -491,6 +497,7 @@ export class PendingCommands {
         changes: changesToJson(changes),
         continues,
         atMs,
+        ...(guardsWords && { guardsWords }),
         ...authorsIn(first),
       };
       this.#inFlight = this.isGuarded ? { ...edit, afterBreak: true } : edit;

@@ -9,6 +9,7 @@ import { remoteClientId } from './local-document.ts';
 import { recordReceivedUpdate, parseReceivedUpdates, type ReceivedUpdates } from './received-updates.ts';
 import { SessionDraft } from './session-draft.ts';
 import { PendingCommands } from './pending-commands.ts';
+import { PositionalEdits } from './positional-edits.ts';
 
 /** The part of the state machine that sessions need. Notes in the bin can be open too. */
 export type SessionNotes = Pick<
@@ -36,6 +37,8 @@ export interface SavedSession {
   readonly willSend?: boolean;
   /** If true, edits based on a later version of the note are reported as lost, so the result is never `behind`. */
   readonly mustOpen?: boolean;
+  /** The text that the saved edits apply to, if known. Edits that must not be rebased then stay on it: see `needsDraft`. */
+  readonly baseText?: Text | undefined;
 }
 
 export interface SessionParts {
@@ -45,6 +48,8 @@ export interface SessionParts {
   readonly received: readonly ReceivedUpdates[];
   readonly draft?: SessionDraft;
   readonly needsLineMerge?: boolean;
+  /** The session is behind the log, and must begin a draft before it does anything else. */
+  readonly needsDraft?: boolean;
 }
 
 export type UnopenedSession =
@@ -55,7 +60,7 @@ export type UnopenedSession =
 type RestoredSession = SessionParts & { readonly type: 'open'; readonly lost: LostEdits | null };
 
 export function restoreSession(state: SessionNotes, options: SavedSession): RestoredSession | UnopenedSession {
-  const { note, editor, saved = null, willSend = false, mustOpen = false } = options;
+  const { note, editor, saved = null, willSend = false, mustOpen = false, baseText } = options;
   const waiting = PendingCommands.restore(saved);
   const present = state.document(note) ?? state.deletedDocument(note);
   let received = parseReceivedUpdates(saved);
@@ -104,6 +109,8 @@ export function restoreSession(state: SessionNotes, options: SavedSession): Rest
   } else {
     const lengthBefore = missed[0] === undefined ? text.length : ChangeSet.fromJSON(missed[0].changes).length;
     if (changes !== null && changes.length !== lengthBefore) return giveUp('damaged');
+    if (baseText !== undefined && !canRebase(waiting, missed, baseText))
+      return { type: 'open', waiting, confirmed: baseText, received, needsDraft: true, lost: null };
     for (const edit of missed) {
       const meant = waiting.applied(edit, ChangeSet.fromJSON(edit.changes));
       if (meant.type === 'remote')
@@ -161,6 +168,15 @@ function isOlderCopy(state: SessionNotes, waiting: PendingCommands, missed: read
   if (waiting.sentEdit !== null && !isSentEditAccepted(state, waiting, missed)) return true;
   const lastEditAtMs = state.lastEditAtMs(waiting.note, waiting.editor);
   return waiting.unnumbered.some(({ atMs }) => atMs <= lastEditAtMs);
+}
+
+/** Applies the same check as for a private draft. The edits may be moments old, so their authors count as taking turns. */
+function canRebase(waiting: PendingCommands, missed: readonly AcceptedEdit[], base: Text): boolean {
+  const { edits, editor } = waiting;
+  const sent = waiting.sentEdit === null ? null : waiting.toJSON().inFlight;
+  // The laptop's own edits are never news to it, even if it has forgotten them.
+  if (missed.every((edit) => edit.editor === editor && edit.sequence > 0)) return true;
+  return PositionalEdits.of({ commands: edits, sent })?.fitWith(missed, base, editor, 'same-note') ?? true;
 }
 
 function isSentEditAccepted(

@@ -248,7 +248,7 @@ export class TestWindow implements Member, Editor {
           if (method === 'notes.open') return succeed(documents.open(note, this));
           if (method === 'notes.close') return succeed({});
           const { epoch, version, updates } = params as Params<'notes.push'>;
-          documents.push(note, epoch, version, updates).then(() => succeed({}), fail);
+          documents.push({ note, epoch, version, updates }).then(() => succeed({}), fail);
         } catch (error) {
           fail(error);
         }

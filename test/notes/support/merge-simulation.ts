@@ -177,7 +177,7 @@ export class Laptop {
       changes: JSON.parse(JSON.stringify(changes)),
       continues,
     }));
-    const result = this.session.push(this.session.state().epoch, version, pushed, 1);
+    const result = this.session.push({ epoch: this.session.state().epoch, version, updates: pushed }, 1);
     if (result.type === 'refused') throw new Error(`push refused: ${result.reason}`);
     this.#save();
     window.markSaved();

@@ -45,7 +45,7 @@ describe('pending edits', () => {
     type(session, 0, 'a');
     const first = session.log.takeForSending();
     const edit = { type: 'edit-note', note, atMs: 1 };
-    expect(first).toEqual({ ...edit, base: 0, sequence: 1, changes: [[0, 'a']], continues: false });
+    expect(first).toEqual({ ...edit, base: 0, sequence: 1, changes: [[0, 'a']], continues: false, guardsWords: true });
     type(session, 1, 'b');
     type(session, 2, 'c');
     expect(session.log.takeForSending()).toBeNull();
@@ -54,6 +54,19 @@ describe('pending edits', () => {
     commit(machine, session, first);
     const next = session.log.takeForSending();
     expect(next).toEqual({ ...edit, base: 1, sequence: 2, changes: [1, [0, 'bc']], continues: true });
+  });
+
+  it('are sent back once, and only once, if they miss an edit of the same word', () => {
+    const machine = machineWithNote();
+    const session = open(machine);
+    type(session, 0, 'O');
+    const first = session.log.takeForSending();
+    others(machine, session, 0, 'I');
+    expect(commit(machine, session, first)).toEqual({ type: 'no-effect', reason: 'base-too-old' });
+    session.log.refused(1, 'base-too-old');
+    const second = session.log.takeForSending();
+    others(machine, session, 1, 'n');
+    expect([commit(machine, session, second).type, machine.text]).toEqual(['edited', 'InO']);
   });
 
   it('are marked in the local text until they are confirmed', () => {
@@ -71,21 +84,22 @@ describe('pending edits', () => {
   it('are applied once after a restart, whether or not the edit in flight was committed', () => {
     for (const committed of [true, false]) {
       const machine = machineWithNote();
+      others(machine, null, 0, '- ');
       const before = open(machine);
-      type(before, 0, 'abc');
+      type(before, 2, 'abc');
       const sent = before.log.takeForSending();
-      type(before, 3, 'def');
+      type(before, 5, 'def');
       const kept: unknown = JSON.parse(JSON.stringify(before.toSave()));
       others(machine, null, 0, 'zero ');
       if (committed) commit(machine, null, sent);
 
       const after = open(machine, kept);
-      expect(after.text.toString()).toBe('zero abcdef');
+      expect(after.text.toString()).toBe('zero - abcdef');
       const resent = after.log.takeForSending();
       if (!committed) expect(resent).toEqual(sent);
       commit(machine, after, resent);
       if (!committed) commit(machine, after, after.log.takeForSending());
-      expect(machine.text).toBe('zero abcdef');
+      expect(machine.text).toBe('zero - abcdef');
     }
   });
 
@@ -255,10 +269,11 @@ describe('pending edits', () => {
 describe('a session after a snapshot was installed', () => {
   it('keeps its pending edits, and detects that the in-flight edit was accepted', () => {
     const machine = machineWithNote();
+    others(machine, null, 0, '- ');
     const session = open(machine);
-    type(session, 0, 'mine');
+    type(session, 2, 'mine');
     const sent = session.log.takeForSending();
-    type(session, 4, ' more');
+    type(session, 6, ' more');
     others(machine, null, 0, 'theirs ');
     commit(machine, null, sent);
     others(machine, null, 0, '> ');
@@ -266,9 +281,9 @@ describe('a session after a snapshot was installed', () => {
     const changes = session.log.caughtUp(machine);
 
     expect(changes.flatMap(({ updates }) => updates)).toHaveLength(2); // the local text already contains its own edit
-    expect(session.text.toString()).toBe('> theirs mine more');
+    expect(session.text.toString()).toBe('> theirs - mine more');
     commit(machine, session, session.log.takeForSending());
-    expect(machine.text).toBe('> theirs mine more');
+    expect(machine.text).toBe('> theirs - mine more');
     expect(session.isWaiting).toBe(false);
   });
 

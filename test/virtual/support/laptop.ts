@@ -132,7 +132,9 @@ export class Laptop implements ProcessListener {
     if (existing?.takesKeys === true) return existing;
     existing?.session.close();
     this.#windowCount += 1;
-    const window = new NoteWindow(this, note, `${this.name}-${this.#windowCount}`);
+    const { time, firstDateMs } = this.#surroundings;
+    const clock = { now: () => Math.floor(firstDateMs + this.dateErrorMs + time.nowMs) };
+    const window = new NoteWindow(this, note, `${this.name}-${this.#windowCount}`, clock);
     this.#windows.set(note, window);
     await window.session.open();
     return window;

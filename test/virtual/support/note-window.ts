@@ -2,6 +2,7 @@ import { EditorState, type Transaction } from '@codemirror/state';
 import type { Member } from '../../../renderer/client/rpc.ts';
 import { DocumentSession } from '../../../renderer/state/sync/document-session.ts';
 import type { Editor } from '../../../renderer/state/sync/session-view.ts';
+import type { WallClock } from '../../../renderer/state/sync/typing-times.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
 
 /** An open note, using the app's real `DocumentSession` with a headless editor. */
@@ -9,10 +10,10 @@ export class NoteWindow implements Editor {
   readonly session: DocumentSession;
   state = EditorState.create();
 
-  constructor(member: Member, note: string, clientId: string) {
+  constructor(member: Member, note: string, clientId: string, clock?: WallClock) {
     const show = (state: EditorState): Editor => Object.assign(this, { state });
     this.session = new DocumentSession(
-      { member, note, clientId, onSettled: () => undefined },
+      { member, note, clientId, clock, onSettled: () => undefined },
       {
         makeEditor: (doc, synchronization) => show(EditorState.create({ doc, extensions: [synchronization] })),
         resumeEditor: show,

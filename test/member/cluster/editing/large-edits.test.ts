@@ -71,7 +71,7 @@ it.each([
   expect(await committed(ana, note)).toBe('Before. After. ');
 });
 
-it('a change that is too large for one command is sent as several', async () => {
+it('a change that is too large for one command is committed after a crash', async () => {
   const [ana] = (await realLaptops.cluster('Ana')) as [MemberProcess];
   const { note } = await ana.call('notes.create', { title: 'Minutes' });
   const window = await Window.open(ana, note);
