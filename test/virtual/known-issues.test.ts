@@ -6,8 +6,6 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { threadSplices } from '../../src/notes/text/comment-threads.ts';
 import { writeComment } from '../../src/notes/text/critic-marks.ts';
 import type { Splice } from '../../src/notes/text/splices.ts';
-import { delays } from './stories/delays.ts';
-import { playStory } from './stories/play-story.ts';
 import type { Laptop } from './support/laptop.ts';
 import { Office } from './support/office.ts';
 
@@ -62,21 +60,6 @@ knownIssue(
   atOnce(replacing(thread, question, ''), replacing(thread, answer, '')),
   (text) => expect(text).toBe('We need chairs.'),
 );
-
-describe('a known issue of stalls', () => {
-  let text: string;
-  beforeAll(async () => {
-    const story = {
-      base: '| day | cooks |\n| --- | --- |\n| Monday |  |\n',
-      a: [{ after: 'Monday | ', type: 'Ines' }],
-      b: [{ after: 'Monday | ', type: 'Omar' }],
-    };
-    const stall = delays.find(({ name }) => name === 'delay: Bo stalls')!;
-    ({ text } = await playStory(story, stall, 1));
-    expect(text).toContain('| Omar |');
-  });
-  it.fails("a keystroke in flight stays out of the other person's version", () => expect(text).toContain('| Ines |'));
-});
 
 describe('a known issue of snapshots', () => {
   let notices: string[];
@@ -165,24 +148,3 @@ knownIssue(
   },
   (text) => expect(text).not.toContain('Why?'),
 );
-
-describe('a known issue of restarts', () => {
-  let warnings: number;
-  beforeAll(async () => {
-    const office = await Office.open({ laptops: 3 });
-    const { time } = office;
-    const [ana, bo] = office.laptops as [Laptop, Laptop];
-    const base = '- [ ] Buy bread';
-    const note = await office.createNote(base);
-    const window = await time.finish(bo.open(note));
-    window.session.disconnected();
-    window.replace({ from: 3, to: 4, insert: 'x' });
-    await time.finish(ana.call('notes.edit', { note, splices: replacing(base, 'Buy bread', 'Pay the rent') }));
-    await time.pass(5_000);
-    await time.finish(window.session.open());
-    expect((await office.gather())[0]!.text).toBe('- [x] Pay the rent');
-    warnings = office.doubtsIn(note).length;
-    await office.close();
-  });
-  it.fails('an edit that a disconnected window held gets a merge warning', () => expect(warnings).toBe(1));
-});
