@@ -7,6 +7,11 @@ import type { LazyHash } from './state-digest.ts';
 import { limits } from '../types.ts';
 import type { ApplyContext, NoteId } from '../types.ts';
 
+/** Whether a command removes deleted notes for good. */
+export function erasesNotes(command: { readonly type: string } | null): boolean {
+  return command?.type === 'erase-notes' || command?.type === 'empty-bin';
+}
+
 export interface Deletion {
   /** The log index of the deletion. */
   readonly index: number;

@@ -6,6 +6,7 @@ import type { NoteSession } from '../session/note-session.ts';
 import type { OutboxEntries } from '../session/outbox-records.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import type { ApplyResult } from '../../notes/state/apply-result.ts';
+import { erasesNotes } from '../../notes/state/bin.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import type { ApplyContext, Command, EditorId, NoteId } from '../../notes/types.ts';
 import { conflictAuthors } from './conflict-authors.ts';
@@ -64,7 +65,7 @@ export class LocalNotes {
 
   /** Until `restore` has run, call this before each `NotesState.apply`. */
   beforeReplaying(command: Command, entries: () => OutboxEntries): void {
-    if (command.type === 'empty-bin') this.#inUse.checkBin(entries());
+    if (erasesNotes(command)) this.#inUse.checkBin(entries());
     else if ('note' in command)
       (this.#replayed ??= new ReplayedBases(this.#parts.notes, entries())).beforeChange(command.note);
   }

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { ChangeSet } from '@codemirror/state';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { rulesOf } from '../../../src/notes/feature-levels.ts';
-import { rulesOf } from '../../../src/notes/feature-levels.ts';
 import { earlierPassages, walkRevisions } from '../../../src/notes/revisions/versions.ts';
 import type { StateCapture } from '../../../src/notes/state/state-capture.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
