@@ -266,7 +266,7 @@ export type PeerTestStepLine =
       readonly type: 'dial-back';
       readonly result: { readonly outcome: ReachOutcome; readonly tookMs: number } | null;
     }
-  /** Sends 8 KiB each way. `untested` means that the other laptop refused, or runs 0.5 or earlier. */
+  /** Sends 8 KiB each way. `untested` means that the other laptop refused. */
   | { readonly type: 'large-packets'; readonly result: { readonly outcome: 'passed' | 'lost' | 'untested' } | null };
 
 export type PeerTestVerdict =

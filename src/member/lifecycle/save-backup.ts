@@ -97,7 +97,7 @@ export async function saveBackup(
 
 const name = z.string().min(1).max(1024);
 
-/** The metadata of a backup file: JSON in UTF-8. Older versions of Raftpad ignore fields that they do not know. */
+/** The metadata of a backup file: JSON in UTF-8. */
 const backupMetadata = z.object({
   savedAtMs: z.int().min(0),
   appVersion: z.string().max(100),

@@ -7,7 +7,7 @@ import { exchangeLastFrames, readFrame, writeFrame } from '../transport/framing.
 import type { Host } from '../transport/host.ts';
 import { networkLimits, protocols } from '../types.ts';
 
-/** `untested` means that the peer runs an older release or refused. */
+/** `untested` means that the peer refused. */
 export type EchoOutcome = 'passed' | 'lost' | 'untested';
 
 const echoBytes = networkLimits.publicFrameBytes;

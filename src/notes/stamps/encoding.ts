@@ -2,8 +2,8 @@
  * The binary encoding of drafts, deltas and the stamps of committed notes. Numbers and strings are encoded by
  * `ByteWriter`.
  *
- * The format is 1 unless a stamp needs feature level 3, so a laptop running 0.3 can read everything that its group
- * shares. It is 3 only if there is a merge warning or a visitor's name (level 4), 4 only if there is a former title
+ * The format is the lowest that holds the note. It is 2 only if a stamp needs
+ * feature level 3, 3 only if there is a merge warning or a visitor's name (level 4), 4 only if there is a former title
  * (level 7), and 5 only if there is a closed thread (level 8). Relative numbers halve the size of a line that one edit
  * wrote (`bench snapshot`).
  *

@@ -28,7 +28,7 @@ export const ownRegisters = {
   admissions: 'raftpad/admissions',
   /** The PeerId of the last rejected join request. Stored here so that the log orders rejections and approvals. */
   refusal: 'raftpad/refusal',
-  /** Written only by laptops running 0.2, which take turns to merge. */
+  /** Only in logs from 0.2, whose laptops took turns to merge. */
   mergeTurn: 'raftpad/merge-turn',
 } as const;
 const ownNames: readonly string[] = Object.values(ownRegisters);
