@@ -40,10 +40,9 @@ it.each(orders)(
     const names = ['Ana', 'Bo', 'Chen', 'Dee', 'Eli'];
     const started = await Promise.all(names.map((name) => laptops.start({ name })));
     const [newcomer, near, far, host, approver] = started.sort((a, b) => (idOf(a) < idOf(b) ? -order : order)) as Five;
-    await host.call('create', { clusterName: 'Camp' });
+    await host.call('create', { clusterName: 'Camp', votes: 'shrink' });
     await joinAt(host, near, far);
     await everyoneVotes([host, near, far]);
-    await host.until('drafts are on', ({ cluster }) => (cluster?.featureLevel.current ?? 0) >= 2);
     const note = await writeNote(host, 'Plan', 'Monday\n');
     for (const laptop of [near, far]) {
       await readText(laptop, note);
