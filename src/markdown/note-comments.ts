@@ -1,7 +1,7 @@
 /** The comments of a parsed note. */
 import { Tree } from '@lezer/common';
 import type { ThreadOccurrence } from '../notes/text/comment-threads.ts';
-import { criticMarkAt, mayHaveCriticMarks, readComment, type CriticMark } from '../notes/text/critic-marks.ts';
+import { criticMarkAt, type CriticMark } from '../notes/text/critic-marks.ts';
 import { ParsedNote, type SourceRange } from './parsed-note.ts';
 import type { VisibleText } from './visible-text.ts';
 
@@ -64,21 +64,4 @@ export function partsOfComment(text: string): CommentPart[] {
     });
   }
   return [...parts, { text: text.slice(done), isAddress: false }].filter((part) => part.text !== '');
-}
-
-/** Rewrites each comment as visible inline text, for views that have no margin. */
-export function inlineCommentsAsText(text: string): string {
-  if (!mayHaveCriticMarks(text)) return text;
-  let [result, done] = ['', 0];
-  for (const { type, from, to, source } of criticMarksOf(ParsedNote.of(text))) {
-    result += text.slice(done, from) + (type === 'comment' ? remarkOf(source) : '');
-    done = to;
-  }
-  return result + text.slice(done);
-}
-
-function remarkOf(source: string): string {
-  const { signature, text } = readComment(source);
-  const words = `${signature === null ? '' : `${signature.name}: `}${text}`.replace(/\s+/g, ' ');
-  return `〔${words.replace(/[\\`*_~=[\]<>|$%{}&#]/g, '\\$&')}〕`;
 }

@@ -6,10 +6,11 @@ import type { SyntaxNodeRef } from '@lezer/common';
 import { CommentFreeText } from '../notes/text/comment-free-text.ts';
 import { marksOfPlace, threadsOf, type CommentThread } from '../notes/text/comment-threads.ts';
 import { writeComment, type CriticMark, type NoteComment } from '../notes/text/critic-marks.ts';
+import { lineMarksOf } from '../notes/text/suggested-insertions.ts';
 import { hiddenMarksOf } from './hidden-marks.ts';
 import { kindOf, permits } from './node-kinds.ts';
 import { criticMarksOf, isCriticMark } from './note-comments.ts';
-import { ParsedNote } from './parsed-note.ts';
+import { ParsedNote, type SourceRange } from './parsed-note.ts';
 
 export interface CommentedNote {
   readonly parsed: ParsedNote;
@@ -70,18 +71,38 @@ function keepsFirstComments(old: CommentedNote, changed: CommentedNote, isOwn: C
 
 /** Serialises all other nodes and their hidden marks, with positions in the stripped text. */
 function* structureOf({ parsed, bare }: CommentedNote): Generator<void, string> {
+  const inBare = ({ from, to }: SourceRange): number[] =>
+    [from, to].map((at) => afterBullet(bare.text, bare.positionOf(at)));
   const nodes: unknown[] = [];
   for (const cursor = parsed.tree.cursor(); cursor.next();) {
     const { name, from, to } = cursor;
     if (isCriticMark(name)) continue;
-    // An empty cell has no node until it contains a comment.
-    if (name === 'TableCell' && bare.text.slice(bare.positionOf(from), bare.positionOf(to)).trim() === '') continue;
+    // An empty cell or paragraph has no node until it contains a comment.
+    const mayBeEmpty = name === 'TableCell' || name === 'Paragraph';
+    if (mayBeEmpty && bare.text.slice(bare.positionOf(from), bare.positionOf(to)).trim() === '') continue;
     const source = takesNoMarks(cursor) ? parsed.textOf(cursor) : null;
-    nodes.push(name, bare.positionOf(from), bare.positionOf(to), source, parsed.destinationOf(cursor.node) !== null);
-    nodes.push(hiddenMarksOf(cursor, parsed).map((mark) => [bare.positionOf(mark.from), bare.positionOf(mark.to)]));
+    nodes.push(name, inBare(cursor), source, parsed.destinationOf(cursor.node) !== null);
+    nodes.push(hiddenMarksOf(cursor, parsed).map(inBare));
     yield;
   }
   return JSON.stringify(nodes);
+}
+
+const maxBulletLength = 40;
+
+/**
+ * Moves a position among the spaces after a bullet to their end. They all belong to the bullet unless a mark divides
+ * them, as it does when an item's commented first word is deleted. That thread must remain removable.
+ */
+function afterBullet(text: string, at: number): number {
+  if (text[at] !== ' ' || text[at - 1] !== ' ') return at;
+  const head =
+    text
+      .slice(Math.max(0, at - maxBulletLength), at)
+      .split('\n')
+      .at(-1) ?? '';
+  const followsBullet = !head.includes('|') && lineMarksOf(head) === head;
+  return followsBullet ? at + text.slice(at, at + maxBulletLength).search(/[^ ]|$/) : at;
 }
 
 function takesNoMarks(node: SyntaxNodeRef): boolean {

@@ -5,8 +5,9 @@ import { acceptIncrementally, commentFreeNoteOf } from '../markdown/review/accep
 import { replySplices, threadSplices } from '../notes/text/comment-threads.ts';
 import { withoutCriticMarks, writeComment, type NoteComment } from '../notes/text/critic-marks.ts';
 import type { Splice } from '../notes/text/splices.ts';
+import { rangeToQuote } from '../notes/text/suggestion-places.ts';
+import { compatibleSuggestions, linkedSuggestions, withOtherHalves } from '../notes/text/suggestion-sets.ts';
 import {
-  compatibleSuggestions,
   readRewording,
   rejectSuggestions,
   findSuggestionsIncrementally,
@@ -57,24 +58,29 @@ export function suggestionHandlers(
 
   function editOne(
     params: ValidatedParams<'suggestions.accept'>,
-    plan: (suggestion: Suggestion) => Splice[],
+    plan: (suggestion: Suggestion, all: readonly Suggestion[]) => Splice[],
   ): Promise<{ index: number | null }> {
     return edit(params, function* (source) {
-      return { splices: plan(named(params.suggestion, yield* suggestionsIn(source))), result: {} };
+      const all = yield* suggestionsIn(source);
+      return { splices: plan(named(params.suggestion, all), all), result: {} };
     });
   }
 
   return {
     'suggestions.list': async ({ note }) => {
       const suggestions = await runInSlices(soundParts().clock, suggestionsIn(sourceOf(note)), sliceMs, {});
-      return { suggestions: (suggestions ?? []).map(lineOf) };
+      const linked = linkedSuggestions(suggestions ?? []);
+      return { suggestions: Array.from(linked, ([suggestion, halves]) => lineOf(suggestion, halves)) };
     },
-    'suggestions.add': ({ from, to, insert, ifTextHash, ...params }) => {
+    'suggestions.add': ({ from: start, to: end, insert, ifTextHash, ...params }) => {
       const { text } = soundParts().documents.use(params.note);
       if (ifTextHash !== undefined) requireTextHash(text, ifTextHash);
+      if (end > text.length || withoutCriticMarks(text.sliceString(start, end)) === '') throw invalidSuggestionError();
+      const { from, to } = rangeToQuote(text.toString(), { from: start, to: end, insert });
       const [thread, passage] = [newThread(), text.sliceString(from, to)];
-      const words = writeRewording({ before: withoutCriticMarks(passage), after: insert });
-      if (to > text.length || readRewording({ text: words }) === null) throw invalidSuggestionError();
+      const after = text.sliceString(from, start) + insert + text.sliceString(end, to);
+      const words = writeRewording({ before: withoutCriticMarks(passage), after });
+      if (readRewording({ text: words }) === null) throw invalidSuggestionError();
       const splices = threadSplices(from, passage, thread, signed(thread, words));
       return edit(params, function* (source) {
         if (source.slice(from, to) !== passage) throw changedPassageError();
@@ -95,9 +101,10 @@ export function suggestionHandlers(
     'suggestions.accept': (params) =>
       edit(params, function* (source) {
         const { parsed, threads } = yield* commentedNote(source);
-        const suggestion = named(params.suggestion, yield* findSuggestionsIncrementally(threads, source));
-        if (suggestion.changes.length === 0) throw changedPassageError();
-        return { splices: yield* acceptIncrementally([suggestion], yield* commentFreeNoteOf(parsed)), result: {} };
+        const all = yield* findSuggestionsIncrementally(threads, source);
+        const chosen = withOtherHalves([named(params.suggestion, all)], all);
+        if (compatibleSuggestions(chosen).length === 0) throw changedPassageError();
+        return { splices: yield* acceptIncrementally(chosen, yield* commentFreeNoteOf(parsed)), result: {} };
       }),
     'suggestions.acceptAll': (params) => {
       // A repeated attempt must not accept suggestions that arrived after the call.
@@ -106,13 +113,16 @@ export function suggestionHandlers(
         const { parsed, threads } = yield* commentedNote(source);
         const all = yield* findSuggestionsIncrementally(threads, source);
         const names = (seen ??= new Set(all.map(nameOf)));
-        const chosen = all.filter((suggestion) => names.has(nameOf(suggestion)));
+        const later = all.filter((suggestion) => !names.has(nameOf(suggestion)));
+        const waiting = new Set(withOtherHalves(later, all));
+        const chosen = all.filter((suggestion) => !waiting.has(suggestion));
         const accepted = compatibleSuggestions(chosen).length;
         const splices = yield* acceptIncrementally(chosen, yield* commentFreeNoteOf(parsed));
         return { splices, result: { accepted, remaining: all.length - accepted } };
       });
     },
-    'suggestions.reject': (params) => editOne(params, (suggestion) => rejectSuggestions([suggestion])),
+    'suggestions.reject': (params) =>
+      editOne(params, (suggestion, all) => rejectSuggestions(withOtherHalves([suggestion], all))),
     'reviews.plan': ({ path, text, note }, client) =>
       member.folders.planReview(client.pathOf(path, 'read'), text, note),
     'reviews.import': async ({ path, ...params }, client) => {
@@ -149,8 +159,8 @@ function nameOf({ thread, before, after }: Suggestion): string {
   return hashToHex(new Hasher().text(thread.key).text(before).text(after).finish()).slice(0, 16);
 }
 
-function lineOf(suggestion: Suggestion): SuggestionLine {
-  const { thread, before, after, changes } = suggestion;
+function lineOf(suggestion: Suggestion, halves: readonly Suggestion[]): SuggestionLine {
+  const { thread, before, after } = suggestion;
   const [[first, ...later], [{ from, to }]] = [thread.comments, thread.places];
   const replies = later.map((reply) => ({ ...signatureOf(reply), text: reply.text }));
   return {
@@ -158,7 +168,7 @@ function lineOf(suggestion: Suggestion): SuggestionLine {
     place: [from, to],
     before,
     after,
-    isOutdated: changes.length === 0,
+    isOutdated: halves.some(({ changes }) => changes.length === 0),
     ...signatureOf(first),
     replies,
   };

@@ -2,7 +2,9 @@ import { Text } from '@codemirror/state';
 import { parserSkipping } from '../markdown/grammar/note-parser.ts';
 import { criticMarksOf } from '../markdown/note-comments.ts';
 import { ParsedNote } from '../markdown/parsed-note.ts';
+import { readableComment } from '../markdown/readable-comments.ts';
 import { VisibleText } from '../markdown/visible-text.ts';
+import { CommentFreeText } from '../notes/text/comment-free-text.ts';
 import { readComment, signaturePattern, type CriticMark } from '../notes/text/critic-marks.ts';
 import type { TextRange } from '../notes/text/fold.ts';
 import { FoldedText } from './folded-text.ts';
@@ -24,6 +26,9 @@ const technicalWord = /[\da-f]{8}|[[\]*`|=~<>]|\w[./:]+\w/;
 const markCharacter = /[!#-&*<->[-`{-~]/;
 const lineMarker = /^[ \t]*(?:[-+]|\d+[.)])/m;
 const parser = parserSkipping((text) => !markCharacter.test(text));
+
+/** Formatting a suggestion is a single step, which must stay short. */
+const maxFormattedLength = 5_000;
 
 /** The text of one note as readers see it, followed by one line for each comment. */
 export class SearchedText {
@@ -48,7 +53,12 @@ export class SearchedText {
     const note = yield* ParsedNote.inSteps(text, parser);
     const shown = new VisibleText(note);
     const comments = text.includes('{>>') ? criticMarksOf(note).filter(({ type }) => type === 'comment') : [];
-    const remarks = comments.map((mark) => readComment(mark.source).text.replaceAll('\n', ' '));
+    const remarks: string[] = [];
+    for (const mark of comments) {
+      const remark = readComment(mark.source).text;
+      remarks.push((remark.length > maxFormattedLength ? remark : readableComment(remark)).replaceAll('\n', ' '));
+      yield;
+    }
     const lines = Text.of(shown.text.split('\n').concat(remarks));
     return new SearchedText(source, shown, yield* FoldedText.of(lines), comments);
   }
@@ -71,9 +81,15 @@ export class SearchedText {
   *findInSource(words: readonly string[]): Generator<void, TextMatch | null> {
     if (this.#shown === null) return null;
     const source = yield* FoldedText.of(this.#source);
-    if (words.some((word) => technicalWord.test(word))) return matchIn(source, words);
-    const written = source.folded.replace(generatedText, (generated) => '\0'.repeat(generated.length));
-    return matchIn(source, words, written);
+    const searched = words.some((word) => technicalWord.test(word))
+      ? source.folded
+      : source.folded.replace(generatedText, (generated) => '\0'.repeat(generated.length));
+    const match = matchIn(source, words, searched);
+    if (match === null || this.#comments.length === 0) return match;
+    const line = this.#source.lineAt(match.place[0]);
+    const bare = new CommentFreeText(line.text);
+    const at = bare.positionOf(match.place[0] - line.from);
+    return { ...match, context: excerptAround(Text.of([bare.text]), [at, at]) };
   }
 }
 

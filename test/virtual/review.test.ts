@@ -105,3 +105,28 @@ describe('a suggestion', () => {
     expect(await read(ana)).toBe(text.replace('nine', 'canine'));
   });
 });
+
+describe('a script', () => {
+  it.each([
+    ['It is 25 mg', '5', '0', 'It is 20 mg'],
+    ['- one three', 'one', 'one\n- two', '- one\n- two three'],
+  ])('can suggest changing only a part of %j', async (text, words, insert, wanted) => {
+    const { ana, note, call, read } = await reviewOf(text, { laptops: 1 });
+    const from = text.indexOf(words);
+    const { suggestion } = await call(ana, 'suggestions.add', { note, from, to: from + words.length, insert });
+    await call(ana, 'suggestions.accept', { note, suggestion });
+    expect(await read(ana)).toBe(wanted);
+  });
+
+  it.each([
+    ['accept', 'First we count them. Then we eat.'],
+    ['reject', 'First. Then we eat we count them.'],
+  ] as const)('can only %s both halves of a move', async (decision, wanted) => {
+    const text = 'First. Then we eat we count them.';
+    const { ana, note, call, read } = await reviewOf(text, { laptops: 1 });
+    await call(ana, 'suggestions.add', { note, from: text.indexOf('eat'), to: text.length - 1, insert: 'eat' });
+    const { suggestion } = await call(ana, 'suggestions.add', { note, from: 0, to: 5, insert: 'First we count them' });
+    await call(ana, `suggestions.${decision}`, { note, suggestion });
+    expect(await read(ana)).toBe(wanted);
+  });
+});

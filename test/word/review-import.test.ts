@@ -32,6 +32,8 @@ describe('a tracked change', () => {
     'It is ⟪very ⟫cold⟦:⟧ bring a coat.',
     'It is very⟦ very⟧ cold.',
     'The colo⟦u⟧r⟦s⟧ fade.',
+    'It costs 14,⟪000⟫⟦500⟧ until 2026-03-⟪20⟫⟦21⟧.',
+    'It costs ⟪14⟫⟦15⟧,⌊000⌋⌈500⌉ euros.',
     'We meet at ⟪nine⟫⌈ten⌉ sharp.',
     'We meet at ⟦about ⟧⌈half past ⌉nine.',
     'Two⟪ ⟫ spaces',

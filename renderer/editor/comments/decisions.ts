@@ -4,54 +4,100 @@ import { EditorView } from '@codemirror/view';
 import { criticMarksOf } from '../../../src/markdown/note-comments.ts';
 import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
 import { acceptSuggestions } from '../../../src/markdown/review/acceptance.ts';
-import { threadsOf } from '../../../src/notes/text/comment-threads.ts';
+import { threadsOf, type CommentThread } from '../../../src/notes/text/comment-threads.ts';
+import { compatibleSuggestions, linkedSuggestions, withOtherHalves } from '../../../src/notes/text/suggestion-sets.ts';
 import {
-  compatibleSuggestions,
+  readRewording,
   rejectSuggestions,
   suggestionsAmong,
   type Suggestion,
 } from '../../../src/notes/text/suggestions.ts';
+import { isParsed } from '../../../src/markdown/typing/nodes.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { heldTextOf } from '../suggesting/mode-state.ts';
 import { applyStep, commentTransaction, isReviewer, activateCard } from './commands.ts';
-import { readableComment } from './readable-text.ts';
+import { readableComment } from '../../../src/markdown/readable-comments.ts';
 import { activeField, cardsOf, isSuggestion, threadsIn, type CommentCard } from './threads.ts';
 
 export type Decision = 'accepted' | 'rejected';
 
 const mayDecide = (state: EditorState): boolean => !state.readOnly && !state.facet(isReviewer);
 
+const sharedThreads = (state: EditorState): readonly CommentThread[] =>
+  heldTextOf(state)?.shared.comments.threads ?? threadsIn(state);
+
 /** The positions refer to the shared text. */
 function sharedSuggestions(state: EditorState, isChosen: (key: string) => boolean): Suggestion[] {
-  const shared = heldTextOf(state)?.shared;
-  const threads = (shared?.comments.threads ?? threadsIn(state)).filter(({ key }) => isChosen(key));
-  return suggestionsAmong(threads, shared?.parsed ?? parsedNoteOf(state));
+  const threads = sharedThreads(state).filter(({ key }) => isChosen(key));
+  return suggestionsAmong(threads, heldTextOf(state)?.shared.parsed ?? parsedNoteOf(state));
 }
 
-export const suggestionWithKey = (state: EditorState, key: string | null): Suggestion | null =>
-  sharedSuggestions(state, (each) => each === key)[0] ?? null;
+/** What deciding a suggestion from its card involves. */
+interface CardDecision {
+  /** The threads that it closes, which include the other half of a move or footnote. */
+  readonly keys: readonly string[];
+  readonly isOutdated: boolean;
+}
+
+/** Returns null if the thread is not a suggestion. */
+export function decisionOf(state: EditorState, key: string): CardDecision | null {
+  const keys = linkedKeys(sharedThreads(state)).get(key);
+  if (keys === undefined) return null;
+  const halves = sharedSuggestions(state, (each) => keys.includes(each));
+  return { keys, isOutdated: halves.some(({ changes }) => changes.length === 0) };
+}
+
+/** Every card asks after every keystroke, but the answer only depends on the threads' first comments. */
+let lastLinks = { threads: [] as readonly CommentThread[], keys: new Map<string, readonly string[]>() };
+
+function linkedKeys(threads: readonly CommentThread[]): ReadonlyMap<string, readonly string[]> {
+  const known = lastLinks.threads;
+  const isKnown = ({ comments }: CommentThread, i: number): boolean =>
+    comments[0]?.source === known[i]?.comments[0]?.source;
+  if (threads.length === known.length && threads.every(isKnown)) return lastLinks.keys;
+  const wordings = threads.flatMap((thread) => {
+    const wording = readRewording(thread.comments[0]);
+    return wording === null ? [] : { ...wording, thread };
+  });
+  lastLinks = { threads, keys: new Map() };
+  for (const halves of new Set(linkedSuggestions(wordings).values())) {
+    const keys = halves.map(({ thread }) => thread.key);
+    for (const key of keys) lastLinks.keys.set(key, keys);
+  }
+  return lastLinks.keys;
+}
+
+/** The editor may not have parsed the end of the note yet, where the other half of a move could be. */
+function wholeNote(state: EditorState): { readonly note: ParsedNote; readonly all: Suggestion[] } {
+  const note = isParsed(state, state.doc.length) ? parsedNoteOf(state) : ParsedNote.of(state.doc.toString());
+  return { note, all: suggestionsAmong(threadsOf(criticMarksOf(note)).threads, note) };
+}
 
 /** Returns false if nothing has changed, for example because the suggestion is outdated. */
 export function decideSuggestionByKey(view: EditorView, key: string, decision: Decision): boolean {
   return applyStep(view, (state) => {
-    const suggestion = suggestionWithKey(state, key);
-    if (suggestion === null || !mayDecide(state)) return {};
-    const splices =
-      decision === 'accepted' ? acceptSuggestions([suggestion], parsedNoteOf(state)) : rejectSuggestions([suggestion]);
-    return commentTransaction(state, splices);
+    if (!mayDecide(state)) return {};
+    const { note, all } = wholeNote(state);
+    const chosen = withOtherHalves(
+      all.filter(({ thread }) => thread.key === key),
+      all,
+    );
+    return commentTransaction(
+      state,
+      decision === 'accepted' ? acceptSuggestions(chosen, note) : rejectSuggestions(chosen),
+    );
   });
 }
 
-/** Reads the whole note, because the editor may not have parsed its end yet. */
 export function acceptAll(view: EditorView): { readonly accepted: number; readonly remaining: number } {
-  let all: Suggestion[] = [];
+  let suggestions: Suggestion[] = [];
   const hasChanged = applyStep(view, (state) => {
-    const note = ParsedNote.of(state.doc.toString());
-    all = suggestionsAmong(threadsOf(criticMarksOf(note)).threads, note);
+    const { note, all } = wholeNote(state);
+    suggestions = all;
     return mayDecide(state) ? commentTransaction(state, acceptSuggestions(all, note)) : {};
   });
-  const accepted = hasChanged ? compatibleSuggestions(all).length : 0;
-  return { accepted, remaining: all.length - accepted };
+  const accepted = hasChanged ? compatibleSuggestions(suggestions).length : 0;
+  return { accepted, remaining: suggestions.length - accepted };
 }
 
 /** Returns the threads that `acceptAll` would close, among those that have a card. */

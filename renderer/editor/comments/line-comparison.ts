@@ -1,6 +1,6 @@
 /** Splits a diff's removed text for display, into inline words and whole lines above or below an editor line. */
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
-import type { ReadableLine, ReadableText, StyledRun } from './readable-text.ts';
+import type { ReadableLine, ReadableText, StyledRun } from '../../../src/markdown/readable-text.ts';
 
 export interface RemovedLine extends Pick<ReadableLine, 'marker' | 'column' | 'depth' | 'heading'> {
   readonly runs: readonly StyledRun[];

@@ -11,7 +11,7 @@ import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { cellsOf, tableOf } from '../../../src/markdown/typing/table-cells.ts';
 import { gridColumnsOf } from '../syntax/table-grid.ts';
 import type { RemovedLine, RemovedText } from './line-comparison.ts';
-import type { StyledRun } from './readable-text.ts';
+import type { StyledRun } from '../../../src/markdown/readable-text.ts';
 
 type AbsentTag = 'ins' | 'del';
 

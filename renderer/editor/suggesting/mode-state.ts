@@ -18,9 +18,10 @@ import { withIncoming, type SharedHistory } from './shared-history.ts';
  * - `refused`: a keystroke or command was ignored, because no suggestion can express its change.
  * - `keptAsComment`: such a change had already been made, and its text is now an unsent comment.
  * - `noFiles`: images and files can't be suggested.
- * - `overtaken`: someone else rejected one of the user's suggestions, or changed its passage.
+ * - `closed`: someone else rejected one of the user's suggestions, or deleted it with its line.
+ * - `outdated`: someone else changed the words that one of them replaces.
  */
-export type SuggestingNotice = 'refused' | 'noFiles' | 'keptAsComment' | 'overtaken';
+export type SuggestingNotice = 'refused' | 'noFiles' | 'keptAsComment' | 'closed' | 'outdated';
 
 export interface Suggester {
   readonly author: {
@@ -82,6 +83,13 @@ export function mustPublishNow(state: EditorState): boolean {
   return held !== null && held.shared.suggestions(({ key }) => held.superseded.includes(key)).length > 0;
 }
 
+/** Whether any of the user's open suggestions no longer applies. */
+export function hasOutdated(state: EditorState): boolean {
+  const held = heldTextOf(state);
+  const open = held?.shared.comments.threads.filter(({ key }) => held.threads.has(key)) ?? [];
+  return open.length > (held?.own.length ?? 0);
+}
+
 /** The note's text, which differs from `state.doc` while suggesting. */
 export const sharedTextOf = (state: EditorState): Text => heldTextOf(state)?.shared.doc ?? state.doc;
 
@@ -114,7 +122,7 @@ interface IncomingSpec {
 export function showIncoming(state: EditorState, sharedChanges: ChangeSet, isUndoable: boolean): IncomingSpec {
   const before = holdOf(state);
   if (before === null) return { changes: sharedChanges, annotations: [], effects: [] };
-  const { held, shown, affectsOwn, dropsWords } = applyIncoming(before.text, sharedChanges);
+  const { held, shown, affectsOwn, dropped } = applyIncoming(before.text, sharedChanges);
   const hold = {
     text: held,
     history: withIncoming(before.history, sharedChanges, isUndoable),
@@ -123,6 +131,6 @@ export function showIncoming(state: EditorState, sharedChanges: ChangeSet, isUnd
   return {
     changes: shown,
     annotations: [holdUpdate.of({ hold, sharedChanges })],
-    effects: dropsWords && !isUndoable ? [notice.of('overtaken')] : [],
+    effects: dropped !== null && !isUndoable ? [notice.of(dropped)] : [],
   };
 }

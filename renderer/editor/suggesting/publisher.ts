@@ -1,7 +1,7 @@
 import { Transaction } from '@codemirror/state';
 import { ViewPlugin, type EditorView, type PluginValue, type ViewUpdate } from '@codemirror/view';
 import { publish } from './mode-commands.ts';
-import { hasUnpublished, heldTextOf, mustPublishNow, notice, suggester } from './mode-state.ts';
+import { hasOutdated, hasUnpublished, heldTextOf, mustPublishNow, notice, suggester } from './mode-state.ts';
 
 /** Typed text is published after a pause of this length. */
 const pauseMs = 1_500;
@@ -27,7 +27,9 @@ class Publisher implements PluginValue {
     const [view, person] = [this.#view, state.facet(suggester)];
     // The editor may be updated while Svelte is rendering.
     for (const effect of transactions.flatMap(({ effects }) => effects))
-      if (effect.is(notice)) queueMicrotask(() => person?.notify(effect.value));
+      // A suggestion is only outdated for a moment if the same update moves it after its line.
+      if (effect.is(notice) && (effect.value !== 'outdated' || hasOutdated(state)))
+        queueMicrotask(() => person?.notify(effect.value));
     if (hasUnpublished(state) !== hasUnpublished(startState))
       queueMicrotask(() => person?.onUnpublished(hasUnpublished(state)));
     if (!hasUnpublished(state)) return this.#stopTimers();

@@ -23,6 +23,13 @@ export const changedWords = (doc: Text, replacements: readonly Splice[]): Splice
 export const diffWords = (before: Text, after: Text): ChangeSet =>
   ChangeSet.of(before.eq(after) ? [] : changedWords(before, [changedLines(before, after)]), before.length);
 
+/** Returns the ranges of the new text that differ from the old. */
+export function changedRanges(changes: ChangeDesc): SourceRange[] {
+  const ranges: SourceRange[] = [];
+  changes.iterChangedRanges((_fromA, _toA, from, to) => ranges.push({ from, to }));
+  return ranges;
+}
+
 /** Maps a range so that it includes any text inserted at its ends. */
 export const mapOutwards = ({ from, to }: SourceRange, changes: ChangeDesc): SourceRange => ({
   from: changes.mapPos(from, -1),
@@ -48,7 +55,9 @@ export const spanOf = (ranges: readonly SourceRange[]): SourceRange => ({
   to: Math.max(...ranges.map(({ to }) => to)),
 });
 
-export const overlap = (a: SourceRange, b: SourceRange): boolean => a.from < b.to && b.from < a.to;
+/** Two empty ranges overlap if they are at the same position. */
+export const overlap = (a: SourceRange, b: SourceRange): boolean =>
+  (a.from < b.to && b.from < a.to) || (a.from === b.from && a.to === b.to);
 
 /** Widens a range to the nearest blank lines, and then by `reach` more blocks on each side. */
 export function blocksAround(doc: Text, { from, to }: SourceRange, reach: number): SourceRange {

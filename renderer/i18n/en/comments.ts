@@ -55,6 +55,7 @@ export const commentsEn = {
     acceptedAll: (accepted: number, remaining: number) =>
       `Accepted ${count(accepted, 'suggestion', 'suggestions')}.${remaining === 0 ? '' : ` ${remaining} could not be accepted because the text has changed.`}`,
     outdated: 'The passage has changed, so this suggestion cannot be accepted.',
+    linked: 'Part of a move or footnote. Its parts are accepted or rejected together.',
     layoutOnly: 'Changes the formatting or spacing.',
   },
   mode: {
@@ -68,7 +69,9 @@ export const commentsEn = {
       refused: 'This change can’t be suggested, so it wasn’t made. You can describe it in a comment instead.',
       noFiles: 'You can’t add pictures or files while suggesting.',
       keptAsComment: 'This change can’t be suggested. What you typed has been kept as an unsent comment.',
-      overtaken: 'Someone has rejected one of your suggestions or changed its passage. You can find it under Review.',
+      closed: 'Someone has closed one of your suggestions or deleted its passage. You can find it under Review.',
+      outdated:
+        'Someone has changed the words that one of your suggestions replaces. Its card still shows what you wrote.',
     },
   },
 };

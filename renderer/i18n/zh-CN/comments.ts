@@ -54,6 +54,7 @@ export const commentsZhCN: typeof commentsEn = {
     acceptedAll: (accepted, remaining) =>
       `已接受 ${accepted} 条建议。${remaining === 0 ? '' : `另有 ${remaining} 条因原文已改动而无法接受。`}`,
     outdated: '原文已改动，所以无法接受这条建议。',
+    linked: '这是一次移动或一条脚注的一部分，各部分会一起接受或拒绝。',
     layoutOnly: '调整了格式或间距。',
   },
   mode: {
@@ -67,7 +68,8 @@ export const commentsZhCN: typeof commentsEn = {
       refused: '这处修改无法作为建议提出，因此没有生效。你可以改用评论说明。',
       noFiles: '建议模式下无法添加图片或文件。',
       keptAsComment: '这处修改无法作为建议提出。你输入的文字已保留为未发送的评论。',
-      overtaken: '有人拒绝了你的一条建议，或修改了它的原文。你可以在“审阅”中找到它。',
+      closed: '有人关闭了你的一条建议，或删除了它的原文。你可以在“审阅”中找到它。',
+      outdated: '有人修改了你的一条建议要替换的文字。你写的内容仍保留在建议卡片上。',
     },
   },
 };

@@ -1,9 +1,4 @@
-import {
-  decideSuggestionByKey,
-  nextSuggestion,
-  suggestionWithKey,
-  type Decision,
-} from '../../editor/comments/decisions.ts';
+import { decideSuggestionByKey, nextSuggestion, decisionOf, type Decision } from '../../editor/comments/decisions.ts';
 import { sendPendingReplies } from '../../editor/comments/send-pending-replies.ts';
 import { activeField, cardsOf } from '../../editor/comments/threads.ts';
 import { editorKeys } from '../../editor/marks/editor-keys.ts';
@@ -24,16 +19,17 @@ export function goToSuggestion({ edited, toast }: AppState, step: 1 | -1): void 
  */
 export function decideSuggestion(app: AppState, decision: Decision): void {
   const view = app.edited?.view ?? null;
-  const suggestion = view && suggestionWithKey(view.state, view.state.field(activeField));
-  if (view === null || suggestion === null) return goToSuggestion(app, 1);
+  const key = view?.state.field(activeField) ?? null;
+  const suggestion = view === null || key === null ? null : decisionOf(view.state, key);
+  if (view === null || key === null || suggestion === null) return goToSuggestion(app, 1);
   const { suggestions: t, undoes } = i18n.messages.comments;
-  if (decision === 'accepted' && suggestion.changes.length === 0) return app.toast.show(t.outdated);
+  if (decision === 'accepted' && suggestion.isOutdated) return app.toast.show(t.outdated);
   // A click on a card leaves the cursor elsewhere.
-  const card = cardsOf(view.state).find(({ key }) => key === suggestion.thread.key);
+  const card = cardsOf(view.state).find((each) => each.key === key);
   if (card !== undefined) view.dispatch({ selection: { anchor: card.from } });
   view.focus();
   const name = app.member.nameOf(app.member.self ?? '');
-  sendPendingReplies(view, [suggestion.thread.key], { sign: (time) => ({ name, time }) });
-  if (decideSuggestionByKey(view, suggestion.thread.key, decision) && !nextSuggestion(view))
+  sendPendingReplies(view, suggestion.keys, { sign: (time) => ({ name, time }) });
+  if (decideSuggestionByKey(view, key, decision) && !nextSuggestion(view))
     app.toast.showStep(undoes(t[decision], shortcutName(editorKeys.undo)));
 }

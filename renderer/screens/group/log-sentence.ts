@@ -1,7 +1,7 @@
 import type { LogLine } from '../../../src/api/contract.ts';
 import type { Messages } from '../../i18n/en/index.ts';
 import type { MembershipChangeView, DepartureView } from '../../client/membership-change-view.ts';
-import { readableSides } from '../../editor/comments/readable-text.ts';
+import { readableSides } from '../../../src/markdown/readable-comments.ts';
 
 /** Describes a log entry in a sentence. */
 export function logSentence(t: Messages, { what, term }: Pick<LogLine, 'what' | 'term'>): string {
@@ -66,7 +66,7 @@ export function logSentence(t: Messages, { what, term }: Pick<LogLine, 'what' | 
 /** Returns what an edit inserts, without the markup of comments and suggestions. */
 export function insertedText(edit: Extract<LogLine['what'], { type: 'edit-note' }>): string {
   if (edit.suggestion === undefined) return edit.withoutMarkup ?? edit.inserted;
-  return readableSides(edit.suggestion).join(' → ');
+  return readableSides(edit.suggestion).join(' → ').replace(/\s+/g, ' ');
 }
 
 /** Returns the sentence, with an explanation if the entry is a joint configuration. */

@@ -3,7 +3,7 @@ import type { ChangeDesc, Text } from '@codemirror/state';
 import type { ThreadOutcome } from '../types.ts';
 import { threadsOf, type CommentThread, type ThreadOccurrence } from './comment-threads.ts';
 import { criticMarksIn, withoutCriticMarks, type NoteComment } from './critic-marks.ts';
-import { readRewording } from './suggestions.ts';
+import { suggestionOf } from './suggestions.ts';
 
 /** See the updates of `notes.push`. */
 export type EditIntent = 'decide' | 'edit' | 'retract' | 'undo';
@@ -77,18 +77,22 @@ const extentOf = ({ start, tail, from, to }: ThreadOccurrence): [number, number]
   tail.at(-1)?.to ?? to,
 ];
 
-function outcomeOf({ comments, places }: CommentThread, { before, after, changes }: TextChange): ThreadOutcome {
-  const passages = places.map((place) => {
-    const [first, last] = extentOf(place);
-    return {
-      was: withoutCriticMarks(before.sliceString(place.from, place.to)),
-      is: withoutCriticMarks(after.sliceString(changes.mapPos(first, -1), changes.mapPos(last, 1))),
-    };
-  });
-  const rewording = readRewording(comments[0]);
-  if (passages.every(({ was, is }) => was === is)) return rewording === null ? 'resolved' : 'rejected';
-  const isAccepted =
-    rewording !== null && passages.some(({ is }) => wordingOf(is).includes(wordingOf(rewording.after)));
+function outcomeOf(thread: CommentThread, { before, after, changes }: TextChange): ThreadOutcome {
+  const suggestion = suggestionOf(thread, { slice: (from, to) => before.sliceString(from, to) });
+  const extents = thread.places.map(extentOf);
+  // A suggestion can apply outside its highlight.
+  const reaches = suggestion?.changes.map(({ passage }) => [passage.from, passage.to] as const) ?? [];
+  const passages = [...extents, ...reaches].map(([first, last]) => ({
+    was: withoutCriticMarks(before.sliceString(first, last)),
+    is: withoutCriticMarks(after.sliceString(changes.mapPos(first, -1), changes.mapPos(last, 1))),
+  }));
+  if (passages.every(({ was, is }) => was === is)) return suggestion === null ? 'resolved' : 'rejected';
+  if (suggestion === null) return 'removed';
+  // An insertion's neighbours may have changed, or have been accepted in the same edit.
+  const newWords = suggestion.changes[0]?.insertion?.parts.map(({ text }) => text) ?? [suggestion.after];
+  const isAccepted = passages.some(
+    ({ was, is }) => was !== is && newWords.every((words) => wordingOf(is).includes(wordingOf(words))),
+  );
   return isAccepted ? 'accepted' : 'removed';
 }
 

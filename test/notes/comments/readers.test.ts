@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { NotePage } from '../../../renderer/screens/files/export/note-page.ts';
 import { plainPreview } from '../../../renderer/screens/notes/plain-preview.ts';
 import { commentHashes } from '../../../src/member/cluster/catalog/comment-hashes.ts';
-import { inlineCommentsAsText } from '../../../src/markdown/note-comments.ts';
+import { inlineCommentsAsMarkdown } from '../../../src/markdown/readable-comments.ts';
 import { tagsAndLinksOf } from '../../../src/markdown/note-contents.ts';
 import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
 import { linkAnchorsOf } from '../../../src/markdown/places.ts';
@@ -12,6 +12,7 @@ import { prefilterTerms, WordPrefilter } from '../../../src/search/word-prefilte
 import { changeBetweenTexts } from '../../../src/notes/stamps/difference.ts';
 import { previewOf } from '../../../src/notes/state/note.ts';
 import { criticMarksIn, writeComment } from '../../../src/notes/text/critic-marks.ts';
+import { runToCompletion } from '../../../src/notes/text/run-to-completion.ts';
 import { diffText } from '../../../src/notes/text/text-diff.ts';
 import { editorText } from '../../markdown/support/seen-text.ts';
 
@@ -29,9 +30,21 @@ it('previews, tags, links and heading names exclude comments', () => {
 });
 
 it('the version history shows comments inline, with their authors', () => {
-  expect(editorText(inlineCommentsAsText(source))).toContain(
+  expect(editorText(inlineCommentsAsMarkdown(source))).toContain(
     '会议纪要〔Ana: Too <early>? #no [[No]]〕〔Bo: fine〕安排',
   );
+});
+
+it('the history, search and exports show a suggestion without its Markdown', () => {
+  const note = `See {==it==}${by('Bo', '"it" → "**the** plan"')} and [more](https://example.org/a).`;
+  const page = new NotePage([]);
+  page.add({ note: 'a', title: 'Plan' }, note, { heading: 'Comments', time: () => '' });
+  const searched = runToCompletion(SearchedText.of(textOf(note)));
+  const shown = '“it” → “the plan”';
+  expect(editorText(inlineCommentsAsMarkdown(note))).toContain(shown);
+  expect(page.html({ title: 'Plan', language: 'en', style: '' })).toContain(shown);
+  expect(searched.find(['plan'])?.context).toBe(shown);
+  expect(runToCompletion(searched.findInSource(['example.org']))?.context).not.toContain('<<}');
 });
 
 it("search finds words across marks, and matches a comment's text but not its signature", () => {

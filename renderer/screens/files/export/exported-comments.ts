@@ -6,6 +6,7 @@ import {
   type CommentPart,
 } from '../../../../src/markdown/note-comments.ts';
 import type { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
+import { readableComment } from '../../../../src/markdown/readable-comments.ts';
 import { VisibleText } from '../../../../src/markdown/visible-text.ts';
 import { threadsOf } from '../../../../src/notes/text/comment-threads.ts';
 import type { NoteComment } from '../../../../src/notes/text/critic-marks.ts';
@@ -45,7 +46,7 @@ function paragraphOf({ signature, text }: NoteComment, words: CommentStrings): s
   const atMs = Date.parse(signature?.time ?? '');
   const time = atMs > 0 ? ` <small>${escapeHtml(words.time(atMs))}</small>` : '';
   const head = signature === null ? '' : `<strong>${escapeHtml(signature.name)}</strong>${time}<br>`;
-  return `<p>${head}${partsOfComment(text).map(htmlOf).join('')}</p>`;
+  return `<p>${head}${partsOfComment(readableComment(text)).map(htmlOf).join('')}</p>`;
 }
 
 function htmlOf({ text, isAddress }: CommentPart): string {

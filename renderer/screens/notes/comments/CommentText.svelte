@@ -1,6 +1,7 @@
 <!-- A comment's plain text, with clickable URLs and highlighted mentions. -->
 <script lang="ts">
   import { partsOfComment } from '../../../../src/markdown/note-comments.ts';
+  import { readableComment } from '../../../../src/markdown/readable-comments.ts';
   import { addUrlScheme } from '../../../../src/markdown/addresses.ts';
   import { useCommentHost } from './comment-host.ts';
 
@@ -25,7 +26,7 @@
 </script>
 
 <p dir="auto" class:shortened={isShortened}>
-  {#each partsOfComment(text) as part, index (index)}
+  {#each partsOfComment(readableComment(text)) as part, index (index)}
     {#if part.isAddress}
       {@const address = addUrlScheme(part.text)}
       <a href={address} draggable="false" onclick={(event) => open(event, address)}>{part.text}</a>

@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { SuggestedWording } from '../../../../src/notes/text/suggestions.ts';
   import { wordDifferences } from '../../../../src/notes/text/word-diff.ts';
-  import { readableWording, type StyledRun } from '../../../editor/comments/readable-text.ts';
+  import { readableWording, type StyledRun } from '../../../../src/markdown/readable-text.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
 
   let { rewording }: { rewording: SuggestedWording } = $props();

@@ -5,6 +5,7 @@
     acceptableKeys,
     acceptAll,
     decideSuggestionByKey,
+    decisionOf,
     type Decision,
   } from '../../../editor/comments/decisions.ts';
   import { sendPendingReplies } from '../../../editor/comments/send-pending-replies.ts';
@@ -22,7 +23,7 @@
   const t = $derived(i18n.messages.comments.suggestions);
 
   function choose(decision: Decision): void {
-    sendPendingReplies(view, [key], host);
+    sendPendingReplies(view, decisionOf(view.state, key)?.keys ?? [], host);
     if (decideSuggestionByKey(view, key, decision)) host.announceStep(t[decision]);
     view.focus();
   }

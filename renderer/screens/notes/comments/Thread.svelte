@@ -13,7 +13,7 @@
     saveEdit,
     sendDraft,
   } from '../../../editor/comments/commands.ts';
-  import { suggestionWithKey } from '../../../editor/comments/decisions.ts';
+  import { decisionOf } from '../../../editor/comments/decisions.ts';
   import { sendPendingReplies } from '../../../editor/comments/send-pending-replies.ts';
   import { setActiveThread, dropDraft, type CommentCard, type CommentEdit } from '../../../editor/comments/threads.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
@@ -43,7 +43,9 @@
   const firstText = $derived(card.comments[0]?.text ?? '');
   const rewording = $derived(readRewording({ text: firstText }));
   const isSavedSuggestion = $derived(card.replaces !== '');
-  const isOutdated = $derived(rewording !== null && suggestionWithKey(view.state, card.key)?.changes.length === 0);
+  const decision = $derived(rewording && decisionOf(view.state, card.key));
+  const isOutdated = $derived(decision?.isOutdated === true);
+  const hasOtherHalf = $derived((decision?.keys.length ?? 0) > 1);
   const hasButtons = $derived(!isReadOnly && card.status === 'open' && card.edit === null);
   /** Keeps showing a comment that is being edited, even if someone else changes or deletes it. */
   const comments = $derived.by(() => {
@@ -152,6 +154,7 @@
       </header>
       {#if edit === null && index === 0 && rewording !== null}
         <SuggestedWords {rewording} />
+        {#if hasOtherHalf}<p class="hint" data-testid="linked-suggestion">{t.suggestions.linked}</p>{/if}
         {#if isOutdated}<p class="hint" data-testid="outdated-suggestion">{t.suggestions.outdated}</p>{/if}
         {#if hasButtons && host.mayDecide}
           <SuggestionButtons {view} key={card.key} {isOutdated} offersAll={isActive && suggestions > 1} />

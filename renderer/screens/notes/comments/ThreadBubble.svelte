@@ -1,6 +1,6 @@
 <!-- The bubble of a thread, with its last comment or the unsent one. -->
 <script lang="ts">
-  import { readableComment } from '../../../editor/comments/readable-text.ts';
+  import { readableComment } from '../../../../src/markdown/readable-comments.ts';
   import { isSuggestion, type CommentCard } from '../../../editor/comments/threads.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';

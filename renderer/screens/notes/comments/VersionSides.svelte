@@ -5,7 +5,7 @@
   import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
   import { versionAuthorOf, type VersionChoice } from '../../../../src/notes/text/second-version.ts';
   import { resolveConflictAt, conflictsField, type ConflictCard } from '../../../editor/comments/two-versions.ts';
-  import { runOnSharedText } from '../../../editor/suggesting/mode-commands.ts';
+  import { refuseIfSuggesting } from '../../../editor/suggesting/mode-commands.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useCommentHost } from './comment-host.ts';
   import Question from './Question.svelte';
@@ -41,10 +41,11 @@
   }
 
   function answerFor(choice: VersionChoice): { testId: string; choose: () => void } {
-    return { testId: `keep-${choice}`, choose: () => runOnSharedText(view, () => keep(choice)) };
+    return { testId: `keep-${choice}`, choose: () => keep(choice) };
   }
 
   function keep(choice: VersionChoice): void {
+    if (refuseIfSuggesting(view)) return;
     const current = view.state.field(conflictsField).find(({ key }) => key === card.key);
     if (current !== undefined) resolveConflictAt(view, current.versions.heading.from, choice);
   }

@@ -10,7 +10,7 @@
     TaskLine,
     TwoVersionsLine,
   } from '../../../../src/api/contract.ts';
-  import { readableSuggestion } from '../../../editor/comments/readable-text.ts';
+  import { readableSuggestion } from '../../../../src/markdown/readable-comments.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { ForMeState, type ForMeRow, type InGroup } from '../../../state/notes/for-me-state.svelte.ts';

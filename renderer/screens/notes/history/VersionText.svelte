@@ -2,7 +2,7 @@
 <script lang="ts">
   import { EditorState, Text } from '@codemirror/state';
   import { EditorView } from '@codemirror/view';
-  import { inlineCommentsAsText } from '../../../../src/markdown/note-comments.ts';
+  import { inlineCommentsAsMarkdown } from '../../../../src/markdown/readable-comments.ts';
   import type { Difference } from '../../../../src/notes/text/word-diff.ts';
   import { diagrams } from '../../../editor/preview/diagrams.ts';
   import { formattedText } from '../../../editor/editor.ts';
@@ -25,8 +25,8 @@
   let { note, title, shown, restoreChange }: Props = $props();
 
   // Derived, so that the view keeps its scroll position when an edit reloads identical text.
-  const text = $derived(inlineCommentsAsText(shown.text));
-  const other = $derived(inlineCommentsAsText(shown.other));
+  const text = $derived(inlineCommentsAsMarkdown(shown.text));
+  const other = $derived(inlineCommentsAsMarkdown(shown.other));
   const app = useApp();
   let sheet: HTMLDivElement;
   let parent: HTMLDivElement;

@@ -1,8 +1,8 @@
 /** Presents a fragment of Markdown without its syntax. A suggestion's wording may start and end in the middle of a list or a table. */
-import { nameOf, type NodeName } from '../../../src/markdown/node-kinds.ts';
-import { ParsedNote, type SourceRange } from '../../../src/markdown/parsed-note.ts';
-import { VisibleText } from '../../../src/markdown/visible-text.ts';
-import { readRewording, type SuggestedWording } from '../../../src/notes/text/suggestions.ts';
+import { nameOf, type NodeName } from './node-kinds.ts';
+import { ParsedNote, type SourceRange } from './parsed-note.ts';
+import { VisibleText } from './visible-text.ts';
+import type { SuggestedWording } from '../notes/text/suggestions.ts';
 
 export interface StyledRun {
   readonly text: string;
@@ -147,23 +147,4 @@ export class ReadableText {
 export function readableWording({ before, after }: SuggestedWording): Record<keyof SuggestedWording, ReadableText> {
   const options = { isInTable: before.includes('|'), showsAddresses: true };
   return { before: new ReadableText(before, options), after: new ReadableText(after, options) };
-}
-
-/** Returns a suggestion as one line without Markdown, and any other comment unchanged. */
-export function readableComment(text: string): string {
-  const wording = readRewording({ text });
-  return wording === null ? text : readableSuggestion(wording);
-}
-
-export function readableSuggestion(wording: SuggestedWording): string {
-  return readableSides(wording)
-    .map((side) => `“${side}”`)
-    .join(' → ');
-}
-
-export function readableSides(wording: SuggestedWording): string[] {
-  const readable = readableWording(wording);
-  return (['before', 'after'] as const).map((side) =>
-    readable[side].textOf({ from: 0, to: wording[side].length }).replace(/\s+/g, ' '),
-  );
 }
