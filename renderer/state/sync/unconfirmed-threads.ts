@@ -2,7 +2,7 @@ import { Transaction, type ChangeSet, type EditorState, type Text } from '@codem
 import { anchorsIn, reattachThreads, type Anchors } from '../../../src/markdown/review/thread-anchors.ts';
 import { CommentFreeText } from '../../../src/notes/text/comment-free-text.ts';
 import { criticMarksIn } from '../../../src/notes/text/critic-marks.ts';
-import { holdOf } from '../../editor/suggesting/mode-state.ts';
+import { sharedChangesOf, sharedTextOf, showIncoming } from '../../editor/suggesting/mode-state.ts';
 import { syncProgressOf } from '../../editor/synchronization.ts';
 
 /** A host reverts a repair that the visitor may not make, which would otherwise prompt the next one forever. */
@@ -25,10 +25,11 @@ export class UnconfirmedThreads {
    */
   repair(before: EditorState, received: readonly Transaction[], synced: Text): Transaction | null {
     const after = received.at(-1)?.state ?? before;
-    if (before.doc === after.doc || holdOf(after) !== null) return null;
+    if (sharedTextOf(before) === sharedTextOf(after)) return null;
     const own = insertedMarks(syncProgressOf(before).unconfirmed);
-    const arrived = insertedMarks(syncProgressOf(after).unconfirmed.length === 0 ? [] : received);
-    const current = [...anchorsOf(arrived, synced), ...anchorsOf(own, before.doc)];
+    const incoming = received.map((transaction) => ({ changes: sharedChangesOf(transaction) }));
+    const arrived = insertedMarks(syncProgressOf(after).unconfirmed.length === 0 ? [] : incoming);
+    const current = [...anchorsOf(arrived, synced), ...anchorsOf(own, sharedTextOf(before))];
     const repairsOf = (comment: string): number => this.#repairs.get(comment) ?? 0;
     const isTracked = (comment: string): boolean =>
       (own.has(comment) || arrived.has(comment)) && repairsOf(comment) < maxRepairs;
@@ -36,11 +37,12 @@ export class UnconfirmedThreads {
     if (this.#anchors.size === 0) return null;
 
     // The member also moves a stranded thread that was already in flight, which leaves a second copy.
-    const changes = reattachThreads(new CommentFreeText(after.doc.toString()), this.#anchors, 'remove');
+    const changes = reattachThreads(new CommentFreeText(sharedTextOf(after).toString()), this.#anchors, 'remove');
     if (changes.empty) return null;
     for (const comment of this.#anchors.keys()) this.#repairs.set(comment, repairsOf(comment) + 1);
-    const annotations = [Transaction.remote.of(true), Transaction.addToHistory.of(false)];
-    return after.update({ changes, annotations, filter: false });
+    const shown = showIncoming(after, changes, false);
+    const annotations = [...shown.annotations, Transaction.remote.of(true), Transaction.addToHistory.of(false)];
+    return after.update({ changes: shown.changes, annotations, filter: false });
   }
 }
 

@@ -1,6 +1,7 @@
 /** An editor's edits that the member may not have. The visitor page stores them when its tab closes. */
 import { ChangeSet, Text } from '@codemirror/state';
 import type { Change } from '../../../src/api/contract.ts';
+import { inlineCommentsAsText, readableComment } from '../../../src/markdown/readable-comments.ts';
 import { criticMarksIn, readComment, withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import type { Edit } from '../../../src/notes/text/rebase.ts';
 import type { EditIntent } from '../../../src/notes/text/removed-threads.ts';
@@ -75,9 +76,8 @@ export function unsentLines({ text, edits }: UnsentEdits): string {
       if (line !== '' || !isEdge) numbers.add(first + index);
     }
   });
-  return Array.from(numbers, (number) => written.line(number).text)
-    .join('\n')
-    .trim();
+  const lines = Array.from(numbers, (number) => written.line(number).text);
+  return inlineCommentsAsText(lines.join('\n').trim());
 }
 
 /** Returns the comments and other text that `changes` insert and that `text` lacks, without comment markup. */
@@ -90,7 +90,8 @@ export function missingInsertions(changes: ChangeSet, text: Text): string[] {
     const words = withoutCriticMarks(source).trim();
     if (!withoutMarks.includes(words)) missing.push(words);
     for (const mark of criticMarksIn(source))
-      if (mark.type === 'comment' && !present.includes(mark.source)) missing.push(readComment(mark.source).text);
+      if (mark.type === 'comment' && !present.includes(mark.source))
+        missing.push(readableComment(readComment(mark.source).text));
   });
   return missing;
 }

@@ -52,7 +52,8 @@ export class VisitorPage {
   }
 
   #receive(batch: VisitorBatch): void {
-    for (const message of batch)
+    if (!Array.isArray(batch)) return; // the welcome
+    for (const message of batch as VisitorBatch)
       if ('method' in message && message.method === 'document')
         this.window.session.receive(message.params as Events['document']);
   }

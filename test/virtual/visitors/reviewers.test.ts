@@ -101,6 +101,8 @@ describe.each(['suggest', 'write'] as const)('with %s access', (access) => {
   it('suggested text is subject to the same restrictions as an edit', async () => {
     const { suggest } = await review(access);
     expect(await suggest('paper', '#template')).toBe('tags-protected');
+    // This is no tag yet, but it would be if someone deleted the word.
+    expect(await suggest('950', '950#template')).toBe('tags-protected');
     expect(await suggest('#work', 'work')).toBe('tags-protected');
     expect(await suggest('paper', `![](attachments/${'a'.repeat(64)}.png)`)).toBe('not-for-visitors');
     expect([await suggest('pa', '#temp'), await suggest('per', 'late', 'nnnnnn')]).toEqual([null, 'tags-protected']);
@@ -201,8 +203,9 @@ it("saves who owns a visitor's comment even if the first attempt fails", async (
   const { time, ana, suggest } = await review();
   const path = ana.disk.paths().find((each) => each.endsWith('/visits.json'))!;
   const owned = () => JSON.parse(Buffer.from(ana.disk.contentOf(path)).toString()).links[0].comments;
+  const known: string[] = owned();
   ana.disk.failOn('rename', failure('ENOSPC'));
-  expect([await suggest('prints', 'copies'), owned()]).toEqual([null, []]);
+  expect([await suggest('prints', 'copies'), owned()]).toEqual([null, known]);
   await time.pass(6_000);
-  expect(owned()).toHaveLength(1);
+  expect(owned()).toHaveLength(known.length + 1);
 });

@@ -24,7 +24,7 @@ const savedLink = z.object({
   isEarlier: z.literal(true).optional(),
   /** The photos that visitors have uploaded. They count towards the budget, and visitors may refer to them in notes. */
   photos: z.array(z.object({ name: z.string(), bytes: z.number() })).default(() => []),
-  /** Hashes that tie each comment to the visitor who wrote it, oldest first: see `VisitorComments`. */
+  /** Hashes that tie each comment and name to its visitor, oldest first: see `VisitorComments`. */
   comments: z.array(z.string()).default(() => []),
 });
 

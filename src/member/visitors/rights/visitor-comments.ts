@@ -32,8 +32,7 @@ export class VisitorComments implements Commenter {
   }
 
   owns({ source }: Pick<NoteComment, 'source'>): boolean {
-    this.#hashes ??= new Set(this.#visitor.link.comments);
-    return this.#hashes.has(this.#hashOf(source));
+    return this.#has(this.#hashOf(source));
   }
 
   /** Returns a test for the comments that the visitor may add to `text` or remove from it. */
@@ -45,7 +44,12 @@ export class VisitorComments implements Commenter {
       ...visitorMarks.map((mark) => this.#visitor.name + mark),
       ...open.filter((source) => this.owns({ source })).flatMap((source) => readComment(source).signature?.name ?? []),
     ]);
-    return (comment) => (existing.has(comment.source) ? this.owns(comment) : names.has(comment.signature?.name ?? ''));
+    const isOwnName = (name = ''): boolean =>
+      names.has(name) ||
+      visitorMarks.some(
+        (mark) => name.endsWith(mark) && this.#has(nameHash(this.#visitor.id, name.slice(0, -mark.length))),
+      );
+    return (comment) => (existing.has(comment.source) ? this.owns(comment) : isOwnName(comment.signature?.name));
   }
 
   /** Takes ownership of the comments that the visitor's edit has added. Returns true if the link must be saved. */
@@ -61,7 +65,28 @@ export class VisitorComments implements Commenter {
     return true;
   }
 
+  #has(hash: string): boolean {
+    this.#hashes ??= new Set(this.#visitor.link.comments);
+    return this.#hashes.has(hash);
+  }
+
   #hashOf(source: string): string {
-    return createHash('sha256').update(`${this.#visitor.id} ${this.#note} ${source}`).digest('base64url').slice(0, 22);
+    return shortHash(`${this.#visitor.id} ${this.#note} ${source}`);
   }
 }
+
+/**
+ * Records a visitor's name, because comments that are signed with it may only arrive after they have changed it. Returns
+ * true if the link must be saved.
+ */
+export function claimName({ id, name, link: { comments } }: CommentingVisitor): boolean {
+  const hash = nameHash(id, name);
+  if (comments.includes(hash)) return false;
+  comments.push(hash);
+  comments.splice(0, comments.length - maxOwnedComments);
+  return true;
+}
+
+const nameHash = (visitor: string, name: string): string => shortHash(`${visitor} name ${name}`);
+
+const shortHash = (text: string): string => createHash('sha256').update(text).digest('base64url').slice(0, 22);

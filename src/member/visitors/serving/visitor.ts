@@ -58,6 +58,7 @@ export class Visitor {
     this.#view = new VisitorView(host, identity);
     this.#events = new VisitorEvents(this.#view);
     this.#handlers = visitorHandlers(this.#view, this.#events);
+    host.edits.welcome(this.#view);
     socket.channel.listen((message) => this.#receive(message));
     this.#send(this.#welcome());
   }
