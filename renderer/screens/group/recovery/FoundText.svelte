@@ -1,4 +1,6 @@
 <script lang="ts">
+  import { inlineCommentsAsText } from '../../../../src/markdown/readable-comments.ts';
+  import { stripTruncatedComment } from '../../../../src/notes/text/critic-marks.ts';
   import type { FoundTextLine } from '../../../../src/api/contract.ts';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import CopyButton from '../../shared/CopyButton.svelte';
@@ -22,6 +24,7 @@
   const reading = new Action();
   const discarding = new Action();
   let whole = $state<string | null>(null);
+  const shown = $derived(inlineCommentsAsText(whole ?? (isCut ? stripTruncatedComment(text.excerpt) : text.excerpt)));
   /** The text of the same note in the group, while the differences are shown. */
   let present = $state<string | null>(null);
   const isComparable = $derived(text.isWhole && app.notes.find(text.note) !== null);
@@ -68,7 +71,7 @@
     {#if whole !== null && present !== null}
       <TextDifferences {title} recovered={whole} {present} />
     {:else}
-      {whole ?? text.excerpt}{whole === null && isCut ? '…' : ''}
+      {shown}{whole === null && isCut ? '…' : ''}
     {/if}
   </div>
   {#if failure !== null}<p class="error" role="alert">{t.failures[failure]}</p>{/if}
@@ -95,7 +98,7 @@
         {words.foundAll}
       </button>
     {:else}
-      <CopyButton text={whole ?? text.excerpt} label={t.notices.copyText} />
+      <CopyButton text={shown} label={t.notices.copyText} />
     {/if}
     <button
       type="button"

@@ -2,18 +2,19 @@
 <script lang="ts">
   import { EditorState, Text } from '@codemirror/state';
   import { EditorView } from '@codemirror/view';
+  import { inlineCommentsAsText } from '../../../../src/markdown/readable-comments.ts';
   import { highlightDifferences } from './differences.ts';
 
   let { title, recovered, present }: { title: string; recovered: string; present: string } = $props();
   let parent: HTMLDivElement;
 
   $effect(() => {
-    const doc = Text.of(recovered.split('\n'));
+    const doc = Text.of(inlineCommentsAsText(recovered).split('\n'));
     const view = new EditorView({
       parent,
       doc,
       extensions: [
-        highlightDifferences(present, doc).marks,
+        highlightDifferences(inlineCommentsAsText(present), doc).marks,
         EditorView.lineWrapping,
         EditorState.readOnly.of(true),
         EditorView.contentAttributes.of({ 'aria-label': title, tabindex: '0' }),
