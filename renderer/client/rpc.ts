@@ -30,9 +30,16 @@ export interface Port {
  * - `attachment-missing`: a note cannot be copied to another group, because this laptop lacks one of its files.
  * - `too-many-notes`: `too-large`, because the group has reached its note limit.
  * - `backup-in-the-way`: `other-backup`, for a file that can be set aside.
+ * - `suggesting`: the call would change a note directly while the user is suggesting in it.
  */
 export type FailureCode =
-  ErrorCode | 'too-many-notes' | 'backup-in-the-way' | 'disconnected' | 'page-too-long' | 'attachment-missing';
+  | ErrorCode
+  | 'too-many-notes'
+  | 'backup-in-the-way'
+  | 'disconnected'
+  | 'page-too-long'
+  | 'attachment-missing'
+  | 'suggesting';
 
 /** A call that the member answered with an error, or could not answer. `message` is English, for logs. */
 export class MemberError extends Error {
@@ -67,9 +74,29 @@ const majorityMethods: ReadonlySet<Method> = new Set<Method>([
   'backup.import',
 ]);
 
+/** These calls change the text or title of the notes that they name, and no suggestion can stand in for them. */
+const editingMethods: ReadonlySet<Method> = new Set<Method>([
+  'notes.edit',
+  'notes.rename',
+  'history.restore',
+  'tags.add',
+  'tags.move',
+  'tags.remove',
+  'tasks.tick',
+]);
+
+function notesEditedBy(method: Method, params: object): readonly unknown[] {
+  const takesSide = method === 'doubts.settle' && 'take' in params && params.take !== undefined;
+  if (!takesSide && !editingMethods.has(method)) return [];
+  if ('note' in params) return [params.note];
+  return 'notes' in params && Array.isArray(params.notes) ? params.notes : [];
+}
+
 export class MemberConnection implements Member {
   /** While true, calls that need a majority fail at once with `no-majority`, unless they are forced. */
   hasLostMajority = false;
+  /** Returns the notes that the user is suggesting in. Calls that would edit one fail at once with `suggesting`. */
+  suggestingIn: () => readonly string[] = () => [];
   #port: Port | null = null;
   #nextId = 1;
   readonly #calls = new Map<number, OpenCall>();
@@ -113,6 +140,10 @@ export class MemberConnection implements Member {
     if (port === null) return Promise.reject(new MemberError('disconnected', 'no member is connected'));
     if (this.hasLostMajority && majorityMethods.has(method) && !('force' in params)) {
       return Promise.reject(new MemberError('no-majority', 'too few laptops are here'));
+    }
+    const edited = notesEditedBy(method, params);
+    if (edited.length > 0 && this.suggestingIn().some((note) => edited.includes(note))) {
+      return Promise.reject(new MemberError('suggesting', 'the note is in suggesting mode'));
     }
     return new Promise((resolve, reject) => {
       const id = this.#nextId++;

@@ -115,6 +115,8 @@ export class AppState {
     this.connection.onConnected(() => void this.#loadUnsent().catch(() => undefined));
     this.notes = new NoteListState(this.connection);
     this.notes.onReplace = (before, after) => this.unread.changing(before, after);
+    this.connection.suggestingIn = () =>
+      this.panes.all.flatMap(({ edited }) => (edited?.isSuggesting() === true ? edited.note : []));
     this.list = new SidebarList(this.notes, this.listFilter);
     this.bin = new BinState(this.connection);
     this.search = new SearchState(this.connection, this.notes, this.projector);

@@ -6,6 +6,7 @@ import { NavigationHistory } from './navigation-history.svelte.ts';
 export interface EditedNote {
   readonly note: string;
   readonly view: EditorView | null;
+  isSuggesting(): boolean;
   editTitle(): void;
   toggleOutline(): void;
 }

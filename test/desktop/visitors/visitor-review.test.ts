@@ -73,9 +73,25 @@ describe('a review', { tags: ['browser', 'linux'] }, () => {
       await ana.openNote('Report');
     };
 
-    await step('Ana can restore a sentence that Bo deleted, even after leaving the note and returning', async () => {
+    await step('while suggesting, Ana can neither rename the note nor restore a passage', async () => {
       await ana.get('since-seen').waitFor();
       await leaveAndReturn();
+      const refusal = ana.page.getByText('can’t be suggested');
+      await ana.get('mode-switch').click();
+      await ana.get('note-title').fill('Report 2');
+      await ana.page.keyboard.press('Enter');
+      await refusal.waitFor();
+      await ana.get('discard-title').click();
+      await refusal.waitFor({ state: 'detached' });
+      await ana.get('since-seen').click();
+      await ana.get('put-back').press('Enter');
+      await refusal.first().waitFor();
+      await ana.get('back-to-note').click();
+      await ana.get('mode-switch').click();
+      expect(await ana.text()).toBe('We sold 905 copies.');
+    });
+
+    await step('Ana can restore a sentence that Bo deleted, even after leaving the note and returning', async () => {
       await ana.get('since-seen').click();
       await ana.get('put-back').waitFor();
       await checkScreen(ana, 'since-last-seen');

@@ -41,6 +41,20 @@ describe('the connection to the member', () => {
     expect(port.sent.map(({ method }) => method)).toEqual(['subscribe', 'leave', 'notes.create']);
   });
 
+  test('refuses calls that would change a note in which the user is suggesting', async () => {
+    connection.suggestingIn = () => ['a'];
+    for (const refused of [
+      connection.call('notes.rename', { note: 'a', title: 'Minutes 2' }),
+      connection.call('history.restore', { note: 'a', index: 3 }),
+      connection.call('tags.add', { tag: 'done', notes: ['b', 'a'] }),
+      connection.call('doubts.settle', { note: 'a', doubt: 1, take: 0 }),
+    ])
+      await expect(refused).rejects.toMatchObject({ code: 'suggesting' });
+    void connection.call('notes.rename', { note: 'b', title: 'Plan' });
+    void connection.call('doubts.settle', { note: 'a', doubt: 1 });
+    expect(port.sent.map(({ method }) => method)).toEqual(['subscribe', 'notes.rename', 'doubts.settle']);
+  });
+
   test('subscribes to `trace` only while somebody listens to it', () => {
     const stop = connection.on('trace', () => undefined);
     expect(port.last()).toMatchObject({ method: 'subscribe', params: { topics: expect.arrayContaining(['trace']) } });

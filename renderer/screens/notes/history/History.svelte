@@ -73,8 +73,10 @@
     if (shown === null) return;
     const { index } = shown.line;
     if (!(await app.shares.allows({ type: 'restore-version', note, index }))) return;
-    await restoreVersion(app, note, index);
-    history.select(null);
+    await app.toasting(async () => {
+      await restoreVersion(app, note, index);
+      history.select(null);
+    });
   }
 
   function keydown(event: KeyboardEvent): void {

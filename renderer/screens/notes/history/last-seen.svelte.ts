@@ -5,6 +5,7 @@ import { on } from 'svelte/events';
 import { SvelteMap } from 'svelte/reactivity';
 import type { Difference } from '../../../../src/notes/text/word-diff.ts';
 import { applyStep } from '../../../editor/comments/commands.ts';
+import { refuseIfSuggesting } from '../../../editor/suggesting/mode-commands.ts';
 import { sharedTextOf, sharedTransactionOf } from '../../../editor/suggesting/mode-state.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import { RemoteChanges, isRemoteChange, type SeenAndCurrentText } from '../../shared/differences/remote-changes.ts';
@@ -92,6 +93,7 @@ class LastSeen {
   /** Returns false if the note has not changed. */
   restoreChange(difference: Difference): boolean {
     const { shown } = this;
+    if (refuseIfSuggesting(this.#view)) return false;
     const hasChanged =
       shown !== null &&
       !this.#view.state.readOnly &&
