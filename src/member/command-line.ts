@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { hostname } from 'node:os';
-import { resolve, sep } from 'node:path';
+import { join, resolve, sep } from 'node:path';
 import { parseArgs } from 'node:util';
 import { listenNowhere, parseAnnouncedAddress } from '../network/transport/addresses.ts';
 import { lanTiming } from '../raft/types.ts';
@@ -130,7 +130,7 @@ function backupFolder(given: string | undefined, directory: string): MemberOptio
 function groupOption(link: string | undefined, name: string | undefined, folder: string): GroupOption | null {
   if (link !== undefined && name !== undefined) throw new Error('Use either --join or --create, not both.');
   // Validate these before any files are created. A service that has already joined needs no readable link.
-  if (link !== undefined && !existsSync(folder)) readInvitation(link);
+  if (link !== undefined && !existsSync(join(folder, 'member.json'))) readInvitation(link);
   if (name !== undefined) requireName(name);
   if (link !== undefined) return { type: 'join', link };
   return name === undefined ? null : { type: 'create', name };

@@ -64,7 +64,7 @@ it('invalid arguments produce an explanation, and create no files', async () => 
     expect(run(folder, '--join', 'raftpad://join/AQ')).rejects.toMatchObject(failure(64, 'Copy the whole link')),
     expect(run(folder, '--create', ' ')).rejects.toMatchObject(failure(64, 'A name must be')),
     expect(run(folder, '--create', 'Home', '--join', 'x')).rejects.toMatchObject(failure(64, 'not both')),
-    expect(run(folder, 'invite')).rejects.toMatchObject(failure(1, 'No member is running')),
+    expect(run(folder, 'invite')).rejects.toMatchObject(failure(69, 'No member is running')),
   ]);
   expect(await readdir(folder)).toEqual([]);
 });
