@@ -8,9 +8,10 @@ afterEach(() => laptops.close());
 const votersOf = (member: MemberProcess): string[] =>
   (member.status.cluster?.members ?? []).filter(({ vote }) => vote).map(({ name }) => name);
 
-it('a member that sleeps or crashes has no vote until it returns, and all members can close at the same time', async () => {
+it('under the `shrink` rule, a member that sleeps or crashes has no vote until it returns, and all members can close at the same time', async () => {
   const members = await laptops.clusterOf(['Ana', 'Bo', 'Chen'].map((name) => ({ name, awaySeconds: 1 })));
   const leader = await leaderOf(members);
+  await leader.call('setVotes', { votes: 'shrink' });
   const [other, crashed] = members.filter((member) => member !== leader) as [MemberProcess, MemberProcess];
 
   expect(await leader.call('sleep', {})).toEqual({ closing: 'resting' });

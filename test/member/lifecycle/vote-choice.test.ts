@@ -30,7 +30,7 @@ it('`--votes` only sets the policy if the cluster has none yet', async () => {
   ]);
   const path = `${await realLaptops.folder()}/notes.raftpad`;
   await ana.call('create', { clusterName: 'By a script' });
-  expect(await ruleOn(ana)).toBe('shrink');
+  expect(await ruleOn(ana)).toBe('keep');
   await ana.call('backup.save', { path });
   await ana.call('leave', {});
   await ana.call('backup.restore', { path, clusterName: 'Restored' });
