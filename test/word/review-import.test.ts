@@ -150,6 +150,37 @@ describe('an edit without Track Changes', () => {
   ])('is reported as a difference: %j', async (file, note, difference) => {
     expect(await imported(file, note)).toMatchObject({ textDiffers: true, differences: [difference] });
   });
+
+  it.each([
+    ['Take $d=2.5m$ daily.', 'Take $d = 25 m$ daily.', '$d = 25 m$', '$d=2.5m$'],
+    ['$$\nx^{23}\n$$', '$$\nx^2 3\n$$', '$x^2 3$', '$x^{23}$'],
+    ['Take $\\frac{b}{a}$.', 'Take $\\frac{a}{b}$.', '$\\frac{a}{b}$', '$\\frac{b}{a}$'],
+    ['Take it.', 'Take it$x$.', '$x$', ''],
+    [
+      'Pay [here](https://b.example/).',
+      'Pay [here](https://a.example/).',
+      '<https://a.example/>',
+      '<https://b.example/>',
+    ],
+    ['Pay here.', 'Pay [here][a].\n\n[a]: https://a.example/', '<https://a.example/>', ''],
+    ['Pay [a.example](https://b.example/)', 'Pay a.example', '', '<https://b.example/>'],
+    ['[https://a.example](https://b.example/)', '<https://a.example>', '', '<https://b.example/>'],
+    ['A^[[B](mailto:b@x.example)]', 'A^[[B](mailto:a@x.example)]', '<mailto:a@x.example>', '<mailto:b@x.example>'],
+  ])('to a formula or an address is reported: %j', async (edited, text, note, file) => {
+    const { differences } = await imported(edited, text);
+    expect(differences.map((each) => [each.note.trim(), each.file.trim()])).toEqual([[note, file]]);
+  });
+
+  it.each([
+    String.raw`$\alpha \le \sum_{i=1}^n \frac{x_i}{2}$ and $\sin x - \mathbf{ab} \text{ if } \left( y \right)$`,
+    '$$\n\\begin{aligned} a &= \\sqrt[3]{b} \\\\ c &= \\hat d \\tag{1} \\end{aligned}\n$$',
+    String.raw`Broken: $\nonsense{x}$, blank: $\,$`,
+    '[**A** b $x$](<https://example.org/a b(c)?d=ü#e>) [c](https://EXAMPLE.org) www.example.org ana@example.org',
+    '# Top\n\n[Up](#top), [[Map]], [file](file:///etc) and [![A](https://example.org/a.png)](https://example.org/b)',
+    `${table}| [a](https://example.org) | [b](https://example.org) $x$ |`,
+  ])('is not reported for the unchanged formulas and links in %j', async (note) => {
+    expect((await imported(note, note)).differences).toEqual([]);
+  });
 });
 
 describe('a comment', () => {

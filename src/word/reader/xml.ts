@@ -29,7 +29,7 @@ function elementOf({ name, attributes, children }: XmlElement): WordElement {
   };
 }
 
-const localName = (name: string): string => name.slice(name.indexOf(':') + 1);
+export const localName = (name: string): string => name.slice(name.indexOf(':') + 1);
 
 export function childAt(element: MaybeElement, ...path: readonly string[]): MaybeElement {
   return path.reduce((parent, name) => parent?.children.find((child) => child.name === name), element);

@@ -9,9 +9,12 @@ export interface NoteCharacter extends SourceRange {
   readonly text: string;
   /** The paragraph, heading, table row, code block or inline footnote. */
   readonly block: SyntaxNode;
+  /** The address of the outermost link around it. */
+  readonly address?: string | undefined;
 }
 
-const objectNodes: NodeNames = ['InlineFormula', 'BlockFormula', 'FootnoteReference', 'InlineFootnote'];
+const formulaNodes: NodeNames = ['InlineFormula', 'BlockFormula'];
+const objectNodes: NodeNames = [...formulaNodes, 'FootnoteReference', 'InlineFootnote'];
 /** An export leaves these out, or writes them as labels. */
 const omittedNodes: NodeNames = ['Comment', 'BlockId', 'CodeInfo'];
 export const rowNodes: NodeNames = ['TableHeader', 'TableRow'];
@@ -24,6 +27,8 @@ export class NoteText {
   readonly characters: NoteCharacter[] = [];
   /** The source of the link definitions. */
   readonly definitions: string[] = [];
+  /** The TeX of each formula, by its position in the source. */
+  readonly formulas = new Map<number, string>();
   readonly #shown: VisibleText;
   readonly #footnotes = new Map<number, SyntaxNode>();
   /** Maps each footnote's start position to the position of its first reference. */
@@ -103,11 +108,14 @@ export class NoteText {
   #content(parent: SyntaxNode, block: SyntaxNode, range: SourceRange = parent): NoteCharacter[] {
     const characters: NoteCharacter[] = [];
     let done = range.from;
+    let link = { to: 0, address: '' };
     const add = (text: string, { from, to }: SourceRange): void => {
       // A line break includes the indentation and the quote marks of the next line.
       const indentation = this.source[to - 1] === '\n' && kindOf(block).place === 'text';
       done = indentation ? to + this.source.slice(to, range.to).search(/[^ \t>]|$/) : to;
-      for (const unit of text.replace(/\s/g, ' ').split('')) characters.push({ text: unit, from, to: done, block });
+      const address = from < link.to ? link.address : undefined;
+      for (const unit of text.replace(/\s/g, ' ').split(''))
+        characters.push({ text: unit, from, to: done, block, address });
     };
     const addTextUpTo = (to: number): void => {
       const end = this.#shown.positionOf(to);
@@ -119,10 +127,16 @@ export class NoteText {
     for (let child = parent.firstChild; child !== null; child = child.nextSibling)
       child.cursor().iterate(({ node }) => {
         const text = this.#wholeTextOf(node);
+        const address = text === null && node.from >= link.to ? this.parsed.destinationOf(node)?.address : undefined;
+        if (address !== undefined) {
+          addTextUpTo(node.from);
+          link = { to: node.to, address };
+        }
         if (text === null) return true;
         addTextUpTo(node.from);
         add(text, node);
         this.#recordFootnote(node);
+        if (isOneOf(node.name, formulaNodes)) this.formulas.set(node.from, this.parsed.formulaOf(node));
         return false;
       });
     addTextUpTo(range.to);

@@ -3,6 +3,7 @@ import type { ReviewSummary, UntrackedDifference } from '../../api/import-export
 import { surrogateSafeLength } from '../../notes/text/unicode.ts';
 import { wordDifferences } from '../../notes/text/word-diff.ts';
 import { withoutAddedTitle } from './alignment.ts';
+import { ComparedDetails } from './details.ts';
 import type { FileText } from './file-text.ts';
 import type { NoteText } from './note-text.ts';
 import { objectPlaceholder, withoutSpaces } from './plain-text.ts';
@@ -15,11 +16,13 @@ export function untrackedEdits(
   file: FileText,
   note: NoteText,
 ): Pick<ReviewSummary, 'textDiffers' | 'differences' | 'omittedDifferences'> {
-  const inFile = mapLines(withoutAddedTitle(file, note), (line, at) => boxOf(file.tasks.get(at)) + line);
+  const details = new ComparedDetails(file);
+  const fileText = withoutAddedTitle(file, note);
+  const inFile = mapLines(fileText, (line, at) => boxOf(file.tasks.get(at)) + details.inFile(line, at + 1));
   const inNote = mapLines(note.text, (line, at) => {
     // A diagram is exported as a picture or as its source.
     if (note.isInDiagram(at) && !withoutSpaces(inFile).includes(withoutSpaces(line))) return objectPlaceholder;
-    return boxOf(note.isTickedAt(at)) + line;
+    return boxOf(note.isTickedAt(at)) + details.inNote(note, line, at + 1);
   });
   const changed = isEdit(inNote, inFile) ? wordDifferences(inNote, inFile) : [];
   const all = changed.filter(({ fromA, toA, fromB, toB }) =>
@@ -28,10 +31,10 @@ export function untrackedEdits(
   const differences = all.slice(0, maxDifferences).map(({ fromA, toA, fromB, toB }): UntrackedDifference => {
     const [prefix, suffix] = contextOf({ from: fromA, to: toA }, inNote);
     return {
-      prefix: toReadableText(prefix),
-      note: shortened(inNote.slice(fromA, toA)),
-      file: shortened(inFile.slice(fromB, toB)),
-      suffix: toReadableText(suffix),
+      prefix: shortened(details.spellOut(prefix, 'note')),
+      note: shortened(details.spellOut(inNote.slice(fromA, toA), 'note')),
+      file: shortened(details.spellOut(inFile.slice(fromB, toB), 'file')),
+      suffix: shortened(details.spellOut(suffix, 'note')),
     };
   });
   return { textDiffers: all.length > 0, differences, omittedDifferences: all.length - differences.length };

@@ -17,7 +17,7 @@ import { suggestionsAmong } from '../../notes/text/suggestions.ts';
 import type { WordLossKind } from '../types.ts';
 import type { DocumentAnnotations } from './annotations.ts';
 import { footnoteNodes, type NoteFootnotes } from './footnotes.ts';
-import { webTarget } from './links.ts';
+import { webTarget } from '../web-target.ts';
 import { hyperlink, textRuns } from './runs.ts';
 import { styleIds } from './styles.ts';
 import { SuggestedNote } from './suggested-note.ts';

@@ -1,6 +1,6 @@
 /** Writes the text of a block, with its formats, links, pictures, formulas, footnotes and comments. */
 import type { SyntaxNode } from '@lezer/common';
-import { FootnoteReferenceRun, Paragraph } from 'docx';
+import { FootnoteReferenceRun, ImportedXmlComponent, Paragraph } from 'docx';
 import { attachmentAt, imageAt, savedFileName } from '../../api/attachments/attachments.ts';
 import { shownTypeOf } from '../../api/attachments/file-kinds.ts';
 import { isFileName } from '../../markdown/captions.ts';
@@ -13,6 +13,7 @@ import { isTag, linkTextOf, type SourceRange } from '../../markdown/parsed-note.
 import { urlFragmentOf } from '../../markdown/places.ts';
 import type { VisibleText } from '../../markdown/visible-text.ts';
 import { equationOf } from './equations/equation.ts';
+import type { OfficeMath } from './equations/omml.ts';
 import type { NoteScope } from './note-scope.ts';
 import { ParagraphContent } from './paragraph-content.ts';
 import { childrenOf, type ParagraphPiece } from './pieces.ts';
@@ -203,7 +204,7 @@ export class InlineWriter {
       return { format: { style: styleIds.code } };
     }
     this.#scope.size.addElements(tex.length);
-    this.#content.addObject(equation, tex);
+    this.#content.addObject(componentOf(equation), tex);
     return replaced;
   }
 
@@ -292,4 +293,10 @@ export class InlineWriter {
     this.#content.beginLink(target);
     return { format: { style: styleIds.link }, end: () => this.#content.endLink() };
   }
+}
+
+function componentOf({ name, attributes, children }: OfficeMath): ImportedXmlComponent {
+  const component = new ImportedXmlComponent(name, attributes);
+  for (const child of children) component.push(typeof child === 'string' ? child : componentOf(child));
+  return component;
 }

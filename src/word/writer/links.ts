@@ -1,10 +1,10 @@
 import { Bookmark } from 'docx';
-import { addUrlScheme, isOpenableUrl } from '../../markdown/addresses.ts';
 import { maxTotalUrlLength } from '../../markdown/exported-parts.ts';
 import type { ParsedNote } from '../../markdown/parsed-note.ts';
 import { findLinkAnchor, linkAnchorsOf, type LinkAnchor } from '../../markdown/places.ts';
 import { titleKey, type NoteLink } from '../../notes/text/tags-and-links.ts';
 import type { WordSource } from '../types.ts';
+import { webTarget } from '../web-target.ts';
 import type { HyperlinkTarget } from './runs.ts';
 
 /** A note's outgoing links, and the link targets within it. */
@@ -59,23 +59,5 @@ export class DocumentLinks {
     const places = note === undefined ? undefined : this.#notes.get(note)?.places;
     if (note === undefined || places === undefined) return null;
     return this.targetOf(note, heading === null ? undefined : findLinkAnchor(places, heading)?.from);
-  }
-}
-
-/** Word cannot open longer URLs. */
-const longestAddress = 2_000;
-
-/**
- * Returns null if the URL is unsafe to open. Word reads a link as the field `HYPERLINK "address"`, in which a quote or
- * backslash would start a switch, so these are percent-encoded along with all other invalid characters.
- */
-export function webTarget(written: string): HyperlinkTarget | null {
-  const complete = addUrlScheme(written);
-  if (!isOpenableUrl(complete)) return null;
-  try {
-    const address = new URL(complete).href.replace(/["\\<>^`{|} ]|%(?![\da-f]{2})/gi, (sign) => encodeURI(sign));
-    return address.length > longestAddress ? null : { address };
-  } catch {
-    return null; // not a valid URL
   }
 }

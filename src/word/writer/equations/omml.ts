@@ -1,19 +1,22 @@
 /** The elements of Office Math (ECMA-376, part 1, 22.1). */
-import { ImportedXmlComponent } from 'docx';
 
 /** LibreOffice rejects files whose XML is nested more than 256 levels deep. */
 const deepestNesting = 150;
 
-export class OfficeMath extends ImportedXmlComponent {
+export class OfficeMath {
+  readonly name: string;
+  readonly children: readonly (OfficeMath | string)[];
+  readonly attributes: MathSettings | undefined;
   readonly #levels: number;
 
   /** Throws RangeError if the elements nest too deeply. */
-  constructor(name: string, children: readonly (OfficeMath | string)[], attributes?: Record<string, string | number>) {
-    super(name, attributes);
+  constructor(name: string, children: readonly (OfficeMath | string)[], attributes?: MathSettings) {
+    this.name = name;
+    this.children = children;
+    this.attributes = attributes;
     const levels = children.map((child) => (typeof child === 'string' ? 0 : child.#levels));
     this.#levels = 1 + Math.max(0, ...levels);
     if (this.#levels > deepestNesting) throw new RangeError('The equation nests too deeply.');
-    for (const child of children) this.push(child);
   }
 }
 
