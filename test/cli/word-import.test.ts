@@ -74,14 +74,11 @@ describe('raftpad import of a Word file', () => {
     expect((await shell.run('import', file)).stdout).toBe('Imported 1 note.\n  Rules.docx: imported before (Pets)\n');
   });
 
-  it('stores only the visible part of a cropped image, and warns about a shape that may cover it', async () => {
+  it('stores only the visible part of a cropped image', async () => {
     const parts = await reviewed(image, { pictures });
-    const body = parts['word/document.xml']!.replace('<a:srcRect/>', '<a:srcRect l="50000"/>').replace(
-      '</w:drawing>',
-      '$&<w:pict><v:rect/></w:pict>',
-    );
+    const body = parts['word/document.xml']!.replace('<a:srcRect/>', '<a:srcRect l="50000"/>');
     const file = await saveWordFile(at('Cropped.docx'), { ...parts, 'word/document.xml': body });
-    expect((await shell.run('import', file)).stdout).toContain('covered-images');
+    await shell.run('import', file);
     const { note } = (await shelf.call('notes.list', { named: 'Cropped' })).notes[0]!;
     const attachments = path.join((await shelf.call('notes.export', { note, path: folder })).folder, 'attachments');
     const [name] = await readdir(attachments);

@@ -4,11 +4,16 @@ import { slugOf } from '../../markdown/places.ts';
 import type { ColumnAlignment } from '../../markdown/writing/content.ts';
 import { isBlankRun, isOriginal, plainRun, textOfSpans, withTracking } from './document.ts';
 import type { ParagraphRole, Tracking, WordBlock, WordParagraph, WordRow, WordSpan, WordTable } from './document.ts';
+import { shownChildren } from './drawings.ts';
+import { shadingFill, tableFills, unknownFill, type Fill } from './fills.ts';
+import { hasArtwork, hasArtworkBehind } from './layers.ts';
 import { isMarker, isWrapper } from './markup.ts';
 import { checkbox, ParagraphLabels } from './paragraph-labels.ts';
 import { OversizedWordFileError, type WordPart } from './parts.ts';
 import { hasContent, hasVisibleParts, SpanReader, type ReadingScope, type SpanContext } from './spans.ts';
 import { childAt, findAll, isOn, plainTextOf, valueAt, type WordElement } from './xml.ts';
+
+type CellBackdrop = (column: number, isLastColumn: boolean) => Fill;
 
 export class BlockReader {
   readonly #scope: ReadingScope;
@@ -25,14 +30,14 @@ export class BlockReader {
     this.#labels = new ParagraphLabels(scope);
   }
 
-  read(container: WordElement, context: SpanContext = { tracking: {} }): WordBlock[] {
+  read(container: WordElement, context: SpanContext): WordBlock[] {
     const { tracking } = context;
     return container.children.flatMap((element, index): WordBlock[] => {
       switch (element.name) {
         case 'p':
-          return [this.#paragraph(element, context), ...this.#takeTextBoxes()];
+          return [this.#paragraph(element, context), ...this.#takeTextBoxes(element, context)];
         case 'tbl':
-          return [...altTextOf(element, container.children[index - 1]), this.#table(element, tracking)];
+          return [...altTextOf(element, container.children[index - 1]), this.#table(element, context)];
         case 'commentRangeStart':
         case 'commentRangeEnd':
         case 'r':
@@ -40,7 +45,7 @@ export class BlockReader {
         case 'oMathPara':
           return [{ type: 'paragraph', role: { type: 'paragraph' }, spans: this.#spans.read(element, context) }];
         case 'AlternateContent':
-          return element.children.slice(-1).flatMap((fallback) => this.read(fallback, context));
+          return shownChildren(element).flatMap((fallback) => this.read(fallback, context));
         case 'bookmarkStart':
           this.#bookmarks.push(element);
           return [];
@@ -55,8 +60,10 @@ export class BlockReader {
     });
   }
 
-  #takeTextBoxes(): WordBlock[] {
-    return this.#spans.textBoxes.splice(0).flatMap(({ content, tracking }) => this.read(content, { tracking }));
+  #takeTextBoxes(paragraph: WordElement, context: SpanContext): WordBlock[] {
+    const boxes = this.#spans.textBoxes.splice(0);
+    const beneath = boxes.length > 0 && hasArtwork(paragraph) ? unknownFill : context.backdrop;
+    return boxes.flatMap(({ content, tracking, fill }) => this.read(content, { tracking, backdrop: fill ?? beneath }));
   }
 
   #paragraph(element: WordElement, context: SpanContext): WordParagraph {
@@ -64,7 +71,9 @@ export class BlockReader {
     const properties = childAt(element, 'pPr');
     const markFormat = childAt(properties, 'rPr');
     const mark = withTracking(context.tracking, markFormat?.children);
-    const spans = [...this.#dropCap.splice(0), ...this.#spans.read(element, { ...context, paragraph: properties })];
+    const backdrop = hasArtworkBehind(element) ? unknownFill : context.backdrop;
+    const own = this.#spans.read(element, { ...context, paragraph: properties, backdrop });
+    const spans = [...this.#dropCap.splice(0), ...own];
     if ((childAt(properties, 'framePr')?.attributes.dropCap ?? 'none') !== 'none')
       this.#dropCap.push(...spans.splice(0));
     const paragraph: WordParagraph = { type: 'paragraph', ...this.#labels.next(element, spans, mark), ...mark };
@@ -87,9 +96,14 @@ export class BlockReader {
       this.#scope.headings.set(attributes.name ?? '', `#${slugOf(text)}`);
   }
 
-  #table(element: WordElement, tracking: Tracking): WordTable {
+  #table(element: WordElement, { tracking, backdrop }: SpanContext): WordTable {
     const elements = findAll(element, 'tr').filter((row) => !this.#isHidden(row));
-    const rows = elements.map((row) => this.#row(row, withTracking(tracking, trackedChangesOfRow(row))));
+    const fillAt = tableFills(element, this.#scope.styles);
+    const rows = elements.map((row, index) => {
+      const place = { row: index, isLastRow: index === elements.length - 1 };
+      const backdropOf: CellBackdrop = (column, isLastColumn) => fillAt({ ...place, column, isLastColumn }) ?? backdrop;
+      return this.#row(row, withTracking(tracking, trackedChangesOfRow(row)), backdropOf);
+    });
     const length = rows.reduce((most, { cells }) => Math.max(most, cells.length), 0);
     const lastCells = findAll(elements.at(-1), 'tc');
     if (findAll(element, 'tblPrChange', 'trPrChange', 'tcPrChange', 'cellIns', 'cellDel', 'cellMerge').length > 0)
@@ -105,18 +119,19 @@ export class BlockReader {
     };
   }
 
-  #row(row: WordElement, tracking: Tracking): WordRow {
+  #row(row: WordElement, tracking: Tracking, backdropOf: CellBackdrop): WordRow {
     const cells: WordSpan[][] = [];
     const skip = (count: number): void => {
       if (cells.length + count > tableLimits.columns) throw new OversizedWordFileError();
       cells.push(...Array.from({ length: count }, () => []));
     };
     skip(Number(valueAt(row, 'trPr', 'gridBefore') ?? 0));
-    for (const cell of findAll(row, 'tc')) {
+    const elements = findAll(row, 'tc');
+    for (const cell of elements) {
       const width = Number(valueAt(cell, 'tcPr', 'gridSpan') ?? 1);
       if (width > 1 || findAll(cell, 'vMerge', 'hMerge', 'tbl').length > 0) this.#scope.simplified.add('tables');
-      const cellShading = childAt(cell, 'tcPr', 'shd');
-      cells.push(this.#isHidden(cell) ? [] : flattenBlocks(this.read(cell, { tracking, cellShading })));
+      const backdrop = shadingFill(childAt(cell, 'tcPr', 'shd')) ?? backdropOf(cells.length, cell === elements.at(-1));
+      cells.push(this.#isHidden(cell) ? [] : flattenBlocks(this.read(cell, { tracking, backdrop })));
       skip(width - 1);
     }
     return { cells, ...tracking };

@@ -3,6 +3,8 @@ import { fingerprintProperty } from '../fingerprints.ts';
 import { BlockReader, flattenBlocks, withoutTrackedSplits } from './blocks.ts';
 import { bodyTextAmongHeadings } from './body-text.ts';
 import { attributionOf, textOfSpans, type WordBlock, type WordComment, type WordDocument } from './document.ts';
+import { pageFill } from './fills.ts';
+import { coveredDrawings } from './layers.ts';
 import { WordNumbering } from './numbering.ts';
 import { UnreadableWordFileError, WordParts, type WordArchive, type WordPart } from './parts.ts';
 import { hasContent, hasVisibleParts, SpanReader, type ReadingScope } from './spans.ts';
@@ -42,7 +44,6 @@ export async function readDocument(archive: WordArchive): Promise<WordDocument> 
   const { pictures, pendingPictures, simplified } = scope;
   const hasLosses = simplified.has('objects') || simplified.has('unknown-content');
   if (hasLosses && !blocks.some(showsAnything)) throw new UnreadableWordFileError();
-  if (pictures.size === 0) simplified.delete('covered-images');
   if (footnotes.length > 0 && hasOwnFootnoteMarks(body)) simplified.add('numbering');
   const margins = await parts.relatedTo(main, 'header', 'footer');
   if (margins.some((part) => part.root !== undefined && hasVisibleParts(part.root)))
@@ -63,10 +64,12 @@ function readBody(
 ) {
   const unreadFootnotes = footnotesIn(footnoteParts);
   const footnotes: WordBlock[][] = [];
+  const page = { tracking: {}, backdrop: pageFill(main.root) };
   const scope: ReadingScope = {
     styles,
     numbering: { original: new WordNumbering(numbering, styles), accepted: new WordNumbering(numbering, styles) },
     bodyText: bodyTextAmongHeadings(body, styles),
+    coveredDrawings: coveredDrawings(body),
     headings,
     pictures: new Map(),
     pendingPictures: [],
@@ -79,14 +82,14 @@ function readBody(
         return '';
       }
       unreadFootnotes.delete(key);
-      const blocks = new BlockReader(scope, found.part).read(found.element);
+      const blocks = new BlockReader(scope, found.part).read(found.element, page);
       if (inserted === undefined) return `[^${footnotes.push(withoutTrackedSplits(blocks))}]`;
       // A suggestion changes only one place, so a suggested footnote is written inline.
       const runs = flattenBlocks(blocks).flatMap((span) => (span.type === 'run' && !span.deleted ? span.run : []));
       return `^[${writeCell([{ type: 'paragraph', runs }], scope.pictures)}]`;
     },
   };
-  return { scope, footnotes, blocks: withoutTrackedSplits(new BlockReader(scope, main).read(body)) };
+  return { scope, footnotes, blocks: withoutTrackedSplits(new BlockReader(scope, main).read(body, page)) };
 }
 
 const showsAnything = (block: WordBlock): boolean =>

@@ -3,9 +3,10 @@ import type { WordSimplification } from '../../api/import-export/word-import.ts'
 import { toOpenableUrl, type Picture, type Run } from '../../markdown/writing/content.ts';
 import { isCroppable, pendingAddress, type PendingPicture } from '../pending-pictures.ts';
 import { attributionOf, isBlankRun, withTracking, type RunSpan, type Tracking, type WordSpan } from './document.ts';
-import { drawingParts, type DrawnPicture } from './drawings.ts';
+import { drawingParts, shownChildren, type DrawnPicture } from './drawings.ts';
 import { texOf } from './equations.ts';
 import { computedResult, type WordField } from './fields.ts';
+import type { Fill } from './fills.ts';
 import { isMarker, isWrapper } from './markup.ts';
 import type { WordNumbering } from './numbering.ts';
 import type { WordPart } from './parts.ts';
@@ -21,6 +22,8 @@ export interface ReadingScope {
   readonly numbering: Readonly<Record<'original' | 'accepted', WordNumbering>>;
   /** See `body-text.ts`. */
   readonly bodyText: ReadonlySet<WordElement>;
+  /** See `layers.ts`. */
+  readonly coveredDrawings: ReadonlySet<WordElement>;
   /** The link address for each bookmark in a heading. */
   readonly headings: Map<string | undefined, string>;
   readonly pictures: Map<Picture, string>;
@@ -41,13 +44,12 @@ const delimiters = ['fldChar', 'commentReference'];
 const drawingRemarks = {
   'text-box': 'text-boxes',
   object: 'objects',
-  cover: 'covered-images',
   hidden: 'hidden-text',
 } as const;
 
 export class SpanReader {
   /** The text boxes found so far. The caller removes them, and places their text after the paragraph. */
-  readonly textBoxes: { readonly content: WordElement; readonly tracking: Tracking }[] = [];
+  readonly textBoxes: { readonly content: WordElement; readonly tracking: Tracking; readonly fill: Fill }[] = [];
   readonly #scope: ReadingScope;
   readonly #relationships: WordPart['relationships'];
   /** The open fields, outermost first. A field can span several paragraphs. */
@@ -111,7 +113,7 @@ export class SpanReader {
       case 'object':
         return this.#drawing(element, context.tracking);
       case 'AlternateContent':
-        return children.slice(-1).flatMap((fallback) => this.read(fallback, context));
+        return shownChildren(element).flatMap((fallback) => this.read(fallback, context));
       default:
         if (isMarker(name)) return [];
         if (!isWrapper(name)) this.#scope.simplified.add('unknown-content');
@@ -237,19 +239,20 @@ export class SpanReader {
   #drawing(element: WordElement, tracking: Tracking): RunSpan[] {
     const { descr, alt, title } = findAll(element, 'docPr', 'shape')[0]?.attributes ?? {};
     const description = (descr ?? alt ?? title ?? '').replace(/[\s[\]]+/g, ' ').trim();
+    const isCovered = this.#scope.coveredDrawings.has(element);
     return drawingParts(element).flatMap((part) => {
-      if (part.type === 'picture') return this.#picture(part, description, tracking);
-      if (part.type === 'text-box') this.textBoxes.push({ content: part.content, tracking });
-      this.#scope.simplified.add(drawingRemarks[part.type]);
+      if (part.type === 'picture') return this.#picture({ isCovered, ...part }, description, tracking);
+      if (part.type === 'text-box') this.textBoxes.push({ content: part.content, tracking, fill: part.fill });
+      if (part.type !== 'filled') this.#scope.simplified.add(drawingRemarks[part.type]);
       return [];
     });
   }
 
-  #picture({ relationship, crop }: DrawnPicture, description: string, tracking: Tracking): RunSpan[] {
+  #picture({ relationship, crop, isCovered }: DrawnPicture, description: string, tracking: Tracking): RunSpan[] {
     const { pictures, pendingPictures, simplified } = this.#scope;
     const { path = null, target = '' } = this.#relationships.get(relationship) ?? {};
-    if (path !== null && crop !== null && !isCroppable(path)) {
-      simplified.add('cropped-images');
+    if (isCovered || (path !== null && crop !== null && !isCroppable(path))) {
+      simplified.add(isCovered ? 'covered-images' : 'cropped-images');
       return this.#text(description || '🖼', { tracking });
     }
     const picture = { description, source: path ?? target };

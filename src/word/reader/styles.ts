@@ -19,10 +19,10 @@ export class WordStyles {
     this.#byId = indexBy(findAll(root, 'style'), 'styleId');
   }
 
-  /** Returns a property from a `pPr` or an `rPr`, or else from its styles. */
+  /** Returns a property from a `pPr`, an `rPr` or a `tblPr`, or else from its styles. */
   property(properties: WordElement | undefined, ...path: readonly string[]): WordElement | undefined {
     if (properties === undefined) return undefined;
-    const inherited = this.#stylesOf(properties).map((style) => childAt(style, properties.name, ...path));
+    const inherited = this.stylesOf(properties).map((style) => childAt(style, properties.name, ...path));
     return childAt(properties, ...path) ?? inherited.find((each) => each !== undefined);
   }
 
@@ -34,7 +34,7 @@ export class WordStyles {
   ): WordElement | undefined {
     return (
       this.property(format, name) ??
-      this.#stylesOf(paragraph)
+      this.stylesOf(paragraph)
         .map((style) => childAt(style, 'rPr', name))
         .find(Boolean)
     );
@@ -42,7 +42,7 @@ export class WordStyles {
 
   /** Returns the nearest `rFonts` that names a font for Latin text. */
   fontsOf(format: WordElement | undefined, paragraph: WordElement | undefined): WordElement | undefined {
-    const inherited = [...this.#stylesOf(format), ...this.#stylesOf(paragraph)].map((style) => childAt(style, 'rPr'));
+    const inherited = [...this.stylesOf(format), ...this.stylesOf(paragraph)].map((style) => childAt(style, 'rPr'));
     return [format, ...inherited]
       .flatMap((properties) => childAt(properties, 'rFonts') ?? [])
       .find(({ attributes }) => (attributes.ascii ?? attributes.asciiTheme ?? attributes.hAnsi) !== undefined);
@@ -84,12 +84,12 @@ export class WordStyles {
 
   /** Some programs use a built-in style without defining it, so its ID counts as a name too. */
   #namesOf(properties: WordElement | undefined): string[] {
-    const names = [...this.#stylesOf(properties).map((style) => valueAt(style, 'name')), styleIdOf(properties)];
+    const names = [...this.stylesOf(properties).map((style) => valueAt(style, 'name')), styleIdOf(properties)];
     return names.flatMap((name) => name?.toLowerCase() ?? []);
   }
 
   /** Returns the style, followed by those that it is based on. */
-  #stylesOf(properties: WordElement | undefined): WordElement[] {
+  stylesOf(properties: WordElement | undefined): WordElement[] {
     const styles: WordElement[] = [];
     let style = this.#byId.get(styleIdOf(properties));
     while (style !== undefined && !styles.includes(style)) {
@@ -101,7 +101,7 @@ export class WordStyles {
 }
 
 const styleIdOf = (properties: WordElement | undefined): string | undefined =>
-  valueAt(properties, 'pStyle') ?? valueAt(properties, 'rStyle');
+  valueAt(properties, 'pStyle') ?? valueAt(properties, 'rStyle') ?? valueAt(properties, 'tblStyle');
 
 /** Whether shading is a real colour, rather than the white or grey background that text pasted from the web often has. */
 const isColoured = (fill = 'auto'): boolean => !/^(?:auto|(..)\1\1|f.f.f.)$/i.test(fill);
