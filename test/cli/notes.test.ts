@@ -84,6 +84,12 @@ describe("the CLI's note commands", () => {
     expect(await shell.output('cat', note, '--json')).toContain('\\u009b2J');
   });
 
+  it('line separators and direction overrides in a title are escaped', async () => {
+    await writeNote(shelf, 'Invoice\u202efdp\u2028x\u2067y', 'Text');
+    for (const options of [[], ['--json']])
+      expect(await shell.output('list', ...options)).toContain(String.raw`Invoice\u202efdp\u2028x\u2067y`);
+  });
+
   it('a closed pipe is not an error', async () => {
     const note = await writeNote(shelf, 'Long', 'a line\n'.repeat(100_000));
     const child = shell.start('cat', note);

@@ -1,7 +1,10 @@
 import { CommandFailure } from './failure.ts';
 
-/** Terminals interpret these characters instead of displaying them. Tabs and line breaks are harmless. */
-const controlCharacters = /(?![\t\n])\p{Cc}/gu;
+/**
+ * Terminals interpret these characters instead of displaying them: control codes other than tabs and line feeds, line
+ * and paragraph separators, and the controls that reorder text.
+ */
+const controlCharacters = /(?![\t\n])[\p{Cc}\u2028-\u202e\u2066-\u2069]/gu;
 const clearLine = '\r\x1b[K';
 const whiteOnBlack = '\x1b[97;40m';
 const usualColours = '\x1b[0m';
@@ -95,9 +98,9 @@ export class Terminal {
   }
 }
 
-/** Makes control characters visible, for example as `\x1b`. */
+/** Makes control characters visible, for example as `\x1b` or `\u202e`. */
 function harmless(text: string): string {
-  return text.replace(controlCharacters, (each) => `\\x${hexOf(each, 2)}`);
+  return text.replace(controlCharacters, (each) => (each > '\xff' ? `\\u${hexOf(each, 4)}` : `\\x${hexOf(each, 2)}`));
 }
 
 const hexOf = (character: string, digits: number): string => character.charCodeAt(0).toString(16).padStart(digits, '0');

@@ -40,7 +40,8 @@ export function firewallCommands(
  */
 function windowsLines(program: string): readonly FirewallLine[] {
   const { name, remoteAddresses } = windowsFirewallRule;
-  const quoted = `'${program.replaceAll("'", "''")}'`;
+  // PowerShell also ends a string at a curly single quotation mark.
+  const quoted = `'${program.replace(/['‘’‚‛]/g, '$&$&')}'`;
   return [
     {
       firewall: 'windows',

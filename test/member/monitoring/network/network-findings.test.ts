@@ -274,6 +274,11 @@ describe('Firewall commands', () => {
     expect(netsh?.command).toMatch(/delete rule name=all program="D:.*" & netsh .* add rule .*program="D:/);
   });
 
+  test('escape every quotation mark that would end a PowerShell string', () => {
+    const [powershell] = firewallCommands([47101], 'windows', 'D:/Ana’s ‘a‚b‛/Raftpad.exe');
+    expect(powershell?.command).toContain("-Program 'D:/Ana’’s ‘‘a‚‚b‛‛/Raftpad.exe' -RemoteAddress");
+  });
+
   test('allow private networks and VPNs on Windows', () => {
     const scope = 'LocalSubnet,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,100.64.0.0/10,fc00::/7';
     const [powershell, netsh] = firewallCommands([47101], 'windows', 'Raftpad.exe');
