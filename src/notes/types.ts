@@ -292,7 +292,13 @@ export type Command =
     }
   /** Reserves an invite for `newcomer`. */
   | { readonly type: 'claim-invite'; readonly invite: string; readonly newcomer: string }
-  | { readonly type: 'end-invite'; readonly invite: string; readonly how: 'revoked' | 'expired' }
+  | {
+      readonly type: 'end-invite';
+      readonly invite: string;
+      readonly how: 'revoked' | 'expired';
+      /** From feature level 8: describes an invite of another epoch, so that its end is recorded even if it is unknown here. */
+      readonly carried?: { readonly publicKey: Uint8Array; readonly inviter: string; readonly durationMs: number };
+    }
   /** From feature level 6: undoes a revocation caused by repairing the inviter. */
   | { readonly type: 'reopen-invite'; readonly invite: string };
 

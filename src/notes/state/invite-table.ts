@@ -2,7 +2,7 @@ import { Hasher } from '../encoding/hash128.ts';
 import type { Hash128 } from '../encoding/hash128.ts';
 import type { LevelRules } from '../feature-levels.ts';
 import { limits } from '../types.ts';
-import type { NoEffectReason } from '../types.ts';
+import type { Command, NoEffectReason } from '../types.ts';
 
 /** An invite of the cluster, without the secret. See docs/development/protocol.md. */
 export interface Invite {
@@ -54,7 +54,8 @@ export class InviteTable {
     const isFull = all.length >= limits.invites;
     const oldestEnded = all.find((each) => !isOpen(each));
     const own = all.filter((each) => isOpen(each) && each.inviter === invite.inviter);
-    if (own.length >= limits.openInvites || (isFull && oldestEnded === undefined)) return 'too-many';
+    const exceedsQuota = isOpen(invite) && own.length >= limits.openInvites;
+    if (exceedsQuota || (isFull && oldestEnded === undefined)) return 'too-many';
     const refusal = this.restore(invite);
     if (refusal !== null) return refusal;
     if (isFull && oldestEnded !== undefined) this.#invites.delete(oldestEnded.id);
@@ -84,8 +85,11 @@ export class InviteTable {
     return null;
   }
 
-  end(id: string, how: 'revoked' | 'expired', member: string, rules: LevelRules): NoEffectReason | null {
+  end(command: Extract<Command, { type: 'end-invite' }>, member: string, rules: LevelRules): NoEffectReason | null {
+    const { invite: id, how, carried } = command;
     const invite = this.#invites.get(id);
+    if (invite === undefined && carried !== undefined && rules.endsUnknownInvites)
+      return this.add({ ...carried, id, state: { type: how, member } });
     if (invite === undefined) return 'unknown-invite';
     if (invite.state.type === 'used') return 'invite-used';
     if (rules.reopensInvites ? isOpenOrReopenable(invite) : isOpen(invite)) this.#set(invite, { type: how, member });

@@ -1749,11 +1749,22 @@ export declare namespace raftpad {
     interface EndInvite {
         invite?: Uint8Array;
         isExpired?: boolean;
+        carried?: raftpad.CarriedInvite;
     }
     namespace EndInvite {
         const codec: () => Codec<EndInvite>;
         function encode(obj: Partial<EndInvite>): Uint8Array;
         function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<EndInvite>): EndInvite;
+    }
+    interface CarriedInvite {
+        publicKey?: Uint8Array;
+        inviter?: string;
+        durationMs?: number;
+    }
+    namespace CarriedInvite {
+        const codec: () => Codec<CarriedInvite>;
+        function encode(obj: Partial<CarriedInvite>): Uint8Array;
+        function decode(buf: Uint8Array | Uint8ArrayList, opts?: DecodeOptions<CarriedInvite>): CarriedInvite;
     }
     interface ReopenInvite {
         invite?: Uint8Array;

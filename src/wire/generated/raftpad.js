@@ -11328,6 +11328,10 @@ export var raftpad;
                         w.uint32(16);
                         w.bool(obj.isExpired);
                     }
+                    if (obj.carried != null) {
+                        w.uint32(26);
+                        raftpad.CarriedInvite.codec().encode(obj.carried, w);
+                    }
                     if (opts.lengthDelimited !== false) {
                         w.ldelim();
                     }
@@ -11343,6 +11347,12 @@ export var raftpad;
                             }
                             case 2: {
                                 obj.isExpired = reader.bool();
+                                break;
+                            }
+                            case 3: {
+                                obj.carried = raftpad.CarriedInvite.codec().decode(reader, reader.uint32(), {
+                                    limits: opts.limits?.carried
+                                });
                                 break;
                             }
                             default: {
@@ -11365,6 +11375,68 @@ export var raftpad;
         }
         EndInvite.decode = decode;
     })(EndInvite = raftpad.EndInvite || (raftpad.EndInvite = {}));
+    let CarriedInvite;
+    (function (CarriedInvite) {
+        let _codec;
+        CarriedInvite.codec = () => {
+            if (_codec == null) {
+                _codec = message((obj, w, opts = {}) => {
+                    if (opts.lengthDelimited !== false) {
+                        w.fork();
+                    }
+                    if (obj.publicKey != null) {
+                        w.uint32(10);
+                        w.bytes(obj.publicKey);
+                    }
+                    if (obj.inviter != null) {
+                        w.uint32(18);
+                        w.string(obj.inviter);
+                    }
+                    if (obj.durationMs != null) {
+                        w.uint32(24);
+                        w.uint64Number(obj.durationMs);
+                    }
+                    if (opts.lengthDelimited !== false) {
+                        w.ldelim();
+                    }
+                }, (reader, length, opts = {}) => {
+                    const obj = {};
+                    const end = length == null ? reader.len : reader.pos + length;
+                    while (reader.pos < end) {
+                        const tag = reader.uint32();
+                        switch (tag >>> 3) {
+                            case 1: {
+                                obj.publicKey = reader.bytes();
+                                break;
+                            }
+                            case 2: {
+                                obj.inviter = reader.string();
+                                break;
+                            }
+                            case 3: {
+                                obj.durationMs = reader.uint64Number();
+                                break;
+                            }
+                            default: {
+                                reader.skipType(tag & 7);
+                                break;
+                            }
+                        }
+                    }
+                    return obj;
+                });
+            }
+            return _codec;
+        };
+        function encode(obj) {
+            return encodeMessage(obj, CarriedInvite.codec());
+        }
+        CarriedInvite.encode = encode;
+        function decode(buf, opts) {
+            return decodeMessage(buf, CarriedInvite.codec(), opts);
+        }
+        CarriedInvite.decode = decode;
+    })(CarriedInvite = raftpad.CarriedInvite || (raftpad.CarriedInvite = {}));
     let ReopenInvite;
     (function (ReopenInvite) {
         let _codec;

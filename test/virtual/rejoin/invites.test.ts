@@ -1,6 +1,5 @@
 import { expect, it, vi } from 'vitest';
 import type { Params } from '../../../src/api/contract.ts';
-import { revokeThroughChen } from './relayed-revocation.ts';
 import { membersOn, notesOn, SplitGroup } from './split-group.ts';
 
 /** Chen creates an invite, and then recovers alone while the others keep their majority. */
@@ -15,6 +14,19 @@ async function hotel(params: Params<'createInvite'> = {}) {
     await group.rejoin(chen);
   };
   return { group, invite, link, comeHome, state: () => notesOn(ana).invite(invite)?.state.type };
+}
+
+/** Chen and Eva each continue alone. Eva revokes the invite and rejoins Chen, who then rejoins the team without her. */
+async function revokeThroughChen(group: SplitGroup, invite: string): Promise<void> {
+  const [, , chen, , eva] = group.laptops;
+  await group.arrange('ABD');
+  await group.recover(chen);
+  await group.recover(eva);
+  await group.call(eva, 'revokeInvite', { invite });
+  await group.arrange('ABD', 'CE');
+  await group.rejoin(eva);
+  await group.arrange('ABCD');
+  await group.rejoin(chen);
 }
 
 /** Runs `action` after the team has removed the traveller, and before it adds him again. */
@@ -110,6 +122,20 @@ it.each(['her own', 'Bo’s'])(
     const [ana, bo, , , eva] = group.laptops;
     const { invite } = await group.call(whose === 'her own' ? eva : bo, 'createInvite', {});
     await group.office.gather();
+    await revokeThroughChen(group, invite);
+    expect(notesOn(ana).invite(invite)?.state.type).toBe('revoked');
+  },
+);
+
+it.each(['Eva', 'Bo'])(
+  'a revocation of %s’s invite reaches the team through a side that never had it',
+  async (name) => {
+    const group = await SplitGroup.open({ laptops: 5 });
+    const [ana, bo, , , eva] = group.laptops;
+    await group.arrange('ABDE');
+    await group.lead(ana);
+    const { invite } = await group.call(name === 'Eva' ? eva : bo, 'createInvite', {});
+    await group.arrange('ABDE');
     await revokeThroughChen(group, invite);
     expect(notesOn(ana).invite(invite)?.state.type).toBe('revoked');
   },

@@ -1,8 +1,7 @@
 /** Reproduces the rejoin bugs in docs/reference/known-issues.md. See test/virtual/known-issues.test.ts. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { untilPurgeArrives } from './purge-before-rescue.ts';
-import { revokeThroughChen } from './relayed-revocation.ts';
-import { notesOn, SplitGroup, textsOn } from './split-group.ts';
+import { SplitGroup, textsOn } from './split-group.ts';
 
 describe('a known issue', () => {
   let texts: string[];
@@ -56,21 +55,5 @@ describe('a known issue of interrupted rescues', () => {
   });
   it.fails('a laptop that is cut off between the purge and the rescue does not create a second note', () =>
     expect(texts).toEqual(['Friday\n\nTrain\n']),
-  );
-});
-
-describe('a known issue of invites', () => {
-  let state: string | undefined;
-  beforeEach(async () => {
-    const group = await SplitGroup.open({ laptops: 5 });
-    const [ana, , , , eva] = group.laptops;
-    await group.arrange('ABDE');
-    await group.lead(ana);
-    const { invite } = await group.call(eva, 'createInvite', {});
-    await revokeThroughChen(group, invite);
-    state = notesOn(ana).invite(invite)?.state.type;
-  });
-  it.fails('a revocation reaches the team through a side that never had the invite', () =>
-    expect(state).toBe('revoked'),
   );
 });

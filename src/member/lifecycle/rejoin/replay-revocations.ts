@@ -33,7 +33,8 @@ export async function replayRevocations(abandoned: AbandonedEpoch, cluster: Clus
   const proposed = revoked.filter(needsConfirmation);
   const expelled = revoked.filter((laptop) => !proposed.includes(laptop));
   if (expelled.length > 0) await cluster.expel(expelled, stepTimeoutMs);
-  for (const { id } of invitesToRevoke(abandoned, notes)) await invitations.revoke(id, stepTimeoutMs);
+  for (const invite of [...invitesToRevoke(abandoned, notes), ...unknownEndedInvites(abandoned, notes)])
+    await invitations.carryRevocation(invite, stepTimeoutMs);
   if (revoked.length > 0) await rejoins.carried(abandoned.epoch, revoked, proposed);
   await waitUntil(cluster.parts, () => !rejoins.awaitsDecision(abandoned.epoch));
 }
@@ -65,6 +66,17 @@ function invitesToRevoke(abandoned: AbandonedEpoch, surviving: NotesState): Invi
     .invites()
     .filter((invite) => isOpen(invite) || isRevokedAutomatically(invite))
     .filter((invite) => wasEnded(abandoned.notes.invite(invite.id), abandoned));
+}
+
+/**
+ * Returns the ended invites that the surviving side has never had. They may still be open in a third epoch, which that
+ * side may rejoin in turn. An expired invite needs no record, because it expires in every epoch.
+ */
+function unknownEndedInvites(abandoned: AbandonedEpoch, surviving: NotesState): Invite[] {
+  return abandoned.notes
+    .invites()
+    .filter(({ id }) => (surviving.invite(id) ?? abandoned.base?.invite(id) ?? null) === null)
+    .filter((invite) => invite.state.type !== 'expired' && wasEnded(invite, abandoned));
 }
 
 function uncarriedRemovals(abandoned: AbandonedEpoch, cluster: Cluster): MemberId[] {

@@ -167,7 +167,7 @@ const rejoin: readonly MemberMutation[] = [
   {
     name: 'A rejoin reopens revoked invites',
     file: 'member/lifecycle/rejoin/replay-revocations.ts',
-    snippet: 'await invitations.revoke(id, stepTimeoutMs);',
+    snippet: 'await invitations.carryRevocation(invite, stepTimeoutMs);',
     replacement: ';',
     foundBy: { test: 'test/virtual/rejoin/access.test.ts', title: 'revoked stays revoked' },
   },
