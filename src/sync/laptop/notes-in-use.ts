@@ -4,7 +4,14 @@ import { remoteClientId } from '../session/local-document.ts';
 import { brokenDrafts } from '../session/broken-drafts.ts';
 import { NoteSession } from '../session/note-session.ts';
 import { savedSession, savedSessions, type OutboxEntries } from '../session/outbox-records.ts';
-import { savedText, savedTitle, soleSentEdit, unsentText, type LostEdits } from '../session/saved-session.ts';
+import {
+  savedEditsCancelOut,
+  savedText,
+  savedTitle,
+  soleSentEdit,
+  unsentText,
+  type LostEdits,
+} from '../session/saved-session.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import type { NoteDocument } from '../../notes/state/notebook.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
@@ -334,8 +341,10 @@ export class NotesInUse {
    */
   #rescueSaved(note: NoteId, saved: unknown): void {
     const text = savedText(saved) ?? unsentText(saved);
-    const wasCommitted = tombstoneCoversEdit(this.#parts.notes.tombstone(note), soleSentEdit(saved));
-    if (text !== null && !wasCommitted) this.#rescue(note, savedTitle(saved) ?? '', text, saved);
+    const tombstone = this.#parts.notes.tombstone(note);
+    const hasNews =
+      !tombstoneCoversEdit(tombstone, soleSentEdit(saved)) && !savedEditsCancelOut(saved, tombstone.clock);
+    if (text !== null && hasNews) this.#rescue(note, savedTitle(saved) ?? '', text, saved);
     this.#parts.outbox.forget(note);
   }
 

@@ -130,6 +130,11 @@ export class NoteSession {
     return this.changedAtMs !== null && this.waitingCount > 0 && !this.isDeleted && !this.isOnlyRetagged;
   }
 
+  /** True if an uncommitted change cannot be seen in the text: a restore from the bin, or a closed thread. */
+  get hasChangesBesideText(): boolean {
+    return this.#state.waiting.has('restore-note') || this.threadChanges.length > 0;
+  }
+
   /** True if all uncommitted edits rename or remove tags. */
   get isOnlyRetagged(): boolean {
     return this.draft !== null && !this.hasWaitingText && hasOnlyMechanicalEdits(this.draft.version);

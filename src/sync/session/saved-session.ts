@@ -1,6 +1,7 @@
 /** Reads the result of `NoteSession.toSave` after a restart. */
 import { ChangeSet, Text } from '@codemirror/state';
-import { covers } from '../../notes/stamps/version-vector.ts';
+import { cancelsOutAfter } from '../../notes/stamps/cancelled-edits.ts';
+import { covers, type VersionVector } from '../../notes/stamps/version-vector.ts';
 import type { EditRef } from '../../notes/stamps/lines.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { AcceptedEdit, EditorId, NoEffectReason, NoteId } from '../../notes/types.ts';
@@ -141,6 +142,16 @@ export function savedText(saved: unknown): string | null {
 export function savedTitle(saved: unknown): string | null {
   const draft = savedDraft(saved);
   return draft?.waiting.title ?? draft?.version.title.text ?? PendingCommands.restore(saved)?.title ?? null;
+}
+
+/** Whether the saved edits leave the note as it was after the steps in `seen`. */
+export function savedEditsCancelOut(saved: unknown, seen: VersionVector): boolean {
+  const waiting = PendingCommands.restore(saved);
+  if (waiting === null || waiting.has('create-note') || waiting.has('restore-note') || waiting.threadChanges.length > 0)
+    return false;
+  const draft = savedDraft(saved);
+  if (draft !== null) return draft.waiting.isEmpty && cancelsOutAfter(seen, draft.version);
+  return waiting.title === null && waiting.changes()?.empty === true;
 }
 
 /** Returns the edit in flight, if no other change is saved. */

@@ -33,6 +33,8 @@ export interface AbandonedEpoch extends ArchivedCluster, EpochLog {
   readonly commonIndex: number;
   /** The state at `commonIndex`, if either side still has it. */
   readonly base: NotesState | null;
+  /** The surviving side's copy of `base`, which still has the notes that this side has erased. Null if it is gone or not needed. */
+  readonly survivingBase: NotesState | null;
   /** The log writer of the common epoch, if known. */
   readonly commonWriter: Writer | null;
   /** The state after the entries that only this side's recovery is known to have committed, if there are any. */
@@ -95,6 +97,11 @@ export async function readAbandonedEpoch(
   const ofCommonEpoch = commonEpoch === epoch ? notes : commonEpoch === theirs.epoch ? surviving.notes : base;
   const hasDisputed = fork !== null && undisputedIndex(fork.own, commonIndex) < fork.own.last;
   const afterDisputed = hasDisputed ? await ownAt(fork.own.last) : null;
+  // If this side has received later changes, a return to the text at the fork is news to it.
+  const needsSurvivingBase =
+    commonIndex > 0 &&
+    mergedPart(theirs, notes) <= commonIndex &&
+    notes.purgedNotes().some((note) => surviving.notes.clock(note) !== null);
   return {
     ...own,
     folder,
@@ -104,6 +111,7 @@ export async function readAbandonedEpoch(
     fork,
     commonIndex,
     base,
+    survivingBase: needsSurvivingBase ? await theirsAt(commonIndex) : null,
     commonWriter: ofCommonEpoch?.logWriter ?? null,
     afterDisputed,
     sequencesBeforeMerge:

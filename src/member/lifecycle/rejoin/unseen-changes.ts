@@ -2,9 +2,11 @@
  * Decides whether the other epoch changed a permanently deleted note without its deleter's knowledge. If in doubt, we
  * assume so.
  */
+import type { Text } from '@codemirror/state';
 import { rulesOf } from '../../../notes/feature-levels.ts';
 import { covers, hasSeen, type VersionVector } from '../../../notes/stamps/version-vector.ts';
 import type { StampedNote } from '../../../notes/stamps/stamped-note.ts';
+import type { NoteDocument } from '../../../notes/state/notebook.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import {
   blankTombstone,
@@ -30,6 +32,9 @@ export function hasUnseenAbandonedChange(
   const knownIndex = abandoned.delivered.index;
   const isLogKnown = lastUserEditIndex(abandoned.notes, note) <= knownIndex;
   if (isLogKnown && !session.hasOwnChanges) return false;
+  const title = session.title ?? documentIn(abandoned.notes, note)?.title;
+  const isAsKnown = readsAs(documentIn(abandoned.delivered.notes, note), { title, text: session.text });
+  if (isAsKnown && !session.hasChangesBesideText) return false;
   const known = logClock(abandoned, knownIndex);
   if (drafts === null || known === null) return true;
   const tombstone = mergeTombstones(surviving.tombstone(note), { clock: known, lastEdits: [] });
@@ -46,6 +51,7 @@ export function hasUnseenAbandonedChange(
  */
 export function hasUnseenSurvivingChange(note: NoteId, abandoned: AbandonedEpoch, surviving: NotesState): boolean {
   if (lastUserEditIndex(surviving, note) <= abandoned.commonIndex) return false;
+  if (readsAs(documentIn(abandoned.survivingBase, note), documentIn(surviving, note))) return false;
   const [version, tombstone] = [surviving.stamped(note), translateTombstone(note, abandoned)];
   if (version === null || !tombstoneCoversVersion(tombstone, version)) return true;
   // A link update restamps a line but keeps its edit name, which then proves nothing.
@@ -165,6 +171,14 @@ function hasEditAfter(tombstone: Tombstone, note: NoteId, surviving: NotesState,
     if (base !== null && surviving.lastAccepted(note, editor) > base.lastAccepted(note, editor)) return true;
     return !tombstone.lastEdits.some((seen) => seen.editor === editor && seen.atMs >= atMs);
   });
+}
+
+const documentIn = (notes: NotesState | null, note: NoteId): NoteDocument | null =>
+  notes?.document(note) ?? notes?.deletedDocument(note) ?? null;
+
+/** Whether the edits between two versions of a note cancel out. */
+function readsAs(earlier: NoteDocument | null, later: { title: string | undefined; text: Text } | null): boolean {
+  return earlier !== null && later !== null && earlier.title === later.title && earlier.text.eq(later.text);
 }
 
 function changesIn(notes: NotesState | null, note: NoteId): Tombstone {
