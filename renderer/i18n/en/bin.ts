@@ -52,15 +52,17 @@ export const binEn = {
   },
   backups: 'Backups keep an erased note until newer ones replace them.',
   copies:
-    'Copies can also remain in exports, the app’s cache, archived notes, recovered text and files set aside by a repair or update, on removed laptops, and in a colleague’s unsent edits.',
+    'Copies can also remain in exports, the app’s cache, recovered text, damaged files and files set aside by an update, on removed laptops, and in a colleague’s unsent edits.',
   privateCopies:
-    'Copies can also remain in exports, the app’s cache, archived notes, recovered text and files set aside by a repair or update.',
+    'Copies can also remain in exports, the app’s cache, recovered text, damaged files and files set aside by an update.',
   forMe: {
-    title: 'Deleted by others',
+    title: 'Deleted notes',
     deleted: (name: string, title: string): string => `${name} deleted “${title}”`,
     moved: (name: string, title: string): string => `${name} moved “${title}” out of the group`,
     erased: (name: string, erased: number): string =>
       `${name} permanently erased ${erased === 1 ? 'a note' : notes(erased)} that you wrote in`,
+    rescued: (title: string): string =>
+      `You erased “${title}”, but it is back as a new note because someone had changed it`,
     dismiss: 'Dismiss',
     dismissAll: 'Dismiss all',
   },

@@ -48,13 +48,14 @@ export const binZhCN: typeof binEn = {
   },
   backups: '备份中仍会保留已清除的笔记，直到被更新的备份取代。',
   copies:
-    '以下位置也可能留有副本：导出的文件、应用缓存、归档笔记、找回的文字、修复或更新时留存的文件、已移除的电脑，以及同事尚未发送的修改。',
-  privateCopies: '导出的文件、应用缓存、归档笔记、找回的文字，以及修复或更新时留存的文件中也可能留有副本。',
+    '以下位置也可能留有副本：导出的文件、应用缓存、找回的文字、损坏的文件、更新时留存的文件、已移除的电脑，以及同事尚未发送的修改。',
+  privateCopies: '导出的文件、应用缓存、找回的文字、损坏的文件，以及更新时留存的文件中也可能留有副本。',
   forMe: {
-    title: '被他人删除的笔记',
+    title: '被删除的笔记',
     deleted: (name, title) => `${name} 删除了“${title}”`,
     moved: (name, title) => `${name} 把“${title}”移出了小组`,
     erased: (name, erased) => `${name} 永久清除了你参与撰写的 ${notes(erased)}`,
+    rescued: (title) => `你清除了“${title}”，但有人修改过它，所以它已另存为新笔记`,
     dismiss: '忽略',
     dismissAll: '全部忽略',
   },

@@ -138,7 +138,7 @@ export class ForMeState {
   }
 
   async dismiss(line: InGroup<InboxDeletion> | 'all'): Promise<void> {
-    const chosen = line === 'all' ? {} : { notes: 'note' in line ? [line.note] : [...line.notes] };
+    const chosen = line === 'all' ? {} : { notes: 'notes' in line ? [...line.notes] : [line.note] };
     const hasAny = (folder: GroupFolder): boolean => (lastAnswers.get(folder)?.lists.deletions.total ?? 0) > 0;
     for (const folder of line === 'all' ? this.#folders.filter(hasAny) : [line.folder]) {
       await this.#memberOf(folder).call('inbox.dismiss', chosen);

@@ -94,11 +94,13 @@ export interface InboxMention extends AddressedLine, InboxLine {
   readonly mention: string;
 }
 
-/** What someone else did to notes that the user has written in. `origin` says who and when. */
+/** What someone else did to notes that the user has written in or erased. `origin` says who and when. */
 export type InboxDeletion = InboxLine &
   (
     | /** The note is in the bin. A `moved` one continues in another group. */
       { readonly type: 'deleted' | 'moved'; readonly note: string; readonly title: string }
       /** All notes that one member has erased. Their titles are gone too. */
     | { readonly type: 'erased'; readonly notes: readonly string[] }
+    /** The user erased the one note in `notes`. Someone had changes that the user never saw, so it continues as `note`, and `origin` is its last change. */
+    | { readonly type: 'rescued'; readonly notes: readonly string[]; readonly note: string; readonly title: string }
   );

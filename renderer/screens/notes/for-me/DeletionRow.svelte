@@ -1,4 +1,4 @@
-<!-- A note of the user's that someone else has deleted or moved, or all those that one person has erased. -->
+<!-- A note of the user's that someone else has deleted or moved, all those that one person has erased, or one that the user has erased and someone has rescued. -->
 <script lang="ts">
   import type { HTMLLiAttributes } from 'svelte/elements';
   import type { InboxDeletion } from '../../../../src/api/contract.ts';
@@ -17,16 +17,17 @@
   const app = useApp();
   const t = $derived(i18n.messages.bin);
   const { by, atMs } = $derived(line.origin);
-  const text = $derived(
-    line.type === 'erased'
-      ? t.forMe.erased(by ?? '?', line.notes.length)
-      : t.forMe[line.type](by ?? '?', line.title || i18n.messages.notes.untitled),
-  );
+  const text = $derived.by(() => {
+    if (line.type === 'erased') return t.forMe.erased(by ?? '?', line.notes.length);
+    const title = line.title || i18n.messages.notes.untitled;
+    return line.type === 'rescued' ? t.forMe.rescued(title) : t.forMe[line.type](by ?? '?', title);
+  });
 
   /** Both need the note's own group, because restoring may share the note with its visitors. */
   function open(type: 'preview' | 'restore'): void {
     if (line.type === 'erased') return;
-    const arrival = { type, note: line.note };
+    const { note } = line;
+    const arrival = line.type === 'rescued' ? { type: 'note' as const, note, place: [] } : { type, note };
     if (line.folder === app.groups.shown) app.groups.arrival = arrival;
     else void app.closing.switchTo(line.folder, arrival);
   }
@@ -48,7 +49,7 @@
   {/snippet}
   {#snippet action()}
     <div>
-      {#if line.type !== 'erased'}
+      {#if line.type === 'deleted' || line.type === 'moved'}
         <button type="button" class="button soft" data-testid="restore-deleted" onclick={() => open('restore')}
           >{t.restore}</button
         >

@@ -66,7 +66,7 @@
   const doubtKey = (line: InGroup<DoubtLine | TwoVersionsLine>): string =>
     `${line.folder} ${line.note} ${'doubt' in line ? line.doubt : line.line}`;
   const deletionKey = (line: InGroup<InboxDeletion>): string =>
-    `${line.folder} ${'note' in line ? line.note : line.notes[0]}`;
+    `${line.folder} ${'notes' in line ? line.notes[0] : line.note}`;
   const mentionKey = ({ key }: MentionRow): string => key;
 
   /** Shows the user's own change immediately, even though the pointer is holding the list still. */

@@ -2,6 +2,7 @@ import type { InboxDeletion, LineOrigin } from '../../../api/notes/inbox.ts';
 import { movedFlag } from '../../../notes/state/bin.ts';
 import type { NotesState } from '../../../notes/state/state-machine.ts';
 import type { Erasure } from '../../../notes/state/tombstone.ts';
+import { parseAuthorId } from '../../../notes/text/author-ids.ts';
 import type { DeletedNote, NoteId } from '../../../notes/types.ts';
 import { asMemberId, type MemberId } from '../../../raft/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
@@ -14,6 +15,7 @@ import type { ClusterIdentity, MemberDirectory } from '../membership/peers/membe
 import type { TrustedPeers } from '../membership/peers/trusted-peers.ts';
 import type { ChangeTimes } from './change-times.ts';
 import { sliceMs } from './local-texts.ts';
+import { RescuedNotes } from './rescued-notes.ts';
 import type { SeenDeletions } from './seen-deletions.ts';
 
 export interface DeletionWatcherOptions {
@@ -23,7 +25,15 @@ export interface DeletionWatcherOptions {
   readonly identity: Pick<ClusterIdentity, 'introduction'>;
   readonly notes: Pick<
     NotesState,
-    'authorsOf' | 'deletedIndex' | 'deletedNotes' | 'isPurged' | 'purgedNotes' | 'tombstone'
+    | 'authorsOf'
+    | 'deletedIndex'
+    | 'deletedNotes'
+    | 'document'
+    | 'isPurged'
+    | 'members'
+    | 'purgedNotes'
+    | 'summary'
+    | 'tombstone'
   >;
   readonly documents: Pick<Documents, 'isRestored' | 'isArriving'>;
   readonly seenDeletions: SeenDeletions;
@@ -34,15 +44,22 @@ export interface DeletionWatcherOptions {
 }
 
 /**
- * Tells the user when someone else deletes or erases a note that they have written in. It reads the bin and the
- * tombstones instead of following commands, so a snapshot, a restart or a rejoin cannot make it miss one.
+ * Tells the user when someone else deletes or erases a note that they have written in, or rescues one that they have
+ * erased. It reads the bin and the tombstones instead of following commands, so a snapshot, a restart or a rejoin cannot
+ * make it miss one.
  */
 export class DeletionWatcher {
   readonly #options: DeletionWatcherOptions;
   readonly #looks = new SerialQueue();
+  readonly #rescued: RescuedNotes;
 
   constructor(options: DeletionWatcherOptions) {
     this.#options = options;
+    this.#rescued = new RescuedNotes(options.self, options.notes);
+  }
+
+  notesChanged(notes: readonly NoteId[]): void {
+    if (notes.some((note) => this.#rescued.isRescue(note))) void this.look();
   }
 
   /** Resolves when `SeenDeletions` is up to date. */
@@ -71,15 +88,29 @@ export class DeletionWatcher {
       earlier.notes.push(note);
       byEraser.set(by, { ...earlier, isNew: earlier.isNew || isNew(seen.readAtMs), origin: this.#origin(by, atMs) });
     }
-    return [...deleted, ...Array.from(byEraser.values(), (line) => ({ type: 'erased', ...line }) as const)];
+    const erased = Array.from(byEraser.values(), (line) => ({ type: 'erased', ...line }) as const);
+    const rescued = [...this.#rescued.all()].flatMap(([former, note]): InboxDeletion[] => {
+      const [seen, summary] = [seenDeletions.get(former, null), notes.summary(note)];
+      if (seen?.isInInbox !== true || summary === null) return [];
+      const origin = this.#origin(parseAuthorId(summary.changedBy).editor, summary.changedAtMs);
+      return [{ type: 'rescued', notes: [former], note, title: summary.title, isNew: isNew(seen.readAtMs), origin }];
+    });
+    return [...deleted, ...erased, ...rescued];
   }
 
   *#recordChanges(): Generator<void, void> {
-    const { notes, seenDeletions } = this.#options;
+    const { self, notes, seenDeletions } = this.#options;
     seenDeletions.forget(({ note, index }) =>
       index === null ? !notes.isPurged(note) : notes.deletedIndex(note) !== index,
     );
-    for (const [note] of this.#erasuresOfOwnNotes())
+    yield* this.#rescued.update();
+    const rescued = this.#rescued.all();
+    const isOwnErasure = (note: NoteId): boolean => notes.tombstone(note).erasure?.by === self;
+    // The rescued note may have been deleted again before the user saw it.
+    seenDeletions.forget(
+      ({ note, index, isInInbox }) => index === null && isInInbox && isOwnErasure(note) && !rescued.has(note),
+    );
+    for (const [note] of [...this.#erasuresOfOwnNotes(), ...rescued])
       if (seenDeletions.get(note, null) === undefined) seenDeletions.add({ note, index: null, isInInbox: true });
     const binned = notes.deletedNotes().map((deleted) => ({ deleted, index: notes.deletedIndex(deleted.note) }));
     for (const { deleted, index } of binned.reverse()) {

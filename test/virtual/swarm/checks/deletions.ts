@@ -1,4 +1,6 @@
-/** Checks that nobody's writing is deleted or erased without their being told. */
+/** Checks that nobody's writing is deleted or erased without their being told, and that an eraser learns of a rescue. */
+import { derivedNoteId } from '../../../../src/member/cluster/editing/notes-driver.ts';
+import { heldNoteId } from '../../../../src/member/cluster/sharing/held-notes.ts';
 import type { Item } from '../model/ledger.ts';
 import { partsOf } from '../model/member-state.ts';
 import { shortNoteId } from '../model/words.ts';
@@ -6,13 +8,13 @@ import type { World } from '../model/world.ts';
 import { describeItem, type Outcome } from './outcome.ts';
 
 /** Must run before `checkText`, because it marks the words that an erasure was allowed to destroy. */
-export async function checkDeletions(world: World, { bin, binned, reader }: Outcome): Promise<void> {
+export async function checkDeletions(world: World, { notes, bin, binned, reader }: Outcome): Promise<void> {
   const { ledger } = world;
   const state = partsOf(reader).notes;
   for (const laptop of world.group.filter((each) => !ledger.departures.has(each))) {
     const { self } = laptop.member;
     const { lines } = (await laptop.call('inbox.list', {})).deletions;
-    const listed = lines.flatMap((line) => ('note' in line ? line.note : line.notes));
+    const listed = lines.flatMap((line) => ('notes' in line ? line.notes : line.note));
     const isTold = (note: string): boolean => listed.includes(note) || ledger.dismissals.has(`${laptop.name} ${note}`);
     const isOwnIn = (note: string) => (item: Item) => item.written.by === laptop && item.written.note === note;
 
@@ -27,6 +29,11 @@ export async function checkDeletions(world: World, { bin, binned, reader }: Outc
       const hasErasedIt = ledger.erasures.some((each) => each.note === note && each.by === laptop);
       if (item !== undefined && state.isPurged(note) && ledger.isBinding(attempt) && !hasErasedIt && !isTold(note))
         world.fail('erased untold', describeItem(item));
+    }
+    for (const { note } of notes) {
+      const former = state.purgedNotes().find((each) => [derivedNoteId(each), heldNoteId(each)].includes(note));
+      if (former !== undefined && state.tombstone(former).erasure?.by === self && !isTold(former))
+        world.fail('rescued untold', `${shortNoteId(former)} for ${laptop.name}`);
     }
     const stale = listed.find((note) => !state.isDeleted(note));
     if (stale !== undefined) world.fail('inbox lists a living note', `${shortNoteId(stale)} for ${laptop.name}`);
