@@ -147,11 +147,11 @@ export type Notice =
     }
   | { readonly type: 'storage-failed'; readonly detail: string }
   /**
-   * This laptop has joined the recovered cluster. Its old files are in `keptIn`, and `found` counts the new items in
+   * This laptop has joined the recovered cluster. Its old files stay in `keptIn` if `isArchived`, and `found` counts the new items in
    * `found.list`.
    */
-  | { readonly type: 'rejoined'; readonly keptIn: string; readonly found: number }
-  /** This laptop has received all lost data from the other members. The damaged files are in `keptIn`. */
+  | { readonly type: 'rejoined'; readonly keptIn: string; readonly found: number; readonly isArchived: boolean }
+  /** This laptop has received all lost data from the other members. It has deleted the damaged files in `keptIn`. */
   | { readonly type: 'repaired'; readonly keptIn: string }
   /** The outbox or a snapshot was corrupt and has been moved to `keptIn`. This laptop carries on without it. */
   | { readonly type: 'set-aside'; readonly what: 'outbox' | 'snapshot'; readonly keptIn: string }

@@ -7,6 +7,7 @@ import type { DataDirectory } from '../storage/data-directory.ts';
 import { FoundTextStore } from '../storage/found-text-store.ts';
 import { logger } from '../system/logger.ts';
 import { finishDeletions } from './lifecycle/copies/kept-copy-deletion.ts';
+import { ArchiveCleaner } from './lifecycle/copies/archive-cleaner.ts';
 import { KeptCopies } from './lifecycle/copies/kept-copies.ts';
 import { AutomaticBackups } from './files/automatic-backups/automatic-backups.ts';
 import { Backups } from './files/backups.ts';
@@ -96,6 +97,7 @@ export class Member {
   readonly #parts: MemberParts;
   readonly #fileWork: FileTaskRunner;
   readonly #unfinishedFiles: UnfinishedFiles;
+  readonly #archiveCleaner: ArchiveCleaner;
   readonly #lastSeen: LastSeen;
   readonly #addressFile: AddressFile;
   readonly #mdns: boolean;
@@ -189,7 +191,12 @@ export class Member {
     if (options.votes !== undefined) applyDefaultVotePolicy(lifecycle.current, events, options.votes);
     this.lifecycle = lifecycle;
     this.mirror = new Mirror(directory.path, lifecycle, events);
-    this.keptCopies = new KeptCopies({ clock, directory, record, events, transitions: lifecycle.current.transitions });
+    this.keptCopies = new KeptCopies({
+      ...parts,
+      transitions: lifecycle.current.transitions,
+      erasedIn: (id) => (lifecycle.cluster?.id === id ? lifecycle.cluster.parts.notes.purgedNotes() : []),
+    });
+    this.#archiveCleaner = new ArchiveCleaner(parts, lifecycle, this.keptCopies);
     this.#fileWork = new FileTaskRunner(events);
     this.#lastSeen = new LastSeen(clock, directory);
     const unfinished = new UnfinishedFiles(parts);
@@ -260,6 +267,7 @@ export class Member {
     this.automaticBackups.stop();
     await this.visits.stop();
     await Promise.all([this.mirror.close(), this.viewedFile.close(), this.lifecycle.cluster?.parts.purge.finish()]);
+    await this.#archiveCleaner.stop();
     await this.lifecycle.stop();
     await this.#lastSeen.stop();
     await this.#parts.network.stop();

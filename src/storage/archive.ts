@@ -9,7 +9,7 @@ type ArchivePaths = Pick<DataDirectory, 'leftPath' | 'damagedPath' | 'files'>;
 
 /*
  * Files that this laptop no longer uses are moved rather than deleted. `left/` holds the files of clusters that it has
- * left, and `damaged/` holds corrupt files. Folders in `left/` are only deleted at the user's request.
+ * left, and `damaged/` holds corrupt files. They are only deleted at the user's request, or once the cluster has everything in them.
  *
  * `now` is Unix time in milliseconds. The stores must be closed first.
  */
@@ -124,6 +124,34 @@ export async function moveToArchive(
   for (const parent of new Set(paths.map((path) => dirname(path)))) {
     if (await exists(parent, files)) await files.syncDirectory(parent);
   }
+}
+
+/**
+ * Deletes what a completed repair has replaced: the log and snapshots in `keptIn`, and any snapshots that were set aside
+ * earlier. Other folders may belong to a cluster that nobody could repair, and an outbox is never replaced.
+ */
+export async function deleteRepairedFiles({ damagedPath, files }: ArchivePaths, keptIn: string): Promise<void> {
+  for (const folder of await listIfPresent(damagedPath, files)) {
+    const path = join(damagedPath, folder);
+    const names = await listIfPresent(path, files);
+    const isReplaced = (name: string): boolean =>
+      name.endsWith('.snapshot') || (folder === basename(keptIn) && /^(?:log|snapshots)(?:-\d+)?$/.test(name));
+    const replaced = names.filter(isReplaced);
+    if (replaced.length === 0) continue;
+    await removeDurably(path, replaced, files);
+    if (replaced.length === names.length) await files.removeTree(path);
+  }
+}
+
+/** Removes the named files and folders from `folder`, so that a power cut cannot bring back anything in them. */
+export async function removeDurably(folder: string, names: readonly string[], files: FileLayer): Promise<void> {
+  for (const name of names) {
+    const path = join(folder, name);
+    const inner = await listIfPresent(path, files);
+    if (inner.length > 0) await removeDurably(path, inner, files);
+    await files.removeTree(path);
+  }
+  await files.syncDirectory(folder);
 }
 
 async function moveIfPresent(from: string, to: string, files: FileLayer): Promise<void> {

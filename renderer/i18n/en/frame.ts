@@ -117,7 +117,7 @@ export const frameEn = {
     startedAnewText: 'The damaged files are still in the data folder.',
     failed: 'Something went wrong',
     repaired: 'Repair complete',
-    repairedText: 'This laptop has all the notes again. The damaged files are still in the data folder.',
+    repairedText: 'This laptop has all the notes again.',
     setAside: {
       outbox: 'Some of your changes are damaged',
       snapshot: 'A damaged file was replaced',

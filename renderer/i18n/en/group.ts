@@ -349,6 +349,7 @@ export const groupEn = {
     },
     rejoined: 'This laptop has rejoined',
     rejoinedText: 'Your previous notes are in Settings, under “Notes from earlier groups”.',
+    allMergedText: 'All your changes are now in the group’s notes.',
     found: (texts: number): string => `${count(texts, 'piece', 'pieces')} of recovered text`,
     foundShort: 'Decide what to keep.',
     foundShow: 'Show',

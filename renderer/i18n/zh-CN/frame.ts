@@ -109,7 +109,7 @@ export const frameZhCN: typeof frameEn = {
     startedAnewText: '损坏的文件留在数据文件夹里。',
     failed: '操作失败',
     repaired: '这台电脑已修复',
-    repairedText: '全部笔记均已恢复。损坏的文件仍保留在数据文件夹中。',
+    repairedText: '全部笔记均已恢复。',
     setAside: {
       outbox: '你的一些修改已损坏',
       snapshot: '一个损坏的文件已被替换',

@@ -295,6 +295,7 @@ export const groupZhCN: typeof groupEn = {
     },
     rejoined: '这台电脑已重新加入',
     rejoinedText: '之前的笔记在“设置”的“以前小组的笔记”中。',
+    allMergedText: '你的所有修改都已合并到小组的笔记中。',
     found: (texts) => `找回了 ${number(texts)} 段文字`,
     foundShort: '请决定保留哪些。',
     foundShow: '查看',

@@ -66,8 +66,10 @@ export function describeNotice(t: Messages, notice: WindowNotice, nameOf: (membe
       return { title: t.notices.storageFailed, text: t.notices.storageFailedText(notice.detail), serious: true };
     case 'repaired':
       return { title: t.notices.repaired, text: t.notices.repairedText, serious: false };
-    case 'rejoined':
-      return { title: t.recovery.rejoined, text: t.recovery.rejoinedText, serious: false };
+    case 'rejoined': {
+      const text = notice.isArchived ? t.recovery.rejoinedText : t.recovery.allMergedText;
+      return { title: t.recovery.rejoined, text, serious: false };
+    }
     case 'set-aside': {
       const text = t.notices.setAsideText[notice.what](notice.keptIn);
       return { title: t.notices.setAside[notice.what], text, serious: notice.what === 'outbox' };

@@ -174,16 +174,22 @@ export class ClusterOpener {
     const { events } = this.#parts;
     // The merge may wait for other people, so it must not block other transitions. It is repeated at every startup
     // until `finish`.
-    const found =
+    const merge =
       over === undefined
-        ? 0
+        ? { found: 0, isComplete: true }
         : await this.#parts.diskWait.retry(() => mergeAbandonedEpoch(this.#parts, cluster, keptIn, over));
     await this.#current.transitions.run(async () => {
-      if (found === null || cluster.parts.events.isOver) return;
-      await this.#parts.diskWait.retry(() => this.#selfRepair.finish());
+      if (merge === null || cluster.parts.events.isOver) return;
+      const { found, isComplete } = merge;
+      await this.#parts.diskWait.retry(() => this.#selfRepair.finish(isComplete));
+      events.archiveMerged.emit();
       cluster.restoreEdits();
       cluster.parts.images.release.repaired();
-      events.notice(over === undefined ? { type: 'repaired', keptIn } : { type: 'rejoined', keptIn, found });
+      events.notice(
+        over === undefined
+          ? { type: 'repaired', keptIn }
+          : { type: 'rejoined', keptIn, found, isArchived: !isComplete },
+      );
       events.updateStatus();
     });
   }

@@ -3,6 +3,7 @@ import type { MemberId } from '../../raft/types.ts';
 import {
   archiveCluster,
   clusterPaths,
+  exists,
   hasClusterFiles,
   moveToArchive,
   unusedArchivePath,
@@ -178,7 +179,13 @@ export class LeaveCoordinator {
     const keptIn = hasMovedFiles
       ? join(directory.leftPath, basename(repair.keptIn))
       : await unusedArchivePath(directory, cluster.id, nowMs);
-    const damaged = repair === undefined || repair.damage === null ? undefined : basename(repair.keptIn);
+    const setAside = repair === undefined || repair.damage === null ? undefined : basename(repair.keptIn);
+    // A crash can separate the deletion of the damaged files from the end of their repair.
+    const isDeleted =
+      setAside !== undefined &&
+      repair?.letIn === true &&
+      !(await exists(join(directory.damagedPath, setAside), directory.files));
+    const damaged = isDeleted ? undefined : setAside;
     const copy: KeptCopyRecord = {
       folder: basename(keptIn),
       damaged,

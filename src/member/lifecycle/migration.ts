@@ -44,6 +44,11 @@ export class Migration {
     this.#offer = null;
   }
 
+  /** Whether the folder in `left/` has unsent work of the previous laptop that is still to be merged. */
+  async awaitsMerge(folder: string, cluster: Cluster): Promise<boolean> {
+    return isCopiedFrom(folder, cluster) && (await this.#file.read(cluster.id))?.isMerged === false;
+  }
+
   async #complete(cluster: Cluster): Promise<void> {
     const { directory, record, events } = this.#parts;
     const copy = record.file.kept?.findLast(({ folder }) => isCopiedFrom(folder, cluster));
@@ -57,6 +62,7 @@ export class Migration {
       // The log rejects lines from a removed laptop, so only offer the removal once they are committed.
       await waitUntil(cluster.parts, () => cluster.parts.documents.waitingNotes().length === 0);
       await this.#file.save(cluster.id, { ...saved, isMerged: true });
+      events.archiveMerged.emit();
     }
     if (!cluster.isObserver()) this.#offer = { cluster, previousLaptop: saved.previousLaptop };
     events.updateStatus();

@@ -18,6 +18,8 @@ export class MemberEvents {
   readonly noticed = new Emitter<Notice>();
   readonly noteListChanged = new Emitter<NoteListChange>();
   readonly binChanged = new Emitter<void>();
+  /** A rejoin, or a move to this laptop, no longer needs its archive. */
+  readonly archiveMerged = new Emitter<void>();
   readonly logChanged = new Emitter<void>();
   readonly documentChanged = new Emitter<Events['document']>();
   readonly imagesChanged = new Emitter<Events['images']>();

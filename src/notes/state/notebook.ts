@@ -278,6 +278,12 @@ export class Notebook {
     return applied(...events);
   }
 
+  /** See `NotesState.discard`. */
+  discard(id: NoteId): void {
+    const note = this.#find(id);
+    if (note !== undefined) this.#purge(note, blankTombstone);
+  }
+
   emptyBin({ upTo, only, tombstone }: Omit<EmptyBinCommand, 'type'>, rules: LevelRules): ApplyResult {
     const carried = tombstone && decodeTombstone(tombstone, rules);
     if (carried === null) return noEffect('bad-command');

@@ -32,6 +32,11 @@ export function draftKey(note: NoteId, number: number): string {
   return `${note}/draft/${number}`;
 }
 
+/** Returns '' for an entry that belongs to no note. */
+export function noteOfKey(key: string): NoteId {
+  return key.replace(/\/.*/, '');
+}
+
 /** Returns `savedSession` for each note. */
 export function savedSessions(entries: OutboxEntries): Map<NoteId, unknown> {
   const notes = [...entries.keys()].filter((key) => !key.includes('/'));

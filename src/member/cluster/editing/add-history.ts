@@ -33,6 +33,7 @@ const maxAttempts = 20;
  * Adds the versions that the note lacks, so it is safe to repeat, even on another laptop. The titles and warnings go
  * with the last of them.
  *
+ * @returns false if the note has no room for them
  * @throws ApiError
  */
 export async function addHistory(
@@ -40,17 +41,17 @@ export async function addHistory(
   note: NoteId,
   arriving: ArrivingHistory,
   limit: TimeLimit,
-): Promise<void> {
+): Promise<boolean> {
   const { clock, notes } = parts;
   for (let from = 0, attempts = 0; attempts < maxAttempts;) {
     const [past, document] = [notes.past(note), notes.document(note) ?? notes.deletedDocument(note)];
-    if (past === null || document === null) return; // erased in the meantime
+    if (past === null || document === null) return true; // erased in the meantime
     const batch = await runInSlices(clock, nextBatch(arriving, past, from), sliceMs, {});
-    if (batch === null) return;
+    if (batch === null) return true;
     const { placed, next, isLast } = batch;
     const held = notes.titlesOf(note).map(({ title }) => title);
     const formerTitles = isLast ? arriving.formerTitles.filter((title) => !held.includes(title)) : [];
-    if (placed.length === 0 && formerTitles.length === 0) return;
+    if (placed.length === 0 && formerTitles.length === 0) return true;
     const history = {
       fingerprint: past.revisions.fingerprint,
       noteVersion: document.version,
@@ -59,11 +60,12 @@ export async function addHistory(
     };
     const outcome = await commit(parts, note, history, limit);
     if (outcome.type !== 'no-effect') {
-      if (isLast) return;
+      if (isLast) return true;
       from = next;
     } else if (outcome.reason === 'note-changed' || outcome.reason === 'edit-out-of-order') attempts += 1;
     // An erased or full note can never take its history, so failing would only block the notes after it.
-    else if (outcome.reason === 'note-deleted' || outcome.reason === 'too-many') return;
+    else if (outcome.reason === 'note-deleted' || outcome.reason === 'too-many')
+      return outcome.reason === 'note-deleted';
     else throw noEffectError(outcome.reason);
   }
   throw new ApiError('refused', 'A note kept changing while its history was being added.');

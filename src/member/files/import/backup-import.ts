@@ -119,12 +119,12 @@ function incoming(
       if (pinned) await parts.documents.pin(note, true, limit);
       if (closedThreads.length > 0) await parts.documents.addClosedThreads(note, closedThreads, limit);
     },
-    afterText(note) {
+    async afterText(note) {
       const plan: ArrivingHistory['plan'] = function* (past) {
         const destination = { versions: yield* versionsOf(past), text: past.text, isArrival: () => true };
         return { versions: yield* allVersionsOf(history), destination };
       };
-      return addHistory(parts, note, { source, formerTitles, warnings, plan }, limit);
+      await addHistory(parts, note, { source, formerTitles, warnings, plan }, limit);
     },
   };
 }

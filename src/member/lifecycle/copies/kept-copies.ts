@@ -5,23 +5,22 @@ import { unsentText } from '../../../sync/session/saved-session.ts';
 import { previewOf } from '../../../notes/state/note.ts';
 import type { NoteId, NoteSummary } from '../../../notes/types.ts';
 import { asMemberId } from '../../../raft/types.ts';
-import { parseArchiveFolderName } from '../../../storage/archive.ts';
+import { listIfPresent, parseArchiveFolderName } from '../../../storage/archive.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
-import { errorCode } from '../../../storage/errors.ts';
-import { salvageLog } from '../../../storage/log/log-salvage.ts';
-import { salvageOutbox } from '../../../storage/edit-outbox.ts';
 import type { KeptCopyRecord } from '../../../storage/types.ts';
 import { AttachmentStore, type AttachmentReader } from '../../cluster/images/attachment-store.ts';
 import type { BackupSource } from '../save-backup.ts';
 import { copyBeingMerged } from '../repair/self-repair.ts';
+import { readArchive, type ArchivePlace } from './archive-contents.ts';
+import { eraseInArchive } from './erase-in-archive.ts';
 import { deleteKeptCopy } from './kept-copy-deletion.ts';
 import { ApiError, messageOf } from '../../errors.ts';
 import { fingerprint } from '../../shared/names.ts';
 import type { MemberEvents } from '../../shared/member-events.ts';
 import type { MemberRecord } from '../../shared/member-record.ts';
-import type { SerialQueue } from '../../shared/serial-queue.ts';
+import { SerialQueue } from '../../shared/serial-queue.ts';
 import { noteLine } from '../../cluster/catalog/note-list.ts';
-import { readNotes, type ReadableNotes } from '../../disk/salvage-notes.ts';
+import type { ReadableNotes } from '../../disk/salvage-notes.ts';
 import { savedSessions } from '../../../sync/session/outbox-records.ts';
 import type { LaptopClock, Timer } from '../../../system/clock.ts';
 
@@ -35,6 +34,8 @@ export interface KeptCopiesOptions {
    * moved.
    */
   readonly transitions?: Pick<SerialQueue, 'idle'>;
+  /** Returns the notes that a cluster has erased, if this laptop is in that cluster. */
+  readonly erasedIn?: (clusterId: string) => readonly NoteId[];
 }
 
 /** How long a copy's notes stay cached after the last call. */
@@ -44,11 +45,17 @@ const cacheMs = 120_000;
 export class KeptCopies {
   readonly #options: KeptCopiesOptions;
   /** Caches the most recently read copy, because people usually read several of its notes. */
-  #open: { readonly copy: string; readonly notes: Promise<KeptCopyNotes> } | null = null;
+  #open: {
+    readonly copy: string;
+    readonly lastErased: NoteId | undefined;
+    readonly notes: Promise<KeptCopyNotes>;
+  } | null = null;
   #cacheTimer: Timer | null = null;
   /** Deleted copies that `member.json` may still contain. */
   readonly #deleted = new Set<string>();
   readonly #deleting = new Map<string, Promise<string | null>>();
+  /** Serialises the access to the files. Among other reasons, Windows cannot move open files. */
+  readonly #access = new SerialQueue();
 
   constructor(options: KeptCopiesOptions) {
     this.#options = options;
@@ -73,10 +80,11 @@ export class KeptCopies {
   /** Throws ApiError. */
   notes(copy: string): Promise<KeptCopyNotes> {
     this.#restartCacheTimer();
-    if (this.#open?.copy === copy) return this.#open.notes;
     const record = this.#record(copy);
+    const lastErased = this.#erasedFrom(record).at(-1);
+    if (this.#open?.copy === copy && this.#open.lastErased === lastErased) return this.#open.notes;
     const notes = this.#read(record);
-    const open = { copy, notes };
+    const open = { copy, lastErased, notes };
     this.#open = open;
     notes.catch(() => {
       if (this.#open === open) this.#open = null; // the user may yet restore the files
@@ -100,7 +108,7 @@ export class KeptCopies {
   }
 
   async #delete(copy: string): Promise<string | null> {
-    const { directory, record, events } = this.#options;
+    const { record } = this.#options;
     await this.#filesMoved();
     const { folder } = this.#record(copy);
     if (folder === copyBeingMerged(record.file.repair)?.folder)
@@ -108,16 +116,33 @@ export class KeptCopies {
         'refused',
         'These notes have not been merged yet, so they were kept. Try again after rejoining.',
       );
-    const reading = this.#open?.copy === copy ? this.#open.notes : null;
-    await reading?.catch(() => undefined); // Windows cannot move open files
-    const remainsIn = await deleteKeptCopy(directory, record, folder, () => {
-      this.#deleted.add(folder);
-      if (this.#open?.copy === copy) this.#open = null;
-      events.updateStatus();
-    });
+    return await this.deleteFolder(folder);
+  }
+
+  /** Like `delete`, but also accepts a redundant copy, which is not listed. */
+  async deleteFolder(folder: string): Promise<string | null> {
+    const { directory, record, events } = this.#options;
+    const remainsIn = await this.#access.run(() =>
+      deleteKeptCopy(directory, record, folder, () => {
+        this.#deleted.add(folder);
+        if (this.#open?.copy === folder) this.#open = null;
+        events.updateStatus();
+      }),
+    );
     // Names only differ by the second, so the next copy may get this one.
     if (remainsIn === null) this.#deleted.delete(folder);
     return remainsIn;
+  }
+
+  /** Removes erased notes from a folder in `left/`, even if it is too old to be listed. Throws disk errors. */
+  erase(folder: string, purged: readonly NoteId[]): Promise<void> {
+    const { clock, directory } = this.#options;
+    return this.#access.run(async () => {
+      if (this.#deleted.has(folder)) return;
+      const place = this.#placeOf(this.#records().find((each) => each.folder === folder) ?? { folder });
+      if (await this.#hasNotes(place)) await eraseInArchive(place, purged, { ...directory, clock });
+      if (this.#open?.copy === folder && this.#open.lastErased !== purged.at(-1)) this.#open = null;
+    });
   }
 
   stop(): void {
@@ -133,26 +158,37 @@ export class KeptCopies {
   async #read(record: KeptCopyRecord): Promise<KeptCopyNotes> {
     const { clock, directory } = this.#options;
     await this.#filesMoved();
-    const { keptIn, clusterId } = this.#line(record);
-    const notesIn = record.damaged === undefined ? keptIn : join(directory.damagedPath, record.damaged);
+    const { clusterId } = this.#line(record);
+    const place = this.#placeOf(record);
     try {
-      const found = new Set(await directory.files.list(notesIn));
-      if (!found.has('log') && !found.has('snapshots')) throw new Error('it contains neither a log nor a snapshot');
-      const log = await salvageLog(join(notesIn, 'log'), directory.files);
-      const readable = await readNotes(join(notesIn, 'snapshots'), log, record.appliedIndex ?? Infinity, {
-        ...directory,
-        clock,
+      const { readable, outbox } = await this.#access.run(async () => {
+        if (!(await this.#hasNotes(place))) throw new Error('it contains neither a log nor a snapshot');
+        return await readArchive(place, this.#erasedFrom(record), { ...directory, clock });
       });
-      const waiting = new Map<string, Uint8Array>();
-      for (const folder of new Set([notesIn, keptIn])) {
-        const outbox = await salvageOutbox(join(folder, 'outbox'), directory.files).catch(noneIfMissing);
-        for (const [note, edits] of outbox) waiting.set(note, edits);
-      }
-      const attachments = new AttachmentStore(join(keptIn, 'attachments'), directory.files, clock);
-      return new KeptCopyNotes({ id: clusterId, name: record.clusterName }, readable, waiting, attachments);
+      const attachments = new AttachmentStore(join(place.keptIn, 'attachments'), directory.files, clock);
+      return new KeptCopyNotes({ id: clusterId, name: record.clusterName }, readable, outbox, attachments);
     } catch (error) {
-      throw new ApiError('copy-unreadable', `The copy in ${notesIn} cannot be read: ${messageOf(error)}`);
+      throw new ApiError('copy-unreadable', `The copy in ${place.notesIn} cannot be read: ${messageOf(error)}`);
     }
+  }
+
+  #placeOf({
+    folder,
+    damaged,
+    appliedIndex,
+  }: Pick<KeptCopyRecord, 'folder' | 'damaged' | 'appliedIndex'>): ArchivePlace {
+    const { leftPath, damagedPath } = this.#options.directory;
+    const keptIn = join(leftPath, folder);
+    return { keptIn, notesIn: damaged === undefined ? keptIn : join(damagedPath, damaged), appliedIndex };
+  }
+
+  async #hasNotes({ notesIn }: ArchivePlace): Promise<boolean> {
+    const names = await listIfPresent(notesIn, this.#options.directory.files);
+    return names.includes('log') || names.includes('snapshots');
+  }
+
+  #erasedFrom({ folder }: KeptCopyRecord): readonly NoteId[] {
+    return this.#options.erasedIn?.(parseArchiveFolderName(folder).clusterId) ?? [];
   }
 
   async #filesMoved(): Promise<void> {
@@ -168,7 +204,8 @@ export class KeptCopies {
 
   #records(): readonly KeptCopyRecord[] {
     const { kept = [], repair } = this.#options.record.file;
-    return kept.concat(copyBeingMerged(repair) ?? []).filter(({ folder }) => !this.#deleted.has(folder));
+    const all = kept.concat(copyBeingMerged(repair) ?? []);
+    return all.filter(({ folder, isRedundant }) => isRedundant !== true && !this.#deleted.has(folder));
   }
 
   #line({ folder, cameOver = false, damaged, clusterName, by, atMs }: KeptCopyRecord): CopyLine {
@@ -263,9 +300,4 @@ export class KeptCopyNotes {
 function summaryOf({ note, title, text, changedBy, changedAtMs }: NoteSession): NoteSummary {
   const change = { changedIndex: 0, changedBy: changedBy?.editor ?? '', changedAtMs: changedAtMs ?? 0 };
   return { note, title: title ?? '', pinned: false, version: 0, preview: previewOf(text), ...change };
-}
-
-function noneIfMissing(error: unknown): ReadonlyMap<string, Uint8Array> {
-  if (errorCode(error) === 'ENOENT') return new Map();
-  throw error;
 }

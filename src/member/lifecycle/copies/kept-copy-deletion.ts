@@ -93,7 +93,7 @@ function without(file: MemberFile, folders: readonly string[]): Partial<MemberFi
 }
 
 /** Whether files are still being moved into the folder, or `saveFoundTexts` has yet to read it. */
-function isInUse({ leaving, kept, repair }: MemberFile, folder: string): boolean {
+export function isInUse({ leaving, kept, repair }: MemberFile, folder: string): boolean {
   const last = leaving === true ? kept?.at(-1)?.folder : undefined;
   return last === folder || (repair !== undefined && basename(repair.keptIn) === folder);
 }

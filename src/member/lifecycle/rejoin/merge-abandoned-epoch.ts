@@ -10,6 +10,7 @@ import { storeFoundTexts } from '../found/save-found-texts.ts';
 import { readAbandonedEpoch, type AbandonedEpoch } from './abandoned-epoch.ts';
 import { AbandonedNotes } from './abandoned-notes.ts';
 import { branchesOf } from './fork-point.ts';
+import { hasChangedRegisters } from './changed-registers.ts';
 import { NoteReplayer } from './note-replayer.ts';
 import { awaitRevocations, replayRevocations } from './replay-revocations.ts';
 import { NoteDelivery } from './note-delivery.ts';
@@ -18,18 +19,25 @@ import { replayTagRemovals } from './removed-tags.ts';
 
 const retryMs = 3_000;
 
+export interface EpochMerge {
+  /** How many texts could not be merged and were saved as recovered text. */
+  readonly found: number;
+  /** Whether nothing is left that only the archive has. */
+  readonly isComplete: boolean;
+}
+
 /**
  * Merges the archived epoch in `folder` into the cluster that this laptop has rejoined. Revocations come first, so that
  * no text reaches a laptop that its authors had removed. Keeps retrying while the cluster has no majority.
  *
- * @returns how many texts could not be merged and were saved as recovered text, or null if the cluster has stopped
+ * @returns null if the cluster has stopped
  */
 export async function mergeAbandonedEpoch(
   parts: MemberParts,
   cluster: Cluster,
   folder: string,
   terms: RejoinLimits,
-): Promise<number | null> {
+): Promise<EpochMerge | null> {
   const { clock, directory } = parts;
   const { events, mergeBaseTransfers } = cluster.parts;
   const { files, compression } = directory;
@@ -54,7 +62,7 @@ async function merge(
   cluster: Cluster,
   abandoned: AbandonedEpoch,
   { needsApproval }: RejoinLimits,
-): Promise<number> {
+): Promise<EpochMerge> {
   const { notes, consensus, commitProgress, admissions, sharing, mentionWatch } = cluster.parts;
   const isTrusted = needsApproval !== true && !cluster.isObserver();
   await consensus.read(commitProgress.stallLimit());
@@ -79,7 +87,8 @@ async function merge(
   if (unmerged !== null && abandoned.isIntact)
     for (const merged of epochsMergedFrom(abandoned)) await admissions.rejoins.merged(merged);
   logger.info(`rejoined from epoch ${abandoned.epoch}; recovered texts: ${count}`);
-  return count;
+  const isAllMerged = isTrusted && abandoned.isIntact && abandoned.base !== null && unmerged?.size === 0;
+  return { found: count, isComplete: isAllMerged && delivery.isComplete && !hasChangedRegisters(abandoned, notes) };
 }
 
 /** Returns the abandoned epoch, and each earlier one from which its log has entries after the fork. */

@@ -3,7 +3,7 @@ import type { Damage, Phase, RecoveredElsewhere, RepairStep } from '../../../api
 import type { Network } from '../../../network/network.ts';
 import { asMemberId } from '../../../raft/types.ts';
 import type { DataDirectory } from '../../../storage/data-directory.ts';
-import { moveToArchive, unusedDamagedPath, unusedArchivePath } from '../../../storage/archive.ts';
+import { deleteRepairedFiles, moveToArchive, unusedDamagedPath, unusedArchivePath } from '../../../storage/archive.ts';
 import type { KeptCopyRecord, MemberAddress, MemberFile, RejoinLimits, RepairRecord } from '../../../storage/types.ts';
 import { logger } from '../../../system/logger.ts';
 import type { DiskRetry } from '../../disk/disk-retry.ts';
@@ -225,10 +225,19 @@ export class SelfRepair {
     );
   }
 
-  /** Completes the repair, once this laptop has caught up and regained its role. */
-  async finish(): Promise<void> {
-    requireRepair(this.#options.record.file);
-    await this.#options.record.save((file) => ({ repair: undefined, ...keptCopyOfRejoin(file) }));
+  /**
+   * Completes the repair, once this laptop has caught up and regained its role.
+   *
+   * @param isRedundant whether the cluster has everything in the old files, which could otherwise outlive an erasure
+   */
+  async finish(isRedundant = false): Promise<void> {
+    const { record, directory } = this.#options;
+    const { repair } = requireRepair(record.file);
+    if (isRedundant && repair.damage !== null)
+      await deleteRepairedFiles(directory, repair.keptIn).catch((error: unknown) => {
+        logger.warn(`the damaged files could not be deleted: ${messageOf(error)}`);
+      });
+    await record.save((file) => ({ repair: undefined, ...keptCopyOfRejoin(file, isRedundant) }));
   }
 
   async #archiveFiles({ keptIn, over }: RepairRecord): Promise<void> {
@@ -251,9 +260,9 @@ function requireRepair({ cluster, repair }: MemberFile): {
 }
 
 /** Returns `kept` with a finished rejoin's archive added, or `{}` if there was no rejoin. */
-export function keptCopyOfRejoin({ repair, kept }: MemberFile): Pick<MemberFile, 'kept'> {
+export function keptCopyOfRejoin({ repair, kept }: MemberFile, isRedundant = false): Pick<MemberFile, 'kept'> {
   const copy = repair?.letIn === true ? copyBeingMerged(repair) : null;
-  return copy === null ? {} : { kept: withKeptCopy(kept, copy) };
+  return copy === null ? {} : { kept: withKeptCopy(kept, isRedundant ? { ...copy, isRedundant } : copy) };
 }
 
 /** Returns the archived copy of an unfinished rejoin, which `member.json` does not list yet. */

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import {
   addressOf,
@@ -77,8 +77,7 @@ describe('A member whose log is damaged', () => {
     expect(await titlesOn(back)).toEqual([...titles, 'Written meanwhile'].sort());
     expect(await back.call('notes.read', { note: whileAway.note })).toMatchObject({ title: 'Written meanwhile' });
     await everyoneVotes([ana, bo, back]);
-    expect(readdirSync(keptIn)).toContain('log');
-    expect(existsSync(join(keptIn, 'log', 'seal'))).toBe(true);
+    expect([basename(dirname(keptIn)), existsSync(keptIn)]).toEqual(['damaged', false]);
 
     // Its acknowledgements count again: two of three members are a majority.
     const leader = await leaderOf([ana, bo, back]);

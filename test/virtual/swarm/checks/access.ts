@@ -7,8 +7,8 @@ import { shortNoteId, wordPattern, wordsIn } from '../model/words.ts';
 import type { World } from '../model/world.ts';
 import type { Outcome } from './outcome.ts';
 
-/** A purge leaves backups, archived copies and recovered text alone. */
-const unpurgedFolders = /^\/(backups|data\/(left|found))/;
+/** A purge leaves backups and recovered text alone. */
+const unpurgedFolders = /^\/(backups|data\/found)/;
 
 export async function checkAccess(world: World, outcome: Outcome): Promise<void> {
   checkRevocations(world, outcome);
@@ -81,7 +81,7 @@ function checkPurgedNotes(world: World, { notes, reader }: Outcome): void {
     const isInRound = ({ round }: Attempt): boolean => round === attempt.round;
     const wasWithdrawn = ledger.withdrawnDeletions.some((each) => each.note === note && isInRound(each));
     if (wasWithdrawn && ledger.recoveries.some(isInRound)) continue;
-    if (mayHaveCancellingEdits(ledger, attempt) || wasEditedOnBothSides(ledger, attempt)) continue;
+    if (wasEditedOnBothSides(ledger, attempt)) continue;
     const hasNewComment = (successor: string): boolean =>
       partsOf(reader)
         .notes.closedThreadsOf(successor)
@@ -89,14 +89,6 @@ function checkPurgedNotes(world: World, { notes, reader }: Outcome): void {
     if (successors.some((each) => each.title === title && each.text === text && !hasNewComment(each.note)))
       world.fail('purged text returns', shortNoteId(note));
   }
-}
-
-/** An edit after the last deletion justifies a rescue, even if it undoes another that the deleter has not seen. */
-function mayHaveCancellingEdits(ledger: Ledger, { note, round }: Attempt): boolean {
-  const changes = ledger.assignments
-    .filter(({ attempt, field }) => field === 'exists' && ledger.originalOf(attempt.note) === ledger.originalOf(note))
-    .filter(({ attempt }) => attempt.round >= round);
-  return changes.at(-1)?.value === true && changes.filter(({ value }) => value === true).length >= 2;
 }
 
 /** Both sides of a recovery can make the same change, such as adding a tag. A purge leaves no text to compare it with. */

@@ -104,10 +104,8 @@ it('a laptop that rejoins a recovered cluster merges all text that only it has, 
     ['List', 'tent, stove'],
     ['New', 'by Chen, on a majority'],
   ]);
-  expect(bo.notices).toContainEqual(expect.objectContaining({ type: 'rejoined', found: 0 }));
-  const [before] = (await bo.call('copies.list', {})).copies;
-  expect(before).toMatchObject({ clusterName, cameOver: true, by: null });
-  expect((await bo.call('copies.open', { copy: before!.copy })).notes).toHaveLength(3);
+  expect(bo.notices).toContainEqual(expect.objectContaining({ type: 'rejoined', found: 0, isArchived: false }));
+  expect(await bo.call('copies.list', {})).toEqual({ copies: [] });
 
   await ana.until('only Chen is missing', ({ cluster: now }) => now?.recovery?.former.length === 1);
 
