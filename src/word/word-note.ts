@@ -8,7 +8,7 @@ import { limits } from '../notes/types.ts';
 import { isOriginal, type WordBlock, type WordDocument } from './reader/document.ts';
 import { originalMarkdown } from './reader/original-markdown.ts';
 import { OversizedWordFileError } from './reader/parts.ts';
-import { toPlainText } from './review/plain-text.ts';
+import { toPlainText } from './plain-text.ts';
 import { planReview } from './review/plan-review.ts';
 import { applySplices } from './review/review-edit.ts';
 

@@ -2,7 +2,7 @@ import type { SourceRange } from '../../markdown/parsed-note.ts';
 import { wordDifferences } from '../../notes/text/word-diff.ts';
 import type { FileText } from './file-text.ts';
 import type { NoteText } from './note-text.ts';
-import { endsLine } from './plain-text.ts';
+import { endsLine } from '../plain-text.ts';
 
 /** A shorter match, in characters, may be a coincidence unless it is a whole line or cell. */
 const minMatchLength = 10;

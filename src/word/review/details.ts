@@ -7,7 +7,7 @@ import { webTarget } from '../web-target.ts';
 import type { FileText } from './file-text.ts';
 import { keyOfExported, keyOfImported } from './formula-keys.ts';
 import type { NoteText } from './note-text.ts';
-import { objectPlaceholder } from './plain-text.ts';
+import { objectPlaceholder } from '../plain-text.ts';
 
 type DetailSide = 'note' | 'file';
 

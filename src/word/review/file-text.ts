@@ -2,7 +2,7 @@
 import type { SourceRange } from '../../markdown/parsed-note.ts';
 import type { Run } from '../../markdown/writing/content.ts';
 import type { Attribution, ParagraphRole, WordDocument } from '../reader/document.ts';
-import { toPlainText } from './plain-text.ts';
+import { toPlainText } from '../plain-text.ts';
 import { segmentsOf, type LineRole, type Segment } from './segments.ts';
 
 export interface FileText {

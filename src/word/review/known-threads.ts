@@ -9,7 +9,7 @@ import { fingerprintsOf } from '../fingerprints.ts';
 import type { Attribution } from '../reader/document.ts';
 import { segmentText, type FileEdit, type TrackedChange } from './file-text.ts';
 import { NoteText } from './note-text.ts';
-import { withoutSpaces } from './plain-text.ts';
+import { withoutSpaces } from '../plain-text.ts';
 import type { AttributedText } from './quotes.ts';
 import { nameOf, utcTimeOf } from './signatures.ts';
 

@@ -14,7 +14,7 @@ import { excerptAround } from './excerpts.ts';
 import { replacementOf, segmentText, type FileText, type TrackedChange } from './file-text.ts';
 import { linePrefixFor, splitIntoLines, writeFragment, writeLines, type NewLine } from './new-text.ts';
 import { NoteText, rowNodes } from './note-text.ts';
-import { endsLine, isWholeLines, toPlainText, withoutSpaces } from './plain-text.ts';
+import { endsLine, isWholeLines, toPlainText, withoutSpaces } from '../plain-text.ts';
 import type { LineRole } from './segments.ts';
 
 /** Translates tracked changes into edits of a note's Markdown. */

@@ -2,7 +2,7 @@
 import type { Run } from '../../markdown/writing/content.ts';
 import { writeRuns, type PictureUrls } from '../../markdown/writing/write-runs.ts';
 import { plainRun } from '../reader/document.ts';
-import { toPlainText } from './plain-text.ts';
+import { toPlainText } from '../plain-text.ts';
 import type { LineRole, Segment } from './segments.ts';
 
 export interface NewLine {

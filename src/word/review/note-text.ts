@@ -3,7 +3,7 @@ import { diagramSourceOf } from '../../markdown/diagrams.ts';
 import { imageNodes, isOneOf, kindOf, type NodeNames } from '../../markdown/node-kinds.ts';
 import { linkTextOf, ParsedNote, type SourceRange } from '../../markdown/parsed-note.ts';
 import { VisibleText } from '../../markdown/visible-text.ts';
-import { objectPlaceholder } from './plain-text.ts';
+import { objectPlaceholder } from '../plain-text.ts';
 
 export interface NoteCharacter extends SourceRange {
   readonly text: string;

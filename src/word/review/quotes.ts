@@ -4,7 +4,7 @@ import type { PictureUrls } from '../../markdown/writing/write-runs.ts';
 import type { Attribution } from '../reader/document.ts';
 import { replacementOf, type TrackedChange } from './file-text.ts';
 import { linePrefixFor, splitIntoLines, writeFragment } from './new-text.ts';
-import { objectPlaceholder } from './plain-text.ts';
+import { objectPlaceholder } from '../plain-text.ts';
 import type { Segment } from './segments.ts';
 
 export interface AttributedText extends Attribution {

@@ -1,7 +1,7 @@
 /** Flattens a document into one sequence, in which paragraph and cell boundaries are kept, inserted or deleted like words. */
 import { isBlankRun, isOriginal, plainRun } from '../reader/document.ts';
 import type { ParagraphRole, Tracking, WordDocument, WordParagraph, WordRow, WordSpan } from '../reader/document.ts';
-import { objectPlaceholder, toPlainText } from './plain-text.ts';
+import { objectPlaceholder, toPlainText } from '../plain-text.ts';
 
 export type LineRole = ParagraphRole | { readonly type: 'row' };
 

@@ -6,7 +6,7 @@ import { withoutAddedTitle } from './alignment.ts';
 import { ComparedDetails } from './details.ts';
 import type { FileText } from './file-text.ts';
 import type { NoteText } from './note-text.ts';
-import { objectPlaceholder, withoutSpaces } from './plain-text.ts';
+import { objectPlaceholder, withoutSpaces } from '../plain-text.ts';
 import { contextOf, toReadableText } from './quotes.ts';
 
 const maxDifferences = 200;

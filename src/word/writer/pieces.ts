@@ -2,7 +2,7 @@
 import { ImportedXmlComponent, type ParagraphChild, type XmlComponent } from 'docx';
 import type { Direction } from '../../markdown/direction.ts';
 import type { CommentSignature } from '../../notes/text/critic-marks.ts';
-import { objectPlaceholder } from '../review/plain-text.ts';
+import { objectPlaceholder } from '../plain-text.ts';
 import type { NoteScope } from './note-scope.ts';
 import { hyperlink, isChinese, textRuns, type HyperlinkTarget, type RunFormat } from './runs.ts';
 

@@ -2,8 +2,8 @@
  * A note and a Word file are compared as plain text. Each paragraph or table row begins with `\n`, tabs separate cells, and all other
  * white space is spaces. Footnotes follow the body.
  */
-import type { SourceRange } from '../../markdown/parsed-note.ts';
-import type { Run } from '../../markdown/writing/content.ts';
+import type { SourceRange } from '../markdown/parsed-note.ts';
+import type { Run } from '../markdown/writing/content.ts';
 
 /** The placeholder for a picture, formula or footnote reference. */
 export const objectPlaceholder = '\ufffc';
