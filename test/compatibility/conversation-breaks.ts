@@ -30,6 +30,11 @@ export const breaks: readonly Break[] = [
     adapt: withoutUnmergedText,
     fields: ['foundTexts', 'waitingEdits', 'notice.found', 'found.list.texts'],
   },
+  {
+    changelog: 'leaves no archived copy',
+    adapt: (step) => [step],
+    fields: ['keptCopies'],
+  },
 ];
 
 /** The recording's offline edits became recovered text, and then a new note. Here, that note is written directly. */
