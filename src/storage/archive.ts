@@ -9,7 +9,8 @@ type ArchivePaths = Pick<DataDirectory, 'leftPath' | 'damagedPath' | 'files'>;
 
 /*
  * Files that this laptop no longer uses are moved rather than deleted. `left/` holds the files of clusters that it has
- * left, and `damaged/` holds corrupt files. They are only deleted at the user's request, or once the cluster has everything in them.
+ * left, and `damaged/` holds corrupt files. They are only deleted at the user's request, or once the cluster has
+ * everything in them.
  *
  * `now` is Unix time in milliseconds. The stores must be closed first.
  */
