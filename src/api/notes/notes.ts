@@ -127,10 +127,12 @@ export interface NoteResults {
   'notes.open': DocumentState;
   /**
    * `refused` is set if the member reverted some of the updates, because the note became too long, or a visitor changed
-   * a protected tag or added an attachment URL (`not-for-visitors`). For a reviewer link, all of the updates are
+   * a protected tag, or added a remark or an attachment URL (`not-for-visitors`). For a reviewer link, all of the updates are
    * reverted.
    */
-  'notes.push': { refused: 'too-large' | 'tags-protected' | 'not-for-visitors' | 'comments-only' | null };
+  'notes.push': {
+    refused: 'too-large' | 'tags-protected' | 'remarks-protected' | 'not-for-visitors' | 'comments-only' | null;
+  };
   'notes.close': Record<string, never>;
   /** Best hit first. Null if the search was cancelled by a newer one from the same client. */
   search: { hits: readonly SearchHit[] | null };
@@ -171,6 +173,8 @@ export interface NoteLine extends ChangeLine {
   readonly comments?: readonly number[];
   /** Changes when `threads.closed` should be called again. Absent if no thread of the note was ever closed. */
   readonly closedThreadsHash?: number;
+  /** Set for a visitor while `notes.open` fails with `note-paused`. The preview is then empty. */
+  readonly paused?: true;
   /** Whether the note has a draft or local edits that have not reached a majority yet. */
   readonly waiting: boolean;
   /** The members known to have the note's current draft on disk, starting with this one. Null if there is no draft. */
