@@ -1,0 +1,130 @@
+/**
+ * Locates what a note's authors keep among themselves: remarks and comments. Visitors see every keystroke, so unlike
+ * the grammar, which hides nothing until it is closed, these rules count a remark from its opening mark on.
+ */
+import type { SyntaxNode } from '@lezer/common';
+import { criticMarksIn, mayHaveCriticMarks, readComment, withoutCriticMarks } from '../notes/text/critic-marks.ts';
+import { readRewording } from '../notes/text/suggestions.ts';
+import { isOneOf, kindOf } from './node-kinds.ts';
+import { isCriticMark } from './note-comments.ts';
+import type { ParsedNote, SourceRange } from './parsed-note.ts';
+import { SelectiveParser } from './selective-parser.ts';
+
+const remarkMark = /%(?=%)|<!--/g;
+const commentMark = /\{>>/g;
+/** A comment stores `%%` as `&#37;%`. */
+const possibleRemark = /(?:%|&#37;)%|<!--/;
+
+/** A quick pre-check. It may be applied to each line separately. */
+export const mayHaveRemarks = (text: string): boolean =>
+  possibleRemark.test(text) || (mayHaveCriticMarks(text) && possibleRemark.test(withoutCriticMarks(text)));
+
+const remarkParser = new SelectiveParser(mayHaveRemarks);
+const commentParser = new SelectiveParser(mayHaveCriticMarks);
+
+/** Returns the remarks, including unfinished ones and suggestions that add or quote one. Yields after each block. */
+export function* findRemarks(text: string): Generator<void, SourceRange[]> {
+  if (!mayHaveRemarks(text)) return [];
+  const note = yield* remarkParser.parse(text);
+  const remarks: SourceRange[] = nodesIn(note, (name) => name === 'Comment');
+  const [firstBlock] = remarks.filter((remark) => /^%%.*\n/.test(note.textOf(remark)));
+  for (const { mark, block } of yield* strayMarks(note, text, remarkMark)) {
+    if (block.name === 'FrontMatter') remarks.push(...remarksInProperties(note.textOf(block)));
+    else if (mark === block.from && block.name === 'Paragraph')
+      // An opening line pairs up with the next one, which turns every later block inside out.
+      remarks.push({ from: Math.min(mark, firstBlock?.from ?? mark), to: endOfOpenBlock(block, text) });
+    // Likewise, a mark typed in front of a remark pairs up with its opening mark, and leaves its text outside.
+    else remarks.push({ from: block.from + note.textOf(block).search(remarkMark), to: block.to });
+  }
+  for (const mark of criticMarksIn(text)) if (yield* suggestsRemark(mark.source)) remarks.push(mark);
+  return union(remarks);
+}
+
+/** Returns the comments and suggestions, and the marks around their passages. Yields after each block. */
+export function* findComments(text: string): Generator<void, SourceRange[]> {
+  if (!mayHaveCriticMarks(text)) return [];
+  const note = yield* commentParser.parse(text);
+  const unfinished = yield* strayMarks(note, text, commentMark);
+  return union([
+    ...nodesIn(note, isCriticMark),
+    // A comment is still private after someone has turned its paragraph into code.
+    ...criticMarksIn(text).filter(({ source }) => readComment(source).signature !== null),
+    ...unfinished.flatMap(({ mark, block }) => (block.name === 'FrontMatter' ? [] : { from: mark, to: block.to })),
+  ]);
+}
+
+/** Whether a comment's source is a suggestion with a remark in its old or new wording. */
+export function* suggestsRemark(source: string): Generator<void, boolean> {
+  const wording = possibleRemark.test(source) ? readRewording(readComment(source)) : null;
+  if (wording === null) return false;
+  return (yield* findRemarks(wording.before)).length + (yield* findRemarks(wording.after)).length > 0;
+}
+
+/** Sorts ranges, and joins those that overlap or touch. */
+export function union(ranges: readonly SourceRange[]): SourceRange[] {
+  const joined: SourceRange[] = [];
+  for (const { from, to } of [...ranges].sort((a, b) => a.from - b.from)) {
+    const last = joined.at(-1);
+    if (last === undefined || last.to < from) joined.push({ from, to });
+    else joined[joined.length - 1] = { from: last.from, to: Math.max(last.to, to) };
+  }
+  return joined;
+}
+
+function nodesIn(note: ParsedNote, isWanted: (name: string) => boolean): SourceRange[] {
+  const found: SourceRange[] = [];
+  note.tree.iterate({ enter: ({ name, from, to }) => void (isWanted(name) && found.push({ from, to })) });
+  return found;
+}
+
+interface StrayMark {
+  readonly mark: number;
+  /** The paragraph, heading, table row or front matter around the mark. */
+  readonly block: SyntaxNode;
+}
+
+/** Returns each block's first opening mark that has no partner, and is neither escaped nor part of code or an address. */
+function* strayMarks(note: ParsedNote, text: string, marks: RegExp): Generator<void, StrayMark[]> {
+  const found: StrayMark[] = [];
+  const cursor = note.tree.cursor();
+  const openCode = new Map<number, boolean>();
+  for (const { index: mark } of text.matchAll(marks)) {
+    if (mark < (found.at(-1)?.block.to ?? 0)) continue;
+    const around = ancestorsOf(cursor.moveTo(mark, 1).node);
+    const block = around.findLast(isLeafBlock);
+    if (block === undefined) continue;
+    // While a code span is being typed, its backtick pairs up with a later one, and turns the text between into code.
+    if (!openCode.has(block.from)) openCode.set(block.from, hasUnpairedBacktick(note, block));
+    const isLiteral = (node: SyntaxNode): boolean =>
+      node.name === 'InlineCode' ? openCode.get(block.from) === false : kindOf(node).content === 'literal';
+    const isAccountedFor = (node: SyntaxNode): boolean =>
+      isLiteral(node) || isOneOf(node.name, ['Escape', 'Comment', 'CriticComment', 'PassageMark']);
+    if (!around.some(isAccountedFor)) found.push({ mark, block });
+    yield;
+  }
+  return found;
+}
+
+function ancestorsOf(node: SyntaxNode): SyntaxNode[] {
+  return node.parent === null ? [node] : [node, ...ancestorsOf(node.parent)];
+}
+
+const isLeafBlock = (node: SyntaxNode): boolean =>
+  ['text', 'box'].includes(kindOf(node).place) || isOneOf(node.name, ['TableHeader', 'TableRow']);
+
+function hasUnpairedBacktick(note: ParsedNote, block: SyntaxNode): boolean {
+  const cursor = block.cursor();
+  return Array.from(note.textOf(block).matchAll(/`+/g)).some(
+    ({ index }) => !isOneOf(cursor.moveTo(block.from + index, 1).name, ['CodeMark', 'InlineCode', 'Escape']),
+  );
+}
+
+/** The selective parser drops the end of the note, which an unclosed block at the top level would include. */
+function endOfOpenBlock(block: SyntaxNode, text: string): number {
+  return block.parent?.name === 'Section' && block.nextSibling === null ? text.length : block.to;
+}
+
+function remarksInProperties(source: string): SourceRange[] {
+  const found = source.matchAll(/%%(?:[^]*?%%|.*)|<!--(?:[^]*?-->|.*)/g);
+  return Array.from(found, ({ 0: remark, index }) => ({ from: index, to: index + remark.length }));
+}

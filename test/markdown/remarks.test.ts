@@ -1,0 +1,48 @@
+import { describe, expect, it } from 'vitest';
+import type { SourceRange } from '../../src/markdown/parsed-note.ts';
+import { findComments, findRemarks } from '../../src/markdown/remarks.ts';
+import { writeComment } from '../../src/notes/text/critic-marks.ts';
+import { runToCompletion } from '../../src/notes/text/run-to-completion.ts';
+
+const comment = (text: string): string =>
+  writeComment({ name: 'Bo', time: '2026-03-14T09:30:00Z', thread: 'k3f9x2' }, text);
+
+/** Checks that exactly the ranges between ‹ and › are found. */
+function expectRanges(find: (text: string) => Generator<void, SourceRange[]>, marked: string): void {
+  const text = marked.replace(/[‹›]/g, '');
+  const found = runToCompletion(find(text)).reduceRight(
+    (rest, { from, to }) => `${rest.slice(0, from)}‹${rest.slice(from, to)}›${rest.slice(to)}`,
+    text,
+  );
+  expect(found).toBe(marked);
+}
+
+describe('remarks', () => {
+  it.each([
+    ['are found in text', 'a ‹%%b%%› c ‹<!-- d -->› e'],
+    ['are found in any block', '# a ‹%%b%%›\n\n> - [ ] c ‹%%d%%›\n\n| e |\n|---|\n| ‹%%f%%› |'],
+    ['span paragraphs', 'a\n\n‹%%\nb\n\nc\n%%›\n\nd\n\n‹<!-- e\n\nf -->›'],
+    ['are found in properties', '---\ntags: work\nprice: 900 ‹%%or 700%%›\nnext: ‹%%typing›\n---\na'],
+    ['are found with a comment mark inside their own', `a ‹%{==%b==}${comment('c')}%%› d`],
+    ['hide the rest of their paragraph until they are closed', 'a ‹%%b\nc›\n\nd ‹<!-- e›\n\nf'],
+    ['hide the rest of their table row until they are closed', '| a | b |\n|---|---|\n| ‹%%c | d |›\n| e | f |'],
+    ['hide the rest of the note while their block is open', 'a\n\n‹%%b\n\nc\n\nd›'],
+    ['hide the rest of their list item while their block is open', '- ‹%%a\n\n  b›\n- c'],
+    ['stay hidden while another is typed in front', 'a ‹%%new b %%old%% c›\n\nd'],
+    ['stay hidden while a block is opened above', 'a\n\n‹%%new\n\n%%\nold\n%%\n\nb›'],
+    ['stay hidden while code is typed in front', 'a `b ‹%%c%% `d` e›'],
+    ['may follow an escaped sign', 'a \\‹%%%b›'],
+    ['include a suggestion that adds one', `{==a==}‹${comment('"a" → "a %%b%%"')}›`],
+    ['are not code', '`%%a%%` `<!--`\n\n```\n%% b\n\n<!-- c -->\n```\n\n    %%d%%'],
+    ['are not formulas, addresses or escaped signs', '$a %% b$ [c](https://example.org/%%) \\%\\% \\<!-- 5%'],
+    ['are not the words of a comment', `{==a==}${comment('Use %%this%% or <!-- that -->')}`],
+  ])('%s', (_claim, marked) => expectRanges(findRemarks, marked));
+});
+
+describe('comments', () => {
+  it.each([
+    ['are found with the marks of their passage', `a ‹{==›b‹==}${comment('c')}{>>d<<}› e`],
+    ['hide the rest of their paragraph until they are closed', 'a ‹{>>b›\n\nc'],
+    ['are found in code if they are signed', `\`\`\`\na‹${comment('b')}› {>>example<<}\n\`\`\``],
+  ])('%s', (_claim, marked) => expectRanges(findComments, marked));
+});
