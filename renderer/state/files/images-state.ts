@@ -39,12 +39,9 @@ export class ImagesState {
     return this.#lines.get(name) ?? null;
   }
 
-  /**
-   * Stores a file, or an image if `fileName` is omitted, and returns its name. Strips location data from photos. Throws
-   * MemberError.
-   */
-  add(original: Uint8Array<ArrayBuffer>, fileName?: string): Promise<string> {
-    return this.track(this.#store(original, fileName));
+  /** Stores a file, or an image if `fileName` is omitted, and returns its name. Throws MemberError. */
+  add(content: Uint8Array<ArrayBuffer>, fileName?: string): Promise<string> {
+    return this.track(this.#store(content, fileName));
   }
 
   /** Makes the save status account for an upload, which resolves to the attachment's name. */
@@ -76,8 +73,7 @@ export class ImagesState {
     this.#connection.call('images.check', { name }).catch(() => undefined); // the note already shows the failure
   }
 
-  async #store(original: Uint8Array<ArrayBuffer>, fileName: string | undefined): Promise<string> {
-    const content = (await import('../../../src/api/files/photo-location.ts')).withoutLocation(original);
+  async #store(content: Uint8Array<ArrayBuffer>, fileName: string | undefined): Promise<string> {
     const line = await (fileName === undefined
       ? this.#connection.call('images.add', { content })
       : this.#connection.call('files.add', { content, fileName }));

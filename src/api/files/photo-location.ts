@@ -18,12 +18,16 @@ const placeInTrailer = /Exif\0|©xyz|ISO6709|GPSL/;
 /** The numbers of the IPTC fields from "content location" to "country". */
 const iptcPlaces = [26, 27, 90, 92, 95, 100, 101];
 
+const isHeif = (bytes: Uint8Array): boolean => /^ftyp(?:hei[cxms]|m[is]f1|avif)/.test(textOf(bytes.subarray(4, 12)));
+
+/** Whether `withoutLocation` handles a file's format. Reads only the first 12 bytes. */
+export const mayHaveLocation = (bytes: Uint8Array): boolean => isHeif(bytes) || photoFormatOf(bytes) !== null;
+
 /** Handles JPEG, PNG, WebP, HEIC and AVIF. Other files, and photos without a location, are returned unchanged. */
-export function withoutLocation(original: Uint8Array<ArrayBuffer>): Uint8Array<ArrayBuffer> {
-  const isHeif = /^ftyp(?:hei[cxms]|m[is]f1|avif)/.test(textOf(original.subarray(4, 12)));
-  if (!isHeif && photoFormatOf(original) === null) return original;
+export function withoutLocation<Bytes extends Uint8Array>(original: Bytes): Bytes | Uint8Array<ArrayBuffer> {
+  if (!mayHaveLocation(original)) return original;
   const bytes = new Uint8Array(original);
-  if (isHeif) return eraseInHeif(bytes);
+  if (isHeif(bytes)) return eraseInHeif(bytes);
   const blocks = blocksOf(bytes);
   const erased = blocks.filter((block) => exifIn(block)?.eraseLocation() === true);
   for (const { kind, from, to } of erased)

@@ -1,4 +1,4 @@
-import { randomBytes } from 'node:crypto';
+import { hash, randomBytes } from 'node:crypto';
 import { readFile, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
@@ -186,7 +186,9 @@ it(
       withExif(await photo('image/jpeg', 900, 600), 6),
       withExif(await photo('image/webp', 800, 500), 6),
     ];
-    const earlier = await member.call('images.add', { path: await file('earlier.jpg', jpeg) });
+    // A file that already has its attachment name keeps its location, like one from an earlier release.
+    const fileName = `${hash('sha256', jpeg)}.jpg`;
+    const earlier = await member.call('files.add', { path: await file('earlier.jpg', jpeg), fileName });
     await openNote('Photos', `${attachmentMarkdown(earlier.name, 'earlier')}\n`);
     await ana.get('editor').focus();
     await press('ControlOrMeta+End');

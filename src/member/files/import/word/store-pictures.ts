@@ -1,4 +1,3 @@
-import { withoutLocation } from '../../../../api/files/photo-location.ts';
 import { withStoredPictures, type PendingPicture } from '../../../../word/pending-pictures.ts';
 import { ImportRemarks } from '../import-remarks.ts';
 import { ImportedAttachments, type AttachmentDestination } from '../imported-attachments.ts';
@@ -26,7 +25,7 @@ export async function storePictures(
     if (picture === undefined || signal?.aborted === true) return null;
     const { crop } = picture;
     return await attachments.storeVariant(picture.path, JSON.stringify(crop), destination, async (bytes) =>
-      crop === null ? withoutLocation(new Uint8Array(bytes)) : await runWordJob({ type: 'crop', bytes, crop }, signal),
+      crop === null ? bytes : await runWordJob({ type: 'crop', bytes, crop }, signal),
     );
   }
 
