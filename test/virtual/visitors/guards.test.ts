@@ -76,12 +76,15 @@ async function stagedVisit(access: VisitAccess = 'write', scopeOf?: (offer: stri
     },
     /** Runs `step` just before the nth access check from now. */
     beforeCheck: (number: number, step: () => void): void => {
-      const among = shared.among.bind(shared);
       let count = 0;
-      shared.among = async (...question) => {
-        if (++count === number) step();
-        return among(...question);
-      };
+      const counted =
+        <Result>(check: (...question: Parameters<SharedNotes['among']>) => Result): typeof check =>
+        (...question) => {
+          if (++count === number) step();
+          return check(...question);
+        };
+      shared.among = counted(shared.among.bind(shared));
+      shared.redactedAmong = counted(shared.redactedAmong.bind(shared));
     },
   };
 }

@@ -1,21 +1,26 @@
 /** Simulates days with visitors, and checks everything they are sent. */
 import { readCommandLine } from '../../fuzz/command-line.ts';
 import { playSharingDay } from './day.ts';
+import { playRemarkDay } from './remark-day.ts';
 
 const { seeds } = readCommandLine('1..200', {});
 
 const totals = { failed: 0, secret: 0, sent: 0 };
 for (let seed = seeds.first; seed <= seeds.last; seed++) {
-  const { problems, words, trace } = await playSharingDay(seed).catch((error: unknown) => ({
-    problems: [String(error)],
-    words: { secret: 0, sent: 0 },
-    trace: [],
-  }));
-  if (seeds.isReplay) console.log(trace.join('\n'));
-  if (problems.length > 0) console.log(`seed ${seed} fails: ${problems.slice(0, 4).join('; ')}`);
-  totals.failed += problems.length > 0 ? 1 : 0;
-  totals.secret += words.secret;
-  totals.sent += words.sent;
+  let hasFailed = false;
+  for (const play of [playSharingDay, playRemarkDay]) {
+    const { problems, words, trace } = await play(seed).catch((error: unknown) => ({
+      problems: [String(error)],
+      words: { secret: 0, sent: 0 },
+      trace: [],
+    }));
+    if (seeds.isReplay) console.log(trace.join('\n'));
+    if (problems.length > 0) console.log(`seed ${seed} fails: ${problems.slice(0, 4).join('; ')}`);
+    hasFailed ||= problems.length > 0;
+    totals.secret += words.secret;
+    totals.sent += words.sent;
+  }
+  totals.failed += hasFailed ? 1 : 0;
 }
 
 const { user, system } = process.cpuUsage();

@@ -1,10 +1,11 @@
 import { setImmediate as nextRealTurn } from 'node:timers/promises';
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { attachmentLimits } from '../../../src/api/attachments/attachments.ts';
+import { attachmentAddress, attachmentLimits } from '../../../src/api/attachments/attachments.ts';
 import { visitLimits } from '../../../src/api/visits/visitor.ts';
 import { identifyImage } from '../../../src/member/cluster/images/identify-image.ts';
 import { ImageAssembler } from '../../../src/member/cluster/images/image-assembler.ts';
 import { png } from '../../member/support/images.ts';
+import { latitude, withBlock, withExif } from '../../member/support/photos.ts';
 import { uploadInChunks } from '../../member/visitors/support.ts';
 import type { VirtualTime } from '../support/virtual-time.ts';
 import { setUpSharedTag } from './scene.ts';
@@ -101,4 +102,52 @@ describe('the chunks of an image upload', () => {
     pieces.add(second, piece(0));
     expect(pieces.add(second, piece(3))).toEqual(Buffer.of(1, 2, 3, 1, 2, 3));
   });
+});
+
+describe("a photo's location", () => {
+  const place = 'XML:com.adobe.xmp\0\0\0\0\0<x photoshop:City="Leiden"/>';
+  const photo = withBlock(withExif(png(4, 3, 2 * attachmentLimits.pieceBytes).content, 1), 'iTXt', place);
+
+  async function download(read: (offset: number) => Promise<{ content: string; bytes: number }>): Promise<Buffer> {
+    for (let file = Buffer.alloc(0); ;) {
+      const { content, bytes } = await read(file.length);
+      file = Buffer.concat([file, Buffer.from(content, 'base64')]);
+      if (file.length >= bytes) return file;
+    }
+  }
+
+  it('is removed however the photo is added', async () => {
+    const { time, ana, add, call } = await writingVisit();
+    const { name } = await withRealTurns(time, ana.call('images.add', { content: photo }));
+    expect(await withRealTurns(time, ana.call('files.add', { content: photo, fileName: 'a.png' }))).toMatchObject({
+      name,
+    });
+    await add(photo);
+    expect(await call(ana, 'files.space', {})).toMatchObject({ count: 1 });
+    const stored = await download((offset) => call(ana, 'files.read', { name, offset }));
+    expect([stored.includes(latitude), stored.includes('Leiden')]).toEqual([false, false]);
+  });
+
+  it('stays in an older photo, which keeps its name in another group, but reaches no visitor', async () => {
+    const { time, ana, noor, offer, call } = await writingVisit();
+    const { name } = await identifyImage(photo);
+    expect(await withRealTurns(time, ana.call('files.add', { content: photo, fileName: name }))).toMatchObject({
+      name,
+    });
+    await call(ana, 'notes.append', { note: offer, text: `![](${attachmentAddress(name)})` });
+    const served = await download((offset) => time.finish(noor.call('files.read', { name, offset })));
+    expect([served.includes(latitude), served.includes('Leiden')]).toEqual([false, false]);
+    expect(await identifyImage(served)).toMatchObject({ width: 4, height: 3 });
+    expect(served.length).toBeGreaterThan(2 * attachmentLimits.pieceBytes);
+  });
+});
+
+it.each(['read', 'write'] as const)('a link with %s access hides an image that only a remark shows', async (access) => {
+  const { time, ana, mia, offer, call } = await setUpSharedTag(access);
+  const { name } = await withRealTurns(time, ana.call('images.add', { content: Buffer.from(png().content) }));
+  await call(ana, 'notes.append', { note: offer, text: `%%![](${attachmentAddress(name)})%%` });
+  await time.pass(1_000);
+  expect(await time.finish(mia.call('images.list', {}))).toEqual({ images: [] });
+  expect(mia.hasSeen(name)).toBe(false);
+  await expect(time.finish(mia.call('files.read', { name }))).rejects.toMatchObject({ code: 'file-unreadable' });
 });

@@ -25,7 +25,7 @@ status: draft
 # Report
 
 We meet at {==nine==}${byBo} by the **old bridge**, see [the map](https://example.org/map), [notes] and [[Offer]].
-Run \`make all\` for $a^2$ &amp; {==a highlight==}.[^1] %%A remark%% ![plan|200](https://example.org/a.png)
+Run \`make all\` for $a^2$ &amp; {==a highlight==}.[^1] ![plan|200](https://example.org/a.png)
 
 - [ ] @Bo prints by 2026-03-20
 - [x] 请@Chen看一下

@@ -1,3 +1,4 @@
+import type { Text } from '@codemirror/state';
 import type { SearchHit } from '../../../api/contract.ts';
 import { hasTag } from '../../../markdown/tags/tag-names.ts';
 import { isEmptyQuery, plainQuery, parseQuery, type SearchQuery } from '../../../search/query.ts';
@@ -24,8 +25,8 @@ export interface SearchRequest {
   /** The maximum number of hits, or `Infinity` for all. */
   readonly limit: number;
   readonly operators: boolean;
-  /** The notes to search. Defaults to all. */
-  readonly among?: ReadonlySet<string>;
+  /** The notes to search, and the text to use for each. Defaults to all local texts. */
+  readonly among?: ReadonlyMap<string, Text>;
 }
 
 /**
@@ -62,7 +63,13 @@ export class NoteSearch {
     this.#idle = this.#options.clock.after(idleMs, () => this.#texts.clear()).unref();
     const all = localTexts(this.#options);
     this.#texts.retain(all);
-    const notes = among === undefined ? all : all.filter(({ note }) => among.has(note));
+    const notes =
+      among === undefined
+        ? all
+        : all.flatMap((each) => {
+            const shown = among.get(each.note);
+            return shown === undefined ? [] : { ...each, text: shown };
+          });
     const query = operators ? parseQuery(text) : plainQuery(text);
     const current = limit === Infinity ? this.#current.all : this.#current.best;
     current.set(client, query);

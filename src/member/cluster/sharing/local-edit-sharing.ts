@@ -12,6 +12,7 @@ import type { Presence } from '../editing/presence.ts';
 import type { Decisions } from './decisions.ts';
 import type { GroupLinks, TagLink } from './group-links.ts';
 import type { CursorTagReporter } from './cursor-tag-reporter.ts';
+import type { Redactions } from './redactions.ts';
 import type { TaggedNotes } from './tagged-notes.ts';
 
 export interface LocalEditSharingOptions {
@@ -20,6 +21,7 @@ export interface LocalEditSharingOptions {
   readonly links: GroupLinks;
   readonly decisions: Decisions;
   readonly tagged: TaggedNotes;
+  readonly redactions: Pick<Redactions, 'forTags'>;
   readonly cursor: Pick<CursorTagReporter, 'hostLacksEdits'>;
 }
 
@@ -115,8 +117,9 @@ export class LocalEditSharing {
   async #givesWhole(edit: LocalEdit, link: TagLink, hadTag: boolean): Promise<boolean> {
     if (!edit.shares) return false;
     if (edit.before.length === 0 || (edit.kind === 'revision' && !hadTag)) return true;
-    const written =
-      (await runInSlices(this.#options.clock, findTagOccurrences(edit.after.toString()), sliceMs, {})) ?? [];
+    const { clock, redactions } = this.#options;
+    const text = await redactions.forTags(edit.after);
+    const written = (await runInSlices(clock, findTagOccurrences(text.toString()), sliceMs, {})) ?? [];
     const changes = changesOf(edit);
     return written.some((each) => isWithin(each.name, link.tag) && isInserted(each, changes));
   }

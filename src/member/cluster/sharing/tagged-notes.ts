@@ -10,15 +10,17 @@ import { runInSlices } from '../../shared/time-slices.ts';
 import { localTexts, sliceMs } from '../catalog/local-texts.ts';
 import type { NoteIndex } from '../catalog/note-index.ts';
 import type { Documents, LocalNote } from '../editing/documents.ts';
+import type { Redactions } from './redactions.ts';
 
 export interface TaggedNotesOptions {
   readonly clock: LaptopClock;
   readonly notes: Pick<NotesState, 'texts' | 'document'>;
   readonly documents: Pick<Documents, 'local' | 'arrivingNotes' | 'isArriving' | 'hasClient'>;
   readonly noteIndex: Pick<NoteIndex, 'withTags'>;
+  readonly redactions: Pick<Redactions, 'forTags' | 'allForTags'>;
 }
 
-/** Finds the notes that have shared tags, whether they are shared yet or not. */
+/** Finds the notes that have shared tags, whether they are shared yet or not. Tags inside remarks do not count. */
 export class TaggedNotes {
   /**
    * Serialises all tag parsing, so that each result comes after the decisions about earlier edits. It also stops forty
@@ -62,11 +64,13 @@ export class TaggedNotes {
 
   /** Returns which of `tags` occur in `text`, a version of this note. Must be called within `reading`. */
   async tagsIn(session: LocalNote, text: Text, tags: readonly string[]): Promise<string[]> {
-    return (await runInSlices(this.#options.clock, this.readerOf(session).tagsAmong(text, tags), sliceMs, {})) ?? [];
+    const { clock, redactions } = this.#options;
+    const steps = this.readerOf(session).tagsAmong(await redactions.forTags(text), tags);
+    return (await runInSlices(clock, steps, sliceMs, {})) ?? [];
   }
 
   async #withTags(tags: readonly string[], notes: readonly SearchableNote[]): Promise<Map<string, SearchableNote[]>> {
-    const { documents, noteIndex } = this.#options;
+    const { documents, noteIndex, redactions } = this.#options;
     const found = new Map(tags.map((tag): [string, SearchableNote[]] => [tag, []]));
     const closed: SearchableNote[] = [];
     for (const each of notes) {
@@ -75,8 +79,12 @@ export class TaggedNotes {
       else for (const tag of await this.tagsIn(session, each.text, tags)) found.get(tag)?.push(each);
     }
     const withAny = await noteIndex.withTags((keys) => tags.some((tag) => hasTag(keys, tag)), closed);
-    for (const [tag, open] of found)
-      found.set(tag, open.concat(await noteIndex.withTags((keys) => hasTag(keys, tag), withAny)));
+    const outsideRemarks = await redactions.allForTags(withAny);
+    for (const [tag, open] of found) {
+      const matches = await noteIndex.withTags((keys) => hasTag(keys, tag), outsideRemarks);
+      const ids = new Set(matches.map(({ note }) => note));
+      found.set(tag, open.concat(withAny.filter(({ note }) => ids.has(note))));
+    }
     return found;
   }
 }

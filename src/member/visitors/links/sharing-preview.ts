@@ -1,5 +1,5 @@
 /** Previews which notes an action (a `SharingStep`) would expose to any member's visitors. */
-import type { Text } from '@codemirror/state';
+import { Text } from '@codemirror/state';
 import type { GroupVisitLine, SharingPreview, SharingStep } from '../../../api/contract.ts';
 import { findTagsAndLinksIncrementally } from '../../../markdown/note-contents.ts';
 import { hasTag, isWithin, renamedTag } from '../../../markdown/tags/tag-names.ts';
@@ -111,7 +111,8 @@ async function afterRenaming(parts: SharingPreviewParts, from: string, to: strin
   const gained = new Map<NoteId, string[]>();
   for (const { tag } of parts.sharing.links.forTags()) {
     const becomesShared = (name: string): boolean => isWithin(name, from) && isWithin(renamedTag(name, from, to), tag);
-    for (const { note } of await parts.noteIndex.withTags((tags) => tags.some(becomesShared)))
+    const texts = await parts.sharing.redactions.allForTags(parts.sharing.tagged.textsOf());
+    for (const { note } of await parts.noteIndex.withTags((tags) => tags.some(becomesShared), texts))
       gained.set(note, [...(gained.get(note) ?? []), tag]);
   }
   return [...gained].flatMap(([note, tags]) => changed(parts, note, tags));
@@ -146,9 +147,10 @@ async function* fromBackup(
     yield { title, text: source.note(note)?.text ?? '' };
 }
 
-async function tagsOf({ clock }: SharingPreviewParts, text: Text | string): Promise<readonly string[]> {
+async function tagsOf({ clock, sharing }: SharingPreviewParts, text: Text | string): Promise<readonly string[]> {
   await nextTurn(clock); // let heartbeats run between notes
-  const contents = await runInSlices(clock, findTagsAndLinksIncrementally(text.toString()), sliceMs, {});
+  const counted = await sharing.redactions.forTags(typeof text === 'string' ? Text.of(text.split('\n')) : text);
+  const contents = await runInSlices(clock, findTagsAndLinksIncrementally(counted.toString()), sliceMs, {});
   // Clone the tags, because a substring would keep the whole text in memory.
   return structuredClone(contents?.tags ?? []);
 }

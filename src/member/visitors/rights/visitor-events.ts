@@ -136,12 +136,16 @@ export class VisitorEvents {
     const shared = await view.shared([...new Set([...view.openNotes, ...(people ?? []).map(({ note }) => note)])]);
     const lost = [...view.openNotes].filter((note) => !shared.has(note) || view.wasInterrupted(note));
     for (const note of lost) view.close(note);
-    const events: Events['document'][] = [
-      ...documents.filter(({ note }) => view.openNotes.has(note)).map((event) => this.#withOwnIds(event)),
-      ...lost.map((note) => ({ type: 'deleted' as const, note })),
-    ];
-    const presence =
-      people === null ? [] : [notification('presence', { people: people.filter(({ note }) => shared.has(note)) })];
+    const events: Events['document'][] = [];
+    for (const event of documents) {
+      const redacted = (await view.feedOf(event.note)?.redact(event)) ?? null;
+      if (redacted !== null) events.push(this.#withOwnIds(redacted));
+    }
+    events.push(...lost.map((note) => ({ type: 'deleted' as const, note })));
+    const shownPeople = people
+      ?.filter(({ note }) => shared.has(note))
+      .map((person) => view.feedOf(person.note)?.redactCursor(person) ?? person);
+    const presence = shownPeople === undefined ? [] : [notification('presence', { people: shownPeople })];
     return [...events.map((event) => notification('document', event)), ...presence];
   }
 

@@ -3,13 +3,16 @@
  * future ones.
  */
 import type { FileLine } from '../../../api/attachments/images.ts';
-import type { EventTopic, Method } from '../../../api/contract.ts';
+import type { ClosedThreadLine, EventTopic, Method } from '../../../api/contract.ts';
+import { mayHaveRemarks, suggestsRemark } from '../../../markdown/remarks.ts';
+import { runToCompletion } from '../../../notes/text/run-to-completion.ts';
 import { listClosedThreads } from '../../cluster/catalog/closed-thread-lines.ts';
-import { missingAttachmentError } from '../../errors.ts';
+import { ApiError, missingAttachmentError } from '../../errors.ts';
 import type { Handlers } from '../../server/rpc.ts';
 import type { VisitLink } from '../links/links-file.ts';
 import { VisitorComments } from './visitor-comments.ts';
 import type { VisitorEvents } from './visitor-events.ts';
+import { VisitorFiles } from './visitor-files.ts';
 import type { VisitorView } from './visitor-view.ts';
 
 const everyone = (): boolean => true;
@@ -48,6 +51,7 @@ export function visitorHandlers(view: VisitorView, events: VisitorEvents): Parti
 
 function allHandlers(view: VisitorView, events: VisitorEvents): Pick<Handlers, VisitorMethod> {
   const { host } = view;
+  const files = new VisitorFiles();
   const listedAttachments = async <Line extends FileLine>(lines: readonly Line[]): Promise<Line[]> => {
     const names = await view.attachments();
     for (const name of names) view.listedAttachments.add(name);
@@ -69,7 +73,7 @@ function allHandlers(view: VisitorView, events: VisitorEvents): Pick<Handlers, V
       return { notes: await view.listed(lines) };
     },
     search: async ({ text, limit = defaultHits, operators = false, all = false }) => {
-      const request = { text, limit: all ? Infinity : limit, operators, among: await view.shared() };
+      const request = { text, limit: all ? Infinity : limit, operators, among: await view.searchedTexts() };
       const hits = await host.searches.run(() => view.parts.search.find(view, request));
       if (hits === null) return { hits };
       const lines = new Map((await view.listed(hits.map(({ line }) => line))).map((line) => [line.note, line]));
@@ -83,13 +87,15 @@ function allHandlers(view: VisitorView, events: VisitorEvents): Pick<Handlers, V
 
     'notes.open': async ({ note }) => {
       await view.requireShared(note);
-      const state = view.open(note);
+      const opening = view.open(note);
       events.opened(note);
+      const state = await opening;
       // The note may have lost its tag during the first check.
       await view.requireShared(note).catch((error: unknown) => {
         view.close(note);
         throw error;
       });
+      if (state === null) throw new ApiError('note-paused', 'This note is paused while it has a remark.');
       return state;
     },
     'notes.close': ({ note }) => {
@@ -104,8 +110,7 @@ function allHandlers(view: VisitorView, events: VisitorEvents): Pick<Handlers, V
       const threads = listClosedThreads(view.parts, note).filter(({ comments }) =>
         comments.some((each) => own.owns(each)),
       );
-      // Omit the surrounding text, which may date from before the note was shared.
-      return { threads: threads.map((thread) => ({ ...thread, prefix: '', suffix: '' })) };
+      return { threads: threads.map(redactThread) };
     },
     'presence.show': ({ selection }) => {
       view.show(selection);
@@ -118,7 +123,14 @@ function allHandlers(view: VisitorView, events: VisitorEvents): Pick<Handlers, V
     'files.read': async ({ name, offset = 0 }) => {
       const isShared = (await view.attachments([...view.openNotes])).has(name) || (await view.attachments()).has(name);
       if (!isShared) throw missingAttachmentError();
-      return view.parts.images.readPiece(name, offset);
+      return files.readPiece(view.parts.images, name, offset);
     },
   };
+}
+
+/** Omits the surrounding text, which may date from before the note was shared, and anything that quotes a remark. */
+function redactThread(thread: ClosedThreadLine): ClosedThreadLine {
+  const passage = mayHaveRemarks(thread.passage) ? '' : thread.passage;
+  const comments = thread.comments.filter(({ source }) => !runToCompletion(suggestsRemark(source)));
+  return { ...thread, passage, comments, prefix: '', suffix: '' };
 }

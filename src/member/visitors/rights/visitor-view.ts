@@ -1,3 +1,4 @@
+import { Text } from '@codemirror/state';
 import type { DocumentState, EventTopic, NoteLine, NoteSelection } from '../../../api/contract.ts';
 import { visitLimits } from '../../../api/visits/visitor.ts';
 import { visitorPrefix } from '../../../sync/session/client-ids.ts';
@@ -5,6 +6,7 @@ import { previewOf } from '../../../notes/state/note.ts';
 import type { NoteId } from '../../../notes/types.ts';
 import type { LaptopClock } from '../../../system/clock.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
+import type { Redaction } from '../../cluster/sharing/redactions.ts';
 import { ApiError } from '../../errors.ts';
 import { noEffectError } from '../../raft/proposals.ts';
 import type { Client } from '../../server/rpc.ts';
@@ -13,6 +15,7 @@ import type { MemberEvents } from '../../shared/member-events.ts';
 import type { SerialQueue } from '../../shared/serial-queue.ts';
 import type { VisitLink } from '../links/links-file.ts';
 import type { SharedNotes } from '../links/shared-notes.ts';
+import { NoteFeed } from './note-feed.ts';
 import type { VisitorEdits } from './visitor-edits.ts';
 import type { VisitorPhotos } from './visitor-photos.ts';
 import type { VisitorStatus } from './visitor-status.ts';
@@ -51,6 +54,7 @@ export class VisitorView implements Client {
   /** The cluster instance that each note was opened in, which may have been replaced since. */
   readonly #openedIn = new Map<NoteId, ClusterParts>();
   readonly #openedRounds = new Map<NoteId, number>();
+  readonly #feeds = new Map<NoteId, NoteFeed>();
   #shownNote: NoteId | null = null;
   #hasEnded = false;
 
@@ -89,20 +93,40 @@ export class VisitorView implements Client {
     if (!(await this.shared([note])).has(note)) throw noEffectError('unknown-note');
   }
 
+  /** Throws if a remark pauses the note. The editor then opens it again, and learns why. */
+  async requireUnpaused(note: NoteId): Promise<void> {
+    const [shown] = await this.host.shared.redactedAmong(this.link, [note]);
+    if (shown?.isPaused === true) throw new ApiError('stale-document', 'This note is paused. Open it again.');
+  }
+
+  /** Returns the text that a search may read of each shared note. */
+  async searchedTexts(): Promise<Map<NoteId, Text>> {
+    const shown = await this.host.shared.redactedAmong(this.link);
+    return new Map(shown.map(({ note, text, isPaused }) => [note, isPaused ? Text.empty : text]));
+  }
+
   attachments(candidates?: readonly NoteId[]): Promise<Set<string>> {
     return this.host.shared.attachmentsAmong(this.link, candidates);
   }
 
   /** Filters out notes that are not currently shared, and records that the visitor has seen the rest. */
   async listed(lines: readonly NoteLine[]): Promise<NoteLine[]> {
-    const present = lines.map((line) => this.#withLocalPreview(line));
-    const shared = await this.shared(lines.map(({ note }) => note));
-    for (const note of shared) this.listedNotes.add(note);
-    return present.filter(({ note }) => shared.has(note));
+    const candidates = lines.map(({ note }) => note);
+    const shared = new Map(
+      (await this.host.shared.redactedAmong(this.link, candidates)).map((each) => [each.note, each]),
+    );
+    for (const note of shared.keys()) this.listedNotes.add(note);
+    return lines.flatMap((line) => {
+      const shown = shared.get(line.note);
+      return shown === undefined ? [] : this.#redactLine(line, shown);
+    });
   }
 
-  /** Opens a note without checking access. Call `requireShared` afterwards, before sending the result. */
-  open(note: NoteId): DocumentState {
+  /**
+   * Opens a note without checking access. Call `requireShared` afterwards, before sending the result. A paused note
+   * resolves to null. It stays open, so that the member remembers which of the visitor's edits it has.
+   */
+  open(note: NoteId): Promise<DocumentState | null> {
     const { parts } = this;
     if (!this.openNotes.has(note) && this.openNotes.size >= visitLimits.openNotes)
       throw new ApiError(
@@ -119,7 +143,15 @@ export class VisitorView implements Client {
     this.host.edits.originals.opened(this.link, parts.documents.use(note), round);
     this.host.changed.emit();
     const own = state.received.filter(({ clientId }) => this.isOwn(clientId));
-    return { ...state, received: own.map((entry) => this.withoutPrefix(entry)) };
+    const { redactions } = parts.sharing;
+    const feed = new NoteFeed({ redactions, access: this.link.access, session: parts.documents.use(note) });
+    this.#feeds.set(note, feed);
+    return feed.start({ ...state, received: own.map((entry) => this.withoutPrefix(entry)) });
+  }
+
+  /** Undefined unless the note is open. */
+  feedOf(note: NoteId): NoteFeed | undefined {
+    return this.#feeds.get(note);
   }
 
   /**
@@ -168,15 +200,17 @@ export class VisitorView implements Client {
    * Takes the preview from the local text, because the committed text may still contain words that were deleted before
    * the note was shared.
    */
-  #withLocalPreview(line: NoteLine): NoteLine {
-    const local = this.parts.documents.local(line.note);
-    return local === null ? line : { ...line, preview: previewOf(local.text) };
+  #redactLine(line: NoteLine, { text, isPaused }: Redaction): NoteLine {
+    const { comments: _comments, closedThreadsHash: _hash, ...withoutComments } = line;
+    if (isPaused) return { ...withoutComments, preview: '', paused: true };
+    return { ...(this.link.access === 'read' ? withoutComments : line), preview: previewOf(text) };
   }
 
   #release(note: NoteId): void {
     this.#openedIn.get(note)?.documents.close(note, this);
     this.#openedIn.delete(note);
     this.#openedRounds.delete(note);
+    this.#feeds.delete(note);
     this.openNotes.delete(note);
   }
 }
