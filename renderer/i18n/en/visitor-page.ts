@@ -36,6 +36,12 @@ export const visitorPageEn = {
       text: 'It was deleted, or this link no longer includes it.',
     },
   },
+  paused: {
+    title: 'This note is paused.',
+    closed: 'Someone has added a private remark. The note will open here once they delete it.',
+    open: 'Someone has added a private remark. You can keep writing, and your changes will be sent once they delete it.',
+    preview: 'Paused',
+  },
   continueHere: 'Continue here',
   allNotes: 'All notes',
   toList: 'Back to the list',
@@ -59,8 +65,11 @@ export const visitorPageEn = {
   heldDownload: 'If Chrome warns that the download is insecure, choose Keep.',
   copy: {
     title: 'Save a copy',
-    webPage: { name: 'Web page', description: 'A single file with images and comments that opens in any browser.' },
-    markdown: { name: 'Markdown', description: 'The text with its formatting and comments, but no images.' },
+    webPage: {
+      name: 'Web page',
+      description: 'A single file with everything you see here, which opens in any browser.',
+    },
+    markdown: { name: 'Markdown', description: 'The text with its formatting, but no images.' },
     text: { name: 'Text file', description: 'The same text as a .txt file, which Chrome saves without a warning.' },
     save: 'Save',
     needsHost: 'Saving a web page needs a connection to the laptop. Markdown works offline.',

@@ -27,6 +27,12 @@ export const visitorPageZhCN: typeof visitorPageEn = {
     replaced: { title: '此链接已在另一个标签页中打开', text: '你可以在任一标签页中继续。' },
     unshared: { title: '这篇笔记已不再分享', text: '它已被删除，或此链接不再包含它。' },
   },
+  paused: {
+    title: '这篇笔记已暂停分享。',
+    closed: '有人添加了内部备注。备注删除后，笔记会在这里自动打开。',
+    open: '有人添加了内部备注。你可以继续输入，备注删除后，你的修改会自动发送。',
+    preview: '已暂停分享',
+  },
   continueHere: '在这里继续',
   allNotes: '全部笔记',
   toList: '返回列表',
@@ -49,8 +55,8 @@ export const visitorPageZhCN: typeof visitorPageEn = {
   heldDownload: '如果 Chrome 提示下载不安全，请选择“保留”。',
   copy: {
     title: '保存副本',
-    webPage: { name: '网页', description: '一个包含图片和评论的文件，任何浏览器都能打开。' },
-    markdown: { name: 'Markdown 文件', description: '带有标记和评论的文字，不含图片。' },
+    webPage: { name: '网页', description: '一个包含此处全部内容的文件，任何浏览器都能打开。' },
+    markdown: { name: 'Markdown 文件', description: '带有格式标记的文字，不含图片。' },
     text: { name: '文本文件', description: '同样的文字，存为 .txt，Chrome 会直接保存。' },
     save: '保存',
     needsHost: '保存网页需要连上那台电脑。Markdown 不需要连接。',

@@ -11,7 +11,8 @@
   const links = $derived(shares.linksOf(note));
   const visitors = $derived(visitorCount(links));
   const hosts = $derived([...new Set(links.flatMap((link) => (isOwnLink(link) ? [] : link.host.name)))]);
-  const words = $derived(hosts.length === 0 ? t.shared : t.sharedBy(hosts));
+  const sharedBy = $derived(hosts.length === 0 ? t.shared : t.sharedBy(hosts));
+  const words = $derived(shares.isPaused(note) ? t.paused.badge : sharedBy);
 </script>
 
 {#if links.length > 0}

@@ -10,6 +10,7 @@
   import CopyButton from '../shared/CopyButton.svelte';
   import UnreachableShare from '../shared/UnreachableShare.svelte';
   import ExtendShare from './ExtendShare.svelte';
+  import PausedNotes from './PausedNotes.svelte';
   import ProjectedCode from './ProjectedCode.svelte';
   import Visitors from './Visitors.svelte';
   import { describeShareTerms } from './share-words.ts';
@@ -41,6 +42,7 @@
   </div>
   {#if isProjected}<ProjectedCode {link} {url} onclose={() => (isProjected = false)} />{/if}
 {/if}
+<PausedNotes {link} />
 <details class="fold" data-testid="share-details">
   <summary><Icon name="info" />{t.sharing.details}<Icon name="turn" size={16} /></summary>
   <div class="inside">

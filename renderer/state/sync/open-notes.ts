@@ -136,6 +136,12 @@ export class OpenNotes {
     this.leave(note);
   }
 
+  /** Tries again to open the notes that failed with `code`. */
+  retry(code: FailureCode, mayOpen: (note: string) => boolean): void {
+    for (const [note, session] of this.#sessions)
+      if (session.state.type === 'failed' && session.state.code === code && mayOpen(note)) void session.open();
+  }
+
   /** Detaches the editor. The note stays open until all typed text is persisted. */
   leave(note: string): void {
     const session = this.#sessions.get(note);

@@ -8,6 +8,7 @@
   import type { DocumentSession } from '../../state/sync/document-session.ts';
   import { editorOnScreen } from '../../state/sync/editor-on-screen.ts';
   import type { Editor, SessionState } from '../../state/sync/session-view.ts';
+  import Banner from '../../ui/feedback/Banner.svelte';
   import Spinner from '../../ui/feedback/Spinner.svelte';
   import Icon from '../../ui/Icon.svelte';
   import Faces from '../../ui/people/Faces.svelte';
@@ -37,6 +38,7 @@
   let view = $state.raw<EditorView | null>(null);
   let session = $state.raw<DocumentSession | null>(null);
   let phase = $state.raw<SessionState>({ type: 'opening' });
+  const isPaused = $derived(phase.type === 'failed' && phase.code === 'note-paused');
 
   onMount(() => {
     const { openNotes } = visit.text;
@@ -121,6 +123,13 @@
   {/if}
 </TopBar>
 
+<div role="status">
+  {#if isPaused}
+    {@const { title, closed, open } = t.visitorPage.paused}
+    <Banner {title} text={view === null ? closed : open} isNews testId="paused" />
+  {/if}
+</div>
+
 <div
   class="text"
   style:--heading="{headingHeight}px"
@@ -135,7 +144,7 @@
   </div>
 </div>
 
-{#if phase.type === 'failed'}
+{#if phase.type === 'failed' && !isPaused}
   <p class="problem" role="alert">
     {t.notes.failed}
     {t.failures[phase.code]}

@@ -64,6 +64,16 @@ export class VisitorNotes {
     connection.on('notes', (change) =>
       this.#unpark((note) => change.type === 'replaced' || change.notes.some((line) => line.note === note)),
     );
+    // Trying a note that has disappeared parks its edits.
+    connection.on('notes', (change) =>
+      this.openNotes.retry(
+        'note-paused',
+        (note) =>
+          change.type === 'replaced' ||
+          change.deleted.includes(note) ||
+          change.notes.some((line) => line.note === note && !line.paused),
+      ),
+    );
     connection.onDisconnected(() => {
       this.#isConnected = false;
       this.#check();
