@@ -129,3 +129,38 @@ it('renaming a note updates the links to it, unless that would show visitors an 
   expect(links.map(({ note }) => note)).toContain(offer);
   expect(mia.hasSeen(secret)).toBe(false);
 });
+
+describe('a conflict after a pause', () => {
+  it('keeps both numbers if a member replaced the same one in the meantime', async () => {
+    const { time, bo, offer, page, call, edit } = await visit('write');
+    await edit(0, 5, 'Bring 10 cups.');
+    await edit(14, 14, ` %%${secret}%%`);
+    page.window.replace({ from: 6, to: 8, insert: '24' });
+    await edit(6, 8, '35');
+    await edit(14, 20, '');
+    await time.finish(page.window.session.open());
+    await time.pass(10_000);
+    const { text } = await call(bo, 'notes.read', { note: offer });
+    expect(text).toMatch(/^Bring (35|24) cups.\n> .*\n> Bring (24|35) cups./);
+  });
+
+  it('never quotes a version that was withheld', async () => {
+    const { time, ana, mia, offer, edit } = await visit('write');
+    await edit(0, 5, `%%\nBring 10 ${secret}\n%%`);
+    const { epoch, version, text } = await time.finish(ana.call('notes.open', { note: offer }));
+    await edit(9, 11, '35');
+    const splices = [
+      { from: 0, to: 3, insert: '' },
+      { from: 11, to: 16, insert: '' },
+    ];
+    await time.finish(ana.call('notes.edit', { note: offer, splices }));
+    await time.pass(1_000);
+    await time.finish(mia.call('notes.open', { note: offer }));
+    const updates = [
+      { clientId: 'late', changes: [9, [2, '24'] as [number, string], text.length - 11], continues: false },
+    ];
+    await time.finish(mia.call('notes.push', { note: offer, epoch, version, updates }));
+    await time.pass(10_000);
+    expect(mia.hasSeen(secret)).toBe(false);
+  });
+});

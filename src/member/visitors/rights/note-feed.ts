@@ -11,6 +11,8 @@ interface FeedOptions {
   readonly redactions: Redactions;
   readonly access: VisitAccess;
   readonly session: Pick<LocalNote, 'text' | 'position'>;
+  /** Called with the first version that the visitor is sent, and with each later one that they can edit. */
+  readonly onSent: (version: number) => void;
 }
 
 /** The last version that the visitor was sent. */
@@ -41,6 +43,7 @@ export class NoteFeed {
     const shown = await redactions.of(source, access);
     if (shown.isPaused) return null;
     this.#sent = { epoch: state.epoch, version: state.version, source, shown };
+    this.#options.onSent(state.version);
     return shown.removal.empty ? state : { ...state, text: shown.text.toString(), pending: mapRanges(state, shown) };
   }
 
@@ -102,6 +105,7 @@ export class NoteFeed {
     for (const step of steps.slice(0, -1))
       if (visitorOf(step.clientId) === null && (await redactions.of(step.text, access)).isPaused)
         return this.#interrupt(event);
+    this.#options.onSent(version);
     return event;
   }
 

@@ -22,20 +22,32 @@ interface PushingVisitor {
   wasInterrupted(note: NoteId): boolean;
 }
 
-/** The first version of the local text that a link has shown in a round of sharing. */
-interface FirstShown {
+/** The versions of the local text that a link has shown in a round of sharing. */
+interface ShownVersions {
   readonly round: number;
-  readonly version: number;
+  readonly epoch: string;
+  oldestQuotable: number;
+  /** Both ends are included. The versions in between may have had a remark. */
+  ranges: { readonly from: number; to: number }[];
 }
+
+const maxRanges = 100;
 
 /** Decides how far the host follows a visitor's `original` edits. */
 export class VisitorOriginals {
-  readonly #firstShown = new WeakMap<LocalNote, WeakMap<VisitLink, FirstShown>>();
+  readonly #shown = new WeakMap<LocalNote, WeakMap<VisitLink, ShownVersions>>();
 
-  opened(link: VisitLink, session: LocalNote, round: number): void {
-    const ofNote = this.#firstShown.get(session) ?? new WeakMap<VisitLink, FirstShown>();
-    this.#firstShown.set(session, ofNote);
-    if (ofNote.get(link)?.round !== round) ofNote.set(link, { round, version: session.position().version });
+  /** Returns a function to call with each version that the visitor is sent from now on. */
+  opened(link: VisitLink, session: LocalNote, round: number): (version: number) => void {
+    const ofNote = this.#shown.get(session) ?? new WeakMap<VisitLink, ShownVersions>();
+    this.#shown.set(session, ofNote);
+    const [known, { epoch, version: from }] = [ofNote.get(link), session.position()];
+    const shown =
+      known?.round === round && known.epoch === epoch ? known : { round, epoch, oldestQuotable: from, ranges: [] };
+    ofNote.set(link, shown);
+    const range = { from, to: -1 };
+    shown.ranges = [...shown.ranges.slice(-maxRanges), range];
+    return (version) => (range.to = version);
   }
 
   claimsOf(visitor: PushingVisitor, session: LocalNote, push: ValidatedParams<'notes.push'>): OriginalClaims {
@@ -44,8 +56,13 @@ export class VisitorOriginals {
     const { note, original } = push;
     const typed = original?.back === undefined ? null : (session.clientEdits?.typedText(push) ?? null);
     // A conflict quotes the text that the edits were typed on, which must not predate the sharing.
-    const firstShown = this.#firstShown.get(session)?.get(visitor.link)?.version ?? Infinity;
-    const oldestQuotable = visitor.wasInterrupted(note) ? Infinity : firstShown;
+    const shown = this.#shown.get(session)?.get(visitor.link);
+    const wasShown = (version: number): boolean =>
+      shown?.ranges.some(({ from, to }) => from <= version && version <= to) === true;
+    // Nor may it be a withheld version. Later pushes can continue this one, so the limit applies to them too.
+    if (shown !== undefined && ![push.version, original?.version ?? push.version].every(wasShown))
+      shown.oldestQuotable = session.position().version;
+    const oldestQuotable = visitor.wasInterrupted(note) ? Infinity : (shown?.oldestQuotable ?? Infinity);
     return {
       original: original?.back !== undefined && typed === null ? undefined : original,
       toTyped: typed && diffText(session.text, typed),

@@ -140,11 +140,12 @@ export class VisitorView implements Client {
     this.#openedIn.set(note, parts);
     const round = this.host.shared.roundOf(this.link, note);
     this.#openedRounds.set(note, round);
-    this.host.edits.originals.opened(this.link, parts.documents.use(note), round);
+    const session = parts.documents.use(note);
+    const onSent = this.host.edits.originals.opened(this.link, session, round);
     this.host.changed.emit();
     const own = state.received.filter(({ clientId }) => this.isOwn(clientId));
     const { redactions } = parts.sharing;
-    const feed = new NoteFeed({ redactions, access: this.link.access, session: parts.documents.use(note) });
+    const feed = new NoteFeed({ redactions, access: this.link.access, session, onSent });
     this.#feeds.set(note, feed);
     return feed.start({ ...state, received: own.map((entry) => this.withoutPrefix(entry)) });
   }
