@@ -24,7 +24,7 @@ describe("a colleague of a link's host", () => {
         },
       ],
     });
-    expect(list.elsewhere![0]!.expiresAtMs! - own!.expiresAtMs).toBeLessThan(100);
+    expect(list.elsewhere![0]!.expiresAtMs - own!.expiresAtMs).toBeLessThan(100);
     expect(JSON.stringify(list)).not.toContain(new URL(own!.urls[0]!).hash.slice(1));
   });
 

@@ -68,5 +68,5 @@ it.each([
 async function minutesLeft(laptop: Laptop): Promise<number[]> {
   const { visits, elsewhere = [] } = await laptop.call('visits.list', {});
   const nowMs = laptop.member.lifecycle.requireNotes().parts.clock.dateMs();
-  return [...visits, ...elsewhere].map(({ expiresAtMs }) => Math.round((expiresAtMs! - nowMs) / minuteMs));
+  return [...visits, ...elsewhere].map(({ expiresAtMs }) => Math.round((expiresAtMs - nowMs) / minuteMs));
 }
