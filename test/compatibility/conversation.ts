@@ -37,7 +37,8 @@ export async function recordConversation(checkout: string, folder: string): Prom
     await manageVotes(talk);
     await loseMajority(talk, bo.member);
     await leave(talk, bo.member, folder);
-    await startAfterDamage(talk, backup);
+    await recoverText(talk, backup);
+    await startAfterDamage(talk);
     const uncovered = talk.uncovered();
     if (uncovered.length > 0) throw new Error(`Add steps to conversation.ts for: ${uncovered.join(', ')}`);
     await writeConversation(folder, talk.steps);
@@ -121,10 +122,16 @@ async function organize(talk: Recorder): Promise<void> {
   await talk.fails('Ana', 'history.read', { note: plan, index: 1_000_000 }, 'unknown-version');
 
   await talk.call('Ana', 'bin.list', {});
+  await talk.call('Ana', 'bin.read', { note: draft });
   await talk.event('Ana', 'bin');
   await talk.call('Ana', 'bin.restore', { note: draft });
   await talk.call('Ana', 'notes.delete', { note: draft });
+  await talk.call('Ana', 'bin.previewEmpty', {});
   await talk.call('Ana', 'bin.empty', {});
+  const { note: secret } = await talk.call('Ana', 'notes.create', { note: '7'.repeat(32), title: 'Secret' });
+  await talk.call('Ana', 'bin.previewErase', { notes: [secret] });
+  await talk.call('Ana', 'bin.erase', { notes: [secret] });
+  await talk.call('Ana', 'inbox.dismiss', {});
   await talk.call('Ana', 'metrics', {});
 }
 
@@ -223,6 +230,8 @@ async function useReviews(talk: Recorder, files: string): Promise<void> {
 async function useFiles(talk: Recorder, files: string, backup: string): Promise<void> {
   await talk.call('Ana', 'backup.save', { path: backup });
   await talk.call('Ana', 'backup.inspect', { path: backup });
+  await talk.call('Ana', 'backup.compare', { path: backup });
+  await talk.call('Ana', 'backup.read', { path: backup, note: plan });
   await talk.call('Ana', 'backup.import', { path: backup, mark: ' (imported)' });
   await talk.fails('Ana', 'backup.inspect', { path: path.join(files, 'missing') }, 'file-unreadable');
   const { folder } = await talk.call('Ana', 'notes.export', { path: files, untitled: 'Untitled' });
@@ -339,13 +348,8 @@ async function loseMajority(talk: Recorder, bo: string): Promise<void> {
   );
   await talk.fails('Ana', 'cancelRejoin', {}, 'refused');
   await talk.call('Ana', 'rejoin', { epoch: cluster!.elsewhere[0]!.epoch });
-  await talk.until('Ana', (status) => allVote(2)(status) && status.foundTexts === 2);
+  await talk.until('Ana', allVote(2));
   await talk.event('Ana', 'notice', ({ type }) => type === 'rejoined');
-
-  const { texts } = await talk.call('Ana', 'found.list', {});
-  await talk.call('Ana', 'found.read', { id: texts[0]!.id });
-  await talk.call('Ana', 'found.add', { id: texts[0]!.id, title: 'From Ana' });
-  await talk.call('Ana', 'found.discard', { id: texts[1]!.id });
   await talk.fails('Bo', 'remove', { members: [bo] }, 'refused');
   await talk.fails('Bo', 'declineRemoval', { member: bo }, 'refused');
 }
@@ -377,9 +381,28 @@ async function leave(talk: Recorder, bo: string, folder: string): Promise<void> 
   await talk.until('Bo', inPhase('alone'));
 }
 
-async function startAfterDamage(talk: Recorder, backup: string): Promise<void> {
+/** Bo joins again, leaves with unsent edits, and adds one of them to a cluster that he restores from the backup. */
+async function recoverText(talk: Recorder, backup: string): Promise<void> {
+  await talk.until('Ana', allVote(1));
+  const { link } = await talk.call('Ana', 'createInvite', {});
+  await talk.call('Bo', 'joinByInvite', { link, name: 'Bo' });
+  await talk.until('Bo', allVote(2));
+  await talk.call('Bo', 'notes.list', { linearizable: true });
+  await talk.kill('Ana');
+  for (const note of [plan, list])
+    await talk.call('Bo', 'notes.edit', { ...insert(note, 'Unsent. '), committed: false });
+  await talk.call('Bo', 'leave', { force: true });
+  await talk.until('Bo', (status) => inPhase('alone')(status) && status.foundTexts === 2);
+
   await talk.call('Bo', 'backup.restore', { path: backup, clusterName: 'Home' });
   await talk.until('Bo', allVote(1));
+  const { texts } = await talk.call('Bo', 'found.list', {});
+  await talk.call('Bo', 'found.read', { id: texts[0]!.id });
+  await talk.call('Bo', 'found.add', { id: texts[0]!.id, title: 'From Bo' });
+  await talk.call('Bo', 'found.discard', { id: texts[1]!.id });
+}
+
+async function startAfterDamage(talk: Recorder): Promise<void> {
   await talk.call('Bo', 'notes.create', { title: 'After the damage' });
   await talk.kill('Bo');
   await talk.damage('Bo');
