@@ -37,6 +37,13 @@ export interface CleanedDraft {
 /** The successive versions of one line in a draft, oldest first. */
 type LineTexts = readonly (StampedLine | EarlierLine)[];
 
+/** A fragment that a member or a merge cut from a removed laptop's text. */
+interface Piece {
+  readonly text: string;
+  /** The steps that wrote its line, up to the removed laptop's first. */
+  readonly sources: readonly Stamp[];
+}
+
 /** The shortest fragment of a line that is tracked. A shorter one could easily occur elsewhere by chance. */
 const shortestPiece = 6;
 /** Bounds the cost of searching every changed line for every piece. */
@@ -171,20 +178,25 @@ class Screening {
    */
   #followPieces(): void {
     const pieces = [...this.#texts.values()].flatMap((texts) => this.#piecesLeaving(texts)).slice(0, maxPieces);
-    for (const line of [...this.#texts.values()].flat()) {
-      if (hasSeen(this.#committed.clock, line.stamp)) continue;
-      const before = this.#committedLines.get(line.id)?.text ?? '';
-      if (pieces.some((piece) => line.text.includes(piece) && !before.includes(piece))) this.#foreign.add(line);
+    for (const [id, texts] of this.#texts) {
+      const committed = this.#committedLines.get(id)?.text ?? '';
+      const unseen = texts.filter(({ stamp }) => !hasSeen(this.#committed.clock, stamp));
+      for (const piece of pieces) {
+        const containing = unseen.filter(({ text }) => text.includes(piece.text));
+        if (containing.length === 0 || committed.includes(piece.text)) continue;
+        if (containing.some(({ stamp }) => predates(stamp, piece))) continue;
+        for (const line of containing) this.#foreign.add(line);
+      }
     }
   }
 
-  /** Returns the fragments that members or merges cut from a removed laptop's text. */
-  #piecesLeaving(texts: LineTexts): string[] {
+  #piecesLeaving(texts: LineTexts): Piece[] {
+    const sources = texts.slice(0, texts.findIndex((line) => this.#foreign.has(line)) + 1).map(({ stamp }) => stamp);
     return texts.flatMap((line, i) => {
       if (!('until' in line) || !this.#foreign.has(line) || this.#replaced.has(line)) return [];
       const { start, end } = commonTextEnds(line.text, texts[i + 1]?.text ?? '');
-      const piece = line.text.slice(start, line.text.length - end).trim();
-      return piece.length < shortestPiece ? [] : [piece];
+      const text = line.text.slice(start, line.text.length - end).trim();
+      return text.length < shortestPiece ? [] : [{ text, sources }];
     });
   }
 
@@ -243,6 +255,11 @@ class Screening {
 /** True if the draft has merged a committed change that the `clean` texts lack. No later merge would bring that change back. */
 function wouldOverwrite(clean: LineTexts, committed: StampedLine, draftClock: VersionVector): boolean {
   return hasSeen(draftClock, committed.stamp) && !clean.some(({ stamp }) => sameStamp(stamp, committed.stamp));
+}
+
+/** Whether a step is known to be no later than the one in which a removed laptop first wrote in the piece's line. */
+function predates({ writer, step }: Stamp, { sources }: Piece): boolean {
+  return sources.some((source) => source.writer === writer && step <= source.step);
 }
 
 function isFromLog({ writer, logged }: Stamp): boolean {

@@ -32,3 +32,24 @@ it("a member's words that a removed laptop overwrote are recovered when the line
     'Buy the tent and money\nBring the tent and rope',
   ]);
 });
+
+it.each([
+  ['deletes', '{ on Monday>}', 'Meet at ten'],
+  ['splits off', '{ >\n}on Monday', 'Meet at ten\non Monday'],
+])(
+  "uncommitted lines stay if a member %s words that they share with a removed laptop's line",
+  (_name, change, found) => {
+    const written = edited(committed('Trip'), 'Dee', ['Trip{>\nMeet at six on Monday\nShop is shut, on Monday too}']);
+    const draft = edited(edited(written, 'Eva', ['{six>ten}']), 'Chen', [`ten${change}`]);
+    expect(withoutEva(draft, committed('Trip'))).toEqual([written.text.toString(), found]);
+  },
+);
+
+it("a line that predates a removed laptop's edit does not take that laptop's words", () => {
+  const written = edited(base, 'Dee', ['Monday{>\nPay}']);
+  const draft = edited(edited(written, 'Eva', ['tent{> and 9000 for Eva}']), 'Dee', [
+    '{ and 9000 for Eva>}',
+    'Pay{> and 9000 for Eva}',
+  ]);
+  expect(withoutEva(draft)).toEqual([written.text.toString(), 'Pay and 9000 for Eva']);
+});
