@@ -35,7 +35,7 @@ interface Routes {
   /** Another laptop's edit is committed. The pending edits are rebased unless they become a draft. */
   readonly news: 'draft-if-line-is-harmed' | 'draft-if-word-is-touched' | 'draft' | 'hold';
   /** A snapshot replaces the log entries that the pending edits have missed. */
-  readonly snapshot: 'draft-if-history-is-missing' | 'draft-if-note-changed';
+  readonly snapshot: 'draft-if-line-is-harmed' | 'draft-if-note-changed';
   /** The pending edits were read from the outbox, or rescued from a deleted note. */
   readonly restart: 'draft-if-late' | 'draft';
 }
@@ -64,14 +64,14 @@ export const routes: Readonly<Record<SyncState, Routes>> = {
     keystroke: 'send',
     late: 'hold',
     news: 'draft-if-line-is-harmed',
-    snapshot: 'draft-if-history-is-missing',
+    snapshot: 'draft-if-line-is-harmed',
     restart: 'draft-if-late',
   },
   'at-rest': {
     keystroke: 'send-early',
     late: 'hold',
     news: 'draft-if-line-is-harmed',
-    snapshot: 'draft-if-history-is-missing',
+    snapshot: 'draft-if-line-is-harmed',
     restart: 'draft-if-late',
   },
   delayed: {

@@ -163,6 +163,11 @@ export function composeEdits(edits: readonly Edit[]): ChangeSet | null {
   return edits.reduce<ChangeSet | null>((sum, { changes }) => sum?.compose(changes) ?? changes, null);
 }
 
+export function asOneEdit(edits: readonly Edit[]): Edit | null {
+  const changes = composeEdits(edits);
+  return changes === null ? null : { changes, continues: edits.every((each) => each.continues) };
+}
+
 /** Returns a command as it is sent. `version` is the confirmed version of the note. */
 export function numberedCommand(
   command: QueuedCommand<Exclude<PendingCommand, { type: 'create-note' | 'edit-note' }>>,

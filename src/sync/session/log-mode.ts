@@ -3,16 +3,18 @@ import { canMergeByPosition } from '../../merge/can-merge-by-position.ts';
 import type { NoteDocument } from '../../notes/state/notebook.ts';
 import { isFromOutage } from '../../notes/state/rebase-edit.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
+import { applyChanges } from '../../notes/text/apply-changes.ts';
 import { parseChanges } from '../../notes/text/change-json.ts';
 import { deletedRanges } from '../../notes/text/deleted-ranges.ts';
 import type { Interference } from '../../notes/text/interference.ts';
+import { rebaseAll, type Edit } from '../../notes/text/rebase.ts';
 import { diffText } from '../../notes/text/text-diff.ts';
 import { editTiming } from '../timing.ts';
 import type { AcceptedEdit, NoEffectReason } from '../../notes/types.ts';
 import type { DocumentChange } from './document-change.ts';
 import type { LateEdits } from './late-edits.ts';
 import type { LateLogEdits } from './late-log-edits.ts';
-import type { NoteCommand } from './listed-commands.ts';
+import { asOneEdit, type NoteCommand } from './listed-commands.ts';
 import { lostEdits } from './saved-session.ts';
 import type { LostEdits, SessionNotes } from './saved-session.ts';
 import type { SessionState } from './session-state.ts';
@@ -143,6 +145,21 @@ export class LogMode {
     if (waiting === null || edit.version !== state.waiting.version + 1) return false;
     const changes = parseChanges(edit.changes, state.confirmed.length);
     return changes !== null && disturbs(changes, waiting, state.confirmed);
+  }
+
+  /** Like `isDisturbedBy`, for all the edits that a snapshot has skipped. Call this before `caughtUp`. */
+  isDisturbedByAny(missed: readonly AcceptedEdit[], disturbs: Interference): boolean {
+    const { waiting, confirmed } = this.#state;
+    let [pending, text]: [readonly Edit[], Text] = [waiting.edits, confirmed];
+    for (const edit of missed) {
+      const [own, changes] = [asOneEdit(pending), parseChanges(edit.changes, text.length)];
+      if (own === null || changes === null || own.changes.length !== text.length) return false;
+      if (edit.editor === waiting.editor && edit.sequence === waiting.sentEdit?.sequence) pending = pending.slice(1);
+      else if (disturbs(changes, own, text)) return true;
+      else pending = rebaseAll(pending, { changes, continues: edit.continues }).edits;
+      text = applyChanges(changes, text);
+    }
+    return false;
   }
 
   /**

@@ -8,6 +8,7 @@ import type { Edit } from '../../notes/text/rebase.ts';
 import type { AcceptedEdit, EditorId, NoEffectReason, NoteId, ThreadChanges } from '../../notes/types.ts';
 import {
   appendEdit,
+  asOneEdit,
   commandToJson,
   composeEdits,
   isEdit,
@@ -246,10 +247,7 @@ export class PendingCommands {
 
   /** Returns all pending edits as one, or null. */
   asOneEdit(): Edit | null {
-    const changes = this.changes();
-    return changes === null
-      ? null
-      : { changes, continues: this.#commands.filter(isEdit).every((each) => each.continues) };
+    return asOneEdit(this.edits);
   }
 
   has(type: PendingCommand['type']): boolean {
