@@ -42,7 +42,8 @@ export type PendingCommand =
   | { readonly type: 'rename-note'; readonly title: string }
   /** `base` is the last version that the user saw, or null to use the version at the time of sending. */
   | { readonly type: 'delete-note'; readonly base: number | null; readonly moved?: true }
-  | { readonly type: 'restore-note' }
+  /** With `withdraws`, it only cancels this laptop's deletion: nobody asked for a restore. */
+  | { readonly type: 'restore-note'; readonly withdraws?: true }
   | { readonly type: 'begin-revision'; readonly visitor?: string }
   | { readonly type: 'pin-note'; readonly pinned: boolean }
   | { readonly type: 'settle-doubt'; readonly doubt: number }
@@ -189,7 +190,7 @@ export function numberedCommand(
 export function commandToJson(command: QueuedCommand): PendingCommandsJson['commands'][number] {
   const { type, atMs } = command;
   if (type === 'delete-note') return { type, base: command.base, atMs, ...movedFlag(command) };
-  if (type === 'restore-note') return { type, atMs };
+  if (type === 'restore-note') return { type, atMs, ...withdrawsFlag(command) };
   if (type === 'begin-revision') return { type, atMs, ...visitorIn(command) };
   if (type === 'pin-note') return { type, pinned: command.pinned, atMs };
   if (type === 'settle-doubt') return { type, doubt: command.doubt, atMs };
@@ -228,12 +229,16 @@ const parsers: { [Type in PlainCommand['type']]: (json: JsonObject) => Extract<P
     'rename-note': ({ title }) => (typeof title === 'string' ? { type: 'rename-note', title } : null),
     'delete-note': ({ base, ...json }) =>
       base === null || isCount(base) ? { type: 'delete-note', base, ...movedFlag(json) } : null,
-    'restore-note': () => ({ type: 'restore-note' }),
+    'restore-note': (json) => ({ type: 'restore-note', ...withdrawsFlag(json) }),
     'begin-revision': (json) => ({ type: 'begin-revision', ...visitorIn(json) }),
     'pin-note': ({ pinned }) => (typeof pinned === 'boolean' ? { type: 'pin-note', pinned } : null),
     'settle-doubt': ({ doubt }) => (isCount(doubt) ? { type: 'settle-doubt', doubt } : null),
     'record-threads': ({ threads }) => (isThreadChanges(threads) ? { type: 'record-threads', threads } : null),
   };
+
+function withdrawsFlag({ withdraws }: { readonly withdraws?: unknown }): { readonly withdraws?: true } {
+  return withdraws === true ? { withdraws } : {};
+}
 
 function parsePlain(json: JsonObject): PlainCommand | null {
   const [, parse] = Object.entries(parsers).find(([type]) => type === json['type']) ?? [];

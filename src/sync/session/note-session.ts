@@ -132,7 +132,7 @@ export class NoteSession {
 
   /** True if an uncommitted change cannot be seen in the text: a restore from the bin, or a closed thread. */
   get hasChangesBesideText(): boolean {
-    return this.#state.waiting.has('restore-note') || this.threadChanges.length > 0;
+    return this.#state.waiting.restores || this.threadChanges.length > 0;
   }
 
   /** True if all uncommitted edits rename or remove tags. */

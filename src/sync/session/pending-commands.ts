@@ -231,7 +231,7 @@ export class PendingCommands {
    */
   withdrawDeletion(atMs: number): void {
     const at = this.#commands.map(({ type }) => type).lastIndexOf('delete-note');
-    if (at === 0 && this.#inFlight !== null) return this.add({ type: 'restore-note' }, atMs);
+    if (at === 0 && this.#inFlight !== null) return this.add({ type: 'restore-note', withdraws: true }, atMs);
     this.#commands = this.#commands.filter((_, i) => i !== at);
     this.resume(this.#version, []);
   }
@@ -252,6 +252,11 @@ export class PendingCommands {
 
   has(type: PendingCommand['type']): boolean {
     return this.#commands.some((command) => command.type === type);
+  }
+
+  /** Whether someone has asked to take the note out of the bin. */
+  get restores(): boolean {
+    return this.#commands.some((command) => command.type === 'restore-note' && command.withdraws !== true);
   }
 
   /** Whether a pending deletion completes a move to another group. */

@@ -147,7 +147,7 @@ export function savedTitle(saved: unknown): string | null {
 /** Whether the saved edits leave the note as it was after the steps in `seen`. */
 export function savedEditsCancelOut(saved: unknown, seen: VersionVector): boolean {
   const waiting = PendingCommands.restore(saved);
-  if (waiting === null || waiting.has('create-note') || waiting.has('restore-note') || waiting.threadChanges.length > 0)
+  if (waiting === null || waiting.has('create-note') || waiting.restores || waiting.threadChanges.length > 0)
     return false;
   const draft = savedDraft(saved);
   if (draft !== null) return draft.waiting.isEmpty && cancelsOutAfter(seen, draft.version);
