@@ -113,8 +113,7 @@ export const history = {
     const seen = await SeenNote.read(turn, note);
     seen.say(JSON.stringify(text));
     turn.ledger.record(note, 'version restored');
-    const linesOf = (each: string): string[] => each.split('\n');
-    turn.ledger.revisits(...onlyIn(text, seen.text, linesOf), ...onlyIn(seen.text, text, linesOf));
+    turn.ledger.revisits(...differingLines(seen.text, text));
     const attempt = seen.changesTo(text, turn.call('history.restore', { note, local: true, index }));
     // Removing one's own comment retracts it, instead of closing its thread.
     for (const item of turn.ledger.itemsOf(seen.text))
@@ -129,6 +128,15 @@ export const largeEdits = {
     seen.edit({ from: at, to: at, insert: `\n${filler()}` });
   }),
 } satisfies Actions;
+
+/** Returns the lines that only one of the texts has, or that are in a different order. */
+function differingLines(a: string, b: string): string[] {
+  const linesOf = (text: string): string[] => text.split('\n');
+  const unshared = [...onlyIn(a, b, linesOf), ...onlyIn(b, a, linesOf)];
+  const sharedIn = (text: string): string[] => linesOf(text).filter((line) => line !== '' && !unshared.includes(line));
+  const ofB = sharedIn(b);
+  return [...unshared, ...sharedIn(a).filter((line, i) => line !== ofB[i])];
+}
 
 /** Makes the edit `start`, and then types a new word one keystroke at a time. */
 function typeWord(seen: SeenNote, turn: Turn, start: Splice): void {

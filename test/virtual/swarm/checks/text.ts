@@ -50,6 +50,9 @@ function checkNothingInvented(world: World, { note, text }: NoteView, isFlagged:
     if (!ledger.items.has(word)) world.fail('word invented', `${word} in ${shortNoteId(note)}`);
   const isAbandoned = (piece: string): boolean =>
     ledger.typedWordsStartingWith(piece).some(({ written }) => !written.isAcknowledged);
+  const isExcused = (fragment: string): boolean =>
+    ledger.revisited.has(fragment) ||
+    ledger.typedWordsStartingWith(fragment).some((word) => isCutShort(ledger, word, { note, text }));
   const wasWarned = isFlagged || world.office.wasToldOfMerge(note);
   const isReplacement = (piece: string): boolean => wasWarned && isContestedReplacement(ledger, piece);
   for (const fragment of fragmentsIn(text)) {
@@ -59,9 +62,18 @@ function checkNothingInvented(world: World, { note, text }: NoteView, isFlagged:
     const isGlued =
       pieces.some(isReplacement) && pieces.every((piece) => ledger.items.has(piece) || isAbandoned(piece));
     if (!isHalfTyped && !isGlued) world.fail('word torn', `${fragment} in ${shortNoteId(note)}`);
-    else if (isHalfTyped && !isFlagged && !pieces.every(isAbandoned) && !ledger.revisited.has(fragment))
+    else if (isHalfTyped && !isFlagged && !pieces.every(isAbandoned) && !isExcused(fragment))
       world.fail('half-typed word remains', `${fragment} in ${shortNoteId(note)}`);
   }
+}
+
+/**
+ * True if the rest of a word must not reach the note: its typist has left the group, or it was in a note that someone
+ * permanently deleted, and only the other side's version was rescued.
+ */
+function isCutShort(ledger: Ledger, { key, written }: Item, { note, text }: Pick<NoteView, 'note' | 'text'>): boolean {
+  const wasErased = written.note !== note && ledger.purges.some((purge) => purge.text.includes(key));
+  return !text.includes(key) && (ledger.hasDeparted(written) || wasErased);
 }
 
 /** Text withheld from a laptop that is not a member includes the title that it set, and someone may have added that text as a note. */
