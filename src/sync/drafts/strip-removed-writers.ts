@@ -262,7 +262,8 @@ function predates({ writer, step }: Stamp, { sources }: Piece): boolean {
   return sources.some((source) => source.writer === writer && step <= source.step);
 }
 
-function isFromLog({ writer, logged }: Stamp): boolean {
+/** A log only accepts members' edits, so its lines are never withheld. */
+export function isFromLog({ writer, logged }: Stamp): boolean {
   return isLogWriter(writer) || logged !== undefined;
 }
 

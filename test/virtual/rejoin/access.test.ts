@@ -160,6 +160,21 @@ it('lines that a removed laptop wrote in the abandoned epoch are offered as reco
   ]);
 });
 
+it("a removed laptop's edit of a shared draft is withheld, and the words that it overwrote are merged", async () => {
+  const group = await SplitGroup.open({ laptops: 4 });
+  const [ana, bo, chen] = group.laptops;
+  const note = await group.office.createNote('Tents');
+  await group.arrange('BC');
+  await group.recover(ana);
+  await group.replace(chen, note, 'Tents', 'Tents\nRope');
+  await group.replace(bo, note, 'Rope', 'Maps');
+  await group.remove(ana, bo);
+  await group.arrange('AC');
+  await group.rejoin(chen);
+  const { texts } = await group.call(ana, 'found.list', {});
+  expect([textsOn(ana), texts.map(({ excerpt }) => excerpt)]).toEqual([['Tents\nRope'], ['Maps']]);
+});
+
 it('a new note in the bin is offered as recovered text if a removed laptop wrote in it', async () => {
   const { group } = await hotel(5);
   const [ana, , chen, , eva] = group.laptops;
