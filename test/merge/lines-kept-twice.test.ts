@@ -39,6 +39,13 @@ it('a word that one side joins to a line and the other retypes elsewhere is flag
   expect(flagged(mergedBy('Chen', typed(base, 'Ana', ['Eat.{\n> }'], log), bo))).toContain('Pay.');
 });
 
+it('a joined item that the other side moves into a second join is flagged', () => {
+  const ofAna = ['Tent{\n- > }', 'Pack{\n- > }'];
+  const ofBo = ['[{ >x}]', 'Tent{\n- Rope>}', 'Pack{>\n- Rope}'];
+  for (const note of results('- Tent\n- Rope\n- [ ] Pack\n- the red bag', ofAna, ofBo))
+    expect(flagged(note)).toContain('Rope');
+});
+
 it('a word that each side has written in a different line is not flagged', () => {
   for (const note of results('Eat the soup.\nPay.', ['Eat{> all}'], ['Pay{> all the bills}']))
     expect(flagged(note)).toBe('');

@@ -6,11 +6,12 @@
  *     Eat.     Eat. Pay.    Pay.      Pay.
  *     Pay.                  Eat.      Eat. Pay.
  */
+import type { StampedLine } from '../../notes/stamps/lines.ts';
 import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { quotesIn } from '../passages/quotes.ts';
 import { resultLines, type AlignedLines } from '../places/places.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
-import { mapSides, type PerSide } from '../words/sides.ts';
+import { mapSides, otherSide, type PerSide, type Side } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
 import { differing } from './repetitions.ts';
 import type { TextSpan } from './statements.ts';
@@ -34,9 +35,13 @@ export function linesWithSurplusWords(
   const places = new Map(resultLines(alignment.places).map(({ line, place }) => [line.id, place]));
   const lines = linesOf(merged);
   const inConflicts = new Set(quotesIn(lines, ({ text }) => text).flatMap(({ first, all }) => [...first, ...all]));
+  const texts = mapSides((side) => new Set(alignment.notes[side].text.iterLines()));
+  // The lines of a split or join all end up at one place, which need not be the one that a side changed.
+  const isWrittenBy = (side: Side, { id, text }: StampedLine): boolean =>
+    places.get(id)?.isChanged[side] === true || (texts[side].has(text) && !texts[otherSide(side)].has(text));
   const [first, second] = mapSides((side) =>
     lines.flatMap((line, i): SuspectLine[] => {
-      if (places.get(line.id)?.isChanged[side] !== true || inConflicts.has(line)) return [];
+      if (!isWrittenBy(side, line) || inConflicts.has(line)) return [];
       const { from, to } = merged.text.line(i + 1);
       const words = WordBag.of(line.text).within(surplus);
       return words.size === 0 ? [] : [{ from, to, words }];
