@@ -1,5 +1,6 @@
 /** Attachments, backups, archived copies and recovered text. */
 import { identifyFile } from '../../../../src/member/cluster/images/identify-image.ts';
+import { importedId, originOf } from '../../../../src/member/files/import/imported-ids.ts';
 import { notesIn, openBackup, saveBackup, type BackupSource } from '../../../../src/member/lifecycle/save-backup.ts';
 import { NotesState } from '../../../../src/notes/state/state-machine.ts';
 import { asLogIndex } from '../../../../src/raft/types.ts';
@@ -59,6 +60,8 @@ export const backups = {
     const attempt = turn.attempt(turn.call('backup.import', { path }), `imported ${note}`);
     turn.ledger.edits(attempt, '', text);
     turn.ledger.assigns(attempt, 'title', title);
+    // Someone may erase the note before they have seen any of its words.
+    turn.ledger.identify(importedId(originOf(note), { title, text }, turn.laptop.member.self), text);
   },
 } satisfies Actions;
 
