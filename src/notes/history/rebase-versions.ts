@@ -1,6 +1,8 @@
-import { ChangeSet, type Text } from '@codemirror/state';
+import { ChangeSet, Text } from '@codemirror/state';
 import { changeBetweenTexts } from '../stamps/difference.ts';
 import { applyChanges } from '../text/apply-changes.ts';
+import { matchLines } from '../text/text-diff.ts';
+import { hasWords } from '../text/tokens.ts';
 import { limits } from '../types.ts';
 import type { PortableVersion } from './portable-versions.ts';
 
@@ -33,13 +35,55 @@ export function* rebaseVersions(
     const others = theirChanges.filter(({ lines, insert }) =>
       lines.length === 0 ? !added.has(insert.toString().trim()) : !lines.some((line) => changedLines.has(line)),
     );
-    const both = applyChanges(ChangeSet.of([...others, ...own], base.length), base);
+    const both = applyChanges(ChangeSet.of(withSharedLinesOnce(others, own, base), base.length), base);
     const after = both.length > limits.noteLength ? version.after : both;
     rebased.push({ ...version, before, after, back: changeBetweenTexts(after, before) });
     before = after;
     yield;
   }
   return rebased;
+}
+
+/** Returns both sides' changes. If they add lines to the same gap and have some in common, these become one change. */
+function withSharedLinesOnce(theirs: readonly LineChange[], own: readonly LineChange[], base: Text): LineChange[] {
+  const byGap = new Map(own.flatMap((change) => (change.lines.length === 0 ? [[gapOf(change, base), change]] : [])));
+  const joined = new Map<LineChange, LineChange>();
+  const separate = theirs.filter((change) => {
+    const rival = change.lines.length === 0 ? byGap.get(gapOf(change, base)) : undefined;
+    if (rival === undefined) return true;
+    const lines = interleave(addedLines(change, base), addedLines(joined.get(rival) ?? rival, base));
+    if (lines === null) return true;
+    joined.set(rival, { ...rival, insert: Text.of(followsLine(rival, base) ? ['', ...lines] : [...lines, '']) });
+    return false;
+  });
+  return [...separate, ...own.map((change) => joined.get(change) ?? change)];
+}
+
+/** Keeps the order of both lists, and their common lines once. Returns null if none of those has words. */
+function interleave(first: readonly string[], second: readonly string[]): string[] | null {
+  const matches = matchLines(first, second);
+  if (!matches.some(([i]) => hasWords(first[i] ?? ''))) return null;
+  return [...matches, [first.length, second.length] as const].flatMap(([i, j], at) => {
+    const [lastI, lastJ] = matches[at - 1] ?? [-1, -1];
+    return [...first.slice(lastI + 1, i), ...second.slice(lastJ + 1, j), ...first.slice(i, i + 1)];
+  });
+}
+
+/** Returns the number of the last line of text above the added lines, or 0. A diff can put them on either side of a blank line. */
+function gapOf(change: LineChange, base: Text): number {
+  let number = base.lineAt(change.from).number - Number(!followsLine(change, base));
+  while (number > 0 && base.line(number).text.trim() === '') number -= 1;
+  return number;
+}
+
+function addedLines(change: LineChange, base: Text): string[] {
+  const lines = change.insert.toJSON();
+  return followsLine(change, base) ? lines.slice(1) : lines.slice(0, -1);
+}
+
+/** Whether added lines start with their line break, instead of ending with it. */
+function followsLine({ from, insert }: LineChange, base: Text): boolean {
+  return from === base.lineAt(from).to && insert.line(1).length === 0;
 }
 
 function lineChanges(base: Text, text: Text): LineChange[] {
