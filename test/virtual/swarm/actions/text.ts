@@ -8,6 +8,7 @@ import { takeSide } from '../../../../src/notes/text/take-side.ts';
 import type { NoteWindow } from '../../support/note-window.ts';
 import { filler } from '../model/filler.ts';
 import { onlyIn } from '../model/ledger.ts';
+import { wordsIn } from '../model/words.ts';
 import { Skip } from '../model/world.ts';
 import { noteAction, SeenNote } from './seen-note.ts';
 import type { Actions, Turn } from './turn.ts';
@@ -56,11 +57,14 @@ export const reshaping = {
     const { from } = seen.chooseWords(/(?<=z) \w+z/g, seen.listItems);
     seen.edit({ from, to: from + 1, insert: '\n- ' });
   }),
-  joinLines: noteAction((seen) => {
+  joinLines: noteAction((seen, turn) => {
     const items = seen.listItems;
-    const { from } = seen.chooseItem(
+    const { from, text } = seen.chooseItem(
       items.filter((item, i) => items[i - 1]?.to === item.from - 1 && !item.text.startsWith('- [')),
     );
+    // After a merge warning, both lines can have the same word.
+    const above = wordsIn(items.find(({ to }) => to === from - 1)!.text);
+    turn.ledger.revisits(...wordsIn(text).filter((word) => above.includes(word)));
     seen.edit({ from: from - 1, to: from + 2, insert: ' ' });
   }),
   moveLine: noteAction((seen, turn) => {
