@@ -83,6 +83,15 @@ describe('an automatic backup', () => {
     expect([await backedUp(), backupStatus()]).toEqual([['0', '10'], undefined]);
   });
 
+  it('keeps the earlier one of that day if backups are turned off and on again', async () => {
+    await setUp();
+    await call('bin.erase', { notes: [note] });
+    ana.member.automaticBackups.setFolder(null);
+    ana.member.automaticBackups.setFolder(folder);
+    await office.time.pass(pollMs);
+    expect(await backedUp()).toEqual(['0', undefined]);
+  });
+
   it('is not repeated after restarts and elections, unless its file is gone', async () => {
     await setUp(3);
     ana.crash();

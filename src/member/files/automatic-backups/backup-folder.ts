@@ -129,12 +129,12 @@ export class BackupFolder {
       if (failure !== undefined) await this.#update({ failure: undefined });
       return;
     }
-    const { isMountPoint } = await this.#list();
+    const { names, isMountPoint } = await this.#list();
     if (!this.#mayWrite(cluster)) {
       this.#comparedAtMs = null;
       return;
     }
-    await backups.write(source, join(folder, series.nameAt(atMs)), true);
+    await backups.write(source, join(folder, this.#nextName(series, names, atMs)), true);
     if (failure !== undefined) logger.info('automatic backups work again');
     await this.#update({ isMountPoint, latest: { ...latest, digest }, failure: undefined });
     await this.#rotate(cluster, series, atMs).catch((error: unknown) => {
@@ -145,8 +145,15 @@ export class BackupFolder {
   /** False if the folder is unavailable: a drive in a drawer is up to date for as long as nothing changes. */
   async #isLatestGone(series: BackupSeries): Promise<boolean> {
     const listing = await this.#list().catch(() => null);
-    const latest = series.nameAt(this.#latest?.atMs ?? 0);
-    return listing?.names.every((name) => name.normalize('NFC') !== latest) ?? false;
+    return listing !== null && series.lastNumberAt(listing.names, this.#latest?.atMs ?? 0) === 0;
+  }
+
+  /** Today's last file is replaced only if it has no notes, or is from an attempt that did not finish. */
+  #nextName(series: BackupSeries, names: readonly string[], atMs: number): string {
+    const latest = this.#latest;
+    const keepsLast = latest === undefined || (!latest.isEmpty && series.nameAt(latest.atMs) === series.nameAt(atMs));
+    const last = series.lastNumberAt(names, atMs);
+    return series.nameAt(atMs, keepsLast ? last + 1 : Math.max(1, last));
   }
 
   /** Call this only once the backup made at `savedAtMs` is durable and has been read back. */

@@ -12,6 +12,12 @@ const weeklyForDays = 30;
 /** Leaves room for the date and the tag. */
 const maxGroupBytes = 100;
 
+interface BackupDate {
+  readonly day: number;
+  /** Counts from 1. A day has several backups if, for example, the user turns them off and on again. */
+  readonly number: number;
+}
+
 export class BackupSeries {
   readonly #prefix: string;
   readonly #suffix: string;
@@ -23,38 +29,47 @@ export class BackupSeries {
     this.#suffix = ` (auto ${tag}).raftpad`;
   }
 
-  /** For example, `Field team 2027-03-14 (auto 5f0c91ab).raftpad`. */
-  nameAt(atMs: number): string {
-    return this.#nameOn(localDay(atMs));
+  /** For example, `Field team 2027-03-14 (auto 5f0c91ab).raftpad`. A day's second backup has `2027-03-14_2`. */
+  nameAt(atMs: number, number = 1): string {
+    return this.#nameOf({ day: localDay(atMs), number });
+  }
+
+  /** Returns the highest number among that day's backups, or 0 if there are none. */
+  lastNumberAt(names: readonly string[], atMs: number): number {
+    const ofDay = this.#filesIn(names).filter(({ day }) => day === localDay(atMs));
+    return Math.max(0, ...ofDay.map(({ number }) => number));
   }
 
   /**
-   * Returns the files to delete: all but the last three, and the last of each week for 30 days. Files dated after today
-   * are kept, because either they or the clock may be wrong.
+   * Returns the files to delete: all but those of the last three days that have any, and of the last such day in each week
+   * for 30 days. Files dated after today are kept, because either they or the clock may be wrong.
    */
   expired(names: readonly string[], nowMs: number): string[] {
     const today = localDay(nowMs);
-    const newestFirst = names
-      .flatMap((name) => {
-        const day = this.#dayOf(name);
-        return day === null || day > today ? [] : [{ name, day }];
-      })
-      .sort((a, b) => b.day - a.day);
-    const isKept = (day: number, position: number): boolean =>
-      position < alwaysKept ||
-      (today - day <= weeklyForDays && weekOf(day) !== weekOf(newestFirst[position - 1]?.day ?? today));
-    return newestFirst.filter(({ day }, position) => !isKept(day, position)).map(({ name }) => name);
+    const files = this.#filesIn(names).filter(({ day }) => day <= today);
+    const newestFirst = [...new Set(files.map(({ day }) => day))].sort((a, b) => b - a);
+    const keptDays = newestFirst.filter(
+      (day, position) =>
+        position < alwaysKept ||
+        (today - day <= weeklyForDays && weekOf(day) !== weekOf(newestFirst[position - 1] ?? today)),
+    );
+    return files.filter(({ day }) => !keptDays.includes(day)).map(({ name }) => name);
   }
 
-  #nameOn(day: number): string {
-    return this.#prefix + new Date(day * dayMs).toISOString().slice(0, 10) + this.#suffix;
+  #nameOf({ day, number }: BackupDate): string {
+    const date = new Date(day * dayMs).toISOString().slice(0, 10);
+    return this.#prefix + date + (number === 1 ? '' : `_${number}`) + this.#suffix;
   }
 
-  #dayOf(listed: string): number | null {
-    // Some file systems list names in decomposed form.
-    const name = listed.normalize('NFC');
-    const day = Date.parse(name.slice(this.#prefix.length, -this.#suffix.length)) / dayMs;
-    return Number.isInteger(day) && name === this.#nameOn(day) ? day : null;
+  #filesIn(names: readonly string[]): (BackupDate & { readonly name: string })[] {
+    return names.flatMap((name) => {
+      // Some file systems list names in decomposed form.
+      const composed = name.normalize('NFC');
+      const [date = '', count = 1] = composed.slice(this.#prefix.length, -this.#suffix.length).split('_');
+      const file = { name, day: Date.parse(date) / dayMs, number: Number(count) };
+      const isOwn = [file.day, file.number].every(Number.isSafeInteger) && composed === this.#nameOf(file);
+      return isOwn ? [file] : [];
+    });
   }
 }
 

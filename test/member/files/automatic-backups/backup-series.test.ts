@@ -28,6 +28,14 @@ it('the last three are kept however old they are, and files from the future do n
   expect(series.expired(namesOn(1, 2, 3, 400, 401, 402), noon(3))).toEqual([]);
 });
 
+it('several backups of one day count as one, and expire together', () => {
+  const [first, third] = [1, 3].map((day) => series.nameAt(noon(day), 2)) as [string, string];
+  const names = [first, ...namesOn(1, 2, 3), third];
+  expect([1, 2, 4].map((day) => series.lastNumberAt(names, noon(day)))).toEqual([2, 1, 0]);
+  expect(series.expired(names, noon(3))).toEqual([]);
+  expect(series.expired([...names, ...namesOn(4)], noon(4))).toEqual([first, ...namesOn(1)]);
+});
+
 it('only the files of this laptop and group expire, and not once they are renamed', () => {
   const [old] = namesOn(1) as [string];
   const others = [
