@@ -92,7 +92,7 @@ describe('the archive of a rejoin', () => {
     expect(operations).toBeGreaterThan(10);
   });
 
-  it('hides the erased note for good if it is too damaged to rewrite', async () => {
+  it('permanently hides the erased note if it is too damaged to rewrite', async () => {
     const { group, erase, ana, chen, copies, titlesIn } = await rejoined(setRegister);
     const [copy] = (await copies()) as [string];
     await damage(chen, `/data/left/${copy}/log/seal`);

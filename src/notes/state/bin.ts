@@ -7,7 +7,7 @@ import type { LazyHash } from './state-digest.ts';
 import { limits } from '../types.ts';
 import type { ApplyContext, NoteId } from '../types.ts';
 
-/** Whether a command removes deleted notes for good. */
+/** Whether a command deletes notes permanently. */
 export function erasesNotes(command: { readonly type: string } | null): boolean {
   return command?.type === 'erase-notes' || command?.type === 'empty-bin';
 }
