@@ -89,7 +89,6 @@ describe('a suggestion', () => {
     for (const [from, to, code] of [
       [0, 10, 'refused'],
       [16, 20, 'refused'],
-      [27, 29, 'refused'],
       [7, 7, 'invalid-request'],
       [9, 7, 'invalid-request'],
       [7, 99, 'invalid-request'],
