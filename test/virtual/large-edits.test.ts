@@ -95,3 +95,18 @@ it('a long paste arrives while a colleague keeps typing, and neither gets a warn
   expect((await office.gather())[0]!.text === `Log\n${readings(0, 500)}\nNotes: ${typed}`).toBe(true);
   expect(office.doubtsIn(note)).toEqual([]);
 });
+
+async function versionLengths(note: string): Promise<number[]> {
+  await office.gather();
+  const { versions } = await office.time.finish(chen.call('history.list', { note }));
+  const texts = versions.toReversed().map(({ index }) => chen.call('history.read', { note, index }));
+  return (await office.time.finish(Promise.all(texts))).map(({ text }) => text.length);
+}
+
+it.each(['its author', 'a colleague'])('a text stays a version when %s pastes a long one over it', async (who) => {
+  const [minutes, pasted] = [readings(0, 8), readings(100, 2_100)];
+  const note = await office.createNote(minutes);
+  const window = await office.time.finish((who === 'its author' ? ana : bo).open(note));
+  window.replace({ from: 0, to: minutes.length, insert: pasted });
+  expect(await versionLengths(note)).toEqual([minutes.length, pasted.length]);
+});

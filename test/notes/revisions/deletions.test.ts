@@ -125,13 +125,6 @@ describe.each(['ann', 'ben'])("Ann's minutes are preserved as a version when %s"
     expect(writing.versions).toEqual([minutes, 'a', '']);
   });
 
-  it('pastes a longer text over them, which is sent in parts', () => {
-    const writing = withMinutes();
-    const pasted = 'x'.repeat(3 * limits.editLength);
-    writing.replaceAll(member, pasted);
-    expect(writing.versions.map(({ length }) => length)).toEqual([minutes.length, pasted.length]);
-  });
-
   it('holds Backspace', () => {
     const writing = withMinutes();
     writing.backspace(member, minutes.length - 5);
@@ -188,7 +181,12 @@ it.each([1, minutes.length])(
 it('a maximum-size text stays in the history after being overwritten, 100 days of edits and a snapshot', () => {
   const writing = new Writing();
   const texts = ['帐', '篷'].map((letter) => `${letter.repeat(99)}\n`.repeat(limits.noteLength / 100));
-  for (const text of [...texts, 'a']) writing.replaceAll('ann', text);
+  for (const text of texts) {
+    writing.replaceAll('ann', '');
+    for (let at = 0; at < text.length; at += limits.editLength)
+      writing.edit('ann', { from: at, to: at, insert: text.slice(at, at + limits.editLength) });
+  }
+  writing.replaceAll('ann', 'a');
   for (let day = 0; day < 100; day += 1) {
     writing.nowMs += 86_400_000;
     writing.replaceAll('ben', `${minutes}${day}`);
@@ -206,7 +204,8 @@ it('repeatedly overwriting a note stays within the limits on revision size and c
   const writing = new Writing();
   for (let n = 0; n < noteRevisions + 10; n += 1) writing.edit('eve', { from: 0, to: writing.length, insert: 'x' });
   expect(writing.versions).toHaveLength(noteRevisions);
-  for (let n = 0; n < 25; n += 1) writing.replaceAll('eve', '帐'.repeat(limits.editLength));
+  for (let n = 0; n < 25; n += 1)
+    writing.edit('eve', { from: 0, to: writing.length, insert: '帐'.repeat(limits.editLength) });
   expect(writing.machine.past(note)!.revisions.encode().length).toBeLessThanOrEqual(noteRevisionBytes);
 });
 
@@ -222,11 +221,11 @@ describe('a restored version', () => {
   const kindsOf = ({ machine }: Writing) =>
     [...walkRevisions(machine.past(note)!)].map(({ revision }) => revision.kind);
 
-  it('remains a version when its author keeps typing, even if it was queued and sent in parts', () => {
+  it('remains a version when its author keeps typing, even if it was queued', () => {
     const writing = withMinutes();
     writing.apart('ann', (session, edit) => {
       session.beginRevision(writing.nowMs + 100);
-      edit({ from: 0, to: 0, insert: 'x'.repeat(2 * limits.editLength) });
+      edit({ from: 0, to: 0, insert: 'x'.repeat(1_000) });
       edit({ from: 0, to: 0, insert: 'y' });
     });
     writing.apart('ann', (session, edit) => {
