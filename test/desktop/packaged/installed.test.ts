@@ -120,8 +120,8 @@ describe(`the installed .deb on ${displayServer}`, () => {
       await ana.get('backup-outcome').filter({ hasText: 'trip.raftpad' }).waitFor();
       await ana.run('mv', 'trip.raftpad', '小组 备份.raftpad');
       await ana.run('gio', 'open', '小组 备份.raftpad');
-      await ana.get('backup-facts').waitFor();
-      await ana.activate('cancel-button');
+      await ana.get('nothing-to-import').waitFor();
+      await ana.activate('confirm-button');
     });
 
     await step('Ctrl+Q and --quit exit cleanly', async () => {
