@@ -105,14 +105,14 @@ describe.each(['suggest', 'write'] as const)('with %s access', (access) => {
     expect(await suggest('950', '950#template')).toBe('tags-protected');
     expect(await suggest('#work', 'work')).toBe('tags-protected');
     expect(await suggest('paper', `![](attachments/${'a'.repeat(64)}.png)`)).toBe('not-for-visitors');
-    expect([await suggest('pa', '#temp'), await suggest('per', 'late', 'nnnnnn')]).toEqual([null, 'tags-protected']);
+    expect([await suggest('We', '#temp'), await suggest(' meet', 'late', 'nnnnnn')]).toEqual([null, 'tags-protected']);
   });
 });
 
 it('two suggestions cannot combine into a protected tag when a third is withdrawn', async () => {
   const { suggest, push } = await review();
-  const refusals = [await suggest(' by 2026', 'x by 2026', 'kkkkkk'), await suggest('nts', 'late', 'nnnnnn')];
-  refusals.push(await push((text) => threadSplices(text.indexOf('pri'), 'pri', 'mmmmmm', comment('"pri" → "#temp"'))));
+  const refusals = [await suggest(' by 2026', 'x by 2026', 'kkkkkk'), await suggest(' prints', 'late', 'nnnnnn')];
+  refusals.push(await push((text) => threadSplices(text.indexOf('@Bo'), '@Bo', 'mmmmmm', comment('"@Bo" → "#temp"'))));
   const third = `{== by 2026==}${comment('" by 2026" → "x by 2026"', 'kkkkkk')}`;
   refusals.push(
     await push((text) => ({ from: text.indexOf(third), to: text.indexOf(third) + third.length, insert: ' by 2026' })),

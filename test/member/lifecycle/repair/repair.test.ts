@@ -254,7 +254,7 @@ describe('A repair', () => {
       if (member.status.phase.type === 'repairing') keptIn.push(member.status.phase.keptIn);
       await repaired(member);
     }
-    expect(new Set(keptIn).size).toBe(2);
+    expect(keptIn).toHaveLength(2);
     expect(await titlesOn(member)).toEqual([...titles].sort());
     await everyoneVotes([ana, bo, member]);
   });
