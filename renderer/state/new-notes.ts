@@ -3,7 +3,7 @@ import { isWithin } from '../../src/markdown/tags/tag-names.ts';
 import { i18n } from '../i18n/i18n.svelte.ts';
 import { TypeAheadBuffer } from '../ui/input/type-ahead-buffer.ts';
 import type { AppState } from './app-state.svelte.ts';
-import { initialTextForTag } from './organizing/templates.ts';
+import { initialTextForTag } from './organizing/tagged-note.ts';
 
 interface NewNote {
   readonly title: string;

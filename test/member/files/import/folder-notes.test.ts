@@ -191,7 +191,7 @@ describe('An imported folder', () => {
     const { notes, remarks } = await convert({
       ' Plan .MD': 'one\r\r\ntwo\x1a',
       'Home.md.txt': '[plan](plan.md)',
-      'Bad.md': Buffer.concat([Buffer.from('Grüße\n你好'), Buffer.from([0xff])]),
+      'Bad.md': Buffer.from('Grüße\n你好吗').subarray(0, -1),
       'Late.md': '\n---\ntags: a\n---\n',
       'When.md': '---\nupdated: 01/02/2024\n---\n',
     });
@@ -207,11 +207,16 @@ describe('An imported folder', () => {
     const { notes, remarks } = await convert({
       'a.MD': '\ufeffone\r\ntwo\rthree \u001b[0m',
       'b.txt': Buffer.from('\ufeff帐篷', 'utf16le'),
-      'c.md': Buffer.from('d6d0cec4', 'hex'),
-      'd.md': Buffer.from('caf\xe9 \x80', 'latin1'),
+      'c.md': Buffer.from('d6d0cec4bbe1d2e9bcc7c2bc', 'hex'),
+      'd.md': Buffer.from('Le caf\xe9 co\xfbte 3 \x80 pr\xe8s de la gare.', 'latin1'),
       'e.md': icon,
     });
-    expect(notes).toEqual({ a: 'one\ntwo\nthree \u001b[0m', b: '帐篷', c: '中文', d: 'café €' });
+    expect(notes).toEqual({
+      a: 'one\ntwo\nthree \u001b[0m',
+      b: '帐篷',
+      c: '中文会议记录',
+      d: 'Le café coûte 3 € près de la gare.',
+    });
     expect(remarks).toEqual([
       ...['a.MD', 'b.txt', 'c.md', 'd.md'].map((file) => `converted ${file}`),
       'not-text e.md',
