@@ -97,6 +97,8 @@ it('a user writes one note while consulting another in a second pane', story, as
   });
 
   await step("a narrow window shows one pane, and preserves the other's cursor and undo history", async () => {
+    // The window may have opened this first note while it was empty, in which case the cursor followed its text.
+    await press('ControlOrMeta+Home');
     await app.page.keyboard.insertText('More ');
     await app.resize(480, 600);
     await app.get('pane-tab').first().click();
