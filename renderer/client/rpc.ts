@@ -15,6 +15,7 @@ import type {
   TraceReceipt,
 } from '../../src/api/contract.ts';
 import { eventTopics } from '../../src/api/events.ts';
+import { methodTraits } from '../../src/api/method-traits.ts';
 
 /** The part of a `MessagePort` that this client needs. */
 export interface Port {
@@ -57,37 +58,9 @@ export interface Member<Offered extends Method = Method> {
   call<M extends Offered>(method: M, params: Params<M>): Promise<Results[M]>;
 }
 
-/** Without a majority, these calls would block until they time out. */
-const majorityMethods: ReadonlySet<Method> = new Set<Method>([
-  'createInvite',
-  'revokeInvite',
-  'removeGuests',
-  'approve',
-  'refuse',
-  'remove',
-  'leave',
-  'handOver',
-  'bin.empty',
-  'bin.erase',
-  'found.add',
-  'notes.import',
-  'backup.import',
-]);
-
-/** These calls change the text or title of the notes that they name, and no suggestion can stand in for them. */
-const editingMethods: ReadonlySet<Method> = new Set<Method>([
-  'notes.edit',
-  'notes.rename',
-  'history.restore',
-  'tags.add',
-  'tags.move',
-  'tags.remove',
-  'tasks.tick',
-]);
-
 function notesEditedBy(method: Method, params: object): readonly unknown[] {
   const takesSide = method === 'doubts.settle' && 'take' in params && params.take !== undefined;
-  if (!takesSide && !editingMethods.has(method)) return [];
+  if (!takesSide && !methodTraits[method].editsNamedNotes) return [];
   if ('note' in params) return [params.note];
   return 'notes' in params && Array.isArray(params.notes) ? params.notes : [];
 }
@@ -138,7 +111,7 @@ export class MemberConnection implements Member {
   call<M extends Method>(method: M, params: Params<M>): Promise<Results[M]> {
     const port = this.#port;
     if (port === null) return Promise.reject(new MemberError('disconnected', 'no member is connected'));
-    if (this.hasLostMajority && majorityMethods.has(method) && !('force' in params)) {
+    if (this.hasLostMajority && methodTraits[method].needsMajority && !('force' in params)) {
       return Promise.reject(new MemberError('no-majority', 'too few laptops are here'));
     }
     const edited = notesEditedBy(method, params);

@@ -1,17 +1,19 @@
 import type { InviteLine, Params, Results } from '../../../src/api/contract.ts';
+import type { MethodWith } from '../../../src/api/method-traits.ts';
 import {
   firstFolder,
   privateFolder,
   type GroupFolder,
   type GroupLine,
   type GroupList,
-  type MethodAcrossGroups,
 } from '../../../src/api/shell/groups.ts';
 import type { Arrival, Shell } from '../../../src/api/shell/shell.ts';
 import { MemberError, type Member } from '../../client/rpc.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import { setStorageGroup } from '../../ui/window-memory.ts';
 import { hostedInvites } from './guests.ts';
+
+type MethodAcrossGroups = MethodWith<'isAcrossGroups'>;
 
 export type OtherMember = Member<MethodAcrossGroups>;
 

@@ -1,5 +1,4 @@
 /** The groups of an app. Each has a folder in the profile, with its own member process, identity and `control.sock`. */
-import type { Method } from '../methods.ts';
 
 /** Earlier releases open only the first folder. */
 export const sharedFolders = [
@@ -18,32 +17,6 @@ export const privateFolder = 'member-private';
 export const groupFolders = [...sharedFolders, privateFolder] as const;
 
 export type GroupFolder = (typeof groupFolders)[number];
-
-/** The methods that the window may call on groups other than the one it is showing. */
-export const methodsAcrossGroups = [
-  'status',
-  'create',
-  'search',
-  'inbox.list',
-  'inbox.see',
-  'inbox.setDone',
-  'inbox.dismiss',
-  'tasks.list',
-  'tasks.tick',
-  'doubts.list',
-  'doubts.versions',
-  'notes.create',
-  'notes.edit',
-  'notes.pin',
-  'notes.delete',
-  'backup.restore',
-  'files.add',
-  'visits.list',
-  'visits.preview',
-  'removeGuests',
-] as const satisfies readonly Method[];
-
-export type MethodAcrossGroups = (typeof methodsAcrossGroups)[number];
 
 export interface GroupList {
   readonly shown: GroupFolder;

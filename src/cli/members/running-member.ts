@@ -12,6 +12,7 @@ import type {
   RpcNotification,
   RpcResponse,
 } from '../../api/contract.ts';
+import { methodTraits } from '../../api/method-traits.ts';
 import { controlSocketPaths } from '../../system/control-socket-path.ts';
 import { CommandFailure, type ExitReason } from '../shared/failure.ts';
 
@@ -32,10 +33,6 @@ const errorsByReason: readonly (readonly [ExitReason, readonly ErrorCode[]])[] =
   ],
   ['refused', ['other-backup', 'bin-full']],
 ];
-
-/** Matches read-only methods, such as `notes.list` and `backup.inspect`. */
-const readingMethod =
-  /(?:^|\.)(?:subscribe|search|log|metrics|nearby|network|list|read\w*|get|inspect|preview\w+|notes|tree|backlinks|targets|authors|space)$/;
 
 interface AwaitedAnswer {
   readonly method: string;
@@ -136,6 +133,7 @@ function reasonOf(code: ErrorCode): ExitReason {
 function endedFailure(method: string): CommandFailure {
   const ended = 'The member stopped before it responded.';
   if (method === 'status') return new CommandFailure('unavailable', ended);
-  if (readingMethod.test(method)) return new CommandFailure('tryAgain', `${ended} Nothing was changed.`);
+  const isRead = Object.hasOwn(methodTraits, method) && methodTraits[method as Method].effect === 'read';
+  if (isRead) return new CommandFailure('tryAgain', `${ended} Nothing was changed.`);
   return new CommandFailure('unconfirmed', `${ended} The change may or may not have been made.`);
 }

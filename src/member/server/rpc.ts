@@ -9,6 +9,7 @@ import {
   type RpcNotification,
   type RpcResponse,
 } from '../../api/contract.ts';
+import { methodTraits } from '../../api/method-traits.ts';
 import { isDiskFull } from '../../storage/errors.ts';
 import { logger } from '../../system/logger.ts';
 import type { FileUse } from './chosen-files.ts';
@@ -41,38 +42,6 @@ const rpcCodes: Partial<Record<ErrorCode, number>> = {
   internal: -32603,
 };
 const applicationError = -32000;
-
-/** Methods that change the status. The caller receives the new status before the result. */
-const statusChanges: ReadonlySet<Method> = new Set<Method>([
-  'setName',
-  'create',
-  'setVotes',
-  'requestJoin',
-  'cancelJoin',
-  'createInvite',
-  'revokeInvite',
-  'removeGuests',
-  'joinByInvite',
-  'approve',
-  'refuse',
-  'leave',
-  'remove',
-  'handOver',
-  'recover',
-  'rejoin',
-  'cancelRejoin',
-  'declineRemoval',
-  'sleep',
-  'wake',
-  'unplug',
-  'found.add',
-  'found.discard',
-  'copies.delete',
-  'dismiss',
-  'backup.restore',
-  'backup.startAnew',
-  'backup.restoreCopied',
-]);
 
 const isMethod = (name: string): name is Method => Object.hasOwn(methods, name);
 
@@ -121,7 +90,7 @@ function respond(
     );
   }
   const answered = (response: RpcResponse): RpcResponse => {
-    if (statusChanges.has(method)) sendStatus(handlers, client);
+    if (methodTraits[method].changesStatus) sendStatus(handlers, client);
     return response;
   };
   try {

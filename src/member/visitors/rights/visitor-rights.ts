@@ -1,9 +1,9 @@
 /**
- * The allowlist of everything that visitors may do. Any method or topic that is not listed here is refused, including
- * future ones.
+ * Everything that visitors may do. A method without the trait `visitors`, or a topic that is not listed here, is refused.
  */
 import type { FileLine } from '../../../api/attachments/images.ts';
-import type { ClosedThreadLine, EventTopic, Method } from '../../../api/contract.ts';
+import type { ClosedThreadLine, EventTopic } from '../../../api/contract.ts';
+import { methodTraits, type MethodWith, type VisitorAudience } from '../../../api/method-traits.ts';
 import { mayHaveRemarks, suggestsRemark } from '../../../markdown/remarks.ts';
 import { runToCompletion } from '../../../notes/text/run-to-completion.ts';
 import { listClosedThreads } from '../../cluster/catalog/closed-thread-lines.ts';
@@ -15,37 +15,26 @@ import type { VisitorEvents } from './visitor-events.ts';
 import { VisitorFiles } from './visitor-files.ts';
 import type { VisitorView } from './visitor-view.ts';
 
-const everyone = (): boolean => true;
-/** `reviewEdit` further restricts what reviewers can change. */
-const reviewersAndWriters = ({ access }: VisitLink): boolean => access !== 'read';
-const writers = ({ access }: VisitLink): boolean => access === 'write';
-const ofSeveralNotes = ({ scope }: VisitLink): boolean => scope.type === 'tag' || scope.type === 'all';
-
-const visitorRights = {
-  subscribe: everyone,
-  status: everyone,
-  'notes.list': everyone,
-  'notes.open': everyone,
-  'notes.close': everyone,
-  'images.list': everyone,
-  'files.list': everyone,
-  'files.read': everyone,
-  search: ofSeveralNotes,
-  'notes.push': reviewersAndWriters,
-  'threads.closed': reviewersAndWriters,
-  'presence.show': reviewersAndWriters,
-  'images.addPiece': writers,
-} satisfies Partial<Record<Method, (link: VisitLink) => boolean>>;
+const isInAudience: Readonly<Record<VisitorAudience, (link: VisitLink) => boolean>> = {
+  everyone: () => true,
+  // `reviewEdit` further restricts what reviewers can change.
+  reviewers: ({ access }) => access !== 'read',
+  writers: ({ access }) => access === 'write',
+  'several-notes': ({ scope }) => scope.type === 'tag' || scope.type === 'all',
+};
 
 const visitorTopics: ReadonlySet<EventTopic> = new Set(['status', 'notes', 'document', 'presence', 'images', 'files']);
 
-type VisitorMethod = keyof typeof visitorRights;
+type VisitorMethod = MethodWith<'visitors'>;
 
 const defaultHits = 20;
 
 /** Returns the handlers of the methods that the visitor's link allows. None is shared with the member's other clients. */
 export function visitorHandlers(view: VisitorView, events: VisitorEvents): Partial<Handlers> {
-  const isAllowed = (method: string): boolean => visitorRights[method as VisitorMethod](view.link);
+  const isAllowed = (method: string): boolean => {
+    const audience = methodTraits[method as VisitorMethod].visitors;
+    return audience !== undefined && isInAudience[audience](view.link);
+  };
   return Object.fromEntries(Object.entries(allHandlers(view, events)).filter(([method]) => isAllowed(method)));
 }
 
