@@ -52,7 +52,7 @@ describe('A ZIP file', () => {
     ['cp720', 'اجتماع'],
     ['windows-874', 'การประชุม'],
   ])('may have names in %s, and the guess is reported: %s', async (encoding, titles) => {
-    const names = titles.split(', ').map((title) => iconv.encode(title, encoding));
+    const names = titles.split(', ').map((title) => Buffer.from(iconv.encode(title, encoding)));
     const { notes, remarks } = await convert(await zipWithRawNames(names, 'text'));
     expect(Object.keys(notes).sort()).toEqual(titles.split(', ').sort());
     expect(remarks).toEqual(
