@@ -1,4 +1,5 @@
 import type { SyntaxNode } from '@lezer/common';
+import { countLeading } from '../system/binary-search.ts';
 import { hiddenMarksOf, type HiddenMark } from './hidden-marks.ts';
 import { isOneOf, type NodeNames } from './node-kinds.ts';
 import type { ParsedNote, SourceRange } from './parsed-note.ts';
@@ -68,13 +69,7 @@ export class VisibleText {
   }
 }
 
-/** Binary search for the last item that satisfies `holds`, or -1. All such items must come first. */
+/** Returns the index of the last item that satisfies `holds`, or -1. All such items must come first. */
 function lastIndexWhere<Item>(items: readonly Item[], holds: (item: Item) => boolean): number {
-  let [low, high] = [0, items.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (holds(items[middle] as Item)) low = middle + 1;
-    else high = middle;
-  }
-  return low - 1;
+  return countLeading(items.length, (index) => holds(items[index] as Item)) - 1;
 }

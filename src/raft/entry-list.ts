@@ -1,3 +1,4 @@
+import { countLeading } from '../system/binary-search.ts';
 import { pack } from './packed-entries.ts';
 import type { EntryRun, LogEntry } from './types.ts';
 
@@ -90,12 +91,6 @@ export class EntryList {
 
   /** Returns the last run that begins at or before `position`. */
   private runAt(position: number): PlacedRun | undefined {
-    let [low, high] = [0, this.runs.length - 1];
-    while (low < high) {
-      const middle = Math.ceil((low + high) / 2);
-      if ((this.runs[middle]?.from ?? 0) <= position) low = middle;
-      else high = middle - 1;
-    }
-    return this.runs[low];
+    return this.runs[countLeading(this.runs.length, (index) => (this.runs[index]?.from ?? 0) <= position) - 1];
   }
 }

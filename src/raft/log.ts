@@ -1,3 +1,4 @@
+import { countLeading } from '../system/binary-search.ts';
 import { ByteSums } from './byte-sums.ts';
 import { emptyConfiguration, membersOf } from './configuration.ts';
 import { EntryList } from './entry-list.ts';
@@ -139,14 +140,8 @@ export class Log {
     // Compacted entries cannot be compared. The caller needs a snapshot, or has one.
     if (index <= this.base) return index;
     // Terms never decrease, so a binary search finds the last position that qualifies.
-    let low: number = this.base;
-    let high = Math.min(index, this.lastIndex);
-    while (low < high) {
-      const middle = Math.ceil((low + high) / 2);
-      if ((this.list.at(middle - this.base - 1)?.term ?? 0) <= term) low = middle;
-      else high = middle - 1;
-    }
-    return asLogIndex(low);
+    const length = Math.min(index, this.lastIndex) - this.base;
+    return asLogIndex(this.base + countLeading(length, (position) => (this.list.at(position)?.term ?? 0) <= term));
   }
 
   /** True if a log that ends with (lastIndex, lastTerm) is at least as up-to-date as this one (§5.4.1). */

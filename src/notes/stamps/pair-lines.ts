@@ -1,3 +1,4 @@
+import { countLeading } from '../../system/binary-search.ts';
 import { commonTextEnds } from '../text/common-ends.ts';
 /**
  * Pairs the lines of two texts. The state machine uses these rules, so they change only with a feature level. They are therefore
@@ -81,22 +82,12 @@ export function pairEqualKeys<Key>(before: readonly (Key | null)[], after: reado
   for (const [i, key] of before.entries()) {
     const j = places.get(key)?.pop();
     if (j === undefined) continue;
-    const length = firstNotBelow(chains.length, (n) => (chains[n]?.pair[1] ?? j) < j);
+    const length = countLeading(chains.length, (n) => (chains[n]?.pair[1] ?? j) < j);
     chains[length] = { pair: [i, j], previous: chains[length - 1] };
   }
   const pairs: IndexPair[] = [];
   for (let chain = chains.at(-1); chain !== undefined; chain = chain.previous) pairs.push(chain.pair);
   return pairs.reverse();
-}
-
-function firstNotBelow(length: number, isBelow: (index: number) => boolean): number {
-  let [low, high] = [0, length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (isBelow(middle)) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }
 
 const maxComparisons = 400;

@@ -1,3 +1,4 @@
+import { countLeading } from '../../system/binary-search.ts';
 import { Revisions } from '../revisions/revisions.ts';
 import { limits } from '../types.ts';
 import type { Note } from './note.ts';
@@ -47,13 +48,9 @@ export class RevisionBudget {
    * by ID.
    */
   #placeOf({ id }: Note, index: number): number {
-    let low = 0;
-    for (let high = this.#queue.length; low < high;) {
-      const middle = (low + high) >>> 1;
-      const other = this.#queue[middle];
-      if (other !== undefined && (other.index === index ? other.note.id < id : other.index < index)) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return countLeading(this.#queue.length, (place) => {
+      const other = this.#queue[place];
+      return other !== undefined && (other.index === index ? other.note.id < id : other.index < index);
+    });
   }
 }

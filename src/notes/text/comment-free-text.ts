@@ -1,3 +1,4 @@
+import { countLeading } from '../../system/binary-search.ts';
 import { criticMarksIn, type CriticMark } from './critic-marks.ts';
 import type { Splice } from './splices.ts';
 
@@ -66,13 +67,10 @@ export class CommentFreeText {
   }
 
   #lastIndexUpTo(start: 'from' | 'at', position: number): number {
-    let [low, high] = [0, this.parts.length - 1];
-    while (low < high) {
-      const middle = (low + high + 1) >> 1;
-      if ((this.parts[middle]?.[start] ?? Infinity) <= position) low = middle;
-      else high = middle - 1;
-    }
-    return low;
+    return Math.max(
+      0,
+      countLeading(this.parts.length, (index) => (this.parts[index]?.[start] ?? Infinity) <= position) - 1,
+    );
   }
 }
 

@@ -7,6 +7,7 @@
  */
 import { ChangeSet, Text } from '@codemirror/state';
 import { diffArrays, diffChars } from 'diff';
+import { countLeading } from '../../system/binary-search.ts';
 import { commonTextEnds, type CommonEnds } from './common-ends.ts';
 import { criticMarksIn, mayHaveCriticMarks } from './critic-marks.ts';
 import type { Splice } from './splices.ts';
@@ -128,13 +129,8 @@ function uniqueLines(before: readonly string[], after: readonly string[]): LineP
   for (const [line, i] of uniqueIndexes(before)) {
     const j = inAfter.get(line) ?? null;
     if (i === null || j === null || !hasText(line)) continue;
-    let [low, high] = [0, chains.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((chains[middle]?.pair[1] ?? j) < j) low = middle + 1;
-      else high = middle;
-    }
-    chains[low] = { pair: [i, j], previous: chains[low - 1] };
+    const length = countLeading(chains.length, (n) => (chains[n]?.pair[1] ?? j) < j);
+    chains[length] = { pair: [i, j], previous: chains[length - 1] };
   }
   const pairs: LinePair[] = [];
   for (let chain = chains.at(-1); chain !== undefined; chain = chain.previous) pairs.push(chain.pair);

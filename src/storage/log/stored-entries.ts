@@ -1,5 +1,6 @@
 import { asLogIndex } from '../../raft/types.ts';
 import type { EntryRun, LogEntry } from '../../raft/types.ts';
+import { countLeading } from '../../system/binary-search.ts';
 import { readEntry } from './record-reader.ts';
 import type { SegmentImage } from './segment-image.ts';
 
@@ -97,15 +98,10 @@ export class StoredEntries implements EntryRun {
   #partOf(position: number): Part | undefined {
     const last = this.#parts[this.#lastUsed];
     if (last !== undefined && position >= last.from && position < last.from + last.count) return last;
-    let [low, high] = [0, this.#parts.length - 1];
-    while (low < high) {
-      const middle = Math.ceil((low + high) / 2);
-      if ((this.#parts[middle]?.from ?? 0) <= position) low = middle;
-      else high = middle - 1;
-    }
-    const part = this.#parts[low];
+    const place = countLeading(this.#parts.length, (index) => (this.#parts[index]?.from ?? 0) <= position) - 1;
+    const part = this.#parts[place];
     if (part === undefined || position < part.from || position >= part.from + part.count) return undefined;
-    this.#lastUsed = low;
+    this.#lastUsed = place;
     return part;
   }
 }

@@ -1,6 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { playMark } from '../../../api/checked-run/play.ts';
+import { mediaTypes } from '../../../api/files/media-types.ts';
 import type { Language } from '../../../api/shell/languages.ts';
 import { CommandFailure } from '../../shared/failure.ts';
 
@@ -8,13 +9,6 @@ export interface PageFile {
   readonly type: string;
   readonly body: Buffer | string;
 }
-
-const mediaTypes: Readonly<Record<string, string>> = {
-  '.js': 'text/javascript; charset=utf-8',
-  '.css': 'text/css; charset=utf-8',
-  '.svg': 'image/svg+xml',
-  '.woff2': 'font/woff2',
-};
 
 /**
  * Reads the built lab page, switches it to play mode and relaxes its CSP to allow requests. Returns the files by URL

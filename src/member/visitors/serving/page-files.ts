@@ -5,6 +5,7 @@ import type { OutgoingHttpHeaders } from 'node:http';
 import { extname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
+import { mediaTypes } from '../../../api/files/media-types.ts';
 
 /** The page folders next to the member's bundle. */
 export type PageName = 'visitor-page' | 'lab';
@@ -27,14 +28,6 @@ interface LoadedFile {
   readonly plain: Buffer;
   readonly compressed: Buffer;
 }
-
-const mediaTypes: Readonly<Record<string, string>> = {
-  '.js': 'text/javascript; charset=utf-8',
-  '.css': 'text/css; charset=utf-8',
-  '.svg': 'image/svg+xml',
-  '.png': 'image/png',
-  '.woff2': 'font/woff2',
-};
 
 const closedPolicy = "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 /** Lets a new tab load from the cache while the host is offline, and show any unsent text. */

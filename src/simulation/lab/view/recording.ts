@@ -1,3 +1,4 @@
+import { countLeading } from '../../../system/binary-search.ts';
 import type { NarratedEvent } from './narrator.ts';
 import type {
   ClientRequest,
@@ -43,16 +44,9 @@ class Track<Value> {
     this.values.forEach((value, position) => visit(value, this.times[position] ?? 0));
   }
 
-  /** Binary search: the number of values with this time or an earlier one. */
+  /** The number of values with this time or an earlier one. */
   private countUntil(ms: number): number {
-    let low = 0;
-    let high = this.times.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.times[middle] ?? 0) <= ms) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return countLeading(this.times.length, (index) => (this.times[index] ?? 0) <= ms);
   }
 }
 
