@@ -42,7 +42,7 @@ describe('A ZIP file', () => {
     ['ibm866', 'Протокол собрания, Маршрут'],
     ['windows-1251', 'Список покупок'],
     ['cp852', 'Spotkanie w środę, Podróż do Łodzi'],
-    ['cp852', 'Příliš dlouhá schůzka'],
+    ['cp852', 'Zápis ze schůzky, Seznam věcí na příští týden'],
     ['cp850', 'Reunião, Ações'],
     ['cp850', 'Größe der Räume, Übungen für nächste Woche'],
     ['windows-1252', 'Réunion, Dépenses'],
