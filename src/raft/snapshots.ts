@@ -94,7 +94,8 @@ function compactThrough(core: Core, through: number): void {
 /** Returns how far the log can be compacted, up to `wanted`, without dropping entries that this follower needs. */
 function compactionLimit(core: Core, leader: Leader, peer: MemberId, wanted: number): number {
   const progress = leader.peers.get(peer);
-  if (progress === undefined) return wanted;
+  // Entries are kept to avoid a second snapshot, which a removed member would not be sent anyway.
+  if (progress === undefined || progress.removal !== null) return wanted;
   const attempt = progress.snapshotAttempt;
   if (attempt !== null) return attempt.isAccepted ? attempt.snapshot.index : wanted;
   if (!progress.needsLogAfterSnapshot) return wanted;

@@ -182,6 +182,19 @@ describe('A follower that needs compacted entries', () => {
     expect(leader.status.firstIndex).toBe(23);
   });
 
+  it('does not delay compaction any longer once it is removed', () => {
+    const leader = compactedLeader();
+    rejectFromC(leader);
+    const { session, round } = leader.sentOf('snapshot-offer', C)[0]!;
+    leader.receive(C, { type: 'snapshot-accepted', term: asTerm(2), session, round });
+    for (let n = 11; n <= 20; n += 1) leader.propose(n);
+    leader.accept(B, 22);
+    takeSnapshot(leader);
+    expect(leader.status.firstIndex).toBe(13);
+    leader.step({ type: 'change', request: asRequestId(1), changes: [{ type: 'remove', member: C }] });
+    expect(leader.status.firstIndex).toBe(23);
+  });
+
   it('counts as live if it responds during the transfer, and is sent nothing twice', () => {
     const leader = compactedLeader();
     rejectFromC(leader);
