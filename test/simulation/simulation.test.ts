@@ -30,6 +30,7 @@ const rare = [
   'voters demoted',
   'joint states reached',
   'configurations rolled back',
+  'readmitted members cut off as an old quorum',
   'snapshot transfers resumed',
   'snapshots received for an earlier attempt',
   'snapshot chunks of a former leader',

@@ -40,6 +40,8 @@ export type Action = Readonly<
   | { type: 'add-observers'; asker: MemberTarget; count: number }
   /** A removed member joins again under its old name. */
   | { type: 'rejoin'; member: number; asker: number }
+  /** Two or more voters are removed and join again together, and are cut off from the rest while they catch up. */
+  | { type: 'readmit'; first: number; count: number; durationMs: number }
   /** A laptop is permanently lost, and a new one replaces it. */
   | { type: 'replace'; member: MemberTarget; asker: number }
   | { type: 'transfer'; asker: MemberTarget; to: number }

@@ -52,11 +52,11 @@ export function rejoin(cluster: SimulatedCluster, number: number, asker: number)
   cluster.scheduleFault(5, () => check(0));
 }
 
-export function rejoinAsLearner(cluster: SimulatedCluster, member: SimulatedMember): void {
-  cluster.coverage.count('members rejoined');
-  member.wipe();
-  member.start();
-  cluster.leader()?.changeMembership([{ type: 'add-learner', member: member.id }]);
+export function rejoinAsLearner(cluster: SimulatedCluster, ...members: readonly SimulatedMember[]): void {
+  cluster.coverage.count('members rejoined', members.length);
+  for (const member of members) member.wipe();
+  for (const member of members) member.start();
+  cluster.leader()?.changeMembership(members.map(({ id }) => ({ type: 'add-learner', member: id })));
 }
 
 /** A laptop is permanently lost. A newcomer takes its place. */
@@ -118,8 +118,8 @@ export function isDispensable(cluster: SimulatedCluster, member: SimulatedMember
   );
 }
 
-/** True if no other member has this one in a configuration, and no rollback can bring such a configuration back. */
-export function isForgotten(cluster: SimulatedCluster, id: MemberId): boolean {
-  const configurations = cluster.invariants.configurationsOfOthers(id);
-  return configurations.length > 0 && !configurations.some((configuration) => membersOf(configuration).includes(id));
+/** True if no other member has any of these in a configuration, and no rollback can bring such a configuration back. */
+export function isForgotten(cluster: SimulatedCluster, ...ids: readonly MemberId[]): boolean {
+  const configurations = cluster.invariants.configurationsOfOthers(ids);
+  return configurations.length > 0 && !configurations.flatMap(membersOf).some((id) => ids.includes(id));
 }

@@ -67,11 +67,11 @@ export class Invariants {
    * force on any member, now or after a rollback.
    */
   configurationsInForce(): Configuration[] {
-    return this.configurationsIn(this.newest, null);
+    return this.configurationsIn(this.newest, []);
   }
 
-  /** Returns the configurations in force in all epochs, without those that only the given member uses. */
-  configurationsOfOthers(except: MemberId): Configuration[] {
+  /** Returns the configurations in force in all epochs, without those that only the given members use. */
+  configurationsOfOthers(except: readonly MemberId[]): Configuration[] {
     return this.ledgers.flatMap((ledger) => this.configurationsIn(ledger, except));
   }
 
@@ -270,7 +270,7 @@ export class Invariants {
     member.appliedIndex = appliedIndex;
   }
 
-  private configurationsIn(ledger: Ledger, except: MemberId | null): Configuration[] {
+  private configurationsIn(ledger: Ledger, except: readonly MemberId[]): Configuration[] {
     const found = new Map<number, Configuration>();
     const latest = ledger.configuration;
     if (latest !== null) found.set(latest.index, latest.configuration);
@@ -278,7 +278,7 @@ export class Invariants {
     let uncommittedKey = -1;
     for (const member of this.observed.values()) {
       const { log } = member;
-      if (member.id === except || member.ledger !== ledger) continue;
+      if (except.includes(member.id) || member.ledger !== ledger) continue;
       const isLatestCommitted = log.configuration.index <= ledger.commitIndex;
       for (const placed of isLatestCommitted ? [log.configuration] : [log.configuration, log.previousConfiguration]) {
         if (placed === null || placed.index === 0) continue;

@@ -33,6 +33,12 @@ export const membership: readonly Mutation[] = [
     replacement: '',
   },
   {
+    name: 'a member that joined again votes and campaigns before it has caught up',
+    file: 'core.ts',
+    snippet: 'core.log.lastIndex >= joinedAt.index',
+    replacement: 'true',
+  },
+  {
     name: 'a removed leader does not step down',
     file: 'membership.ts',
     snippet:

@@ -25,6 +25,8 @@ export const coverageNames = [
   'members removed',
   'leaders removed',
   'members rejoined',
+  'groups of wiped members readmitted',
+  'readmitted members cut off as an old quorum',
   'members replaced',
   'membership changes rejected',
   'recoveries from a lost majority',

@@ -135,7 +135,15 @@ const drawFault: { readonly [Kind in FaultKind]?: Draw } = {
         : Array.from({ length: times * random.pick([1, 2, 2]) }, () => drawTarget(random)),
     };
   },
-  rejoin: (random) => ({ type: 'rejoin', member: random.below(anyNumber), asker: random.below(anyNumber) }),
+  rejoin: (random, settings) =>
+    random.chance(0.5)
+      ? { type: 'rejoin', member: random.below(anyNumber), asker: random.below(anyNumber) }
+      : {
+          type: 'readmit',
+          first: random.below(anyNumber),
+          count: random.pick([2, Math.floor(settings.members / 2) + 1]),
+          durationMs: random.between(2, 8) * settings.electionTimeoutMs,
+        },
   replacement: (random) => ({ type: 'replace', member: drawTarget(random), asker: random.below(anyNumber) }),
   transfer: (random) => ({
     type: 'transfer',

@@ -5,6 +5,7 @@ import { impossibleNumbers, sendImpossibleNumber } from './impossible-numbers.ts
 import { loseMajority } from './lost-majority.ts';
 import { addObservers, change, rejoin, replace, transfer } from '../../../src/simulation/faults/membership-changes.ts';
 import { partitionFor, cutOffLeader } from './network-faults.ts';
+import { readmit } from './readmission.ts';
 import { restoreDirectory } from '../../../src/simulation/faults/restored-directory.ts';
 import type { SimulatedCluster } from '../../../src/simulation/members/cluster.ts';
 import type { SimulatedMember } from '../../../src/simulation/members/member.ts';
@@ -109,6 +110,8 @@ export function perform(cluster: SimulatedCluster, action: Action): void {
       return addObservers(cluster, cluster.target(action.asker), action.count);
     case 'rejoin':
       return rejoin(cluster, action.member, action.asker);
+    case 'readmit':
+      return readmit(cluster, action);
     case 'replace':
       return replace(cluster, cluster.target(action.member), action.asker);
     case 'transfer':
