@@ -12,6 +12,7 @@ const stored = (code: string, result: string): string =>
   field('begin') + code + field('separate') + run(result) + field('end');
 const choices = `<w:ffData><w:ddList>${setting('result', 1)}${setting('listEntry', 'may')}${setting('listEntry', 'may not')}</w:ddList></w:ffData>`;
 const whiteText = run('900', setting('color', 'FFFFFF'));
+const blackCell = '<w:tcPr><w:shd w:fill="000000"/></w:tcPr>';
 const textBox = (attributes: string, content: string): string =>
   `<w:pict><v:shape style="position:absolute" ${attributes}><w:txbxContent>${content}</w:txbxContent></v:shape></w:pict>`;
 
@@ -57,6 +58,7 @@ describe('hidden content', () => {
     ['white', paragraph(whiteText)],
     ['nearly white', paragraph(run('900', setting('color', 'FEFDFE')))],
     ['white in a plain table', table(row(paragraph(whiteText)))],
+    ['black in a black cell', table(row(blackCell + paragraph(run('900', setting('color', '000000')))))],
     ['white in a white text box', paragraph(textBox('', paragraph(whiteText)))],
     ['a tiny font', paragraph(run('900', setting('sz', 2)))],
     ['an equation', paragraph(`<m:oMath>${run('900', '<w:vanish/>')}</m:oMath>`)],
@@ -85,6 +87,10 @@ describe('white text', () => {
     const cell = row(paragraph(whiteText));
     const body = table(`<w:tblPr>${setting('tblStyle', 'Grid')}</w:tblPr>`, cell, cell);
     expect((await importBody(body, { 'word/styles.xml': styles })).text).toMatch(/^\| 900 [^9]*$/);
+  });
+
+  it('is kept in a dark cell', async () => {
+    expect((await importBody(table(row(blackCell + paragraph(whiteText))))).text).toContain('900');
   });
 
   it('is kept in a dark text box', async () => {

@@ -111,20 +111,23 @@ describe('The merge base', () => {
 });
 
 describe('After compaction, an entry that was uncommitted at the fork', () => {
-  it('is kept if only the recovering leader had it', async () => {
+  it.each([
+    ['a new line', '10 euros.\nBring a tent.'],
+    ['a changed word', '15 euros.'],
+  ])('is kept if only the recovering leader had it (%s)', async (_kind, ending) => {
     const group = await SplitGroup.open({ laptops: 5 });
     const [ana, , chen, , eva] = group.laptops;
     const note = await group.office.createNote(plan);
     await group.lead(chen);
     group.office.arrange('ABD', 'CE');
-    await group.replace(eva, note, 'Monday.', 'Monday.\nBring a tent.');
+    await group.replace(eva, note, '10 euros.', ending);
     await group.arrange('ABD');
     await group.recover(chen);
     await group.replace(ana, note, 'We', 'They');
     for (const laptop of [ana, chen]) await group.compact(laptop);
     await group.arrange('ABCD');
     await group.rejoin(chen);
-    expect(textsOn(ana)).toEqual(['They leave on Monday.\nBring a tent.\n\nThe bus costs 10 euros.\n']);
+    expect(textsOn(ana)).toEqual([`They leave on Monday.\n\nThe bus costs ${ending}\n`]);
   });
 
   it.each(['Ana', 'Bo'])('is not applied again if the team, now led by %s, has committed it too', async (leader) => {

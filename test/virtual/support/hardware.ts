@@ -13,6 +13,8 @@ export class Hardware {
   syncMs: (() => number) | null = null;
   /** Called after each write and each sync, so that a test can crash the laptop between two of them. */
   onDiskStep: (() => void) | null = null;
+  /** Called after a file is opened, so that a test can crash the laptop while it works on that file. */
+  onOpen: ((...args: Parameters<Files['open']>) => void) | null = null;
   readonly #time: VirtualTime;
   readonly #tasks: (() => void)[] = [];
   #freeAtMs = 0;
@@ -49,6 +51,7 @@ export class Hardware {
         this.onDiskStep === null ? step(...args) : step(...args).then(this.onDiskStep);
     const open: Files['open'] = async (...args) => {
       const file = await files.open(...args);
+      this.onOpen?.(...args);
       const write = observed(file.write.bind(file));
       const writeAndSync = observed(slowly(file.writeDurably.bind(file)));
       // A durable write reaches the OS before its sync completes.

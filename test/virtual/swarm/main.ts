@@ -5,6 +5,7 @@ import { parseChoice, parseCount, readCommandLine } from '../../fuzz/command-lin
 import { faults } from './actions/faults.ts';
 import { features, type Fault, type Feature } from './actions/features.ts';
 import { coverage } from './coverage.ts';
+import { situations, type Situation } from './model/situations.ts';
 import { planOf, type Plan } from './plan.ts';
 import { play, type RunResult } from './play.ts';
 import { shrink } from './shrink.ts';
@@ -45,7 +46,8 @@ async function replay(): Promise<boolean> {
 }
 
 async function sweep(): Promise<boolean> {
-  const totals = { seeds: 0, failed: 0, recovered: 0, recoveredTwice: 0 };
+  const totals = { seeds: 0, failed: 0 };
+  const reached: Situation[] = [];
   const unreached = new Set(Object.entries(coverage).flatMap(([method, by]) => (typeof by === 'string' ? method : [])));
   for (let seed = seeds.first; seed <= seeds.last && !(values.bail && totals.failed > 0); seed++) {
     const plan = planOf(seed, mix);
@@ -54,14 +56,13 @@ async function sweep(): Promise<boolean> {
     for (const method of result.succeededMethods) unreached.delete(method);
     totals.seeds += 1;
     totals.failed += Number(result.problems.length > 0);
-    totals.recovered += Number(result.recoveries > 0);
-    totals.recoveredTwice += Number(result.recoveries > 1);
+    reached.push(...result.situations);
   }
   const { user, system } = process.cpuUsage();
   console.log(`${totals.failed} of ${totals.seeds} seeds failed, in ${Math.round((user + system) / 1e6)} CPU seconds.`);
   if (totals.failed > 0) console.log(`Their traces are in ${traceFolder}.`);
-  if (totals.recovered > 0)
-    console.log(`${totals.recovered} had a recovery, and ${totals.recoveredTwice} had several.`);
+  for (const situation of situations)
+    console.log(`${reached.filter((each) => each === situation).length} had ${situation}.`);
   if (unreached.size > 0) console.log(`These methods never succeeded: ${[...unreached].join(', ')}.`);
   return totals.failed === 0;
 }

@@ -54,7 +54,10 @@ export function planOf(seed: number, mix: Mix = {}): Plan {
     syncMs: random.pick([0, 10]),
     editsIn: random.chance(0.4) || enabled.includes('typing') ? 'windows' : 'scripts',
   };
-  const operations = enabled.flatMap((name) => Object.keys(features[name]) as ActionName[]);
+  // Even seeds leave the logs alone, so that rejoins also read them.
+  const operations = enabled
+    .flatMap((name) => Object.keys(features[name]) as ActionName[])
+    .filter((action) => action !== 'compactLogs' || seed % 2 === 1);
   return { settings, steps: stepsOf(settings, ['create', ...operations], injected, random) };
 }
 
@@ -68,7 +71,7 @@ function stepsOf(
   let who = 0;
   const add = (action: Step['action'], thenMs: number): void => {
     const id = steps.length + 1;
-    const takesBreak = snapshotsAtPauses && id === stepCount / 3;
+    const takesBreak = snapshotsAtPauses && (id === stepCount / 3 || action === 'crashInSnapshot');
     const fillsNote = seed % seedsPerLargeNote === 0 && id === fillingStep;
     steps.push({
       id,
@@ -78,18 +81,22 @@ function stepsOf(
       thenMs: takesBreak ? breakMs : thenMs,
     });
   };
+  const endRound = (): void => {
+    if (operations.includes('compactLogs') && random.chance(0.5)) add('compactLogs', 2_000);
+    add('heal', 0);
+  };
   for (let count = 1 + random.below(3); count > 0; count--) add('create', 500);
   while (steps.length < stepCount) {
     if (random.chance(0.55)) who = random.below(laptops + Number(hasSpare));
     const isEarlyInRound = steps.length < 12 || steps.at(-1)?.action === 'heal';
-    if (random.chance(0.02)) add('heal', 0);
+    if (random.chance(0.02)) endRound();
     else if (injected.includes('partition') && random.chance(isEarlyInRound ? 0.2 : 0.04)) {
       const thenMs = random.pick([100, 2_000, outageMs, outageMs]);
       add('partition', thenMs);
       if (thenMs === outageMs && operations.includes('recover')) add('recover', 1_000);
     } else add(random.pick(injected.length > 0 && random.chance(0.1) ? injected : operations), random.pick(pausesMs));
   }
-  add('heal', 0);
+  endRound();
   if (random.chance(0.2)) add('checkFreshMembers', 0);
   return steps;
 }

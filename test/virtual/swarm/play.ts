@@ -7,6 +7,7 @@ import { actions } from './actions/features.ts';
 import { loadLazyModules } from './actions/files.ts';
 import { Turn } from './actions/turn.ts';
 import { checkFreshMembers, endRound } from './checks/rounds.ts';
+import type { Situation } from './model/situations.ts';
 import { World, type Problem } from './model/world.ts';
 import type { Plan, Step } from './plan.ts';
 
@@ -16,7 +17,7 @@ export interface RunResult {
   /** A checksum of every network frame and its timing. */
   readonly checksum: number;
   readonly succeededMethods: ReadonlySet<Method>;
-  readonly recoveries: number;
+  readonly situations: ReadonlySet<Situation>;
 }
 
 /** Plays a plan up to its first problem. */
@@ -36,13 +37,16 @@ export async function play({ settings, steps }: Plan): Promise<RunResult> {
   process.off('unhandledRejection', onException);
   console.error = logError;
 
-  const { problems, succeededMethods, ledger, office } = world;
+  const { problems, succeededMethods, situations, ledger, office } = world;
+  const recoveries = ledger.recoveries.filter(({ isAcknowledged }) => isAcknowledged).length;
+  if (recoveries > 0) situations.add('a recovery');
+  if (recoveries > 1) situations.add('several recoveries');
   return {
     problems,
     trace: office.trace.lines.filter((line) => !line.includes(' stream')),
     checksum: office.trace.checksum,
     succeededMethods,
-    recoveries: ledger.recoveries.filter(({ isAcknowledged }) => isAcknowledged).length,
+    situations,
   };
 }
 

@@ -1,7 +1,13 @@
 import { isMember } from '../model/member-state.ts';
-import { Skip } from '../model/world.ts';
+import { crashSituations, snapshotsPath } from '../model/situations.ts';
+import { Skip, snapshotEveryBytes, type Settings } from '../model/world.ts';
+import { growLog } from './log-growth.ts';
 import { noteAction } from './seen-note.ts';
 import type { Action, Actions, Turn } from './turn.ts';
+
+const usualDurationsMs = [300, 2_500, 9_000];
+/** About as many as a snapshot takes, from its first write to the removal of the log segments that it replaces. */
+const snapshotDiskOperations = 30;
 
 export const faults = {
   async partition({ world, random }) {
@@ -25,6 +31,21 @@ export const faults = {
     await over;
     await world.start(laptop);
   }),
+  crashInSnapshot: laptopFault(
+    async (turn, over) => {
+      const { world, laptop, random } = turn;
+      // Where a pause causes a snapshot, the script stops before its writes alone would.
+      const bytes = (world.settings.snapshotsAtPauses ? 0.5 : 1.25) * snapshotEveryBytes;
+      world.begin(`step ${turn.step.id}`, growLog(turn, laptop, bytes));
+      if (!(await diesInSnapshot(turn, over))) return;
+      for (const situation of crashSituations(laptop)) world.situations.add(situation);
+      if (random.chance(0.5)) laptop.crash();
+      else laptop.cutPower();
+      await Promise.race([over, world.time.delay(random.pick(usualDurationsMs))]);
+      await world.start(laptop);
+    },
+    ({ snapshotsAtPauses }) => (snapshotsAtPauses ? [65_000] : [9_000]),
+  ),
   quit: laptopFault(async ({ world, laptop }, over) => {
     await laptop.quit();
     await over;
@@ -71,14 +92,36 @@ const saveOneWord = noteAction(async (seen, turn) => {
   await saved;
 });
 
+/** Stops the disk at a random operation of the next snapshot that the laptop takes or receives. Returns false if there is none. */
+async function diesInSnapshot(
+  { world, laptop: { hardware, disk }, random }: Turn,
+  over: Promise<void>,
+): Promise<boolean> {
+  const begun = new Promise<boolean>((resolve) => {
+    hardware.onOpen = (path, access) => {
+      if (access !== 'create' || !path.startsWith(snapshotsPath)) return;
+      hardware.onOpen = null;
+      disk.dieAfter(random.below(snapshotDiskOperations));
+      resolve(true);
+    };
+  });
+  const hasBegun = await Promise.race([begun, over.then(() => false)]);
+  hardware.onOpen = null;
+  for (let waitedMs = 0; hasBegun && !disk.isDead && waitedMs < 200; waitedMs++) await world.time.delay(1);
+  return hasBegun;
+}
+
 /** A laptop has one fault at a time. `over` resolves after a while, or when the group heals. */
-function laptopFault(inject: (turn: Turn, over: Promise<void>) => Promise<unknown>): Action {
+function laptopFault(
+  inject: (turn: Turn, over: Promise<void>) => Promise<unknown>,
+  durationsMs: (settings: Settings) => readonly number[] = () => usualDurationsMs,
+): Action {
   return async (turn) => {
     const { world, laptop, random } = turn;
     if (world.faults.has(laptop)) throw new Skip();
     const over = new Promise<void>((end) => {
       world.faults.set(laptop, end);
-      world.time.after(random.pick([300, 2_500, 9_000]), end);
+      world.time.after(random.pick(durationsMs(world.settings)), end);
     });
     turn.say();
     await inject(turn, over).finally(() => world.faults.delete(laptop));

@@ -1,15 +1,18 @@
 /** Actions that change who is in the group. */
 import type { Laptop } from '../../support/laptop.ts';
-import { canManage, clusterOf, isMember, rejoinOffersFor } from '../model/member-state.ts';
-import { Skip } from '../model/world.ts';
+import { canManage, clusterOf, epochOf, isMember, rejoinOffersFor } from '../model/member-state.ts';
+import { Skip, snapshotEveryBytes } from '../model/world.ts';
 import { faults } from './faults.ts';
 import { leftovers } from './files.ts';
+import { growLog } from './log-growth.ts';
 import { writing } from './text.ts';
 import type { Actions, Turn } from './turn.ts';
 
 const maxRecoveriesPerRound = 2;
 const draftSharedMs = 9_000;
 const draftCommittedMs = 4_000;
+/** Enough for two snapshots, because a member also keeps the one before its latest. */
+const compactingBytes = 2.5 * snapshotEveryBytes;
 
 export const joining = {
   async invite(turn) {
@@ -110,6 +113,7 @@ export const recovery = {
     turn.passTo((laptop) => rejoinOffersFor(laptop).length > 0);
     const { epoch, type, by } = turn.choose(rejoinOffersFor(turn.laptop), (offer) => offer.by);
     turn.say(`epoch ${epoch} (${type}, by ${by})`);
+    turn.world.countRejoin(turn.laptop, epoch);
     await turn.call('rejoin', { epoch, merge: true });
     if (turn.random.chance(0.15)) {
       turn.say('is cancelled');
@@ -119,6 +123,14 @@ export const recovery = {
       await turn.world.time.delay(turn.random.below(1_000));
       await faults.powerCut(turn);
     }
+  },
+  /** Makes each side that has a majority drop the log around the fork, so that a rejoin depends on the merge base. */
+  async compactLogs(turn) {
+    const { group } = turn.world;
+    if (new Set(group.map(epochOf)).size < 2) throw new Skip();
+    const writers = new Map(group.filter(canManage).map((laptop) => [epochOf(laptop), laptop]));
+    turn.say([...writers.values()].map(({ name }) => name).join());
+    await Promise.all([...writers.values()].map((laptop) => growLog(turn, laptop, compactingBytes)));
   },
 } satisfies Actions;
 

@@ -110,7 +110,9 @@ function rejoinOneLaptop(world: World, isImpatient: boolean): void {
   if (host === undefined) return;
   const epoch = epochOf(host);
   const traveller = wanted.findLast((laptop) => rejoinOffersFor(laptop).some((offer) => offer.epoch === epoch));
-  if (traveller !== undefined) click(world, traveller, 'rejoin', { epoch, merge: true });
+  if (traveller === undefined) return;
+  world.countRejoin(traveller, epoch);
+  click(world, traveller, 'rejoin', { epoch, merge: true });
 }
 
 function isAdmittedWithoutLeader(laptop: Laptop): boolean {

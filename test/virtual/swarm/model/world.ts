@@ -12,6 +12,7 @@ import { withoutFiller } from './filler.ts';
 import { Ledger } from './ledger.ts';
 import { isMember } from './member-state.ts';
 import { Sidebar } from './sidebar.ts';
+import { rejoinSituations, type Situation } from './situations.ts';
 
 export interface Settings {
   readonly seed: number;
@@ -32,6 +33,9 @@ export interface Problem {
   readonly detail: string;
 }
 
+/** More than people write in a run, so that only scripts and large notes cause such a snapshot. */
+export const snapshotEveryBytes = 48 * 1024;
+
 /** Thrown by a step that has nothing to work on, or whose person gives up. */
 export class Skip extends Error {}
 
@@ -44,6 +48,7 @@ export class World {
   readonly ledger = new Ledger();
   readonly problems: Problem[] = [];
   readonly succeededMethods = new Set<Method>();
+  readonly situations = new Set<Situation>();
   readonly sidebars = new Map<Laptop, Sidebar>();
   /** Each laptop's member ID, which is also needed while it is switched off. */
   readonly ids = new Map<Laptop, string>();
@@ -60,7 +65,7 @@ export class World {
   static async open(settings: Settings): Promise<World> {
     const snapshots = {
       everyEntries: settings.snapshotEvery,
-      everyBytes: Infinity,
+      everyBytes: snapshotEveryBytes,
       entriesBeforePause: settings.snapshotsAtPauses ? 5 : undefined,
       trailingEntries: 3,
     };
@@ -113,6 +118,11 @@ export class World {
         if (isRefusal) this.log(`  ${name} fails: ${error.code}`);
         else this.fail('internal error', `${name}: ${inspect(error)}`);
       });
+  }
+
+  /** Call this just before a laptop asks to rejoin. */
+  countRejoin(traveller: Laptop, epoch: number): void {
+    for (const situation of rejoinSituations(traveller, epoch, this.group)) this.situations.add(situation);
   }
 
   async addLaptop(): Promise<Laptop> {

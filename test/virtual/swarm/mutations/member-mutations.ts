@@ -62,6 +62,24 @@ const sync: readonly MemberMutation[] = [
   },
 ];
 
+const snapshots: readonly MemberMutation[] = [
+  {
+    name: 'At a pause in typing, the log is compacted before the snapshot is on disk',
+    file: 'member/disk/snapshots.ts',
+    snippet: '() => void this.cover(appliedIndex)',
+    replacement: `() => {
+      const { store, input } = this.#options;
+      store.write = (snapshot, ...content) => {
+        delete store.write;
+        input({ type: 'snapshot-taken', snapshot });
+        return store.write(snapshot, ...content);
+      };
+      void this.cover(appliedIndex);
+    }`,
+    foundBy: { swarmWith: ['crashInSnapshot'] },
+  },
+];
+
 const purge: readonly MemberMutation[] = [
   {
     name: "Emptying the bin erases a colleague's note",
@@ -171,6 +189,20 @@ const rejoin: readonly MemberMutation[] = [
     replacement: ';',
     foundBy: { test: 'test/virtual/rejoin/access.test.ts', title: 'revoked stays revoked' },
   },
+  {
+    name: 'A merge base includes uncommitted entries that the other log lacks',
+    file: 'member/disk/merge-base.ts',
+    snippet: 'takeUpTo(index, tail, clock);\n  return replay.completeUpTo === index',
+    replacement: 'takeUpTo(Infinity, tail, clock);\n  return replay.completeUpTo >= index',
+    foundBy: { test: 'test/virtual/rejoin/merge-base.test.ts', title: 'only the recovering leader had it' },
+  },
+  {
+    name: 'A merge base is accepted from an observer',
+    file: 'member/cluster/merge-bases/merge-base-transfers.ts',
+    snippet: ' || !trusted.isFullMember(from)',
+    replacement: '',
+    foundBy: { test: 'test/member/cluster/merge-base-transfers.test.ts', title: 'only from a full member' },
+  },
 ];
 
 const access: readonly MemberMutation[] = [
@@ -218,7 +250,17 @@ const access: readonly MemberMutation[] = [
   },
 ];
 
-export const memberMutations = [...sync, ...purge, ...rejoin, ...access];
+const imports: readonly MemberMutation[] = [
+  {
+    name: 'A Word import reveals text in the colour of its table cell',
+    file: 'word/reader/blocks.ts',
+    snippet: "shadingFill(childAt(cell, 'tcPr', 'shd')) ?? ",
+    replacement: '',
+    foundBy: { test: 'test/word/shown-content.test.ts', title: 'is left out and reported' },
+  },
+];
+
+export const memberMutations = [...sync, ...snapshots, ...purge, ...rejoin, ...access, ...imports];
 
 /** The bug that this process was asked to run with. */
 export const plantedMutation = memberMutations.find(({ name }) => name === process.env['RAFTPAD_MUTATION']);
