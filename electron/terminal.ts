@@ -28,11 +28,6 @@ export function handleTerminalArguments(): number | null {
   }
 }
 
-/** Once the terminal is closed, every write fails, and Electron would show an error box. The log file has the same output. */
-export function ignoreClosedTerminal(): void {
-  for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
-}
-
 function userArguments(): string[] {
   const args = process.argv.slice(1);
   if (!process.defaultApp) return args;

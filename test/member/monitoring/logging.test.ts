@@ -63,3 +63,21 @@ it('a member keeps committing while its terminal is paused', { tags: ['posix', '
   expect(await ana!.call('notes.read', { note, linearizable: true })).toMatchObject({ title: 'Plan' });
   await ana!.end('SIGKILL');
 });
+
+/** Each leaves standard error on something that never accepts a write. */
+const brokenOutputs = {
+  'a pipe whose reader has ended': 'reader, target = os.pipe(); os.close(reader)',
+  'a full device': "target = os.open('/dev/full', os.O_WRONLY)",
+  'a file that accepts no writes': 'target = os.open(sys.argv[2], os.O_RDONLY)',
+};
+
+it.each(Object.entries(brokenOutputs))(
+  'a member outlives its log on %s',
+  { tags: ['linux', 'python'] },
+  async (_, open) => {
+    const redirect = `import os, sys\n${open}\nos.dup2(target, 2)\nos.execv(sys.argv[1], sys.argv[1:])`;
+    const [ana] = await laptops.clusterOf([{ name: 'Ana', within: ['python3', '-c', redirect] }, { name: 'Bo' }]);
+    const note = await writeNote(ana!, 'Plan');
+    expect(await ana!.call('notes.read', { note, linearizable: true })).toMatchObject({ title: 'Plan' });
+  },
+);
