@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
 import { lstat, mkdir } from 'node:fs/promises';
 import path from 'node:path';
-import { app, dialog, shell, type BrowserWindow } from 'electron';
+import { dialog, shell, type BrowserWindow } from 'electron';
 import { attachmentAddress, savedFileName } from '../../src/api/attachments/attachments.ts';
 import { isProgram } from '../../src/api/attachments/file-kinds.ts';
 import type { AttachedFile } from '../../src/api/shell/shell.ts';
@@ -11,6 +11,7 @@ import { markOrigin } from '../../src/storage/files/origin-mark.ts';
 import { replaceFile } from '../../src/storage/files/replace-file.ts';
 import type { Messages } from '../messages.ts';
 import { askWhereToSave } from './save-dialog.ts';
+import { userFolder } from './user-folders.ts';
 
 /** Returns the name of the saved file, or null if the user cancels. Throws system errors. */
 export async function saveAttachment(
@@ -31,7 +32,8 @@ export async function saveAttachment(
 
 /**
  * Reveals a copy in `Downloads/Raftpad`. The original is content-addressed, so a program that saved over it would
- * corrupt it. An earlier copy is reused if it is unchanged, and otherwise left alone. Throws system errors.
+ * corrupt it. An earlier copy is reused if it is unchanged, and otherwise left alone. Without that folder, asks where
+ * to save the copy. Throws system errors.
  */
 export async function showAttachment(
   window: BrowserWindow,
@@ -41,8 +43,13 @@ export async function showAttachment(
 ): Promise<void> {
   const fileName = savedFileName(name, label);
   if (isProgram(fileName) && !(await wantsProgram(window, fileName, messages))) return;
-  const folder = path.join(app.getPath('downloads'), 'Raftpad');
-  await mkdir(folder, { recursive: true });
+  const folder = await folderForCopies();
+  if (folder === null) {
+    const file = await askWhereToSave(window, { title: messages.saveAttachment, fileName });
+    if (file === null) return;
+    await copy(name, dataFolder, file);
+    return shell.showItemInFolder(file);
+  }
   const { name: stem, ext } = path.parse(fileName);
   for (let count = 1; ; count += 1) {
     const file = path.join(folder, `${stem}${count === 1 ? '' : ` (${count})`}${ext}`);
@@ -53,6 +60,16 @@ export async function showAttachment(
     else continue;
     return shell.showItemInFolder(file);
   }
+}
+
+async function folderForCopies(): Promise<string | null> {
+  const downloads = userFolder('downloads');
+  if (downloads === null) return null;
+  const folder = path.join(downloads, 'Raftpad');
+  return await mkdir(folder, { recursive: true }).then(
+    () => folder,
+    () => null,
+  );
 }
 
 /** In the file manager, a program is one double click away from running. */

@@ -1,9 +1,10 @@
 /** Native file dialogs. The member gets the chosen path, but the page only gets the file name. */
-import { app, dialog, type BrowserWindow, type FileFilter } from 'electron';
+import { dialog, type BrowserWindow, type FileFilter } from 'electron';
 import { proposedFileName } from '../../src/api/files/file-names.ts';
 import type { FileChoice, PageExport } from '../../src/api/shell/shell.ts';
 import type { Messages } from '../messages.ts';
 import { askWhereToSave } from './save-dialog.ts';
+import { startingIn } from './user-folders.ts';
 
 export const backupExtension = 'raftpad';
 
@@ -13,7 +14,6 @@ export async function askForFile(
   { purpose, name }: FileChoice,
   messages: Messages,
 ): Promise<string | null> {
-  const documents = app.getPath('documents');
   const backups: FileFilter = { name: messages.backupFiles, extensions: [backupExtension] };
   switch (purpose) {
     case 'save-backup':
@@ -26,7 +26,7 @@ export async function askForFile(
       return firstOf(
         await dialog.showOpenDialog(window, {
           title: messages.openBackup,
-          defaultPath: documents,
+          ...startingIn('documents'),
           filters: [backups, { name: messages.allFiles, extensions: ['*'] }],
           properties: ['openFile'],
         }),
@@ -36,7 +36,7 @@ export async function askForFile(
       return firstOf(
         await dialog.showOpenDialog(window, {
           title: messages.importArchive,
-          defaultPath: app.getPath('downloads'),
+          ...startingIn('downloads'),
           filters: [{ name: 'ZIP', extensions: ['zip', 'bear2bk', 'textpack'] }],
           properties: ['openFile'],
         }),
@@ -45,7 +45,7 @@ export async function askForFile(
       return firstOf(
         await dialog.showOpenDialog(window, {
           title: messages.importWord,
-          defaultPath: app.getPath('downloads'),
+          ...startingIn('downloads'),
           filters: [{ name: 'Word', extensions: ['docx', 'docm', 'doc'] }],
           properties: ['openFile'],
         }),
@@ -56,7 +56,7 @@ export async function askForFile(
       return firstOf(
         await dialog.showOpenDialog(window, {
           title: purpose === 'import-notes' ? messages.importNotes : messages.exportNotes,
-          defaultPath: documents,
+          ...startingIn('documents'),
           properties: ['openDirectory', 'createDirectory'],
         }),
       );

@@ -4,7 +4,7 @@
  */
 import { readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
-import { app, dialog, type BrowserWindow } from 'electron';
+import { dialog, type BrowserWindow } from 'electron';
 import { runFileExtension } from '../../src/api/checked-run/run-link.ts';
 import { proposedFileName } from '../../src/api/files/file-names.ts';
 import type { RecordingFile, ShellParams } from '../../src/api/shell/shell.ts';
@@ -12,6 +12,7 @@ import { maxRecordingBytes } from '../../src/api/cluster/trace.ts';
 import { replaceFile } from '../../src/storage/files/replace-file.ts';
 import type { Messages } from '../messages.ts';
 import { askWhereToSave } from './save-dialog.ts';
+import { startingIn } from './user-folders.ts';
 
 export const recordingExtension = 'raftrec';
 
@@ -31,7 +32,7 @@ export class RecordingFiles {
   async choose(window: BrowserWindow, messages: Messages): Promise<void> {
     const { filePaths } = await dialog.showOpenDialog(window, {
       title: messages.openRecording,
-      defaultPath: app.getPath('documents'),
+      ...startingIn('documents'),
       filters: [
         { name: messages.recordingFiles, extensions: [recordingExtension, runFileExtension] },
         { name: messages.allFiles, extensions: ['*'] },

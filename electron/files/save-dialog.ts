@@ -1,13 +1,14 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { app, dialog, type BrowserWindow } from 'electron';
+import { dialog, type BrowserWindow } from 'electron';
 import { numbered } from '../../src/api/files/file-names.ts';
+import { userFolder, type UserFolder } from './user-folders.ts';
 
 interface SaveRequest {
   /** The proposed name, with its extension. It must be safe for the file system. */
   readonly fileName: string;
   readonly title: string;
-  readonly folder?: 'documents' | 'downloads';
+  readonly folder?: UserFolder;
   /** Lists only files with the proposed extension, under this label. */
   readonly typeName?: string;
 }
@@ -16,10 +17,11 @@ interface SaveRequest {
 export async function askWhereToSave(window: BrowserWindow, request: SaveRequest): Promise<string | null> {
   const { fileName, title, folder = 'documents', typeName } = request;
   const extension = path.extname(fileName);
+  const suggested = userFolder(folder);
   const { canceled, filePath } = await dialog.showSaveDialog(window, {
     title,
     // An existing file with the usual name may belong to another group with the same name.
-    defaultPath: unusedPath(path.join(app.getPath(folder), fileName)),
+    defaultPath: suggested === null ? fileName : unusedPath(path.join(suggested, fileName)),
     filters: typeName === undefined ? [] : [{ name: typeName, extensions: [extension.slice(1)] }],
     properties: ['createDirectory', 'showOverwriteConfirmation'],
   });
