@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join, resolve, sep } from 'node:path';
 import { parseArgs } from 'node:util';
+import { cleanName } from '../api/shared/names.ts';
 import { listenNowhere, parseAnnouncedAddress } from '../network/transport/addresses.ts';
 import { lanTiming } from '../raft/types.ts';
 import { defaultStateDirectory } from '../storage/restore-detector.ts';
@@ -85,7 +86,7 @@ export function parseMemberCommand(args: string[]): MemberCommand {
     dataDirectory: directory,
     backupFolder: backupFolder(values['backup-dir'], directory),
     stateDirectory: defaultStateDirectory(),
-    defaultName: (values.name ?? hostname()).trim().slice(0, 80) || 'Laptop',
+    defaultName: values.name ?? hostname(),
     listen: values.listen ?? null,
     firstPort: portNumber('--first-port', values['first-port'], 1),
     announce: values.announce === undefined ? undefined : parseAnnouncedAddress(values.announce),
@@ -103,7 +104,7 @@ export function parseMemberCommand(args: string[]): MemberCommand {
     awayMs: awayMs(values['away-seconds']),
     ...voteRule(values.votes),
   };
-  const group = groupOption(values.join, values.create?.trim(), directory);
+  const group = groupOption(values.join, values.create && cleanName(values.create), directory);
   if (group?.type === 'join' && options.listen === listenNowhere)
     throw new Error('--join needs a network. Remove --listen none.');
   if (options.announce !== undefined && options.listen === listenNowhere)

@@ -1,5 +1,6 @@
 /** Parameter schemas shared by several areas of the API. */
 import { z } from 'zod';
+import { cleanName, maxNameLength } from './names.ts';
 
 export const none = z.object({}).strict();
 
@@ -22,7 +23,7 @@ export const memberId = z
 
 export const noteId = z.string().regex(/^[0-9a-f]{32}$/, '32 hex digits');
 
-export const name = z.string().trim().min(1).max(80);
+export const name = z.string().overwrite(cleanName).min(1).max(maxNameLength);
 
 export const title = z.string().max(200);
 

@@ -1,5 +1,6 @@
 /** `raftpad recover` and `raftpad restore`, for continuing without the other laptops. */
 import path from 'node:path';
+import { cleanName } from '../../api/shared/names.ts';
 import { isValidName } from '../../notes/text/names.ts';
 import { findMember, groupNameOf, memberOptions, requireGroup } from '../members/find-member.ts';
 import { callWithFile } from '../members/file-calls.ts';
@@ -61,7 +62,7 @@ export const restore = subcommand({
   async run({ operands: [file = ''], options, terminal }) {
     const { member, status } = await findMember(options);
     const source = { path: path.resolve(file) };
-    const clusterName = options.name?.trim();
+    const clusterName = options.name && cleanName(options.name);
     if (clusterName !== undefined && !isValidName(clusterName))
       throw new CommandFailure('usage', 'A name must be a single line of at most 80 characters.');
     const backup = await callWithFile(member, terminal, 'backup.inspect', source);

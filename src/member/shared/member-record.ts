@@ -1,9 +1,13 @@
+import { fitName } from '../../api/shared/names.ts';
+import { isValidName } from '../../notes/text/names.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import type { FileLayer } from '../../storage/files/file-layer.ts';
 import { startSession, writeMemberFile } from '../../storage/identity/member-file.ts';
 import type { MemberFile } from '../../storage/types.ts';
 import type { RestoreDetector } from '../../storage/restore-detector.ts';
 import { SerialQueue } from './serial-queue.ts';
+
+const fallbackName = 'Laptop';
 
 /** The contents of `member.json`. Writes are serialised. */
 export class MemberRecord {
@@ -18,18 +22,19 @@ export class MemberRecord {
   #file: MemberFile;
   readonly #queue = new SerialQueue();
 
-  /** Starts a session. `nameIfNew` is only used for a new member. */
+  /**
+   * Starts a session. `nameIfNew` is only used for a new member. The name is always valid afterwards, because the roster
+   * would reject this member's entry otherwise, and earlier releases stored `--name` unchecked.
+   */
   static async open(
     { memberFilePath, files }: Pick<DataDirectory, 'memberFilePath' | 'files'>,
     nameIfNew: string,
     restoreDetector: RestoreDetector | null = null,
   ): Promise<MemberRecord> {
-    const file = await startSession(
-      memberFilePath,
-      nameIfNew,
-      files,
-      (found) => restoreDetector?.correct(found) ?? found,
-    );
+    const file = await startSession(memberFilePath, fitName(nameIfNew, fallbackName), files, (found) => ({
+      ...(restoreDetector?.correct(found) ?? found),
+      name: isValidName(found.name) ? found.name : fitName(found.name, fallbackName),
+    }));
     await restoreDetector?.save(file);
     return new MemberRecord(memberFilePath, files, restoreDetector, file);
   }

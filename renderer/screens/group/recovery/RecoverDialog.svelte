@@ -1,4 +1,5 @@
 <script lang="ts">
+  import { isTypedName } from '../../../../src/api/shared/names.ts';
   import type { ClusterStatus } from '../../../../src/api/contract.ts';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
@@ -22,7 +23,7 @@
   const recovering = new Action();
   const inputId = $props.id();
   let typed = $state('');
-  const fits = $derived(typed.trim().normalize() === cluster.name.trim().normalize());
+  const fits = $derived(isTypedName(typed, cluster.name));
 
   async function recover(): Promise<void> {
     if (await recovering.run(() => app.connection.call('recover', { clusterName: typed }))) onclose();

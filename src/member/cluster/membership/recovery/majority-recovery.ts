@@ -3,6 +3,7 @@ import type { Network } from '../../../../network/network.ts';
 import type { HelloInfo, NearbyPeer } from '../../../../network/types.ts';
 import { ownRegisters } from '../../../../notes/state/registers.ts';
 import type { NotesState } from '../../../../notes/state/state-machine.ts';
+import { isTypedName } from '../../../../api/shared/names.ts';
 import { sanitizeName } from '../../../../notes/text/names.ts';
 import { fullMembersOf, isMember, isObserver, membersOf, quorumOf } from '../../../../raft/configuration.ts';
 import { asMemberId, type MemberId } from '../../../../raft/types.ts';
@@ -150,7 +151,7 @@ export class MajorityRecovery {
     if (isObserver(configuration, network.self)) {
       throw refused('A guest without a vote cannot continue this cluster, but can start a new one with its notes.');
     }
-    if (typedName.trim().normalize() !== directory.clusterName.trim().normalize()) {
+    if (!isTypedName(typedName, directory.clusterName)) {
       throw refused('The typed text is not the name of this cluster.');
     }
     if (leader !== null) {
