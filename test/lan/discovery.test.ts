@@ -18,7 +18,7 @@ test('five members find each other within 3 s of starting', async () => {
   expect(tookMs).toBeLessThan(lan.allowedMs(3_000, runningMs));
 });
 
-test('a laptop with many addresses announces 16 in one packet, and lists itself as a known answer in each query', async () => {
+test('a laptop with many addresses announces 16 in one packet, lists itself as a known answer in each query, and says goodbye', async () => {
   lan = await Lan.open();
   const [machine, observer] = [await lan.network.addMachine(), await lan.network.addMachine()];
   for (let count = 1; count <= 20; count += 1) {
@@ -50,6 +50,10 @@ test('a laptop with many addresses announces 16 in one packet, and lists itself 
       expect(packet.includes(ana.id.slice(-8))).toBe(true);
       expect(packet.toString('latin1').split('dnsaddr=')).toHaveLength(isQuery(packet) ? 1 : 17);
     }
+    await ana.member.end('SIGTERM');
+    // The first record's name is followed by its type, class and TTL.
+    const ttlOf = (packet: Buffer): number => packet.readUInt32BE(packet.indexOf('local\0') + 10);
+    await expect.poll(() => packets.filter((packet) => !isQuery(packet)).map(ttlOf)).toContain(0);
   } finally {
     listener.kill('SIGKILL');
   }
@@ -85,6 +89,24 @@ test.each([
   await joinNearby(ana, bo);
   const { findings } = await bo.member.call('network', {});
   expect(findings.filter(({ weight }) => weight === 'blocks')).toEqual([]);
+});
+
+test.each([
+  ['link-local', '169.254.7'],
+  ['public', '131.111.7'],
+])('laptops with only %s IPv4 addresses find each other and form a cluster', async (_kind, subnet) => {
+  lan = await Lan.open();
+  const laptops: Laptop[] = [];
+  for (const number of [1, 2]) {
+    const machine = await lan.network.addMachine();
+    await machine.run('ip', '-4', 'address', 'flush', 'dev', 'eth0');
+    await machine.run('ip', 'address', 'add', `${subnet}.${number}/16`, 'dev', 'eth0');
+    laptops.push(await lan.add(`Laptop ${number}`, machine));
+  }
+  const [ana, bo] = laptops as [Laptop, Laptop];
+  expect(ana.member.status.self.addresses).toEqual([expect.stringContaining(`/ip4/${subnet}.1/`)]);
+  await ana.member.call('create', { clusterName: 'Camp' });
+  await joinNearby(ana, bo);
 });
 
 test('the network page of a laptop that has only link-local addresses reports the problem', async () => {

@@ -1,6 +1,7 @@
 /** Ranks addresses. The same order is used for dialling, hellos, the log, invites and visitor links. */
-import type { Multiaddr } from '@multiformats/multiaddr';
-import { withoutPeerId } from './addresses.ts';
+import { isIPv4 } from 'node:net';
+import { multiaddr, type Multiaddr } from '@multiformats/multiaddr';
+import { portOf, withoutPeerId } from './addresses.ts';
 import { isInSubnet } from './interface-watcher.ts';
 import type { InterfaceAddress } from './interface-watcher.ts';
 import { adapterOf } from './interfaces.ts';
@@ -30,6 +31,21 @@ export function rankAddresses<Address extends string | Multiaddr>(
     .map((address) => ({ address, rank: ranks.indexOf(rankOf(hostIn(address), interfaces)) }))
     .sort((a, b) => a.rank - b.rank)
     .map(({ address }) => address);
+}
+
+/**
+ * Adds the IPv4 addresses that libp2p omits for a listener on all interfaces. It skips link-local ones, which are all that
+ * laptops on a cable or switch without a router have.
+ */
+export function withAllIPv4Addresses(
+  listening: readonly Multiaddr[],
+  interfaces: readonly InterfaceAddress[],
+): Multiaddr[] {
+  const known = new Set(listening.map(hostIn));
+  const sample = listening.find((address) => isIPv4(hostIn(address)));
+  const omitted = interfaces.filter(({ family, address }) => family === 'IPv4' && !known.has(address));
+  if (sample === undefined) return [...listening];
+  return [...listening, ...omitted.map(({ address }) => multiaddr(`/ip4/${address}/tcp/${portOf(sample)}`))];
 }
 
 /** Selects the addresses to advertise, best first. Loopback is only included if there is nothing else. */

@@ -10,7 +10,7 @@ import { multiaddr } from '@multiformats/multiaddr';
 import { createLibp2p } from 'libp2p';
 import { asMemberId } from '../../raft/types.ts';
 import type { MemberId } from '../../raft/types.ts';
-import { advertisedAddresses } from './address-order.ts';
+import { advertisedAddresses, withAllIPv4Addresses } from './address-order.ts';
 import {
   defaultPort,
   dialableAddresses,
@@ -31,7 +31,10 @@ import { patchNoise } from './libp2p-patches.ts';
 
 /** The libp2p components needed for mDNS, dialling and relayed connections. */
 export type HostInternals = MulticastDNSComponents & {
-  readonly transportManager: { readonly dial: (address: Multiaddr, options: DialOptions) => Promise<Connection> };
+  readonly transportManager: {
+    readonly dial: (address: Multiaddr, options: DialOptions) => Promise<Connection>;
+    readonly getAddrs: () => Multiaddr[];
+  };
   readonly upgrader: Upgrader;
 };
 
@@ -141,7 +144,13 @@ async function startAt(options: HostOptions, hosts: readonly string[], port: num
     start: false,
     addresses: {
       listen: hosts.map((host) => listenMultiaddr(host, port)),
-      announceFilter: (own) => advertisedAddresses(own, interfaceAddresses()),
+      // libp2p's own list lacks public addresses until strangers confirm them, but many campus networks assign those.
+      announceFilter: () => {
+        const interfaces = interfaceAddresses();
+        const listening = captured.internals?.transportManager.getAddrs() ?? [];
+        const own = hosts.includes('0.0.0.0') ? withAllIPv4Addresses(listening, interfaces) : listening;
+        return advertisedAddresses(own, interfaces).map((each) => each.encapsulate(`/p2p/${libp2p.peerId.toString()}`));
+      },
     },
     transports: [tcp()],
     connectionEncrypters: [(components) => patchNoise(noise()(components))],
@@ -343,7 +352,7 @@ class LibP2PHost implements Host {
    * pending dial to the same peer. The first caller decides how that connection is used, so the second must dial again.
    */
   async #dialOne(
-    dialer: HostInternals['transportManager'],
+    dialer: Pick<HostInternals['transportManager'], 'dial'>,
     address: Multiaddr,
     use: Use,
     signal: AbortSignal,

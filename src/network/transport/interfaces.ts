@@ -13,10 +13,7 @@ export interface AddressFacts {
   readonly address: string;
   readonly family: 'IPv4' | 'IPv6';
   readonly prefixBits: number;
-  /**
-   * Whether the address is link-local. These are not advertised to peers, since in IPv6 they also need an interface
-   * name.
-   */
+  /** Link-local IPv4 addresses are advertised last. IPv6 ones are not advertised, since they need an interface name. */
   readonly isLinkLocal: boolean;
   readonly isListening: boolean;
 }

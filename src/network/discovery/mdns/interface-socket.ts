@@ -46,8 +46,9 @@ export class InterfaceSocket {
     });
   }
 
-  answer(records: Records): void {
-    if (records.length > 0) this.#dns.respond(records, (error) => this.#report(error));
+  /** Resolves once the packet is sent, or sending has failed. */
+  async answer(records: Records): Promise<void> {
+    if (records.length > 0) this.#report(await new Promise((resolve) => this.#dns.respond(records, resolve)));
   }
 
   close(): void {

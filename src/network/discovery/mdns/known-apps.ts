@@ -40,6 +40,11 @@ export class KnownApps implements KnownInstances {
     }
   }
 
+  /** Lets an app that has said goodbye answer the next query, in case it returns. */
+  forget(instance: string): void {
+    this.#heardAtMs.delete(instance);
+  }
+
   /** Makes every app answer our queries for the next few seconds. */
   observe(): void {
     this.#observedAtMs = performance.now();

@@ -6,15 +6,17 @@ import type multicastDNS from 'multicast-dns';
 import { asMemberId } from '../../../raft/types.ts';
 import type { MemberId } from '../../../raft/types.ts';
 import type { HostInternals } from '../../transport/host.ts';
-import { compactAnswer, instanceName, maxAddresses, serviceTag } from './packets.ts';
+import { announcementsIn, compactAnswer, instanceName, maxAddresses, serviceTag } from './packets.ts';
 import type { Records } from './packets.ts';
 
 export interface Libp2pMdnsListener {
   onQuery(query: multicastDNS.QueryPacket, fromAddress: string): void;
   onAnswer(peer: MemberId, addresses: readonly string[]): void;
+  onGoodbye(instance: string): void;
 }
 
 type Packet = multicastDNS.QueryPacket | multicastDNS.ResponsePacket;
+type ResponseReader = (response: Partial<multicastDNS.ResponsePacket>) => void;
 
 /** The longest possible timer, because `MdnsScheduler` schedules the queries instead. */
 const neverMs = 2 ** 31 - 1;
@@ -30,6 +32,8 @@ export class Libp2pMdns {
   readonly #service: PeerDiscovery;
   /** Exists while the service is started. */
   #socket: multicastDNS.MulticastDNS | undefined;
+  /** libp2p's listeners for responses, which only get what `receive` passes on. */
+  #readers: ResponseReader[] = [];
   /** The last answer that libp2p wrote. */
   #records: Records = [];
 
@@ -59,13 +63,17 @@ export class Libp2pMdns {
   async start(): Promise<void> {
     await start(this.#service);
     if (this.#socket === undefined) throw new Error('unexpected version of @libp2p/mdns');
+    this.#readers = this.#socket.listeners('response') as ResponseReader[];
+    this.#socket.removeAllListeners('response');
     // Listen for `packet` rather than `query`, because our own `answer` method emits `query` too.
     this.#socket.on('packet', (packet: Packet, { address }: RemoteInfo) => {
       if (packet.type === 'query') this.#listener.onQuery(packet, address);
+      else this.receive(packet);
     });
   }
 
   async stop(): Promise<void> {
+    this.#readers = [];
     await stop(this.#service);
   }
 
@@ -80,8 +88,11 @@ export class Libp2pMdns {
     return compactAnswer(this.#records, this.ownAddresses());
   }
 
-  /** Feeds libp2p a response that arrived over IPv6. */
+  /** Handles a response from any socket. libp2p would take a goodbye for an announcement. */
   receive(response: multicastDNS.ResponsePacket): void {
-    this.#socket?.emit('response', response);
+    for (const { instance, isGoodbye, records } of announcementsIn(response)) {
+      if (isGoodbye) this.#listener.onGoodbye(instance);
+      else for (const read of this.#readers) read({ answers: records, additionals: [] });
+    }
   }
 }

@@ -7,6 +7,7 @@
  */
 import { isIPv4 } from 'node:net';
 import { networkInterfaces } from 'node:os';
+import { setTimeout as delay } from 'node:timers/promises';
 import type multicastDNS from 'multicast-dns';
 import type { MemberId } from '../../../raft/types.ts';
 import type { HostInternals } from '../../transport/host.ts';
@@ -22,7 +23,7 @@ import { KnownApps } from './known-apps.ts';
 import type { ConnectedApps } from './known-apps.ts';
 import { Libp2pMdns } from './libp2p-mdns.ts';
 import { MdnsScheduler } from './scheduler.ts';
-import { encodeQuery, knownAnswersOf } from './packets.ts';
+import { encodeQuery, goodbyeFor, knownAnswersOf } from './packets.ts';
 
 export interface MdnsListener extends ConnectedApps {
   /** Called for each answer from another app. */
@@ -34,6 +35,8 @@ const echoTimeoutMs = 1_000;
 /** The backoff between restarts on a network that blocks multicast. */
 const firstRestartPauseMs = 2_000;
 const longestRestartPauseMs = 60_000;
+/** A stuck interface must not hold up the shutdown. */
+const goodbyeLimitMs = 250;
 
 interface ChannelPlace {
   readonly address: string;
@@ -76,6 +79,7 @@ export class Mdns {
         this.#apps.heard(peer);
         listener.onAnnounced(peer, addresses);
       },
+      onGoodbye: (instance) => this.#apps.forget(instance),
     });
   }
 
@@ -115,8 +119,19 @@ export class Mdns {
   async stop(): Promise<void> {
     this.#stopped = true;
     await this.#restarting;
+    await this.#sayGoodbye();
     this.#keepOnly(new Map());
     await this.#close();
+  }
+
+  /** Without this, other computers would list this app until its records expire. */
+  async #sayGoodbye(): Promise<void> {
+    const records = goodbyeFor(this.#libp2p.answer());
+    const sent = [...this.#channels.values()].map(async ({ pace, socket }) => {
+      pace.stop();
+      await socket?.answer(records);
+    });
+    await Promise.race([Promise.all(sent), delay(goodbyeLimitMs, null, { ref: false })]);
   }
 
   #scheduleRestart(): void {
@@ -175,7 +190,7 @@ export class Mdns {
   #createChannel(place: ChannelPlace): Channel {
     const sender = {
       query: (known: ReadonlySet<string>) => this.#query(channel, known),
-      answer: () => channel.socket?.answer(this.#libp2p.answer()),
+      answer: () => void channel.socket?.answer(this.#libp2p.answer()),
     };
     const pace = new MdnsScheduler(sender, this.#apps);
     const channel: Channel = { ...place, pace, socket: null, echoTimer: null, hasMissedEcho: false };
@@ -222,7 +237,8 @@ export class Mdns {
   }
 
   #onQuery(channels: readonly Channel[], query: multicastDNS.QueryPacket, from: string): void {
-    const known = knownAnswersOf(query);
+    if (this.#stopped) return;
+    const known = knownAnswersOf(query, this.#apps.self);
     if (known === null) return;
     // Every app lists itself as the first known answer, which identifies our own queries.
     const isOwn = known[0] === this.#apps.self;

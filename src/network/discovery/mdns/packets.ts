@@ -46,17 +46,47 @@ export function encodeQuery(known: Iterable<string>): Buffer {
   return Buffer.concat([words(0, 0, 1, fitting.length, 0, 0), question, ...fitting]);
 }
 
-/** Returns the apps that need not answer, in packet order, or null if the query is not for Raftpad. */
-export function knownAnswersOf({
-  questions = [],
-  answers = [],
-}: Partial<multicastDNS.QueryPacket>): readonly string[] | null {
-  if (questions[0]?.name !== serviceTag) return null;
-  return answers.flatMap((record) => {
-    const isKnown = record.type === 'PTR' && record.name === serviceTag && (record.ttl ?? 0) >= ttlSeconds / 2;
-    return isKnown ? record.data.split('.', 1) : [];
-  });
+/**
+ * Returns the apps that need not answer, in packet order, or null if no question concerns the app `self`. Other programs
+ * combine several questions in one packet (section 5.3).
+ */
+export function knownAnswersOf(
+  { questions = [], answers = [] }: Partial<multicastDNS.QueryPacket>,
+  self: string,
+): readonly string[] | null {
+  const asksFor = (name: string, type: string): boolean =>
+    questions.some((question) => isSameName(question.name, name) && [type, 'ANY'].includes(question.type));
+  const asksForAddresses = asksFor(`${self}.${serviceTag}`, 'TXT');
+  if (!asksForAddresses && !asksFor(serviceTag, 'PTR')) return null;
+  const known = answers.filter(isPointer).filter(({ ttl = 0 }) => ttl >= ttlSeconds / 2);
+  const names = known.map(instanceOf).map((name) => (isSameName(name, self) ? self : name));
+  return asksForAddresses ? names.filter((name) => name !== self) : names;
 }
+
+/** What a response says about one app. */
+export interface Announcement {
+  readonly instance: string;
+  /** The app is leaving the network (section 10.1). */
+  readonly isGoodbye: boolean;
+  /** The app's records, in the only form that libp2p understands: one pointer, with the service's name in lower case. */
+  readonly records: Records;
+}
+
+/** A reflector or proxy may combine several apps and services in one response. */
+export function announcementsIn({
+  answers = [],
+  additionals = [],
+}: Partial<multicastDNS.ResponsePacket>): Announcement[] {
+  const texts = [...answers, ...additionals].filter((record) => record.type === 'TXT' && record.ttl !== 0);
+  return answers.filter(isPointer).map((pointer) => ({
+    instance: instanceOf(pointer),
+    isGoodbye: pointer.ttl === 0,
+    records: [{ ...pointer, name: serviceTag }, ...texts.filter(({ name }) => isSameName(name, pointer.data))],
+  }));
+}
+
+/** Returns the records that remove `records` from other computers' caches (section 10.1). */
+export const goodbyeFor = (records: Records): Records => records.map((record) => ({ ...record, ttl: 0 }));
 
 /**
  * Compacts libp2p's answer, which has a separate record, including the PeerId, for each address. libp2p only reads the
@@ -75,6 +105,14 @@ export function compactAnswer(records: Records, ownAddresses: readonly string[])
   const data = firstThatFit(texts, ({ length }) => length + 1, maxPacketBytes - usedBytes);
   return [pointer, { name: pointer.data, type: 'TXT', ttl: ttlSeconds, data }];
 }
+
+type Pointer = Records[number] & { readonly type: 'PTR'; readonly data: string; readonly ttl?: number };
+
+const isPointer = (record: Records[number]): record is Pointer =>
+  record.type === 'PTR' && isSameName(record.name, serviceTag);
+const instanceOf = ({ data }: Pointer): string => data.replace(/\..*/s, '');
+/** Section 16. */
+const isSameName = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();
 
 function firstThatFit<Item>(items: readonly Item[], bytesOf: (item: Item) => number, maxBytes: number): Item[] {
   let bytes = 0;
