@@ -89,6 +89,13 @@ describe('A ZIP file', () => {
     ]);
   });
 
+  it('is refused with the advice to extract it if a file is compressed with Deflate64', async () => {
+    const zip = await zipOf({ 'a.md': 'a', 'b.md': 'b' });
+    recordOf(zip, 'b.md').writeUInt16LE(9, 10);
+    await expect(convert(zip)).rejects.toMatchObject({ code: 'zip-unsupported' });
+    await expect(convert(await zipOf({ 'part.zip': zip }))).rejects.toThrow('Extract it first');
+  });
+
   it('is rejected entirely if it is truncated or too large', async () => {
     const zip = await zipOf({ 'a.md': 'a' });
     await expect(convert(zip.subarray(0, -10))).rejects.toMatchObject({ code: 'file-unreadable' });
