@@ -1,5 +1,6 @@
 import type { ErrorCode } from '../api/contract.ts';
 import { limits } from '../notes/types.ts';
+import { isDiskFull, isOutOfDescriptors } from '../storage/errors.ts';
 
 /** A failed API call, with a machine-readable `code` and a human-readable `message`. */
 export class ApiError extends Error {
@@ -34,6 +35,44 @@ export class BackupInTheWayError extends ApiError {
   constructor(message: string) {
     super('other-backup', message);
   }
+}
+
+/** Something that keeps changes from being saved until it passes. Both parts are clauses without a full stop. */
+export interface Obstacle {
+  readonly cause: string;
+  readonly remedy: string;
+}
+
+export const obstacles = {
+  ownDisk: { cause: "This laptop's disk is full", remedy: 'Free some disk space' },
+  otherDisks: {
+    cause: 'Too many laptops in the cluster have full disks',
+    remedy: 'Free disk space on one of them',
+  },
+  openFiles: {
+    cause: 'This laptop has too many open files',
+    remedy: 'Close other programs or raise the limit on open files',
+  },
+} as const satisfies Record<string, Obstacle>;
+
+/** A change cannot be saved yet. If it `isApplied`, this is not a refusal. */
+export class SavingPausedError extends ApiError {
+  readonly obstacle: Obstacle;
+
+  constructor(obstacle: Obstacle, { isApplied = false } = {}) {
+    const effect = isApplied
+      ? '. The change was applied but is not saved yet, so do not repeat it.'
+      : ', so changes are rejected. All saved notes are safe.';
+    super('disk-full', `${obstacle.cause}${effect} ${obstacle.remedy}, and saving will resume automatically.`);
+    this.obstacle = obstacle;
+  }
+}
+
+export function obstacleOf(error: unknown): Obstacle | null {
+  if (error instanceof SavingPausedError) return error.obstacle;
+  if (error instanceof ApiError) return obstacleOf(error.cause);
+  if (isDiskFull(error)) return obstacles.ownDisk;
+  return isOutOfDescriptors(error) ? obstacles.openFiles : null;
 }
 
 /** The disk has interrupted a step, which `DiskRetry` or the next startup will finish. */

@@ -1,6 +1,7 @@
 import '../network/transport/polyfills.ts';
 import { backupFolderSchema } from '../api/shell/member-summary.ts';
 import { listenNowhere } from '../network/transport/addresses.ts';
+import { descriptorShortage } from '../storage/files/descriptor-shortage.ts';
 import { configureLog, logger } from '../system/logger.ts';
 import { unblockTerminalOutput } from '../system/terminal-output.ts';
 import { allocateAllObjectsYoung } from '../system/young-objects.ts';
@@ -83,6 +84,7 @@ async function runMember({ options, metricsPort, group }: Extract<MemberCommand,
   try {
     member = await Member.start(options);
     const started = member;
+    descriptorShortage.enableWaiting();
     member.events.halted.listen((error) => void fail(error));
     const handlers = options.listen === listenNowhere ? withoutNetwork(handlersFor(member)) : handlersFor(member);
     if (metricsPort !== null) {

@@ -11,7 +11,7 @@ type LastingKind = Exclude<MemberProblem['kind'], 'not-a-member'>;
 const endings: Readonly<Record<LastingKind, string>> = {
   'left-behind': 'The laptops that continued without this member are no longer nearby.',
   'no-majority': 'The group has a majority again.',
-  'disk-full': 'The disk has space again.',
+  'disk-full': 'This member can save changes again.',
   'other-disks-full': 'A majority of the laptops have disk space again.',
   'notes-differ': "This member's notes match the majority's again.",
   'no-backup': 'Automatic backups are no longer failing.',

@@ -143,6 +143,12 @@ export function isDiskFull(error: unknown): boolean {
   return code === 'ENOSPC' || code === 'EDQUOT';
 }
 
+/** Returns true if this process or the whole system has too many open files and sockets. */
+export function isOutOfDescriptors(error: unknown): boolean {
+  const code = errorCode(error);
+  return code === 'EMFILE' || code === 'ENFILE';
+}
+
 /** The edit outbox is damaged in a way that no crash can cause. Nothing was changed. */
 export class OutboxDamagedError extends Error {
   override readonly name = 'OutboxDamagedError';

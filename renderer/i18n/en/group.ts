@@ -229,6 +229,8 @@ export const groupEn = {
     reloading: 'Downloading the notes again',
     reloadingText: 'They differed from everyone else’s. Your own changes are kept.',
     reloadingWaits: 'Waiting for another laptop that has them',
+    openFiles: 'This laptop has too many open files',
+    openFilesText: 'New changes can’t be saved. Close other programs and saving will resume automatically.',
     diskFull: 'This laptop’s disk is full',
     diskFullText: 'New changes can’t be saved. Free up some space and saving will resume automatically.',
     otherDisksFull: (names: string): string => `The disk is full on ${names}`,

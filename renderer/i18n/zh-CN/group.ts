@@ -190,6 +190,8 @@ export const groupZhCN: typeof groupEn = {
     reloading: '正在重新获取笔记',
     reloadingText: '本机的笔记与其他电脑不一致。你自己的修改会保留。',
     reloadingWaits: '等待另一台存有这些笔记的电脑',
+    openFiles: '这台电脑打开的文件过多',
+    openFilesText: '新的修改无法保存。关闭其他程序后会自动继续。',
     diskFull: '这台电脑的磁盘已满',
     diskFullText: '新的修改无法保存。腾出空间后会自动继续。',
     otherDisksFull: (names) => `${names}的磁盘已满`,

@@ -27,6 +27,7 @@
     if (agreement.state === 'disputed') {
       return { type: 'disputed', title: t.notices.notesDisputed, text: t.notices.notesDisputedText };
     }
+    if (disk.tooManyOpenFiles === true) return { type: 'disk-full', title: words.openFiles, text: words.openFilesText };
     if (disk.state === 'full') return { type: 'disk-full', title: words.diskFull, text: words.diskFullText };
     const full = members.filter((member) => !member.self && member.disk === 'full');
     if (full.length > 0 && !writable && leader !== null) {

@@ -3,11 +3,10 @@ import type { SnapshotOffer, SnapshotReception } from '../../network/types.ts';
 import type { Command } from '../../notes/types.ts';
 import { fullMembersOf, isObserver, isVoter, membersOf, votersOf } from '../../raft/configuration.ts';
 import { asLogIndex, type LogEntry, type MemberId, type SnapshotMetadata } from '../../raft/types.ts';
-import { ApiError, divergedError } from '../errors.ts';
+import { ApiError, divergedError, SavingPausedError } from '../errors.ts';
 import type { AppliedCommand } from '../raft/proposals.ts';
 import type { RecoveryPlan } from './membership/recovery/recovery-facts.ts';
 import type { CapturedState } from '../disk/snapshots.ts';
-import { localDiskFullError } from '../disk/disk.ts';
 import type { OpenedCluster, SetAsideFiles } from '../disk/open-cluster.ts';
 import {
   captureState,
@@ -163,7 +162,7 @@ export class Cluster {
   planRecovery(typedName: string): RecoveryPlan {
     this.requireSound();
     const plan = this.parts.recovery.plan(typedName, this.parts.admissions.readmissions.unfinished());
-    if (!this.parts.disk.hasRoom) throw localDiskFullError();
+    if (!this.parts.disk.hasRoom) throw new SavingPausedError(this.parts.disk.obstacle);
     return plan;
   }
 

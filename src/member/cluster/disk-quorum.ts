@@ -1,10 +1,10 @@
 import type { DiskState } from '../../network/types.ts';
 import { isVoter, quorumOf } from '../../raft/configuration.ts';
 import type { MemberId } from '../../raft/types.ts';
-import type { ApiError } from '../errors.ts';
+import { obstacles, SavingPausedError, type ApiError } from '../errors.ts';
 import type { ConnectedPeers } from './membership/peers/connected-peers.ts';
 import type { Consensus } from '../raft/consensus.ts';
-import { otherDisksFullError, localDiskFullError, type Disk } from '../disk/disk.ts';
+import type { Disk } from '../disk/disk.ts';
 
 export interface DiskQuorumOptions {
   readonly self: MemberId;
@@ -53,12 +53,12 @@ export class DiskQuorum {
 
   /** Returns the reason why commands are currently refused, or null if they are accepted. */
   refusal(): ApiError | null {
-    if (!this.#options.disk.hasRoom) return localDiskFullError();
+    if (!this.#options.disk.hasRoom) return new SavingPausedError(this.#options.disk.obstacle);
     // This runs for every command, so the quorum is only computed if a disk is full.
     if (!this.#isAnotherFull()) return null;
     const { leader } = this.#options.consensus.status();
     const isLeaderFull = leader !== null && this.#others.get(leader) === 'full';
-    return isLeaderFull || !this.#hasQuorum() ? otherDisksFullError() : null;
+    return isLeaderFull || !this.#hasQuorum() ? new SavingPausedError(obstacles.otherDisks) : null;
   }
 
   #updateCore(): void {

@@ -1,12 +1,10 @@
-import { errorCode, isDiskFull } from '../../storage/errors.ts';
+import { errorCode, isDiskFull, isOutOfDescriptors } from '../../storage/errors.ts';
 import { delay, type LaptopClock, type Timer } from '../../system/clock.ts';
 import { logger } from '../../system/logger.ts';
 import { messageOf, PostponedError } from '../errors.ts';
 import { Emitter } from '../shared/emitter.ts';
 
 const retryMs = 1_000;
-/** Too many open files, or a lock held by another program. */
-const temporaryCodes = ['EMFILE', 'ENFILE', 'EBUSY'];
 
 /**
  * Waits out temporary disk failures in steps that can be neither skipped nor undone, such as archiving the notes after
@@ -94,5 +92,6 @@ export class DiskRetry {
 }
 
 function isTemporary(error: unknown): boolean {
-  return isDiskFull(error) || temporaryCodes.includes(errorCode(error) ?? '');
+  // EBUSY is a lock held by another program.
+  return isDiskFull(error) || isOutOfDescriptors(error) || errorCode(error) === 'EBUSY';
 }

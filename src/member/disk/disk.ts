@@ -4,7 +4,7 @@ import type { FileLayer } from '../../storage/files/file-layer.ts';
 import type { SpaceState } from '../../storage/types.ts';
 import type { LaptopClock, Timer } from '../../system/clock.ts';
 import { Emitter } from '../shared/emitter.ts';
-import { ApiError } from '../errors.ts';
+import { ApiError, obstacles, type Obstacle } from '../errors.ts';
 
 /** Below this, the user is warned while there is still time to free up space. */
 const lowBytes = 500 * 1024 * 1024;
@@ -27,9 +27,12 @@ const pollAmpleMs = 60_000;
  */
 const placeCheckMs = 5_000;
 
-type DiskFiles = Pick<FileLayer, 'freeSpace' | 'displacedFiles'>;
+type DiskFiles = Pick<FileLayer, 'freeSpace' | 'displacedFiles' | 'shortage'>;
 
-/** Tracks the free disk space of this laptop, as reported by the log, the outbox and the operating system. */
+/**
+ * Tracks the free disk space of this laptop, as reported by the log, the outbox and the operating system. A shortage of
+ * file descriptors counts as a full disk.
+ */
 export class Disk {
   /** Emitted when `status()` changes, and at every poll while the disk is full. */
   readonly changed = new Emitter<void>();
@@ -47,6 +50,7 @@ export class Disk {
   #placeTimer: Timer | null = null;
   /** Timers run only between `start` and `stop`, because files that are opened for a repair never get either call. */
   #isRunning = false;
+  #stopWatching: (() => void) | undefined;
 
   constructor(clock: LaptopClock, files: DiskFiles, path: string) {
     this.#files = files;
@@ -56,12 +60,14 @@ export class Disk {
 
   start(): void {
     this.#isRunning = true;
+    this.#stopWatching = this.#files.shortage?.watch(() => this.#changedNow());
     void this.#poll();
     void this.#checkPlace();
   }
 
   stop(): void {
     this.#isRunning = false;
+    this.#stopWatching?.();
     this.#timer?.cancel();
     this.#placeTimer?.cancel();
   }
@@ -78,12 +84,22 @@ export class Disk {
 
   /** While this is false, new commands and edits are rejected. */
   get hasRoom(): boolean {
-    return this.#log === 'ok' && this.#outbox === 'ok' && !this.#isNearlyFull;
+    return this.#log === 'ok' && this.#outbox === 'ok' && !this.#isNearlyFull && !this.#lacksDescriptors;
+  }
+
+  /** Why `hasRoom` is false. */
+  get obstacle(): Obstacle {
+    return this.#lacksDescriptors ? obstacles.openFiles : obstacles.ownDisk;
+  }
+
+  get #lacksDescriptors(): boolean {
+    return this.#files.shortage?.isOngoing === true;
   }
 
   status(): DiskStatus {
     const isLow = this.#freeBytes !== null && this.#freeBytes < lowBytes;
-    return { freeBytes: this.#freeBytes, state: this.hasRoom ? (isLow ? 'low' : 'ok') : 'full' };
+    const state = this.hasRoom ? (isLow ? 'low' : 'ok') : 'full';
+    return { freeBytes: this.#freeBytes, state, ...(this.#lacksDescriptors && { tooManyOpenFiles: true }) };
   }
 
   #changedNow(): void {
@@ -127,25 +143,6 @@ const displacedError = (file: string, path: string): ApiError =>
     `${file} was moved, replaced or deleted while Raftpad was running, so further changes would be lost. Changes from the last few seconds may be missing on this laptop. Make sure that the data directory is at ${path}, then start Raftpad again.`,
   );
 
-export const localDiskFullError = (): ApiError =>
-  new ApiError(
-    'disk-full',
-    "This laptop's disk is full, so changes are rejected. All saved notes are safe. Free some disk space, and saving will resume automatically.",
-  );
-
-/** Unlike `localDiskFullError`, this is not a refusal: the change has been applied. */
-export const diskFullWhileSavingError = (): ApiError =>
-  new ApiError(
-    'disk-full',
-    "This laptop's disk is full. The change was applied but is not saved yet, so do not repeat it. Free some disk space, and saving will resume automatically.",
-  );
-
-export const otherDisksFullError = (): ApiError =>
-  new ApiError(
-    'disk-full',
-    'Too many laptops in the cluster have full disks, so changes are rejected. Free disk space on one of them, and saving will resume automatically.',
-  );
-
 /** Returns user-facing advice for an I/O error in the data directory `path`, or null for other errors. */
 export function diskAdvice(error: unknown, path: string): string | null {
   const file = error instanceof Error && 'path' in error ? String(error.path) : path;
@@ -153,6 +150,9 @@ export function diskAdvice(error: unknown, path: string): string | null {
     case 'ENOSPC':
     case 'EDQUOT':
       return `The disk is full: ${path} has no room for the few bytes that Raftpad writes at startup. All saved notes are safe. Free some disk space, then start Raftpad again.`;
+    case 'EMFILE':
+    case 'ENFILE':
+      return `${obstacles.openFiles.cause}. All saved notes are safe. ${obstacles.openFiles.remedy}, then start Raftpad again.`;
     case 'EROFS':
       return `The disk containing ${path} is read-only. The operating system may have found errors on it. All saved notes are safe. Check the disk, or remount it as writable, then start Raftpad again.`;
     case 'EACCES':

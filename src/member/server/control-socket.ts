@@ -2,6 +2,7 @@ import { chmod, unlink } from 'node:fs/promises';
 import { createServer, type Server, type Socket } from 'node:net';
 import type { EventTopic } from '../../api/contract.ts';
 import { controlSocketPath, controlSocketPaths } from '../../system/control-socket-path.ts';
+import { logger } from '../../system/logger.ts';
 import { absolutePath } from './chosen-files.ts';
 import { ApiError, messageOf } from '../errors.ts';
 import { LineWriter } from './line-writer.ts';
@@ -92,7 +93,8 @@ function listen(server: Server, path: string): Promise<void> {
   return new Promise<void>((resolve, reject) => {
     server.once('error', reject);
     server.listen(path, () => {
-      server.off('error', reject);
+      // Accepting a connection can fail, as when too many files are open. The server keeps listening.
+      server.off('error', reject).on('error', (error) => logger.warn(`the control socket: ${error.message}`));
       resolve();
     });
   }).finally(() => {

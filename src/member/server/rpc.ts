@@ -10,10 +10,9 @@ import {
   type RpcResponse,
 } from '../../api/contract.ts';
 import { methodTraits } from '../../api/method-traits.ts';
-import { isDiskFull } from '../../storage/errors.ts';
 import { logger } from '../../system/logger.ts';
 import type { FileUse } from './chosen-files.ts';
-import { ApiError, BackupInTheWayError, NoteLimitError, messageOf } from '../errors.ts';
+import { ApiError, BackupInTheWayError, NoteLimitError, messageOf, obstacleOf } from '../errors.ts';
 import { ReadTimeoutError } from '../shared/time-limits.ts';
 
 /** The parameters after validation, with trimmed strings. */
@@ -159,10 +158,11 @@ function describe(error: z.core.$ZodError): string {
 
 function asApiError(error: unknown): ApiError {
   if (error instanceof ApiError) return error;
-  if (isDiskFull(error))
+  const obstacle = obstacleOf(error);
+  if (obstacle !== null)
     return new ApiError(
       'storage-failed',
-      "This laptop's disk is full. All saved notes are safe. Free some disk space and try again.",
+      `${obstacle.cause}. All saved notes are safe. ${obstacle.remedy} and try again.`,
     );
   logger.error('internal error in a call:', error);
   return new ApiError('internal', `Something went wrong inside this member: ${messageOf(error)}`);

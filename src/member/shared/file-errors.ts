@@ -1,8 +1,8 @@
 import type { ErrorCode } from '../../api/contract.ts';
 import { SnapshotError } from '../../notes/encoding/snapshot-error.ts';
-import { DiskFullError, errorCode } from '../../storage/errors.ts';
+import { DiskFullError, errorCode, isOutOfDescriptors } from '../../storage/errors.ts';
 import { BackupError } from '../../storage/snapshot/backup-file.ts';
-import { ApiError, messageOf } from '../errors.ts';
+import { ApiError, messageOf, obstacles } from '../errors.ts';
 
 /**
  * Converts an error from reading or writing a backup or text file into an ApiError. System errors get the code
@@ -16,6 +16,10 @@ export function fileError(error: unknown, otherwise: 'file-unreadable' | 'file-u
   }
   if (error instanceof DiskFullError) return new ApiError('file-unwritable', error.message, { cause: error });
   if (errorCode(error) === null) return error;
+  if (isOutOfDescriptors(error)) {
+    const { cause, remedy } = obstacles.openFiles;
+    return new ApiError(otherwise, `${cause}. ${remedy}, then try again.`, { cause: error });
+  }
   const what = otherwise === 'file-unwritable' ? 'The file could not be written' : 'The file could not be read';
   return new ApiError(otherwise, `${what}: ${messageOf(error).replace(/\.$/, '')}. Nothing else was changed.`, {
     cause: error,

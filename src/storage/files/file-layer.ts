@@ -2,6 +2,7 @@ import * as fs from 'node:fs';
 import { dirname, sep } from 'node:path';
 import { promisify } from 'node:util';
 import { errorCode, nullIfMissing } from '../errors.ts';
+import { descriptorShortage, type DescriptorShortage } from './descriptor-shortage.ts';
 import { renameFile, retryWhileLocked } from './rename.ts';
 
 /**
@@ -36,6 +37,8 @@ export interface FileLayer {
   isMountPoint?(path: string): Promise<boolean>;
   /** Returns the space available to this user on the disk containing `path`. */
   freeSpace(path: string): Promise<{ readonly freeBytes: number; readonly totalBytes: number }>;
+  /** Reports whether operations are waiting for a file descriptor. Absent in layers that need none. */
+  readonly shortage?: Pick<DescriptorShortage, 'isOngoing' | 'watch'>;
 }
 
 /** `create` makes a new file, mode 0600, and rejects with code EEXIST if the name is taken. With `cached-write`, `write` never waits for the disk. */
@@ -72,7 +75,7 @@ export const nodeFiles: FileLayer = {
   async makeDirectory(path) {
     await mkdir(path, { recursive: true, mode: 0o700 });
   },
-  list: (path) => readdir(path),
+  list: (path) => descriptorShortage.waitOut(() => readdir(path)),
   async kindOf(path) {
     const stats = await fs.promises.lstat(path).catch(nullIfMissing);
     if (stats === null) return 'missing';
@@ -98,7 +101,7 @@ export const nodeFiles: FileLayer = {
   rename: renameFile,
   link: (from, to) => fs.promises.link(from, to),
   remove: (path) => retryWhileLocked(() => unlink(path)),
-  removeTree: (path) => rm(path, { recursive: true, force: true, maxRetries: 3 }),
+  removeTree: (path) => descriptorShortage.waitOut(() => rm(path, { recursive: true, force: true, maxRetries: 3 })),
   async syncDirectory(path) {
     // Windows cannot sync a directory, but NTFS journals metadata, so a rename cannot be lost on its own.
     if (process.platform === 'win32') return;
@@ -117,14 +120,25 @@ export const nodeFiles: FileLayer = {
     return (await fs.promises.stat(real)).dev !== (await fs.promises.stat(dirname(real))).dev;
   },
   async freeSpace(path) {
-    const { bavail, blocks, bsize } = await statfs(path);
-    return { freeBytes: bavail * bsize, totalBytes: blocks * bsize };
+    return spaceOf(await statfs(path));
   },
+  shortage: descriptorShortage,
 };
+
+/**
+ * Blocks are counted in `frsize`. `bsize` is the preferred size of a transfer, which can be far larger on network and virtual
+ * machine shares, but it is all that older versions of Node report.
+ */
+export function spaceOf(stats: Pick<fs.StatsFs, 'bavail' | 'blocks' | 'bsize'> & { readonly frsize?: number }) {
+  const blockBytes = stats.frsize || stats.bsize;
+  return { freeBytes: stats.bavail * blockBytes, totalBytes: stats.blocks * blockBytes };
+}
 
 const openForWriting = new Map<string, NodeFile>();
 
-const open = promisify(fs.open);
+const openNow = promisify(fs.open);
+const open = (...args: Parameters<typeof openNow>): Promise<number> =>
+  descriptorShortage.waitOut(() => openNow(...args));
 const close = promisify(fs.close);
 const fsync = promisify(fs.fsync);
 const fdatasync = promisify(fs.fdatasync);

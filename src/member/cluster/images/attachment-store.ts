@@ -262,6 +262,7 @@ export class AttachmentStore {
       throw new ApiError(
         code,
         `An attachment could not be saved: ${messageOf(error)}. Check the disk and its free space.`,
+        { cause: error },
       );
     }
   }

@@ -2,6 +2,7 @@
 import { constants, open, readdir, rm } from 'node:fs/promises';
 import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
 import { limits } from '../../../notes/types.ts';
+import { descriptorShortage } from '../../../storage/files/descriptor-shortage.ts';
 import { nodeFiles } from '../../../storage/files/file-layer.ts';
 import { replaceFile, type ReplaceOptions } from '../../../storage/files/replace-file.ts';
 import { isTemporaryName, temporaryPathIn } from '../../../storage/files/temporary-names.ts';
@@ -32,7 +33,8 @@ export async function removeUnfinishedFiles(folder: string): Promise<void> {
  * @throws system errors, including for a symbolic link
  */
 export async function readUserFile(path: string, maxBytes: number): Promise<Buffer | null> {
-  const file = await open(path, constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK);
+  const flags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
+  const file = await descriptorShortage.waitOut(() => open(path, flags));
   try {
     const facts = await file.stat();
     return facts.isFile() && facts.size <= maxBytes ? await file.readFile() : null;

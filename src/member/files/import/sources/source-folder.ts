@@ -2,6 +2,7 @@ import { lstat, open, opendir, realpath } from 'node:fs/promises';
 import { basename, join, posix } from 'node:path';
 import type { ImportRemark } from '../../../../api/contract.ts';
 import { errorCode } from '../../../../storage/errors.ts';
+import { descriptorShortage } from '../../../../storage/files/descriptor-shortage.ts';
 import { ApiError } from '../../../errors.ts';
 import { readUserFile } from '../../shared/user-files.ts';
 import { maxEntries, SourceFiles, tooManyFilesError, type SourceFile } from './source-files.ts';
@@ -16,7 +17,7 @@ export async function listFolder(root: string): Promise<SourceFiles> {
   const folders = [''];
   for (const folder of folders) {
     try {
-      for await (const entry of await opendir(join(root, folder))) {
+      for await (const entry of await descriptorShortage.waitOut(() => opendir(join(root, folder)))) {
         const file = posix.join(folder, entry.name);
         if (entry.name.startsWith('.') || entry.name === '__MACOSX') leftOut.push({ kind: 'hidden', file });
         else if (entry.isSymbolicLink()) leftOut.push({ kind: 'symbolic-link', file });
