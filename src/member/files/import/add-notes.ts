@@ -1,8 +1,9 @@
 import { Text } from '@codemirror/state';
+import type { ErrorCode } from '../../../api/errors.ts';
 import { titleKey } from '../../../notes/text/tags-and-links.ts';
 import { limits, type NoteId } from '../../../notes/types.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
-import { ApiError, messageOf } from '../../errors.ts';
+import { ApiError, messageOf, obstacleOf } from '../../errors.ts';
 import { committedIndex } from '../../raft/proposals.ts';
 import type { TimeLimit } from '../../shared/time-limits.ts';
 import { ExistingNotes, type NoteLookup } from './existing-notes.ts';
@@ -213,11 +214,20 @@ class NoteAdder {
   }
 
   #errorOf(failure: unknown): Error {
-    if (!(failure instanceof ApiError)) return new Error(messageOf(failure), { cause: failure });
-    return new ApiError(
-      failure.code,
-      `${this.#done} of ${this.#notes.length} notes were imported. Then the import stopped: ${failure.message} ` +
-        'Repeat the import to continue. Existing notes are skipped.',
-    );
+    return stoppedImportError(failure, `${this.#done} of ${this.#notes.length} notes were imported.`);
   }
+}
+
+/** The failure's own message is about a single change, so what it says about repeating that is wrong for an import. */
+function stoppedImportError(failure: unknown, progress: string): Error {
+  const stopped = (code: ErrorCode, explanation: string): ApiError =>
+    new ApiError(code, `${progress} Then the import stopped: ${explanation} Existing notes are skipped.`);
+  const obstacle = obstacleOf(failure);
+  if (obstacle !== null) {
+    const code = failure instanceof ApiError ? failure.code : 'disk-full';
+    return stopped(code, `${obstacle.cause}. ${obstacle.remedy}, then repeat the import.`);
+  }
+  if (!(failure instanceof ApiError)) return new Error(messageOf(failure), { cause: failure });
+  const reason = failure.message.replace(/ (?:Nothing was|Try again|Check the current state)[^.]*\./g, '');
+  return stopped(failure.code, `${reason} Repeat the import to continue.`);
 }
