@@ -31,6 +31,7 @@ export const slowUnitPaths = [
   'test/member/cut-connections',
   'test/member/disk/',
   'test/member/files/backup',
+  'test/member/files/import/crop-picture',
   'test/member/files/mirror/',
   'test/member/lifecycle/',
   'test/member/monitoring/',

@@ -3,11 +3,13 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { errorCode } from '../../../../storage/errors.ts';
+import { descriptorShortage } from '../../../../storage/files/descriptor-shortage.ts';
 import { ApiError } from '../../../errors.ts';
 import { SerialQueue } from '../../../shared/serial-queue.ts';
 import { wordError, type WordJobResponse, type WordJob, type WordResults } from './jobs.ts';
 
-const resourceLimits = { maxOldGenerationSizeMb: 512 };
+/** Decoding the largest accepted photo takes a heap object for each of its 3 million blocks. */
+const heapMegabytes = { note: 512, review: 512, crop: 2_048 } satisfies Record<WordJob['type'], number>;
 const timeLimitMs = 120_000;
 /** Runs one worker at a time, so that the memory limit holds for the whole process. */
 const queue = new SerialQueue();
@@ -17,7 +19,8 @@ export function runWordJob<Job extends WordJob>(job: Job, signal?: AbortSignal):
   return queue.run(async () => {
     // Load the worker from a string, because in an installed app its bundle is inside an asar archive rather than a
     // real file.
-    const code = await readFile(join(__dirname, 'word-worker.cjs'), 'utf8');
+    const code = await descriptorShortage.waitOut(() => readFile(join(__dirname, 'word-worker.cjs'), 'utf8'));
+    const resourceLimits = { maxOldGenerationSizeMb: heapMegabytes[job.type] };
     const worker = new Worker(code, { eval: true, workerData: job, resourceLimits });
     const timeout = AbortSignal.timeout(timeLimitMs);
     try {

@@ -4,6 +4,7 @@ import { stat } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
 import { parentPort, workerData } from 'node:worker_threads';
 import type { WordSimplification } from '../../../../api/import-export/word-import.ts';
+import { isIoError } from '../../../../storage/errors.ts';
 import type { WordDocument } from '../../../../word/reader/document.ts';
 import { OversizedWordFileError, UnreadableWordFileError } from '../../../../word/reader/parts.ts';
 import { readDocument } from '../../../../word/reader/read-document.ts';
@@ -66,6 +67,8 @@ async function documentAt(path: string): Promise<WordDocument> {
     const archive = await listEntries(path);
     return await readDocument(archive.files).finally(archive.close);
   } catch (error) {
+    // This says nothing about the document itself.
+    if (isIoError(error)) throw error;
     if (error instanceof UnreadableWordFileError) throw wordError('word-unreadable');
     const isTooLarge =
       error instanceof OversizedWordFileError || (error instanceof ApiError && error.code === 'too-many-files');
