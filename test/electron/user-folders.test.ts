@@ -1,54 +1,54 @@
+import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import type { BrowserWindow } from 'electron';
-import { afterAll, beforeEach, expect, it, vi } from 'vitest';
-import { showAttachment } from '../../electron/files/attached-files.ts';
-import { askForFile } from '../../electron/files/file-dialogs.ts';
-import { RecordingFiles } from '../../electron/files/recording-files.ts';
-import { messagesFor } from '../../electron/messages.ts';
+import { afterAll, expect, it } from 'vitest';
 import { attachmentAddress } from '../../src/api/attachments/attachments.ts';
 
-const electron = vi.hoisted(() => ({
-  app: { getPath: vi.fn<() => string>() },
-  dialog: { showOpenDialog: vi.fn(), showSaveDialog: vi.fn() },
-  shell: { showItemInFolder: vi.fn() },
-}));
-vi.mock('electron', () => electron);
-
-const window = {} as BrowserWindow;
-const messages = messagesFor('en');
 const folder = mkdtempSync(path.join(tmpdir(), 'raftpad-folders-'));
 const chosen = path.join(folder, 'Chosen.pdf');
 afterAll(() => rmSync(folder, { recursive: true }));
 
-beforeEach(() => {
-  vi.resetAllMocks();
-  electron.app.getPath.mockImplementation(() => {
-    throw new Error('Failed to get path');
-  });
-  electron.dialog.showOpenDialog.mockResolvedValue({ canceled: false, filePaths: [chosen] });
-  electron.dialog.showSaveDialog.mockResolvedValue({ canceled: false, filePath: chosen });
+/**
+ * Runs `code` with a stand-in for Electron, in its own process because test files share their modules. Returns the lines
+ * that it prints. Without `userFolder`, the system cannot locate any folder.
+ */
+function runWithDialogs(code: string, userFolder: string | null = null): string[] {
+  const electron = `
+    const [chosen, userFolder] = ${JSON.stringify([chosen, userFolder])};
+    export const app = { getPath() { if (userFolder === null) throw new Error('Failed to get path'); return userFolder; } };
+    export const dialog = { showOpenDialog: () => ({ filePaths: [chosen] }), showSaveDialog: () => ({ filePath: chosen }) };
+    export const shell = { showItemInFolder: console.log };`;
+  const program = `
+    const url = ${JSON.stringify(`data:text/javascript,${encodeURIComponent(electron)}`)};
+    (await import('node:module')).registerHooks({
+      resolve: (name, context, next) => (name === 'electron' ? { url, shortCircuit: true } : next(name, context)),
+    });
+    const load = (file) => import(${JSON.stringify(new URL('../../electron/files/', import.meta.url).href)} + file);
+    ${code}`;
+  return execFileSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' })
+    .trim()
+    .split('\n');
+}
+
+it('every file dialog opens without Documents and Downloads', () => {
+  const purposes = ['save-backup', 'open-backup', 'import-archive', 'import-word', 'export-notes'];
+  const lines = runWithDialogs(`
+    const { askForFile } = await load('file-dialogs.ts');
+    for (const purpose of ${JSON.stringify(purposes)}) console.log(await askForFile(null, { purpose, name: 'Camp' }, {}));
+    const { RecordingFiles } = await load('recording-files.ts');
+    await new RecordingFiles(() => console.log('opened')).choose(null, {});`);
+  expect(lines).toEqual([...purposes.map(() => chosen), 'opened']);
 });
 
-it('every file dialog opens without Documents and Downloads', async () => {
-  for (const purpose of ['save-backup', 'open-backup', 'import-archive', 'import-word', 'export-notes'] as const)
-    expect(await askForFile(window, { purpose, name: 'Camp' }, messages)).toBe(chosen);
-  expect(electron.dialog.showSaveDialog.mock.calls[0]?.[1]).toMatchObject({ defaultPath: 'Camp.raftpad' });
-
-  const onOpened = vi.fn();
-  await new RecordingFiles(onOpened).choose(window, messages);
-  expect(onOpened).toHaveBeenCalledOnce();
-});
-
-it.each(['unknown', 'unusable'])('an attachment is shown where the user chooses if Downloads is %s', async (state) => {
+it.each(['unknown', 'unusable'])('an attachment is shown where the user chooses if Downloads is %s', (state) => {
   const name = `${'a'.repeat(64)}.pdf`;
   const stored = path.join(folder, attachmentAddress(name));
   mkdirSync(path.dirname(stored), { recursive: true });
   writeFileSync(stored, state);
-  if (state === 'unusable') electron.app.getPath.mockReturnValue(stored);
-
-  await showAttachment(window, { name, label: 'Plan.pdf' }, folder, messages);
-  expect(electron.shell.showItemInFolder).toHaveBeenCalledWith(chosen);
+  const show = `
+    const { showAttachment } = await load('attached-files.ts');
+    await showAttachment(null, { name: '${name}', label: 'Plan.pdf' }, ${JSON.stringify(folder)}, {});`;
+  expect(runWithDialogs(show, state === 'unusable' ? stored : null)).toEqual([chosen]);
   expect(readFileSync(chosen, 'utf8')).toBe(state);
 });

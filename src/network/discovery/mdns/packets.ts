@@ -64,7 +64,7 @@ export function knownAnswersOf(
 }
 
 /** What a response says about one app. */
-export interface Announcement {
+export interface MdnsAnnouncement {
   readonly instance: string;
   /** The app is leaving the network (section 10.1). */
   readonly isGoodbye: boolean;
@@ -76,7 +76,7 @@ export interface Announcement {
 export function announcementsIn({
   answers = [],
   additionals = [],
-}: Partial<multicastDNS.ResponsePacket>): Announcement[] {
+}: Partial<multicastDNS.ResponsePacket>): MdnsAnnouncement[] {
   const texts = [...answers, ...additionals].filter((record) => record.type === 'TXT' && record.ttl !== 0);
   return answers.filter(isPointer).map((pointer) => ({
     instance: instanceOf(pointer),
