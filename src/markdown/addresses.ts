@@ -1,6 +1,9 @@
+import type { NoteLink } from '../notes/text/tags-and-links.ts';
+import { decodeUrl } from './places.ts';
+
 /** Matches `plan.md#dates` and `trips/map.pdf`, but not `example.com/plan.md`. */
 const relativeFile =
-  /^(?!www\.)(?:[^/:?#]+|[^./:?#]+\/[^?#]+)\.(?:md|txt|csv|pdf|docx?|xlsx?|pptx?|od[tsp]|png|jpe?g|gif|svg|webp)(?:[?#]|$)/i;
+  /^(?!www\.)(?:[^/:?#]+|[^./:?#]+\/[^?#]+)\.(?:md|markdown|txt|csv|pdf|docx?|xlsx?|pptx?|od[tsp]|png|jpe?g|gif|svg|webp)(?:[?#]|$)/i;
 
 /** Adds a missing URL scheme: `example.com` becomes a web link, and `ana@example.com` a mail link. */
 export function addUrlScheme(text: string): string {
@@ -10,6 +13,20 @@ export function addUrlScheme(text: string): string {
   const isComplete = /^[a-z][a-z\d+.-]*:(?!\d)/i.test(address);
   const isRelative = /^(?:[./?#]|attachments\/)/.test(address) || relativeFile.test(address);
   return address === '' || isComplete || isRelative ? address : `https://${address}`;
+}
+
+/**
+ * Returns the note that the address of a Markdown link names, as in `Trips/Day%201.md#dates`, or null. Notes have no folders, so only
+ * the file name counts. The title is empty for a heading of the same note.
+ */
+export function noteAtAddress(written: string): Pick<NoteLink, 'title' | 'heading'> | null {
+  const [path = '', fragment] = addUrlScheme(written).split(/#(.*)/s);
+  const heading = fragment === undefined ? null : decodeUrl(fragment);
+  if (path === '') return heading === null ? null : { title: '', heading };
+  const isElsewhere = /^(?:[a-z][a-z\d+.-]*:|\/\/|attachments\/)/i.test(path);
+  const name = path.slice(path.lastIndexOf('/') + 1);
+  if (isElsewhere || !/.\.(?:md|markdown)$/i.test(name)) return null;
+  return { title: decodeUrl(name.slice(0, name.lastIndexOf('.'))), heading: heading || null };
 }
 
 /** Only web and mail links may be opened, never schemes such as `javascript:` and `file:`. */

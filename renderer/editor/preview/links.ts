@@ -1,7 +1,7 @@
 import type { EditorState, Extension } from '@codemirror/state';
 import { Decoration, EditorView, keymap } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import { addUrlScheme, isOpenableUrl } from '../../../src/markdown/addresses.ts';
+import { addUrlScheme, isOpenableUrl, noteAtAddress } from '../../../src/markdown/addresses.ts';
 import { imageNodes, isOneOf } from '../../../src/markdown/node-kinds.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { isMiddleClick } from '../../ui/input/middle-clicks.ts';
@@ -20,7 +20,7 @@ export function decorateLink(node: SyntaxNode, preview: Preview): undefined {
   const address = addUrlScheme(destination.address);
   const title = [destination.title, address].join('\n').trim();
   const link = Decoration.mark({
-    class: address.startsWith('#') ? 'cm-link cm-note-link' : 'cm-link',
+    class: noteAtAddress(address) === null ? 'cm-link' : 'cm-link cm-note-link',
     attributes: { title, 'data-address': address },
   });
   preview.add(link, node.from, node.to);

@@ -2,9 +2,9 @@
 import type { EditorState, Extension } from '@codemirror/state';
 import { Decoration, EditorView, keymap } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
+import { noteAtAddress } from '../../../src/markdown/addresses.ts';
 import type { GroupNames } from '../../../src/markdown/agenda/mentions.ts';
 import { isTag } from '../../../src/markdown/parsed-note.ts';
-import { urlFragmentOf } from '../../../src/markdown/places.ts';
 import { tagKey, type NoteLink } from '../../../src/notes/text/tags-and-links.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { opensToSide, hasModKey, isPrimaryClick } from '../../ui/input/shortcuts.ts';
@@ -78,6 +78,7 @@ function linkOf(state: EditorState, node: SyntaxNode): Pick<NoteLink, 'title' | 
   const note = parsedNoteOf(state);
   if (node.name === 'NoteLink') return note.noteLinkOf(node);
   const isFootnote = node.name === 'FootnoteReference' && note.definitionOf(node) !== null;
-  const heading = isFootnote ? note.textOf(node) : urlFragmentOf(note.destinationOf(node)?.address ?? '');
-  return heading === null ? null : { title: '', heading };
+  return isFootnote
+    ? { title: '', heading: note.textOf(node) }
+    : noteAtAddress(note.destinationOf(node)?.address ?? '');
 }
