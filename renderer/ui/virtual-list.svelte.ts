@@ -1,8 +1,10 @@
-import { onDestroy, tick } from 'svelte';
+import { onDestroy, tick, untrack } from 'svelte';
 import { createAttachmentKey } from 'svelte/attachments';
 import type { HTMLAttributes } from 'svelte/elements';
 import { on } from 'svelte/events';
 import { innerHeight } from 'svelte/reactivity/window';
+import { rowsPerPage } from './input/navigation-keys.ts';
+import { scrollAnchorOf } from './scroll-anchor.ts';
 
 export interface VirtualListOptions<Item> {
   readonly items: () => readonly Item[];
@@ -30,8 +32,10 @@ const rowAttachment = createAttachmentKey();
  * Renders only as many rows of a list as fit into the window. Create it while a component initialises.
  *
  * The rows stay in normal flow, and a bottom margin takes the place of the omitted ones. Unlike the usual libraries, this leaves
- * scrolling to the browser: a list can share any scroll container with other content, and scroll anchoring holds the visible rows
- * still when a colleague's edit inserts one above them.
+ * scrolling to the browser: a list can share any scroll container with other content.
+ *
+ * The first visible row keeps its place when a colleague's edit adds or removes rows above it. The browser's scroll anchoring is not
+ * enough for that: after a fast scroll it finds no rendered row, and holds the whole list still instead.
  */
 export class VirtualList<Item> {
   readonly #options: VirtualListOptions<Item>;
@@ -42,6 +46,8 @@ export class VirtualList<Item> {
   readonly #resizes = new ResizeObserver(() => requestAnimationFrame(() => this.#followScroll()));
   /** The row at the top edge of the window. */
   #topIndex = $state(0);
+  /** Null until the list has been scrolled. */
+  #scroller = $state.raw<Element | null>(null);
   #lastFocused = $state<string | null>(null);
   readonly #rowsPerWindow = $derived(Math.ceil((innerHeight.current ?? 0) / minRowPx));
   readonly #keys = $derived.by(() => this.#options.items().map(this.#options.keyOf));
@@ -50,9 +56,20 @@ export class VirtualList<Item> {
   constructor(options: VirtualListOptions<Item>) {
     this.#options = options;
     const scrolled = ({ target }: Event): void => {
-      if (target instanceof Node && target.contains(this.#elementAt(0) ?? null)) this.#followScroll();
+      const scroller = target instanceof Element ? target : document.documentElement;
+      if (!scroller.contains(this.#elementAt(0) ?? null)) return;
+      this.#scroller = scroller;
+      this.#followScroll();
     };
     onDestroy(on(document, 'scroll', scrolled, { capture: true }));
+
+    let previousKeys: readonly string[] = [];
+    $effect.pre(() => {
+      if (this.#scroller === null) return;
+      const [scroller, before, after] = [this.#scroller, previousKeys, this.#keys];
+      previousKeys = after;
+      untrack(() => this.#holdAnchor(scroller, before, after));
+    });
   }
 
   get rows(): readonly VirtualRow<Item>[] {
@@ -78,10 +95,12 @@ export class VirtualList<Item> {
     const total = this.#keys.length;
     const count = Math.min(total, this.#rowsPerWindow + 2 * overscan);
     const first = clamp(this.#topIndex - overscan, 0, total - count);
-    const inWindow = Array.from({ length: count }, (_, offset) => first + offset);
-    // Scrolling must not remove the focus, end a drag, or change where Tab and the arrow keys lead.
-    const aroundFocus = [-1, 0, 1].map((offset) => this.focusedIndex + offset);
-    return [0, ...inWindow, ...aroundFocus, ...(this.#options.alwaysRendered?.() ?? [])]
+    // Scrolling must not remove the focus, end a drag, or change where Tab and the navigation keys lead.
+    const aroundFocus = indexesFrom(
+      this.focusedIndex - rowsPerPage,
+      this.focusedIndex === -1 ? 0 : 2 * rowsPerPage + 1,
+    );
+    return [0, total - 1, ...indexesFrom(first, count), ...aroundFocus, ...(this.#options.alwaysRendered?.() ?? [])]
       .filter((index, position, all) => index >= 0 && index < total && all.indexOf(index) === position)
       .sort((a, b) => a - b);
   }
@@ -113,6 +132,24 @@ export class VirtualList<Item> {
     };
   };
 
+  /** Call this while the DOM still shows the rows of `before`. */
+  #holdAnchor(scroller: Element, before: readonly string[], after: readonly string[]): void {
+    const edgePx = Math.max(0, scroller.getBoundingClientRect().top);
+    const rows = before.flatMap((key, index) => {
+      const box = this.#elements.get(key)?.getBoundingClientRect();
+      if (box === undefined) return [];
+      return { key, index, topPx: box.top, isVisible: box.bottom > edgePx && box.top < edgePx + scroller.clientHeight };
+    });
+    // While the start of the list is in view, new rows should appear there.
+    const anchor = (rows[0]?.topPx ?? edgePx) < edgePx ? scrollAnchorOf(rows, after) : undefined;
+    if (anchor === undefined) return;
+    this.#topIndex += after.indexOf(anchor.key) - anchor.index;
+    queueMicrotask(() => {
+      const slipPx = (this.#elements.get(anchor.key)?.getBoundingClientRect().top ?? anchor.topPx) - anchor.topPx;
+      if (Math.abs(slipPx) >= 1) scroller.scrollTop += slipPx;
+    });
+  }
+
   #followScroll(): void {
     const firstRow = this.#elementAt(0)?.getBoundingClientRect();
     if (firstRow === undefined || firstRow.height === 0) return; // the list is empty or hidden
@@ -132,4 +169,5 @@ export class VirtualList<Item> {
   }
 }
 
+const indexesFrom = (first: number, length: number): number[] => Array.from({ length }, (_, offset) => first + offset);
 const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value));

@@ -5,6 +5,8 @@
   import MarkedText from '../screens/frame/search/MarkedText.svelte';
   import { plainPreview } from '../screens/notes/plain-preview.ts';
   import Icon from '../ui/Icon.svelte';
+  import { gridKeys } from '../ui/input/grid-keys.ts';
+  import { leadsToResults } from '../ui/input/list-keys.ts';
   import Faces from '../ui/people/Faces.svelte';
   import { VirtualList } from '../ui/virtual-list.svelte.ts';
   import TopBar from './frame/TopBar.svelte';
@@ -17,6 +19,7 @@
   const answer = $derived(visit.search.answer.query.trim() === '' ? null : visit.search.answer);
   const rows = $derived(answer?.hits.filter(({ line }) => visit.notes.find(line.note) !== null) ?? listed());
   const virtual = new VirtualList({ items: () => rows, keyOf: ({ line }) => line.note, estimatedRowPx: 70 });
+  let list = $state.raw<HTMLElement | null>(null);
 
   function listed(): SearchHit[] {
     const lines = [...(visit.notes.notes ?? [])].sort((a, b) => Number(b.pinned) - Number(a.pinned));
@@ -40,9 +43,10 @@
       placeholder={t.visitorPage.search}
       data-testid="search"
       bind:value={visit.query}
+      {@attach leadsToResults(() => list)}
     />
   </label>
-  <ul>
+  <ul bind:this={list} {@attach gridKeys}>
     {#each virtual.rows as { item: { line, titleMatches, match }, index, attributes } (line.note)}
       <li aria-posinset={index + 1} aria-setsize={rows.length} {...attributes}>
         <button type="button" data-testid="note-item" onclick={() => visit.show(line.note, match?.place)}>

@@ -1,5 +1,6 @@
 /** A searchable list of all formats. Focus stays in the search field. */
 import type { EditorView, TooltipView } from '@codemirror/view';
+import { indexAfterKey } from '../../ui/input/navigation-keys.ts';
 import type { BarEntry } from './format-bar.ts';
 
 export interface FormatSection {
@@ -77,17 +78,17 @@ export class FormatPicker implements TooltipView {
     this.#field.setAttribute('aria-activedescendant', this.#options[index]?.row.id ?? '');
   }
 
-  #move(step: 1 | -1): void {
-    const count = Math.max(1, this.#options.length);
-    this.#select((this.#current + step + count) % count);
-    this.#options[this.#current]?.row.scrollIntoView({ block: 'nearest' });
+  #moveTo(index: number): void {
+    this.#select(index);
+    this.#options[index]?.row.scrollIntoView({ block: 'nearest' });
   }
 
   #keydown(event: KeyboardEvent): void {
     const { key, isComposing } = event;
     if (isComposing) return;
     const entry = this.#options[this.#current]?.entry;
-    if (key === 'ArrowDown' || key === 'ArrowUp') this.#move(key === 'ArrowDown' ? 1 : -1);
+    const next = indexAfterKey(event, this.#current, this.#options.length, 'options');
+    if (next !== undefined) this.#moveTo(next);
     else if (key === 'Escape' || key === 'Tab') this.#onChoice(null);
     else if (key === 'Enter' && entry !== undefined) this.#onChoice(entry);
     else return;

@@ -16,6 +16,8 @@ interface ActiveFilter {
 
 /** Filters the note list by a tag or a search. */
 export class ListFilter {
+  /** Set until the note list has taken the focus. */
+  wantsFocus = $state(false);
   readonly #connection: MemberConnection;
   #active = $state.raw<ActiveFilter | null>(null);
 

@@ -1,3 +1,5 @@
+import { rowAfterKey } from './list-keys.ts';
+
 const controlsOf = (parent: Element | null | undefined): HTMLElement[] => [
   ...(parent?.querySelectorAll<HTMLElement>('input, button') ?? []),
 ];
@@ -13,22 +15,17 @@ export function gridKeys(list: HTMLElement): () => void {
     for (const control of controls) control.tabIndex = control === current ? 0 : -1;
   };
   const move = (event: KeyboardEvent): void => {
-    const row = current?.closest('li');
-    if (current === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
+    const row = current?.closest('li') ?? null;
+    // Other elements in a row, such as a scrolling text, keep their keys.
+    if (event.target !== current || event.altKey || event.ctrlKey || event.metaKey) return;
     const column = controlsOf(row).indexOf(current);
+    const nextRow = rowAfterKey(event, [...list.children], row);
+    const sideways = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+    if (nextRow === undefined && sideways === undefined) return;
+    event.preventDefault();
+    if (sideways !== undefined) return controlsOf(row)[column + sideways]?.focus();
     // Only some rows have a control in front, so columns are aligned from the end.
-    const inColumn = (other: Element | null | undefined): HTMLElement | undefined =>
-      controlsOf(other).at(column - controlsOf(row).length) ?? controlsOf(other)[0];
-    const targets: Readonly<Record<string, HTMLElement | undefined>> = {
-      ArrowLeft: controlsOf(row)[column - 1],
-      ArrowRight: controlsOf(row)[column + 1],
-      ArrowUp: inColumn(row?.previousElementSibling),
-      ArrowDown: inColumn(row?.nextElementSibling),
-      Home: inColumn(list.firstElementChild),
-      End: inColumn(list.lastElementChild),
-    };
-    if (event.key in targets) event.preventDefault();
-    targets[event.key]?.focus();
+    (controlsOf(nextRow).at(column - controlsOf(row).length) ?? controlsOf(nextRow)[0])?.focus();
   };
   const rows = new MutationObserver(markStop);
   rows.observe(list, { childList: true });

@@ -1,30 +1,39 @@
-const rowsPerPage = 10;
+import { on } from 'svelte/events';
+import { indexAfterKey, type ListKind } from './navigation-keys.ts';
 
-/** Returns the row to which a key moves the focus, or undefined for other keys. The focus stops at both ends. */
-export function rowAfterKey<Row>({ key, altKey }: KeyboardEvent, rows: readonly Row[], current: Row): Row | undefined {
-  const steps: Readonly<Record<string, number>> = {
-    ArrowDown: 1,
-    ArrowUp: -1,
-    PageDown: rowsPerPage,
-    PageUp: -rowsPerPage,
-    End: Infinity,
-    Home: -Infinity,
-  };
-  const step = steps[key];
-  if (step === undefined || altKey) return undefined;
-  return rows[Math.max(0, Math.min(rows.length - 1, rows.indexOf(current) + step))];
+/** Like `indexAfterKey`, but returns the row. */
+export function rowAfterKey<Row>(
+  event: KeyboardEvent,
+  rows: readonly Row[],
+  current: Row | null,
+  kind: ListKind = 'list',
+): Row | undefined {
+  const index = indexAfterKey(event, current === null ? -1 : rows.indexOf(current), rows.length, kind);
+  return index === undefined ? undefined : rows[index];
 }
 
-/** An attachment for a list with one button in each row. Tab stops only at the last focused one, and the arrow keys reach the others. */
+/** An attachment for a field that filters a list. Down moves on to the first result. */
+export function leadsToResults(list: () => HTMLElement | null): (field: HTMLElement) => () => void {
+  return (field) =>
+    on(field, 'keydown', (event) => {
+      if (event.key !== 'ArrowDown' || event.isComposing) return;
+      event.preventDefault();
+      list()?.querySelector<HTMLElement>('input, button')?.focus();
+    });
+}
+
+/** An attachment for a list with one button or summary in each row. Tab stops only at the last focused one, and the arrow keys reach the others. */
 export function rovingTabIndex(list: HTMLElement): () => void {
-  const buttons = (): HTMLElement[] => [...list.querySelectorAll('button')];
+  const buttons = (): HTMLElement[] =>
+    [...list.children].flatMap((row) => row.querySelector<HTMLElement>('summary, button') ?? []);
   const update = (): void => {
     const all = buttons();
     const stop = all.find((each) => each === document.activeElement) ?? all.find(({ tabIndex }) => tabIndex === 0);
     for (const button of all) button.tabIndex = button === (stop ?? all[0]) ? 0 : -1;
   };
   const keydown = (event: KeyboardEvent): void => {
-    const next = event.target instanceof HTMLElement ? rowAfterKey(event, buttons(), event.target) : undefined;
+    const current = buttons().find((each) => each === event.target);
+    const next = current && rowAfterKey(event, buttons(), current);
     if (next === undefined) return;
     event.preventDefault();
     next.focus();

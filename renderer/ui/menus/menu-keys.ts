@@ -1,3 +1,4 @@
+import { rowAfterKey } from '../input/list-keys.ts';
 import { isShortcut } from '../input/shortcuts.ts';
 
 /** A context menu's position, in window coordinates. */
@@ -17,14 +18,13 @@ export function menuItems(menu: Element): HTMLElement[] {
   return [...menu.querySelectorAll<HTMLElement>('[role^=menuitem]')];
 }
 
-/** Moves the focus between the items with the arrow keys. */
+/** Moves the focus between the items with the navigation keys. */
 export function moveInMenu(event: KeyboardEvent, menu: Element): void {
-  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-  if (step === undefined) return;
+  const current = event.target instanceof HTMLElement ? event.target : null;
+  const next = rowAfterKey(event, menuItems(menu), current, 'menu');
+  if (next === undefined) return;
   event.preventDefault();
-  const items = menuItems(menu);
-  const at = items.findIndex((item) => item === document.activeElement);
-  items[(at + step + items.length) % items.length]?.focus();
+  next.focus();
 }
 
 /** Moves an open menu as close to a point as the window allows. */

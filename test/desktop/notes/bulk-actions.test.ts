@@ -241,13 +241,16 @@ describe('a user organising many notes', () => {
       deviceScaleFactor: 0,
       mobile: false,
     });
-    await expect.poll(async () => (await app.get('note-item').last().boundingBox())!.y).toBeGreaterThan(3_000);
-    expect(await row('Week 10').count()).toBe(0);
+    // The last row is always rendered, for the End key.
+    await expect.poll(async () => (await app.get('note-item').nth(-2).boundingBox())!.y).toBeGreaterThan(3_000);
+    expect(await app.get('note-item').count()).toBeLessThan(150);
     await devTools.send('Emulation.clearDeviceMetricsOverride');
     await devTools.detach();
 
     await app.get('note-item').first().hover();
-    await expect.poll(() => app.page.mouse.wheel(0, 1_000).then(() => row('Week 10').count())).toBe(1);
+    const height = await app.page.evaluate<number>('innerHeight');
+    const topOfLast = async (): Promise<number> => (await row('Week 10').boundingBox())!.y;
+    await expect.poll(() => app.page.mouse.wheel(0, 1_000).then(topOfLast)).toBeLessThan(height);
   });
 
   it('creates minutes from a template, and duplicates them', async () => {

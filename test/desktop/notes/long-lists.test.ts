@@ -78,15 +78,14 @@ describe('a long list renders only the rows near the viewport', () => {
     ['backlinks', 'backlinks', 'backlink', /Day 2$/],
     ['deleted notes', 'nav-bin', 'restore-note', /Day 401/],
     ['versions', 'history-button', 'version', /Created the note/],
-  ])('while the keyboard moves to both ends of the %s', async (list, opener, testId, lastRow) => {
-    const [toLast, toFirst] = list === 'backlinks' ? ['ArrowUp', 'ArrowDown'] : ['End', 'Home'];
+  ])('while the keyboard moves to both ends of the %s', async (_list, opener, testId, lastRow) => {
     if (opener !== null) await app.get(opener).click();
     await app.get(testId).nth(5).waitFor();
-    await app.get(testId).first().press(toLast);
+    await app.get(testId).first().press('End');
     await untilInView(app.page.locator('[data-row]:focus-within', { hasText: lastRow }));
     await untilInView(app.get(testId).nth(-3));
     expect(await app.get(testId).count()).toBeLessThan(maxRenderedRows);
-    await app.page.keyboard.press(toFirst);
+    await app.page.keyboard.press('Home');
     await untilInView(app.get(testId).first().and(focused()));
     await app.page.keyboard.press('Escape');
   });
@@ -122,7 +121,7 @@ describe('a long list renders only the rows near the viewport', () => {
     member.close();
   });
 
-  /** Presses End, Up a few times and Home in a list of the inbox. */
+  /** Presses End, Up a few times, Page Up a few times and Home in a list of the inbox. */
   async function walkFromEnd(list: Locator, size: number): Promise<void> {
     const rowAt = (position: number): Locator => list.locator(`[aria-posinset="${position}"][aria-setsize="${size}"]`);
     const hasFocus = app.page.locator(':focus-within');
@@ -130,6 +129,8 @@ describe('a long list renders only the rows near the viewport', () => {
     for (let step = 0; step < 3; step += 1) await app.page.keyboard.press('ArrowUp');
     await untilInView(rowAt(size - 3).and(hasFocus));
     await rowAt(size - 10).waitFor();
+    for (let page = 0; page < 5; page += 1) await app.page.keyboard.press('PageUp');
+    await untilInView(rowAt(size - 53).and(hasFocus));
     expect(await list.getByRole('listitem').count()).toBeLessThan(maxRenderedRows);
     expect(await list.locator('li [tabindex="0"]').count()).toBe(1);
     await app.page.keyboard.press('Home');
@@ -139,7 +140,7 @@ describe('a long list renders only the rows near the viewport', () => {
   it('and keeps the focus and the selection of rows that have scrolled away', async () => {
     await noteRow(3).click();
     await app.page.mouse.wheel(0, -100_000);
-    await noteRow(10).waitFor({ state: 'detached' });
+    await noteRow(20).waitFor({ state: 'detached' });
     await app.page.keyboard.press('ArrowUp');
     await untilInView(noteRow(4).and(focused()));
 
@@ -152,18 +153,33 @@ describe('a long list renders only the rows near the viewport', () => {
     expect(await noteRow(10).getAttribute('aria-pressed')).toBe('true');
   });
 
-  it('and holds the visible rows still when a note is added above them', async () => {
-    await noteRow(1).focus();
-    for (let page = 0; page < 10; page += 1) await app.page.keyboard.press('PageUp');
-    await untilInView(noteRow(101).and(focused()));
+  it('and holds the visible rows still after a fast scroll, while notes above them come and go', async () => {
     await app.get('open-search').focus();
-    const before = (await noteRow(99).boundingBox())!;
+    // The jump lands where no rows are rendered yet.
+    const anchor = await app.page.evaluate<string>(`(async () => {
+      const list = document.querySelector('[data-note]').closest('section');
+      list.scrollTop = list.scrollHeight / 2;
+      const { x, y } = list.getBoundingClientRect();
+      for (;;) {
+        await new Promise(requestAnimationFrame);
+        const row = document.elementFromPoint(x + 50, y + 20).closest('[data-row]');
+        if (row !== null) return row.dataset.row;
+      }
+    })()`);
+    const top = async (): Promise<number> => (await app.page.locator(`[data-note="${anchor}"]`).boundingBox())!.y;
+    const before = await top();
+    const untilStill = (): Promise<void> => expect.poll(async () => Math.abs((await top()) - before)).toBeLessThan(2);
+    const listed = (): Promise<number> =>
+      app.page.evaluate(`[...document.querySelectorAll('#sidebar section li:first-child')]
+        .reduce((sum, row) => sum + Number(row.ariaSetSize), 0)`);
     const member = await app.connectToMember();
-    const { note } = await member.call('notes.create', { title: 'News' });
-    await app.get('note-item').filter({ hasText: 'News' }).waitFor();
-    expect(Math.abs((await noteRow(99).boundingBox())!.y - before.y)).toBeLessThan(2);
-    await member.call('notes.delete', { note });
-    await app.get('note-item').filter({ hasText: 'News' }).waitFor({ state: 'detached' });
+
+    const added = await Promise.all(Array.from({ length: 30 }, () => member.call('notes.create', { title: 'News' })));
+    await expect.poll(listed).toBe(length + added.length);
+    await untilStill();
+    await member.call('bin.erase', { notes: added.map(({ note }) => note) });
+    await expect.poll(listed).toBe(length);
+    await untilStill();
     member.close();
   });
 });

@@ -86,6 +86,31 @@ describe('search', () => {
     await member.call('notes.delete', { note });
   });
 
+  it('moves the keyboard to its results in the list, and through their menu', async () => {
+    const press = async (...keys: string[]): Promise<void> => {
+      for (const key of keys) await app.page.keyboard.press(key);
+    };
+    const focused = app.page.locator(':focus');
+    await app.openNote('Groceries');
+    await app.get('editor').click();
+    await press('ControlOrMeta+k');
+    await app.page.keyboard.type('boat');
+    await press('ControlOrMeta+Enter');
+    await app.get('list-filter').waitFor();
+    await app.get('note-item').first().and(focused).waitFor();
+    await press('ArrowDown');
+    await app.get('note-item').nth(1).and(focused).waitFor();
+    await press('ControlOrMeta+a');
+    await app.get('selection').getByText('2 notes selected').waitFor();
+    await press('Shift+F10');
+    const items = app.get('context-menu').getByRole('menuitem');
+    await items.first().and(focused).waitFor();
+    await press('End');
+    await items.last().and(focused).waitFor();
+    await press('Escape');
+    await app.get('list-filter').click();
+  });
+
   it('is accessible, and looks right in both languages', async () => {
     await app.page.keyboard.press('ControlOrMeta+k');
     await app.page.keyboard.type('boat');

@@ -224,7 +224,8 @@ describe('the visitor page on a phone', { tags: ['browser', 'linux'] }, () => {
 
   it("lists and searches a tag's notes, and closes one that loses the tag", story, async () => {
     const ana = await startHost();
-    const food = await addNote(ana, 'Food', '#trip\n\nSoup and bread. See [[Route]] and [[Salaries]]\n\nDrinks');
+    const links = '[[Route]], [[Salaries]], [the way](trips/route.md), [pay](Salaries.md) and [nothing](No%20such.md)';
+    const food = await addNote(ana, 'Food', `#trip\n\nSoup and bread. See ${links}\n\nDrinks`);
     await addNote(ana, 'Route', '#trip/way\n\nFrom the station to the lake');
     await addNote(ana, 'Salaries', 'The lake of money');
     const { url } = await share(ana, { scope: { type: 'tag', tag: 'trip' }, access: 'write' });
@@ -242,6 +243,10 @@ describe('the visitor page on a phone', { tags: ['browser', 'linux'] }, () => {
       await mia.get('note-title').filter({ hasText: 'Route' }).waitFor();
       await mia.page.goBack();
       await mia.get('search').fill('');
+      await expect.poll(titles).toEqual(['Route', 'Food']);
+      await mia.get('search').press('ArrowDown');
+      await mia.page.keyboard.press('End');
+      await mia.page.locator('[data-testid=note-item]:focus', { hasText: 'Food' }).waitFor();
     });
 
     await step('links lead to shared notes only', async () => {
@@ -249,6 +254,16 @@ describe('the visitor page on a phone', { tags: ['browser', 'linux'] }, () => {
       await mia.page.locator('.cm-note-link').filter({ hasText: 'Salaries' }).tap();
       await mia.get('toast').filter({ hasText: 'is not among the shared notes' }).waitFor();
       await mia.page.locator('.cm-note-link').filter({ hasText: 'Route' }).tap();
+      await mia.get('note-title').filter({ hasText: 'Route' }).waitFor();
+      await mia.page.goBack();
+    });
+
+    await step('so do Markdown links, which treat an unshared note like a missing one', async () => {
+      for (const [text, title] of Object.entries({ nothing: 'No such', pay: 'Salaries' })) {
+        await mia.page.locator('.cm-note-link').filter({ hasText: text }).tap();
+        await mia.get('toast').getByText(`“${title}” is not among the shared notes.`).waitFor();
+      }
+      await mia.page.locator('.cm-note-link').filter({ hasText: 'the way' }).tap();
       await mia.get('note-title').filter({ hasText: 'Route' }).waitFor();
       await mia.page.goBack();
     });

@@ -3,6 +3,8 @@
   import type { SvelteSet } from 'svelte/reactivity';
   import type { BackupNoteLine } from '../../../../src/api/import-export/backups.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { gridKeys } from '../../../ui/input/grid-keys.ts';
+  import { leadsToResults } from '../../../ui/input/list-keys.ts';
   import { VirtualList } from '../../../ui/virtual-list.svelte.ts';
   import BackupPreview from './BackupPreview.svelte';
 
@@ -25,7 +27,8 @@
     return matching.toSorted((a, b) => Number(a.differsFrom !== null) - Number(b.differsFrom !== null));
   });
   const pickedShown = $derived(shown.filter(({ note }) => picked.has(note)).length);
-  const list = new VirtualList({ items: () => shown, keyOf: ({ note }) => note, estimatedRowPx: 52 });
+  const virtual = new VirtualList({ items: () => shown, keyOf: ({ note }) => note, estimatedRowPx: 52 });
+  let list = $state.raw<HTMLElement | null>(null);
 
   function pick(lines: readonly BackupNoteLine[], isPicked: boolean): void {
     for (const { note } of lines) {
@@ -55,11 +58,12 @@
       data-testid="backup-filter"
       bind:value={filter}
       onkeydown={(event) => event.key === 'Enter' && event.preventDefault()}
+      {@attach leadsToResults(() => list)}
     />
   {/if}
 </div>
-<ul aria-label={words.label}>
-  {#each list.rows as { item: line, attributes } (line.note)}
+<ul aria-label={words.label} bind:this={list} {@attach gridKeys}>
+  {#each virtual.rows as { item: line, attributes } (line.note)}
     {@const title = line.title || t.notes.untitled}
     <li {...attributes} data-testid="backup-note">
       <label>

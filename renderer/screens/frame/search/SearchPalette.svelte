@@ -5,6 +5,7 @@
   import { CrossGroupSearch } from '../../../state/group/cross-group-search.svelte.ts';
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
   import Icon from '../../../ui/Icon.svelte';
+  import { indexAfterKey } from '../../../ui/input/navigation-keys.ts';
   import { opensToSide, isShortcut, shortcutName } from '../../../ui/input/shortcuts.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
@@ -65,8 +66,8 @@
   function onKey(event: KeyboardEvent): void {
     // Leave these keys to the IME during composition.
     if (event.isComposing) return;
-    if (event.key === 'ArrowDown') void select((selected + 1) % count);
-    else if (event.key === 'ArrowUp') void select((selected + count - 1) % count);
+    const next = indexAfterKey(event, selected, count, 'options');
+    if (next !== undefined) void select(next);
     else if (isShortcut(event, allHitsKey)) void showAllHits();
     else if (event.key === 'Enter') void runSoon(() => selected, opensToSide(event));
     else if (event.key === 'Escape') app.search.close();
@@ -86,6 +87,7 @@
     // Closing returns the focus to the page, which would hide the sidebar of a narrow window again.
     await tick();
     app.sidebar.isShown = true;
+    app.listFilter.wantsFocus = true;
   }
 
   async function select(index: number): Promise<void> {

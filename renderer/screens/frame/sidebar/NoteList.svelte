@@ -29,6 +29,7 @@
   let list = $state.raw<HTMLElement | null>(null);
 
   let menu = $state.raw<(MenuPosition & { notes: readonly string[] }) | null>(null);
+  let awaitsResults = $state(false);
   let focused = $state<string | null>(null);
   const tabStop = $derived.by(() => {
     const listed = shown.listed();
@@ -80,6 +81,20 @@
   });
   $effect(() => {
     if (ownTitle !== null) void untrack(() => reveal(app.notes.selected));
+  });
+
+  // The list holds the focus while the results load, so that no key meant for them reaches the editor.
+  $effect(() => {
+    if (!app.listFilter.wantsFocus) return;
+    app.listFilter.wantsFocus = false;
+    list?.focus();
+    awaitsResults = true;
+  });
+  $effect(() => {
+    if (!awaitsResults || notes === null) return;
+    awaitsResults = false;
+    const first = shown.listed()[0] ?? null;
+    if (document.activeElement === list) void untrack(() => reveal(first)).then((row) => row?.focus());
   });
 
   /** Scrolls to a note, and returns its button. */
@@ -154,7 +169,12 @@
 </script>
 
 <div class="room">
-  <section aria-label={t.notes.list} bind:this={list} {@attach trackPointerIntent((isAiming) => shown.hold(isAiming))}>
+  <section
+    aria-label={t.notes.list}
+    tabindex="-1"
+    bind:this={list}
+    {@attach trackPointerIntent((isAiming) => shown.hold(isAiming))}
+  >
     {#if filter !== null || groups.length > 0}<ListBar />{/if}
     {#if failure !== null}<p class="message error" role="alert">{t.failures[failure]}</p>{/if}
     {#if notes === null && source.failure !== null}
@@ -223,6 +243,7 @@
     overflow-y: auto;
     scroll-padding-block: 36px 8px;
     padding: 2px 8px 16px;
+    outline: 0;
   }
   h2 {
     padding: 9px 8px 3px;

@@ -1,6 +1,7 @@
 <!-- A list of read-only notes. Each row expands to show its text. -->
 <script lang="ts">
   import type { NoteLine } from '../../../../src/api/contract.ts';
+  import { rovingTabIndex } from '../../../ui/input/list-keys.ts';
   import { VirtualList } from '../../../ui/virtual-list.svelte.ts';
   import NoteRow from './NoteRow.svelte';
   import type { ReadOnlyNote } from './read-only-note.ts';
@@ -20,7 +21,7 @@
 {#if notes.length === 0}
   <p class="hint">{none}</p>
 {:else}
-  <ul>
+  <ul {@attach rovingTabIndex}>
     {#each virtual.rows as { item: line, index, attributes } (line.note)}
       <li aria-posinset={index + 1} aria-setsize={notes.length} {...attributes}>
         <NoteRow {line} {read} bind:isOpen={isOpen[line.note]} />

@@ -7,6 +7,7 @@
   import { NoteSelection } from '../../../state/organizing/note-selection.svelte.ts';
   import { gridKeys } from '../../../ui/input/grid-keys.ts';
   import Face from '../../../ui/people/Face.svelte';
+  import { leadsToResults } from '../../../ui/input/list-keys.ts';
   import { VirtualList } from '../../../ui/virtual-list.svelte.ts';
   import { command } from '../../commands/commands.ts';
   import { previewBelowTitle } from '../plain-preview.ts';
@@ -35,9 +36,8 @@
     items: () => shown,
     keyOf: ({ note }) => note,
     estimatedRowPx: 70,
-    // The End key moves to the last row.
-    alwaysRendered: () => [shown.length - 1],
   });
+  let list = $state.raw<HTMLElement | null>(null);
 
   function tick(event: MouseEvent & { currentTarget: HTMLInputElement }, note: string): void {
     if (event.shiftKey) selection.extendTo(note, null, ids);
@@ -76,6 +76,7 @@
     placeholder={t.bin.filter}
     data-testid="bin-filter"
     bind:value={filter}
+    {@attach leadsToResults(() => list)}
   />
   {#if selected.length > 0}
     {@const erase = command(app, 'erase', { notes: selected })}
@@ -98,7 +99,7 @@
 {#if shown.length === 0}
   <p class="none" role="status">{t.bin.noMatch}</p>
 {:else}
-  <ul {@attach gridKeys}>
+  <ul bind:this={list} {@attach gridKeys}>
     {#each virtual.rows as { item: line, index, attributes } (line.note)}
       {@const title = line.title === '' ? t.notes.untitled : line.title}
       <li data-testid="bin-item" aria-posinset={index + 1} aria-setsize={shown.length} {...attributes}>

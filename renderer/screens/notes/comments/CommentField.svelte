@@ -3,6 +3,7 @@
   import { suggestMentions } from '../../../../src/markdown/agenda/mentions.ts';
   import { pasteIntoField } from '../../../editor/paste/field-paste.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { indexAfterKey } from '../../../ui/input/navigation-keys.ts';
   import { useCommentHost } from './comment-host.ts';
   import PeopleSuggestions from './PeopleSuggestions.svelte';
 
@@ -37,9 +38,10 @@
   }
 
   /** Returns true if the suggestion list handled the key. */
-  function chooseByKey({ key, shiftKey }: KeyboardEvent, names: readonly string[]): boolean {
-    if (key === 'ArrowDown' || key === 'ArrowUp')
-      chosen = (chosen + (key === 'ArrowUp' ? names.length - 1 : 1)) % names.length;
+  function chooseByKey(event: KeyboardEvent, names: readonly string[]): boolean {
+    const { key, shiftKey } = event;
+    const next = indexAfterKey(event, chosen, names.length, 'options');
+    if (next !== undefined) chosen = next;
     else if ((key === 'Enter' || key === 'Tab') && !shiftKey) mention(names[chosen] ?? '');
     else {
       // Moving the cursor dismisses the suggestions, whereas typing refreshes them.

@@ -34,8 +34,6 @@
     items: () => items,
     keyOf: (item) => keyOf(item),
     estimatedRowPx: 59,
-    // The End key moves to the last row.
-    alwaysRendered: () => [items.length - 1],
   });
 </script>
 

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { untrack } from 'svelte';
   import type { VersionLine } from '../../../../src/api/contract.ts';
+  import { indexAfterKey } from '../../../ui/input/navigation-keys.ts';
   import Face from '../../../ui/people/Face.svelte';
   import { VirtualList } from '../../../ui/virtual-list.svelte.ts';
   import PersonName from '../../../ui/people/PersonName.svelte';
@@ -38,7 +39,7 @@
   const dayOf = ({ atMs }: VersionLine): string => (atMs === 0 ? t.history.unknownTime : i18n.day(atMs));
 
   async function keydown(event: KeyboardEvent, place: number): Promise<void> {
-    const next = { ArrowDown: place + 1, ArrowUp: place - 1, Home: 0, End: versions.length - 1 }[event.key] ?? -1;
+    const next = indexAfterKey(event, place, versions.length, 'list') ?? -1;
     const version = versions[next];
     if (version === undefined) return;
     event.preventDefault();

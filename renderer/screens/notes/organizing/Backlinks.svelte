@@ -22,8 +22,6 @@
     items: () => (isOpen ? links : links.slice(0, 1)),
     keyOf: (link) => link.note,
     estimatedRowPx: 32,
-    // The menu's keys wrap around to the last item.
-    alwaysRendered: () => [links.length - 1],
   });
 
   onDestroy(() => query.stop());
