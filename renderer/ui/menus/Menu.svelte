@@ -44,7 +44,8 @@
     menu.style.maxHeight = `calc(100vh - ${bottom + 18}px)`;
     // Anchor the menu to the nearer side, so that it stays in place when the window is resized.
     const { clientWidth } = document.documentElement;
-    menu.style.right = right < clientWidth / 2 ? `calc(100% - ${right}px)` : `${clientWidth - right}px`;
+    const belowButton = right < clientWidth / 2 ? `100% - ${right}px` : `${clientWidth - right}px`;
+    menu.style.right = `clamp(0px, ${belowButton}, 100% - ${menu.offsetWidth + 8}px)`;
     await tick();
     (menu.querySelector<HTMLElement>('[aria-current]') ?? menuItems(menu)[0])?.focus();
   }
@@ -80,6 +81,9 @@
 </div>
 
 <style>
+  .menu {
+    max-width: calc(100vw - 16px);
+  }
   .menu :global(small) {
     color: var(--ink-3);
     font-size: var(--text-hint);

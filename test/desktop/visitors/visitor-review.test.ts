@@ -43,6 +43,13 @@ describe('a review', { tags: ['browser', 'linux'] }, () => {
       await mia.get('suggested-words').waitFor();
       expect(await mia.get('accept-suggestion').count()).toBe(0);
       await checkPhone(mia, 'review');
+
+      await mia.page.setViewportSize({ width: 360, height: 640 });
+      await mia.get('review-button').tap();
+      await mia.page.locator('[data-testid=next-suggestion]:focus').waitFor();
+      const { x, width } = (await mia.page.getByRole('menu').boundingBox())!;
+      expect([x >= 0, x + width <= 360], 'both edges of the Review menu are on a small screen').toEqual([true, true]);
+      await checkPhone(mia, 'review-menu');
     });
 
     await step('“For me” links to the card, and the suggestions can be decided in turn by keyboard', async () => {
