@@ -120,7 +120,7 @@ describe('two people organising their notes', () => {
   });
 
   it('get a conflict for a line that they both changed offline, and resolve it', async () => {
-    const base = 'Bring tents.\n\nWe meet at ';
+    const base = 'Bring tents.\n\nIt may rain. We meet at ';
     const hotel = await writeNote(chen, 'Hotel', 'Prices\nThe Lisbon hotel costs 80');
     await write('Camp', base);
     for (const app of [ana, bo]) {
@@ -142,7 +142,7 @@ describe('two people organising their notes', () => {
 
     await expect
       .poll(() => bo.text())
-      .toMatch(/^Bring tents.\n\nWe meet at ten\n> \*\*Ana · .+\*\*\n> We meet at six\n$/);
+      .toMatch(/^Bring tents.\n\nIt may rain. We meet at ten\n> \*\*Ana · .+\*\*\n> It may rain. We meet at six\n$/);
     await ana.openNote('Camp');
     await ana.untilText(await bo.text());
     // The open note has a card for its conflict, so only the other note needs a notice.
@@ -150,9 +150,10 @@ describe('two people organising their notes', () => {
     await ana.get('notices-waiting').waitFor({ state: 'detached' });
     await ana.get('next-doubt').click();
     await expect.poll(() => ana.get('doubt-side').locator('b').allInnerTexts()).toEqual(['Bo', 'Ana']);
+    expect(await ana.get('doubt-side').locator('p').allInnerTexts()).toEqual(['… We meet at ten', '… We meet at six']);
     await checkScreen(ana, 'two-versions');
     await ana.get('keep-both').click();
-    await bo.untilText(`${base}ten\nWe meet at six`);
+    await bo.untilText(`${base}ten\nIt may rain. We meet at six`);
     await press('ControlOrMeta+z', 'F8');
     await ana.page.locator('[data-testid=two-versions]:focus').waitFor();
     await press('Tab', 'Tab', 'Enter');

@@ -8,6 +8,7 @@
   import { refuseIfSuggesting } from '../../../editor/suggesting/mode-commands.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useCommentHost } from './comment-host.ts';
+  import { differingSentences } from './differing-sentences.ts';
   import Question from './Question.svelte';
 
   interface Props {
@@ -20,13 +21,19 @@
 
   const host = useCommentHost();
   const t = $derived(i18n.messages.versions);
-  const first = $derived(excerptOf(card.first));
-  const second = $derived(excerptOf(card.versions.second.join('\n')));
+  const first = $derived(withoutCriticMarks(card.first));
+  const second = $derived(withoutCriticMarks(card.versions.second.join('\n')));
+  const [firstExcerpt, secondExcerpt] = $derived(differingSentences(first, second));
   const secondName = $derived(host.names.presentName(versionAuthorOf(card.versions.heading.text).name));
   let firstName = $state<string | null>(null);
   const sides = $derived([
-    { name: firstName ?? t.first, atMs: 0, text: first, answer: mayChoose ? answerFor('first') : null },
-    { name: secondName, atMs: 0, text: second, answer: mayChoose ? answerFor('second') : null },
+    {
+      name: firstName ?? t.first,
+      atMs: 0,
+      text: truncated(firstExcerpt),
+      answer: mayChoose ? answerFor('first') : null,
+    },
+    { name: secondName, atMs: 0, text: truncated(secondExcerpt), answer: mayChoose ? answerFor('second') : null },
   ]);
 
   // Conflicts from one merge have identical headings, so after a choice this card is reused for the next one.
@@ -36,8 +43,8 @@
   });
 
   /** Truncates long text, which is shown in full in the note beside the card. */
-  function excerptOf(source: string): string {
-    return withoutCriticMarks(source).replace(/^(.{2000}).+/su, '$1…');
+  function truncated(text: string): string {
+    return text.replace(/^(.{2000}).+/su, '$1…');
   }
 
   function answerFor(choice: VersionChoice): { testId: string; choose: () => void } {
