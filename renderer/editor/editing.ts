@@ -21,7 +21,7 @@ import { dropHardBreaks } from '../../src/markdown/typing/hard-breaks.ts';
 import { preserveNodeKinds } from '../../src/markdown/typing/preserve-node-kinds.ts';
 import { keepMarks } from '../../src/markdown/typing/keep-marks.ts';
 import { formattingKeys } from './commands/formatting.ts';
-import { deleteFrame, deleteLineMark, enterKeys, skipMarksBeforeDelete } from './commands/line-keys.ts';
+import { deleteFrame, deleteLineMark, enterKeys, skipMarksBeforeDelete, skipRemarkMark } from './commands/line-keys.ts';
 import { listKeys } from './commands/list-keys.ts';
 import { moveKeys } from './commands/move-lines.ts';
 import { inputRules } from './commands/input-rules.ts';
@@ -36,8 +36,8 @@ import { backspaceIntoTable, separateTextFromTable } from './tables/table-edges.
 import { tableKeys } from './tables/table-keys.ts';
 import { redoOnce, undoOnce } from './undo-once.ts';
 
-const backward = [backspaceIntoTable, deleteLineMark, deleteFrame(-1), skipMarksBeforeDelete(-1)];
-const forward = [deleteFrame(1), skipMarksBeforeDelete(1)];
+const backward = [skipRemarkMark(-1), backspaceIntoTable, deleteLineMark, deleteFrame(-1), skipMarksBeforeDelete(-1)];
+const forward = [skipRemarkMark(1), deleteFrame(1), skipMarksBeforeDelete(1)];
 
 /** Mark-aware commands to try before each of CodeMirror's delete commands. */
 const beforeDeleting = new Map<Command, readonly Command[]>([

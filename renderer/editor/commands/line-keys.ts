@@ -15,7 +15,15 @@ import {
   type LineMarks,
 } from '../../../src/markdown/typing/line-marks.ts';
 import { isInCode, nodeAround } from '../../../src/markdown/typing/nodes.ts';
-import { isSummary, moveOutsidePairs, pairsAround, pairsAt, textOf } from '../../../src/markdown/typing/pairs.ts';
+import {
+  isRemark,
+  isSummary,
+  marksOf,
+  moveOutsidePairs,
+  pairsAround,
+  pairsAt,
+  textOf,
+} from '../../../src/markdown/typing/pairs.ts';
 import { isJustTyped } from '../../../src/markdown/typing/typing-state.ts';
 
 /**
@@ -258,6 +266,26 @@ export const skipMarksBeforeDelete =
       anchor = direction === 1 ? text.from : text.to;
     }
     if (anchor !== head) view.dispatch({ selection: { anchor } });
+    return false;
+  };
+
+/**
+ * Deleting one mark of a remark would remove both, and show its text to visitors, so the cursor steps over the mark first. Returns
+ * false so that the next key handler runs.
+ *
+ *     'a %%‸b%%' Backspace → 'a‸%%b%%'
+ *     'a <!--b‸--> c' Delete → 'a <!--b-->‸c'
+ */
+export const skipRemarkMark =
+  (direction: 1 | -1): Command =>
+  (view) => {
+    const { state } = view;
+    const { empty, head } = state.selection.main;
+    if (!empty || (direction === -1 && isJustTyped(state, head))) return false;
+    const remarks = pairsAround(state, head).filter((pair) => isRemark(pair) && textOf(pair).from < textOf(pair).to);
+    const deleted = direction === 1 ? head : head - 1;
+    const mark = remarks.flatMap(marksOf).find(({ from, to }) => from <= deleted && deleted < to);
+    if (mark !== undefined) view.dispatch({ selection: { anchor: direction === 1 ? mark.to : mark.from } });
     return false;
   };
 

@@ -175,6 +175,15 @@ describe('a reference', () => {
 
 describe('a comment between percent signs', () => {
   check([
+    ['survives Backspace after its opening mark', 'ab %%‸c%% d', 'Backspace Backspace', 'a‸%%c%% d'],
+    ['survives Backspace inside its opening mark', 'a <!-‸-b--> c', 'Backspace', 'a‸<!--b--> c'],
+    ['survives Backspace inside its closing mark', 'a %%bc%‸% d', 'Backspace', 'a %%b‸%% d'],
+    ['survives Backspace at the start of an item', '- %%‸a%%', 'Backspace', '‸%%a%%'],
+    ['survives Backspace at the start of the note', '%%‸a%%', 'Backspace', '‸%%a%%'],
+    ['survives deleting the word before it', 'a b %%‸c%%', 'Word-Backspace', 'a ‸%%c%%'],
+    ['survives Delete before its closing mark', 'a %%b‸%% c', 'Delete', 'a %%b%%‸c'],
+    ['loses both marks if one is selected and deleted', 'a ‸%%‸b%%', 'Backspace', 'a ‸b'],
+    ['is removed by Backspace if it is empty', 'a %%‸%% b', 'Backspace', 'a ‸ b'],
     ['stays a comment in both lines after Enter', '# a %%b‸c%%', 'Enter', '# a %%b%%\n%%‸c%%'],
     ['has its text deleted before its marks', 'a %%bc%%‸', 'Backspace', 'a %%b‸%%'],
     ['keeps its marks when partly deleted', '‸a %%b‸c%%', 'Delete', '‸%%c%%'],
