@@ -1,8 +1,10 @@
 /** Native file dialogs. The member gets the chosen path, but the page only gets the file name. */
 import { dialog, type BrowserWindow, type FileFilter } from 'electron';
 import { proposedFileName } from '../../src/api/files/file-names.ts';
+import { importExtensions } from '../../src/api/files/import-extensions.ts';
 import type { FileChoice, PageExport } from '../../src/api/shell/shell.ts';
 import type { Messages } from '../messages.ts';
+import { importableItems } from './import-dialog.ts';
 import { askWhereToSave } from './save-dialog.ts';
 import { startingIn } from './user-folders.ts';
 
@@ -31,14 +33,12 @@ export async function askForFile(
           properties: ['openFile'],
         }),
       );
-    // Windows and Linux have no dialog for both files and folders.
-    case 'import-archive':
+    case 'import-notes':
       return firstOf(
         await dialog.showOpenDialog(window, {
-          title: messages.importArchive,
+          title: messages.importNotes,
           ...startingIn('downloads'),
-          filters: [{ name: 'ZIP', extensions: ['zip', 'bear2bk', 'textpack'] }],
-          properties: ['openFile'],
+          ...importableItems(process.platform === 'darwin', messages),
         }),
       );
     case 'import-word':
@@ -46,16 +46,16 @@ export async function askForFile(
         await dialog.showOpenDialog(window, {
           title: messages.importWord,
           ...startingIn('downloads'),
-          filters: [{ name: 'Word', extensions: ['docx', 'docm', 'doc'] }],
+          filters: [{ name: 'Word', extensions: importExtensions.word }],
           properties: ['openFile'],
         }),
       );
-    case 'import-notes':
+    case 'import-folder':
     case 'mirror-notes':
     case 'export-notes':
       return firstOf(
         await dialog.showOpenDialog(window, {
-          title: purpose === 'import-notes' ? messages.importNotes : messages.exportNotes,
+          title: purpose === 'import-folder' ? messages.importFolder : messages.exportNotes,
           ...startingIn('documents'),
           properties: ['openDirectory', 'createDirectory'],
         }),

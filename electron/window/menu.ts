@@ -1,5 +1,11 @@
 import { Menu, type MenuItemConstructorOptions } from 'electron';
-import { appCommandIds, appCommands, type AppCommand, type MenuCommand } from '../../src/api/shell/app-commands.ts';
+import {
+  appCommandIds,
+  appCommands,
+  isOffered,
+  type AppCommand,
+  type MenuCommand,
+} from '../../src/api/shell/app-commands.ts';
 import type { Language } from '../../src/api/shell/languages.ts';
 import { messagesFor } from '../messages.ts';
 
@@ -11,9 +17,10 @@ interface MenuActions {
 
 export function installMenu(language: Language, actions: MenuActions): void {
   const messages = messagesFor(language);
+  const mac = process.platform === 'darwin';
   const commandsOf = (menu: AppCommand['menu']): MenuItemConstructorOptions[] => [
     ...appCommandIds
-      .filter((id) => appCommands[id].menu === menu)
+      .filter((id) => appCommands[id].menu === menu && isOffered(id, mac))
       .map((id) => {
         const { name, keys: [key] = [] } = appCommands[id];
         const accelerator = key?.replace('Mod', 'CommandOrControl').replaceAll('-', '+');
@@ -21,7 +28,6 @@ export function installMenu(language: Language, actions: MenuActions): void {
       }),
     { type: 'separator' },
   ];
-  const mac = process.platform === 'darwin';
   const redoKeys = process.platform === 'win32' ? 'Control+Y' : 'Shift+CommandOrControl+Z';
   const application: MenuItemConstructorOptions[] = [
     { role: 'about', label: messages.about },

@@ -5,6 +5,7 @@ import { MediaQuery } from 'svelte/reactivity';
 import {
   appCommandIds,
   appCommands,
+  isOffered,
   type AppCommandId,
   type MenuCommand,
 } from '../../../src/api/shell/app-commands.ts';
@@ -185,9 +186,8 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
     ),
   },
   'export-all': { icon: 'export', run: (app) => app.files.export(null) },
-  import: { icon: 'import', run: (app) => app.files.import('folder') },
-  'import-archive': { icon: 'import', run: (app) => app.files.import('archive') },
-  'import-word': { icon: 'import', run: (app) => app.files.import('word') },
+  import: { icon: 'import', run: (app) => app.files.import('import-notes') },
+  'import-folder': { icon: 'folder', run: (app) => app.files.import('import-folder') },
   'import-review': { icon: 'import', run: onNote((note, { files }) => files.importReview(note)) },
   mirror: {
     icon: 'copy',
@@ -259,6 +259,7 @@ const besideProjector: readonly AppCommandId[] = ['people', 'laptops', 'settings
 
 export function isApplicable(app: AppState, id: AppCommandId): boolean {
   const { needs } = appCommands[id];
+  if (!isOffered(id, isMac)) return false;
   if (needs === undefined) return true;
   if (app.projector.isOn && !besideProjector.includes(id)) return false;
   const hasGroup = app.member.cluster !== null;
@@ -270,6 +271,8 @@ export function isApplicable(app: AppState, id: AppCommandId): boolean {
   };
   return hasGroup && holds[needs];
 }
+
+export const importCommands = (['import', 'import-folder'] as const).filter((id) => isOffered(id, isMac));
 
 export function commandForKey(event: KeyboardEvent): AppCommandId | undefined {
   return appCommandIds.find((id) => keysOf(id).some((key) => isShortcut(event, key)));

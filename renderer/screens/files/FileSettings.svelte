@@ -4,11 +4,12 @@
   import type { MirrorLine } from '../../../src/api/contract.ts';
   import Spinner from '../../ui/feedback/Spinner.svelte';
   import { Action } from '../../ui/action.svelte.ts';
-  import { command } from '../commands/commands.ts';
+  import { command, importCommands } from '../commands/commands.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { DelayedFlag } from '../../ui/delayed-flag.svelte.ts';
   import FileList from './FileList.svelte';
+  import FolderCard from './FolderCard.svelte';
 
   const app = useApp();
   const t = $derived(i18n.messages.files);
@@ -54,15 +55,10 @@
   <h2>{t.title}</h2>
   <p class="hint">{t.hint}</p>
   <div class="actions">
-    <button type="button" class="button" data-testid="import-folder" onclick={() => void app.files.import('folder')}
-      >{command(app, 'import').label}</button
-    >
-    <button type="button" class="button" data-testid="import-archive" onclick={() => void app.files.import('archive')}
-      >{command(app, 'import-archive').label}</button
-    >
-    <button type="button" class="button" data-testid="import-word" onclick={() => void app.files.import('word')}
-      >{command(app, 'import-word').label}</button
-    >
+    {#each importCommands as id (id)}
+      {@const { label, run } = command(app, id)}
+      <button type="button" class="button" data-testid={id} onclick={run}>{label}</button>
+    {/each}
     <button
       type="button"
       class="button"
@@ -80,8 +76,7 @@
   <p class="hint">{t.mirrorHint}</p>
   {#if mirror !== null}
     {@const { folder, isFailing, changedFiles } = mirror}
-    <div class="card" data-testid="mirror">
-      <code>{folder}</code>
+    <FolderCard {folder} testId="mirror">
       {#if isFailing}
         <p class="error" role="alert">{t.mirrorFailing}</p>
       {:else if changedFiles.length === 0}
@@ -91,7 +86,7 @@
         <FileList label={t.mirrorChanged(changedFiles.length)} items={changedFiles} />
         <p class="hint">{t.mirrorChangedHint}</p>
       {/if}
-    </div>
+    </FolderCard>
   {/if}
   <div class="actions">
     <button
@@ -109,19 +104,6 @@
 </section>
 
 <style>
-  .actions {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px;
-  }
-  .card {
-    display: grid;
-    gap: 6px;
-  }
-  code {
-    font: 12.5px var(--mono);
-    overflow-wrap: anywhere;
-  }
   .current {
     color: var(--accent);
   }

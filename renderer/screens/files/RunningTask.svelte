@@ -20,7 +20,7 @@
 </script>
 
 {#if task.type === 'import'}
-  <FolderImport source={task.source} kind={task.kind} {onclose} />
+  <FolderImport source={task.source} {onclose} />
 {:else if task.type === 'review'}
   <ReviewImport source={task.source} note={task.note} {onclose} />
 {:else if task.type === 'export'}

@@ -3,6 +3,7 @@
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { BackupChoice } from '../files/backups/backup-choice.svelte.ts';
+  import FolderCard from '../files/FolderCard.svelte';
 
   const { settings, groups, shell } = useApp();
   const t = $derived(i18n.messages.automaticBackups);
@@ -17,8 +18,7 @@
   {#if folder === null}
     <p class="hint">{t.advice}</p>
   {:else}
-    <div class="card">
-      <code>{folder}</code>
+    <FolderCard {folder}>
       <ul>
         {#each lines as line (line.folder)}
           {@const { savedAtMs = null, failure = null } = settings.backups.groups[line.folder] ?? {}}
@@ -29,7 +29,7 @@
           </li>
         {/each}
       </ul>
-    </div>
+    </FolderCard>
   {/if}
   <div class="actions">
     <button type="button" class="button" data-testid="choose-backup-folder" onclick={() => choice.choose()}
@@ -43,19 +43,6 @@
 </section>
 
 <style>
-  .actions {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 8px;
-  }
-  .card {
-    display: grid;
-    gap: 8px;
-  }
-  code {
-    font: 12.5px var(--mono);
-    overflow-wrap: anywhere;
-  }
   li {
     display: grid;
     grid-template-columns: minmax(0, 1fr) auto;

@@ -67,4 +67,9 @@
   .page > :global(section > h2 + .hint) {
     margin-top: -8px;
   }
+  .page > :global(section > .actions) {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 8px;
+  }
 </style>

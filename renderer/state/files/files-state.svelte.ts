@@ -1,13 +1,10 @@
 import type { ChosenFile, Shell } from '../../../src/api/shell/shell.ts';
 
-const purposes = { folder: 'import-notes', archive: 'import-archive', word: 'import-word' } as const;
-
-export type ImportKind = keyof typeof purposes;
 export type ExportFormat = 'markdown' | 'docx' | 'html' | 'pdf';
 
 /** A null `notes` means all notes. */
 export type FileTask =
-  | { readonly type: 'import'; readonly source: ChosenFile; readonly kind: ImportKind }
+  | { readonly type: 'import'; readonly source: ChosenFile }
   | { readonly type: 'review'; readonly source: ChosenFile; readonly note: string }
   | { readonly type: 'export'; readonly notes: readonly string[] | null; readonly format: ExportFormat }
   | { readonly type: 'print'; readonly notes: readonly string[] | null };
@@ -29,17 +26,17 @@ export class FilesState {
     return this.#task;
   }
 
-  async import(kind: ImportKind): Promise<void> {
-    const source = await this.#shell.chooseFile({ purpose: purposes[kind], name: '' });
-    if (source !== null) this.importFrom(source, kind);
+  async import(purpose: 'import-notes' | 'import-folder'): Promise<void> {
+    const source = await this.#shell.chooseFile({ purpose, name: '' });
+    if (source !== null) this.importFrom(source);
   }
 
-  importFrom(source: ChosenFile, kind: ImportKind): void {
-    this.#task = { type: 'import', source, kind };
+  importFrom(source: ChosenFile): void {
+    this.#task = { type: 'import', source };
   }
 
   async importReview(note: string): Promise<void> {
-    const source = await this.#shell.chooseFile({ purpose: purposes.word, name: '' });
+    const source = await this.#shell.chooseFile({ purpose: 'import-word', name: '' });
     if (source !== null) this.#task = { type: 'review', source, note };
   }
 

@@ -23,6 +23,7 @@ export interface AppCommand {
   /** Which application menu lists the command. */
   readonly menu?: 'file' | 'view' | 'help';
   readonly inPalette?: false;
+  readonly onMac?: false;
 }
 
 const declared = {
@@ -287,22 +288,19 @@ const declared = {
     menu: 'file',
   },
   import: {
-    name: { en: 'Import a Markdown folder…', 'zh-CN': '导入 Markdown 文件夹…' },
-    keywords: 'Obsidian Joplin Notion Logseq Bear vault 仓库',
+    name: { en: 'Import…', 'zh-CN': '导入…' },
+    keywords:
+      'Markdown ZIP Word docx file document archive folder vault Obsidian Joplin Notion Logseq Bear 文件夹 文档 压缩包 仓库',
     needs: 'group',
     menu: 'file',
   },
-  'import-archive': {
-    name: { en: 'Import a ZIP file…', 'zh-CN': '导入 ZIP 文件…' },
-    keywords: 'Notion Bear archive 压缩包',
+  // Only macOS has a dialog that accepts both files and folders.
+  'import-folder': {
+    name: { en: 'Import a folder…', 'zh-CN': '导入文件夹…' },
+    keywords: 'Markdown Obsidian Joplin Notion Logseq Bear vault 仓库',
     needs: 'group',
     menu: 'file',
-  },
-  'import-word': {
-    name: { en: 'Import a Word file…', 'zh-CN': '导入 Word 文件…' },
-    keywords: 'docx document 文档',
-    needs: 'group',
-    menu: 'file',
+    onMac: false,
   },
   'import-review': {
     name: { en: 'Import review from Word…', 'zh-CN': '从 Word 导入审阅意见…' },
@@ -327,6 +325,9 @@ const declared = {
 export type AppCommandId = keyof typeof declared;
 export const appCommands: Readonly<Record<AppCommandId, AppCommand>> = declared;
 export const appCommandIds = Object.keys(declared) as readonly AppCommandId[];
+
+/** Whether the app has the command on this kind of system. */
+export const isOffered = (id: AppCommandId, isMac: boolean): boolean => !isMac || appCommands[id].onMac !== false;
 
 /**
  * The commands that the application menu sends to the page. Electron's Undo and Redo roles do not reach the editor's

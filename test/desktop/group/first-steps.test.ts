@@ -34,7 +34,7 @@ describe('a new group', () => {
 
     await step('offers to import a folder', async () => {
       await app.chooseInDialogs(await writeFolder(await desktop.members.folder(), { 'Plan.md': 'Boats' }));
-      await app.get('import-offer').getByRole('button', { name: 'Import a Markdown folder…' }).click();
+      await app.get('import-offer').getByRole('button', { name: 'Import…' }).click();
       await app.get('import-preview').getByRole('button', { name: 'Cancel' }).click();
     });
 

@@ -114,6 +114,23 @@ describe('notes as files', () => {
     await expect.poll(() => ana.get('note-item').count()).toBe(2);
   });
 
+  it('can be imported from a Word, Markdown or ZIP file with the same command', async () => {
+    const folder = await writeFolder(desktop.file('Downloads'), { 'Plan.md': 'Boats', 'Notion.ZIP': 'cut off' });
+    await saveWordFile(join(folder, 'Report.docx'), await reviewed('We meet at nine.'));
+    const previews = {
+      'Report.docx': 'Import 1 note from Report.docx?',
+      'Plan.md': 'Import 1 note from Plan.md?',
+      'Notion.ZIP': 'This is not a ZIP file, or it is damaged.',
+    };
+    for (const [name, preview] of Object.entries(previews)) {
+      await ana.chooseInDialogs(join(folder, name));
+      await runCommand('Import…');
+      await ana.get('import-preview').getByText(preview).waitFor();
+      await ana.page.keyboard.press('Escape');
+      await ana.get('import-preview').waitFor({ state: 'detached' });
+    }
+  });
+
   it('can be imported from a folder and exported in every format', story, async () => {
     await step('are imported with a report, and only once', async () => {
       const others = {
@@ -123,7 +140,7 @@ describe('notes as files', () => {
         'Old.md': Buffer.from('d6d0cec4', 'hex'),
       };
       await ana.chooseInDialogs(await writeFolder(desktop.file('Vault'), { ...sameBytes, ...others }));
-      await runCommand('Import a Markdown folder');
+      await runCommand(process.platform === 'darwin' ? 'Import…' : 'Import a folder…');
       await ana.get('import-preview').getByText('Import 5 notes from Vault?').waitFor();
       await checkScreen(ana, 'import-preview');
       expect((await bo.call('notes.list', {})).notes).toEqual([]);
@@ -137,7 +154,7 @@ describe('notes as files', () => {
       await ana.page.keyboard.press('Escape');
 
       await ana.get('nav-settings').click();
-      await ana.get('import-folder').press('Enter');
+      await ana.get('import').press('Enter');
       await ana.get('confirm-button').press('Enter');
       await report.getByText('5 notes were already here.').waitFor();
       await ana.page.keyboard.press('Escape');

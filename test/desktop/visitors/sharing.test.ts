@@ -230,7 +230,7 @@ describe('a colleague of the host', () => {
       await app.get('cancel-button').click();
 
       await app.chooseInDialogs(await writeFolder(desktop.file('vault'), { 'Work/Costs.md': 'High' }));
-      for (const testId of ['nav-settings', 'import-folder', 'confirm-button']) await app.get(testId).click();
+      for (const testId of ['nav-settings', 'import', 'confirm-button']) await app.get(testId).click();
       await decline('Costs');
       expect(await titles()).toEqual(['Bid', 'Offer', 'Plan']);
       expect(JSON.stringify(mia.messages)).not.toMatch(/Salaries|71,000/);

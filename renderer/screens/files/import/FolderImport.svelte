@@ -8,12 +8,11 @@
   import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import type { ImportKind } from '../../../state/files/files-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import ImportLists from './ImportLists.svelte';
   import ImportPreview from './ImportPreview.svelte';
 
-  let { source, kind, onclose }: { source: ChosenFile; kind: ImportKind; onclose: () => void } = $props();
+  let { source, onclose }: { source: ChosenFile; onclose: () => void } = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
   const importing = new Action();
@@ -69,7 +68,6 @@
 {#if step === 'preview'}
   <ImportPreview
     {source}
-    {kind}
     {onclose}
     onconfirm={(isChosen: boolean) => {
       folderTags = isChosen;

@@ -1,13 +1,13 @@
 <!-- Shows what an import would add, because the whole group receives the notes. -->
 <script lang="ts">
   import { onMount, tick } from 'svelte';
+  import { isArchiveName } from '../../../../src/api/files/import-extensions.ts';
   import type { ChosenFile } from '../../../../src/api/shell/shell.ts';
   import { Action } from '../../../ui/action.svelte.ts';
   import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import type { ImportKind } from '../../../state/files/files-state.svelte.ts';
   import { templateTagsAmong } from '../../../state/organizing/templates.ts';
   import { Query } from '../../../state/query.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
@@ -15,11 +15,10 @@
 
   interface Props {
     source: ChosenFile;
-    kind: ImportKind;
     onconfirm: (folderTags: boolean) => void;
     onclose: () => void;
   }
-  let { source, kind, onconfirm, onclose }: Props = $props();
+  let { source, onconfirm, onclose }: Props = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
   const query = new Query(() => app.connection.call('notes.previewImport', { path: source.ticket }));
@@ -36,8 +35,8 @@
     return preview === null && query.failure === null ? t.files.reading(source.name) : t.files.imported(0, 0, 0);
   });
   const problem = $derived.by(() => {
-    if (kind === 'archive' && query.failure === 'file-unreadable') return t.files.badArchive;
-    if (kind === 'archive' && query.failure === 'too-many-files') return t.files.largeArchive;
+    if (isArchiveName(source.name) && query.failure === 'file-unreadable') return t.files.badArchive;
+    if (isArchiveName(source.name) && query.failure === 'too-many-files') return t.files.largeArchive;
     return query.failure === null ? null : t.failures[query.failure];
   });
 

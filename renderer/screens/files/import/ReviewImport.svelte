@@ -78,11 +78,8 @@
   </div>
   <div class="actions">
     {#if report?.textDiffers === true || importing.failure === 'no-place-for-review'}
-      <button
-        type="button"
-        class="button"
-        data-testid="review-as-note"
-        onclick={() => app.files.importFrom(source, 'word')}>{t.review.asNote}</button
+      <button type="button" class="button" data-testid="review-as-note" onclick={() => app.files.importFrom(source)}
+        >{t.review.asNote}</button
       >
     {/if}
     <button type="button" class="button" class:primary={!importing.busy} onclick={closeDialog}>

@@ -6,6 +6,7 @@
   import Icon from '../../../ui/Icon.svelte';
   import Menu from '../../../ui/menus/Menu.svelte';
   import CommandItem from '../../commands/CommandItem.svelte';
+  import { importCommands } from '../../commands/commands.ts';
 
   const app = useApp();
   const t = $derived(i18n.messages);
@@ -31,9 +32,7 @@
   {/if}
   <Menu label={t.list.menu} testId="list-menu">
     <CommandItem id="from-template" data-testid="from-template" />
-    <CommandItem id="import" />
-    <CommandItem id="import-archive" />
-    <CommandItem id="import-word" />
+    {#each importCommands as id (id)}<CommandItem {id} />{/each}
     <CommandItem id="mark-read" data-testid="mark-read" />
     {#if app.listFilter.tag !== null}
       {@const { tag } = app.listFilter}

@@ -3,14 +3,14 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
-  import { command } from '../../commands/commands.ts';
+  import { command, importCommands } from '../../commands/commands.ts';
 
   const app = useApp();
 </script>
 
 <div data-testid="import-offer">
   <p>{i18n.messages.files.importOffer}</p>
-  {#each ['import', 'import-archive'] as const as id (id)}
+  {#each importCommands as id (id)}
     {@const { icon, label, run } = command(app, id)}
     <button type="button" class="button" onclick={run}><Icon name={icon} />{label}</button>
   {/each}
