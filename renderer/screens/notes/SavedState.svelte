@@ -52,7 +52,11 @@
     safe: 'check',
   } as const;
   const hints = $derived(cluster?.members.some(({ observer }) => observer) ? i18n.messages.observers : t);
-  const hint = $derived(standing === 'waiting' ? hints.waitingHint : standing === 'safe' ? hints.safeHint : undefined);
+  const hint = $derived.by(() => {
+    // The hints are about other laptops, which private notes and a group of one don't have.
+    if (cluster?.members.length === 1) return undefined;
+    return standing === 'waiting' ? hints.waitingHint : standing === 'safe' ? hints.safeHint : undefined;
+  });
 
   let draftHolders = $state(1);
   const draftNote = $derived(draft === null ? null : line?.note);

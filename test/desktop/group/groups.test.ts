@@ -299,7 +299,7 @@ describe('switching groups', () => {
     expect(await app.get('check-network').count()).toBe(0);
 
     await app.chooseInDialogs(await writeFolder(desktop.file('Vault'), { 'Map.md': 'North' }));
-    await app.get('import-folder').click();
+    await app.get('import').click();
     await app.get('import-preview').waitFor();
     const startImport = await app.holdCalls('notes.import');
     await app.get('confirm-button').click();
@@ -325,6 +325,8 @@ describe('switching groups', () => {
     await continueCopy();
     await untilShown(app, 'Private');
     for (const text of ['Our plan', 'North']) await app.get('note-item').filter({ hasText: text }).waitFor();
+    // Private notes have no majority for the tooltip to explain.
+    await app.page.locator('[data-testid=saved][data-standing=safe][title^=Saved]').waitFor();
   });
 });
 
