@@ -75,6 +75,7 @@ function withChanges(settings: Settings, changes: Changes): Settings {
     checkSpelling: changes.checkSpelling ?? settings.checkSpelling,
     notifyOfMentions: changes.notifyOfMentions ?? settings.notifyOfMentions,
     showRaftPanel: changes.showRaftPanel ?? settings.showRaftPanel,
+    slowMotion: changes.slowMotion ?? settings.slowMotion,
     ownWords: changes.ownWords ?? settings.ownWords,
   };
 }

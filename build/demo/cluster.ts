@@ -22,7 +22,7 @@ export class DemoCluster {
   static async prepare(app: AppCommand | null): Promise<DemoCluster> {
     const folder = await createDemoFolder();
     const language = languageOfLocale(process.env) ?? 'en';
-    const profiles = await prepareProfiles(folder, 3, { language, showRaftPanel: true });
+    const profiles = await prepareProfiles(folder, 3, { language, words: 'raft', showRaftPanel: true });
     const laptops = profiles.map((profile) => new DemoLaptop(profile, app));
     return new DemoCluster(folder, laptops, app === null ? { title: 'Field trip', text: '' } : sampleNotes[language]);
   }

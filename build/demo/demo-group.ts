@@ -70,7 +70,7 @@ export async function prepareProfiles(
   );
 }
 
-/** Joins the starting laptops into a group. Returns the ID of the note once every laptop knows that all of them are voters. */
+/** Joins the starting laptops into a group. Returns the ID of the note once every laptop has it, and knows that all of them are voters. */
 export async function formGroup(
   profiles: readonly DemoProfile[],
   { title, text }: SampleNote,
@@ -83,8 +83,6 @@ export async function formGroup(
   if (founder === undefined) throw new RangeError('A group needs at least one laptop.');
   // As in the app. With the API's default rule, laptops give up their votes, and the last one would commit alone.
   await founder.call('create', { clusterName: 'Demo' });
-  const { note } = await founder.call('notes.create', { title });
-  if (text !== '') await founder.call('notes.append', { note, text });
   for (const member of others) {
     const { link } = await founder.call('createInvite', { timeoutMs: waitLimitMs });
     await member.call('joinByInvite', { link });
@@ -99,6 +97,10 @@ export async function formGroup(
     };
     await waitFor('every laptop to become a voter', isSettled, signal);
   }
+  // The note comes last, so that the Raft panel opens on entries that a newcomer recognises.
+  const { note } = await founder.call('notes.create', { title });
+  if (text !== '') await founder.call('notes.append', { note, text, committed: true });
+  for (const member of members) await member.call('notes.list', { linearizable: true });
   return note;
 }
 

@@ -47,7 +47,7 @@ import { ToastState } from '../ui/feedback/toast-state.svelte.ts';
 
 /** `missing` is for when too few laptops are online, and `found` lists recovered text. */
 export type Screen =
-  'notes' | 'for-me' | 'bin' | 'people' | 'cluster' | 'settings' | 'network' | 'missing' | 'found' | 'practice';
+  'notes' | 'for-me' | 'bin' | 'laptops' | 'raft' | 'settings' | 'network' | 'missing' | 'found' | 'practice';
 
 /** Screens that open from a message and return to the previous screen. All others return to the notes. */
 const detours: readonly Screen[] = ['network', 'missing', 'found'];

@@ -7,8 +7,8 @@ export type WindowNotice =
   | Notice
   /** A call failed, and there is no field or dialog to show the error in. */
   | { readonly type: 'failed'; readonly code: FailureCode }
-  /** This laptop left its cluster. The notes are archived in `keptIn`. */
-  | { readonly type: 'left'; readonly keptIn: string }
+  /** This laptop left its cluster. */
+  | { readonly type: 'left' }
   /** A group's archived notes were deleted. `remainsIn` is the folder of any files that could not be deleted yet. */
   | { readonly type: 'copy-deleted'; readonly clusterName: string; readonly remainsIn: string | null }
   /** This laptop started over from whatever was readable in a damaged cluster, whose files remain in `keptIn`. */

@@ -16,6 +16,7 @@ export class SettingsState {
   #info = $state.raw<ShellInfo | null>(null);
   #update = $state.raw<AvailableUpdate | null>(null);
   #backups = $state.raw<AutomaticBackupOverview>({ folder: null, groups: {}, unprotectedSinceMs: null });
+  #hasBorrowedTerms = false;
 
   constructor(shell: Shell) {
     this.#shell = shell;
@@ -52,7 +53,21 @@ export class SettingsState {
   }
 
   async change(changes: Partial<Settings>): Promise<void> {
+    if (changes.words !== undefined) this.#hasBorrowedTerms = false;
     await this.#take(await this.#shell.setSettings(changes));
+  }
+
+  /** Uses Raft terms without changing the setting, until `returnRaftTerms` is called or the user chooses a vocabulary. */
+  async borrowRaftTerms(): Promise<void> {
+    await loadTranslations(i18n.language, 'raft');
+    this.#hasBorrowedTerms = true;
+    this.#translate();
+  }
+
+  returnRaftTerms(): void {
+    if (!this.#hasBorrowedTerms) return;
+    this.#hasBorrowedTerms = false;
+    this.#translate();
   }
 
   get releasePage(): string | null {
@@ -66,6 +81,11 @@ export class SettingsState {
   async #take(settings: ShellSettings): Promise<void> {
     this.#current = settings;
     await loadTranslations(settings.resolvedLanguage, settings.words);
-    if (this.#current === settings) i18n.use(settings.resolvedLanguage, settings.words);
+    if (this.#current === settings) this.#translate();
+  }
+
+  #translate(): void {
+    const settings = this.#current;
+    if (settings !== null) i18n.use(settings.resolvedLanguage, this.#hasBorrowedTerms ? 'raft' : settings.words);
   }
 }

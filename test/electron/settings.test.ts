@@ -29,6 +29,7 @@ describe('settings', () => {
       checkSpelling: true,
       notifyOfMentions: true,
       showRaftPanel: false,
+      slowMotion: true,
       ownWords: [],
       resolvedLanguage: 'en',
     });
@@ -43,6 +44,7 @@ describe('settings', () => {
       checkSpelling: true,
       notifyOfMentions: true,
       showRaftPanel: false,
+      slowMotion: true,
       ownWords: [],
       resolvedLanguage: 'zh-CN',
     });

@@ -7,6 +7,7 @@ export const groupsEn = {
   needsYou: 'Needs attention',
   former: 'archived notes',
   unnamed: 'Unopened group',
+  left: (group: string): string => `You left ${group}. Its archived notes are in the Groups menu.`,
   full: `This laptop has reached the limit of ${sharedFolders.length} groups. Leave one first.`,
   joinsBeside: 'Your other notes stay where they are and aren’t shared with this group.',
 

@@ -6,7 +6,7 @@ import { playedEn } from './played.ts';
 
 /** The practice lab. Members have the names in `names`. */
 export const labEn = {
-  title: 'Laptops',
+  title: 'Raft',
   views: 'View',
   live: 'Live',
   practice: 'Practice',

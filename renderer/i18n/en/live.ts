@@ -1,3 +1,4 @@
+import type { ConfigurationLine, LogLine } from '../../../src/api/cluster/log.ts';
 import { number, verb } from './grammar.ts';
 
 /** Some parameters are only used by the Raft vocabulary. */
@@ -47,7 +48,7 @@ export const liveEn = {
   hidden: {
     title: 'Notes are hidden while you present',
     text: 'Note titles are hidden in all your groups. Notifications about notes are held until you show the notes again.',
-    toLaptops: 'Back to Laptops',
+    toRaft: 'Back to the live view',
     toPractice: 'Back to Practice',
     show: 'Show the notes',
   },
@@ -73,12 +74,67 @@ export const liveEn = {
     log: 'Latest log entries',
     entry: (index: number, term: number, isCommitted: boolean, content: string): string =>
       `Entry ${index}, term ${term}, ${isCommitted ? 'committed' : 'not committed'}. ${content}`,
-    merge: 'merge',
+    /** What a box holds. There is room for about ten letters. */
+    labels: {
+      'no-op': '★ no-op',
+      'create-note': 'new note',
+      'rename-note': 'title',
+      'edit-note': 'edit',
+      'pin-note': 'pin',
+      'delete-note': 'delete',
+      'restore-note': 'restore',
+      'begin-revision': 'version',
+      'merge-note': 'merge',
+      'add-history': 'history',
+      'settle-doubt': 'review',
+      'record-threads': 'comments',
+      'withhold-lines': 'hold back',
+      'update-links': 'links',
+      'empty-bin': 'empty bin',
+      'set-register': 'register',
+      'compare-and-set-register': 'register',
+      invites: 'invite',
+      'introduce-member': 'name',
+      'name-cluster': 'group',
+      'raise-feature-level': 'upgrade',
+      'digest-mark': 'compare',
+      'digest-report': 'checksum',
+      withdrawn: 'withdrawn',
+      unknown: 'unknown',
+    } satisfies Record<Exclude<LogLine['what']['type'], 'configuration'>, string>,
+    joint: 'joint',
+    /** `who` is a name, or the number of laptops. */
+    changes: {
+      create: (): string => 'start',
+      recover: (): string => 'recovery',
+      'add-learner': (who: string): string => `+ ${who}`,
+      'add-observer': (who: string): string => `+ ${who}`,
+      promote: (): string => '+ voter',
+      demote: (): string => '− voter',
+      remove: (who: string): string => `− ${who}`,
+      'keep-votes': (): string => 'vote rule',
+      'shrink-votes': (): string => 'vote rule',
+    } satisfies Record<ConfigurationLine['change'], (who: string) => string>,
+    slowMotion: {
+      label: 'Slow motion',
+      idle: 'Type to watch an entry commit, slowed down. The times are real.',
+      slowed: (step: string): string => `Slowed down: ${step}`,
+      voters: 'Voters, and when each confirmed the entry',
+      time: (ms: number): string => `${number(ms)} ms`,
+      appended: (leader: string, index: number): string => `${leader} appended entry ${index}, not committed yet`,
+      stored: (leader: string, holders: number, voters: number, time: string): string =>
+        `${leader} wrote it to disk after ${time} (${holders} of ${voters})`,
+      acknowledged: (follower: string, holders: number, voters: number, time: string): string =>
+        `${follower} acknowledged it after ${time} (${holders} of ${voters})`,
+      committed: (index: number, holders: number, voters: number, time: string): string =>
+        `entry ${index} committed on ${holders} of ${voters} after ${time}`,
+    },
     noMajority: (commitIndex: number): string =>
       `No majority: the commit index has stopped at ${commitIndex}. Edits wait as a draft until enough laptops are back.`,
     outdated: 'Reconnecting… This is the last known state.',
     liveView: 'Live view',
   },
+  members: { title: 'Roles', toLaptops: 'Invite or remove laptops' },
   keystroke: {
     title: 'Watch your own keystroke',
     text: 'Recording continues for a minute after you leave this page. Type in a note, come back, and press ← to step back to your change.',

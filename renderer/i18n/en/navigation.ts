@@ -30,11 +30,22 @@ export const navigationEn = {
   },
 
   people: {
+    title: 'Laptops',
     lead: 'Everyone here can read and edit all notes.',
     you: 'You',
     here: 'Here',
     away: 'Away',
     inNote: (title: string): string => `In “${title}”`,
-    laptops: 'View sync status, remove a laptop or leave',
+    guest: 'guest',
+    safety: {
+      onlyHere: 'New changes are saved only on this laptop until another one is online.',
+      tooFew: 'Too few laptops are online. You can keep writing, and your text will be safe once more are back.',
+      reconnecting: 'The laptops are reconnecting. You can keep writing.',
+      dependsOn: (name: string): string => `Changes are safe once ${name} has them.`,
+      noSpare: 'Changes are being saved safely. If another laptop drops out, new ones may have to wait for it.',
+      spare: (laptops: number): string =>
+        `Changes are being saved safely, even if ${laptops === 1 ? 'one more laptop goes' : `${laptops} more laptops go`} offline.`,
+    },
+    toRaft: 'Watch how the laptops agree',
   },
 };

@@ -7,6 +7,7 @@ export const groupsZhCN: typeof groupsEn = {
   needsYou: '需要你处理',
   former: '归档笔记',
   unnamed: '尚未打开的小组',
+  left: (group) => `你已退出${group}。归档笔记在「小组」菜单里。`,
   full: `这台电脑加入的小组已达上限（${sharedFolders.length} 个）。请先退出一个。`,
   joinsBeside: '你的其他笔记保持不变，这个小组看不到它们。',
 

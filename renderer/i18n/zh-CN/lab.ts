@@ -6,7 +6,7 @@ import { narrationZhCN } from './narration.ts';
 import { playedZhCN } from './played.ts';
 
 export const labZhCN: typeof labEn = {
-  title: '电脑',
+  title: 'Raft',
   views: '视图',
   live: '实时',
   practice: '练习',

@@ -28,11 +28,21 @@ export const navigationZhCN: typeof navigationEn = {
   },
 
   people: {
+    title: '电脑',
     lead: '这里的每个人都可以阅读和修改所有笔记。',
     you: '你',
     here: '在线',
     away: '离线',
     inNote: (title) => `正在看“${title}”`,
-    laptops: '查看同步状态、移除电脑或退出小组',
+    guest: '访客',
+    safety: {
+      onlyHere: '其他电脑上线之前，新的修改只保存在本机。',
+      tooFew: '在线的电脑太少。你可以继续编辑，更多电脑上线后内容才算安全保存。',
+      reconnecting: '电脑之间正在重新连接。你可以继续编辑。',
+      dependsOn: (name) => `${name}收到后，修改才算安全保存。`,
+      noSpare: '修改可以安全保存。如果再有电脑掉线，新的修改可能要等它上线。',
+      spare: (laptops) => `修改可以安全保存，再有 ${laptops} 台电脑离线也不受影响。`,
+    },
+    toRaft: '看看电脑如何达成一致',
   },
 };

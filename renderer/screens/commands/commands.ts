@@ -69,8 +69,8 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
   'close-pane': { icon: 'close', run: (app) => app.notes.selected === null || app.closeNote(app.notes.selected) },
   back: { icon: 'back', run: (app) => app.go('back') },
   forward: { icon: 'forward', run: (app) => app.go('forward') },
-  people: { icon: 'invite', run: (app) => app.show('people') },
-  laptops: { icon: 'cluster', run: (app) => app.show('cluster') },
+  laptops: { icon: 'invite', run: (app) => app.show('laptops') },
+  raft: { icon: 'flask', run: (app) => app.show('raft') },
   'raft-panel': {
     icon: 'cluster',
     isOn: (app) => app.screen === 'notes' && app.settings.current?.showRaftPanel === true,
@@ -255,7 +255,7 @@ export function keysOf(id: AppCommandId): readonly string[] {
 }
 
 /** The group commands allowed in projector mode. The others would show notes in a dialog, or change hidden notes. */
-const besideProjector: readonly AppCommandId[] = ['people', 'laptops', 'settings', 'bin', 'for-me', 'another-group'];
+const besideProjector: readonly AppCommandId[] = ['laptops', 'raft', 'settings', 'bin', 'for-me', 'another-group'];
 
 export function isApplicable(app: AppState, id: AppCommandId): boolean {
   const { needs } = appCommands[id];

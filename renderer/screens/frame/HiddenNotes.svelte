@@ -21,8 +21,8 @@
       {#if app.isPractising}
         <button type="button" class="button primary large" onclick={() => app.show('practice')}>{t.toPractice}</button>
       {:else if app.member.cluster !== null && !app.groups.isPrivate}
-        <button type="button" class="button primary large" data-testid="to-laptops" onclick={() => app.show('cluster')}
-          >{t.toLaptops}</button
+        <button type="button" class="button primary large" data-testid="to-raft" onclick={() => app.show('raft')}
+          >{t.toRaft}</button
         >
       {/if}
       <button type="button" class="button large" data-testid="show-notes" onclick={showNotes}>{t.show}</button>

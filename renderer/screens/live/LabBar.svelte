@@ -1,4 +1,4 @@
-<!-- The header shared by the live view and the practice lab. -->
+<!-- The header of the Raft page, shared by the live view and the practice lab. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Settings } from '../../../src/api/shell/shell.ts';
@@ -43,10 +43,10 @@
     <Segments
       label={t.views}
       choices={[
-        { value: 'cluster', name: t.live },
+        { value: 'raft', name: t.live },
         { value: 'practice', name: t.practice },
       ]}
-      current={app.screen === 'practice' ? 'practice' : 'cluster'}
+      current={app.screen === 'practice' ? 'practice' : 'raft'}
       testId="view"
       onchoose={(view: Screen) => app.show(view)}
     />

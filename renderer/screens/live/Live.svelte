@@ -1,11 +1,8 @@
-<!-- The live view: the real cluster's current and past activity, with controls for managing the group. -->
+<!-- The live view: the real cluster's current and past activity. -->
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import type { ClusterStatus, MemberLine, MemberStatus } from '../../../src/api/contract.ts';
-  import InviteDialog from '../group/invites/InviteDialog.svelte';
-  import LeaveDialog from '../group/members/LeaveDialog.svelte';
-  import Members from '../group/members/Members.svelte';
-  import { mayLead, isLocalObserver } from '../../client/quorum.ts';
+  import type { ClusterStatus } from '../../../src/api/contract.ts';
+  import { mayLead } from '../../client/quorum.ts';
   import Icon from '../../ui/Icon.svelte';
   import Spinner from '../../ui/feedback/Spinner.svelte';
   import type { FaultItem } from '../../lab/inspector/fault-items.ts';
@@ -16,11 +13,12 @@
   import { DelayedFlag } from '../../ui/delayed-flag.svelte.ts';
   import Page from './Page.svelte';
   import type { EntryPosition } from './replay/live-view.ts';
+  import Roles from './roles/Roles.svelte';
   import UnplugButton from './UnplugButton.svelte';
   import { LiveRecorder } from './live-recorder.svelte.ts';
   import Watched from './Watched.svelte';
 
-  let { status, cluster }: { status: MemberStatus; cluster: ClusterStatus } = $props();
+  let { cluster }: { cluster: ClusterStatus } = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
   // The screen is replaced when the laptop leaves its cluster.
@@ -30,8 +28,7 @@
 
   const isPresenting = $derived(app.projector.isChosen);
   let visibility = $state(document.visibilityState);
-  let dialog = $state<'invite' | 'leave' | null>(null);
-  let members = $state<{ handOverTo(member: string): Promise<void>; askToRemove(member: MemberLine): void }>();
+  let roles = $state<{ handOverTo(member: string): Promise<void> }>();
 
   // Stop tracing while the window is hidden.
   const isWatching = $derived(visibility === 'visible' && app.member.connected);
@@ -56,24 +53,15 @@
 
   function itemsOf(member: string): FaultItem[] {
     const line = cluster.members.find((each) => each.member === member);
-    if (line === undefined || (isLocalObserver(cluster) && !line.self)) return [];
+    if (line === undefined || !mayLead(line, cluster)) return [];
     const label = line.self ? t.cluster.takeOver : t.cluster.handOver;
-    const transfer: FaultItem = {
-      id: 'transfer',
-      icon: 'follow',
-      label,
-      leadsTo: () => void members?.handOverTo(line.member),
-    };
-    const remove: FaultItem = line.self
-      ? { id: 'leave', icon: 'close', label: t.cluster.leave, leadsTo: () => (dialog = 'leave') }
-      : { id: 'remove', icon: 'close', label: t.lab.menu.remove, leadsTo: () => members?.askToRemove(line) };
-    return mayLead(line, cluster) ? [transfer, remove] : [remove];
+    return [{ id: 'transfer', icon: 'follow', label, leadsTo: () => void roles?.handOverTo(member) }];
   }
 </script>
 
 <svelte:document bind:visibilityState={visibility} />
 
-<Page testId="live" {isPresenting} playback={watch.hasStarted ? playback : null}>
+<Page testId="live" playback={watch.hasStarted ? playback : null}>
   {#snippet bar()}
     <LabBar>
       <button
@@ -87,18 +75,6 @@
         data-testid="live-present"
         onclick={() => (app.projector.isChosen = !isPresenting)}><Icon name="projector" /></button
       >
-      <button
-        type="button"
-        class="button quiet square"
-        aria-label={t.network.open}
-        title={t.network.open}
-        data-testid="check-network"
-        onclick={() => app.show('network')}><Icon name="network" /></button
-      >
-      {#if !isLocalObserver(cluster)}
-        <button type="button" class="button primary" data-testid="invite-button" onclick={() => (dialog = 'invite')}
-          ><Icon name="invite" />{t.invite.action}</button
-        >{/if}
     </LabBar>
   {/snippet}
   {#snippet stage()}
@@ -121,14 +97,8 @@
       <Spinner label={t.app.loadingShort} />
     {/if}
   {/snippet}
-  <Members bind:this={members} {cluster} onleave={() => (dialog = 'leave')} />
+  <Roles bind:this={roles} {cluster} />
 </Page>
-
-{#if dialog === 'invite'}
-  <InviteDialog {cluster} invites={status.invites} onclose={() => (dialog = null)} />
-{:else if dialog === 'leave'}
-  <LeaveDialog {status} {cluster} onclose={() => (dialog = null)} />
-{/if}
 
 <style>
   /* Sits in the gap below the timeline, so that the layout does not shift. */

@@ -1,4 +1,4 @@
-<!-- The layout of the live view and of a saved recording: the people, the stage, and the charts. -->
+<!-- The layout of the live view and of a saved recording: the stage, the members' roles, and the charts. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import Scaled from '../../lab/Scaled.svelte';
@@ -13,12 +13,10 @@
     playback: Playback | null;
     bar: Snippet;
     stage: Snippet;
-    /** On a projector, the stage comes first and fills the window. */
-    isPresenting?: boolean;
-    /** The member list. */
+    /** Rendered below the stage. */
     children?: Snippet;
   }
-  let { testId, playback, bar, stage, isPresenting = false, children }: Props = $props();
+  let { testId, playback, bar, stage, children }: Props = $props();
   const replay = $derived(playback?.replay);
   const laptops = $derived(playback?.names.size ?? 0);
   /** A larger ring and more lanes need more room. Both sizes fit a 720p projector. */
@@ -29,11 +27,11 @@
 
 <main data-testid={testId}>
   {@render bar()}
-  <div class="scrolling" class:stage-first={isPresenting || children === undefined}>
-    {@render children?.()}
+  <div class="scrolling">
     <div class="stage" class:empty={playback === null} style:--least="{height}px">
       {#if playback === null}{@render stage()}{:else}<Scaled width={1000} {height}>{@render stage()}</Scaled>{/if}
     </div>
+    {@render children?.()}
     {#if replay !== undefined}
       <div class="charts">
         {#each measures as measure (measure)}
@@ -66,12 +64,8 @@
     display: grid;
     flex: none;
     grid-template: minmax(0, 1fr) / minmax(0, 1fr);
-    height: max(var(--least), 100% - var(--rest, 230px));
-  }
-  /* Keep the top of the next pane visible. */
-  .stage-first > .stage {
-    --rest: 36px;
-    order: -1;
+    /* Keep the top of the next pane visible. */
+    height: max(var(--least), 100% - 36px);
   }
   @container (max-width: 719px) {
     .stage:not(.empty) {

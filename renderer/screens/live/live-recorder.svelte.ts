@@ -47,6 +47,11 @@ export class LiveRecorder {
     return this.#hasStarted;
   }
 
+  /** Whether events are arriving. After `start`, it takes a moment until they do. */
+  get isRecording(): boolean {
+    return this.#hasStarted && this.#pausedAtMs === null;
+  }
+
   get lags(): boolean {
     return this.#lags;
   }
@@ -87,7 +92,7 @@ export class LiveRecorder {
     this.playback.delayMs = traceDelayMs(members.length);
     const { recording } = this.playback;
     for (const { member } of members) {
-      const name = this.#member.nameOf(member);
+      const name = this.#member.distinctNameOf(member);
       if (recording.names.get(member) === name) continue;
       recording.name(member, name);
       this.playback.refresh();

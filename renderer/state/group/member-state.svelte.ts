@@ -2,6 +2,7 @@ import type { ClusterStatus, MemberStatus, NearbyStatus, NewcomerLine } from '..
 import type { MemberProcessState, Shell } from '../../../src/api/shell/shell.ts';
 import { GroupNames } from '../../../src/markdown/agenda/mentions.ts';
 import { DeliveryTracker, noDelivery, type Delivery } from './delivery.ts';
+import { distinctNames } from '../../ui/people/distinct-names.ts';
 import { distinctInitials } from '../../ui/people/initials.ts';
 import { sortPeople, type Person } from '../../ui/people/person.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
@@ -16,7 +17,8 @@ export class MemberState {
   #nearby = $state.raw<NearbyStatus | null>(null);
   #initials = $state.raw<ReadonlyMap<string, string>>(distinctInitials([]));
   #names = $state.raw(new GroupNames([]));
-  /** The cache key for `#initials` and `#names`. */
+  #distinctNames = $state.raw<ReadonlyMap<string, string>>(distinctNames([]));
+  /** The cache key for `#initials`, `#names` and `#distinctNames`. */
   #peopleKey = '';
   #delivery = $state.raw(noDelivery);
   readonly #deliveryWatch = new DeliveryTracker((delivery) => (this.#delivery = delivery));
@@ -111,6 +113,11 @@ export class MemberState {
     return member.length > 40 ? `${member.slice(0, 4)}…${member.slice(-4)}` : member;
   }
 
+  /** Like `nameOf`, but tells laptops with the same name apart. Use it wherever the user decides about a laptop. */
+  distinctNameOf(member: string): string {
+    return this.#distinctNames.get(member) ?? this.nameOf(member);
+  }
+
   /** The colour of a member: 0 to 8 for `--p1` to `--p9`. */
   colorOf(member: string): number {
     return this.laptops.find((each) => each.member === member)?.color ?? 0;
@@ -153,6 +160,7 @@ export class MemberState {
     if (key !== this.#peopleKey) {
       this.#initials = distinctInitials(laptops);
       this.#names = new GroupNames(laptops);
+      this.#distinctNames = distinctNames(laptops);
     }
     this.#peopleKey = key;
     this.#connection.hasLostMajority = (this.cluster?.lostMajority ?? null) !== null;

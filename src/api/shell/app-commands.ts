@@ -55,15 +55,15 @@ const declared = {
     needs: 'group',
     menu: 'view',
   },
-  people: {
-    name: { en: 'People and invites', 'zh-CN': '成员和邀请' },
-    keywords: 'group members invite 小组 加入',
+  laptops: {
+    name: { en: 'Laptops', 'zh-CN': '电脑' },
+    keywords: 'group cluster people members invites remove leave 小组 集群 成员 邀请 加入 移除 退出',
     needs: 'group',
     menu: 'view',
   },
-  laptops: {
-    name: { en: 'Laptops', 'zh-CN': '电脑' },
-    keywords: 'group cluster members remove leave Raft live view 小组 集群 成员 移除 退出 实时视图',
+  raft: {
+    name: { en: 'Raft', 'zh-CN': 'Raft' },
+    keywords: 'live view ring logs leadership present projector 实时视图 日志 领导权 演示 投影',
     needs: 'group',
     menu: 'view',
   },

@@ -138,17 +138,17 @@ describe('a writer navigating the app', () => {
     expect(await titles()).toContain('Ide');
   });
 
-  it('opens the People page by clicking the group name, and invites with Enter', async () => {
+  it('opens the Laptops page by clicking the group name, and invites with Enter', async () => {
     await app.get('nav-people').click();
-    await app.get('person').filter({ hasText: 'Ana' }).waitFor();
-    await expectAccessible(app, 'people');
+    await app.get('member-card').filter({ hasText: 'Ana' }).waitFor();
+    await expectAccessible(app, 'laptops');
     await app.get('invite-button').click();
     await focused('invite-period');
     await press('Enter');
     await app.get('invite-link').waitFor();
     await press('Escape');
     await app.get('invite-dialog').waitFor({ state: 'detached' });
-    expect(await app.get('people').count()).toBe(1);
+    expect(await app.get('laptops').count()).toBe(1);
   });
 
   it('cannot confirm a permanent deletion just by pressing Enter', async () => {
@@ -191,7 +191,7 @@ describe('a writer navigating the app', () => {
   });
 
   it('returns to the text with Escape from each page', async () => {
-    for (const page of ['nav-people', 'nav-bin', 'nav-cluster', 'nav-settings']) {
+    for (const page of ['nav-raft', 'nav-bin', 'nav-cluster', 'nav-settings']) {
       await app.get(page).click();
       await app.get('editor').waitFor({ state: 'detached' });
       await press('Escape');

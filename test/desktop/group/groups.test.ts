@@ -262,6 +262,28 @@ describe('a laptop in two groups', () => {
   });
 });
 
+describe('leaving one of two groups', () => {
+  it('tells laptops with the same name apart before that, and opens the other group afterwards', async () => {
+    const { app, lecture } = await studentOfTwo();
+    const namesake = await desktop.members.start({ name: lecture.status.self.name });
+    await namesake.call('joinByInvite', { link: (await lecture.call('createInvite', {})).link });
+    await everyoneVotes([lecture], 3);
+    const { name, fingerprint } = namesake.status.self;
+    await (await app.memberCard(`${name} (${fingerprint})`)).getByTestId('remove-member').click();
+    await app
+      .get('confirm-dialog')
+      .filter({ hasText: `Remove ${name} (${fingerprint})?` })
+      .waitFor();
+    await app.get('cancel-button').click();
+
+    await app.get('leave-button').click();
+    await app.get('confirm-button').click();
+    await app.page.getByText('You left Class.').waitFor();
+    await untilShown(app, 'Team');
+    await app.untilText('Our plan');
+  });
+});
+
 describe('a background group that recovered without this laptop', () => {
   it('is flagged with a dot, and readmits the laptop with an invite opened before they reconnect', async () => {
     const { app, team } = await studentOfTwo();

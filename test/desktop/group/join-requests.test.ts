@@ -118,7 +118,7 @@ describe('the window, when laptops join or leave,', () => {
   it('warns the last member that leaving will dissolve the cluster', async () => {
     await createCluster();
     await app.get('nav-cluster').click();
-    await app.get('cluster-standing').filter({ hasText: '1 voter' }).waitFor();
+    await app.get('laptops-safety').filter({ hasText: 'only on this laptop' }).waitFor();
     await app.get('leave-button').click();
     await app.get('confirm-dialog').filter({ hasText: 'the last member' }).waitFor();
     await capture('leave-last');

@@ -22,11 +22,11 @@ describe('the window', () => {
     await joinAt(ana, bo);
     await app.join(ana, 'This laptop');
     await everyoneVotes([ana, bo], 3);
-    await app.get('nav-cluster').click();
+    await app.get('nav-raft').click();
   });
 
   const check = (name: string): Promise<void> => checkScreen(app, `roles-${name}`);
-  const cardOf = (name: string) => app.get('member-card').filter({ hasText: name });
+  const rowOf = (name: string) => app.get('role-row').filter({ hasText: name });
 
   it('tracks two members as they go offline and come back', story, async () => {
     await step('shows which member has not been heard from, and that the member keeps its vote for now', async () => {
@@ -36,9 +36,9 @@ describe('the window', () => {
         .get('cluster-attendance')
         .filter({ hasText: 'Bo’s ThinkPad isn’t responding and will vote again' })
         .waitFor();
-      await cardOf('Bo’s ThinkPad').getByTestId('member-since').waitFor();
       await app.get('log-row').filter({ hasText: 'Bo’s ThinkPad isn’t responding' }).waitFor();
       await check('silent');
+      await (await app.memberCard('Bo’s ThinkPad')).getByTestId('member-since').waitFor();
     });
 
     await step('leaves the offline member out of the saved count, and shows no other count while typing', async () => {
@@ -53,17 +53,17 @@ describe('the window', () => {
       await app.get('editor').pressSequentially('Typed without a pause.', { delay: 120 });
       await saved.filter({ hasText: 'Saved on 2 of 3' }).waitFor();
       expect(await app.page.evaluate('[...said]')).toEqual(['Saved on 2 of 3', 'Saving…']);
-      await app.get('nav-cluster').click();
+      await app.get('nav-raft').click();
     });
 
     await step('says that new text is only on this laptop after all others have closed', async () => {
       await ana.end('SIGTERM');
       await app.get('cluster-standing').filter({ hasText: 'This laptop is the only voter' }).waitFor();
       await app.get('cluster-attendance').filter({ hasText: 'Ana’s laptop has closed' }).waitFor();
-      await cardOf('Ana’s laptop').getByTestId('member-vote').filter({ hasText: 'closed' }).waitFor();
+      await rowOf('Ana’s laptop').getByTestId('member-vote').filter({ hasText: 'closed' }).waitFor();
       await app.createNote('Written alone');
       await app.get('saved').filter({ hasText: 'on this laptop only' }).waitFor();
-      await app.get('nav-cluster').click();
+      await app.get('nav-raft').click();
       await check('alone');
     });
 
@@ -73,7 +73,7 @@ describe('the window', () => {
       await app.get('cluster-attendance').waitFor({ state: 'detached' });
       await app.get('note-item').first().click();
       await app.get('saved').filter({ hasText: 'on all 3' }).waitFor();
-      await app.get('nav-cluster').click();
+      await app.get('nav-raft').click();
       await app.get('log-row').filter({ hasText: 'caught up and can vote' }).first().waitFor();
       await captureScreen(app, 'roles-back');
     });

@@ -80,7 +80,7 @@ describe('while all members write', { tags: 'linux' }, () => {
       for (const app of [ana, bo, chen, dana]) {
         await app.untilHere(4, 4);
       }
-      await ana.get('nav-cluster').click();
+      await ana.get('nav-raft').click();
       await ana.get('cluster-standing').filter({ hasText: '4 voters' }).waitFor();
       await ana.screenshot('three-let-in');
       for (const app of [bo, chen, dana]) await startWriting(app);
@@ -92,7 +92,7 @@ describe('while all members write', { tags: 'linux' }, () => {
       for (const writer of writers.values()) writer.longestGapMs = 0;
       await chen.openNote('Field trip');
       await chen.type(typed.slice(0, 15));
-      await chen.handOverTo(await chen.memberCard(laptopNames.bo));
+      await chen.handOverTo({ name: laptopNames.bo });
       await chen.screenshot('handed-over');
       await makeLeader(bo, async () => {
         for (const app of [ana, bo, chen, dana]) expect(await app.leaderName()).toBe(laptopNames.bo);

@@ -21,9 +21,11 @@ describe('a guest without a vote', () => {
     const link = await app.get('invite-link').inputValue();
     await Promise.all([stays, goes].map((guest) => guest.call('joinByInvite', { link })));
     await app.get('close-button').click();
+    await app.get('member-card').filter({ hasText: 'Chen’s Air' }).getByText('guest').waitFor();
+    await app.get('to-raft').click();
     // A guest also counts as offline between being admitted and opening its first stream.
     const untilShown = (name: string, role: string) =>
-      app.get('member-card').filter({ hasText: name }).getByText(role).waitFor();
+      app.get('role-row').filter({ hasText: name }).getByText(role).waitFor();
     await untilShown('Chen’s Air', 'guest, no vote');
     await goes.end('SIGKILL');
     await untilShown('Chen’s Air', 'guest, offline');
@@ -53,9 +55,12 @@ describe('a guest without a vote', () => {
     await app.get('join-address-button').click();
     await app.get('confirm-button').click();
     await app.get('nav-cluster').click();
-    await app.get('cluster-observers').filter({ hasText: 'This laptop is a guest' }).waitFor();
-    for (const control of ['invite-button', 'remove-member', 'hand-over', 'guests-offer'])
+    await app.get('laptops-lead').filter({ hasText: 'This laptop is a guest' }).waitFor();
+    for (const control of ['invite-button', 'remove-member', 'guests-offer'])
       expect(await app.get(control).count(), control).toBe(0);
+    await app.get('to-raft').click();
+    await app.get('cluster-observers').filter({ hasText: 'This laptop is a guest' }).waitFor();
+    expect(await app.get('hand-over').count()).toBe(0);
     await app.get('cluster-observers').scrollIntoViewIfNeeded();
     await checkScreen(app, 'observers-guest');
 

@@ -65,12 +65,13 @@ describe('in a group of five that the app created', () => {
     });
 
     await step('the Laptops page can remove laptops that have not been seen for two weeks', async () => {
-      await ana.get('nav-cluster').click();
+      await ana.get('nav-raft').click();
+      await ana.get('role-row').filter({ hasText: 'Dee' }).filter({ hasText: 'progress unknown' }).waitFor();
+      await ana.get('to-laptops').click();
       await ana
         .get('unseen-laptops')
         .filter({ hasText: /(Dee and Eli|Eli and Dee) have not been seen/ })
         .waitFor();
-      expect(await ana.get('member-card').filter({ hasText: 'Dee' }).innerText()).toContain('progress unknown');
       await ana.get('remove-unseen').scrollIntoViewIfNeeded();
       await checkScreen(ana, 'next-morning-unseen');
       await ana.get('remove-unseen').click();

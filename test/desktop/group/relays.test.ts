@@ -29,9 +29,9 @@ describe('a laptop that can reach another only through a relay', { tags: 'linux'
 
     await (await ana.memberCard('Bo')).getByTestId('member-through').waitFor();
     expect(await ana.get('member-through').allInnerTexts()).toEqual(['via Shelf']);
+    await captureScreen(ana, 'carried-card');
+    await ana.get('nav-raft').click();
     await ana.get('lab-member').filter({ hasText: 'Bo' }).filter({ hasText: 'via Shelf' }).waitFor();
     await checkScreen(ana, 'carried');
-    await ana.get('member-through').scrollIntoViewIfNeeded();
-    await captureScreen(ana, 'carried-card');
   });
 });

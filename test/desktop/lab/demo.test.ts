@@ -7,6 +7,7 @@ import { DemoRun } from '../../cli/support/demo-run.ts';
 import { Shell } from '../../cli/support/shell.ts';
 import { step, story } from '../../support/story.ts';
 import { patienceMs } from '../support/desktop.ts';
+import { stepThroughReplay } from '../support/slow-motion.ts';
 
 const names = ['Ana', 'Bo', 'Chen'];
 
@@ -26,14 +27,27 @@ it('the demo behaves as the four steps in its note describe', { ...story, tags: 
   const untilAllShow = async (selector: string, hasText = ''): Promise<void> => {
     for (const page of windows.values()) await page.locator(selector, { hasText }).first().waitFor();
   };
+  const expectSlowCommit = async (letter: string): Promise<void> => {
+    const pages = [...windows.values()];
+    await pages[0]!.getByTestId('editor').press('Control+Home');
+    for (const frames of await stepThroughReplay(pages, pages[0]!, letter)) {
+      const commit = frames.findIndex(({ isCommitted }) => isCommitted);
+      expect(frames[0]).toMatchObject({ isCommitted: false, confirmed: [] });
+      expect(frames[commit - 1]!.confirmed).toHaveLength(2);
+      expect(frames[commit]!.sentence).toMatch(/^Slowed down: entry \d+ committed on 2 of 3 after [\d.,]+ ms$/);
+      expect([...frames.at(-1)!.confirmed].sort()).toEqual([...windows.keys()]);
+    }
+  };
   const crashLeader = (): Promise<void> =>
     expect.poll(async () => windows.delete(await demo.enter('crash leader', /(?<=Killed )\w+|no leader/))).toBe(true);
 
   await step('all windows show the note once the demo is ready', async () => {
     await findWindows();
     for (const page of windows.values()) expect(await page.getByTestId('editor').innerText()).toContain('Raft');
-    await untilAllShow('[data-testid=raft-entry]');
+    await untilAllShow('[data-testid=raft-entry]', 'new note');
   });
+
+  await step('a keystroke is replayed in slow motion in every window', () => expectSlowCommit('x'));
 
   await step('an edit is replicated to every window', async () => {
     await type('One');
@@ -47,6 +61,8 @@ it('the demo behaves as the four steps in its note describe', { ...story, tags: 
     await untilAllShow('[data-testid=editor]', 'Two One');
   });
 
+  await step('the replay shows no acknowledgement from the crashed laptop', () => expectSlowCommit('y'));
+
   await step('a second crash shows that the majority is lost', async () => {
     await crashLeader();
     await untilAllShow('[data-testid=raft-warning]');
@@ -56,7 +72,7 @@ it('the demo behaves as the four steps in its note describe', { ...story, tags: 
   await step('the restarted members catch up', async () => {
     await demo.enter('restart', /(?:\w+ +(?:leader|follower) .*\d\n *){3}/);
     await findWindows();
-    await untilAllShow('[data-testid=editor]', 'Three Two One');
+    await untilAllShow('[data-testid=editor]', 'Three yTwo One');
     await untilAllShow('[data-testid=saved][data-waiting="0"]');
   });
 

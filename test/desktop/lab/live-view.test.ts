@@ -32,7 +32,7 @@ describe('the live view', { tags: 'linux' }, () => {
       await app.get('sidebar').waitFor();
     }
     await chen.createNote('Offsite in Lisbon');
-    await ana.get('nav-cluster').click();
+    await ana.get('nav-raft').click();
     await ana.get('cluster-standing').filter({ hasText: '3 voters' }).waitFor();
   });
 
@@ -129,7 +129,7 @@ describe('the live view', { tags: 'linux' }, () => {
         async () => {
           await ana.get('view-practice').click();
           await ana.get('practice').waitFor();
-          await ana.get('view-cluster').click();
+          await ana.get('view-raft').click();
           await ana.get('live').waitFor();
           await expectStateOf(ana, bo, chen);
           await stepBackToElection(ana);
@@ -152,7 +152,7 @@ describe('the live view', { tags: 'linux' }, () => {
         await ana.type('Q');
         await ana.untilCommitted('Q');
         const committedAtMs = Date.now();
-        await ana.get('nav-cluster').click();
+        await ana.get('nav-raft').click();
         await expect.poll(() => timeOf(ana)).toBeGreaterThan(committedAtMs);
         await ana.get('lab-play').focus();
         do await ana.page.keyboard.press('ArrowLeft');

@@ -221,7 +221,7 @@ describe('the practice lab', () => {
     await lecturer.createCluster('Class', 'Ito');
     await lecturer.createNote('Exam answers');
     await lecturer.resize(1280, 720);
-    await lecturer.get('nav-cluster').click();
+    await lecturer.get('nav-raft').click();
     await lecturer.get('log-row').filter({ hasText: 'Exam answers' }).first().waitFor();
     await lecturer.get('live-present').click();
     await expect.poll(() => lecturer.page.locator('body').innerText()).not.toContain('Exam');

@@ -29,7 +29,7 @@ describe('projector mode', () => {
     const notified = (): Promise<string> => notifications.evaluate((titles) => titles.join());
     const expectNoTitle = async (): Promise<void> =>
       expect((await app.page.locator('body').innerText()) + (await notified())).not.toContain('Secret');
-    await app.get('nav-cluster').click();
+    await app.get('nav-raft').click();
     await app.get('live-present').click();
 
     await step('mentions and notices are held back', async () => {
@@ -59,7 +59,7 @@ describe('projector mode', () => {
       await app.get('note-item').filter({ hasText: 'Secret answers' }).waitFor();
     });
     await step('the setting survives switching to other notes', async () => {
-      await app.get('nav-cluster').click();
+      await app.get('nav-raft').click();
       await app.get('live-present').click();
       await app.page.keyboard.press('ControlOrMeta+k');
       await app.page.locator('[data-command=private-notes]').click();

@@ -13,7 +13,7 @@ it("the Raft panel shows this laptop's state and log", story, async () => {
   await ana.join(bo, 'Ana');
   await everyoneVotes([bo], 2);
   await ana.createNote('Plan');
-  const search = async (query: string, command: string): Promise<void> => {
+  const search = async (query: string, command: RegExp): Promise<void> => {
     await ana.page.keyboard.press('ControlOrMeta+k');
     await ana.page.getByRole('combobox').fill(query);
     await ana.page.getByRole('option', { name: command }).click();
@@ -24,9 +24,9 @@ it("the Raft panel shows this laptop's state and log", story, async () => {
   await step('the panel is off by default, and the command palette finds both it and the live view', async () => {
     expect(await ana.get('raft-panel').count()).toBe(0);
     for (const query of ['live', 'raft']) {
-      await search(query, 'Laptops');
+      await search(query, /^Raft$/);
       await ana.get('live').waitFor();
-      await search('raft', 'Raft panel');
+      await search('raft', /Raft panel/);
       await ana.get('raft-panel').waitFor();
     }
   });
@@ -44,21 +44,27 @@ it("the Raft panel shows this laptop's state and log", story, async () => {
     await checkScreen(ana, 'raft-panel');
   });
 
-  await step('it stays open after a reload, and unsubscribes from the log when hidden', async () => {
+  await step('it stays open after a reload, and only subscribes to what it shows', async () => {
     await ana.reload();
     await ana.get('raft-entry').first().waitFor();
     await ana.page.evaluate(`{
       const post = MessagePort.prototype.postMessage;
       MessagePort.prototype.postMessage = function (message) {
-        if (message.method === 'subscribe') window.followsLog = message.params.topics.includes('log');
+        if (message.method === 'subscribe') window.topics = message.params.topics;
         post.call(this, message);
       };
       null;
     }`);
+    const followed = (): Promise<string> =>
+      ana.page.evaluate(`['log', 'trace'].filter((topic) => window.topics?.includes(topic) ?? true).join()`);
+    await ana.get('slow-motion').press('Space');
+    await expect.poll(followed).toBe('log');
+    await ana.get('slow-motion').press('Space');
+    await expect.poll(followed).toBe('log,trace');
     await ana.get('hide-raft-panel').press('Enter');
-    await expect.poll(() => ana.page.evaluate('window.followsLog')).toBe(false);
+    await expect.poll(followed).toBe('');
     await toggleInMenu();
-    await expect.poll(() => ana.page.evaluate('window.followsLog')).toBe(true);
+    await expect.poll(followed).toBe('log,trace');
   });
 
   await step('without a majority, the panel warns that the commit index is no longer advancing', async () => {
@@ -67,6 +73,7 @@ it("the Raft panel shows this laptop's state and log", story, async () => {
     // Keeps the majority lost even if the next steps outlast the disconnection.
     await bo.end('SIGKILL');
     await ana.get('raft-warning').waitFor();
+    await ana.page.locator('[data-testid=raft-panel][data-settled=true]').waitFor();
     const commitIndex = await ana.get('raft-commit-index').innerText();
     await ana.type('z');
     await ana.untilPersisted('qz');
@@ -80,9 +87,18 @@ it("the Raft panel shows this laptop's state and log", story, async () => {
     await ana.get('open-live-view').click();
     await ana.get('lab-sentence').waitFor();
     await expectToFit(ana, 'live view');
+    const ring = (await ana.page.locator('.pane.picture').boundingBox())!;
+    expect(ring.y).toBeLessThan(440 / 2);
     await ana.get('view-practice').click();
     await ana.get('share-lab').waitFor();
     await ana.get('lab-member').first().waitFor();
     await expectToFit(ana, 'practice');
+  });
+
+  await step('the panel opens the Raft page in Raft terms, without changing the setting', async () => {
+    expect(await ana.get('lab-words-raft').getAttribute('aria-pressed')).toBe('true');
+    await ana.get('view-raft').click();
+    await ana.get('to-laptops').click();
+    await ana.get('leave-button').filter({ hasText: 'Leave the group' }).waitFor();
   });
 });

@@ -181,7 +181,7 @@ describe('a user in a team', () => {
       await ana.get('history-button').click();
       await ana.get('history').waitFor();
       await expectToFit(ana, 'history');
-      for (const page of ['for-me', 'people', 'cluster', 'bin', 'settings']) {
+      for (const page of ['for-me', 'cluster', 'raft', 'bin', 'settings']) {
         await ana.get('show-sidebar').click();
         await ana.get(`nav-${page}`).click();
         await ana.get('sidebar').waitFor({ state: 'hidden' });

@@ -1,12 +1,16 @@
-/** Records the README's animation: three real apps keep editing after their leader is killed. A killed app's last frame is dimmed. */
+/**
+ * Records the README's animation: three real apps commit a keystroke in slow motion, and another after their leader is
+ * killed. A killed app's last frame is dimmed.
+ */
 import type { Desktop, DesktopApp } from '../support/desktop.ts';
 import { readPng, type Picture } from '../support/png.ts';
+import { stepThroughReplay } from '../support/slow-motion.ts';
 import { savePng } from './camera.ts';
 import { animatedPng, type AnimationFrame } from './palette-png.ts';
 
-const size = { width: 480, height: 480, gap: 8 };
+const size = { width: 480, height: 500, gap: 8 };
 const title = 'Field trip';
-const wordMs = 350;
+const stepMs = 1_100;
 const pauseMs = 1_800;
 
 export async function recordFailover(desktop: Desktop): Promise<void> {
@@ -17,32 +21,40 @@ export async function recordFailover(desktop: Desktop): Promise<void> {
   const running = (): DesktopApp[] => apps.filter((app) => app.isRunning);
 
   const capture = async (durationMs: number): Promise<void> => {
-    for (const app of running()) latest.set(app, await photograph(app));
+    for (const app of running()) latest.set(app, readPng(await app.page.screenshot({ animations: 'disabled' })));
     frames.push({ picture: sideBySide([...latest.values()]), durationMs });
+  };
+  const settle = async (durationMs: number): Promise<void> => {
+    for (const app of running()) await untilCurrent(app);
+    await capture(durationMs);
   };
   const write = async (author: DesktopApp, line: string): Promise<void> => {
     for (const word of line.split(/(?= )/)) {
       await author.insert(word);
       await author.untilSaved();
-      for (const app of running()) await app.untilText(await author.text());
-      await capture(wordMs);
     }
+    for (const app of running()) await app.untilText(await author.text());
+    await settle(pauseMs);
+  };
+  const typeSlowly = async (author: DesktopApp, character: string): Promise<void> => {
+    const pages = running().map(({ page }) => page);
+    await stepThroughReplay(pages, author.page, character, () => capture(stepMs));
+    await capture(pauseMs);
   };
 
-  await write(leader!, 'We leave at nine.');
-  await capture(pauseMs);
+  await write(leader!, 'We leave at nine');
+  await typeSlowly(leader!, '!');
   latest.set(leader!, dimmed(latest.get(leader!)!));
   await leader!.kill();
   await second!.get('raft-entry').filter({ hasText: '★' }).waitFor();
-  await capture(pauseMs);
-  await write(second!, '\nI have booked the boat.');
-  await write(third!, '\nI will bring lunch.');
-  await capture(pauseMs);
+  await settle(pauseMs);
+  await write(second!, '\nWho brings lunch');
+  await typeSlowly(second!, '?');
   await leader!.start();
   await leader!.resize(size.width, size.height);
   await leader!.untilText(await third!.text());
   await leader!.untilSaved();
-  await capture(2 * pauseMs);
+  await settle(2 * pauseMs);
   await savePng(animatedPng(frames), 'failover');
   for (const app of apps) await app.close();
 }
@@ -72,9 +84,9 @@ async function leaderFirst(apps: readonly DesktopApp[]): Promise<DesktopApp[]> {
   return [...apps.slice(index), ...apps.slice(0, index)];
 }
 
-async function photograph(app: DesktopApp): Promise<Picture> {
+/** Waits for the panel, which lags behind its member. */
+async function untilCurrent(app: DesktopApp): Promise<void> {
   const client = await app.connectToMember();
-  // The panel lags slightly behind its member.
   const lastEntry = async (): Promise<string> =>
     (await app.get('raft-entry').last().getByRole('img').getAttribute('aria-label')) ?? '';
   const isCurrent = async (): Promise<boolean> =>
@@ -82,7 +94,7 @@ async function photograph(app: DesktopApp): Promise<Picture> {
       await lastEntry(),
     );
   await app.until('the last entry is committed', isCurrent, lastEntry).finally(() => client.close());
-  return readPng(await app.page.screenshot({ animations: 'disabled' }));
+  await app.page.locator('[data-testid=raft-panel][data-settled=true]').waitFor();
 }
 
 function dimmed(picture: Picture): Picture {

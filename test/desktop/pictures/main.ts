@@ -158,7 +158,7 @@ async function showCrashOfLeader({ ana, bo, chen }: Team): Promise<void> {
   const write = async (words: string): Promise<void> => {
     for (const word of words.split(' ')) await appendText(chen, meeting.note, ` ${word}`);
   };
-  await ana.get('nav-cluster').click();
+  await ana.get('nav-raft').click();
   await ana.get('lab-sentence').filter({ hasText: 'Bo leads' }).waitFor();
   await write('Please sign for them');
   await bo.end('SIGKILL');
@@ -168,10 +168,13 @@ async function showCrashOfLeader({ ana, bo, chen }: Team): Promise<void> {
   await ana.untilHere(3, 3);
   await ana.get('lab-sentence').filter({ hasText: 'Everyone is up to date.' }).waitFor();
   await takePicture(ana, 'live');
-  await takeGuidePictures(ana, 'laptops', 250);
+  await ana.get('nav-cluster').click();
+  await ana.get('laptops').waitFor();
+  await takeGuidePictures(ana, 'laptops', 490);
 }
 
 async function showLesson({ ana }: Team): Promise<void> {
+  await ana.get('nav-raft').click();
   await ana.get('view-practice').click();
   await ana.get('lesson-leader-crash').click();
   for (let faster = 0; faster < 3; faster += 1) await ana.get('lab-faster').click();
@@ -183,7 +186,8 @@ async function showLesson({ ana }: Team): Promise<void> {
   }
   await ana.get('lab-sentence').scrollIntoViewIfNeeded();
   await takePicture(ana, 'practice');
-  await ana.get('view-cluster').click();
+  await ana.get('view-raft').click();
+  await ana.get('nav-cluster').click();
 }
 
 async function showInvite({ ana }: Team): Promise<void> {

@@ -122,12 +122,12 @@ describe('screens are accessible:', () => {
     });
 
     await step('the cluster, after a joint configuration', async () => {
-      await app.get('nav-cluster').click();
+      await app.get('nav-raft').click();
       await app.get('log-row').first().waitFor();
       await app.resize(1280, 800);
-      const person = (await app.get('member-card').last().boundingBox())!;
+      const member = (await app.get('role-row').first().boundingBox())!;
       const ring = (await app.page.locator('.pane.picture').boundingBox())!;
-      expect(person.y).toBeLessThan(ring.y);
+      expect(ring.y).toBeLessThan(member.y);
       expect(ring.y + ring.height).toBeLessThanOrEqual(800);
       await check('cluster');
     });
@@ -152,16 +152,19 @@ describe('screens are accessible:', () => {
       );
       // Fails until the leader knows that both members are connected.
       await transferLeadership(ana, idOf(ana));
-      await app.handOverTo(app.page.locator('[data-testid=member-card][data-self=true]'));
+      await app.handOverTo({ isSelf: true });
       await check('handed-over');
     });
 
     await step('the confirmations before the leader leaves or is removed', async () => {
+      await app.get('nav-cluster').click();
+      await check('laptops');
       await app.get('leave-button').click();
       await app.get('confirm-dialog').waitFor();
       await check('leave');
       await app.page.keyboard.press('Escape');
-      await app.handOverTo(app.page.locator('[data-testid=member-card][data-self=false]'));
+      await app.handOverTo({ isSelf: false });
+      await app.get('nav-cluster').click();
       await app.get('remove-member').click();
       await app.get('confirm-dialog').waitFor();
       await check('remove-leader');
@@ -236,7 +239,7 @@ describe('screens are accessible:', () => {
       await app.get('nav-cluster').click();
       await ana.until('both vote', ({ cluster }) => cluster?.members.filter(({ vote }) => vote).length === 2);
       await ana.end('SIGKILL');
-      await app.page.locator('[data-testid=member-card][data-self=true]:not([data-role=follower])').waitFor();
+      await app.get('laptops-safety').filter({ hasText: 'Too few laptops' }).waitFor();
       await check('small-no-majority');
       await app.get('leave-button').click();
       const confirm = app.get('confirm-button');

@@ -98,12 +98,11 @@ const click =
   async ({ app }: Scene): Promise<void> => {
     for (const testId of testIds) await app.get(testId).first().click();
   };
-/** Opens the Laptops page, and waits for the ring diagram, which renders after the list. */
 const onLaptops =
   (...testIds: readonly string[]) =>
   async (scene: Scene): Promise<void> => {
     await click('nav-cluster')(scene);
-    await scene.app.get('lab-picture-ring').waitFor();
+    await scene.app.get('laptops').waitFor();
     await click(...testIds)(scene);
   };
 const keys =

@@ -119,7 +119,7 @@ describe('a host who shares with browsers', () => {
     });
 
     await step('the lab has a QR code for the projector', async () => {
-      await app.get('nav-cluster').click();
+      await app.get('nav-raft').click();
       await app.get('view-practice').click();
       await app.get('share-lab').click();
       await app.get('make-share').click();

@@ -2,6 +2,7 @@ import { untrack } from 'svelte';
 import type { MemberStatus } from '../../../../src/api/contract.ts';
 import type { Arrival } from '../../../../src/api/shell/shell.ts';
 import { failureCode } from '../../../client/failure.ts';
+import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import { createUntitledNote } from '../../../state/new-notes.ts';
 
@@ -57,6 +58,8 @@ async function arrive(app: AppState, arrival: Arrival, { phase }: MemberStatus):
       return;
     case 'kept':
       return app.copies.show(app.copies.lines[0]?.copy ?? null);
+    case 'left':
+      return app.toast.show(i18n.messages.groups.left(arrival.groupName));
     case 'note': {
       const [from, to] = arrival.place;
       return app.openNote(arrival.note, from === undefined || to === undefined ? undefined : [from, to]);

@@ -6,7 +6,7 @@ import { createNote, createUntitledNote } from '../../../state/new-notes.ts';
 import { isApplicable, command, type CommandView } from '../../commands/commands.ts';
 import { matchesWordPrefixes, isName } from './command-words.ts';
 
-const aboutOtherLaptops: readonly AppCommandId[] = ['people', 'laptops', 'network'];
+const aboutOtherLaptops: readonly AppCommandId[] = ['laptops', 'raft', 'network'];
 
 /** Returns the commands for a query: those that it names, then a new note with this title, then similar ones. */
 export function commandsFor(app: AppState, query: string): readonly CommandView[] {

@@ -22,7 +22,7 @@
   const app = useApp();
   const t = $derived(i18n.messages);
   const search = $derived(command(app, 'search'));
-  const people = $derived(command(app, 'people'));
+  const laptops = $derived(command(app, 'laptops'));
   const current = (screen: Screen): 'page' | undefined => (app.screen === screen ? 'page' : undefined);
   const forMe = $derived(command(app, 'for-me'));
   const hasColumns = $derived(app.sidebar.isWide && (app.tags.tree?.tags.length ?? 0) > 0);
@@ -51,10 +51,10 @@
     <button
       type="button"
       class="group"
-      title={app.groups.isPrivate ? t.groups.onlyHere : people.label}
-      aria-current={current('people')}
+      title={app.groups.isPrivate ? t.groups.onlyHere : laptops.label}
+      aria-current={current('laptops')}
       data-testid="nav-people"
-      onclick={people.run}
+      onclick={laptops.run}
     >
       {#if app.groups.isPrivate}
         <strong>{t.groups.private}</strong>
@@ -97,6 +97,7 @@
     <RunningShares />
     {#if cluster !== null}<GroupState {cluster} />{/if}
     <div>
+      {#if !app.groups.isPrivate}<CommandButton id="raft" aria-current={current('raft')} data-testid="nav-raft" />{/if}
       <CommandButton id="bin" aria-current={current('bin')} data-testid="nav-bin" />
       <CommandButton id="scheme" data-testid="scheme-button" />
       <CommandButton id="settings" aria-current={current('settings')} data-testid="nav-settings" />

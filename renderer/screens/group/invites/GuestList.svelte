@@ -4,6 +4,7 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { guestsOf } from '../../../state/group/guests.ts';
+  import { distinctNames } from '../../../ui/people/distinct-names.ts';
   import Face from '../../../ui/people/Face.svelte';
 
   let { invites }: { invites: readonly InviteLine[] } = $props();
@@ -12,6 +13,7 @@
   const people = $derived(new Map(app.member.people.map((person) => [person.member, person])));
   /** The latest first, so that the host sees each arrival without scrolling. */
   const guests = $derived([...guestsOf(invites)].reverse());
+  const names = $derived(distinctNames([...app.member.laptops, ...guests]));
 </script>
 
 <!-- The list scrolls, so it must be focusable. -->
@@ -21,7 +23,7 @@
     {@const { color = 0, offline = false, initials } = people.get(member) ?? {}}
     <li title={i18n.isTechnical ? `${name} · ${fingerprint}` : name}>
       <Face {name} {color} {initials} {offline} size={22} />
-      <span class="one-line" dir="auto">{name}</span>
+      <span class:one-line={names.get(member) === name} dir="auto">{names.get(member)}</span>
       {#if offline}<span class="visually-hidden">{t.people.away}</span>{/if}
     </li>
   {/each}

@@ -3,6 +3,7 @@
   import { isLocalObserver } from '../../../client/quorum.ts';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
+  import { moveOnAfterLeaving } from '../../../state/after-leaving.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
 
@@ -19,11 +20,10 @@
     const timeoutMs = cluster.lostMajority === null ? 10_000 : 500;
     // An observer needs no majority, and a call that specifies `force` is sent even without one.
     const params = force || isLocalObserver(cluster) ? { force, timeoutMs } : { timeoutMs };
+    const { name } = cluster;
     await leaving.run(async () => {
-      const { keptIn } = await app.connection.call('leave', params);
-      app.notices.add({ type: 'left', keptIn });
-      app.panes.closeAll();
-      app.show('notes');
+      await app.connection.call('leave', params);
+      moveOnAfterLeaving(app, name);
       onclose();
     });
   }

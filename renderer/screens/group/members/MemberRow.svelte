@@ -1,197 +1,112 @@
-<!-- A member's name, role, replication progress and actions. -->
+<!-- A laptop on the Laptops page: where its user is, what needs attention, and a button to remove it. -->
 <script lang="ts">
-  import type { ClusterStatus, MemberLine } from '../../../../src/api/contract.ts';
+  import type { ClusterStatus, MemberLine, NewcomerLine } from '../../../../src/api/contract.ts';
   import Face from '../../../ui/people/Face.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { mayLead, isLocalObserver } from '../../../client/quorum.ts';
+  import { isLocalObserver } from '../../../client/quorum.ts';
 
   interface Props {
     cluster: ClusterStatus;
-    member: MemberLine;
-    /** Whether a leadership transfer is in progress. Only one can run at a time. */
-    handingOver: boolean;
-    onhandover: () => void;
-    onremove: () => void;
+    laptop: NewcomerLine;
+    onremove: (member: MemberLine) => void;
   }
-  let { cluster, member, handingOver, onhandover, onremove }: Props = $props();
+  let { cluster, laptop, onremove }: Props = $props();
 
   const app = useApp();
   const t = $derived(i18n.messages);
-  const name = $derived(app.member.nameOf(member.member));
+  /** Undefined for a laptop that joined while this one was away, until the log has caught up. */
+  const member = $derived(cluster.members.find((each) => each.member === laptop.member));
+  const isSelf = $derived(member?.self === true);
+  const name = $derived(app.member.distinctNameOf(laptop.member));
   const ownVersion = $derived(app.member.status?.self.appVersion ?? '');
-  const vote = $derived.by(() => {
-    const { demotedFor, connected } = member;
-    if (member.observer) return connected ? t.observers.role : t.observers.roleAway;
-    if (member.vote) return connected ? t.cluster.vote : t.attendance.stillCounts;
-    if (demotedFor === 'resting') return connected ? t.attendance.closing : t.attendance.closed;
-    if (demotedFor === 'silent') return connected ? t.attendance.returning : t.attendance.unheard;
-    return connected ? t.cluster.noVote : `${t.cluster.noVote}, ${t.cluster.notConnected}`;
-  });
-  const since = $derived(member.awaySinceMs === null ? null : i18n.time(member.awaySinceMs));
-  const match = $derived.by(() => {
-    if (member.self) return cluster.lastIndex;
-    // A new leader resets every matchIndex to 0, and only updates it for members that respond.
-    return member.matchIndex === 0 && !member.connected ? null : member.matchIndex;
-  });
-  const transfer = $derived(
-    cluster.snapshotTransfers.find(({ direction, member: peer }) =>
-      member.self ? direction === 'receiving' : direction === 'sending' && peer === member.member,
-    ),
-  );
-  const percent = $derived(
-    transfer === undefined ? 0 : Math.floor((100 * transfer.writtenBytes) / Math.max(1, transfer.totalBytes)),
-  );
-  const share = $derived.by(() => {
-    if (transfer !== undefined) return percent / 100;
-    return match === null || cluster.lastIndex === 0 ? 0 : Math.min(1, match / cluster.lastIndex);
-  });
-  const progress = $derived.by(() => {
-    if (transfer?.direction === 'sending') return t.cluster.sendingSnapshot(percent);
-    if (transfer?.direction === 'receiving') return t.cluster.receivingSnapshot(percent);
-    return match === null ? t.cluster.matchUnknown : t.cluster.match(match, cluster.lastIndex);
+  const whereabouts = $derived.by(() => {
+    if (isSelf) return t.people.you;
+    if (!laptop.connected) return t.people.away;
+    const line = app.projector.isOn ? null : app.notes.find(app.presence.noteOf(laptop.member) ?? '');
+    return line === null ? t.people.here : t.people.inNote(line.title || t.notes.untitled);
   });
 </script>
 
-<li data-testid="member-card" data-member={member.member} data-role={member.role} data-self={member.self}>
+<li data-testid="member-card" data-member={laptop.member} data-self={isSelf}>
   <Face
-    {name}
-    color={member.color ?? 0}
-    initials={app.member.initialsOf(member.member)}
-    size={30}
-    offline={!member.self && !member.connected}
+    name={laptop.name}
+    color={laptop.color ?? 0}
+    initials={app.member.initialsOf(laptop.member)}
+    size={34}
+    offline={!isSelf && !laptop.connected}
   />
   <div class="who">
-    <b>{name}</b>
-    {#if member.self}<small>{t.cluster.self}</small>{/if}
+    <b dir="auto">{name}</b>
     <p>
-      {#if i18n.isTechnical}<code class="fingerprint">{member.fingerprint}</code>{/if}
-      {#if member.role === 'leader'}<span class="leader">{t.lab.role.leader}</span>{/if}
-      <span data-testid="member-vote">{vote}</span>
-      {#if member.through !== undefined}
-        <span data-testid="member-through">{t.attendance.through(app.member.nameOf(member.through))}</span>
-      {/if}
-      {#if since !== null}<span data-testid="member-since">{t.attendance.since(since)}</span>{/if}
-      {#if member.foreign !== 'newer' && cluster.featureLevel.heldBackBy.some((each) => each.member === member.member)}
-        <span class="warn" data-testid="member-outdated">{t.update.needed}</span>
-      {:else if member.foreign !== null}
-        <span class="warn" data-testid="member-foreign">{t.network.peers.foreign[member.foreign]}</span>
-      {:else if member.appVersion !== null && member.appVersion !== ownVersion}
-        <span class="warn" data-testid="member-version"
-          >{t.network.peers.versionDiffers(member.appVersion, ownVersion)}</span
-        >
-      {/if}
-      {#if member.differs}<span class="warn" data-testid="member-differs">{t.cluster.differs}</span>{/if}
-      {#if member.disk === 'full'}<span class="warn" data-testid="member-disk">{t.cluster.diskFull}</span>
-      {:else if member.disk === 'low'}<span data-testid="member-disk">{t.cluster.diskLow}</span>{/if}
+      <span class="one-line" data-testid="member-whereabouts">{whereabouts}</span>
+      {#if member !== undefined}{@render details(member)}{/if}
     </p>
   </div>
-  <div class="progress">
-    <div
-      class="track"
-      role="progressbar"
-      aria-label={transfer === undefined ? t.cluster.matchOf(name) : t.cluster.snapshotOf(name)}
-      aria-valuemin="0"
-      aria-valuemax={transfer === undefined ? cluster.lastIndex : 100}
-      aria-valuenow={transfer === undefined ? (match ?? 0) : percent}
+  {#if member !== undefined && !isSelf && !isLocalObserver(cluster)}
+    <button
+      type="button"
+      class="button quiet"
+      aria-label={t.cluster.removeNamed(name)}
+      data-testid="remove-member"
+      onclick={() => onremove(member)}
     >
-      <div class="bar" style:width={`${share * 100}%`}></div>
-    </div>
-    {progress}
-  </div>
-  <div class="actions">
-    {#if mayLead(member, cluster)}
-      <button
-        type="button"
-        class="button quiet"
-        aria-label={member.self ? t.cluster.takeOver : t.cluster.handOverNamed(name)}
-        title={t.cluster.handOverHint}
-        disabled={handingOver}
-        data-testid="hand-over"
-        onclick={onhandover}
-      >
-        {member.self ? t.cluster.takeOver : t.cluster.handOver}
-      </button>
-    {/if}
-    {#if !member.self && !isLocalObserver(cluster)}
-      <button
-        type="button"
-        class="button quiet"
-        aria-label={t.cluster.removeNamed(name)}
-        data-testid="remove-member"
-        onclick={onremove}
-      >
-        {t.cluster.remove}
-      </button>
-    {/if}
-  </div>
+      {t.cluster.remove}
+    </button>
+  {/if}
 </li>
+
+{#snippet details(member: MemberLine)}
+  {#if member.awaySinceMs !== null}
+    <span data-testid="member-since">{t.attendance.since(i18n.time(member.awaySinceMs))}</span>
+  {/if}
+  {#if member.guest}<span>{t.people.guest}</span>{/if}
+  {#if member.through !== undefined}
+    <span data-testid="member-through">{t.attendance.through(app.member.distinctNameOf(member.through))}</span>
+  {/if}
+  {#if member.foreign !== 'newer' && cluster.featureLevel.heldBackBy.some((each) => each.member === member.member)}
+    <span class="warn" data-testid="member-outdated">{t.update.needed}</span>
+  {:else if member.foreign !== null}
+    <span class="warn" data-testid="member-foreign">{t.network.peers.foreign[member.foreign]}</span>
+  {:else if member.appVersion !== null && member.appVersion !== ownVersion}
+    <span class="warn" data-testid="member-version"
+      >{t.network.peers.versionDiffers(member.appVersion, ownVersion)}</span
+    >
+  {/if}
+  {#if member.differs}<span class="warn" data-testid="member-differs">{t.cluster.differs}</span>{/if}
+  {#if member.disk === 'full'}<span class="warn" data-testid="member-disk">{t.cluster.diskFull}</span>
+  {:else if member.disk === 'low'}<span data-testid="member-disk">{t.cluster.diskLow}</span>{/if}
+  {#if i18n.isTechnical && !name.includes(member.fingerprint)}<code class="fingerprint">{member.fingerprint}</code>{/if}
+{/snippet}
 
 <style>
   li {
-    display: grid;
-    grid-template-columns: auto minmax(0, 1fr) 160px 244px;
+    display: flex;
     align-items: center;
     gap: 12px;
-    padding: 3px 0;
+    padding: 8px 0;
     border-top: 1px solid var(--hair);
   }
   .who {
-    display: flex;
-    flex-wrap: wrap;
-    align-items: baseline;
-    column-gap: 10px;
+    flex: 1;
+    min-width: 0;
     overflow-wrap: anywhere;
   }
   b {
     font-weight: 600;
   }
-  small,
-  p,
-  .progress {
-    color: var(--ink-3);
-    font-size: 12px;
-    font-variant-numeric: tabular-nums;
-  }
   p {
     display: flex;
     flex-wrap: wrap;
     gap: 2px 10px;
-  }
-  .leader {
-    color: var(--leader);
+    color: var(--ink-3);
+    font-size: 12px;
   }
   .warn {
     color: var(--warn);
     font-weight: 500;
   }
-  .actions {
-    display: flex;
-    justify-content: flex-end;
-  }
-  .track {
-    height: 4px;
-    margin: 5px 0 4px;
-    border-radius: 2px;
-    background: var(--paper-3);
-    overflow: hidden;
-  }
-  .bar {
-    height: 100%;
-    background: var(--accent);
-  }
-  @container (max-width: 619px) {
-    li {
-      grid-template-columns: auto minmax(0, 1fr);
-      row-gap: 2px;
-      padding-block: 9px;
-    }
-    li > :global(:nth-child(n + 3)) {
-      grid-column: 2;
-    }
-    .actions {
-      flex-wrap: wrap;
-      justify-content: flex-start;
-    }
+  button {
+    flex: none;
   }
 </style>

@@ -12,7 +12,7 @@
   const t = $derived(i18n.messages.cluster);
   const counts = (member: string): boolean => cluster.members.some((line) => line.member === member && !line.observer);
   const members = $derived((app.member.status?.unseen ?? []).map(({ member }) => member).filter(counts));
-  const names = $derived(members.map((member) => app.member.nameOf(member)));
+  const names = $derived(members.map((member) => app.member.distinctNameOf(member)));
   let isAsked = $state(false);
 </script>
 

@@ -2,6 +2,8 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { distinctNames } from '../../../ui/people/distinct-names.ts';
   import { byName } from '../../../ui/people/person.ts';
 
   interface Props {
@@ -17,16 +19,19 @@
     action?: Snippet<[laptop: { readonly member: string; readonly name: string }]>;
   }
   let { label, laptops, testId, action }: Props = $props();
+  const app = useApp();
+  const names = $derived(distinctNames([...app.member.laptops, ...laptops]));
   const isLong = $derived(laptops.length > 6);
 </script>
 
 <!-- A long list scrolls to keep the buttons below it visible, and must then be focusable. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <ul class="pane" class:long={isLong} tabindex={isLong ? 0 : undefined} aria-label={label}>
-  {#each isLong ? [...laptops].sort(byName) : laptops as { member, name, fingerprint, text } (member)}
+  {#each isLong ? [...laptops].sort(byName) : laptops as { member, fingerprint, text } (member)}
+    {@const name = names.get(member) ?? fingerprint}
     <li data-testid={testId}>
-      <b>{name === '' ? fingerprint : name}</b>
-      {#if i18n.isTechnical}<code class="fingerprint">{fingerprint}</code>{/if}
+      <b>{name}</b>
+      {#if i18n.isTechnical && !name.includes(fingerprint)}<code class="fingerprint">{fingerprint}</code>{/if}
       <span>{text}</span>
       {@render action?.({ member, name })}
     </li>

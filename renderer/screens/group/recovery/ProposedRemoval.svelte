@@ -10,7 +10,8 @@
   const app = useApp();
   const t = $derived(i18n.messages);
   const words = $derived(t.recovery.proposedRemoval);
-  const { member, name, by } = $derived(removal);
+  const { member, by } = $derived(removal);
+  const name = $derived(app.member.distinctNameOf(member));
   const deciding = new Action();
 </script>
 

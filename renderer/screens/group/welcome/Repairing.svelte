@@ -4,6 +4,7 @@
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import Details from '../../../ui/Details.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
+  import { moveOnAfterLeaving } from '../../../state/after-leaving.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Receiving from '../recovery/Receiving.svelte';
@@ -22,9 +23,10 @@
   let isAsked = $state(false);
 
   async function leave(): Promise<void> {
+    const { clusterName } = phase;
     await leaving.run(async () => {
-      const { keptIn } = await app.connection.call('leave', { force: true, timeoutMs: 5_000 });
-      app.notices.add({ type: 'left', keptIn });
+      await app.connection.call('leave', { force: true, timeoutMs: 5_000 });
+      moveOnAfterLeaving(app, clusterName);
       isAsked = false;
     });
   }

@@ -21,7 +21,7 @@ const maxBars = 40;
 /** A leader without a majority steps down before this many appends are pending. */
 const maxWaiting = 1_000;
 /** A large group reports the last commands before a pause together with their commit, so the gap is not a real latency. */
-const togetherMs = 0.02;
+export const togetherMs = 0.02;
 
 /** Computes the charts' data from all members' events. */
 export class Measurements {

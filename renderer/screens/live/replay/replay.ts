@@ -1,5 +1,6 @@
 import type { LabTimeline } from '../../../../src/simulation/lab/view/view.ts';
 import { initialState, stateAfter, type ClusterState, type RecordedLine } from './cluster-state.ts';
+import { CommitTimeline } from './commit-timeline.ts';
 import { countUntil } from './search.ts';
 import { MessageTimeline } from './message-timeline.ts';
 import { Measurements } from './measurements.ts';
@@ -16,6 +17,7 @@ export class Replay {
   readonly lines: RecordedLine[] = [];
   readonly story: EventTimeline;
   readonly flights = new MessageTimeline();
+  readonly commits = new CommitTimeline();
   readonly measurements = new Measurements();
   readonly #checkpoints: ClusterState[];
   #last: ClusterState;
@@ -50,6 +52,7 @@ export class Replay {
     if (this.lines.push(line) % checkpointLines === 0) this.#checkpoints.push(this.#last);
     this.story.add(line, before, this.#last);
     this.flights.add(line, before);
+    this.commits.add(line, before);
     this.measurements.add(line, before);
   }
 

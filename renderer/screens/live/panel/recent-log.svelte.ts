@@ -1,5 +1,5 @@
-import type { Events, LogLine } from '../../../src/api/contract.ts';
-import type { AppState } from '../../state/app-state.svelte.ts';
+import type { Events, LogLine } from '../../../../src/api/contract.ts';
+import type { AppState } from '../../../state/app-state.svelte.ts';
 
 /** Lets the editor paint a keystroke before its entry is drawn, and limits redraws while someone types. */
 const displayDelayMs = 150;
@@ -23,11 +23,6 @@ export class RecentLog {
 
   get newestFirst(): readonly LogLine[] {
     return this.#shown;
-  }
-
-  /** The index of the last committed entry in `newestFirst`, or null if there is none. */
-  get commitIndex(): number | null {
-    return this.#shown.find(({ committed }) => committed)?.index ?? null;
   }
 
   #showLater(entries: readonly LogLine[]): void {

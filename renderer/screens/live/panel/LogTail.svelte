@@ -1,26 +1,19 @@
 <!-- The last entries of this laptop's log, as many as fit. -->
 <script lang="ts">
-  import type { LogLine } from '../../../src/api/contract.ts';
-  import { i18n } from '../../i18n/i18n.svelte.ts';
-  import Entry from '../../lab/logs/Entry.svelte';
-  import { insertedText, logTooltip } from '../group/log-sentence.ts';
-  import type { RecentLog } from './recent-log.svelte.ts';
+  import type { LogLine } from '../../../../src/api/contract.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import Entry from '../../../lab/logs/Entry.svelte';
+  import { logTooltip } from '../../group/log-sentence.ts';
+  import { entryLabel } from './entry-label.ts';
+  import { commitIndexOf } from './slow-motion.ts';
 
-  const cell = { width: 44, height: 34, gap: 5 };
+  const cell = { width: 58, height: 34, gap: 5 };
 
-  let { log }: { log: RecentLog } = $props();
+  let { newestFirst }: { newestFirst: readonly LogLine[] } = $props();
   const t = $derived(i18n.messages);
   let width = $state(0);
-  const shown = $derived(log.newestFirst.slice(0, Math.floor(width / (cell.width + cell.gap))).reverse());
-
-  function wordOf({ what }: LogLine): string {
-    if (what.type === 'no-op') return '★';
-    if (what.type === 'merge-note') return t.live.panel.merge;
-    if (what.type !== 'edit-note') return '';
-    const inserted = insertedText(what);
-    if (inserted === '') return what.deletedLength > 0 ? `−${what.deletedLength}` : '';
-    return inserted.trim() || (inserted.includes('\n') ? '⏎' : '␣');
-  }
+  const commitIndex = $derived(commitIndexOf(newestFirst));
+  const shown = $derived(newestFirst.slice(0, Math.floor(width / (cell.width + cell.gap))).reverse());
 </script>
 
 <ol aria-label={t.live.panel.log} style:gap="{cell.gap}px" bind:clientWidth={width}>
@@ -31,7 +24,7 @@
       <svg role="img" aria-label={title} width={cell.width} height={cell.height + 15}>
         <Entry
           entry={{ term, kind: what.type === 'configuration' || what.type === 'no-op' ? what.type : 'command' }}
-          word={wordOf(line)}
+          word={entryLabel(t.live.panel, what)}
           {title}
           isCommitted={committed}
           isOnDisk
@@ -41,7 +34,7 @@
           height={cell.height}
         />
         <text x={cell.width / 2} y={cell.height + 13}>{index}</text>
-        {#if index === log.commitIndex}<path d="M{cell.width + cell.gap / 2} -1v{cell.height + 2}" />{/if}
+        {#if index === commitIndex}<path d="M{cell.width + cell.gap / 2} -1v{cell.height + 2}" />{/if}
       </svg>
     </li>
   {/each}

@@ -1,28 +1,40 @@
 <!-- This laptop's Raft state, shown under the note. It uses Raft's terms in both vocabularies. -->
 <script lang="ts">
-  import type { ClusterStatus, MemberStatus } from '../../../src/api/contract.ts';
-  import { i18n } from '../../i18n/i18n.svelte.ts';
-  import { useApp } from '../../state/app-state.svelte.ts';
-  import Icon from '../../ui/Icon.svelte';
-  import { command } from '../commands/commands.ts';
+  import type { ClusterStatus, MemberStatus } from '../../../../src/api/contract.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import Icon from '../../../ui/Icon.svelte';
+  import { command } from '../../commands/commands.ts';
+  import UnplugButton from '../UnplugButton.svelte';
+  import CommitReplay from './CommitReplay.svelte';
   import LogTail from './LogTail.svelte';
-  import { RecentLog } from './recent-log.svelte.ts';
-  import UnplugButton from './UnplugButton.svelte';
+  import { SlowLog } from './slow-log.svelte.ts';
+  import { commitIndexOf } from './slow-motion.ts';
 
   let { status, cluster }: { status: MemberStatus; cluster: ClusterStatus } = $props();
   const app = useApp();
   const t = $derived(i18n.messages.live.panel);
   const { role, term, leader, lostMajority } = $derived(cluster);
-  const log = new RecentLog(app);
-  const commitIndex = $derived(log.commitIndex ?? cluster.commitIndex);
+  const isSlow = $derived(app.settings.current?.slowMotion === true);
+  let visibility = $state(document.visibilityState);
+  const log = new SlowLog(app, () => isSlow && visibility === 'visible');
+  const { newestFirst, replayed } = $derived(log.frame);
+  const commitIndex = $derived(commitIndexOf(newestFirst) ?? cluster.commitIndex);
   const hide = $derived(command(app, 'raft-panel'));
   const warning = $derived.by(() => {
     if (!app.member.connected) return t.outdated;
-    return lostMajority === null ? '' : t.noMajority(commitIndex);
+    return lostMajority === null ? '' : t.noMajority(cluster.commitIndex);
   });
+
+  async function openRaftPage(): Promise<void> {
+    await app.settings.borrowRaftTerms();
+    app.show('raft');
+  }
 </script>
 
-<section aria-label={t.title} data-testid="raft-panel">
+<svelte:document bind:visibilityState={visibility} />
+
+<section aria-label={t.title} data-testid="raft-panel" data-settled={log.isSettled}>
   <div class="state">
     <strong class="one-line" dir="auto">{status.self.name}</strong>
     <span class="role" data-role={role} data-testid="raft-role">{t.roles[role]}</span>
@@ -33,18 +45,19 @@
       <dd data-testid="raft-commit-index">{commitIndex}</dd>
       <dt>{t.roles.leader}</dt>
       <dd class="one-line" dir="auto" data-testid="raft-leader">
-        {leader === null ? t.noLeader : app.member.nameOf(leader)}
+        {leader === null ? t.noLeader : app.member.distinctNameOf(leader)}
       </dd>
     </dl>
   </div>
-  <LogTail {log} />
+  <LogTail {newestFirst} />
+  <CommitReplay isOn={isSlow} {replayed} />
   <div role="status">
     {#if warning !== ''}<p data-testid="raft-warning">{warning}</p>{/if}
   </div>
   <div class="actions">
     {#if !app.groups.isPrivate}
       <UnplugButton />
-      <button type="button" class="button quiet" data-testid="open-live-view" onclick={() => app.show('cluster')}>
+      <button type="button" class="button quiet" data-testid="open-live-view" onclick={() => void openRaftPage()}>
         <Icon name="cluster" />{t.liveView}
       </button>
     {/if}

@@ -17,7 +17,7 @@
   // With an even number of voters, one can still give up its vote gracefully.
   const keepsVotes = $derived(cluster.votes !== 'shrink' && voters % 2 === 1);
   const lone = $derived(soleVoter(cluster.members));
-  const away = $derived(offlineMembers(cluster.members, (member) => app.member.nameOf(member)));
+  const away = $derived(offlineMembers(cluster.members, (member) => app.member.distinctNameOf(member)));
   const blocker = $derived(writeBlockerOf(cluster));
 </script>
 
@@ -25,9 +25,9 @@
   {#if host?.self}
     {t.observers.decidesHere}
   {:else if host?.connected}
-    {t.observers.decidesThere(app.member.nameOf(host.member))}
+    {t.observers.decidesThere(app.member.distinctNameOf(host.member))}
   {:else if host !== undefined}
-    <span class="warn">{t.observers.waitsFor(app.member.nameOf(host.member))}</span>
+    <span class="warn">{t.observers.waitsFor(app.member.distinctNameOf(host.member))}</span>
   {:else if lone === null}
     {t.cluster.standing(voters, fullMembers.length - voters, spareVoters(cluster.members), keepsVotes)}
     <span class:warn={blocker !== null}>{blocker === null ? t.cluster.writable : t.cluster.notWritable[blocker]}</span>
@@ -36,8 +36,8 @@
   {:else}
     <span class="warn"
       >{lone.connected
-        ? t.attendance.decidesThere(app.member.nameOf(lone.member))
-        : t.attendance.waitsFor(app.member.nameOf(lone.member))}</span
+        ? t.attendance.decidesThere(app.member.distinctNameOf(lone.member))
+        : t.attendance.waitsFor(app.member.distinctNameOf(lone.member))}</span
     >
   {/if}
 </p>
