@@ -163,7 +163,7 @@ async function measureBesideYjs(rounds: number): Promise<BenchResults> {
   }
 }
 
-/** Compares the latency to the other window with the Raft panel open in both, and closed in both. Measures only this version. */
+/** Compares the latency to the other window with the Raft panel replaying commits in both, and closed in both. Measures only this version. */
 async function measureWithRaftPanel(rounds: number): Promise<BenchResults> {
   const desktop = new Desktop();
   try {
@@ -172,7 +172,9 @@ async function measureWithRaftPanel(rounds: number): Promise<BenchResults> {
     const [openMs = [], closedMs = []] = await measureInterleaved([true, false], rounds, async (showRaftPanel) => {
       for (const app of [pair.ana, pair.bo]) {
         await app.page.evaluate(`window.raftpad.setSettings(${JSON.stringify({ showRaftPanel })})`);
-        await app.get('raft-panel').waitFor({ state: showRaftPanel ? 'visible' : 'detached' });
+        // Slow motion is on by default, and its cost only begins once the trace is arriving.
+        const panel = showRaftPanel ? app.page.locator('[data-settled=true]') : app.get('raft-panel');
+        await panel.waitFor({ state: showRaftPanel ? 'visible' : 'detached' });
       }
       return await measureOtherWindow(pair);
     });
