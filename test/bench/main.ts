@@ -17,6 +17,7 @@ import { benchCli } from './command.ts';
 import { benchCommit, commitParts } from './commit.ts';
 import { compare } from './compare/compare.ts';
 import { benchFailover } from './failover.ts';
+import { benchFeatures, featureParts } from './features/features.ts';
 import { formatTable } from './bench-results.ts';
 import { benchGroups } from './groups/groups.ts';
 import { benchIdle } from './idle.ts';
@@ -62,6 +63,7 @@ const benches: Readonly<Record<string, (options: BenchOptions) => Promise<Report
   organize: benchOrganize,
   notebook: benchNotebook,
   aged: benchAged,
+  features: benchFeatures,
   snapshot: benchSnapshot,
   trace,
 };
@@ -87,6 +89,7 @@ const usage = `Usage: npm run bench -- NAME [FILE] [--json] [--against etcd|VERS
 NAME is one of: ${Object.keys(benches).join(', ')}.
 VERSION is a release such as 0.4, a commit, or a folder with another version of Raftpad, built. The benchmark compare needs it.
 MS is added to each sync of all programs.
+--rounds and --seconds set the number and duration of the measurements, and --json prints the figures as JSON.
 FILE is an editing trace, for the benchmark trace, or a folder in which the benchmark aged keeps its notebooks.
 The benchmark commit also takes [--members 3,5] [--parts ${commitParts.join(',')}].
 The benchmark class also takes [--members 10,20,40] [--wifi-members 5] [--parts ${classParts.join(',')}].
@@ -95,6 +98,10 @@ The benchmark groups also takes [--parts crowd] [--members 40].
 The benchmark keystroke also takes [--parts ${keystrokeParts.join(',')}].
 The benchmark soak also takes [--parts ${soakParts.join(',')}] [--edits 500000] [--keys 100000] [--changes 1000] [--notes 200].
 The benchmark aged also takes [--parts ${agedParts.join(',')}] [--notes 5000].
+The benchmark features takes no --against, but also takes:
+  --parts A,B  runs only these features. The start of a name, such as merge, selects all that share it. The features are
+               ${featureParts.join(', ')}.
+  --seed N     repeats the inputs of the run that printed this seed. By default, each run has a new one.
 The benchmark visitors also takes [--members 30], the number of visitors.
 The benchmarks organize and notebook also take [--notes 5000].`;
 
@@ -105,6 +112,7 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
     json: { type: 'boolean', default: false },
+    help: { type: 'boolean', default: false },
     against: { type: 'string' },
     rounds: { type: 'string' },
     seconds: { type: 'string' },
@@ -116,8 +124,13 @@ const { values, positionals } = parseArgs({
     edits: { type: 'string' },
     keys: { type: 'string' },
     changes: { type: 'string' },
+    seed: { type: 'string' },
   },
 });
+if (values.help) {
+  console.log(usage);
+  process.exit(0);
+}
 const [name = '', file = null] = positionals;
 const bench = benches[name];
 if (bench === undefined || (name === 'compare' && values.against === undefined)) {
@@ -138,6 +151,7 @@ const options = {
   edits: numberOf(values.edits),
   keys: numberOf(values.keys),
   changes: numberOf(values.changes),
+  seed: numberOf(values.seed),
 };
 
 await runScript(async () => {
@@ -151,6 +165,8 @@ await runScript(async () => {
 async function prepareAndRun(): Promise<number> {
   if (options.syncMs !== null && options.against !== null && !takingTurns.includes(name))
     throw new ScriptError(`The benchmark ${name} takes either --sync-ms or --against.`);
+  if (name === 'features' && options.against !== null)
+    throw new ScriptError('The benchmark features takes no --against.');
   const build = [join(import.meta.dirname, '../../build/build.ts'), '--if-needed', '--command'];
   // Only the result goes to stdout.
   const built = await run(process.execPath, build, { stdio: ['ignore', 2, 2] });

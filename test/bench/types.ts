@@ -24,6 +24,8 @@ export interface BenchOptions {
   readonly edits: number | null;
   readonly keys: number | null;
   readonly changes: number | null;
+  /** For `features`: the seed of the generated inputs, or null for a new one. */
+  readonly seed: number | null;
 }
 
 export interface Report {

@@ -3,10 +3,20 @@ import type { CDPSession } from 'playwright-core';
 
 /** Returns the CPU time of all threads of a process, in seconds. Linux counts it in hundredths. */
 export function cpuSeconds(pid: number): number {
+  const fields = statFields(pid);
+  return (Number(fields[11]) + Number(fields[12])) / 100;
+}
+
+/** Returns the CPU time of this process's children that have exited, in seconds. */
+export function childrenCpuSeconds(): number {
+  const fields = statFields(process.pid);
+  return (Number(fields[13]) + Number(fields[14])) / 100;
+}
+
+function statFields(pid: number): string[] {
   const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
   // The program name in parentheses may contain spaces.
-  const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  return (Number(fields[11]) + Number(fields[12])) / 100;
+  return stat.slice(stat.lastIndexOf(')') + 2).split(' ');
 }
 
 /** Returns the resident memory of a process in megabytes (10^6 bytes). */

@@ -60,7 +60,7 @@ export class AgedGroup {
     const chen = await this.#start('Chen');
     const bytesBefore = loopbackBytes();
     const starting = this.#start('Ana');
-    const blockMs = await longestBlockMs(chen, async () => {
+    const blockMs = await longestBlockMs([chen], async () => {
       await starting;
       await chen.call('notes.read', { note: handbook, linearizable: true, timeoutMs });
     });
@@ -122,7 +122,7 @@ export class AgedGroup {
       await work();
       figures[`${name}.cpuMs`] = mainThreadTimes(ana).cpuMs - beforeMs;
     };
-    figures['sidebar.longestBlockMs'] = await longestBlockMs(ana, async () => {
+    figures['sidebar.longestBlockMs'] = await longestBlockMs([ana], async () => {
       await measure('list', () => ana.call('notes.list', {}));
       await measure('sidebar', async () => {
         await measure('sidebar.tags', () => ana.call('tags.tree', {}));

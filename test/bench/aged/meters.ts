@@ -19,11 +19,11 @@ const blockProbe = `
 /** Pass this as a member's `within` option to use `longestBlockMs`. */
 export const withBlockProbe = ['env', `NODE_OPTIONS=--import=data:text/javascript,${encodeURIComponent(blockProbe)}`];
 
-/** Returns the longest time for which `work` blocks a member's event loop. Call this once per process. */
-export async function longestBlockMs(member: MemberProcess, work: () => Promise<unknown>): Promise<number> {
-  await readProbe(member);
+/** Returns the longest time for which `work` blocks any member's event loop. Call this once per process. */
+export async function longestBlockMs(members: readonly MemberProcess[], work: () => Promise<unknown>): Promise<number> {
+  await Promise.all(members.map(readProbe));
   await work();
-  return await readProbe(member);
+  return Math.max(...(await Promise.all(members.map(readProbe))));
 }
 
 async function readProbe(member: MemberProcess): Promise<number> {
