@@ -1,7 +1,7 @@
 /** The features that one member runs on its own notes. */
 import assert from 'node:assert/strict';
 import type { Laptops, MemberProcess } from '../../member/support/harness.ts';
-import { commonTag, replacing, scattering, type Inputs, type Splice } from './inputs.ts';
+import { commonTag, replacing, scattering, type Splice } from './inputs.ts';
 import {
   edit,
   longNoteId as note,
@@ -15,9 +15,7 @@ import {
 
 export const editingFeatures: Readonly<Record<string, Feature>> = {
   async 'accept-all'(laptops, inputs) {
-    const suggestion = (number: number): string =>
-      `{==old==}{>>Bo · 2027-01-04T10:00:00Z · ${(0x100000 + number).toString(16)}: "old" → "new"<<}`;
-    const text = inputs.longText((number) => `${inputs.prose.words(20)} ${suggestion(number)} word.\n\n`);
+    const text = inputs.reviewed('"old" → "new"');
     const member = await startWithNote(laptops, text);
     const run = async (): Promise<void> => {
       const { accepted } = await member.call('suggestions.acceptAll', { note, committed: true, timeoutMs });
@@ -27,10 +25,13 @@ export const editingFeatures: Readonly<Record<string, Feature>> = {
   },
 
   'restore-scattered': (laptops, inputs) =>
-    restoreAfter(laptops, inputs, (text) => scattering(text, 'lately', 20 * inputs.scale, inputs.random)),
-  'restore-paragraphs': (laptops, inputs) => restoreAfter(laptops, inputs, (text) => replacing(text, /\.$/gm, '!')),
+    restoreAfter(laptops, inputs.manuscript(), (text) => scattering(text, 'lately', 20 * inputs.scale, inputs.random)),
+  'restore-paragraphs': (laptops, inputs) =>
+    restoreAfter(laptops, inputs.manuscript(), (text) => replacing(text, /\.$/gm, '!')),
   'restore-rewritten': (laptops, inputs) =>
-    restoreAfter(laptops, inputs, (text) => [{ from: 0, to: text.length, insert: inputs.manuscript() }]),
+    restoreAfter(laptops, inputs.manuscript(), (text) => [{ from: 0, to: text.length, insert: inputs.manuscript() }]),
+  'restore-commented': (laptops, inputs) =>
+    restoreAfter(laptops, inputs.reviewed('Is this right?'), (text) => replacing(text, /\.$/gm, '!')),
 
   async 'tag-rename-notebook'(laptops, inputs) {
     const { member, count } = await startWithNotebook(laptops, inputs);
@@ -76,13 +77,13 @@ export const editingFeatures: Readonly<Record<string, Feature>> = {
 };
 
 /** Restores the version of a long note from before a change. */
-async function restoreAfter(laptops: Laptops, inputs: Inputs, change: (text: string) => Splice[]): Promise<Trial> {
-  const text = inputs.manuscript();
+async function restoreAfter(laptops: Laptops, text: string, change: (text: string) => Splice[]): Promise<Trial> {
   const member = await startWithNote(laptops, text);
   const { index } = (await member.call('history.list', { note })).versions[0]!;
   // A large deletion starts a new version.
-  await edit(member, note, [{ from: 0, to: 500, insert: '' }]);
-  await edit(member, note, change(text.slice(500)));
+  const cut = text.indexOf('\n', 500);
+  await edit(member, note, [{ from: 0, to: cut, insert: '' }]);
+  await edit(member, note, change(text.slice(cut)));
   const run = async (): Promise<void> => {
     await member.call('history.restore', { note, index, timeoutMs });
     assert.ok((await textOf(member, note)) === text, 'The version was not restored.');

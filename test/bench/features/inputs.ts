@@ -44,6 +44,14 @@ export class Inputs {
     return this.longText(() => `${this.#block('Note 1')}\n\n`);
   }
 
+  /** Returns a long note in which every paragraph has the same comment or suggestion on the word `old`. */
+  reviewed(comment: string): string {
+    return this.longText((number) => {
+      const signature = `Bo · 2027-01-04T10:00:00Z · ${(0x100000 + number).toString(16)}`;
+      return `${this.prose.words(20)} {==old==}{>>${signature}: ${comment}<<} word.\n\n`;
+    });
+  }
+
   /** Concatenates pieces until they fill a long note. */
   longText(piece: (number: number) => string): string {
     return repeatUntil(usualLongNoteLength * this.scale, piece);
