@@ -11,6 +11,7 @@ import {
   readComment,
   type CriticMark,
 } from '../../notes/text/critic-marks.ts';
+import type { Splice } from '../../notes/text/splices.ts';
 import { wordSplices } from '../../notes/text/word-diff.ts';
 import type { ClosedThread } from '../../notes/types.ts';
 import { headlessEditor } from '../typing/headless-editor.ts';
@@ -51,18 +52,21 @@ export function* restoredVersion(current: string, version: string, closings: Kno
     filter: false,
   });
 
+  const splices: Splice[] = [];
+  edit.changes.iterChanges((from, to, _from, _to, text) => splices.push({ from, to, insert: text.toString() }));
+
   const removed: CommentThread[] = [];
   const attached: AttachedThread[] = [];
   for (const thread of now.threads) {
+    yield;
     const passages = passagesOf(thread, now);
-    const isLost = passages.every((passage) => disappears(passage, edit.changes));
+    const isLost = passages.every((passage) => disappears(passage, edit.changes, splices));
     if (!isLost && passages.some(({ from, to }) => from < to)) continue;
     const loose = detached(thread, now);
     const passage =
       restoredPassage(loose, then, edit) ?? withinReplacement(loose.passage, passages[0]?.from ?? 0, edit);
     if (passage !== null) attached.push({ ...passage, comments: loose.comments });
     if (passage !== null || isLost) removed.push(thread);
-    yield;
   }
   for (const thread of deletedThreads(now, then, closings)) {
     const passage = restoredPassage(thread, then, edit);
@@ -109,14 +113,12 @@ const passagesOf = ({ places }: CommentThread, { bare }: ThreadedText): SourceRa
   places.map(({ from, to }) => ({ from: bare.positionOf(from), to: bare.positionOf(to) }));
 
 /** Whether the restore removes a passage entirely. One that merely reverts to its earlier wording keeps its thread. */
-function disappears({ from, to }: SourceRange, changes: ChangeSet): boolean {
+function disappears({ from, to }: SourceRange, changes: ChangeSet, splices: readonly Splice[]): boolean {
   if (from === to) return changes.touchesRange(from) === 'cover';
-  let isGone = false;
-  changes.iterChangedRanges((start, end, newStart, newEnd) => {
-    const isSwapped = start === from && end === to && newStart < newEnd;
-    isGone ||= start <= from && to <= end && !isSwapped;
-  });
-  return isGone;
+  const covering = splices.find((splice) => splice.from <= from && to <= splice.to);
+  if (covering === undefined) return false;
+  const isSwapped = covering.from === from && covering.to === to && covering.insert !== '';
+  return !isSwapped;
 }
 
 function detached({ comments, places: [place] }: CommentThread, { bare }: ThreadedText): DetachedThread {

@@ -1,4 +1,5 @@
-import { expect, it } from 'vitest';
+import { ChangeSet } from '@codemirror/state';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { restoredVersion } from '../../../src/markdown/review/restored-version.ts';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import { runToCompletion } from '../../../src/notes/text/run-to-completion.ts';
@@ -67,4 +68,18 @@ it.each(seeds(60))('the text is restored exactly, and an unchanged line keeps it
   const line = withThreads(current.split('\n').find((each) => each.includes('«'))!);
   expect(withoutCriticMarks(result)).toBe(version);
   if (version.split('\n').includes(withoutCriticMarks(line))) expect(result).toContain(line);
+});
+
+it('keeping many threads does not go through the changes once for each of them', () => {
+  const walks = vi.spyOn(ChangeSet.prototype, 'iterChangedRanges');
+  onTestFinished(() => walks.mockRestore());
+  const report = (ending: string): string =>
+    Array.from(
+      { length: 100 },
+      (_, i) => `Room ${i} has a {==roof==}${comment(i.toString(16), 'Why?')} of slate${ending}`,
+    ).join('\n\n');
+  expect(runToCompletion(restoredVersion(report('!'), report('.'), { closed: [], isComplete: true }))).toBe(
+    report('.'),
+  );
+  expect(walks.mock.calls.length).toBeLessThan(20);
 });
