@@ -12,8 +12,9 @@ import { measureFollowers } from './followers.ts';
 import { measureInterleaved } from './measure-interleaved.ts';
 import { memberOf } from './member-of.ts';
 import { environmentFor } from './with-virtual-display.ts';
-import { withBareWindow, withYjsApps } from './rivals/rivals.ts';
+import { withYjsApps } from './rivals/rivals.ts';
 import { recordSpans, type Span } from './spans.ts';
+import { startupFigures, waitForFrameWith } from './startup.ts';
 import type { BenchOptions, Report } from './types.ts';
 import { memoryMb, idleWindow } from './usage.ts';
 
@@ -70,7 +71,8 @@ export async function benchKeystroke({ against, rounds, parts }: BenchOptions): 
     const add = ([ours = {}, theirs = {}]: BenchResults[]): void =>
       void Object.assign(figures, withComparison(ours, theirs));
     if (has('other-window')) add(await otherWindowFigures(pairs, turns));
-    if (has('start')) add(await startFigures(pairs, turns));
+    const anas = pairs.map(({ ana }) => ana);
+    if (has('start')) add(await startupFigures('keystroke', anas, turns));
     if (has('long-note')) add(await longNoteFigures(pairs, turns));
     return { figures };
   } finally {
@@ -87,16 +89,6 @@ async function otherWindowFigures(pairs: readonly AppPair[], rounds: number): Pr
   return (await measureInterleaved(pairs, rounds, measureOtherWindow)).map((shownAfterMs) => ({
     'keystroke.p50Ms': quantile(shownAfterMs, 0.5),
     'keystroke.p99Ms': quantile(shownAfterMs, 0.99),
-  }));
-}
-
-async function startFigures(pairs: readonly AppPair[], rounds: number): Promise<BenchResults[]> {
-  const [bareMs = [], ...starts] = await withBareWindow((bare) =>
-    measureInterleaved([bare, ...pairs.map(({ ana }) => ana)], rounds, async (app) => [await measureStartup(app)]),
-  );
-  return starts.map((tookMs) => ({
-    'keystroke.firstLetterMs': median(tookMs),
-    'keystroke.firstLetter.timesBare': median(tookMs) / median(bareMs),
   }));
 }
 
@@ -320,22 +312,6 @@ export async function measureOtherWindow({ ana, bo }: Windows): Promise<number[]
   return tookMs;
 }
 
-/** Returns the time from launch until a typed character appears in the note. */
-export async function measureStartup(app: DesktopApp): Promise<number> {
-  await app.close();
-  const startedAtMs = performance.now();
-  // Locators wait up to half a second between polls.
-  await app.startWithoutWaiting();
-  await app.page.evaluate(waitForFrameWith(`document.querySelector('[data-testid=editor]')`));
-  await focusText(app);
-  await app.page.keyboard.type('Y');
-  await app.page.evaluate(waitForFrameWith(`document.querySelector('[data-testid=editor]').textContent.includes('Y')`));
-  const tookMs = performance.now() - startedAtMs;
-  await app.page.keyboard.press('Backspace');
-  await blurText(app);
-  return tookMs;
-}
-
 /** Makes the note 1 MB long, and moves the cursor to its middle. */
 async function lengthenNote({ ana, bo, bosMember, note }: AppPair): Promise<void> {
   // In real use, the other laptop's window would not compete for this CPU.
@@ -417,9 +393,6 @@ async function focusText(app: DesktopApp): Promise<void> {
 async function blurText(app: DesktopApp): Promise<void> {
   await app.page.evaluate(`${view}.contentDOM.blur()`);
 }
-
-export const waitForFrameWith = (condition: string): string =>
-  `(async () => { while (!(${condition})) await new Promise(requestAnimationFrame); })()`;
 
 /** An expression for the current time that is comparable between windows. */
 const now = 'performance.timeOrigin + performance.now()';

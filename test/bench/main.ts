@@ -103,7 +103,7 @@ The benchmark features takes no --against, but also takes:
                ${featureParts.join(', ')}.
   --seed N     repeats the inputs of the run that printed this seed. By default, each run has a new one.
 The benchmark visitors also takes [--members 30], the number of visitors.
-The benchmarks organize and notebook also take [--notes 5000].`;
+The benchmarks organize and notebook also take [--notes 5000], and organize takes [--parts start].`;
 
 /** Set for the process that runs inside the namespace. */
 const insideKey = 'RAFTPAD_BENCH_INSIDE';

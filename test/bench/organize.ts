@@ -6,9 +6,10 @@ import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
 import type { ControlClient } from '../member/support/harness.ts';
 import { withComparison, median, medians, quantile, type BenchResults } from './bench-results.ts';
 import { measureInterleaved } from './measure-interleaved.ts';
-import { measureOtherWindow, measureStartup, startPair, waitForFrameWith, type AppPair } from './keystroke.ts';
+import { measureOtherWindow, startPair, type AppPair } from './keystroke.ts';
 import { memberOf } from './member-of.ts';
 import { idOf, noteCount } from './notes.ts';
+import { startupFigures, waitForFrameWith } from './startup.ts';
 import { environmentFor } from './with-virtual-display.ts';
 import type { BenchOptions, Report } from './types.ts';
 import { sleep, time } from './usage.ts';
@@ -17,20 +18,23 @@ import { sleep, time } from './usage.ts';
 const renamedTag = 'projects';
 
 /** Measures the tag tree, "For me" and a rename in real apps with 5,000 notes, and their impact on typing and startup. */
-export async function benchOrganize({ against, rounds, notes }: BenchOptions): Promise<Report> {
+export async function benchOrganize({ against, rounds, notes, parts }: BenchOptions): Promise<Report> {
   const desktops = [new Desktop()];
   if (against !== null) desktops.push(new Desktop(await environmentFor(resolve(against))));
   const pairs: AppPair[] = [];
   const turns = rounds ?? 5;
+  const onlyStarts = parts?.includes('start') === true;
   try {
     for (const desktop of desktops) pairs.push(await startPair(desktop, teamNotes(notes ?? noteCount)));
-    const shownAfterMs = await measureInterleaved(pairs, turns, measureOtherWindow);
-    const startsMs = await measureInterleaved(pairs, turns, async ({ ana }) => [await measureStartAndRest(ana)]);
+    const anas = pairs.map(({ ana }) => ana);
+    const shownAfterMs = onlyStarts ? [] : await measureInterleaved(pairs, turns, measureOtherWindow);
+    const starts = await startupFigures('organize', anas, turns);
+    if (onlyStarts) return { figures: withComparison(starts[0] ?? {}, starts[1] ?? {}) };
     const steps = await measureInterleaved(pairs, turns, async ({ ana }) => [await measureSteps(ana)]);
     const [ours = {}, theirs = {}] = pairs.map((_, side) => ({
       'organize.keystroke.p50Ms': median(shownAfterMs[side] ?? []),
       'organize.keystroke.p95Ms': quantile(shownAfterMs[side] ?? [], 0.95),
-      'organize.firstLetterMs': median(startsMs[side] ?? []),
+      ...starts[side],
       ...medians(steps[side] ?? []),
     }));
     return { figures: withComparison(ours, theirs) };
@@ -38,13 +42,6 @@ export async function benchOrganize({ against, rounds, notes }: BenchOptions): P
     for (const { bosMember } of pairs) bosMember.close();
     for (const desktop of desktops) await desktop.close();
   }
-}
-
-/** An app reads every note after startup. Wait, so that this does not compete with the other version for CPU. */
-async function measureStartAndRest(app: DesktopApp): Promise<number> {
-  const tookMs = await measureStartup(app);
-  await sleep(3);
-  return tookMs;
 }
 
 async function measureSteps(app: DesktopApp): Promise<BenchResults> {

@@ -80,15 +80,18 @@ async function hostOf(desktop: Desktop, clusterName: string): Promise<MemberProc
   return host;
 }
 
-/** The two apps take turns, and the first round only warms up. */
+/** The two apps take turns to run, and the first round only warms up. */
 async function measureTimes(one: DesktopApp, several: DesktopApp, rounds: number): Promise<BenchResults> {
   const samples: { oneMs: number; severalMs: number; switchMs: number }[] = [];
   for (let round = 0; round <= rounds; round += 1) {
+    await several.close();
     const oneMs = await measureStart(one);
+    await one.close();
     const severalMs = await measureStart(several);
     const switchMs = (await switchTo(several, 'member-2')) / 2 + (await switchTo(several, 'member')) / 2;
     if (round > 0) samples.push({ oneMs, severalMs, switchMs });
   }
+  await one.start();
   const [oneMs, severalMs, switchMs] = [
     median(samples.map((sample) => sample.oneMs)),
     median(samples.map((sample) => sample.severalMs)),
@@ -105,7 +108,10 @@ async function measureTimes(one: DesktopApp, several: DesktopApp, rounds: number
 
 async function measureStart(app: DesktopApp): Promise<number> {
   await app.close();
-  const tookMs = await time(async () => await typeLetter(await app.start()));
+  const tookMs = await time(async () => {
+    await app.startWithoutWaiting();
+    await typeLetter(app);
+  });
   // The members of the hidden groups start now, and must not slow down the next measurement.
   await sleep(5);
   return tookMs;
