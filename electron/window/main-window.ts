@@ -87,6 +87,13 @@ export class MainWindow {
     this.current?.webContents.send(channels.event(event), value);
   }
 
+  lastAnswers(): string | null {
+    const { lastAnswers } = this.#options.groups.shownMember;
+    // The user can type before the page asks for its member.
+    if (lastAnswers !== null) this.#open?.closing.pageListens();
+    return lastAnswers;
+  }
+
   connectMember(): void {
     if (this.#open === null) return;
     this.#open.closing.pageListens();

@@ -71,6 +71,7 @@ export class MemberConnection implements Member {
   /** Returns the notes that the user is suggesting in. Calls that would edit one fail at once with `suggesting`. */
   suggestingIn: () => readonly string[] = () => [];
   #port: Port | null = null;
+  #hold: Promise<void> | null = null;
   #nextId = 1;
   readonly #calls = new Map<number, OpenCall>();
   readonly #connected = new Set<() => void>();
@@ -100,6 +101,13 @@ export class MemberConnection implements Member {
     for (const listener of this.#disconnected) listener();
   }
 
+  /** Makes calls wait for `ready` instead of failing without a port. They are then sent in order. */
+  holdCallsUntil(ready: Promise<void>): void {
+    this.#hold = ready.then(() => {
+      this.#hold = null;
+    });
+  }
+
   #subscribe(): void {
     const topics = eventTopics.filter((topic) => !isOnDemand(topic) || this.#listeners[topic].size > 0);
     this.call('subscribe', { topics }).catch(() => {
@@ -109,15 +117,20 @@ export class MemberConnection implements Member {
 
   /** Only ever rejects with a `MemberError`. */
   call<M extends Method>(method: M, params: Params<M>): Promise<Results[M]> {
-    const port = this.#port;
-    if (port === null) return Promise.reject(new MemberError('disconnected', 'no member is connected'));
-    if (this.hasLostMajority && methodTraits[method].needsMajority && !('force' in params)) {
+    if (this.#port !== null && this.hasLostMajority && methodTraits[method].needsMajority && !('force' in params)) {
       return Promise.reject(new MemberError('no-majority', 'too few laptops are here'));
     }
     const edited = notesEditedBy(method, params);
     if (edited.length > 0 && this.suggestingIn().some((note) => edited.includes(note))) {
       return Promise.reject(new MemberError('suggesting', 'the note is in suggesting mode'));
     }
+    if (this.#hold === null || methodTraits[method].isPerConnection) return this.#send(method, params);
+    return this.#hold.then(() => this.#send(method, params));
+  }
+
+  #send<M extends Method>(method: M, params: Params<M>): Promise<Results[M]> {
+    const port = this.#port;
+    if (port === null) return Promise.reject(new MemberError('disconnected', 'no member is connected'));
     return new Promise((resolve, reject) => {
       const id = this.#nextId++;
       // The only place where a response is cast. This is safe because the member is built from the same contract.

@@ -1,4 +1,5 @@
 import { privateFolder } from '../../src/api/shell/groups.ts';
+import type { LastAnswers } from '../../src/api/shell/last-answers.ts';
 import type { Shell } from '../../src/api/shell/shell.ts';
 import type { EditorView } from '@codemirror/view';
 import { createContext, untrack } from 'svelte';
@@ -22,6 +23,7 @@ import { TagsState } from './organizing/tags-state.svelte.ts';
 import { PresenceState } from './notes/presence-state.svelte.ts';
 import { BinState } from './notes/bin-state.svelte.ts';
 import { ClosingState, type ClosingWindow } from './closing-state.svelte.ts';
+import { EarlyStart } from './early-start.svelte.ts';
 import { hostedInvites } from './group/guests.ts';
 import { CopiesState } from './group/copies-state.svelte.ts';
 import { GroupsState, type HostedGuests } from './group/groups-state.svelte.ts';
@@ -77,6 +79,7 @@ export class AppState {
   readonly projector: ProjectorState;
   readonly bin: BinState;
   readonly closing: ClosingState;
+  readonly earlyStart = new EarlyStart(this);
   readonly invitations: InvitationsState;
   readonly copies: CopiesState;
   readonly files: FilesState;
@@ -148,6 +151,10 @@ export class AppState {
       this.toast.show(i18n.messages.process.unsentUnreadable);
     });
     await seen;
+    this.#showUnsent();
+  }
+
+  #showUnsent(): void {
     this.isUnsentLoaded = true;
     if (this.unsent.has(placeholderNoteId)) this.isChoosingTemplate = true;
   }
@@ -274,7 +281,7 @@ export class AppState {
   }
 
   async unsavedWords(): ReturnType<ClosingWindow['unsavedWords']> {
-    if (await this.unsent.save()) return [];
+    if (!this.earlyStart.isWaiting && (await this.unsent.save())) return [];
     return this.unsent.all.map((unsent) => ({
       note: unsent.note,
       title: unsent.knownTitle,
@@ -284,6 +291,10 @@ export class AppState {
 
   get isImporting(): boolean {
     return this.files.runningImports > 0;
+  }
+
+  memberStarted(): Promise<void> {
+    return this.earlyStart.ended;
   }
 
   copiesFinished(): Promise<void> {
@@ -391,10 +402,19 @@ export class AppState {
 
   async start(): Promise<void> {
     // Load the settings first, because an editor keeps the translations that it was created with.
-    await Promise.all([this.settings.load(), this.groups.load(), this.projector.load()]);
+    const loads = [this.settings.load(), this.groups.load(), this.projector.load()];
+    const [answers] = await Promise.all([this.shell.lastAnswers(), ...loads]);
+    if (answers !== null) await this.#startEarly(JSON.parse(answers) as LastAnswers);
     for (const note of rememberedNotes()) this.openNotes.prepare(note);
     await this.member.start();
     this.#startedBeforeMember = this.member.process.type === 'starting';
+  }
+
+  /** Resolves once the note is on the screen. Until then, the member may be leaving the processor to this page. */
+  async #startEarly(answers: LastAnswers): Promise<void> {
+    this.earlyStart.begin(answers);
+    this.#showUnsent();
+    await new Promise((resolve) => requestIdleCallback(resolve, { timeout: 500 }));
   }
 
   /** Whether the window is waiting for the member to start so that it can reopen its notes. */

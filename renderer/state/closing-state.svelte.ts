@@ -30,6 +30,8 @@ export interface ClosingWindow {
   readonly isImporting: boolean;
   /** Saves unsent input from text fields. Returns that input if saving fails. */
   unsavedWords(): Promise<UnsavedTexts>;
+  /** Resolves once the member has been sent everything that the user did while it was starting. */
+  memberStarted(): Promise<void>;
   /** Resolves once this page has finished copying notes to other groups. */
   copiesFinished(): Promise<void>;
   /** Returns, per group, this laptop's invites whose guests can be removed now. */
@@ -42,6 +44,8 @@ export interface ClosingWindow {
 const settleLimitMs = 1_000;
 /** A group switch can wait longer, since the user can keep typing meanwhile. */
 const switchLimitMs = 5_000;
+/** A member that takes longer than this to start is treated like one that hangs. */
+const startLimitMs = 10_000;
 const slowMs = 1_000;
 
 /**
@@ -74,6 +78,7 @@ export class ClosingState {
     const wanted = { folder, arrival };
     this.#switch = wanted;
     sendTitle();
+    await this.#memberStarted();
     await this.#window.copiesFinished();
     const words = await this.#unsavedWords();
     const untilMs = performance.now() + switchLimitMs;
@@ -127,13 +132,17 @@ export class ClosingState {
     await this.#shell.closing('go');
   }
 
+  async #memberStarted(): Promise<void> {
+    await Promise.race([this.#window.memberStarted(), timeout(startLimitMs)]);
+  }
+
   async #tidyUp(): Promise<void> {
-    await Promise.race([this.#window.tidyUp(), settleLimit()]);
+    await Promise.race([this.#window.tidyUp(), timeout(settleLimitMs)]);
   }
 
   /** A timeout counts as success: a slow member already has the input, and will finish saving without this page. */
   async #unsavedWords(): Promise<UnsavedTexts> {
-    return (await Promise.race([this.#window.unsavedWords(), settleLimit()])) ?? [];
+    return (await Promise.race([this.#window.unsavedWords(), timeout(settleLimitMs)])) ?? [];
   }
 
   async stay(): Promise<void> {
@@ -153,6 +162,7 @@ export class ClosingState {
     this.#switch = null;
     sendTitle();
     await this.#shell.closing('heard');
+    await this.#memberStarted();
     const [words] = await Promise.all([this.#unsavedWords(), this.#openNotes.settled(settleLimitMs)]);
     const texts = [...this.#openNotes.unsettled(), ...words];
     if (texts.length === 0) return await this.proceed();
@@ -161,7 +171,7 @@ export class ClosingState {
   }
 }
 
-const settleLimit = (): Promise<null> => new Promise((resolve) => setTimeout(() => resolve(null), settleLimitMs));
+const timeout = (ms: number): Promise<null> => new Promise((resolve) => setTimeout(() => resolve(null), ms));
 
 /** Blurs the title field, which submits any typed title. */
 function sendTitle(): void {

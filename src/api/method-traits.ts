@@ -13,6 +13,8 @@ export interface MethodTraits {
   readonly needsMajority?: true;
   /** It changes the text or title of the notes that it names, and no suggestion can stand in for it. */
   readonly editsNamedNotes?: true;
+  /** It concerns one connection's state. The window repeats it on the next connection, instead of holding it. */
+  readonly isPerConnection?: true;
   /** The window may call it on a group other than the one it is showing. */
   readonly isAcrossGroups?: true;
   /** The visitors who may call it. By default, none may. */
@@ -21,7 +23,7 @@ export interface MethodTraits {
 
 const traits = {
   status: { effect: 'read', isAcrossGroups: true, visitors: 'everyone' },
-  subscribe: { effect: 'read', visitors: 'everyone' },
+  subscribe: { effect: 'read', isPerConnection: true, visitors: 'everyone' },
   setName: { effect: 'write', changesStatus: true },
   sleep: { effect: 'write', changesStatus: true },
   wake: { effect: 'write', changesStatus: true },
@@ -114,11 +116,11 @@ const traits = {
   'notes.read': { effect: 'read' },
   'notes.edit': { effect: 'write', editsNamedNotes: true, isAcrossGroups: true },
   'notes.append': { effect: 'write', editsNamedNotes: true },
-  'notes.open': { effect: 'read', visitors: 'everyone' },
-  'notes.push': { effect: 'write', visitors: 'reviewers' },
-  'notes.close': { effect: 'read', visitors: 'everyone' },
+  'notes.open': { effect: 'read', isPerConnection: true, visitors: 'everyone' },
+  'notes.push': { effect: 'write', isPerConnection: true, visitors: 'reviewers' },
+  'notes.close': { effect: 'read', isPerConnection: true, visitors: 'everyone' },
   'notes.insertedSince': { effect: 'read' },
-  'presence.show': { effect: 'write', visitors: 'reviewers' },
+  'presence.show': { effect: 'write', isPerConnection: true, visitors: 'reviewers' },
   'registers.set': { effect: 'write' },
   'registers.get': { effect: 'read' },
   'registers.compareAndSet': { effect: 'write' },

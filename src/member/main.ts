@@ -14,6 +14,7 @@ import { ChosenFiles } from './server/chosen-files.ts';
 import { ControlSocketError, serveControlSocket, type ControlSocket } from './server/control-socket.ts';
 import { parentPort, servePort } from './server/message-port.ts';
 import { serveMetrics } from './server/metrics-server.ts';
+import type { Client } from './server/rpc.ts';
 import { withoutNetwork } from './server/without-network.ts';
 import { logHealthChanges } from './service-log.ts';
 import { UpdateNeededError } from './shared/update-needed.ts';
@@ -51,6 +52,8 @@ async function runMember({ options, metricsPort, group }: Extract<MemberCommand,
   const chosen = new ChosenFiles();
   let member: Member | undefined;
   let socket: ControlSocket | undefined;
+  /** The latest window's connection, even if it has closed. */
+  let window: Client | undefined;
   let isRunning = false;
   let stopping: Promise<void> | undefined;
   const stop = (exitCode: number): Promise<void> =>
@@ -58,7 +61,7 @@ async function runMember({ options, metricsPort, group }: Extract<MemberCommand,
       const late = setTimeout(() => process.exit(exitCode), stopLimitMs);
       try {
         await socket?.close();
-        await member?.stop();
+        await member?.stop(exitCode === 0 ? window?.openNotes : undefined);
       } catch (error) {
         crash(error);
       } finally {
@@ -97,12 +100,13 @@ async function runMember({ options, metricsPort, group }: Extract<MemberCommand,
       if (parent === null || !(error instanceof ControlSocketError)) throw error;
       logger.warn(`no control socket: ${error.message}`);
     }
+    const attach = (client: Client): (() => void) => forwardEvents(started, client);
     parent?.on('message', (event) => {
       const message: unknown = event.data;
       const type = typeof message === 'object' && message !== null && 'type' in message ? message.type : null;
       const [port] = event.ports;
-      if (type === 'client-port' && port !== undefined)
-        servePort(port, handlers, chosen, (client) => forwardEvents(started, client));
+      if (type === 'client-port' && port !== undefined) servePort(port, handlers, chosen, attach);
+      else if (type === 'window-port' && port !== undefined) window = servePort(port, handlers, chosen, attach);
       else if (type === 'chosen-file') chosen.add(message, (answer) => parent.postMessage(answer));
       else if (type === 'siblings') started.takeSiblings(message);
       else if (type === 'backup-folder') started.automaticBackups.setFolder(backupFolderSchema.parse(message).folder);

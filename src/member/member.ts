@@ -5,6 +5,7 @@ import type { NoteId } from '../notes/types.ts';
 import { asMemberId, type MemberId, type VoteRule } from '../raft/types.ts';
 import type { DataDirectory } from '../storage/data-directory.ts';
 import { FoundTextStore } from '../storage/found-text-store.ts';
+import { writeLastAnswers } from '../storage/last-answers-file.ts';
 import { logger } from '../system/logger.ts';
 import { finishDeletions } from './lifecycle/copies/kept-copy-deletion.ts';
 import { ArchiveCleaner } from './lifecycle/copies/archive-cleaner.ts';
@@ -22,6 +23,7 @@ import { ApiError, messageOf } from './errors.ts';
 import { FileTaskRunner } from './files/shared/file-task-runner.ts';
 import { MarkdownFolders } from './files/markdown-folders.ts';
 import { Mirror } from './files/mirror/mirror.ts';
+import { lastAnswersOf } from './last-answers.ts';
 import { AddressFile } from './lifecycle/address-file.ts';
 import type { ClusterPolicies, MemberParts } from './lifecycle/current-cluster.ts';
 import { LastSeen } from './lifecycle/last-seen.ts';
@@ -257,8 +259,12 @@ export class Member {
     this.lifecycle.cluster?.parts.shutdown.wake();
   }
 
-  /** Shuts down, first giving up leadership and this laptop's vote so that the others can continue immediately. */
-  async stop(): Promise<void> {
+  /**
+   * Shuts down, first giving up leadership and this laptop's vote so that the others can continue immediately.
+   *
+   * @param shown the notes that the app's window has open, and that its next launch shows at once
+   */
+  async stop(shown?: ReadonlySet<NoteId>): Promise<void> {
     this.#parts.diskWait.stop();
     this.networkReports.stop();
     this.traceWatches.stop();
@@ -275,7 +281,17 @@ export class Member {
     await this.#unfinishedFiles.stop();
     await this.#parts.diskWait.flush();
     this.events.stop();
+    if (shown !== undefined) await this.#recordAnswers(shown);
     await this.#parts.directory.release();
+  }
+
+  async #recordAnswers(shown: ReadonlySet<NoteId>): Promise<void> {
+    try {
+      const answers = await lastAnswersOf(this, shown);
+      if (answers !== null) await writeLastAnswers(this.#parts.directory.path, appVersion, JSON.stringify(answers));
+    } catch (error) {
+      logger.warn(`the next window will have to wait for this member: ${messageOf(error)}`);
+    }
   }
 
   /** Returns the committed notes, or the readable ones of a damaged cluster. Throws ApiError. */

@@ -6,6 +6,7 @@ import { DataDirectoryUnsafeError, errorCode } from './errors.ts';
 import { nodeFiles } from './files/file-layer.ts';
 import type { FileLayer } from './files/file-layer.ts';
 import { acquireLock } from './identity/lock.ts';
+import { deleteLastAnswers } from './last-answers-file.ts';
 import type { LogStoreOptions } from './log/log-store.ts';
 import { threadPoolCompression, type Compression } from './snapshot/compression.ts';
 import type { LockHolder } from './types.ts';
@@ -61,6 +62,7 @@ export async function openDataDirectory(
   const root = resolve(path);
   await createPrivately(root);
   const lock = await acquireLock(root, { waitMs: lockWaitMs });
+  await deleteLastAnswers(root);
   await removeTemporaries(root, 'member.json.');
   return {
     ...pathsIn(root),

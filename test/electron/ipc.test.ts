@@ -32,6 +32,7 @@ function recorder(): { calls: unknown[]; handlers: ShellHandlers } {
     shareAttachment: note('shareAttachment', 'x'),
     shareBackup: note('shareBackup', 'x'),
     memberState: note('memberState', { type: 'running' as const }),
+    lastAnswers: note('lastAnswers', null),
     connectMember: note('connectMember', undefined),
     restartMember: note('restartMember', undefined),
     openLink: note('openLink', undefined),

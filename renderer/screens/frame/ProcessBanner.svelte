@@ -9,8 +9,12 @@
   const app = useApp();
   const t = $derived(i18n.messages);
   const process = $derived(app.member.process);
-  // The initial startup has its own screen, and most restarts finish before anyone could read a banner.
-  const slowStart = new DelayedFlag(() => process.type === 'starting' && app.member.status !== null, 1_000);
+  // A window without a status has its own screen, and most starts finish before anyone could read a banner.
+  const slowRestart = new DelayedFlag(
+    () => process.type === 'starting' && app.member.status !== null && !app.earlyStart.isWaiting,
+    1_000,
+  );
+  const slowLaunch = new DelayedFlag(() => app.earlyStart.isWaiting, 5_000);
   const outdated = $derived(process.type === 'outdated' && app.member.status !== null ? process.newer.type : null);
 </script>
 
@@ -26,7 +30,7 @@
     </Banner>
   {:else if process.type === 'restarting'}
     <Banner title={t.process.restarting} text={t.process.kept} testId="process-banner" />
-  {:else if slowStart.holds}
+  {:else if slowRestart.holds || slowLaunch.holds}
     <Banner title={t.process.starting} testId="process-starting" />
   {/if}
 </div>

@@ -36,9 +36,12 @@
   const isHeldUp = $derived(
     draft !== null || files.waiting || (app.member.delivery.isHeldUp && line?.waiting !== false),
   );
+  /** The member has yet to say what is saved, but it is expected at any moment. */
+  const isEarly = $derived(app.member.isRecorded && !app.member.isDown);
   const standing = $derived.by(() => {
     if (isUnkept) return 'unkept';
     if (hasUnpublished) return 'typing';
+    if (isEarly) return 'saving';
     if (!app.member.connected) return 'unknown';
     if (saving.holds) return 'saving';
     return isHeldUp ? 'waiting' : 'safe';
@@ -69,7 +72,7 @@
 
   const saving = new LingeringFlag(() => {
     if (hasUnconfirmed || app.images.isUploading) return true;
-    if (cluster === null || line === null) return false;
+    if (cluster === null || line === null || isEarly) return false;
     if (draft !== null) return line.changedByMember === app.member.self && draftHolders > draft.length;
     return isInFlight(cluster.members, line, app.member.delivery);
   }, savingLingerMs);
@@ -79,6 +82,7 @@
     const { delivery, connected } = app.member;
     if (isUnkept) return t.unkept;
     if (hasUnpublished) return i18n.messages.comments.mode.unsent;
+    if (isEarly) return t.saving;
     if (!connected) return t.reconnecting;
     if (saving.holds) return t.saving;
     if (draft !== null && draftHolders > 1) return t.draftOn(draftHolders, app.member.laptops.length);
@@ -97,7 +101,7 @@
   }
 </script>
 
-{#if cluster !== null}
+{#if cluster !== null && (!isEarly || isUnkept || hasUnpublished || saving.holds)}
   <span
     class="saved"
     role="status"
@@ -105,11 +109,11 @@
     title={hint ?? sentence(cluster)}
     data-testid="saved"
     data-standing={standing}
-    data-waiting={waitingEdits}
+    data-waiting={isEarly ? undefined : waitingEdits}
   >
     <Icon name={icons[standing]} size={15} />
     <span class="words"
-      >{sentence(cluster)}{#if i18n.isTechnical}{t.upToEntry(cluster.commitIndex)}{/if}</span
+      >{sentence(cluster)}{#if i18n.isTechnical && !app.member.isRecorded}{t.upToEntry(cluster.commitIndex)}{/if}</span
     >
   </span>
 {/if}

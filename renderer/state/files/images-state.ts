@@ -23,6 +23,10 @@ export class ImagesState {
     connection.on('files', ({ files, deleted }) => this.#change(files, deleted));
   }
 
+  takeRecorded(lines: readonly FileLine[]): void {
+    this.#change(lines, []);
+  }
+
   /** Returns null if no laptop is known to have the image. */
   find(name: string): ImageLine | null {
     const line = this.stateOf(name);

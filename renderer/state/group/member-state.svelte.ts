@@ -9,10 +9,14 @@ import type { MemberConnection } from '../../client/rpc.ts';
 
 /** The latest state of this laptop's member and its cluster. */
 export class MemberState {
+  #reportDown = (): void => undefined;
+  /** Resolves when `isDown` first becomes true. */
+  readonly whenDown = new Promise<void>((resolve) => (this.#reportDown = resolve));
   readonly #connection: MemberConnection;
   readonly #shell: Shell | null;
   #process = $state.raw<MemberProcessState>({ type: 'starting' });
   #connected = $state(false);
+  #isRecorded = $state(false);
   #status = $state.raw<MemberStatus | null>(null);
   #nearby = $state.raw<NearbyStatus | null>(null);
   #initials = $state.raw<ReadonlyMap<string, string>>(distinctInitials([]));
@@ -51,7 +55,12 @@ export class MemberState {
     return this.#connected;
   }
 
-  /** Null until the member first responds. */
+  /** True while `status` is from the last shutdown. It then says nothing about connections, elections or problems. */
+  get isRecorded(): boolean {
+    return this.#isRecorded;
+  }
+
+  /** Null until the member first responds, unless a status was recorded. */
   get status(): MemberStatus | null {
     return this.#status;
   }
@@ -128,6 +137,11 @@ export class MemberState {
     return this.#initials.get(member);
   }
 
+  takeRecorded(status: MemberStatus): void {
+    this.#isRecorded = true;
+    this.#show(status);
+  }
+
   async start(): Promise<void> {
     if (this.#shell === null) return;
     this.#shell.onMemberState((state) => this.#takeProcess(state));
@@ -150,6 +164,13 @@ export class MemberState {
 
   #takeStatus(status: MemberStatus): void {
     this.#connected = true;
+    this.#isRecorded = false;
+    this.#show(status);
+    this.#connection.hasLostMajority = (this.cluster?.lostMajority ?? null) !== null;
+    this.#deliveryWatch.update(takesPartIn(status), status.waitingEdits);
+  }
+
+  #show(status: MemberStatus): void {
     const { cluster } = status;
     const members = sortPeople(cluster?.members ?? []);
     this.#status = { ...status, cluster: cluster && { ...cluster, members } };
@@ -163,14 +184,14 @@ export class MemberState {
       this.#distinctNames = distinctNames(laptops);
     }
     this.#peopleKey = key;
-    this.#connection.hasLostMajority = (this.cluster?.lostMajority ?? null) !== null;
-    this.#deliveryWatch.update(takesPartIn(status), status.waitingEdits);
   }
 
   #takeProcess(state: MemberProcessState): void {
     this.#process = state;
+    if (!this.isDown) return;
     // The port doesn't tell us when its other end dies, so we rely on the shell's report.
-    if (this.isDown) this.#connection.disconnect();
+    this.#connection.disconnect();
+    this.#reportDown();
   }
 }
 

@@ -8,6 +8,8 @@ import { SortedNotes } from './sorted-notes.ts';
 
 /** The list of notes and which of them are open. */
 export class NoteListState {
+  /** Resolves when the first connection has answered the request for the list. */
+  readonly whenLoaded: Promise<void>;
   readonly #connection: MemberConnection;
   #sorted = $state.raw<SortedNotes | null>(null);
   readonly #notes = $derived(this.#sorted?.lines() ?? null);
@@ -35,7 +37,7 @@ export class NoteListState {
       if (event.type === 'replaced') void this.load();
       else this.#changed(event);
     });
-    connection.onConnected(() => void this.load());
+    this.whenLoaded = new Promise((resolve) => connection.onConnected(() => void this.load().then(resolve)));
   }
 
   /** Most recently changed first. Null until loaded. */
@@ -106,10 +108,14 @@ export class NoteListState {
     return this.#sorted?.find(note) ?? null;
   }
 
+  takeRecorded(notes: readonly NoteLine[]): void {
+    this.#take(sortedOf(notes));
+  }
+
   async load(): Promise<void> {
     try {
       const { notes } = await this.#connection.call('notes.list', {});
-      this.#take(SortedNotes.of(sortByLastChanged(notes.map(ignoreTagRename))));
+      this.#take(sortedOf(notes));
     } catch (error) {
       // Other screens explain these states. A stored error would flash in the list when they end.
       const isWithoutNotes = ['not-a-member', 'damaged'].includes(failureCode(error));
@@ -171,6 +177,9 @@ export class NoteListState {
     else if (sorted.order[0] !== undefined) this.panes.show(sorted.order[0].note);
   }
 }
+
+const sortedOf = (notes: readonly NoteLine[]): SortedNotes =>
+  SortedNotes.of(sortByLastChanged(notes.map(ignoreTagRename)));
 
 /** After this long, a change is shown as pending: saved on this disk, but not yet on a majority. */
 const writeTimeoutMs = 1_000;

@@ -23,6 +23,10 @@ export class SeenTexts {
     return legacy.length > 0 || legacyIndex() === null;
   }
 
+  takeRecorded(texts: readonly ViewedText[]): void {
+    this.#texts = texts;
+  }
+
   textOf(note: string): string | null {
     return this.#texts.find((each) => each.note === note)?.text ?? null;
   }

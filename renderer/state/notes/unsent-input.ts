@@ -34,6 +34,12 @@ export class UnsentInput {
     await this.save();
   }
 
+  /** Replaces the first read. */
+  takeRecorded(notes: readonly UnsentInNote[]): void {
+    for (const unsent of notes) this.#notes.set(unsent.note, unsent);
+    this.#isLoaded = true;
+  }
+
   get all(): readonly UnsentInNote[] {
     return [...this.#notes.values()];
   }

@@ -1,3 +1,4 @@
+import { Text } from '@codemirror/state';
 import type { NoticesState } from '../notices-state.svelte.ts';
 import type { FailureCode, MemberConnection } from '../../client/rpc.ts';
 import { randomId } from '../../client/random-id.ts';
@@ -26,6 +27,8 @@ export interface OpenNotesOptions {
  * note would lose text while the disk is full or the member restarts.
  */
 export class OpenNotes {
+  /** Resolves once the first connection has opened the notes, and has been sent what was typed in them. */
+  readonly whenReopened: Promise<void>;
   readonly #options: OpenNotesOptions;
   readonly #sessions = new Map<string, DocumentSession>();
   /** The titles of notes that are still open, but have no editor. */
@@ -44,20 +47,28 @@ export class OpenNotes {
     this.#options = options;
     const { connection } = options;
     connection.on('document', (event) => this.#sessions.get(event.note)?.receive(event));
-    connection.onConnected(() => {
-      for (const session of this.#sessions.values()) void session.open();
-    });
+    this.whenReopened = new Promise((resolve) => connection.onConnected(() => void this.#reopenAll().then(resolve)));
     connection.onDisconnected(() => {
       for (const session of this.#sessions.values()) session.disconnected();
     });
   }
 
-  /** Prefetches a note on the first connection, so that its text arrives together with the list. */
-  prepare(note: string): void {
+  async #reopenAll(): Promise<void> {
+    await Promise.all(Array.from(this.#sessions.values(), (session) => session.open()));
+  }
+
+  /**
+   * Prefetches a note on the first connection, so that its text arrives together with the list. Until then, the user can
+   * edit `lastText`.
+   */
+  prepare(note: string, lastText?: string): void {
     if (this.#sessions.has(note)) return;
+    const clientId = randomId();
+    const session = this.#newSession(note, noView, clientId);
+    if (lastText !== undefined) session.resume({ clientId, count: 0, text: Text.of(lastText.split('\n')), edits: [] });
     this.#prepared.add(note);
-    this.#sessions.set(note, this.#newSession(note, noView));
-    void this.#sessions.get(note)?.open();
+    this.#sessions.set(note, session);
+    void session.open();
   }
 
   /** Like `DocumentSession.reveal`, but also works for a note that is about to open. */

@@ -31,7 +31,7 @@ export function servePort(
   handlers: Handlers,
   chosen: ChosenFiles,
   attach: (client: Client) => () => void,
-): void {
+): Client {
   let unconfirmed = 0;
   const client: Client = {
     topics: new Set<EventTopic>(),
@@ -55,6 +55,7 @@ export function servePort(
   });
   port.on('close', detach);
   port.start();
+  return client;
 }
 
 function isTraceReceipt(data: unknown): data is TraceReceipt {

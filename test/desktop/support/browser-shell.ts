@@ -100,6 +100,7 @@ export class BrowserShell {
       projector: () => 'off',
       setProjector: () => undefined,
       memberState: () => ({ type: 'running' }),
+      lastAnswers: () => null,
       closing: (answer) => void this.#closingAnswers.emit(answer),
       openLink: (address) => void (this.openedLink = address),
       takeInviteLink: () => null,

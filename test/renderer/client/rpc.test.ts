@@ -144,3 +144,20 @@ describe('the connection to the member', () => {
     }
   });
 });
+
+test('held calls wait for the member and keep their order, while those of the editors fail as in a restart', async () => {
+  const [connection, port] = [new MemberConnection(), new FakePort()];
+  let release = (): void => undefined;
+  connection.holdCallsUntil(new Promise((resolve) => (release = resolve)));
+  const created = connection.call('notes.create', { title: 'Plan' });
+  await expect(connection.call('notes.close', { note: 'a' })).rejects.toMatchObject({ code: 'disconnected' });
+  connection.connect(port);
+  void connection.call('notes.list', {});
+  void connection.call('notes.open', { note: 'a' });
+  release();
+  await expect
+    .poll(() => port.sent.map(({ method }) => method))
+    .toEqual(['subscribe', 'notes.open', 'notes.create', 'notes.list']);
+  port.receive({ id: port.sent[2]!.id, result: { note: 'b', index: 1 } });
+  expect(await created).toEqual({ note: 'b', index: 1 });
+});

@@ -95,7 +95,7 @@
   <div class="notes"><NoteList /></div>
   <footer>
     <RunningShares />
-    {#if cluster !== null}<GroupState {cluster} />{/if}
+    {#if cluster !== null && !app.member.isRecorded}<GroupState {cluster} />{/if}
     <div>
       {#if !app.groups.isPrivate}<CommandButton id="raft" aria-current={current('raft')} data-testid="nav-raft" />{/if}
       <CommandButton id="bin" aria-current={current('bin')} data-testid="nav-bin" />
