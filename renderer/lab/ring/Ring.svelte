@@ -172,6 +172,7 @@
 <style>
   div {
     contain: strict;
+    -webkit-tap-highlight-color: transparent;
   }
   svg {
     position: absolute;
