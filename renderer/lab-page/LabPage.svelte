@@ -18,12 +18,23 @@
   const practice = new PracticeState(LabThread);
   const toast = new ToastState();
   const t = $derived(i18n.messages);
+  /** Null outside lessons, and in a lesson from someone's link. */
+  const ownTask = $derived(
+    practice.task?.isBorrowed === false ? `${practice.task.lesson} ${practice.task.task}` : null,
+  );
+  /** The history state of an address that was only set to be copied. A reload returns to the student's task instead. */
+  const ownLink = 'own-link';
 
   i18n.use(
     languages.find((each) => each === remembered('lab.language')) ?? i18n.language,
     remembered('lab.words') === 'raft' ? 'raft' : 'plain',
   );
-  openAddress();
+  if (history.state !== ownLink) openAddress();
+
+  // A link in the address bar is out of date once the student has moved on to a task of their own.
+  $effect(() => {
+    if (ownTask !== null && location.hash !== '') history.replaceState(null, '', location.pathname + location.search);
+  });
 
   function choose(language: Language, words: Settings['words']): void {
     i18n.use(language, words);
@@ -41,7 +52,7 @@
    * both accept it.
    */
   function copyLink(moment: string): Promise<void> {
-    history.replaceState(null, '', `#${moment}`);
+    history.replaceState(ownTask !== null && practice.openedRun === null ? ownLink : null, '', `#${moment}`);
     return navigator.clipboard.writeText(location.protocol === 'file:' ? `${practiceUrl}#${moment}` : location.href);
   }
 </script>
@@ -91,7 +102,27 @@
     header {
       justify-content: space-between;
       gap: 6px;
-      padding: 6px 0;
+      padding: 4px 0;
+    }
+    /* A toast takes the header's place, so that it covers neither the ring nor the lesson. */
+    div:has(:global(.toast)) header {
+      visibility: hidden;
+    }
+    div > :global(.toasts) {
+      inset: 2px 6px auto;
+      max-width: none;
+      translate: none;
+    }
+    div :global(.toast) {
+      min-height: 38px;
+      padding-inline-start: 12px;
+      font-size: 12.5px;
+      line-height: 16px;
+      animation: none;
+    }
+    div :global(.toast > span) {
+      flex: 1;
+      white-space: normal;
     }
     h1 {
       position: absolute;

@@ -4,20 +4,14 @@
   import Icon from '../ui/Icon.svelte';
   import { i18n } from '../i18n/i18n.svelte.ts';
   import { nameOf, requestSentence, type NarrationStrings } from './sentence.ts';
+  import { shownRequests } from './shown-requests.ts';
 
   let { requests, t }: { requests: readonly ClientRequest[]; t: NarrationStrings } = $props();
   const icons = { waiting: 'wait', answered: 'check', unanswered: 'close' } as const;
-
-  /** Prefer a pending request to one that has been answered. */
-  const shown = $derived.by(() => {
-    const earlier = requests.slice(0, -1).reverse();
-    const second = earlier.find(({ state }) => state === 'waiting') ?? earlier[0];
-    return [...(second === undefined ? [] : [second]), ...requests.slice(-1)];
-  });
 </script>
 
 <ul>
-  {#each shown as request (request.id)}
+  {#each shownRequests(requests) as request (request.id)}
     <li class="client {request.state}" data-testid="lab-request" data-state={request.state}>
       <Icon name={icons[request.state]} size={15} /><span
         >{i18n.messages.stage.clientAt(nameOf(request.member, t))}{requestSentence(request, t)}</span

@@ -109,6 +109,12 @@
     turn(object, source === 'program' || source === 'played' ? boxes : boxes.slice(1));
   }
 
+  function choosePicture(value: typeof picture): void {
+    picture = value;
+    // On a phone, the switch is below the logs.
+    stage.querySelector('[role=status]')?.scrollIntoView({ block: 'nearest' });
+  }
+
   function turn(object: Selection, spared: readonly Box[]): void {
     selected = { target: object, spared };
     if (object.type !== 'message') return;
@@ -121,6 +127,7 @@
   <div
     class="grid"
     style:--height="{members.length <= 5 ? 385 : isCrowd ? 420 : 455}px"
+    class:simulated={source === 'simulation'}
     class:wide={picture === 'diagram' || isCrowd}
   >
     <div class="top">
@@ -133,7 +140,7 @@
         ]}
         current={picture}
         testId="lab-picture"
-        onchoose={(value: typeof picture) => (picture = value)}
+        onchoose={choosePicture}
       />
       <Menu label={t.more}>{@render rest.menuItems()}</Menu>
     </div>
@@ -181,7 +188,7 @@
               />
             </div>
           {/if}
-          {#if source === 'simulation' && requests.length > 0 && !isStill}
+          {#if source === 'simulation' && requests.some(({ state }) => !isStill || state === 'unanswered')}
             <Clients {requests} {t} />
           {:else}
             <p class="hint">{picture === 'ring' ? hint : words.diagramHint}</p>
@@ -311,6 +318,44 @@
       background: var(--paper);
       gap: 4px;
       padding-bottom: 6px;
+    }
+  }
+  /* On a phone, a lesson shares the screen, so the headline, ring and logs come first and have no frames. */
+  @media (max-width: 700px) {
+    .grid.simulated {
+      --ring: clamp(236px, 37dvh, var(--height));
+      grid-template: 'sentence menu' auto 'ring ring' var(
+          --ring
+        ) 'footer footer' auto 'logs logs' auto 'legend legend' auto 'switch switch' auto 'time time' auto / minmax(
+          0,
+          1fr
+        ) auto;
+      align-content: start;
+      gap: 0 4px;
+    }
+    .simulated > :is(.top, .picture) {
+      display: contents;
+    }
+    .simulated > .top > :global(*) {
+      grid-area: menu;
+    }
+    .simulated > .top > :global([role='status']) {
+      grid-area: sentence;
+    }
+    .simulated > .top > :global([role='group']) {
+      grid-area: switch;
+      margin-top: 10px;
+    }
+    .simulated > .picture > :global(*) {
+      grid-area: ring;
+    }
+    .simulated > .picture > .legend {
+      grid-area: legend;
+      margin-top: 8px;
+    }
+    .simulated > .picture > footer {
+      grid-area: footer;
+      align-items: center;
     }
   }
 </style>

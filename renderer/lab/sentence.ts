@@ -63,9 +63,11 @@ export function eventSentence(event: LabEvent, words: NarrationStrings): string 
     case 'stepped-down':
       return say.steppedDown[event.reason](name, event.term);
     case 'appended':
-      return say.appended(name, event.text, event.index);
+      return withResender(say.appended(name, event.text, event.index), event, words);
     case 'committed':
-      return say.committed(name, event.text, event.index, event.stored, event.voters);
+      return withResender(say.committed(name, event.text, event.index, event.stored, event.voters), event, words);
+    case 'resent':
+      return say.resent(name, event.texts, nameOf(event.to, words));
     case 'answered':
       return say.answered(name, event.text);
     case 'unanswered':
@@ -87,9 +89,14 @@ export function eventSentence(event: LabEvent, words: NarrationStrings): string 
   }
 }
 
+function withResender(sentence: string, { resentBy }: { resentBy?: number }, words: NarrationStrings): string {
+  return resentBy === undefined ? sentence : words.event.wasResent(sentence, nameOf(resentBy, words));
+}
+
 function actionSentence(action: LabAction, words: NarrationStrings): string {
   const { did } = words;
   if (action.type === 'write') return did.write(nameOf(action.member, words), action.text);
+  if (action.type === 'split') return did.split(words.names.slice(action.from, action.to + 1));
   if ('member' in action) return did[action.type](nameOf(action.member, words));
   if ('from' in action) return did[action.type](nameOf(action.from, words), nameOf(action.to, words));
   return did[action.type];

@@ -38,6 +38,23 @@ export function remembered(key: string): unknown {
   }
 }
 
+/** Like `remember`, but only for this tab, and only until it closes. The value survives a reload. */
+export function rememberInTab(key: string, value: unknown): void {
+  try {
+    sessionStorage.setItem(key, JSON.stringify(value));
+  } catch {
+    // The browser may forbid storage.
+  }
+}
+
+export function rememberedInTab(key: string): unknown {
+  try {
+    return JSON.parse(sessionStorage.getItem(key) ?? 'null') as unknown;
+  } catch {
+    return null;
+  }
+}
+
 export function forget(key: string): void {
   localStorage.removeItem(key);
 }

@@ -89,6 +89,7 @@ export const checkedEn = {
     votes: (name: string): string => `votes for ${name}`,
     forgetsVote: 'forgets its vote',
     refuses: 'refuses',
+    sendsNoReply: 'leaves it unanswered',
     deletes: (entries: string): string => `deletes ${entries}`,
     appends: (entries: string): string => `appends ${entries}`,
     commitIndex: (index: number): string => `sets commitIndex to ${index}`,

@@ -56,7 +56,10 @@ export const labEn = {
   answerIs: (answer: string): string => `${answer}.`,
   asPredicted: 'As you predicted.',
   notAsPredicted: 'Not what you predicted.',
-  strayed: 'Your run has diverged from the lesson. Use the button below to see the lesson’s run.',
+  stuck: 'This run can no longer finish the task as described. The order and timing of the steps matter.',
+  restartTask: 'Restart this task',
+  borrowed: 'This run is from a link, so it doesn’t count towards your progress.',
+  doItMyself: 'Do the lesson myself',
   /** The core differs from figure 2 in these ways even without extensions. */
   differences: {
     title: 'Differences from figure 2',
@@ -157,6 +160,7 @@ export const labEn = {
     restartLeader: 'Restart the leader',
     'align-timers': 'Align the timers',
     'spread-timers': 'Stagger the timers',
+    split: 'Split the network',
     repairAll: 'Repair everything',
     copyMoment: 'Copy a link to this moment',
     openMoment: 'Open a moment…',

@@ -17,6 +17,9 @@ interface EventWords {
   readonly steppedDown: Readonly<Record<StepDownReason, (name: string, term: number) => string>>;
   readonly appended: (name: string, text: string, index: number) => string;
   readonly committed: (name: string, text: string, index: number, stored: number | null, voters: number) => string;
+  readonly resent: (name: string, texts: readonly string[], to: string) => string;
+  /** Extends a sentence about an entry. */
+  readonly wasResent: (sentence: string, name: string) => string;
   readonly answered: (name: string, text: string) => string;
   readonly unanswered: (name: string) => string;
   readonly rolledBack: (name: string, texts: readonly string[], from: number) => string;
@@ -71,6 +74,8 @@ export const narrationEn = {
     },
     appended: (name, text, index) => `${name}, the leader, adds ${change(text, index)} to its log.`,
     committed: (name, text, index) => `${name} marks ${change(text, index)} as final.`,
+    resent: (name, texts, to) => `${name} is still waiting for ${quoted(texts)} to be saved, and resends to ${to}.`,
+    wasResent: (sentence, name) => `${sentence} This is the copy that ${name} resent.`,
     answered: (name, text) =>
       text === ''
         ? `${name} answers that nothing has been written yet.`
@@ -110,6 +115,8 @@ export const narrationEn = {
     'lossy-link': (from: string, to: string): string =>
       `The link between ${from} and ${to} loses half of the messages.`,
     heal: (from: string, to: string): string => `The link between ${from} and ${to} works again.`,
+    split: (names: readonly string[]): string =>
+      `The network splits, which cuts ${fullList(names)} off from the others.`,
     drop: 'A message is dropped.',
     hold: 'A message is held up.',
     duplicate: 'A message is sent twice.',
@@ -136,6 +143,7 @@ export const narrationEn = {
   outcome: {
     lost: 'The message was lost.',
     delivered: 'The program received the message. The list of steps shows what it did.',
+    unanswered: 'The program received the request, but did not answer it.',
     waits: 'The message waits until the laptop wakes.',
     'stale-term': 'Refused or ignored: term is lower than the receiver’s currentTerm (§5.1).',
     'newer-term': 'term is higher than currentTerm, so the receiver adopts it and becomes a follower (§5.1).',

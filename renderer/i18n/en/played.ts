@@ -81,6 +81,8 @@ export const playedEn = {
     none: 'These steps still break no rules.',
     unknown: 'These steps alone cannot show if the failure is gone. Run raftpad check again.',
   },
+  unanswered: (handler: string): string => `Unanswered. Write the ${handler} handler so that it returns a reply.`,
+  ignored: (handler: string): string => `Nothing happened. Write the ${handler} handler.`,
   checkAgain: 'This is only one run. Use raftpad check to try the others.',
   changedSteps: (steps: number): string =>
     `${count(steps, 'step was', 'steps were')} no longer possible or delivered a different message.`,

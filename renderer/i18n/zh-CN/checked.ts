@@ -58,6 +58,7 @@ export const checkedZhCN: typeof checkedEn = {
     votes: (name) => `投票给 ${name}`,
     forgetsVote: '忘了自己投过的票',
     refuses: '表示拒绝',
+    sendsNoReply: '没有响应',
     deletes: (entries) => `删除${entries}`,
     appends: (entries) => `追加${entries}`,
     commitIndex: (index) => `把 commitIndex 设为 ${index}`,

@@ -39,6 +39,8 @@ export const narrationZhCN: typeof narrationEn = {
     },
     appended: (name, text, index) => `领导者${name}把${change(text, index)}写进自己的日志。`,
     committed: (name, text, index) => `${name}确认${change(text, index)}生效了。`,
+    resent: (name, texts, to) => `${quoted(texts)}还没有保存，${name}向${to}重发了一次。`,
+    wasResent: (sentence, name) => `${sentence}这是${name}重发的那一份。`,
     answered: (name, text) => (text === '' ? `${name}答复：还没有人写过。` : `${name}答复：最新的文字是“${text}”。`),
     unanswered: (name) => `${name}的客户端没有等到答复，放弃了。`,
     rolledBack: (name, texts) =>
@@ -73,6 +75,7 @@ export const narrationZhCN: typeof narrationEn = {
     'slow-link': (from, to) => `${from}和${to}之间的线路变慢了。`,
     'lossy-link': (from, to) => `${from}和${to}之间的线路会丢失一半消息。`,
     heal: (from, to) => `${from}和${to}之间的线路恢复了。`,
+    split: (names) => `网络分成了两半，${names.join('、')}联系不上其他电脑了。`,
     drop: '一条消息丢失了。',
     hold: '一条消息被拦截了。',
     duplicate: '一条消息发送了两次。',
@@ -98,6 +101,7 @@ export const narrationZhCN: typeof narrationEn = {
   outcome: {
     lost: '消息丢失了。',
     delivered: '程序收到了这条消息。步骤列表说明了它做了什么。',
+    unanswered: '程序收到了这条请求，但没有响应。',
     waits: '消息要等到电脑醒来才会被处理。',
     'stale-term': '拒绝或忽略：term 小于接收方的 currentTerm（§5.1）。',
     'newer-term': 'term 大于 currentTerm，接收方采用这个任期，成为跟随者（§5.1）。',

@@ -80,6 +80,8 @@ export const playedZhCN: typeof playedEn = {
     none: '和之前一样，这些步骤没有违反任何规则。',
     unknown: '仅凭这些步骤看不出故障是否消失。请重新运行 raftpad check。',
   },
+  unanswered: (handler) => `没有响应。请编写 ${handler} 处理函数，让它返回响应。`,
+  ignored: (handler) => `什么都没有发生。请编写 ${handler} 处理函数。`,
   checkAgain: '这只是一次运行。请让 raftpad check 再试试别的。',
   changedSteps: (steps) => `有 ${steps} 步已无法进行，或换用了另一条消息。`,
   differs: (step) => `你的程序现在在第 ${step} 步给出了不同的输出，所以没有执行你的操作。`,

@@ -2,6 +2,7 @@
 <script lang="ts">
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { handlerName, isUnanswered } from './ignored-events.ts';
   import type { RunPlayer } from './run-player.svelte.ts';
   import { describeCause, describeEffect, describeFaultsAfter, findingsOf } from './step-sentences.ts';
 
@@ -10,8 +11,10 @@
     /** Omitted when the list is embedded in a page that has its own title. */
     onclose?: () => void;
     hasHeader?: boolean;
+    /** The command of a running program. If set, a step that it ignores names the handler to write. */
+    command?: string;
   }
-  let { player, onclose, hasHeader = true }: Props = $props();
+  let { player, onclose, hasHeader = true, command }: Props = $props();
   const t = $derived(i18n.messages.lab.checked);
   const { run, steps } = $derived(player.replay);
   const findings = $derived(findingsOf(run, t));
@@ -50,6 +53,7 @@
     {#each steps as step, position (position)}
       {@const { number, received, prints } = step}
       {@const isLastOfNumber = steps[position + 1]?.number !== number}
+      {@const ignored = player.replay.ignoredIn(step)}
       <li class:later={number > shown} data-testid="run-step">
         <button type="button" aria-current={number === shown ? 'step' : undefined} onclick={() => player.show(number)}>
           <span class="number">{number}</span>
@@ -58,6 +62,10 @@
             {#if received !== null && received.step < number - 1}<small>{t.sentIn(received.step)}</small>{/if}
           </span>
         </button>
+        {#if command !== undefined && ignored !== null}
+          {@const say = i18n.messages.lab.played[isUnanswered(step) ? 'unanswered' : 'ignored']}
+          <p class="note ignored" data-testid="run-ignored">{say(handlerName(ignored, command))}</p>
+        {/if}
         {#if prints !== ''}<pre data-testid="run-prints">{prints.trimEnd()}</pre>{/if}
         {#each isLastOfNumber ? findings.filter((each) => each.step === number) : [] as finding (finding)}
           <div class="finding" data-testid="run-{finding.kind}">
@@ -114,6 +122,10 @@
   .note {
     color: var(--ink-3);
     font-size: 12px;
+  }
+  .ignored {
+    color: var(--warn);
+    font-weight: 550;
   }
   ol {
     grid-row: 2;

@@ -10,9 +10,11 @@ import type {
   LabTimeline,
   LabView,
   LinkView,
+  MessageOutcome,
   PastMessage,
 } from '../../../src/simulation/lab/view/view.ts';
 import type { Legend } from '../legend.ts';
+import { ignoredEvent, isUnanswered, type IgnoredEvent } from './ignored-events.ts';
 import { callLabels, callsUntil, callText, withLabels } from './run-calls.ts';
 import { describeCheckedMessage } from './run-messages.ts';
 import { crashedMember, memberAfter, unstartedMember } from './run-members.ts';
@@ -86,6 +88,10 @@ export class RunReplay {
     return this.#network.value;
   }
 
+  ignoredIn(step: ReplayedStep): IgnoredEvent | null {
+    return ignoredEvent(step, this.#members.members[step.me]?.at(step.number * stepMs));
+  }
+
   /** Maps a message's ID in a view to its ID in the run. */
   messageOf(flight: number): number | undefined {
     return this.#flights[flight]?.message;
@@ -116,12 +122,16 @@ const timeOfFaults = (afterStep: number, { steps }: CheckedRun): number =>
 
 /** Returns a flight for each arrival of a message, and one for each message that never arrives. */
 function flightsOf(run: CheckedRun, steps: readonly ReplayedStep[]): Flight[] {
-  const arrivals = new Map<CheckedMessage, number[]>();
-  for (const { received, number } of steps)
-    if (received !== null) arrivals.set(received.message, [...(arrivals.get(received.message) ?? []), number]);
+  const arrivals = new Map<CheckedMessage, Way[]>();
+  for (const step of steps) {
+    if (step.received === null) continue;
+    const { message } = step.received;
+    const way = arrivingAt(step.number, isUnanswered(step) ? 'unanswered' : 'delivered');
+    arrivals.set(message, [...(arrivals.get(message) ?? []), way]);
+  }
   const flights = [...new RunNetwork(run).posted.values()].flatMap((posted) => {
     const { message, from, step } = posted;
-    const ways = arrivals.get(message)?.map(arrivingAt) ?? [wayWithoutArrival(posted, run)];
+    const ways = arrivals.get(message) ?? [wayWithoutArrival(posted, run)];
     return ways.map((way) => ({
       ...describeCheckedMessage(message, from),
       message: message.id,
@@ -141,12 +151,12 @@ function wayWithoutArrival({ step, lostAfterStep }: PostedMessage, run: CheckedR
   return lostAfterStep === null ? arrivingAt(steps.length + 1) : lostAt(timeOfFaults(lostAfterStep, run));
 }
 
-function arrivingAt(step: number): Way {
-  return { fate: 'arrives', arrivesAtMs: step * stepMs, end: { atMs: step * stepMs, outcome: 'delivered' } };
+function arrivingAt(step: number, outcome: MessageOutcome = 'delivered'): Way {
+  return { fate: 'arrives', arrivesAtMs: step * stepMs, end: { atMs: step * stepMs, outcome } };
 }
 
 function lostAt(step: number): Way {
-  return { ...arrivingAt(step), end: { atMs: step * stepMs, outcome: 'lost' } };
+  return arrivingAt(step, 'lost');
 }
 
 function requestsUntil(run: CheckedRun, lastStep: number): ClientRequest[] {

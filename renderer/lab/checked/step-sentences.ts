@@ -7,6 +7,7 @@ import {
   type RunFault,
 } from '../../../src/api/checked-run/checked-run.ts';
 import type { Messages } from '../../i18n/en/index.ts';
+import { isUnanswered } from './ignored-events.ts';
 import { callText } from './run-calls.ts';
 import type { ReplayedStep } from './run-steps.ts';
 
@@ -109,6 +110,7 @@ export function describeEffect(step: ReplayedStep, t: RunWords): string {
     ...(state.commitIndex === before.commitIndex ? [] : [t.effect.commitIndex(state.commitIndex)]),
     ...stateMachineChanges(step, t),
     ...responses.map(({ client, value }) => t.effect.responds(client, value)),
+    ...(isUnanswered(step) ? [t.effect.sendsNoReply] : []),
   ];
   return parts.length === 0 ? '' : t.effect.sentence(t.name(step.me), parts);
 }

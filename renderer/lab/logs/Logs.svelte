@@ -223,6 +223,16 @@
       grid-template-rows: auto calc(34px + var(--rows) * 35px);
     }
   }
+  /* In a lesson on a phone, the logs must fit between the ring and the lesson's card. */
+  @media (max-width: 700px) {
+    :global(.simulated) > section {
+      grid-template-rows: calc(24px + var(--rows) * 26px);
+      padding: 0 8px 8px;
+    }
+    :global(.simulated) header {
+      order: 1;
+    }
+  }
   svg {
     position: sticky;
     left: 0;

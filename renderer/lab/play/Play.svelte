@@ -152,9 +152,9 @@
         {#if isByHand}
           <PlayRemark {play} />
           <PlayMessages {play} />
-          <RunSteps player={play.player} />
+          <RunSteps player={play.player} command={play.command} />
         {:else}
-          <SceneLessons {course} />
+          <SceneLessons {course} command={play.command} />
         {/if}
       </div>
       <div class="pictures">

@@ -8,7 +8,7 @@
   import SceneCard from './SceneCard.svelte';
   import SceneList from './SceneList.svelte';
 
-  let { course }: { course: SceneCourse } = $props();
+  let { course, command }: { course: SceneCourse; command: string } = $props();
   const words = $derived(i18n.messages.lab.played);
   const lesson = $derived(course.opened);
 
@@ -23,7 +23,7 @@
     <SceneCard {course} {lesson} />
     <!-- The steps would give away the answer to the question. -->
     {#if course.hasStarted}
-      <div class="steps"><RunSteps player={course.player} hasHeader={false} /></div>
+      <div class="steps"><RunSteps player={course.player} hasHeader={false} {command} /></div>
     {/if}
   {/if}
 </div>

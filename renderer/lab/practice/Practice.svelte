@@ -1,8 +1,8 @@
 <!-- The practice lab: a simulated cluster that people watch, break and rewind, with lessons. Needs no member. -->
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
   import { encodeRunLink } from '../../../src/api/checked-run/run-link.ts';
-  import { lessons } from '../../../src/simulation/lab/lessons/lessons.ts';
   import { slowMotionFactor } from '../../../src/simulation/lab/view/view.ts';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
@@ -54,6 +54,10 @@
   /** Set while a run of a student's program is shown instead of the simulation. */
   let player = $state.raw<RunPlayer | null>(null);
   const commands = $derived(player === null ? labCommands(practice, t) : playerCommands(player, t));
+  const requested = $derived(commands.filter((each) => isRequested(each, practice)));
+  const isPhone = new MediaQuery('max-width: 700px');
+  /** Changes whenever a lesson has something new to show. */
+  const lessonStep = $derived(`${practice.task?.lesson} ${practice.task?.task} ${practice.task?.done}`);
 
   $effect(() => {
     practice.onOutcome = (outcome) => {
@@ -68,7 +72,7 @@
 
   function showSimulation(): () => void {
     player = null;
-    practice.enter(lessons.find(({ id }) => !practice.passed.includes(id))?.id ?? null);
+    practice.enter();
     return () => practice.leave();
   }
 
@@ -89,6 +93,12 @@
     if (practice.openedRun !== null) player?.pause();
     else if (newState === 'open') practice.hold();
     else if (document.querySelector(':popover-open') === null) practice.release();
+  }
+
+  /** On a phone, the user may have scrolled down to the logs or the controls. */
+  function returnToRing(pictures: HTMLElement): void {
+    void lessonStep;
+    if (isPhone.current) pictures.scrollTop = 0;
   }
 
   function foldLessons({ target }: MouseEvent): void {
@@ -114,6 +124,17 @@
   <button type="button" role="menuitem" data-testid="lab-keys" onclick={() => (dialog = 'keys')}
     ><Icon name="info" />{t.menu.keys}<kbd>?</kbd></button
   >
+{/snippet}
+
+{#snippet requestedButtons()}
+  {#each requested as { id, label, run } (id)}
+    <button
+      type="button"
+      class="button {practice.isWaiting ? 'primary' : 'soft'}"
+      data-testid="requested-{id}"
+      onclick={run}>{label}</button
+    >
+  {/each}
 {/snippet}
 
 <main data-testid="practice" ontogglecapture={menuToggled}>
@@ -145,7 +166,7 @@
           <Course {practice} oncopy={() => void copyMoment()} />
         </div>
         {#if view !== null}
-          <div class="pictures">
+          <div class="pictures" {@attach returnToRing}>
             <Stage
               {view}
               {t}
@@ -188,14 +209,7 @@
                       onclick={() => practice.continueFromHere()}>{t.continue}</button
                     >
                   {/if}
-                  {#each commands.filter((each) => isRequested(each, practice)) as { id, label, run } (id)}
-                    <button
-                      type="button"
-                      class="button {practice.isWaiting ? 'primary' : 'soft'}"
-                      data-testid="requested-{id}"
-                      onclick={run}>{label}</button
-                    >
-                  {/each}
+                  {#if !isPhone.current}{@render requestedButtons()}{/if}
                   {#snippet end()}<Safety {view} />{/snippet}
                 </Controls>
                 <Timeline
@@ -209,6 +223,7 @@
               {/snippet}
             </Stage>
           </div>
+          {#if isPhone.current && requested.length > 0}<div class="requested">{@render requestedButtons()}</div>{/if}
         {/if}
       {/if}
     </div></Scaled
@@ -270,7 +285,7 @@
   /* On a phone, the stage scrolls above the lesson. */
   @media (max-width: 700px) {
     .page {
-      grid-template: auto minmax(0, 1fr) auto / minmax(0, 1fr);
+      grid-template: auto minmax(0, 1fr) auto auto / minmax(0, 1fr);
       padding: 0 10px;
     }
     .pictures {
@@ -278,49 +293,81 @@
       margin-inline: -10px;
       padding: 0 10px 10px;
     }
+    .requested {
+      display: flex;
+      grid-row: 3;
+      justify-content: center;
+      padding: 4px 0;
+    }
     .course {
       position: relative;
-      grid-row: 3;
-      max-height: 36dvh;
+      grid-row: 4;
+      max-height: 48dvh;
       margin-inline: -10px;
       padding: 0 10px;
       background: var(--raised);
-      box-shadow: var(--float);
+      box-shadow: 0 -1px var(--line);
     }
-    .course.open {
-      max-height: 70dvh;
+    .checked > .course {
+      max-height: 36dvh;
     }
     .unfold {
       position: absolute;
-      top: 6px;
-      right: 8px;
-      z-index: 1;
+      top: 3px;
+      right: 10px;
       display: flex;
+      min-height: 32px;
       margin: 0;
     }
-    .course:not(.open) > :global(ol > li:not([aria-current])) {
-      display: none;
+    .course.open {
+      grid-template-rows: auto minmax(0, 1fr);
+      max-height: 70dvh;
+    }
+    .open > .unfold {
+      position: static;
+      justify-self: end;
+      margin-block: 3px;
     }
     .course > :global(ol > li > .name) {
       min-height: 44px;
     }
     .course > :global(ol > li > .pane) {
       margin: 0;
-      padding: 6px 4px 4px;
+      padding: 0 2px;
       box-shadow: none;
     }
     .course > :global(ol > li > .pane h2) {
-      min-height: 30px;
+      display: flex;
+      flex: none;
+      align-items: center;
+      min-height: 38px;
       padding-inline-end: 104px;
+      font-size: 14.5px;
+      line-height: 1.15;
     }
     .course > :global(ol > li > .pane .text) {
+      margin-top: 2px;
       font-size: 13.5px;
-      line-height: 1.4;
+      line-height: 18px;
     }
-    .course > :global(ol > li > .pane .button.go) {
-      position: sticky;
-      bottom: 0;
-      min-height: 42px;
+    /* The collapsed list is just the current card, whose title and buttons stay in place while its text scrolls. */
+    .course:not(.open) > :global(ol > li:not([aria-current])) {
+      display: none;
+    }
+    .course:not(.open) > :global(ol) {
+      padding-top: 0;
+    }
+    .course:not(.open) > :global(ol),
+    .course:not(.open) > :global(ol > li[aria-current]),
+    .course:not(.open) > :global(ol > li > .pane) {
+      display: flex;
+      flex-direction: column;
+      min-height: 0;
+    }
+    .course:not(.open) > :global(ol > li > .pane > h2 + div) {
+      margin-inline: -2px;
+      padding-inline: 2px;
+      overflow-y: auto;
     }
   }
 </style>

@@ -17,13 +17,19 @@
   const task = $derived(tasks[current.task]);
   const words = $derived(t.lessons[current.lesson]?.tasks[task?.id ?? '']);
   const isDone = $derived(task?.statements.length === current.ticked);
-  /** Whether the run's outcome differs from the one that the task's statements describe. */
-  const hasStrayed = $derived(current.answer !== null && current.answer !== task?.prediction);
+  /** A run that contradicts the task's answer is known to be stuck without looking ahead. */
+  const isStuck = $derived(current.isStuck || (current.answer !== null && current.answer !== task?.prediction));
   const isLast = $derived(current.task === tasks.length - 1);
   /** The statements would give away the answer to a question. */
   const statements = $derived(
     task?.statements.slice(0, task.prediction === undefined ? Infinity : current.ticked) ?? [],
   );
+  const isPausedAtTick = $derived(current.ticked > 0 && !practice.isPlaying);
+  /** The statements that the lesson has paused for, or else the one to watch for, if it is listed. */
+  const isCurrent = (number: number): boolean =>
+    isPausedAtTick || current.ticked === statements.length
+      ? number >= current.tickedBefore && number < current.ticked
+      : number === current.ticked;
   const extensions = $derived(extensionIds.filter((id) => practice.extensions[id]).map((id) => t.extensions.each[id]));
 
   function next(): void {
@@ -33,64 +39,100 @@
     else if (following === undefined) practice.beginFreely(5);
     else practice.begin(following.id);
   }
+
+  /** The second click of a double click was meant for the button that was here before. */
+  function unlessDoubleClick(run: () => void): (event: MouseEvent) => void {
+    return ({ detail }) => {
+      if (detail <= 1) run();
+    };
+  }
 </script>
 
-<p class="note" data-testid="lesson-core">
-  {#if practice.hasBug}{t.bugs.on}
-  {:else if extensions.length === 0}{t.extensions.none}
-  {:else if extensions.length === extensionIds.length}{t.extensions.all}
-  {:else}{t.extensions.some(i18n.fullList(extensions))}{/if}
-  {#if tasks.length > 1}· {t.taskOf(current.task + 1, tasks.length)}{/if}
-</p>
-{#if extensions.length === 0 && i18n.isTechnical}<Differences />{/if}
-{#if current.wasReset}<p class="reset" role="status" data-testid="lesson-reset">{t.wasReset}</p>{/if}
-<p class="text">{current.isWaiting ? words?.waiting : words?.text}</p>
-{#if task?.prediction !== undefined}
-  <Prediction
-    question={words?.question ?? ''}
-    labels={t.answer}
-    prediction={practice.prediction}
-    answer={current.answer}
-    isTooLate={current.ticked > 0}
-    onpredict={(answer: Answer) => (practice.prediction = answer)}
-  >
-    {#if hasStrayed}<p data-testid="lesson-strayed">{t.strayed}</p>{/if}
-  </Prediction>
-{/if}
-{#if statements.length > 0}<p class="caption">{t.watch}</p>{/if}
-<ul aria-live="polite">
-  {#each statements as statement, number (statement.id)}
-    <li class:next={number === current.ticked}>
-      <Tick state={number < current.ticked ? 'yes' : number === current.ticked ? 'next' : 'open'} />
-      <span
-        >{words?.statements[statement.id]}
-        {#if number < current.ticked}<span class="visually-hidden">({t.passed})</span>{/if}</span
+<div
+  class="task"
+  class:begun={current.ticked > 0 || isStuck}
+  class:stuck={isStuck}
+  class:undecided={current.answer === null}
+>
+  <div class="setting">
+    <p class="note" data-testid="lesson-core">
+      {#if practice.hasBug}{t.bugs.on}
+      {:else if extensions.length === 0}{t.extensions.none}
+      {:else if extensions.length === extensionIds.length}{t.extensions.all}
+      {:else}{t.extensions.some(i18n.fullList(extensions))}{/if}
+      {#if tasks.length > 1}· {t.taskOf(current.task + 1, tasks.length)}{/if}
+    </p>
+    {#if extensions.length === 0 && i18n.isTechnical}<Differences />{/if}
+    {#if current.wasReset}<p class="warning" role="status" data-testid="lesson-reset">{t.wasReset}</p>{/if}
+  </div>
+  {#if current.isBorrowed}
+    <p class="warning" data-testid="lesson-borrowed">
+      {t.borrowed}
+      <button type="button" class="link" data-testid="lesson-own" onclick={() => practice.begin(current.lesson)}
+        >{t.doItMyself}</button
       >
-    </li>
-  {/each}
-</ul>
-{#if isDone || (current.ticked > 0 && !practice.isPlaying && !hasStrayed)}
-  <button type="button" class="button primary go" data-testid="lesson-next" onclick={next}
-    >{isDone && isLast ? (position === lessons.length - 1 ? t.play : t.nextLesson) : t.next}</button
-  >
-{:else if position === 0 && !practice.isPlaying && practice.endMs === 0}
-  <button type="button" class="button primary go" data-testid="lesson-start" onclick={() => practice.play()}
-    >{t.startLesson}</button
-  >
-{:else if current.isSolving && practice.isPlaying}
-  <p class="go now-watch">{t.nowWatch}</p>
-{:else}
-  <button type="button" class="button soft go" data-testid="lesson-solve" onclick={() => practice.solve()}
-    >{current.isWaiting ? t.chooseForMe : words?.solve}</button
-  >
-{/if}
+    </p>
+  {/if}
+  <p class="text" data-testid="lesson-text">{current.isWaiting ? words?.waiting : words?.text}</p>
+  {#if task?.prediction !== undefined}
+    <Prediction
+      question={words?.question ?? ''}
+      labels={t.answer}
+      prediction={practice.prediction}
+      answer={current.answer}
+      isTooLate={current.ticked > 0}
+      onpredict={(answer: Answer) => (practice.prediction = answer)}
+    />
+  {/if}
+  {#if statements.length > 0}<p class="caption">{t.watch}</p>{/if}
+  <ul aria-live="polite">
+    {#each statements as statement, number (statement.id)}
+      <li class:current={isCurrent(number)} data-testid="lesson-statement">
+        <Tick state={number < current.ticked ? 'yes' : number === current.ticked ? 'next' : 'open'} />
+        <span
+          >{words?.statements[statement.id]}
+          {#if number < current.ticked}<span class="visually-hidden">({t.passed})</span>{/if}</span
+        >
+      </li>
+    {/each}
+  </ul>
+  {#if isStuck}<p class="dead-end" role="status" data-testid="lesson-stuck">{t.stuck}</p>{/if}
+</div>
+<div class="actions">
+  {#if isDone || (isPausedAtTick && !isStuck)}
+    <button type="button" class="button primary onward" data-testid="lesson-next" onclick={next}
+      >{isDone && isLast ? (position === lessons.length - 1 ? t.play : t.nextLesson) : t.next}</button
+    >
+  {:else if position === 0 && !practice.isPlaying && practice.endMs === 0}
+    <button type="button" class="button primary onward" data-testid="lesson-start" onclick={() => practice.play()}
+      >{t.startLesson}</button
+    >
+  {:else if current.isSolving && practice.isPlaying}
+    <p class="now-watch">{t.nowWatch}</p>
+  {:else}
+    <button
+      type="button"
+      class="button soft"
+      data-testid="lesson-solve"
+      onclick={unlessDoubleClick(() => practice.solve())}>{current.isWaiting ? t.chooseForMe : words?.solve}</button
+    >
+    {#if isStuck}
+      <button
+        type="button"
+        class="button primary onward"
+        data-testid="lesson-restart"
+        onclick={unlessDoubleClick(() => practice.restartTask())}>{t.restartTask}</button
+      >
+    {/if}
+  {/if}
+</div>
 
 <style>
   .note {
     color: var(--ink-3);
     font-size: 11.5px;
   }
-  .reset {
+  .warning {
     margin-top: 4px;
     color: var(--warn);
     font-size: 12.5px;
@@ -103,19 +145,75 @@
     color: var(--ink-2);
     line-height: 18px;
   }
-  li.next {
+  li.current {
     color: var(--ink);
     font-weight: 550;
   }
-  .go {
-    width: 100%;
-    min-height: 34px;
+  .dead-end {
+    margin-top: 8px;
+    padding: 8px 12px;
+    border-radius: var(--radius-small);
+    background: var(--danger-soft);
+    line-height: 18px;
+  }
+  .actions {
+    display: grid;
+    grid-auto-rows: minmax(34px, auto);
+    gap: 6px;
     margin-top: 13px;
+  }
+  .actions > .button {
+    white-space: normal;
   }
   .now-watch {
     display: grid;
+    grid-column: 1 / -1;
     place-items: center;
     color: var(--ink-3);
     font-size: 12.5px;
+  }
+  /* On a phone, show only what matters now, and leave the rest of the screen to the ring and the logs. */
+  @media (max-width: 700px) {
+    .task {
+      min-height: 0;
+      overflow-y: auto;
+    }
+    .caption,
+    li:not(.current),
+    .stuck li,
+    .begun > .setting,
+    .begun:not(.stuck) > .text,
+    .begun.undecided > :global(.question) {
+      display: none;
+    }
+    .warning {
+      margin: 0;
+      font-size: 11.5px;
+    }
+    .task > :global(.question) {
+      grid-template-columns: minmax(0, 1fr) auto auto;
+      align-items: center;
+      gap: 0 6px;
+      margin-top: 4px;
+      padding: 4px 4px 4px 10px;
+      font-size: 13px;
+      line-height: 17px;
+    }
+    .undecided > :global(.question > p) {
+      grid-column: 1;
+    }
+    /* Solving and moving on have separate places, so that a double tap cannot do both. */
+    .actions {
+      flex: none;
+      grid-template: minmax(42px, auto) / 1fr 1fr;
+      margin-top: 6px;
+    }
+    .actions > .button {
+      padding: 2px 8px;
+      line-height: 16px;
+    }
+    .onward {
+      grid-column: 2;
+    }
   }
 </style>

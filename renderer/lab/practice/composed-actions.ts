@@ -13,6 +13,14 @@ export function repairActions({ members, links }: LabView): readonly LabAction[]
   ];
 }
 
+/** Puts the leader and its neighbours on the smaller side, where nothing can be committed. */
+export function splitAction(view: LabView): LabAction {
+  const { length } = view.members;
+  const size = Math.max(1, Math.floor((length - 1) / 2));
+  const from = Math.min(leaderIn(view) ?? 0, length - size);
+  return { type: 'split', from, to: from + size - 1 };
+}
+
 /** Switches the leader off and on again. */
 export function restartLeaderActions(view: LabView): readonly LabAction[] {
   const member = leaderIn(view);

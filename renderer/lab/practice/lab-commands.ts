@@ -14,6 +14,7 @@ export function labCommands(practice: PracticeState, t: Messages['lab']): readon
     command('restart', 'power', menu.restartLeader, ['r'], () => practice.restartLeader(), inMenu),
     command('align', 'wait', menu['align-timers'], ['a'], () => practice.act({ type: 'align-timers' }), inMenu),
     command('spread', 'wait', menu['spread-timers'], ['t'], () => practice.act({ type: 'spread-timers' }), inMenu),
+    command('split', 'cut', menu.split, ['s'], () => practice.splitNetwork(), inMenu),
     command('repair', 'link', menu.repairAll, ['b'], () => practice.repairAll(), inMenu),
     command('add', 'plus', menu.newLaptop, [], () => practice.addLaptop(), inMenu),
   ];

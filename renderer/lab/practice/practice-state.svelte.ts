@@ -2,7 +2,7 @@ import { prefersReducedMotion } from 'svelte/motion';
 import type { runLinkPrefix } from '../../../src/api/checked-run/run-link.ts';
 import type { LabBugId } from '../../../src/simulation/lab/bugs.ts';
 import { lessons } from '../../../src/simulation/lab/lessons/lessons.ts';
-import { decodeLink, encodeLink, type LinkedTask } from '../../../src/simulation/lab/link.ts';
+import { decodeLink, encodeLink } from '../../../src/simulation/lab/link.ts';
 import {
   allExtensions,
   decodeMoment,
@@ -20,9 +20,9 @@ import {
   type PastMessage,
 } from '../../../src/simulation/lab/view/view.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
-import { remember, remembered } from '../../ui/window-memory.ts';
 import type { OpenedRun } from '../checked/read-run.ts';
-import { repairActions, restartLeaderActions } from './composed-actions.ts';
+import { repairActions, restartLeaderActions, splitAction } from './composed-actions.ts';
+import { CourseProgress } from './course-progress.svelte.ts';
 import { LabWorker } from './lab-worker.ts';
 import { openingSentence, sentenceFor, type NarrationStrings } from '../sentence.ts';
 import { applyFrame, type LabFrame, type LabRequest, type TaskState } from './session.ts';
@@ -37,7 +37,6 @@ const speeds = [0.01, 0.05, 0.1, 0.25, 0.5, 1, 2, 5, 10] as const;
 const timelineEveryMs = 100;
 /** Caps the time per frame, so that the simulation does not jump ahead after the window was hidden or busy. */
 const longestFrameMs = 60;
-const passedKey = 'lab.passed';
 /** The logs of most lessons already contain the first three. */
 const exampleWords = ['bread', 'rope', 'map', 'tent', 'cup', 'jam', 'rice', 'pen', 'ink', 'hat'];
 
@@ -46,6 +45,8 @@ export interface BugExample {
   readonly bug: LabBugId;
   readonly mode: 'on' | 'off' | 'changed' | 'challenge';
 }
+
+type BeginOptions = Omit<Extract<LabRequest, { type: 'begin' }>, 'type' | 'from'>;
 
 /** The practice lab of this window. It keeps its state while the user looks at other screens. */
 export class PracticeState {
@@ -62,7 +63,7 @@ export class PracticeState {
   #task = $state.raw<TaskState | null>(null);
   #example = $state.raw<BugExample | null>(null);
   #isExampleViolation = $state(false);
-  #passed = $state.raw<readonly string[]>([]);
+  readonly #progress = new CourseProgress();
   #isPlaying = $state(false);
   #speed = $state<number>(speeds.indexOf(1));
   #moment = '';
@@ -85,8 +86,6 @@ export class PracticeState {
   /** `Thread` runs `worker.ts`. */
   constructor(Thread: new () => Worker) {
     this.#Thread = Thread;
-    const passed = remembered(passedKey);
-    if (Array.isArray(passed)) this.#passed = passed.filter((id): id is string => typeof id === 'string');
   }
 
   /** Null until the worker has started. */
@@ -142,7 +141,7 @@ export class PracticeState {
   }
   /** The completed lessons, persisted across restarts. */
   get passed(): readonly string[] {
-    return this.#passed;
+    return this.#progress.passed;
   }
   /** Whether a task has paused the simulation until the user acts. */
   get isWaiting(): boolean {
@@ -176,12 +175,13 @@ export class PracticeState {
     return this.#task?.isUntouched === true ? openingSentence(view, words) : sentenceFor(view, words);
   }
 
-  /** Shows the lab, and resumes it if it was running. The first call starts `lesson`, or free practice if that is null. */
-  enter(lesson: string | null): void {
+  /** Shows the lab, and resumes it if it was running. The first call continues the course, or starts free practice. */
+  enter(): void {
     if (this.#worker !== null) return this.release();
-    if (lesson === null) this.beginFreely(5);
-    else this.begin(lesson);
-    if (prefersReducedMotion.current && lesson === null) this.pause();
+    const { place } = this.#progress;
+    if (place === null) this.beginFreely(5);
+    else this.begin(place.lesson, { position: place.task });
+    if (prefersReducedMotion.current && place === null) this.pause();
   }
 
   leave(): void {
@@ -198,7 +198,8 @@ export class PracticeState {
     if (this.#mustResume) this.play();
   }
 
-  begin(from: string | LabMoment, shownMs = Infinity, task?: LinkedTask): void {
+  begin(from: string | LabMoment, options: BeginOptions = {}): void {
+    const { task } = options;
     const isLesson = typeof from === 'string' || task !== undefined;
     this.#worker ??= new LabWorker(new this.#Thread(), (frame) => this.#take(frame));
     this.#beginning = task?.lesson ?? from;
@@ -207,7 +208,7 @@ export class PracticeState {
     this.prediction = this.openedRun = null;
     if (isLesson) this.#pauseForLesson();
     else this.play();
-    this.#request({ type: 'begin', from, shownMs, task });
+    this.#request({ type: 'begin', from, ...options });
     this.#request({ type: 'keep-history', ms: this.#historyMs });
   }
 
@@ -221,7 +222,7 @@ export class PracticeState {
     const { bug, mode } = example;
     const moment = exampleMoment(bug);
     if (mode === 'challenge') this.begin({ ...moment, bug, actions: [], atMs: 0 });
-    else this.begin(mode === 'on' ? { ...moment, bug } : moment, shownMs);
+    else this.begin(mode === 'on' ? { ...moment, bug } : moment, { shownMs });
     this.#example = example;
   }
 
@@ -243,7 +244,7 @@ export class PracticeState {
     if (example !== undefined && isInExample(moment, example)) {
       this.beginExample({ bug: example, mode: moment.bug === undefined ? 'off' : 'on' }, moment.atMs);
     } else {
-      this.begin(moment, Infinity, task);
+      this.begin(moment, { task });
       if (example !== undefined && example === moment.bug) this.#example = { bug: example, mode: 'changed' };
     }
     if (task === undefined) this.pause();
@@ -301,6 +302,10 @@ export class PracticeState {
     if (this.#view !== null) this.act(...restartLeaderActions(this.#view));
   }
 
+  splitNetwork(): void {
+    if (this.#view !== null) this.act(splitAction(this.#view));
+  }
+
   repairAll(): void {
     if (this.#view !== null) this.act(...repairActions(this.#view));
   }
@@ -319,6 +324,11 @@ export class PracticeState {
     this.prediction = null;
     this.#pauseForLesson();
     this.#request({ type: 'next-task' });
+  }
+
+  restartTask(): void {
+    this.#pauseForLesson();
+    this.#request({ type: 'restart-task' });
   }
 
   /** Discards everything after the shown moment. */
@@ -386,6 +396,7 @@ export class PracticeState {
     if (frame.timeline !== null) this.#timeline = frame.timeline;
     if (frame.moment !== null) this.#moment = frame.moment;
     this.#takeTask(frame.task);
+    if (frame.needsLookAhead) this.#request({ type: 'look-ahead' });
     if (this.#view.broken !== null && !this.isPast) this.pause();
     // Round up: links use whole milliseconds, and the one for a solved challenge must include the failure.
     const [harm] = this.#view.harms ?? [];
@@ -399,10 +410,6 @@ export class PracticeState {
     this.#task = task;
     const hasTicked = task !== null && task.lesson === before?.lesson && task.done > before.done;
     if (hasTicked && this.#isPlaying) this.#pauseForLesson();
-    const tasks = lessons.find(({ id }) => id === task?.lesson)?.tasks ?? [];
-    const isPassed = task?.task === tasks.length - 1 && task.done === tasks.at(-1)?.statements.length;
-    if (!isPassed || this.#passed.includes(task.lesson)) return;
-    this.#passed = [...this.#passed, task.lesson];
-    remember(passedKey, this.#passed);
+    if (task !== null) this.#progress.record(task);
   }
 }

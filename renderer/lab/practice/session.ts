@@ -3,6 +3,7 @@ import { isViolationFromExample } from '../../../src/simulation/lab/challenge.ts
 import { hasSameFaults, labForTask, patienceMs, TaskProgress } from '../../../src/simulation/lab/lessons/lesson.ts';
 import { lessons } from '../../../src/simulation/lab/lessons/lessons.ts';
 import { encodeMoment } from '../../../src/simulation/lab/moment.ts';
+import { StuckWatch } from './stuck-watch.ts';
 import type { LabAction } from '../../../src/simulation/lab/actions.ts';
 import type { LabCores } from '../../../src/simulation/lab/bugs.ts';
 import type { Answer, Lesson } from '../../../src/simulation/lab/lessons/lesson.ts';
@@ -12,8 +13,11 @@ import type { LabTimeline, LabView, MemberView, PastMessage } from '../../../src
 
 /** Each request gets one `LabFrame`, in the same order. */
 export type LabRequest = Readonly<
-  /** Starts from the beginning of a lesson, or from any moment, which may be in a task. `shownMs` shows an earlier time first. */
-  | { type: 'begin'; from: string | LabMoment; shownMs?: number; task?: LinkedTask | undefined }
+  /**
+   * Starts a lesson at the task with this `position`, or starts from any moment, which may be in a linked `task`.
+   * `shownMs` shows an earlier time first.
+   */
+  | { type: 'begin'; from: string | LabMoment; position?: number; shownMs?: number; task?: LinkedTask | undefined }
   /**
    * Shows a recorded moment, or runs until this time or the next statement. The timeline is expensive, so request it
    * only a few times a second.
@@ -34,6 +38,9 @@ export type LabRequest = Readonly<
   /** Restores the most recently discarded run. */
   | { type: 'return' }
   | { type: 'next-task' }
+  | { type: 'restart-task' }
+  /** Finds out whether the task can still be finished. This is a separate request, so that it delays no other frame. */
+  | { type: 'look-ahead' }
 >;
 
 /** Contains only what changed since the last frame. */
@@ -56,6 +63,8 @@ export interface LabFrame {
   readonly isRefused: boolean;
   /** True if the request discarded a part of the recording. */
   readonly hasForked: boolean;
+  /** True if a `look-ahead` request is due. */
+  readonly needsLookAhead: boolean;
 }
 
 export interface TaskState extends LinkedTask {
@@ -63,6 +72,8 @@ export interface TaskState extends LinkedTask {
   readonly done: number;
   /** Like `done`, but only up to the current moment. */
   readonly ticked: number;
+  /** The value of `ticked` before it last rose. */
+  readonly tickedBefore: number;
   /** How the run answers the task's question, or null if that is still undecided at the current moment. */
   readonly answer: Answer | null;
   /** Whether the task's solution is playing. Set by a `solve` request, and cleared when the user takes over. */
@@ -73,6 +84,10 @@ export interface TaskState extends LinkedTask {
   readonly isUntouched: boolean;
   /** True if the lesson replaced the user's run at the start of this task, or to solve it. */
   readonly wasReset: boolean;
+  /** True if the task's text no longer leads to its end from here. */
+  readonly isStuck: boolean;
+  /** True if a link did part of the lesson for the user, so that finishing it does not count. */
+  readonly isBorrowed: boolean;
 }
 
 /** The lab that one window shows. */
@@ -87,6 +102,8 @@ export class LabSession {
   private isSolving = false;
   /** True if the first of `tasks` began by replacing an earlier run of its lesson. */
   private wasReset = false;
+  private isBorrowed = false;
+  private readonly stuckWatch = new StuckWatch();
   private sent: LabView | null = null;
   private readonly borrowedHarms = new WeakMap<Lab, boolean>();
   private historyMs = 0;
@@ -113,6 +130,7 @@ export class LabSession {
       isExampleViolation: this.isExampleViolation(),
       isRefused: !isPossible,
       hasForked,
+      needsLookAhead: !this.isSolving && this.progress !== null && this.stuckWatch.isDue(this.progress, this.lab),
     };
   }
 
@@ -124,7 +142,7 @@ export class LabSession {
   private perform(request: LabRequest): boolean {
     switch (request.type) {
       case 'begin':
-        this.begin(request.from, request.task);
+        this.begin(request.from, request.position ?? 0, request.task);
         this.shownMs = Math.min(this.lab.nowMs, request.shownMs ?? Infinity);
         return true;
       case 'show':
@@ -158,19 +176,27 @@ export class LabSession {
       case 'next-task':
         this.startNextTask();
         return true;
+      case 'restart-task':
+        this.discarded = null;
+        this.isSolving = false;
+        if (this.progress !== null) this.restartAt(this.progress.lesson, this.progress.position);
+        return true;
+      case 'look-ahead':
+        if (this.progress !== null) this.stuckWatch.lookAhead(this.progress, this.lab);
+        return true;
     }
   }
 
-  private begin(from: string | LabMoment, task?: LinkedTask): void {
+  private begin(from: string | LabMoment, position: number, task?: LinkedTask): void {
     const lesson = lessons.find(({ id }) => id === (task?.lesson ?? from));
     this.discarded = null;
     this.tasks = [];
-    this.isSolving = this.wasReset = false;
+    this.isSolving = this.wasReset = this.isBorrowed = false;
     if (typeof from !== 'string') {
       if (lesson === undefined || task === undefined) this.lab = this.labAt(from);
       else this.replayTask(from, lesson, task);
     } else if (lesson === undefined) throw new Error('There is no such lesson.');
-    else this.restartAt(lesson, 0);
+    else this.restartAt(lesson, position);
   }
 
   private labAt(moment: LabMoment): Lab {
@@ -194,6 +220,7 @@ export class LabSession {
     runTo(moment.atMs);
     this.lab = lab;
     this.tasks = [progress];
+    this.isBorrowed = task > 0 || encodeMoment(moment) !== encodeMoment(lesson.tasks[0].begin);
   }
 
   /** Replaces the run by one in which the task has just begun. */
@@ -268,6 +295,7 @@ export class LabSession {
     this.fork();
     const isPossible = actions.map((action) => this.lab.act(action)).includes(true);
     this.progress?.update(this.lab);
+    if (this.progress !== null) this.stuckWatch.acted(this.progress);
     this.shownMs = this.lab.nowMs;
     return isPossible || actions.length === 0;
   }
@@ -308,11 +336,14 @@ export class LabSession {
       ...start,
       done,
       ticked,
+      tickedBefore: progress.doneBeforeLatestAt(shownMs),
       answer,
       isSolving,
       isWaiting,
       isUntouched,
       wasReset: this.wasReset && progress === this.tasks[0],
+      isStuck: !isSolving && shownMs >= this.lab.nowMs && this.stuckWatch.isStuck(progress),
+      isBorrowed: this.isBorrowed,
     };
   }
 

@@ -10,6 +10,7 @@
   import { pointOnCurve, centreOf, curve, layOutRing, type Point } from '../ring-layout.ts';
   import type { Role, Selection } from '../inspector/selection.ts';
   import { nameOf, type NarrationStrings } from '../sentence.ts';
+  import { shownRequests } from '../shown-requests.ts';
   import { ballotOf, tallyOf } from './tally.ts';
 
   interface Props {
@@ -36,10 +37,10 @@
   const leader = $derived(leaderIn(view));
   const links = $derived(view.links);
   const allRequests = $derived(view.requests ?? []);
-  /** Completed requests disappear as newer ones arrive. */
-  const requests = $derived(
-    allRequests.filter((each) => each.state === 'waiting' || allRequests.slice(-2).includes(each)),
-  );
+  const requests = $derived.by(() => {
+    const listed = shownRequests(allRequests);
+    return allRequests.filter((each) => each.state === 'waiting' || listed.includes(each));
+  });
   const tally = $derived(tallyOf(members));
   const placeOf = (member: number): Point => ring.seats[member] ?? { x: 0, y: 0 };
 

@@ -38,6 +38,8 @@ export type LabAction = Readonly<
   /** Writes a command on this laptop, at most `maxTextLength` characters. */
   | { type: 'write'; member: number; text: string }
   | { type: (typeof linkActions)[number]; from: number; to: number }
+  /** Partitions the network: the members `from` to `to` form one side, and all others the second. */
+  | { type: 'split'; from: number; to: number }
   | { type: (typeof messageActions)[number]; message: number }
   | { type: (typeof globalActions)[number] }
 >;

@@ -9,7 +9,9 @@ import type { ClientRequest } from './view/view.ts';
 
 /** All texts are written to this register of the simulated notes. */
 const register = 'text';
-const shownRequests = 5;
+const keptAnswers = 5;
+/** Also counts the requests without an answer. */
+const keptRequests = 50;
 /** How long a client waits when resending is off. With resending, it waits for as long as its laptop is running. */
 export const clientTimeoutMs = 700;
 
@@ -92,7 +94,9 @@ export class Clients {
     const request = { id, kind, member, text, sentAtMs: nowMs, state: 'waiting', endedAtMs: null, index: 0 } as const;
     const waiting = { request, key };
     this.waiting.add(waiting);
-    recording.setRequests(nowMs, [...(recording.requests.last ?? []).slice(1 - shownRequests), request]);
+    const requests = [...(recording.requests.last ?? []), request];
+    const kept = requests.filter((each) => each.state !== 'answered' || each.id > id - keptAnswers);
+    recording.setRequests(nowMs, kept.slice(-keptRequests));
     if (resends) return;
     cluster.at(nowMs + clientTimeoutMs, () => {
       if (!this.waiting.has(waiting)) return;

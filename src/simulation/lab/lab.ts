@@ -15,6 +15,7 @@ import { maxLabMs } from './moment.ts';
 import { applyCoreEvent, Narrator } from './view/narrator.ts';
 import { actOnMember, actOnTimers } from './perform.ts';
 import { Recording } from './view/recording.ts';
+import { Resends } from './view/resends.ts';
 import { StateMachines } from './view/state-machines.ts';
 import { Traffic } from './view/traffic.ts';
 import type { Effect, Input } from '../../raft/types.ts';
@@ -75,6 +76,7 @@ export class Lab {
   private readonly recording = new Recording();
   private readonly narrator = new Narrator();
   private readonly ballots = new Ballots();
+  private readonly resends = new Resends();
   private readonly stateMachines = new StateMachines();
   /** Tracks the damage done by a bug. Null for the correct core, which is checked by the invariants instead. */
   private readonly harms: ViolationDetector | null;
@@ -197,6 +199,7 @@ export class Lab {
   private perform(action: LabAction): boolean {
     const { cluster, traffic, clients } = this;
     if ('message' in action) return traffic.intervene(action.type, action.message);
+    if (action.type === 'split') return traffic.split(action.from, action.to);
     if ('from' in action) return traffic.changeLink(action.type, action.from, action.to);
     if (!('member' in action))
       return action.type === 'heal-all' ? traffic.healAll() : actOnTimers(cluster, action.type);
@@ -215,7 +218,9 @@ export class Lab {
       const isTermAdopted = input.message.term > termBefore && input.message.term === run.raft.status().term;
       this.traffic.received(input, verdict, isTermAdopted, effects);
     }
+    const resends = this.resends.stepped(member.id, run.raft, effects);
     this.narrate(number, run.raft, input, effects);
+    for (const event of resends) this.recording.tell(this.nowMs, event);
     this.stateMachines.stepped(run, effects);
     this.clients.stepped(member, effects);
     this.harms?.stepped(this.nowMs, number, input, verdict, effects);
@@ -231,7 +236,8 @@ export class Lab {
       this.ballots.note(number, before, input, event);
       const { group } = members[number] ?? before;
       for (const happening of coreEventsOf(event, { ...before, group }, raft)) {
-        for (const told of this.narrator.tell(number, happening, members)) recording.tell(this.nowMs, told);
+        for (const told of this.narrator.tell(number, happening, members))
+          recording.tell(this.nowMs, this.resends.attribute(told, raft));
         // One step may change the role or the configuration more than once.
         members[number] = applyCoreEvent(number, members[number] ?? before, happening);
       }

@@ -137,7 +137,7 @@ function decodeAction([type = '', first, second, ...more]: readonly string[]): L
     const text = decodeWrittenText(second);
     return text === null ? null : { type, member: number, text };
   }
-  if (isOneOf(linkActions, type)) {
+  if (type === 'split' || isOneOf(linkActions, type)) {
     const to = integer(second, Number.MAX_SAFE_INTEGER);
     return to === null ? null : { type, from: number, to };
   }

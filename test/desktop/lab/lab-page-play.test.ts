@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -115,6 +115,22 @@ it('a student reproduces Figure 8 by hand, fixes the program, and replays the ru
   await page.getByTestId('lab-play').click();
   await page.getByTestId('run-step').filter({ hasText: 'Bo 删除条目 1' }).waitFor();
   expect(await page.pageErrors()).toEqual([]);
+});
+
+it('names the handler to write when a program ignores a timer or a request', { tags: 'browser' }, async () => {
+  const starter = readFileSync(join(projectDirectory, 'src', 'cli', 'check', 'starters', 'raft.mjs'), 'utf8');
+  const asksForVotes = `onElectionTimeout() {
+    if (this.me === 0) return;
+    Object.assign(this, { role: 'candidate', currentTerm: 1, votedFor: this.me });
+    this.out.send(0, 'RequestVote', { term: 1, candidateId: this.me, lastLogIndex: 0, lastLogTerm: 0 });
+  }`;
+  const { page } = await openPlay(starter.replace('onElectionTimeout() {}', asksForVotes), '--stage', 'elections');
+  for (const move of ['time-out Ana', 'time-out Bo', 'Bo>Ana']) await perform(page, move);
+  expect(await page.getByTestId('run-ignored').allInnerTexts()).toEqual([
+    'Nothing happened. Write the onElectionTimeout handler.',
+    'Unanswered. Write the onRequestVote handler so that it returns a reply.',
+  ]);
+  await expectAccessible({ page }, 'play-unanswered');
 });
 
 /** Performs a move, and waits until it appears in the list of steps. */

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { chromium, type Browser, type BrowserContextOptions, type Page } from 'playwright-core';
+import { chromium, type Browser, type BrowserContext, type BrowserContextOptions, type Page } from 'playwright-core';
 import { preview } from 'vite';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { outputDirectory } from '../../../build/project.ts';
@@ -52,6 +52,92 @@ describe("the lab's web page in an ordinary browser", { tags: 'browser' }, () =>
     await page.getByTestId('lab-words-raft').tap();
     await page.reload();
     await page.getByTestId('logs-legend').filter({ hasText: '集群配置' }).waitFor();
+    await page.close();
+  });
+
+  describe('a student’s progress', () => {
+    const task = (page: Page) =>
+      page.getByTestId('lesson').evaluate((card) => `${card.querySelector('h2')?.textContent} ${card.dataset['task']}`);
+    const passed = (page: Page) => page.locator(lessonPassed).locator('..').allTextContents();
+
+    /** Opens a tab in this browser profile. */
+    async function openTab(profile: BrowserContext, address = onDisk): Promise<Page> {
+      const page = await profile.newPage();
+      await page.goto(address);
+      await page.getByTestId('lab-faster').click({ clickCount: 3 });
+      return page;
+    }
+
+    async function newProfile(): Promise<BrowserContext> {
+      const profile = await browser.newContext({ viewport: { width: 1280, height: 800 }, locale: 'en' });
+      onTestFinished(() => profile.close());
+      profile.setDefaultTimeout(patienceMs);
+      return profile;
+    }
+
+    /** Plays the current task until all its statements are ticked. */
+    async function solve(page: Page, statements: number): Promise<void> {
+      await page.bringToFront();
+      await page.getByTestId('lesson-start').or(page.getByTestId('lesson-solve')).first().click();
+      for (let done = 1; done <= statements; done += 1) {
+        await page.locator(`[data-done="${done}"] [data-testid=lesson-next]`).waitFor();
+        if (done < statements) await page.getByTestId('lesson-next').click();
+      }
+    }
+
+    async function copyLink(page: Page): Promise<string> {
+      await page.getByTestId('menu-button').click();
+      await page.getByTestId('copy-moment').click();
+      await page.getByTestId('toast').waitFor();
+      return page.url();
+    }
+
+    it('is shared by tabs, and each returns to its own task after a reload', async () => {
+      const profile = await newProfile();
+      const [first, second] = [await openTab(profile), await openTab(profile)];
+      await solve(second, 3);
+      await first.bringToFront();
+      await first.getByTestId('lesson-quick-return').click();
+      await expect.poll(() => passed(first)).toEqual([expect.stringContaining('Choosing a leader')]);
+      await solve(first, 1);
+      await copyLink(first);
+      await first.getByTestId('lesson-next').click();
+      await expect.poll(() => first.url()).toBe(onDisk);
+      await solve(first, 2);
+      await copyLink(first);
+
+      await second.bringToFront();
+      await second.getByTestId('lesson-partition').click();
+      await expect.poll(() => passed(second)).toHaveLength(2);
+      await first.bringToFront();
+      await first.reload();
+      expect(await task(first)).toBe('The leader comes right back 1');
+      expect(await first.getByTestId('lesson-borrowed').count()).toBe(0);
+      await second.bringToFront();
+      await second.reload();
+      expect(await task(second)).toBe('The network splits 0');
+      expect(await task(await openTab(profile))).toBe('The network splits 0');
+    });
+
+    it('gains nothing from a classmate’s link to a finished lesson', async () => {
+      const classmate = await openTab(await newProfile());
+      await solve(classmate, 3);
+      const page = await openTab(await newProfile(), await copyLink(classmate));
+      await page.getByTestId('lesson-borrowed').waitFor();
+      await page.getByTestId('lesson-next').click();
+      await page.getByTestId('lesson-first-election').waitFor();
+      expect(await passed(page)).toEqual([]);
+    });
+  });
+
+  it('does not solve a task with the second click of a double click, and splits the network in free play', async () => {
+    const page = await open(onDisk, { locale: 'en' });
+    await page.getByTestId('lesson-leader-crash').click();
+    await page.getByTestId('lesson-solve').dispatchEvent('click', { detail: 2 });
+    expect(await page.getByTestId('lab-play').getAttribute('data-playing')).toBe('false');
+    await page.getByTestId('lesson-free').click();
+    await page.getByTestId('free-split').click();
+    await expect.poll(() => page.locator('[data-testid=lab-link].cut').count()).toBe(6);
     await page.close();
   });
 

@@ -24,6 +24,7 @@ describe('the practice lab', () => {
   });
 
   beforeEach(async () => {
+    await app.page.evaluate(`localStorage.removeItem('lab.task'); sessionStorage.removeItem('lab.task')`);
     await app.reload();
     await app.get('practice-without-group').click();
     await app.get('lesson-start').waitFor();

@@ -135,6 +135,8 @@ function isTrue(event: LabEvent, lab: Lab): boolean | null {
     case 'snapshot-sent':
     case 'transfer':
       return isNamed && before.role === 'leader';
+    case 'resent':
+      return isNamed && lab.setUp.extensions!.resending && event.texts.every((text) => sentence.includes(text));
     case 'unanswered':
       return !lab.setUp.extensions!.resending;
   }

@@ -196,6 +196,14 @@ describe('a lesson', () => {
     expect(opened).toMatchObject({ moment, task: { lesson: 'partition', task: 1, done: 1 } });
   });
 
+  it('counts as the user’s own only if its link is to the very beginning', () => {
+    const isBorrowed = ({ moment, task }: LabFrame): boolean | undefined =>
+      new LabSession(cores).handle({ type: 'begin', from: decodeMoment(moment!)!, task: task! }).task?.isBorrowed;
+    const later = [play('partition', solve), play('first-election', 100), play('split-vote', solve, wait, next)];
+    expect(later.map(isBorrowed)).toEqual([true, true, true]);
+    expect(isBorrowed(play('partition'))).toBe(false);
+  });
+
   it.each([
     'lesson,unknown,0,0,0',
     'lesson,partition,9,0,0',

@@ -118,6 +118,11 @@ export class TaskProgress {
     return this.doneAtMs.filter((doneMs) => doneMs <= atMs).length;
   }
 
+  /** Returns the number of statements that were done before the latest tick. Several can come true at once. */
+  doneBeforeLatestAt(atMs: number): number {
+    return Math.max(0, this.doneAtMs.indexOf(this.doneAtMs[this.doneAt(atMs) - 1] ?? NaN));
+  }
+
   /** Returns the answer that the run had given to the task's question at this time. */
   answerAt(atMs: number): Answer | null {
     return this.answered !== null && this.answered.atMs <= atMs ? this.answered.answer : null;

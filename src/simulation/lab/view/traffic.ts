@@ -118,6 +118,19 @@ export class Traffic {
     return (type !== 'cut-one-way' && this.setFault(to, from, fault)) || hasChanged;
   }
 
+  /** Cuts the links between the two sides, and restores any cut within a side. Returns false if nothing changes. */
+  split(first: number, last: number): boolean {
+    const members = [...this.cluster.all.keys()];
+    if (first > last || last >= members.length || last - first + 1 === members.length) return false;
+    const isInside = (member: number): boolean => member >= first && member <= last;
+    const before = this.recording.links.last;
+    for (const { from, to, fault } of before ?? [])
+      if (fault === 'cut' && isInside(from) === isInside(to)) this.setFault(from, to, null);
+    for (const from of members)
+      for (const to of members) if (isInside(from) !== isInside(to)) this.setFault(from, to, 'cut');
+    return this.recording.links.last !== before;
+  }
+
   healAll(): boolean {
     const links = this.recording.links.last ?? [];
     for (const { from, to } of links) this.setFault(from, to, null);

@@ -19,7 +19,7 @@ export interface LabView {
   readonly messages: readonly MessageView[];
   /** The latest narrated event. */
   readonly event: LabEvent | null;
-  /** The most recent client requests, oldest first. */
+  /** The most recent client requests, and earlier ones without an answer, oldest first. */
   readonly requests?: readonly ClientRequest[];
   /** The damage that a bug has done so far. */
   readonly harms?: readonly SafetyViolation[];
@@ -185,10 +185,10 @@ interface MessageEnd {
 }
 
 /**
- * `waits` means that the receiver is asleep. `delivered` is used for a student's program, which does not report a
- * verdict.
+ * `waits` means that the receiver is asleep. A student's program reports no verdict, so its messages are `delivered`, or
+ * `unanswered` if a request got no reply.
  */
-export type MessageOutcome = Verdict | 'lost' | 'waits' | 'delivered';
+export type MessageOutcome = Verdict | 'lost' | 'waits' | 'delivered' | 'unanswered';
 
 const refusals: ReadonlySet<MessageOutcome> = new Set([
   'stale-term',
@@ -245,10 +245,20 @@ export type LabEvent = { readonly atMs: number } & Readonly<
   | { type: 'not-elected'; member: number; term: number; candidates: readonly number[] }
   | { type: 'elected'; member: number; term: number; votes: number | null; voters: number }
   | { type: 'stepped-down'; member: number; term: number; reason: StepDownReason }
-  /** The leader appended a command, and sends it to the others. */
-  | { type: 'appended'; member: number; index: number; text: string }
+  /** The leader appended a command, and sends it to the others. `resentBy` had submitted that command before. */
+  | { type: 'appended'; member: number; index: number; text: string; resentBy?: number }
   /** `stored` is the number of voters that the leader knows to have the entry on disk, or null if it did not count them. */
-  | { type: 'committed'; member: number; index: number; text: string; stored: number | null; voters: number }
+  | {
+      type: 'committed';
+      member: number;
+      index: number;
+      text: string;
+      stored: number | null;
+      voters: number;
+      resentBy?: number;
+    }
+  /** The member sends commands that are still not applied to a leader again. */
+  | { type: 'resent'; member: number; to: number; texts: readonly string[] }
   /** The response to a `read`: the latest committed text, or empty if nothing has been written. */
   | { type: 'answered'; member: number; text: string }
   /** The client at this laptop gives up. `text` is empty for a read. */

@@ -1,0 +1,101 @@
+import { describe, expect, it } from 'vitest';
+import { LabSession, applyFrame } from '../../../../renderer/lab/practice/session.ts';
+import { lessons } from '../../../../src/simulation/lab/lessons/lessons.ts';
+import { ana, bo, chen, dee, eli } from '../../../../src/simulation/lab/lessons/set-ups.ts';
+import { lessonCores } from '../../../simulation/lab/cores.ts';
+import type { LabRequest, TaskState } from '../../../../renderer/lab/practice/session.ts';
+import type { LabAction } from '../../../../src/simulation/lab/actions.ts';
+import type { LabView } from '../../../../src/simulation/lab/view/view.ts';
+
+const cores = await lessonCores();
+const write = (member: number): LabAction => ({ type: 'write', member, text: 'tent' });
+const stop = (member: number): LabAction => ({ type: 'stop', member });
+
+/** Drives one task as the window does, which looks ahead whenever a frame asks for it. */
+class Attempt {
+  view!: LabView;
+  task!: TaskState;
+  wasEverStuck = false;
+  readonly #session = new LabSession(cores);
+
+  constructor(lesson: string, position: number) {
+    this.request({ type: 'begin', from: lesson, position });
+  }
+
+  request(request: LabRequest): this {
+    const frame = this.#session.handle(request);
+    this.view = applyFrame(this.view ?? null, frame);
+    this.task = frame.task!;
+    this.wasEverStuck ||= this.task.isStuck;
+    return frame.needsLookAhead ? this.request({ type: 'look-ahead' }) : this;
+  }
+
+  act(...actions: readonly LabAction[]): this {
+    return this.request({ type: 'act', actions });
+  }
+
+  wait(ms: number): this {
+    for (let waited = 0; waited < ms; waited += 10)
+      this.request({ type: 'show', atMs: this.view.atMs + 10, withTimeline: false });
+    return this;
+  }
+}
+
+describe('a task says that it is stuck', () => {
+  it('once the election has happened that Ana was meant to restart before', () => {
+    const attempt = new Attempt('quick-return', 1).wait(30);
+    expect(attempt.task.isStuck).toBe(false);
+    expect(attempt.wait(400).task).toMatchObject({ isStuck: true, done: 0 });
+    expect(attempt.act({ type: 'start', member: ana }).wait(400).task).toMatchObject({ isStuck: true, done: 0 });
+  });
+
+  it('if Dee is switched off after the word has reached her, until the user writes again', () => {
+    const attempt = new Attempt('replication', 1).act(write(ana)).wait(200);
+    expect(attempt.task.isStuck).toBe(false);
+    expect(attempt.act(stop(dee)).task.isStuck).toBe(true);
+    expect(attempt.act(write(ana)).task.isStuck).toBe(false);
+    expect(attempt.wait(200).task.done).toBe(1);
+  });
+
+  it.each<[string, number, LabAction[]]>([
+    ['partition', 0, [{ type: 'heal-all' }]],
+    ['same-order', 0, [stop(chen)]],
+    ['leader-crash', 0, [stop(bo), stop(chen)]],
+    ['resending', 1, []],
+  ])('in lesson %s, task %i, after %j', (lesson, position, actions) => {
+    expect(new Attempt(lesson, position).act(...actions).wait(200).task.isStuck).toBe(true);
+  });
+
+  it('but not at an earlier moment, and not after a restart or the automatic solution', () => {
+    const late = (): Attempt => new Attempt('quick-return', 1).wait(500);
+    expect(late().request({ type: 'show', atMs: 550, withTimeline: true }).task.isStuck).toBe(false);
+    expect(late().request({ type: 'solve' }).task.isStuck).toBe(false);
+    const restarted = late().request({ type: 'restart-task' });
+    expect(restarted.task).toMatchObject({ task: 1, isStuck: false, wasReset: true });
+    expect(restarted.act({ type: 'start', member: ana }).wait(500).task.done).toBe(2);
+  });
+});
+
+describe('a task is never called stuck', () => {
+  it.each(lessons)('while a student follows the text of lesson $id, one action at a time', ({ id, tasks }) => {
+    for (const [position, { solution, statements }] of tasks.entries()) {
+      const attempt = new Attempt(id, position);
+      const actions = solution?.(attempt.view) ?? [];
+      // One menu item cuts all of a laptop's links.
+      if (actions[0]?.type === 'cut') attempt.act(...actions);
+      else for (const action of actions) attempt.act(action).wait(100);
+      attempt.wait(1_200);
+      expect([attempt.task.done, attempt.wasEverStuck], `task ${position}`).toEqual([statements.length, false]);
+    }
+  });
+
+  it.each([10, 20, 30, 40, 50])('while a student watches for %i ms before splitting the vote', (ms) => {
+    const attempt = new Attempt('split-vote', 0).wait(ms).act(stop(ana)).wait(100).act({ type: 'align-timers' });
+    expect([attempt.wait(1_200).task.done, attempt.wasEverStuck]).toEqual([2, false]);
+  });
+
+  it('after an unrelated action, or the right ones in an order that works', () => {
+    const attempt = new Attempt('same-order', 0).act(write(eli)).wait(50).act({ type: 'slow-disk', member: chen });
+    expect([attempt.act(write(bo)).wait(500).task.done, attempt.wasEverStuck]).toEqual([2, false]);
+  });
+});
