@@ -13,18 +13,20 @@ const stop = (member: number): LabAction => ({ type: 'stop', member });
 
 /** Drives one task as the window does, which looks ahead whenever a frame asks for it. */
 class Attempt {
-  view!: LabView;
-  task!: TaskState;
+  view: LabView;
+  task: TaskState;
   wasEverStuck = false;
   readonly #session = new LabSession(cores);
 
   constructor(lesson: string, position: number) {
-    this.request({ type: 'begin', from: lesson, position });
+    const frame = this.#session.handle({ type: 'begin', from: lesson, position });
+    this.view = applyFrame(null, frame);
+    this.task = frame.task!;
   }
 
   request(request: LabRequest): this {
     const frame = this.#session.handle(request);
-    this.view = applyFrame(this.view ?? null, frame);
+    this.view = applyFrame(this.view, frame);
     this.task = frame.task!;
     this.wasEverStuck ||= this.task.isStuck;
     return frame.needsLookAhead ? this.request({ type: 'look-ahead' }) : this;
