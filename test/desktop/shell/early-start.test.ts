@@ -94,7 +94,7 @@ it('typing that collides with another laptop is kept as a conflict, and an erase
 
   await step('the member starts', async () => {
     await thaw();
-    await app.get('keep-second').waitFor();
+    await app.page.getByRole('button', { name: '1 merge to review' }).waitFor();
     await expect.poll(() => readText(ana, plan)).toMatch(/We meet on Friday/);
     expect(await readText(ana, plan)).toMatch(/We meet on Tuesday/);
     await expect.poll(async () => (await ana.call('notes.list', { named: 'Plan' })).notes[0]?.pinned).toBe(true);
