@@ -91,7 +91,8 @@ function mergedLines(first: PartedVersion, second: PartedVersion, stamp: Stamp):
     return lines.map((line) => (line.stamp === stamp ? { ...line, edit: other.lastEdit } : line));
   };
   const [ofFirst, ofSecond] = [takes(first, second), takes(second, first)];
-  const has = ({ note }: PartedVersion, { id }: StampedLine): boolean => note.runs.usesId(id, 1);
+  const ids = new Map([first, second].map((side) => [side, new Set(linesOf(side.note).map(({ id }) => id))]));
+  const has = (side: PartedVersion, { id }: StampedLine): boolean => ids.get(side)?.has(id) === true;
   return ofFirst.map((line, i) => {
     const rival = ofSecond[i];
     if (rival?.text !== line.text) return line;

@@ -15,6 +15,7 @@ import { tagRules } from './html-tags.ts';
 import { inlineSyntax, knownNodes } from './inline-rule.ts';
 import { definitionSyntax, linkRules } from './links.ts';
 import { literalRules } from './literals.ts';
+import { longQuoteSyntax } from './long-quotes.ts';
 import { SectionedParser } from './sectioned-parser.ts';
 import { tableSyntax } from './tables.ts';
 
@@ -25,6 +26,7 @@ const withoutComments = parser.configure([
   fenceSyntax,
   definitionSyntax,
   tableSyntax,
+  longQuoteSyntax,
   { defineNodes: knownNodes('FrontMatter', 'FrontMatterMark', 'PropertyName') },
 ]);
 

@@ -1,6 +1,6 @@
 import { ChangeSet } from '@codemirror/state';
 import type { Text } from '@codemirror/state';
-import { commonTextEnds } from '../text/common-ends.ts';
+import { commonTextEnds, type CommonEnds } from '../text/common-ends.ts';
 import type { Splice } from '../text/splices.ts';
 import type { StampedLine } from './lines.ts';
 import { pairEqualEnds, pairEqualKeys, applyPairings, pairTexts, pairSuccessors } from './pair-lines.ts';
@@ -87,7 +87,7 @@ const commentMark = /(\{>>#\w{6}<<\}\{==|\{==|==\}|\{>>[^{}]*<<\})/;
 /** Longer lines are only compared by their common prefix and suffix. */
 export const maxComparedLineLength = 20_000;
 
-/** How to split text into words, and how to match them up. */
+/** How to split text into words, and how to match them up. The first pairing must be `pairEqualEnds`. */
 export interface WordComparison {
   readonly word: RegExp;
   readonly pairings: readonly Pairing<string>[];
@@ -106,10 +106,18 @@ export const withinLine: WordComparison = {
 export function wordDiffSplices(old: string, text: string, at: number, { word, pairings } = withinLine): Splice[] {
   const hasComments = commentMark.test(old) || commentMark.test(text);
   if (!hasComments && old.length + text.length > maxComparedLineLength) return [withoutSharedEnds(old, text, at)];
-  const [before, after] = [wordsOf(old, word), wordsOf(text, word)];
+  const { start, end } = hasComments ? { start: 0, end: 0 } : equalWordsAtEnds(old, text);
+  const before = wordsOf(old.slice(start, old.length - end), word);
+  const after = wordsOf(text.slice(start, text.length - end), word);
   const splices: Splice[] = [];
-  let [nextOld, next, from] = [0, 0, at];
+  let [nextOld, next, from] = [0, 0, at + start];
   for (const [i, j] of [...applyPairings(before, after, pairings), [before.length, after.length] as const]) {
+    if (i === nextOld && j === next) {
+      from += before[i]?.length ?? 0;
+      nextOld += 1;
+      next += 1;
+      continue;
+    }
     const [deleted, insert] = [before.slice(nextOld, i).join(''), after.slice(next, j).join('')];
     const [shorter, longer] = deleted.length < insert.length ? [deleted, insert] : [insert, deleted];
     const to = from + deleted.length;
@@ -127,7 +135,23 @@ export function wordDiffSplices(old: string, text: string, at: number, { word, p
   return splices.filter((splice) => splice.from < splice.to || splice.insert !== '');
 }
 
+/**
+ * Measures common ends that consist of whole words. Every comparison begins by pairing those, so skipping them does not
+ * change the result, and makes the diff of a paragraph with one change several times as fast.
+ */
+function equalWordsAtEnds(old: string, text: string): CommonEnds {
+  let { start, end } = commonTextEnds(old, text);
+  const startsWord = (at: number): boolean => old[at - 1] === ' ' && old[at] !== ' ';
+  // Both characters around a boundary must be common.
+  do start -= 1;
+  while (start > 0 && !startsWord(start));
+  do end -= 1;
+  while (end > 0 && !startsWord(old.length - end));
+  return { start: Math.max(0, start), end: Math.max(0, end) };
+}
+
 function wordsOf(line: string, word: RegExp): string[] {
+  if (!commentMark.test(line)) return line.match(word) ?? [];
   return line.split(commentMark).flatMap((part, i) => (i % 2 === 1 ? part : (part.match(word) ?? [])));
 }
 

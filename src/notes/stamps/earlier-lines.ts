@@ -16,6 +16,16 @@ export interface EarlierLine extends StampedLine {
   readonly replacedBy: EditRef | null;
 }
 
+/** Lists the fields, because spreading `line` makes an edit of every line in a long note much slower. */
+export function earlierLine(
+  { id, text, stamp, edit }: StampedLine,
+  above: LineId | null,
+  until: Stamp,
+  replacedBy: EditRef | null,
+): EarlierLine {
+  return { id, text, stamp, edit, above, until, replacedBy };
+}
+
 export const earlierLineLimits = { lines: 30_000, textLength: limits.noteLength } as const;
 const pauseMs = 2_000;
 const fewWords = 20;

@@ -15,6 +15,9 @@ export type Pairing<Line> = (before: readonly Line[], after: readonly Line[]) =>
  * Empty lines are matched later, because they are all identical.
  */
 export function pairTexts(before: readonly string[], after: readonly string[]): IndexPair[] {
+  // The same result, several times as fast, for an edit within each of thousands of lines.
+  if (before.length === 1 && after.length === 1)
+    return before[0] === after[0] ? [[0, 0]] : pairSuccessors(before, after);
   return applyPairings(before, after, textPairings);
 }
 
@@ -36,18 +39,22 @@ export function applyPairings<Line>(
   pairings: readonly Pairing<Line>[],
 ): IndexPair[] {
   const pairs: IndexPair[] = [];
-  const fill = ([i, j]: IndexPair, end: IndexPair, turn: number): void => {
+  const fill = (i: number, j: number, endBefore: number, endAfter: number, turn: number): void => {
     const pairing = pairings[turn];
-    if (pairing === undefined || i === end[0] || j === end[1]) return;
-    let start: IndexPair = [i, j];
-    for (const [a, b] of pairing(before.slice(i, end[0]), after.slice(j, end[1]))) {
-      fill(start, [i + a, j + b], turn + 1);
-      pairs.push([i + a, j + b]);
-      start = [i + a + 1, j + b + 1];
+    if (pairing === undefined || i === endBefore || j === endAfter) return;
+    let nextBefore = i;
+    let nextAfter = j;
+    for (const pair of pairing(before.slice(i, endBefore), after.slice(j, endAfter))) {
+      const a = i + pair[0];
+      const b = j + pair[1];
+      fill(nextBefore, nextAfter, a, b, turn + 1);
+      pairs.push([a, b]);
+      nextBefore = a + 1;
+      nextAfter = b + 1;
     }
-    fill(start, end, turn + 1);
+    fill(nextBefore, nextAfter, endBefore, endAfter, turn + 1);
   };
-  fill([0, 0], [before.length, after.length], 0);
+  fill(0, 0, before.length, after.length, 0);
   return pairs;
 }
 
@@ -72,17 +79,24 @@ export function pairEqualKeys<Key>(before: readonly (Key | null)[], after: reado
     readonly pair: IndexPair;
     readonly previous: Chain | undefined;
   }
-  const places = new Map<Key | null, number[]>();
+  // A linked list of each key's unused indexes in `after`, ending in -1. An array for each key takes twice as long.
+  const firsts = new Map<Key | null, number>();
+  const nexts = new Array<number>(after.length);
   for (let j = after.length - 1; j >= 0; j -= 1) {
     const key = after[j] ?? null;
-    if (key !== null && places.get(key)?.push(j) === undefined) places.set(key, [j]);
+    if (key === null) continue;
+    nexts[j] = firsts.get(key) ?? -1;
+    firsts.set(key, j);
   }
   /** For each length, the chain that ends earliest in `after`. */
   const chains: Chain[] = [];
-  for (const [i, key] of before.entries()) {
-    const j = places.get(key)?.pop();
-    if (j === undefined) continue;
-    const length = countLeading(chains.length, (n) => (chains[n]?.pair[1] ?? j) < j);
+  for (let i = 0; i < before.length; i += 1) {
+    const key = before[i] ?? null;
+    const j = firsts.get(key) ?? -1;
+    if (j < 0) continue;
+    firsts.set(key, nexts[j] ?? -1);
+    const isInOrder = (chains.at(-1)?.pair[1] ?? -1) < j;
+    const length = isInOrder ? chains.length : countLeading(chains.length, (n) => (chains[n]?.pair[1] ?? j) < j);
     chains[length] = { pair: [i, j], previous: chains[length - 1] };
   }
   const pairs: IndexPair[] = [];

@@ -70,12 +70,17 @@ export function stampWhole(title: string, text: Text, stamp: Stamp): StampedNote
 
 /** Returns the lines in [`from`, `to`), indexed from 0. */
 export function linesOf({ text, runs }: Pick<StampedNote, 'text' | 'runs'>, from = 0, to = text.lines): StampedLine[] {
-  // Use `toJSON` for whole notes, which a merge reads many times. It is three times as fast as `iterLines`.
-  const texts = to - from === text.lines ? text.toJSON() : [...text.iterLines(from + 1, to + 1)];
+  const texts = lineTexts(text, from, to);
   const lines: StampedLine[] = [];
   for (const { id, count, stamp, edit } of runs.slice(from, to))
     for (let i = 0; i < count; i += 1) lines.push({ id: id + i, text: texts[lines.length] ?? '', stamp, edit });
   return lines;
+}
+
+/** Like `linesOf`, without stamps. Avoids `iterLines` for a whole note and for a single line, where it is three times as slow. */
+export function lineTexts(text: Text, from: number, to: number): string[] {
+  if (to - from === text.lines) return text.toJSON();
+  return to - from === 1 && to <= text.lines ? [text.line(to).text] : [...text.iterLines(from + 1, to + 1)];
 }
 
 /** The inverse of `linesOf`, for the step `stamp`. Duplicate IDs are replaced, and an empty list becomes one empty line. */

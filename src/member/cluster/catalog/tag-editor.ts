@@ -124,11 +124,11 @@ export class TagEditor {
     for (const item of items) planned.push(yield* plan(item));
     const outcomes: Promise<EditOutcome>[] = [];
     for (const edit of planned) {
+      yield;
       const outcome = this.#apply(edit);
       // The caller sees any rejection once all edits have started.
       outcome.catch(() => undefined);
       outcomes.push(outcome);
-      yield;
     }
     return outcomes;
   }
