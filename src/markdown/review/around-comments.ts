@@ -5,6 +5,7 @@
 import { ChangeSet, type EditorState } from '@codemirror/state';
 import type { CommentFreeText } from '../../notes/text/comment-free-text.ts';
 import type { CriticMark } from '../../notes/text/critic-marks.ts';
+import { firstIndex, IndexedChanges } from '../../notes/text/indexed-changes.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import { clamp } from '../typing/nodes.ts';
 import { passageIn, nearestTextPosition } from '../typing/passages.ts';
@@ -34,17 +35,19 @@ export function mapAroundComments(
     '\n',
   );
 
+  const indexed = IndexedChanges.of(ofText);
   const removals: Splice[] = [];
   const placed: { readonly source: string; readonly at: number; readonly isMoved: boolean }[] = [];
   let lengthOfMarks = 0;
   for (const mark of bare.marks) {
     const { source } = mark;
-    const from = ofText.mapPos(mark.from, 1);
+    const from = indexed.mapPos(mark.from, 1);
     const [before, after] = [mark.from - lengthOfMarks, from - lengthOfMarks];
     lengthOfMarks += source.length;
     let at = targets.get(mark);
     if (at === undefined) {
-      const mayBeDisplaced = acrossBlocks.some((splice) => splice.from <= before && before <= splice.to);
+      const next = acrossBlocks[firstIndex(acrossBlocks, ({ to }) => to >= before)];
+      const mayBeDisplaced = next !== undefined && next.from <= before;
       at = mayBeDisplaced ? nearestText(edit.state, after) : after;
     }
     if (at !== after) removals.push({ from, to: from + source.length, insert: '' });

@@ -3,6 +3,7 @@ import type { ChangeDesc, Text } from '@codemirror/state';
 import type { ThreadOutcome } from '../types.ts';
 import { threadsOf, type CommentThread, type ThreadOccurrence } from './comment-threads.ts';
 import { criticMarksIn, withoutCriticMarks, type NoteComment } from './critic-marks.ts';
+import { IndexedChanges } from './indexed-changes.ts';
 import { suggestionOf } from './suggestions.ts';
 
 /** See the updates of `notes.push`. */
@@ -33,13 +34,15 @@ export function threadRemovals(change: TextChange, intent?: EditIntent): ThreadR
   const marks = criticMarksIn(change.after.toString());
   const sources = new Set(marks.map(({ source }) => source));
   const remaining = new Map(threadsOf(marks).threads.map((thread) => [thread.key, thread]));
+  const [joined, separate] = [IndexedChanges.of(change.changes, false), IndexedChanges.of(change.changes)];
   return threadsOf(criticMarksIn(change.before.toString())).threads.flatMap((thread) => {
     const removed = thread.comments.filter(({ source }) => !sources.has(source));
     if (removed.length === 0) return [];
     const rest = remaining.get(thread.key);
     const isPartial = rest !== undefined && (hasHighlight(rest) || !hasHighlight(thread));
-    const isDecision = !isPartial && (intent === undefined ? !deletesAround(thread, change) : intent === 'decide');
-    return { thread, removed, isPartial, outcome: isDecision ? outcomeOf(thread, change) : 'removed' };
+    const isDecision =
+      !isPartial && (intent === undefined ? !deletesAround(thread, change.before, joined) : intent === 'decide');
+    return { thread, removed, isPartial, outcome: isDecision ? outcomeOf(thread, change, separate) : 'removed' };
   });
 }
 
@@ -59,16 +62,14 @@ export function commentSources(text: Text): Set<string> {
 
 const hasHighlight = ({ places }: CommentThread): boolean => places.some(({ tail }) => tail[0]?.type === 'end');
 
-function deletesAround({ places }: CommentThread, { before, changes }: TextChange): boolean {
-  let deletes = false;
-  for (const [first, last] of places.map(extentOf)) {
-    changes.iterChangedRanges((from, to) => {
-      if (to <= first || last <= from) return;
+function deletesAround({ places }: CommentThread, before: Text, changes: IndexedChanges): boolean {
+  return places.map(extentOf).some(([first, last]) =>
+    changes.touching(first, last).some(({ from, to }) => {
+      if (to <= first || last <= from) return false;
       const around = before.sliceString(Math.min(from, first), first) + before.sliceString(last, Math.max(to, last));
-      deletes ||= wordingOf(withoutCriticMarks(around)) !== '';
-    });
-  }
-  return deletes;
+      return wordingOf(withoutCriticMarks(around)) !== '';
+    }),
+  );
 }
 
 /** Returns the range of a passage including its marks. */
@@ -77,7 +78,7 @@ const extentOf = ({ start, tail, from, to }: ThreadOccurrence): [number, number]
   tail.at(-1)?.to ?? to,
 ];
 
-function outcomeOf(thread: CommentThread, { before, after, changes }: TextChange): ThreadOutcome {
+function outcomeOf(thread: CommentThread, { before, after }: TextChange, changes: IndexedChanges): ThreadOutcome {
   const suggestion = suggestionOf(thread, { slice: (from, to) => before.sliceString(from, to) });
   const extents = thread.places.map(extentOf);
   // A suggestion can apply outside its highlight.
