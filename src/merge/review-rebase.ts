@@ -40,7 +40,7 @@ export interface AuthoredChange {
   readonly changes: ChangeSet;
 }
 
-interface ReviewContext {
+export interface ReviewContext {
   readonly present: StampedNote;
   /** The warnings that the note has already. */
   readonly doubts: readonly Doubt[];

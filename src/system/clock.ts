@@ -30,6 +30,12 @@ export const systemClock: LaptopClock = {
   afterTurn: (run) => void setImmediate(run),
 };
 
+/** Formats a time in the system's time zone, as in `2026-03-14 09:30`. */
+export function localTime(atMs: number): string {
+  const offsetMs = new Date(atMs).getTimezoneOffset() * 60_000;
+  return new Date(atMs - offsetMs).toISOString().slice(0, 16).replace('T', ' ');
+}
+
 export function delay(clock: LaptopClock, delayMs: number): Promise<void> {
   return new Promise((resolve) => clock.after(delayMs, resolve));
 }

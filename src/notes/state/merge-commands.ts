@@ -13,7 +13,7 @@ import type { MergeCommand, StagedPart } from './staged-merges.ts';
  */
 const wantedPartBytes = 32 * 1024;
 
-interface MergeOptions extends Pick<MergeCommand, 'onlyIfCovers'> {
+export interface MergeOptions extends Pick<MergeCommand, 'onlyIfCovers'> {
   readonly atMs: number;
   readonly findings?: readonly MergeFinding[];
 }

@@ -1,5 +1,4 @@
 import type { ChangeDesc, Text } from '@codemirror/state';
-import type { DeletionPredicate } from '../../merge/places/places.ts';
 import { walkRevisions, type VersionHistory } from '../../notes/revisions/versions.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { AcceptedEdit, NoteId } from '../../notes/types.ts';
@@ -11,19 +10,15 @@ import type { AcceptedEdit, NoteId } from '../../notes/types.ts';
 const searchedRevisions = 20;
 const searchedEdits = 1_000;
 
-/** Returns a predicate for lines that were deleted from a committed note. The note's history is read lazily. */
-export function deletionPredicate(
+/** Returns the lines that were recently deleted from a committed note. */
+export function recentlyDeletedLines(
   notes: Pick<NotesState, 'past' | 'history' | 'document'>,
   note: NoteId,
-): DeletionPredicate {
-  let deleted: ReadonlySet<string> | undefined;
-  const read = (): string[] => {
-    const [past, present] = [notes.past(note), notes.document(note)];
-    if (past === null || present === null) return [];
-    const edits = notes.history(note, Math.max(0, present.version - searchedEdits)) ?? [];
-    return [...lostInRevisions(past), ...lostInEdits(edits, present.text)];
-  };
-  return (text) => (deleted ??= new Set(read())).has(text);
+): Set<string> {
+  const [past, present] = [notes.past(note), notes.document(note)];
+  if (past === null || present === null) return new Set();
+  const edits = notes.history(note, Math.max(0, present.version - searchedEdits)) ?? [];
+  return new Set([...lostInRevisions(past), ...lostInEdits(edits, present.text)]);
 }
 
 function lostInRevisions(past: VersionHistory): string[] {

@@ -11,6 +11,7 @@ import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { editTiming } from '../timing.ts';
 import { limits, type EditorId, type NoteId } from '../../notes/types.ts';
 import type { DraftManager, OpenDraft } from './draft-manager.ts';
+import type { DraftMerger } from './draft-merger.ts';
 import type { LaptopParts, NoteInUse, NotesInUse } from './notes-in-use.ts';
 import type { Neighbourhood, VersionOptions } from './neighbourhood.ts';
 import { TypingPauses } from './typing-pauses.ts';
@@ -40,12 +41,18 @@ export class DraftExchange {
   readonly #held = new Map<NoteId, Map<Writer, StampedNote>>();
   readonly #pauses: TypingPauses;
 
-  constructor(parts: LaptopParts, inUse: NotesInUse, drafts: DraftManager, neighbourhood: Neighbourhood) {
+  constructor(
+    parts: LaptopParts,
+    inUse: NotesInUse,
+    drafts: DraftManager,
+    merger: DraftMerger,
+    neighbourhood: Neighbourhood,
+  ) {
     this.#parts = parts;
     this.#inUse = inUse;
     this.#drafts = drafts;
     this.#neighbourhood = neighbourhood;
-    this.#pauses = new TypingPauses(drafts);
+    this.#pauses = new TypingPauses(merger);
   }
 
   /** Called when the path to the sequencer changes, since edits in flight will never be acknowledged. */
@@ -70,7 +77,7 @@ export class DraftExchange {
   advance(open: NoteInUse): void {
     const { session } = open;
     const { parent, sequencer } = this.#neighbourhood;
-    if (!session.hasWaitingText) return;
+    if (!session.hasWaitingText || this.#drafts.isMerging(session.note)) return;
     if (parent === null || session.isNew) return this.writeAlone(open);
     const draft = this.#drafts.begin(open)?.draft;
     if (draft === undefined) return;
@@ -209,6 +216,7 @@ export class DraftExchange {
   }
 
   #mergeHeld(note: NoteId): void {
+    if (this.#drafts.isMerging(note)) return this.#parts.wantsTick();
     const held = this.#held.get(note) ?? new Map<Writer, StampedNote>();
     const [own, nowMs] = [this.#drafts.newest(note), this.#parts.host.now()];
     // Check every version before merging any, because a merge would count as typing.
@@ -217,6 +225,7 @@ export class DraftExchange {
         own === null || !this.#pauses.mustWait(`${note} ${writer}`, { note, theirs: version, own }, nowMs),
     );
     for (const [writer, version] of ready) {
+      if (this.#drafts.isMerging(note)) break;
       held.delete(writer);
       this.#pauses.forget(`${note} ${writer}`);
       this.#merge(note, version);
@@ -231,11 +240,17 @@ export class DraftExchange {
     if (own !== null && covers(own.clock, version.clock)) return this.#sendVersionDown(note, own, {});
     const openDraft = this.#drafts.beginFor(note, version);
     if (openDraft === null) return;
+    const before = own === null ? null : openDraft.draft.id;
+    this.#drafts.mergeInto(openDraft, { note, theirs: version, own: openDraft.draft.version }, (merged) => {
+      // A laptop that is no longer the sequencer leaves the merge to the one that gets the version next.
+      if (!this.#neighbourhood.hasNoLeader || this.#neighbourhood.parent !== null) return;
+      if (merged === null) this.#include(note, version, 0);
+      else this.#takeMerge(openDraft, before, merged);
+    });
+  }
+
+  #takeMerge(openDraft: OpenDraft, before: VersionId | null, { note: merged, findings }: VersionWithFindings): void {
     const { draft } = openDraft;
-    const before = own === null ? null : draft.id;
-    const { note: merged, findings } = this.#drafts.merge(note, version, draft.version, () =>
-      this.#drafts.writer.nextStamp(),
-    );
     // Leave the drafts unmerged: people can shorten each one, but cannot edit a text that exceeds the limit.
     if (merged.text.length > limits.noteLength) return;
     // The sequencer's user is also asked to review findings whose authors are all absent.
@@ -294,6 +309,8 @@ export class DraftExchange {
     if (edit.sequencer !== this.#neighbourhood.sequencer || this.#parts.host.nameOf(edit.editor) === null) return;
     if (edit.hops >= maxHops) return;
     if (parent !== null) return this.#neighbourhood.send(parent, { ...edit, hops: edit.hops + 1 });
+    // The edit would miss the merge. Its author sends it again on receiving the result.
+    if (this.#drafts.isMerging(note)) return;
     const openDraft = this.#draftAt(note, edit.base);
     const step = openDraft?.draft.order(edit, this.#drafts.writer, this.#parts.host.now()) ?? null;
     const own = this.#drafts.newest(note);

@@ -191,9 +191,9 @@ export class LocalNotes {
     this.#dispatcher.prepareRecovery(epoch);
   }
 
-  /** Turns a version from an earlier epoch into a draft. Returns false if the note cannot have one. */
-  bring(note: NoteId, version: StampedNote): boolean {
-    return this.#dispatcher.bring(note, version);
+  /** Turns a version from an earlier epoch into a draft. Answers false if the note cannot have one. */
+  bring(note: NoteId, version: StampedNote, done: (isBrought: boolean) => void): void {
+    this.#dispatcher.bring(note, version, done);
   }
 
   // Neighbours: members of the same epoch

@@ -10,19 +10,14 @@ import {
 import { alignLines, type AlignedLine, type MergeSide } from '../../notes/stamps/merge.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { editTiming } from '../timing.ts';
-import type { NoteId } from '../../notes/types.ts';
-import type { DraftManager } from './draft-manager.ts';
+import type { DraftMerger, PlannedMerge } from './draft-merger.ts';
 
 type Overlap = keyof typeof editTiming.longestWaitMs;
 
-interface PlannedMerge {
-  readonly note: NoteId;
-  readonly theirs: StampedNote;
-  readonly own: StampedNote;
-}
-
 interface Wait {
   readonly overlap: Overlap;
+  /** Whether the changes fit by position. For a large note, the answer arrives during the wait. */
+  readonly check: { fits: boolean };
   readonly clocks: readonly [VersionVector, VersionVector];
   /** The start of the wait. */
   readonly sinceMs: number;
@@ -39,25 +34,32 @@ interface Wait {
  */
 export class TypingPauses {
   readonly #waits = new Map<string, Wait>();
-  readonly #drafts: Pick<DraftManager, 'fitByPosition'>;
+  readonly #merger: Pick<DraftMerger, 'fitByPosition'>;
 
-  constructor(drafts: Pick<DraftManager, 'fitByPosition'>) {
-    this.#drafts = drafts;
+  constructor(merger: Pick<DraftMerger, 'fitByPosition'>) {
+    this.#merger = merger;
   }
 
   /** Poll this on every tick for as long as it returns true. `key` identifies the merge. */
-  mustWait(key: string, { note, theirs, own }: PlannedMerge, nowMs: number): boolean {
+  mustWait(key: string, planned: PlannedMerge, nowMs: number): boolean {
+    const { theirs, own } = planned;
     if (covers(theirs.clock, own.clock) || covers(own.clock, theirs.clock)) return false;
     // Setting the system clock back must not prolong the wait.
     const hasPassed = (durationMs: number, sinceMs: number): boolean => Math.abs(nowMs - sinceMs) >= durationMs;
     const known = this.#waits.get(key);
     const previous = known === undefined || hasPassed(editTiming.forgetWaitMs, known.askedAtMs) ? null : known;
     const overlap = previous?.overlap ?? overlapOf(theirs, own);
-    if (overlap === null || (previous === null && this.#drafts.fitByPosition(note, theirs, own))) return false;
+    if (overlap === null) return false;
+    const check = previous?.check ?? { fits: false };
+    if (previous === null) this.#merger.fitByPosition(planned, (fits) => (check.fits = fits));
+    if (check.fits) {
+      this.forget(key);
+      return false;
+    }
     const isTyping =
       previous === null || wasTyped(previous.clocks[0], theirs.clock) || wasTyped(previous.clocks[1], own.clock);
     const [sinceMs, typedAtMs] = [previous?.sinceMs ?? nowMs, isTyping ? nowMs : previous.typedAtMs];
-    this.#waits.set(key, { overlap, clocks: [theirs.clock, own.clock], sinceMs, typedAtMs, askedAtMs: nowMs });
+    this.#waits.set(key, { overlap, check, clocks: [theirs.clock, own.clock], sinceMs, typedAtMs, askedAtMs: nowMs });
     return !hasPassed(editTiming.typingPauseMs, typedAtMs) && !hasPassed(editTiming.longestWaitMs[overlap], sinceMs);
   }
 

@@ -1,4 +1,5 @@
 import type { Text } from '@codemirror/state';
+import { isLargeRebase } from '../jobs/job-size.ts';
 import { canMergeByPosition } from '../../merge/can-merge-by-position.ts';
 import type { NoteDocument } from '../../notes/state/notebook.ts';
 import { isFromOutage } from '../../notes/state/rebase-edit.ts';
@@ -129,12 +130,13 @@ export class LogMode {
     return late?.committed(notes.history(note, late.baseVersion) ?? [], waiting.editor) ?? null;
   }
 
-  /** Whether the guarded edits clash with the next accepted edit. Call this before `applied`. */
+  /** Whether the guarded edits clash with the next accepted edit, or are too large to check here. Call this before `applied`. */
   needsMergeWith(edit: AcceptedEdit): boolean {
     if (!this.#state.waiting.isGuarded || !isFromOutage(edit)) return false;
     return this.isDisturbedBy(
       edit,
-      (other, edits, text) => !canMergeByPosition(text, other, edits, this.#state.closeness),
+      (other, edits, text) =>
+        isLargeRebase(text, other, edits.changes) || !canMergeByPosition(text, other, edits, this.#state.closeness),
     );
   }
 

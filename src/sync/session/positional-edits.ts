@@ -1,4 +1,5 @@
 import { ChangeSet, type Text } from '@codemirror/state';
+import { isLargeRebase } from '../jobs/job-size.ts';
 import { canMergeByPosition, type Closeness } from '../../merge/can-merge-by-position.ts';
 import { applyChanges } from '../../notes/text/apply-changes.ts';
 import { parseChanges } from '../../notes/text/change-json.ts';
@@ -65,6 +66,7 @@ export class PositionalEdits {
     }
     const changes = composeEdits(edits);
     if (changes === null || theirs.empty) return true;
+    if (isLargeRebase(start, theirs, changes)) return false;
     return canMergeByPosition(start, theirs, { changes, continues: this.#continues }, closeness);
   }
 

@@ -5,7 +5,7 @@ import { committed, edited, log } from '../../merge/apart.ts';
 
 const start = committed('The hut costs 800.\nBring tea');
 const mustWait = (theirs: StampedNote, own: StampedNote): boolean =>
-  new TypingPauses({ fitByPosition: () => false }).mustWait('merge', { note: 'note', theirs, own }, 0);
+  new TypingPauses({ fitByPosition: (_, done) => done(false) }).mustWait('merge', { note: 'note', theirs, own }, 0);
 
 it('a merge waits while both sides are typing on the same line', () => {
   expect(mustWait(edited(start, 'Ana', ['{800>7}'], log), edited(start, 'Bo', ['{800>950}']))).toBe(true);
