@@ -4,5 +4,5 @@ import path from 'node:path';
 import { buildIfNeeded, servedPages } from './build.ts';
 import { outputDirectory } from './project.ts';
 
-await buildIfNeeded(['member', 'word-worker', ...servedPages]);
+await buildIfNeeded(['member', 'merge-worker', 'word-worker', ...servedPages]);
 createRequire(import.meta.url)(path.join(outputDirectory, 'member.cjs'));

@@ -6,7 +6,7 @@ import { outputDirectory, projectDirectory, run } from '../project.ts';
 import type { DevApp } from './dev-app.ts';
 import type { RendererServer } from './renderer-server.ts';
 
-const shellBundles = devBundles.filter((name) => name !== 'member' && name !== 'word-worker');
+const shellBundles = devBundles.filter((name) => name !== 'member' && !name.endsWith('-worker'));
 const watchedFolders = ['src', 'electron'].map((folder) => path.join(projectDirectory, folder));
 
 /** Rebuilds the member and the main process when their sources change, and restarts whichever has new code. */

@@ -130,7 +130,7 @@ export class Member {
       logger.error(`the files of deleted copies could not be removed: ${messageOf(error)}`);
     });
     const foundTextStore = await FoundTextStore.open(directory.foundPath, directory.files);
-    const { clock, random } = ports;
+    const { clock, random, jobs } = ports;
     const events = new MemberEvents(clock);
     const peers = new PeerHandler(record, events);
     const diskWait = new DiskRetry(clock);
@@ -150,7 +150,19 @@ export class Member {
     });
     const starts = new StartupCounters(record, privateKey);
     const metrics = new MemberMetrics();
-    const parts = { clock, random, diskWait, directory, record, network, events, starts, foundTextStore, metrics };
+    const parts = {
+      clock,
+      random,
+      jobs,
+      diskWait,
+      directory,
+      record,
+      network,
+      events,
+      starts,
+      foundTextStore,
+      metrics,
+    };
     const member = new Member(options, parts, peers, ports, privateKey, addressFile);
     // The cluster replays its log during startup, so it may halt before this returns.
     const failures: unknown[] = [];

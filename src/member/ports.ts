@@ -1,6 +1,8 @@
+import { join } from 'node:path';
 import { createNetwork } from '../network/libp2p-network.ts';
 import { systemClock, type LaptopClock } from '../system/clock.ts';
 import { systemRandomness, type Randomness } from '../system/randomness.ts';
+import { JobThread, type JobPort } from './cluster/editing/job-thread.ts';
 import { openMember } from './lifecycle/open-member.ts';
 import type { VisitorGatewayOptions } from './visitors/serving/visitor-gateway.ts';
 import type { VisitPort } from './visitors/serving/visit-server.ts';
@@ -12,6 +14,7 @@ import type { VisitPort } from './visitors/serving/visit-server.ts';
 export interface MemberPorts {
   readonly clock: LaptopClock;
   readonly random: Randomness;
+  readonly jobs: JobPort;
   /** The returned directory provides the storage ports: files, compression and a clock. */
   readonly openMember: typeof openMember;
   readonly createNetwork: typeof createNetwork;
@@ -21,6 +24,7 @@ export interface MemberPorts {
 export const systemPorts: MemberPorts = {
   clock: systemClock,
   random: systemRandomness,
+  jobs: new JobThread(() => join(__dirname, 'merge-worker.cjs')),
   openMember,
   createNetwork,
   // Loaded lazily, because most members never share anything.

@@ -5,12 +5,13 @@ import { defaultDigestPolicy } from '../../../src/member/cluster/divergence/dive
 import type { SnapshotPolicy } from '../../../src/member/disk/snapshots.ts';
 import { forwardEvents, handlersFor } from '../../../src/member/handlers.ts';
 import { Member, type MemberOptions } from '../../../src/member/member.ts';
+import { asInWorker } from '../../sync/laptop/support/as-in-worker.ts';
 import type { MemberPorts } from '../../../src/member/ports.ts';
 import { handleRequest, type Client, type Handlers } from '../../../src/member/server/rpc.ts';
 import { MemberRecord } from '../../../src/member/shared/member-record.ts';
 import type { Random } from '../../../src/simulation/shared/random.ts';
 import { pathsIn, type DataDirectory } from '../../../src/storage/data-directory.ts';
-import { delay } from '../../../src/system/clock.ts';
+import { localTime, delay } from '../../../src/system/clock.ts';
 import type { SimulatedDisk } from '../../storage/support/simulated-disk.ts';
 import { synchronousCompression } from '../../storage/support/synchronous-compression.ts';
 import { Endpoint } from './endpoint.ts';
@@ -120,6 +121,9 @@ function memberOptions({ name, snapshots, awayMs, votes }: ProcessOptions): Memb
   };
 }
 
+/** How long a merge of a large note takes. */
+const jobMs = 200;
+
 function portsInMemory({
   name,
   clock,
@@ -135,6 +139,7 @@ function portsInMemory({
       fraction: random.next,
       bytes: (count) => Buffer.from(Array.from({ length: count }, () => random.below(256))),
     },
+    jobs: { run: (job) => delay(clock, jobMs).then(() => asInWorker(job, localTime)) },
     createNetwork: async (options) => new (endpoint ?? Endpoint)(network, name, clock, options),
     createVisitPort: async (options) => new MemoryVisitPort(options),
     openMember: async () => {
