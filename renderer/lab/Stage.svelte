@@ -324,12 +324,13 @@
   @media (max-width: 700px) {
     .grid.simulated {
       --ring: clamp(236px, 37dvh, var(--height));
-      grid-template: 'sentence menu' auto 'ring ring' var(
-          --ring
-        ) 'footer footer' auto 'logs logs' auto 'legend legend' auto 'switch switch' auto 'time time' auto / minmax(
+      grid-template:
+        'sentence menu' auto 'ring ring' var(--ring)
+        'footer footer' auto 'logs logs' auto 'legend legend' auto 'switch switch' auto 'time time' auto / minmax(
           0,
           1fr
-        ) auto;
+        )
+        auto;
       align-content: start;
       gap: 0 4px;
     }
