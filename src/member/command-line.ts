@@ -6,12 +6,12 @@ import { cleanName } from '../api/shared/names.ts';
 import { listenNowhere, parseAnnouncedAddress } from '../network/transport/addresses.ts';
 import { lanTiming } from '../raft/types.ts';
 import { defaultStateDirectory } from '../storage/restore-detector.ts';
-import { defaultDigestPolicy, type DigestPolicy } from './cluster/divergence/divergence.ts';
+import { defaultDigestPolicy, type DigestPolicy } from '../membership/divergence/divergence.ts';
 import type { GroupOption } from './group-option.ts';
-import { readInvitation } from './lifecycle/joining/join-by-invite.ts';
+import { readInvitation } from '../lifecycle/joining/join-by-invite.ts';
 import type { MemberOptions } from './member.ts';
-import { requireName } from './shared/names.ts';
-import { defaultSnapshotPolicy } from './disk/snapshots.ts';
+import { requireName } from '../replica/shared/names.ts';
+import { defaultSnapshotPolicy } from '../replica/disk/snapshots.ts';
 
 export type MemberCommand =
   | { readonly type: 'help' }

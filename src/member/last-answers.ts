@@ -3,9 +3,9 @@ import { wasLeftBehind } from '../api/cluster/left-behind.ts';
 import type { ClusterStatus, MemberLine, MemberStatus } from '../api/contract.ts';
 import type { LastAnswers } from '../api/shell/last-answers.ts';
 import type { NoteId } from '../notes/types.ts';
-import type { Lifecycle } from './lifecycle/lifecycle.ts';
-import type { UnsentFile } from './lifecycle/unsent-file.ts';
-import type { ViewedFile } from './lifecycle/viewed-file.ts';
+import type { Lifecycle } from '../lifecycle/lifecycle.ts';
+import type { UnsentFile } from '../lifecycle/unsent-file.ts';
+import type { ViewedFile } from '../lifecycle/viewed-file.ts';
 
 interface StoppedMember {
   readonly lifecycle: Pick<Lifecycle, 'readyCluster'>;

@@ -6,18 +6,18 @@ import { configureLog, logger } from '../system/logger.ts';
 import { unblockTerminalOutput } from '../system/terminal-output.ts';
 import { allocateAllObjectsYoung } from '../system/young-objects.ts';
 import { parseMemberCommand, usage, type MemberCommand } from './command-line.ts';
-import { ApiError, messageOf } from './errors.ts';
+import { ApiError, messageOf } from '../replica/errors.ts';
 import { applyGroupOption, GroupOptionError, rejectInviteOfLaterEpoch } from './group-option.ts';
 import { forwardEvents, handlersFor } from './handlers.ts';
 import { Member } from './member.ts';
-import { ChosenFiles } from './server/chosen-files.ts';
-import { ControlSocketError, serveControlSocket, type ControlSocket } from './server/control-socket.ts';
-import { parentPort, servePort } from './server/message-port.ts';
-import { serveMetrics } from './server/metrics-server.ts';
-import type { Client } from './server/rpc.ts';
-import { withoutNetwork } from './server/without-network.ts';
+import { ChosenFiles } from '../lifecycle/server/chosen-files.ts';
+import { ControlSocketError, serveControlSocket, type ControlSocket } from '../lifecycle/server/control-socket.ts';
+import { parentPort, servePort } from '../lifecycle/server/message-port.ts';
+import { serveMetrics } from '../lifecycle/server/metrics-server.ts';
+import type { Client } from '../lifecycle/server/rpc.ts';
+import { withoutNetwork } from '../lifecycle/server/without-network.ts';
 import { logHealthChanges } from './service-log.ts';
-import { UpdateNeededError } from './shared/update-needed.ts';
+import { UpdateNeededError } from '../replica/shared/update-needed.ts';
 import { diagnosticsOf, reportChanges } from './shell-reports.ts';
 
 /** The exit code for invalid options. A supervisor should not restart the process. */

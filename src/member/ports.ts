@@ -2,10 +2,10 @@ import { join } from 'node:path';
 import { createNetwork } from '../network/libp2p-network.ts';
 import { systemClock, type LaptopClock } from '../system/clock.ts';
 import { systemRandomness, type Randomness } from '../system/randomness.ts';
-import { JobThread, type JobPort } from './cluster/editing/job-thread.ts';
-import { openMember } from './lifecycle/open-member.ts';
-import type { VisitorGatewayOptions } from './visitors/serving/visitor-gateway.ts';
-import type { VisitPort } from './visitors/serving/visit-server.ts';
+import { JobThread, type JobPort } from '../notebook/editing/job-thread.ts';
+import { openMember } from '../lifecycle/open-member.ts';
+import type { VisitorGatewayOptions } from '../visitors/serving/visitor-gateway.ts';
+import type { VisitPort } from '../visitors/serving/visit-server.ts';
 
 /**
  * A member's interfaces to the outside world. Virtual-time tests replace them all, to run several members in one
@@ -28,5 +28,5 @@ export const systemPorts: MemberPorts = {
   openMember,
   createNetwork,
   // Loaded lazily, because most members never share anything.
-  createVisitPort: async (options) => new (await import('./visitors/serving/visit-server.ts')).VisitServer(options),
+  createVisitPort: async (options) => new (await import('../visitors/serving/visit-server.ts')).VisitServer(options),
 };

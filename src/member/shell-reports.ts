@@ -4,7 +4,7 @@ import type { MemberStatus, Phase } from '../api/contract.ts';
 import type { MemberSummary } from '../api/shell/member-summary.ts';
 import { systemClock } from '../system/clock.ts';
 import type { Member } from './member.ts';
-import { Throttle } from './shared/emitter.ts';
+import { Throttle } from '../replica/shared/emitter.ts';
 
 const intervalMs = 1_000;
 

@@ -16,13 +16,13 @@ import {
 } from '../notes/text/suggestions.ts';
 import type { NoteId } from '../notes/types.ts';
 import { rebaseReview } from '../word/review/review-edit.ts';
-import { sliceMs } from './cluster/catalog/local-texts.ts';
-import type { ClusterParts } from './cluster/cluster-parts.ts';
-import { requireTextHash } from './cluster/editing/script-edits.ts';
-import { ApiError } from './errors.ts';
+import { sliceMs } from '../notebook/catalog/local-texts.ts';
+import type { ClusterParts } from '../cluster/cluster-parts.ts';
+import { requireTextHash } from '../notebook/editing/script-edits.ts';
+import { ApiError } from '../replica/errors.ts';
 import type { Member } from './member.ts';
-import type { Handlers, ValidatedParams } from './server/rpc.ts';
-import { runInSlices } from './shared/time-slices.ts';
+import type { Handlers, ValidatedParams } from '../lifecycle/server/rpc.ts';
+import { runInSlices } from '../replica/shared/time-slices.ts';
 
 /** Parsing a long note takes several event loop turns, and is retried if someone types in the meantime. */
 const attempts = 5;

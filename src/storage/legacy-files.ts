@@ -1,4 +1,4 @@
-/** Detects files written by 0.1 in a data directory. `src/member/disk/conversion/` converts them. */
+/** Detects files written by 0.1 in a data directory. `src/replica/disk/conversion/` converts them. */
 import { join } from 'node:path';
 import { exists, listArchiveFolders } from './archive.ts';
 import type { DataDirectory } from './data-directory.ts';

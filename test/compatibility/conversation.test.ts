@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { expect, it, vi } from 'vitest';
-import { invitationLine, readInvitation } from '../../src/member/lifecycle/joining/join-by-invite.ts';
+import { invitationLine, readInvitation } from '../../src/lifecycle/joining/join-by-invite.ts';
 import { breaks } from './conversation-breaks.ts';
 import { ValueMatcher } from './conversation-matching.ts';
 import { readConversation, readInvite, ConversationMembers, type Json, type Step } from './conversation-steps.ts';

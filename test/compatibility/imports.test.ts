@@ -2,7 +2,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { importFolder } from '../../src/member/files/import/note-import.ts';
+import { importFolder } from '../../src/import-export/import/note-import.ts';
 import { NotesState } from '../../src/notes/state/state-machine.ts';
 import { clusterOfOne } from '../member/support/cluster-of-one.ts';
 import { Laptops } from '../member/support/harness.ts';

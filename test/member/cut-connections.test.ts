@@ -10,7 +10,7 @@ import { oneSeed, seededRandom } from '../support/seeded-random.ts';
 import { proxyUntilCut } from './support/cutting-relay.ts';
 import { addressOf, ControlClient, everyoneVotes, Laptops, type MemberProcess } from './support/harness.ts';
 import { transports, VisitorClient } from './support/visitor-client.ts';
-import { revokeLinks, ownAddress, share } from './visitors/support.ts';
+import { revokeLinks, ownAddress, share } from '../visitors/support.ts';
 
 const laptops = new Laptops();
 let ana: MemberProcess;

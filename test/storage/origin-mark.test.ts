@@ -8,7 +8,7 @@ import { mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { copyImages } from '../../src/member/files/shared/image-copies.ts';
+import { copyImages } from '../../src/import-export/shared/image-copies.ts';
 import { replaceFile } from '../../src/storage/files/replace-file.ts';
 import { replaceBuiltIn } from '../support/replace-built-in.ts';
 

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { problemsOf, warningsOf } from '../../src/api/cluster/condition.ts';
 import type { Method, Params, Results } from '../../src/api/contract.ts';
-import { notesIn, openBackup } from '../../src/member/lifecycle/save-backup.ts';
+import { notesIn, openBackup } from '../../src/lifecycle/save-backup.ts';
 import { systemClock } from '../../src/system/clock.ts';
 import { failure } from '../storage/support/simulated-disk.ts';
 import { synchronousCompression } from '../storage/support/synchronous-compression.ts';

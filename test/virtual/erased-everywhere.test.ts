@@ -1,9 +1,9 @@
 /** An erased note must not survive in an archive or in damaged files, or come back for an edit that changed nothing. */
 import { describe, expect, it } from 'vitest';
-import { identifyFile } from '../../src/member/cluster/images/identify-image.ts';
+import { identifyFile } from '../../src/notebook/attachments/identify-image.ts';
 import { writeFileDurably } from '../../src/storage/files/durable-file.ts';
-import { readArchive } from '../../src/member/lifecycle/copies/archive-contents.ts';
-import { eraseInArchive } from '../../src/member/lifecycle/copies/erase-in-archive.ts';
+import { readArchive } from '../../src/lifecycle/copies/archive-contents.ts';
+import { eraseInArchive } from '../../src/lifecycle/copies/erase-in-archive.ts';
 import { systemClock } from '../../src/system/clock.ts';
 import { synchronousCompression } from '../storage/support/synchronous-compression.ts';
 import { SplitGroup, textsOn } from './rejoin/split-group.ts';

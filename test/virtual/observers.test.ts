@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it, onTestFinished } from 'vitest';
 import type { ClusterStatus } from '../../src/api/contract.ts';
-import { defaultSnapshotPolicy, type SnapshotPolicy } from '../../src/member/disk/snapshots.ts';
-import { emptyBootstrap } from '../../src/member/lifecycle/cluster-bootstrap.ts';
+import { defaultSnapshotPolicy, type SnapshotPolicy } from '../../src/replica/disk/snapshots.ts';
+import { emptyBootstrap } from '../../src/lifecycle/cluster-bootstrap.ts';
 import { ownRegisters } from '../../src/notes/state/registers.ts';
 import { limits, type Command } from '../../src/notes/types.ts';
 import { asEventId, asLogIndex, asTerm, lanTiming, type MessageBody, type VoteRule } from '../../src/raft/types.ts';

@@ -1,7 +1,7 @@
 /** A method that waits before it edits must not undo what other people wrote in the meantime. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { addNotes } from '../../src/member/files/import/add-notes.ts';
-import { originOf } from '../../src/member/files/import/imported-ids.ts';
+import { addNotes } from '../../src/import-export/import/add-notes.ts';
+import { originOf } from '../../src/import-export/import/imported-ids.ts';
 import { threadSplices } from '../../src/notes/text/comment-threads.ts';
 import { withoutCriticMarks, writeComment } from '../../src/notes/text/critic-marks.ts';
 import type { Laptop } from './support/laptop.ts';

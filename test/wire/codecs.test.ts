@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { decodeCommand, encodeCommand } from '../../src/member/raft/command-codec.ts';
+import { decodeCommand, encodeCommand } from '../../src/replica/raft/command-codec.ts';
 import * as frames from '../../src/network/codec/frame-codec.ts';
 import * as snapshots from '../../src/network/snapshot/snapshot-codec.ts';
 import { asEventId, asLogIndex, asMemberId, asRequestId, asSequence, asTerm } from '../../src/raft/types.ts';

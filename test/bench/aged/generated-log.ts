@@ -1,8 +1,8 @@
 import { open, rm } from 'node:fs/promises';
 import { writeSync } from 'node:fs';
-import { encodeSnapshotMetadata } from '../../../src/member/disk/restore-state.ts';
-import { defaultDigestPolicy } from '../../../src/member/cluster/divergence/divergence.ts';
-import { decodeCommand, encodeCommand, type DigestCommand } from '../../../src/member/raft/command-codec.ts';
+import { encodeSnapshotMetadata } from '../../../src/replica/disk/restore-state.ts';
+import { defaultDigestPolicy } from '../../../src/membership/divergence/divergence.ts';
+import { decodeCommand, encodeCommand, type DigestCommand } from '../../../src/replica/raft/command-codec.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
 import type { Command } from '../../../src/notes/types.ts';
 import { membersOf } from '../../../src/raft/configuration.ts';

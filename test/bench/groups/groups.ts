@@ -1,5 +1,5 @@
 import type { GroupFolder } from '../../../src/api/shell/groups.ts';
-import { defaultDigestPolicy } from '../../../src/member/cluster/divergence/divergence.ts';
+import { defaultDigestPolicy } from '../../../src/membership/divergence/divergence.ts';
 import { Desktop, type DesktopApp } from '../../desktop/support/desktop.ts';
 import { descendantsOf } from '../../support/processes.ts';
 import { everyoneVotes, type MemberProcess } from '../../member/support/harness.ts';

@@ -1,7 +1,7 @@
 /** Replays a multi-author editing trace through the app's real editor sessions. */
 import type { ChangeSpec } from '@codemirror/state';
 import { syncProgressOf } from '../../../renderer/editor/synchronization.ts';
-import { decodeCommand, encodeCommand } from '../../../src/member/raft/command-codec.ts';
+import { decodeCommand, encodeCommand } from '../../../src/replica/raft/command-codec.ts';
 import type { Command } from '../../../src/notes/types.ts';
 import { flushPromises, TestMember, TestWindow } from '../../notes/support/app-parts.ts';
 import type { LoggedCommand, World } from '../../notes/support/app-parts.ts';

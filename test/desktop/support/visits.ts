@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { chromium, type Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFailed, onTestFinished } from 'vitest';
 import type { Params } from '../../../src/api/contract.ts';
-import type { SavedVisits } from '../../../src/member/visitors/links/links-file.ts';
+import type { SavedVisits } from '../../../src/visitors/links/links-file.ts';
 import type { MemberProcess } from '../../member/support/harness.ts';
 import { appearancesOf, expectAccessible } from './appearance.ts';
 import { isScreenshotWanted } from './desktop.ts';

@@ -8,7 +8,7 @@ import type { ControlClient } from '../../member/support/harness.ts';
 import { writeFolder } from '../../member/support/folders.ts';
 import { writeNote } from '../../member/support/notes.ts';
 import { VisitorClient } from '../../member/support/visitor-client.ts';
-import { insertion, share } from '../../member/visitors/support.ts';
+import { insertion, share } from '../../visitors/support.ts';
 import { step, story } from '../../support/story.ts';
 import { captureScreen, checkScreen } from '../support/appearance.ts';
 import type { DesktopApp } from '../support/desktop.ts';

@@ -1,5 +1,5 @@
 import { Text } from '@codemirror/state';
-import { decodeDraftMessage, encodeDraftMessage } from '../../../src/member/cluster/drafts/draft-codec.ts';
+import { decodeDraftMessage, encodeDraftMessage } from '../../../src/notebook/drafts/draft-codec.ts';
 import type { PeerFrame } from '../../../src/network/types.ts';
 import { DraftLink } from '../../../src/sync/drafts/link.ts';
 import { groupCount, type DraftEdit, type DraftMessage } from '../../../src/sync/drafts/messages.ts';

@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { encodeCommand } from '../../../src/member/raft/command-codec.ts';
+import { encodeCommand } from '../../../src/replica/raft/command-codec.ts';
 import { decodePeerFrame, encodePeerFrame } from '../../../src/network/codec/frame-codec.ts';
 import type { PeerFrame } from '../../../src/network/types.ts';
 import type { Command } from '../../../src/notes/types.ts';

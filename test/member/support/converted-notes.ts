@@ -1,6 +1,6 @@
-import { identifyFile } from '../../../src/member/cluster/images/identify-image.ts';
-import { FolderNotes } from '../../../src/member/files/import/folder-notes.ts';
-import { openSource } from '../../../src/member/files/import/sources/open-source.ts';
+import { identifyFile } from '../../../src/notebook/attachments/identify-image.ts';
+import { FolderNotes } from '../../../src/import-export/import/folder-notes.ts';
+import { openSource } from '../../../src/import-export/import/sources/open-source.ts';
 
 /** Converts a folder or ZIP file. Returns the note texts by title, and the import's remarks as sorted lines. */
 export async function convertedNotes(path: string, addFile = identifyFile) {

@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { encodeCommand } from '../../../src/member/raft/command-codec.ts';
-import { openOrDiagnose } from '../../../src/member/disk/open-cluster.ts';
-import { openMember } from '../../../src/member/lifecycle/open-member.ts';
-import { encodeSnapshotMetadata } from '../../../src/member/disk/restore-state.ts';
+import { encodeCommand } from '../../../src/replica/raft/command-codec.ts';
+import { openOrDiagnose } from '../../../src/replica/disk/open-cluster.ts';
+import { openMember } from '../../../src/lifecycle/open-member.ts';
+import { encodeSnapshotMetadata } from '../../../src/replica/disk/restore-state.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
 import type { Command } from '../../../src/notes/types.ts';
 import {

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { encodeCommand } from '../../../src/member/raft/command-codec.ts';
+import { encodeCommand } from '../../../src/replica/raft/command-codec.ts';
 import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
 import type { Command } from '../../../src/notes/types.ts';
 import { asLogIndex, asSequence, type LogEntry } from '../../../src/raft/types.ts';

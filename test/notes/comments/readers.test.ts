@@ -2,7 +2,7 @@ import { Text } from '@codemirror/state';
 import { expect, it } from 'vitest';
 import { NotePage } from '../../../renderer/screens/files/export/note-page.ts';
 import { plainPreview } from '../../../renderer/screens/notes/plain-preview.ts';
-import { commentHashes } from '../../../src/member/cluster/catalog/comment-hashes.ts';
+import { commentHashes } from '../../../src/notebook/catalog/comment-hashes.ts';
 import { inlineCommentsAsMarkdown } from '../../../src/markdown/readable-comments.ts';
 import { tagsAndLinksOf } from '../../../src/markdown/note-contents.ts';
 import { ParsedNote } from '../../../src/markdown/parsed-note.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { decodeCommand, encodeCommand } from '../../../src/member/raft/command-codec.ts';
+import { decodeCommand, encodeCommand } from '../../../src/replica/raft/command-codec.ts';
 import { walkRevisions } from '../../../src/notes/revisions/versions.ts';
 import { linesOf } from '../../../src/notes/stamps/stamped-note.ts';
 import type { LinksCommand } from '../../../src/notes/state/link-update.ts';

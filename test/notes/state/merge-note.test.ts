@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest';
-import { decodeCommand, encodeCommand } from '../../../src/member/raft/command-codec.ts';
+import { decodeCommand, encodeCommand } from '../../../src/replica/raft/command-codec.ts';
 import { walkRevisions } from '../../../src/notes/revisions/versions.ts';
 import { covers } from '../../../src/notes/stamps/version-vector.ts';
 import { linesOf, newNote } from '../../../src/notes/stamps/stamped-note.ts';

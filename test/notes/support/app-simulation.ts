@@ -1,4 +1,4 @@
-import { decodeCommand, encodeCommand } from '../../../src/member/raft/command-codec.ts';
+import { decodeCommand, encodeCommand } from '../../../src/replica/raft/command-codec.ts';
 import type { Command } from '../../../src/notes/types.ts';
 import { flushPromises, TestMember, TestWindow } from './app-parts.ts';
 import type { LoggedCommand, World } from './app-parts.ts';

@@ -1,6 +1,6 @@
 import { ChangeSet } from '@codemirror/state';
 import type { ChangeSpec } from '@codemirror/state';
-import { decodeCommand, encodeCommand } from '../../../src/member/raft/command-codec.ts';
+import { decodeCommand, encodeCommand } from '../../../src/replica/raft/command-codec.ts';
 import type { ApplyResult } from '../../../src/notes/state/apply-result.ts';
 import { mergeCommands } from '../../../src/notes/state/merge-commands.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';

@@ -124,7 +124,7 @@ it.each([
 });
 
 it('the source refers only to node types that exist, and never matches them by pattern', () => {
-  const files = globSync(['src/{markdown,search}/**/*.ts', 'src/member/files/**/*.ts', 'renderer/editor/**/*.ts']);
+  const files = globSync(['src/{markdown,search}/**/*.ts', 'src/import-export/**/*.ts', 'renderer/editor/**/*.ts']);
   const name = /(?:\bname [!=]== |getChild(?:ren)?\(|case )'([A-Z][a-z]+[A-Z]\w+)'/g;
   const pattern = new RegExp(String.raw`[/|:^](?:${Object.keys(nodeKinds).join('|')})[|)$]|name\.\w+With\('[A-Z]`);
   const faults = files.flatMap((file) => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { identifyFile } from '../../../src/member/cluster/images/identify-image.ts';
+import { identifyFile } from '../../../src/notebook/attachments/identify-image.ts';
 import { SplitGroup } from './split-group.ts';
 
 describe('the file of a note that is erased after a recovery', () => {

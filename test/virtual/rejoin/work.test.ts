@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { identifyFile } from '../../../src/member/cluster/images/identify-image.ts';
+import { identifyFile } from '../../../src/notebook/attachments/identify-image.ts';
 import { handlersFor } from '../../../src/member/handlers.ts';
-import type { Client } from '../../../src/member/server/rpc.ts';
+import type { Client } from '../../../src/lifecycle/server/rpc.ts';
 import { Reader } from '../visitors/reader.ts';
 import { clusterOf, notesOn, SplitGroup, textsOn } from './split-group.ts';
 

@@ -1,5 +1,5 @@
 import { privateKeyFromProtobuf } from '@libp2p/crypto/keys';
-import { memberOf } from '../../../src/member/lifecycle/open-member.ts';
+import { memberOf } from '../../../src/lifecycle/open-member.ts';
 import { SnapshotBrokenOffError, SnapshotRefusedError, UnreachableError } from '../../../src/network/errors.ts';
 import { inviteIdOf, inviteKey } from '../../../src/network/invite/invite-proof.ts';
 import type { Network } from '../../../src/network/network.ts';

@@ -1,14 +1,14 @@
 import { generateKeyPairFromSeed, privateKeyToProtobuf } from '@libp2p/crypto/keys';
 import { MemberError } from '../../../renderer/client/rpc.ts';
 import type { EventTopic, Method, Params, Results } from '../../../src/api/contract.ts';
-import { defaultDigestPolicy } from '../../../src/member/cluster/divergence/divergence.ts';
-import type { SnapshotPolicy } from '../../../src/member/disk/snapshots.ts';
+import { defaultDigestPolicy } from '../../../src/membership/divergence/divergence.ts';
+import type { SnapshotPolicy } from '../../../src/replica/disk/snapshots.ts';
 import { forwardEvents, handlersFor } from '../../../src/member/handlers.ts';
 import { Member, type MemberOptions } from '../../../src/member/member.ts';
 import { asInWorker } from '../../sync/laptop/support/as-in-worker.ts';
 import type { MemberPorts } from '../../../src/member/ports.ts';
-import { handleRequest, type Client, type Handlers } from '../../../src/member/server/rpc.ts';
-import { MemberRecord } from '../../../src/member/shared/member-record.ts';
+import { handleRequest, type Client, type Handlers } from '../../../src/lifecycle/server/rpc.ts';
+import { MemberRecord } from '../../../src/replica/shared/member-record.ts';
 import type { Random } from '../../../src/simulation/shared/random.ts';
 import { pathsIn, type DataDirectory } from '../../../src/storage/data-directory.ts';
 import { localTime, delay } from '../../../src/system/clock.ts';

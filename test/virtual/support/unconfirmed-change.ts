@@ -1,4 +1,4 @@
-import { readCommand } from '../../../src/member/raft/command-codec.ts';
+import { readCommand } from '../../../src/replica/raft/command-codec.ts';
 import type { Laptop } from './laptop.ts';
 import type { Office } from './office.ts';
 

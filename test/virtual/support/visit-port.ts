@@ -1,8 +1,8 @@
 import type { Member } from '../../../src/member/member.ts';
-import type { MemberEvents } from '../../../src/member/shared/member-events.ts';
-import type { VisitorSocket } from '../../../src/member/visitors/serving/guarded-socket.ts';
-import { VisitorGateway, type VisitorGatewayOptions } from '../../../src/member/visitors/serving/visitor-gateway.ts';
-import type { VisitPort } from '../../../src/member/visitors/serving/visit-server.ts';
+import type { MemberEvents } from '../../../src/replica/shared/member-events.ts';
+import type { VisitorSocket } from '../../../src/visitors/serving/guarded-socket.ts';
+import { VisitorGateway, type VisitorGatewayOptions } from '../../../src/visitors/serving/visitor-gateway.ts';
+import type { VisitPort } from '../../../src/visitors/serving/visit-server.ts';
 import type { LaptopClock } from '../../../src/system/clock.ts';
 import type { ChannelCloseReason, ChannelMessage } from '../../../src/visit/channel.ts';
 

@@ -7,7 +7,7 @@ import { nodeFiles } from '../../../src/storage/files/file-layer.ts';
 import { FoundTextStore } from '../../../src/storage/found-text-store.ts';
 import { Laptops, type MemberProcess } from '../../member/support/harness.ts';
 import { writeNote } from '../../member/support/notes.ts';
-import { ownAddress } from '../../member/visitors/support.ts';
+import { ownAddress } from '../../visitors/support.ts';
 import type { Laptop } from '../support/laptop.ts';
 import { Office } from '../support/office.ts';
 import { reviewed, saveWordFile } from '../../word/support/reviewed.ts';

@@ -3,7 +3,7 @@ import type { SharingStep } from '../../../src/api/contract.ts';
 import { dataPath } from '../support/member-process.ts';
 import { readWholeFile } from '../../../src/storage/files/file-layer.ts';
 import { writeFileDurably } from '../../../src/storage/files/durable-file.ts';
-import type { SavedVisits } from '../../../src/member/visitors/links/links-file.ts';
+import type { SavedVisits } from '../../../src/visitors/links/links-file.ts';
 import { setUpSharedTag } from './scene.ts';
 
 describe("a colleague of a link's host", () => {

@@ -2,7 +2,7 @@ import { EventEmitter } from 'node:events';
 import { expect, it } from 'vitest';
 import type { WebSocket } from 'ws';
 import { visitLimits } from '../../../src/api/visits/visitor.ts';
-import { GuardedSocket } from '../../../src/member/visitors/serving/guarded-socket.ts';
+import { GuardedSocket } from '../../../src/visitors/serving/guarded-socket.ts';
 import { ProcessClock } from '../support/process-clock.ts';
 import { VirtualTime } from '../support/virtual-time.ts';
 

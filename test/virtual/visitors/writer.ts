@@ -1,5 +1,5 @@
 import type { DocumentState } from '../../../src/api/contract.ts';
-import { insertion } from '../../member/visitors/support.ts';
+import { insertion } from '../../visitors/support.ts';
 import { Reader } from './reader.ts';
 
 /** A visitor who writes. No method advances time. */

@@ -1,5 +1,5 @@
 import { ChangeSet, type ChangeSpec } from '@codemirror/state';
-import { encodeCommand } from '../../../../src/member/raft/command-codec.ts';
+import { encodeCommand } from '../../../../src/replica/raft/command-codec.ts';
 import { supportedFeatureLevel } from '../../../../src/notes/supported-level.ts';
 import { nextStamp } from '../../../../src/notes/stamps/version-vector.ts';
 import type { EditRef } from '../../../../src/notes/stamps/lines.ts';

@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { brotliCompressSync, brotliDecompressSync, constants } from 'node:zlib';
-import { decodeCommand } from '../../../../src/member/raft/command-codec.ts';
+import { decodeCommand } from '../../../../src/replica/raft/command-codec.ts';
 import { NotesState } from '../../../../src/notes/state/state-machine.ts';
 import { restoreState } from '../../../../src/notes/state/state-restorer.ts';
 import type { Command } from '../../../../src/notes/types.ts';

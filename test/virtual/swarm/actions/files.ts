@@ -1,7 +1,7 @@
 /** Attachments, backups, archived copies and recovered text. */
-import { identifyFile } from '../../../../src/member/cluster/images/identify-image.ts';
-import { importedId, originOf } from '../../../../src/member/files/import/imported-ids.ts';
-import { notesIn, openBackup, saveBackup, type BackupSource } from '../../../../src/member/lifecycle/save-backup.ts';
+import { identifyFile } from '../../../../src/notebook/attachments/identify-image.ts';
+import { importedId, originOf } from '../../../../src/import-export/import/imported-ids.ts';
+import { notesIn, openBackup, saveBackup, type BackupSource } from '../../../../src/lifecycle/save-backup.ts';
 import { NotesState } from '../../../../src/notes/state/state-machine.ts';
 import { asLogIndex } from '../../../../src/raft/types.ts';
 import { synchronousCompression } from '../../../storage/support/synchronous-compression.ts';
@@ -17,7 +17,7 @@ export const backupFolder = '/backups';
 /** Loads the modules that members load on first use. That needs the real event loop, to which a run never yields. */
 export async function loadLazyModules(): Promise<void> {
   await identifyFile(new Uint8Array(1), 'empty.bin');
-  await import('../../../../src/member/files/import/note-import.ts');
+  await import('../../../../src/import-export/import/note-import.ts');
 }
 
 export const attachments = {

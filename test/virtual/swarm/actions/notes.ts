@@ -1,5 +1,5 @@
 /** Actions on whole notes. */
-import { localClosedThreads } from '../../../../src/member/cluster/editing/thread-records.ts';
+import { localClosedThreads } from '../../../../src/notebook/editing/thread-records.ts';
 import { canManage, isMember, partsOf } from '../model/member-state.ts';
 import { shortNoteId } from '../model/words.ts';
 import { Skip } from '../model/world.ts';

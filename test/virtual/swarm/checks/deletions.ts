@@ -1,6 +1,6 @@
 /** Checks that nobody's writing is deleted or erased without their being told, and that an eraser learns of a rescue. */
-import { derivedNoteId } from '../../../../src/member/cluster/editing/notes-driver.ts';
-import { heldNoteId } from '../../../../src/member/cluster/sharing/held-notes.ts';
+import { derivedNoteId } from '../../../../src/notebook/editing/notes-driver.ts';
+import { heldNoteId } from '../../../../src/notebook/sharing/held-notes.ts';
 import type { Item } from '../model/ledger.ts';
 import { partsOf } from '../model/member-state.ts';
 import { shortNoteId } from '../model/words.ts';

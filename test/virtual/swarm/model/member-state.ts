@@ -1,7 +1,7 @@
 /** Shortcuts to the state of a running member. */
 import { rejoinOffers } from '../../../../src/api/cluster/left-behind.ts';
 import type { ClusterStatus, RecoveredElsewhere, RepairStep } from '../../../../src/api/contract.ts';
-import type { ClusterParts } from '../../../../src/member/cluster/cluster-parts.ts';
+import type { ClusterParts } from '../../../../src/cluster/cluster-parts.ts';
 import type { Laptop } from '../../support/laptop.ts';
 
 export function isMember(laptop: Laptop): boolean {

@@ -201,7 +201,7 @@ const rejoin: readonly MemberMutation[] = [
     file: 'member/cluster/merge-bases/merge-base-transfers.ts',
     snippet: ' || !trusted.isFullMember(from)',
     replacement: '',
-    foundBy: { test: 'test/member/cluster/merge-base-transfers.test.ts', title: 'only from a full member' },
+    foundBy: { test: 'test/cluster/merge-base-transfers.test.ts', title: 'only from a full member' },
   },
 ];
 

@@ -1,0 +1,431 @@
+import type { Network } from '../network/network.ts';
+import type { PeerFrame } from '../network/types.ts';
+import type { NotesState } from '../notes/state/state-machine.ts';
+import { quorumOf } from '../raft/configuration.ts';
+import { Raft } from '../raft/raft.ts';
+import { lanTiming } from '../raft/types.ts';
+import { backgroundDelay, type LaptopClock } from '../system/clock.ts';
+import { logger } from '../system/logger.ts';
+import type { Randomness } from '../system/randomness.ts';
+import { Admissions } from '../membership/admissions.ts';
+import { Invitations } from '../membership/joining/invitations.ts';
+import { InviteAges, type AgesFile } from '../membership/joining/invite-ages.ts';
+import type { AttachmentStore } from '../notebook/attachments/attachment-store.ts';
+import { Divergence, type DigestPolicy, type DigestMismatch } from '../membership/divergence/divergence.ts';
+import { Quarantine } from '../membership/divergence/quarantine.ts';
+import { DraftLinks } from '../notebook/drafts/draft-links.ts';
+import { Documents } from '../notebook/editing/documents.ts';
+import { DuplicateRestoreWatcher } from '../notebook/editing/duplicate-restore-watcher.ts';
+import { NoteListChanges } from '../notebook/editing/note-list-changes.ts';
+import { Agenda } from '../notebook/catalog/agenda.ts';
+import { InboxArrivals } from '../notebook/catalog/arrivals.ts';
+import { DeletionWatcher } from '../notebook/catalog/deletion-watcher.ts';
+import { SeenDeletions, type DeletionsFile } from '../notebook/catalog/seen-deletions.ts';
+import { InboxMarks, type InboxFile } from '../notebook/catalog/inbox-marks.ts';
+import { Inbox } from '../notebook/catalog/inbox.ts';
+import { MentionWatcher } from '../notebook/catalog/mention-watcher.ts';
+import { NoteDoubts } from '../notebook/catalog/note-doubts.ts';
+import { NoteList } from '../notebook/catalog/note-list.ts';
+import { NoteVersions } from '../notebook/catalog/note-versions.ts';
+import { Presence } from '../notebook/editing/presence.ts';
+import { RejectedTexts, type FoundFolder } from '../notebook/editing/rejected-texts.ts';
+import { WithheldTexts } from '../notebook/editing/withheld-texts.ts';
+import { ApiError, divergedError, messageOf, SavingPausedError } from '../replica/errors.ts';
+import { Images } from '../notebook/attachments/images.ts';
+import type { MemberMetrics } from '../replica/monitoring/metrics/member-metrics.ts';
+import { AbsenceTracker } from '../membership/recovery/absence-tracker.ts';
+import { ConnectedPeers } from '../membership/peers/connected-peers.ts';
+import type { FormerNames } from '../membership/peers/former-names.ts';
+import { MemberDirectory, type ClusterIdentity } from '../membership/peers/member-directory.ts';
+import { MemberStreams } from '../membership/peers/member-streams.ts';
+import { Newcomers } from '../membership/peers/newcomers.ts';
+import { ReplicationProgress } from '../membership/peers/replication-progress.ts';
+import { joinPositionOf, TrustedPeers } from '../membership/peers/trusted-peers.ts';
+import { Consensus } from '../replica/raft/consensus.ts';
+import { NeighboursWithLeader } from '../membership/recovery/neighbours-with-leader.ts';
+import { MajorityRecovery } from '../membership/recovery/majority-recovery.ts';
+import { NoteIndex } from '../notebook/catalog/note-index.ts';
+import { NoteLinks } from '../notebook/catalog/note-links.ts';
+import { NoteSearch } from '../notebook/catalog/note-search.ts';
+import { TagEditor } from '../notebook/catalog/tag-editor.ts';
+import { Sharing, type SharingFile } from '../notebook/sharing/sharing.ts';
+import { ClusterEvents } from '../replica/shared/cluster-events.ts';
+import { Throttle } from '../replica/shared/emitter.ts';
+import type { MemberEvents } from '../replica/shared/member-events.ts';
+import { Snapshots, type CapturedState, type SnapshotPolicy } from '../replica/disk/snapshots.ts';
+import type { OpenedCluster } from '../replica/disk/open-cluster.ts';
+import type { StartupCounters } from '../replica/disk/startup-counters.ts';
+import { DiskQuorum } from './disk-quorum.ts';
+import { GracefulShutdown } from './graceful-shutdown.ts';
+import { MergeBaseTransfers } from '../membership/merge-bases/merge-base-transfers.ts';
+import { MergeBases, type MergeBasesOptions } from '../membership/merge-bases/merge-bases.ts';
+import type { JobPort } from '../notebook/editing/job-thread.ts';
+import { Purge } from './purge.ts';
+import { ProgressClock } from '../replica/shared/time-limits.ts';
+import { ChangeTimes } from '../notebook/catalog/change-times.ts';
+
+export interface ClusterOptions extends Pick<MergeBasesOptions, 'dataDirectory' | 'unloggedRecovery'> {
+  readonly clock: LaptopClock;
+  readonly random: Randomness;
+  readonly jobs?: JobPort | undefined;
+  readonly identity: ClusterIdentity;
+  /** The session number of this run. */
+  readonly session: number;
+  readonly network: Network;
+  readonly memberEvents: MemberEvents;
+  readonly starts: StartupCounters;
+  readonly metrics: MemberMetrics;
+  readonly attachments: AttachmentStore;
+  readonly found: FoundFolder;
+  readonly agesFile: AgesFile;
+  readonly sharingFile: SharingFile;
+  readonly inboxFile: InboxFile;
+  readonly deletionsFile: DeletionsFile;
+  /** This laptop's current name. */
+  readonly ownName: () => string;
+  readonly formerNames: FormerNames;
+  readonly snapshots: SnapshotPolicy;
+  readonly digests: DigestPolicy;
+  /**
+   * A voter that has been offline for this long is demoted to a learner, provided that a majority can commit the
+   * change.
+   */
+  readonly awayMs: number;
+  /** True if this laptop has lost its log and is downloading everything again. */
+  readonly isRepair: boolean;
+  /** Set if the notes diverged during an earlier run and have not been replaced yet. */
+  readonly diverged: DigestMismatch | null;
+}
+
+/** The components that run a cluster on one member. Each declares only the others that it needs. */
+export type ClusterParts = Readonly<ReturnType<typeof createParts>>;
+
+const logIntervalMs = 100;
+/** How long shutdown waits for the commit index to be persisted. */
+const persistTimeoutMs = 500;
+
+/**
+ * Creates the parts and injects their dependencies, taking ownership of `state`. No closure may capture `state`,
+ * because that would keep the entire log read at startup in memory.
+ */
+export function createParts(options: ClusterOptions, state: OpenedCluster) {
+  const { clock, random, identity, network, memberEvents, starts, metrics, attachments, formerNames } = options;
+  const { self } = network;
+  const { files, compression } = options.dataDirectory;
+  const { disk, store, outbox, appliedFile, unsent } = state;
+  const { notes } = state.state;
+  const trusted = new TrustedPeers(self, identity.introduction);
+  const consensus = createConsensus(options, state, trusted);
+  const connected = new ConnectedPeers(network, trusted, () => consensus.slowness());
+  const events = new ClusterEvents(clock, memberEvents, (intervalMs) => connected.stretch(intervalMs));
+  const absences = new AbsenceTracker();
+  const newcomers = new Newcomers(notes, trusted);
+  const directory = new MemberDirectory({ ...options, notes, consensus, trusted, newcomers });
+  const progress = new ReplicationProgress(clock, consensus, connected, events);
+  const streams = new MemberStreams({ clock, network, consensus, directory, connected, progress, events });
+  const commitProgress = new ProgressClock(clock);
+  const shared = {
+    times: new ChangeTimes(clock),
+    clock,
+    random,
+    self,
+    identity,
+    network,
+    notes,
+    consensus,
+    trusted,
+    newcomers,
+    connected,
+    absences,
+    directory,
+    streams,
+    events,
+    memberEvents,
+  };
+
+  const neighboursWithLeader = new NeighboursWithLeader(shared);
+  const recovery = new MajorityRecovery({ ...shared, neighboursWithLeader });
+  const admissions = new Admissions({ ...shared, recovery });
+  const inviteAges = new InviteAges(clock, notes, options.agesFile);
+  const invitations = new Invitations({
+    ...shared,
+    ages: inviteAges,
+    clusterId: identity.id,
+    approvals: admissions.approvals,
+    guests: admissions.guests,
+    removals: admissions.removals,
+  });
+  const mergeBases = new MergeBases({ ...options, notes, events, recovery, snapshotStore: state.snapshots });
+  const snapshots = new Snapshots({
+    clock,
+    store: state.snapshots,
+    network,
+    raft: () => consensus.status(),
+    input: (input) => consensus.input(input),
+    policy: options.snapshots,
+    prepare: () => mergeBases.update(),
+    capture: () => captureState(shared),
+    failed: (error) => logger.warn(`a snapshot failed and will be retried: ${messageOf(error)}`),
+  });
+  const divergence = new Divergence({ ...shared, policy: options.digests });
+  const noteListChanges = new NoteListChanges(clock, memberEvents);
+  const draftLinks = new DraftLinks({ clock, network, disk });
+  const rejectedTexts = new RejectedTexts({ clock, found: options.found, directory, events });
+  const documents = new Documents({
+    ...shared,
+    editor: self,
+    jobs: options.jobs,
+    outbox,
+    appliedFile,
+    unsent,
+    rejectedTexts,
+    disk,
+    recovery,
+    draftLinks,
+    metrics,
+    noteList: noteListChanges,
+  });
+  const agenda = new Agenda({ clock, notes, documents, directory });
+  const mends = new DuplicateRestoreWatcher({ clock, self, documents, memberEvents });
+  const noteIndex = new NoteIndex({ clock, notes, documents });
+  const noteList = new NoteList({ ...shared, documents });
+  const versions = new NoteVersions({ ...shared, documents, mends });
+  const marks = new InboxMarks(options.inboxFile, events);
+  const arrivals = new InboxArrivals({ ...shared, marks, noteList, versions });
+  const mentionWatch = new MentionWatcher({ ...shared, documents, agenda, marks, arrivals });
+  const seenDeletions = new SeenDeletions(clock, options.deletionsFile, events);
+  const deletionWatch = new DeletionWatcher({ ...shared, documents, seenDeletions, guests: admissions.guests });
+  const presence = new Presence({ ...shared, documents });
+  const forSharing = { ...shared, documents, presence, disk, noteIndex, noteList, noteListChanges, versions };
+  const sharing = new Sharing(forSharing, options.sharingFile);
+  return {
+    ...shared,
+    starts,
+    metrics,
+    attachments,
+    storage: { files, compression, clock },
+    store,
+    outbox,
+    appliedFile,
+    neighboursWithLeader,
+    recovery,
+    admissions,
+    invitations,
+    inviteAges,
+    snapshots,
+    snapshotStore: state.snapshots,
+    mergeBases,
+    mergeBaseTransfers: new MergeBaseTransfers({ ...shared, mergeBases }),
+    divergence,
+    purge: new Purge({
+      ...shared,
+      mergeBases,
+      snapshots,
+      snapshotStore: state.snapshots,
+      documents,
+      record: state.purgeRecord,
+      disk,
+    }),
+    quarantine: new Quarantine({ clock, consensus, divergence, snapshots, connected, network }),
+    documents,
+    draftLinks,
+    agenda,
+    formerNames,
+    seenDeletions,
+    deletionWatch,
+    withheld: new WithheldTexts({ ...shared, texts: options.found.texts, rejectedTexts }),
+    images: new Images({
+      ...shared,
+      isRepair: options.isRepair,
+      recovery,
+      attachments,
+      documents,
+      outbox,
+      disk,
+      divergence,
+      noteListChanges,
+    }),
+    presence,
+    sharing,
+    noteList,
+    noteListChanges,
+    mends,
+    versions,
+    doubts: new NoteDoubts({ ...shared, documents, mends }),
+    arrivals,
+    mentionWatch,
+    inbox: new Inbox({ ...shared, documents, agenda, versions, marks, mentionWatch, seenDeletions, deletionWatch }),
+    noteIndex,
+    noteLinks: new NoteLinks({
+      clock,
+      notes,
+      documents,
+      noteIndex,
+      consensus,
+      commitProgress,
+      visitorLinks: sharing.contents,
+    }),
+    tagEditor: new TagEditor({ clock, random, notes, documents, noteIndex, events: memberEvents }),
+    search: new NoteSearch({ clock, notes, documents, noteList, noteIndex, agenda }),
+    disk,
+    diskQuorum: new DiskQuorum({ self, disk, consensus, connected }),
+    shutdown: new GracefulShutdown(clock, self, consensus, connected),
+    progress,
+    commitProgress,
+    logChanges: new Throttle(clock, logIntervalMs, () => memberEvents.logChanged.emit()),
+  };
+}
+
+/** Subscribes the parts to each other's events. */
+export function connectParts(parts: ClusterParts): void {
+  const { events, disk, diskQuorum, documents, snapshots, divergence, quarantine, consensus } = parts;
+  events.halted.listen((error) => {
+    quarantine.stop();
+    consensus.stop(error);
+  });
+  disk.changed.listen(() => {
+    if (events.isOver) return;
+    diskQuorum.diskChanged();
+    if (!disk.hasRoom) documents.diskFull(new SavingPausedError(disk.obstacle, { isApplied: true }));
+    events.updateStatus();
+  });
+  snapshots.transfersChanged.listen(() => events.updateStatus());
+  // Commands queue behind these transfers, so their progress counts too.
+  for (const { advanced } of [snapshots, parts.draftLinks]) advanced.listen(() => parts.commitProgress.advanced());
+  parts.draftLinks.standingHeard.listen(({ peer, hasLeader }) => parts.neighboursWithLeader.heard(peer, hasLeader));
+  divergence.selfReported.listen(() => quarantine.selfReported());
+  divergence.diverged.listen((wrong) => {
+    quarantine.begin(wrong);
+    events.notice({ type: 'own-notes-differ' });
+  });
+  quarantine.began.listen(() => {
+    documents.stop(divergedError());
+    consensus.proposals.stop(unknownResultError());
+  });
+  quarantine.failed.listen((error) => events.halt(new ApiError('storage-failed', messageOf(error))));
+  parts.newcomers.changed.listen(() => {
+    parts.connected.broadcast(parts.directory.membershipFrame());
+    for (const note of documents.waitingNotes()) parts.noteListChanges.changed(note);
+    events.updateStatus();
+  });
+  parts.inviteAges.corrected.listen(() => {
+    parts.connected.broadcast(conditionFrame(parts));
+    parts.invitations.changed();
+    events.updateStatus();
+  });
+  parts.noteListChanges.reported.listen((change) => parts.mentionWatch.notesChanged(change));
+  parts.noteListChanges.binReported.listen(() => void parts.deletionWatch.look());
+  parts.noteListChanges.reported.listen((change) => {
+    if (change.type === 'changed') parts.deletionWatch.notesChanged(change.notes);
+  });
+  parts.streams.changed.listen(() => parts.sharing.changed());
+  documents.opened.listen((note) => parts.mends.watch(note));
+  documents.noteChanged.listen((note) => parts.presence.draftChanged(note));
+  parts.noteListChanges.reported.listen((change) => parts.memberEvents.noteListChanged.emit(change));
+}
+
+/** Runs after the committed entries are applied. */
+export function startParts({
+  noteListChanges,
+  directory,
+  invitations,
+  disk,
+  images,
+  mentionWatch,
+  mergeBases,
+}: ClusterParts): void {
+  mentionWatch.start();
+  noteListChanges.replaced();
+  directory.introduceSelf();
+  invitations.changed();
+  disk.start();
+  images.start();
+  mergeBases.start();
+}
+
+export function conditionFrame({ disk, inviteAges }: Pick<ClusterParts, 'disk' | 'inviteAges'>): PeerFrame {
+  return { type: 'condition', disk: disk.status().state, inviteAges: inviteAges.ofOpenInvites() };
+}
+
+/** Call this whenever the leader, the voters or a connection changes. */
+export function checkLeader({
+  self,
+  consensus,
+  connected,
+  documents,
+}: Pick<ClusterParts, 'self' | 'consensus' | 'connected' | 'documents'>): void {
+  const { leader, configuration } = consensus.status();
+  const reachesMajority = quorumOf(configuration).outcome((voter) => voter === self || connected.has(voter)) === 'won';
+  const reachesLeader = leader === self ? reachesMajority : leader !== null && connected.has(leader);
+  if (reachesLeader) documents.reachChanged('leader');
+  else documents.reachChanged(reachesMajority ? 'majority' : 'minority');
+}
+
+/** Resolves when all files are closed. */
+export async function stopParts(parts: ClusterParts): Promise<void> {
+  const { consensus, invitations, shutdown, progress, disk, divergence, quarantine, admissions, streams } = parts;
+  const { documents, presence, images, snapshots, noteListChanges, search, logChanges } = parts;
+  documents.saveDeferred();
+  // This lets a restart show the same notes and inbox, even offline. A hung disk must not delay shutdown.
+  const persisted = Promise.all([consensus.persistCommitIndex(), parts.mentionWatch.lookNow()]);
+  await Promise.race([persisted, backgroundDelay(parts.clock, persistTimeoutMs)]);
+  consensus.stop(
+    new ApiError('not-a-member', 'This member stopped or left its cluster before the call was completed.'),
+  );
+  for (const part of [invitations, shutdown, progress, disk, divergence, quarantine, admissions, streams]) part.stop();
+  for (const part of [parts.mends, parts.mentionWatch, documents, presence, images]) part.stop();
+  parts.mergeBaseTransfers.stop();
+  await Promise.all([parts.sharing.stop(), snapshots.stop(), parts.mergeBases.stop()]);
+  for (const part of [noteListChanges, search, logChanges]) part.stop();
+  await parts.inviteAges.stop();
+  await parts.seenDeletions.stop();
+  await parts.attachments.close();
+  await documents.stopped();
+  await parts.appliedFile.close();
+  await parts.outbox.close();
+  await parts.store.close();
+  await parts.purge.stop();
+}
+
+function createConsensus(
+  options: ClusterOptions,
+  { log, state, store }: OpenedCluster,
+  trusted: TrustedPeers,
+): Consensus {
+  const { clock, random, identity, network, session, starts, awayMs, snapshots, metrics } = options;
+  const raft = new Raft({
+    self: network.self,
+    random: random.fraction,
+    timing: { ...lanTiming, awayMs },
+    restored: { ...log, snapshot: state.snapshot },
+    now: clock.awakeMs(),
+    trailingEntries: snapshots.trailingEntries,
+    trailingBytes: snapshots.trailingBytes,
+    ...(identity.introduction === null
+      ? {}
+      : { joinedAt: { ...joinPositionOf(identity.introduction), replacesLog: options.isRepair } }),
+  });
+  // A sole voter elects itself. If its data directory turns out to be a stale copy, its entries must not reach an
+  // observer's log.
+  const send: Network['send'] = (to, frame) =>
+    (starts.hasCompared(to) || !trusted.isObserver(to)) && network.send(to, frame);
+  return new Consensus({ clock, raft, store, session, network: { send }, diskWrites: metrics.diskWrites });
+}
+
+/** Captures the applied state. Returns null if nothing has been applied yet, or the member is stopping. */
+export function captureState(parts: {
+  events: ClusterEvents;
+  consensus: Consensus;
+  notes: NotesState;
+}): CapturedState | null {
+  // During shutdown the core may be ahead of the notes, so the snapshot would claim entries that it lacks.
+  if (parts.events.isOver) return null;
+  const metadata = parts.consensus.snapshotMetadata();
+  return metadata === null ? null : { metadata, state: parts.notes.capture() };
+}
+
+const unknownResultError = (): ApiError =>
+  new ApiError(
+    'timeout',
+    "This laptop's notes have diverged, so the result is unknown. Check again once they have been repaired.",
+  );

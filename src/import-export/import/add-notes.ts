@@ -1,0 +1,233 @@
+import { Text } from '@codemirror/state';
+import type { ErrorCode } from '../../api/errors.ts';
+import { titleKey } from '../../notes/text/tags-and-links.ts';
+import { limits, type NoteId } from '../../notes/types.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import { ApiError, messageOf, obstacleOf } from '../../replica/errors.ts';
+import { committedIndex } from '../../replica/raft/proposals.ts';
+import type { TimeLimit } from '../../replica/shared/time-limits.ts';
+import { ExistingNotes, type NoteLookup } from './existing-notes.ts';
+import { replacementId, importedId } from './imported-ids.ts';
+import { markedTitle, withLinkTitles } from './marked-titles.ts';
+import { TextBudget } from './text-budget.ts';
+
+export interface ImportOptions {
+  /** Appended to a note's title if a different note already has it. */
+  readonly mark: string;
+  /** The timeout for each commit. */
+  readonly timeoutMs: TimeLimit;
+  readonly progress: (done: number, total: number) => void;
+  /** Cancels the import, after finishing the notes in progress. */
+  readonly signal?: AbortSignal;
+}
+
+export interface ImportResult {
+  readonly imported: number;
+  /** The number of notes whose text already existed. */
+  readonly skipped: number;
+}
+
+export interface IncomingNote extends NoteLookup {
+  /** Defaults to now. */
+  readonly dateMs?: number | undefined;
+  /** Resolves to null to skip the note. */
+  readonly text: () => Promise<string | null>;
+  /** Called if the note is added even though the note `title` seems to be an earlier import of it. */
+  readonly resembles?: (title: string) => void;
+  readonly created?: (title: string, isChanged: boolean) => void;
+  /** False if links with this title open another note of the import. */
+  readonly isLinkTarget?: boolean;
+  /** Runs on the new, empty note. An interrupted import runs it again until the text is complete. */
+  readonly beforeText?: (note: NoteId) => Promise<void>;
+  /** Runs once the text is committed, and again whenever the import is repeated and finds the note unchanged. */
+  readonly afterText?: (note: NoteId) => Promise<void>;
+}
+
+/** How many notes may be awaiting a commit at once. */
+const concurrency = 16;
+
+/**
+ * Imports notes, skipping existing ones so that an interrupted import can be repeated. All titles are chosen first,
+ * because links depend on them.
+ *
+ * @throws ApiError whose message says how many notes were imported
+ */
+export async function addNotes(
+  cluster: Cluster,
+  notes: readonly IncomingNote[],
+  options: ImportOptions,
+): Promise<ImportResult> {
+  // Checks for a majority, and finds notes that another laptop has just imported.
+  await cluster.parts.consensus.read(options.timeoutMs);
+  return await new NoteAdder(cluster, notes, options).run();
+}
+
+/** Where to put an incoming note that the cluster does not have yet. */
+interface ImportTarget {
+  readonly title: string;
+  /** A partial note from an interrupted import to complete, or undefined to create a new one. */
+  readonly unfinished: NoteId | undefined;
+  /** The text of that note when it was chosen. People can type in it before the import gets to it. */
+  readonly seen: Text;
+}
+
+/** One run of `addNotes`. */
+class NoteAdder {
+  readonly #cluster: Cluster;
+  readonly #notes: readonly IncomingNote[];
+  readonly #options: ImportOptions;
+  readonly #existing: ExistingNotes;
+  readonly #incomingKeys: ReadonlySet<string>;
+  /** Maps the key of each incoming title to its title in the cluster, where they differ. */
+  readonly #newTitles = new Map<string, string>();
+  readonly #targets = new Map<IncomingNote, ImportTarget>();
+  readonly #counts = { imported: 0, skipped: 0 };
+  readonly #budget = new TextBudget();
+  #failure: unknown = null;
+
+  constructor(cluster: Cluster, notes: readonly IncomingNote[], options: ImportOptions) {
+    this.#cluster = cluster;
+    this.#notes = notes;
+    this.#options = options;
+    this.#incomingKeys = new Set(notes.map(({ title }) => titleKey(title)));
+    this.#existing = new ExistingNotes(cluster.parts, options.mark, this.#incomingKeys);
+  }
+
+  async run(): Promise<ImportResult> {
+    await this.#forEachNote((incoming) => this.#chooseTitle(incoming));
+    await this.#forEachNote((incoming) => this.#add(incoming));
+    if (this.#failure !== null) throw this.#errorOf(this.#failure);
+    return this.#counts;
+  }
+
+  async #forEachNote(step: (incoming: IncomingNote) => Promise<void>): Promise<void> {
+    const queue = this.#notes.values();
+    const worker = async (): Promise<void> => {
+      for (const note of queue) await this.#unlessOver(() => step(note));
+    };
+    await Promise.all(Array.from({ length: concurrency }, worker));
+  }
+
+  /** Runs `step` unless the import has failed or been cancelled. */
+  async #unlessOver(step: () => Promise<void>): Promise<void> {
+    if (this.#failure !== null || this.#options.signal?.aborted === true) return;
+    await step().catch((error: unknown) => (this.#failure ??= error));
+  }
+
+  /** Skips the note if it already exists. Otherwise tries successive marked titles until one is free. */
+  async #chooseTitle(incoming: IncomingNote): Promise<void> {
+    const { title: wanted } = incoming;
+    // Only read the file if the note might already exist, since reading is slow and most notes are new.
+    const mayExist = this.#existing.mayHave(incoming);
+    const text = mayExist ? await incoming.text() : '';
+    if (text === null) return;
+    let title = mayExist ? await this.#existing.find(incoming, text) : null;
+    if (title !== null) this.#count('skipped');
+    for (let attempt = 0; title === null; attempt += 1) title = this.#claim(incoming, attempt);
+    if (incoming.isLinkTarget !== false && titleKey(title) !== titleKey(wanted))
+      this.#newTitles.set(titleKey(wanted), title);
+  }
+
+  /** Returns the title, or null if it belongs to another note, in the cluster or in this import. */
+  #claim(incoming: IncomingNote, attempt: number): string | null {
+    const title = markedTitle(incoming.title, this.#options.mark, attempt);
+    if (attempt > 0 && this.#incomingKeys.has(titleKey(title))) return null;
+    const unfinished = this.#existing.takeUnfinished(title);
+    const mayShareTitle = incoming.title === '' || this.#options.mark === '';
+    if (unfinished === undefined && !mayShareTitle && this.#existing.knowsTitle(title)) return null;
+    const begun = unfinished === undefined ? null : this.#cluster.parts.notes.document(unfinished);
+    this.#targets.set(incoming, { title, unfinished, seen: begun?.text ?? Text.empty });
+    return title;
+  }
+
+  async #add(incoming: IncomingNote): Promise<void> {
+    const target = this.#targets.get(incoming);
+    if (target === undefined) return await this.#complete(incoming);
+    const text = await incoming.text();
+    if (text === null) return;
+    const finalText = this.#finalText(incoming, text);
+    const similar = target.unfinished === undefined ? this.#existing.likelyImport(incoming, text) : null;
+    await this.#budget.spend(finalText.length, () =>
+      this.#unlessOver(async () => {
+        await this.#write(incoming, target, finalText);
+        if (similar !== null) incoming.resembles?.(similar);
+        incoming.created?.(target.title, finalText !== text);
+        this.#count('imported');
+      }),
+    );
+  }
+
+  /** An earlier import may have stopped right after the note's text. */
+  async #complete(incoming: IncomingNote): Promise<void> {
+    if (incoming.afterText === undefined) return;
+    const note = this.#existing.untouchedImportOf(incoming, (await incoming.text()) ?? '');
+    if (note !== undefined) await incoming.afterText(note);
+  }
+
+  async #write(incoming: IncomingNote, { title, unfinished, seen }: ImportTarget, text: string): Promise<void> {
+    const { clock, self, documents } = this.#cluster.parts;
+    // Always give the note an explicit date, even if it is now, because that stops windows from marking it as unread.
+    const dateMs = incoming.dateMs ?? clock.dateMs();
+    const note = unfinished ?? (await this.#create(importedId(incoming.origin, { title, text }, self), title, dateMs));
+    await incoming.beforeText?.(note);
+    const beginning = documents.use(note).text.toString();
+    const merged = documents.withChangesSince(note, seen, text);
+    const from = merged.startsWith(beginning) ? beginning.length : 0;
+    const rest = { from, to: beginning.length, insert: merged.slice(from) };
+    if (rest.insert !== '') await documents.edit(note, [rest], this.#options.timeoutMs, { atMs: dateMs, shares: true });
+    await incoming.afterText?.(note);
+  }
+
+  /**
+   * Updates links to the new titles, so `[[Plan]]` becomes `[[Plan (imported)]]`, unless the note would become too
+   * long.
+   */
+  #finalText(incoming: IncomingNote, text: string): string {
+    const [form = text] = incoming.forms?.(text) ?? [];
+    const titles = this.#newTitles;
+    const linked = titles.size === 0 ? form : withLinkTitles(form, (title) => titles.get(titleKey(title)));
+    return linked.length > limits.noteLength ? text : linked;
+  }
+
+  /** Returns the ID of an empty note. An interrupted import may have created it a moment ago. */
+  async #create(note: NoteId, title: string, dateMs: number): Promise<NoteId> {
+    const { random, notes, documents } = this.#cluster.parts;
+    const command = { type: 'create-note', note, title, atMs: dateMs, dated: true } as const;
+    const created = await this.#cluster.run(command, 'A note', this.#options.timeoutMs);
+    const { outcome } = created;
+    if (outcome.type === 'no-effect' && (outcome.reason === 'note-exists' || outcome.reason === 'note-deleted')) {
+      const known = notes.document(note);
+      const isUntouched = known?.version === 0 && known.title === title && !documents.isWaiting(note);
+      return isUntouched ? note : await this.#create(replacementId(note, random), title, dateMs);
+    }
+    committedIndex(created);
+    return note;
+  }
+
+  get #done(): number {
+    return this.#counts.imported + this.#counts.skipped;
+  }
+
+  #count(outcome: keyof ImportResult): void {
+    this.#counts[outcome] += 1;
+    this.#options.progress(this.#done, this.#notes.length);
+  }
+
+  #errorOf(failure: unknown): Error {
+    return stoppedImportError(failure, `${this.#done} of ${this.#notes.length} notes were imported.`);
+  }
+}
+
+/** The failure's own message is about a single change, so what it says about repeating that is wrong for an import. */
+function stoppedImportError(failure: unknown, progress: string): Error {
+  const stopped = (code: ErrorCode, explanation: string): ApiError =>
+    new ApiError(code, `${progress} Then the import stopped: ${explanation} Existing notes are skipped.`);
+  const obstacle = obstacleOf(failure);
+  if (obstacle !== null) {
+    const code = failure instanceof ApiError ? failure.code : 'disk-full';
+    return stopped(code, `${obstacle.cause}. ${obstacle.remedy}, then repeat the import.`);
+  }
+  if (!(failure instanceof ApiError)) return new Error(messageOf(failure), { cause: failure });
+  const reason = failure.message.replace(/ (?:Nothing was|Try again|Check the current state)[^.]*\./g, '');
+  return stopped(failure.code, `${reason} Repeat the import to continue.`);
+}

@@ -1,0 +1,130 @@
+/** Compares a backup with the cluster, and adds its notes together with their past. */
+import type { BackupNoteLine } from '../../api/import-export/backups.ts';
+import { allVersionsOf, versionsOf } from '../../notes/history/portable-versions.ts';
+import type { NotesState } from '../../notes/state/state-machine.ts';
+import { linkOwners } from '../../notes/text/link-owners.ts';
+import { titleKey } from '../../notes/text/tags-and-links.ts';
+import type { NoteId, NoteSummary } from '../../notes/types.ts';
+import type { Carried } from '../../notes/whole-note.ts';
+import type { BackupFile } from '../../storage/snapshot/backup-file.ts';
+import { nextTurn } from '../../system/clock.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import { addHistory, type ArrivingHistory } from '../../notebook/editing/add-history.ts';
+import { collectReferences, referencesInHistory } from '../../notebook/attachments/references.ts';
+import { ApiError } from '../../replica/errors.ts';
+import { attachmentsOf } from '../../lifecycle/save-backup.ts';
+import type { TimeLimit } from '../../replica/shared/time-limits.ts';
+import { addNotes, type ImportOptions, type ImportResult, type IncomingNote } from './add-notes.ts';
+import { ExistingNotes, type NoteLookup } from './existing-notes.ts';
+import { originOf } from './imported-ids.ts';
+
+interface BackupImportOptions extends ImportOptions {
+  /** The IDs in the backup of the notes to import. Defaults to all. */
+  readonly only: readonly NoteId[] | undefined;
+}
+
+/** Returns the notes that an import would add, most recently changed first. */
+export async function compareBackup({ parts }: Cluster, source: NotesState, mark: string): Promise<BackupNoteLine[]> {
+  const summaries = source.notes();
+  const existing = new ExistingNotes(parts, mark, new Set(summaries.map(({ title }) => titleKey(title))));
+  const lines: BackupNoteLine[] = [];
+  for (const summary of summaries) {
+    const { note, title, preview, changedAtMs } = summary;
+    await nextTurn(parts.clock); // let heartbeats run between notes
+    if ((await existing.find(lookupOf(summary), source.note(note)?.text ?? '')) !== null) continue;
+    lines.push({ note, title, preview, changedAtMs, differsFrom: existing.counterpartOf(lookupOf(summary)) });
+  }
+  return lines;
+}
+
+/** Throws like `addNotes`, or `unknown-note` if the backup lacks one of the chosen notes. */
+export async function importBackup(
+  cluster: Cluster,
+  file: BackupFile,
+  source: NotesState,
+  { only, ...options }: BackupImportOptions,
+): Promise<ImportResult> {
+  const { clock, consensus, attachments } = cluster.parts;
+  const chosen = only === undefined ? source.notes() : [...new Set(only)].map((note) => summaryIn(source, note));
+  // Check for a majority first, so that a refused import leaves no attachments behind.
+  await consensus.read(options.timeoutMs);
+  const used = await collectReferences(clock, referencesInHistory(source, chosen));
+  for await (const [content, described] of attachmentsOf(file))
+    if (used.has(described.name)) await attachments.add(content, described);
+  return await importNotes(cluster, source, options, chosen);
+}
+
+/** Adds notes whose attachments the cluster already has. Throws like `addNotes`. */
+export function importNotes(
+  cluster: Cluster,
+  source: NotesState,
+  options: ImportOptions,
+  chosen: readonly NoteSummary[] = source.notes(),
+): Promise<ImportResult> {
+  const owners = linkOwners(source.texts().map(({ note }) => ({ note, titles: source.titlesOf(note) })));
+  // A link opens the note that has had its title longest, so namesakes must be created in their original order.
+  const titledIndex = ({ note }: NoteSummary): number => source.titlesOf(note).at(-1)?.index ?? 0;
+  const notes = chosen
+    .toReversed()
+    .sort((a, b) => titledIndex(a) - titledIndex(b))
+    .map((summary) => ({
+      ...lookupOf(summary),
+      ...incoming(cluster, source, carriedNote(source, summary), options.timeoutMs),
+      isLinkTarget: (owners.get(titleKey(summary.title)) ?? summary.note) === summary.note,
+    }));
+  return addNotes(cluster, notes, options);
+}
+
+/** Throws `unknown-note`. */
+export function summaryIn(source: NotesState, note: NoteId): NoteSummary {
+  const summary = source.summary(note);
+  if (summary !== null) return summary;
+  throw new ApiError('unknown-note', 'The backup has no such note. Nothing was changed.');
+}
+
+function lookupOf({ note, title }: NoteSummary): NoteLookup {
+  return { title, origin: originOf(note), original: note };
+}
+
+function carriedNote(source: NotesState, { note, title, pinned, changedAtMs }: NoteSummary): Carried<'import'> {
+  const history = source.past(note);
+  if (history === null) throw new Error('a listed note has no history');
+  const titles = source.titlesOf(note).map((held) => held.title);
+  return {
+    title,
+    formerTitles: titles.slice(0, -1),
+    // A getter, so that the texts of a large backup are not all in memory twice.
+    get text() {
+      return history.text.toString();
+    },
+    history,
+    closedThreads: source.closedThreadsOf(note),
+    warnings: source.doubtsOf(note),
+    pinned,
+    changedAtMs,
+  };
+}
+
+function incoming(
+  { parts }: Cluster,
+  source: NotesState,
+  carried: Carried<'import'>,
+  limit: TimeLimit,
+): Omit<IncomingNote, keyof NoteLookup> {
+  const { formerTitles, history, closedThreads, warnings, pinned, changedAtMs } = carried;
+  return {
+    dateMs: changedAtMs,
+    text: () => Promise.resolve(carried.text),
+    async beforeText(note) {
+      if (pinned) await parts.documents.pin(note, true, limit);
+      if (closedThreads.length > 0) await parts.documents.addClosedThreads(note, closedThreads, limit);
+    },
+    async afterText(note) {
+      const plan: ArrivingHistory['plan'] = function* (past) {
+        const destination = { versions: yield* versionsOf(past), text: past.text, isArrival: () => true };
+        return { versions: yield* allVersionsOf(history), destination };
+      };
+      await addHistory(parts, note, { source, formerTitles, warnings, plan }, limit);
+    },
+  };
+}

@@ -1,0 +1,304 @@
+import { posix } from 'node:path';
+import { setImmediate as nextTurn } from 'node:timers/promises';
+import type { ImportPreview, ImportReport } from '../../api/contract.ts';
+import { safeFileName } from '../../api/files/file-names.ts';
+import { ParsedNote } from '../../markdown/parsed-note.ts';
+import { withSuffix } from '../../notes/text/names.ts';
+import { titleKey } from '../../notes/text/tags-and-links.ts';
+import { limits } from '../../notes/types.ts';
+import { systemClock } from '../../system/clock.ts';
+import { SerialQueue } from '../../replica/shared/serial-queue.ts';
+import { runInSlices } from '../../replica/shared/time-slices.ts';
+import { parseBearUrl } from './apps/bear.ts';
+import { findLogseqGraph, type LogseqGraph } from './apps/logseq.ts';
+import { completeTableOf, isNotionTable } from './apps/notion.ts';
+import { EmbeddedFiles } from './embedded-files.ts';
+import { tagNameOf } from './folder-tags.ts';
+import { ImportRemarks } from './import-remarks.ts';
+import { ImportedAttachments, type AttachmentDestination } from './imported-attachments.ts';
+import { originOf } from './imported-ids.ts';
+import { ConvertedText, linkToAttachment, linkToNote } from './imported-links.ts';
+import { isNoteFile, parseMarkdownFile, type FileContext, type MarkdownFile } from './markdown-file.ts';
+import { createdKey, dateChooser, parseDate, propertyOf, updatedKey, type NoteTimes } from './note-dates.ts';
+import { referencesIn, type FileReference } from '../shared/references.ts';
+import { tooManyFilesError, type SourceFiles } from './sources/source-files.ts';
+import { maxNoteBytes } from '../shared/user-files.ts';
+
+export interface FolderNote {
+  readonly file: string;
+  /** The note's title, made unique because links refer to it. */
+  readonly title: string;
+  readonly folder: string;
+  /** The folder as a tag, without `#`. Empty at the root. */
+  readonly tag: string;
+  /** Undefined to use the time of the import. */
+  readonly dateMs: number | undefined;
+  /** See `originOf`. */
+  readonly origin: string;
+  /** The file's path, as earlier releases may have decoded it. */
+  readonly earlierPaths: readonly string[];
+}
+
+type DatedNote = Pick<FolderNote, 'title' | 'folder' | 'origin'> & NoteTimes;
+type FileDescription = DatedNote & Pick<MarkdownFile, 'aliases'>;
+
+/** `label` is the default text for links that have none. */
+interface LinkTarget {
+  readonly file: string;
+  readonly label?: string | undefined;
+  readonly heading?: string;
+}
+
+const sliceMs = 5;
+const filesPerBatch = 16;
+/** The maximum size of a note's file, including any files embedded in it. */
+const maxFileBytes = 64 * 1024 * 1024;
+
+/** Returns the files that GitHub or a generated site would show for a link: `map.png?raw=true`, `Plan.html`, `Trips/`. */
+function pathsOnTheWeb(path: string): string[] {
+  const bare = path.replace(/\?\w+(?:=.*)?$/, '');
+  return [bare, bare.replace(/\.html?$/i, '.md'), posix.join(bare, 'README.md'), posix.join(bare, 'index.md')];
+}
+
+/**
+ * Converts a folder's Markdown files into notes, and collects remarks for the report. References to attachments and
+ * other notes are only rewritten if they would otherwise break. Each file is read twice, so that only a few are in
+ * memory at once.
+ */
+export class FolderNotes {
+  readonly remarks = new ImportRemarks();
+  readonly #context: FileContext;
+  readonly #attachments: ImportedAttachments;
+  readonly #notes = new Map<string, DatedNote>();
+  /** The last number appended to each title in use. This map and the next two are keyed by `titleKey`. */
+  readonly #titleCounts = new Map<string, number>();
+  readonly #byTitle = new Map<string, LinkTarget>();
+  readonly #byAlias = new Map<string, LinkTarget>();
+  readonly #byFolderAndTitle = new Map<string, string>();
+  /** Preserves call order, and ensures that a file shared by two notes is only stored once. */
+  readonly #conversions = new SerialQueue();
+
+  /** The result is incomplete if `signal` aborts. Throws ApiError `too-many-files`. */
+  static async read(source: SourceFiles, signal?: AbortSignal): Promise<FolderNotes> {
+    const notes = new FolderNotes(source, await findLogseqGraph(source));
+    const files = [...source.files.keys()].filter(
+      (file) => isNoteFile(file, notes.#context) && notes.#noteFileOf(file) === file,
+    );
+    if (files.length > limits.notes) throw tooManyFilesError();
+    while (files.length > 0 && signal?.aborted !== true) {
+      const batch = files
+        .splice(0, filesPerBatch)
+        .map(
+          async (file) =>
+            [file, await notes.#withFile(file, (parsed, bytes) => notes.#describe(file, parsed, bytes))] as const,
+        );
+      for (const [file, description] of await Promise.all(batch))
+        if (description !== null) notes.#add(file, description);
+    }
+    return notes;
+  }
+
+  private constructor(source: SourceFiles, graph: LogseqGraph | null) {
+    const pageOf = (folder: string, title: string) => this.#byFolderAndTitle.get(titleKey(`${folder}\0${title}`));
+    this.#context = { source, graph, pageOf };
+    this.#attachments = new ImportedAttachments(source, this.remarks);
+    for (const remark of source.remarks) this.remarks.add(remark);
+  }
+
+  /** Newest first. */
+  notes(): FolderNote[] {
+    const nowMs = Date.now();
+    const dateOf = dateChooser([...this.#notes.values()], nowMs);
+    return Array.from(this.#notes, ([file, note]) => {
+      const { title, folder, origin } = note;
+      const earlierPaths = this.#context.source.files.get(file)?.earlierPaths ?? [file];
+      return { file, title, folder, tag: tagNameOf(folder), dateMs: dateOf(note), origin, earlierPaths };
+    }).sort((a, b) => (b.dateMs ?? nowMs) - (a.dateMs ?? nowMs));
+  }
+
+  preview(): ImportPreview {
+    const notes = this.notes();
+    return {
+      titles: notes.map(({ title }) => title).sort(),
+      otherFiles: this.#otherFiles().length,
+      folderTags: [...new Set(notes.map(({ tag }) => tag))].filter((tag) => tag !== '').sort(),
+      remarks: this.remarks.list().remarks,
+    };
+  }
+
+  /** Stores a file's attachments and returns its text, or null if it was skipped with a remark. Throws disk errors. */
+  textOf(file: string, destination: AttachmentDestination): Promise<string | null> {
+    return this.#withFile(file, async (parsed) => {
+      const converted = await this.#convert(file, parsed, destination);
+      const text = parsed.embedded.restore(converted);
+      if (text.length > limits.noteLength) return this.remarks.leaveOut('too-long', file);
+      if (parsed.isConverted || converted !== parsed.text) this.remarks.add({ kind: 'converted', file });
+      return text;
+    });
+  }
+
+  /** Like `textOf`, but leaves references as written and stores nothing. */
+  unconvertedTextOf(file: string): Promise<string | null> {
+    return this.#withFile(file, ({ text }) => Promise.resolve(text));
+  }
+
+  /**
+   * Converts `text` as if it were the content of `file`, without storing anything or adding remarks. Call `textOf` for
+   * that file first.
+   */
+  async convertAgain(file: string, text: string): Promise<string> {
+    if (isNotionTable(file)) return await this.convertLinksAgain(file, text);
+    const parsed = await parseMarkdownFile(file, Buffer.from(text), this.#context);
+    return typeof parsed === 'string' ? text : await this.#convert(file, parsed, null);
+  }
+
+  /** Like `convertAgain`, but leaves embedded files and the syntax of other apps alone. */
+  convertLinksAgain(file: string, text: string): Promise<string> {
+    return this.#convert(file, { text, embedded: new EmbeddedFiles() }, null);
+  }
+
+  async bytesOf(file: string, maxBytes = maxNoteBytes): Promise<Buffer | 'too-long' | 'unreadable'> {
+    try {
+      return (await this.#context.source.files.get(file)?.read(maxBytes)) ?? 'too-long';
+    } catch {
+      return 'unreadable';
+    }
+  }
+
+  /** Reports the files that no note refers to. Call this after the last `textOf`. */
+  remarkUnusedFiles(): void {
+    for (const file of this.#otherFiles()) if (!this.#attachments.has(file)) this.remarks.leaveOut('other-file', file);
+  }
+
+  report(): Pick<ImportReport, 'images' | 'files' | 'remarks' | 'omittedRemarks'> {
+    return { ...this.#attachments.counts(), ...this.remarks.list() };
+  }
+
+  #otherFiles(): string[] {
+    return [...this.#context.source.files.keys()].filter((file) => !isNoteFile(file, this.#context));
+  }
+
+  /** A Notion database's two CSV files become a single note. */
+  #noteFileOf(file: string): string {
+    return isNotionTable(file) && this.#context.source.files.has(completeTableOf(file)) ? completeTableOf(file) : file;
+  }
+
+  async #describe(file: string, parsed: MarkdownFile, bytes: Buffer): Promise<FileDescription> {
+    const { title, text, folder, aliases = [] } = parsed;
+    for (const remark of parsed.remarks) this.remarks.add({ ...remark, file });
+    const timeOf = (written: string | undefined): number | null => {
+      const atMs = written === undefined ? null : parseDate(written);
+      // Templates have placeholders instead of dates.
+      if (atMs === null && written !== undefined && /\d/.test(written))
+        this.remarks.add({ kind: 'unclear-date', file, detail: written });
+      return atMs;
+    };
+    const updatedMs = timeOf(propertyOf(text, updatedKey) ?? parsed.updated);
+    const createdMs = updatedMs ?? timeOf(propertyOf(text, createdKey) ?? parsed.created);
+    const fileMs =
+      (await this.#context.source.files
+        .get(file)
+        ?.modifiedAtMs()
+        .catch(() => 0)) ?? 0;
+    // Clone the result, because a substring would keep the whole text in memory.
+    return structuredClone({ title, folder, aliases, updatedMs, createdMs, fileMs, origin: originOf(file, bytes) });
+  }
+
+  #add(file: string, { aliases = [], ...note }: FileDescription): void {
+    const oneLine = (text: string): string => text.replace(/[\p{Cc}\p{Cs}]/gu, ' ');
+    const wanted = withSuffix(oneLine(note.title), '');
+    const folder = Array.from(oneLine(posix.basename(note.folder)))
+      .slice(0, 40)
+      .join('');
+    const isTaken = (title: string): boolean => this.#titleCounts.has(titleKey(title));
+    let title = isTaken(wanted) && folder !== '' ? withSuffix(wanted, ` (${folder})`) : wanted;
+    while (isTaken(title)) {
+      const count = (this.#titleCounts.get(titleKey(wanted)) ?? 1) + 1;
+      this.#titleCounts.set(titleKey(wanted), count);
+      title = withSuffix(wanted, ` (${count})`);
+    }
+    if (title !== wanted) this.remarks.add({ kind: 'renamed', file, detail: title });
+    this.#titleCounts.set(titleKey(title), 1);
+    this.#notes.set(file, { ...note, title });
+    const keepFirst = <T>(map: Map<string, T>, name: string, value: T): void => {
+      if (!map.has(titleKey(name))) map.set(titleKey(name), value);
+    };
+    keepFirst(this.#byTitle, note.title, { file });
+    keepFirst(this.#byFolderAndTitle, `${note.folder}\0${note.title}`, file);
+    for (const { name, label = name } of aliases) keepFirst(this.#byAlias, name, { file, label });
+  }
+
+  /**
+   * Small files are read ahead, but only one large file is in memory at a time. Returns null if the file was skipped
+   * with a remark.
+   */
+  #withFile<T>(file: string, use: (parsed: MarkdownFile, bytes: Buffer) => Promise<T>): Promise<T | null> {
+    const readAhead = this.bytesOf(file);
+    return this.#conversions.run(async () => {
+      let bytes = await readAhead;
+      if (bytes === 'too-long') bytes = await this.bytesOf(file, maxFileBytes);
+      if (typeof bytes === 'string') return this.remarks.leaveOut(bytes, file);
+      const parsed = await parseMarkdownFile(file, bytes, this.#context);
+      return typeof parsed === 'string' ? this.remarks.leaveOut(parsed, file) : await use(parsed, bytes);
+    });
+  }
+
+  async #convert(
+    file: string,
+    parsed: Pick<MarkdownFile, 'text' | 'linksByTitle' | 'embedded'>,
+    destination: AttachmentDestination | null,
+  ): Promise<string> {
+    const { text, embedded } = parsed;
+    const note = await runInSlices(systemClock, ParsedNote.inSteps(text), sliceMs, {});
+    const converted = new ConvertedText(text);
+    for (const [index, reference] of referencesIn(text, note ?? undefined).entries()) {
+      if (index % 100 === 99) await nextTurn(); // thousands of links must not delay a heartbeat
+      const written = text.slice(reference.from, reference.to);
+      if (embedded.has(reference.path)) {
+        const name = await this.#attachments.storeEmbedded(file, embedded, reference.path, destination);
+        if (name !== null) converted.replace(reference, linkToAttachment(reference, written, name));
+        continue;
+      }
+      const target = this.#targetOf(file, reference, parsed.linksByTitle === true);
+      // Properties are not reported, because they may just happen to end in an image extension.
+      if (target === null && reference.syntax !== 'property' && destination !== null)
+        this.remarks.add({ kind: 'missing-target', file, detail: embedded.restore(reference.path) });
+      if (target !== null) converted.replace(reference, await this.#link(reference, written, target, destination));
+    }
+    await nextTurn();
+    return converted.toString();
+  }
+
+  #targetOf(from: string, { path, address, syntax }: FileReference, linksByTitle: boolean): LinkTarget | null {
+    const named = (name: string): LinkTarget | undefined =>
+      this.#byTitle.get(titleKey(name)) ?? this.#byAlias.get(titleKey(name));
+    const find = (name: string): string | null => this.#context.source.resolve(from, name);
+    const bearNote = parseBearUrl(address);
+    if (bearNote !== null) return named(bearNote) ?? null;
+    const page = named(path);
+    if (linksByTitle && page !== undefined) return page;
+    // Raftpad's own export replaces characters that are not allowed in file names.
+    const exact = find(path) ?? find(`${path}.md`) ?? find(`${safeFileName(path)}.md`);
+    const file =
+      exact ?? (page === undefined && syntax !== 'wiki' ? (pathsOnTheWeb(path).map(find).find(Boolean) ?? null) : null);
+    if (file !== null) return { file: this.#noteFileOf(file) };
+    // Bear writes `[[Title/Heading]]`.
+    const slash = linksByTitle && this.#context.graph === null ? path.lastIndexOf('/') : -1;
+    const parent = slash > 0 ? named(path.slice(0, slash)) : undefined;
+    return page ?? (parent === undefined ? null : { file: parent.file, heading: path.slice(slash + 1) });
+  }
+
+  async #link(
+    reference: FileReference,
+    written: string,
+    target: LinkTarget,
+    destination: AttachmentDestination | null,
+  ): Promise<string> {
+    if (isNoteFile(target.file, this.#context)) {
+      const title = this.#notes.get(target.file)?.title;
+      return title === undefined ? written : linkToNote(reference, written, { ...target, title });
+    }
+    const name = await this.#attachments.store(target.file, destination);
+    return name === null ? written : linkToAttachment(reference, written, name);
+  }
+}

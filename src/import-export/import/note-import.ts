@@ -1,0 +1,99 @@
+import type { ImportPreview, ImportReport } from '../../api/contract.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import { fileError } from '../../replica/shared/file-errors.ts';
+import { addNotes, type ImportOptions, type IncomingNote } from './add-notes.ts';
+import { LegacyImports } from './legacy-imports.ts';
+import { FolderNotes, type FolderNote } from './folder-notes.ts';
+import { withFolderTag } from './folder-tags.ts';
+import { openSource } from './sources/open-source.ts';
+import { importWordNote, isWordFile, readWordNote } from './word-import.ts';
+
+export interface FolderImportOptions extends ImportOptions {
+  readonly folderTags?: boolean;
+}
+
+/** Throws like `withFolder`. */
+export async function previewFolder(path: string): Promise<ImportPreview> {
+  if (await isWordFile(path)) {
+    const { title, remarks } = await readWordNote(path);
+    return { titles: [title], otherFiles: 0, folderTags: [], remarks };
+  }
+  return await withFolder(path, undefined, (folder) => Promise.resolve(folder.preview()));
+}
+
+/** Yields the notes that `importFolder` would read. Throws like `withFolder`. */
+export async function* readFolder(path: string, folderTags: boolean): AsyncGenerator<{ title: string; text: string }> {
+  if (await isWordFile(path)) {
+    yield await readWordNote(path);
+    return;
+  }
+  const source = await openedSource(path);
+  try {
+    const folder = await FolderNotes.read(source);
+    for (const { file, title, tag } of folder.notes()) {
+      const text = await folder.unconvertedTextOf(file);
+      if (text !== null) yield { title, text: folderTags ? withFolderTag(text, tag) : text };
+    }
+  } finally {
+    await source.close();
+  }
+}
+
+/**
+ * Imports a Word file, a Markdown file, or a folder or ZIP file of notes with their attachments. Throws like
+ * `withFolder` and `addNotes`.
+ */
+export async function importFolder(
+  cluster: Cluster,
+  path: string,
+  options: FolderImportOptions,
+): Promise<ImportReport> {
+  if (await isWordFile(path)) return await importWordNote(cluster, path, options);
+  const { signal, folderTags = false } = options;
+  return await withFolder(path, signal, async (folder) => {
+    const imported: string[] = [];
+    const incoming = (note: FolderNote): IncomingNote => {
+      const { file, title, origin, dateMs, folder: name, tag } = note;
+      return {
+        title,
+        origin,
+        dateMs,
+        text: () => folder.textOf(file, cluster.parts.images),
+        forms: (text) => (folderTags ? [withFolderTag(text, tag), text] : [text, withFolderTag(text, tag)]),
+        earlier: new LegacyImports(folder, note, options.mark),
+        created: (newTitle, isChanged) => {
+          imported.push(newTitle);
+          if (newTitle !== title) folder.remarks.add({ kind: 'renamed', file, detail: newTitle });
+          if (isChanged) folder.remarks.add({ kind: 'converted', file });
+          if (!folderTags && name !== '') folder.remarks.add({ kind: 'folder', file: name });
+        },
+      };
+    };
+    const notes = folder.notes().map(incoming);
+    // The note list shows the most recently added note first.
+    const { skipped } = await addNotes(cluster, notes.reverse(), options);
+    const isCancelled = signal?.aborted === true;
+    if (!isCancelled) folder.remarkUnusedFiles();
+    return { imported: imported.sort(), skipped, ...folder.report(), ...(isCancelled ? { cancelled: true } : {}) };
+  });
+}
+
+/** @throws ApiError `file-unreadable` or `too-many-files` */
+async function withFolder<T>(
+  path: string,
+  signal: AbortSignal | undefined,
+  use: (folder: FolderNotes) => Promise<T>,
+): Promise<T> {
+  const source = await openedSource(path);
+  try {
+    return await use(await FolderNotes.read(source, signal));
+  } finally {
+    await source.close();
+  }
+}
+
+function openedSource(path: string): ReturnType<typeof openSource> {
+  return openSource(path).catch((error: unknown) => {
+    throw fileError(error, 'file-unreadable');
+  });
+}

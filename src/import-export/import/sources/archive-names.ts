@@ -1,0 +1,40 @@
+/** Reads the names of the entries in a ZIP file. */
+import { isAscii } from 'node:buffer';
+import iconv from 'iconv-lite';
+import yauzl, { type Entry } from 'yauzl';
+import { decodeText, encodingsOfZipNames } from '../../../api/files/text-encoding.ts';
+
+export interface EntryName {
+  readonly name: string;
+  /** Null if the name is ASCII or UTF-8. */
+  readonly guessedEncoding: string | null;
+}
+
+export function nameReader(entries: readonly Entry[]): (entry: Entry) => EntryName {
+  const unclear = entries.filter(hasUnclearName).flatMap(({ fileNameRaw }) => [fileNameRaw, Buffer.from(' ')]);
+  const encoding = decodeText(Buffer.concat(unclear), encodingsOfZipNames)?.encoding ?? 'utf-8';
+  return (entry) => {
+    const isUnclear = hasUnclearName(entry);
+    const path = isUnclear
+      ? iconv.decode(entry.fileNameRaw, encoding).replaceAll('\\', '/')
+      : yauzl.getFileNameLowLevel(entry.generalPurposeBitFlag, entry.fileNameRaw, entry.extraFields, false);
+    const name = path.replace(/^(?:\.\/)+/, '').replace(/\/{2,}/g, '/');
+    return { name, guessedEncoding: isUnclear && encoding !== 'utf-8' ? encoding : null };
+  };
+}
+
+/** Returns every way that 0.3 may have decoded the name, or undefined if it is unambiguous. */
+export function legacyNamesOf(entry: Entry): string[] | undefined {
+  if (!hasUnclearName(entry)) return undefined;
+  const inCodePage437 = yauzl.getFileNameLowLevel(0, entry.fileNameRaw, [], false);
+  const encodings = ['utf-8', 'gb18030', 'shift_jis', 'big5', 'euc-kr'];
+  return [
+    inCodePage437,
+    ...encodings.map((encoding) => new TextDecoder(encoding).decode(entry.fileNameRaw).replaceAll('\\', '/')),
+  ];
+}
+
+function hasUnclearName({ generalPurposeBitFlag, extraFields, fileNameRaw }: Entry): boolean {
+  const declaresUnicode = (generalPurposeBitFlag & 0x800) !== 0 || extraFields.some(({ id }) => id === 0x7075);
+  return !declaresUnicode && !isAscii(fileNameRaw);
+}

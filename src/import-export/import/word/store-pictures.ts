@@ -1,0 +1,39 @@
+import { withStoredPictures, type PendingPicture } from '../../../word/pending-pictures.ts';
+import { ImportRemarks } from '../import-remarks.ts';
+import { ImportedAttachments, type AttachmentDestination } from '../imported-attachments.ts';
+import { listEntries } from '../sources/source-archive.ts';
+import { runWordJob } from './run-worker.ts';
+
+interface PendingTexts {
+  readonly texts: readonly string[];
+  readonly pictures: readonly PendingPicture[];
+}
+
+/** Stores the pictures in these texts as Word displays them, without cropped areas or location metadata. */
+export async function storePictures(
+  path: string,
+  pending: PendingTexts,
+  destination: AttachmentDestination,
+  signal?: AbortSignal,
+) {
+  const archive = await listEntries(path);
+  const remarks = new ImportRemarks();
+  const attachments = new ImportedAttachments(archive, remarks);
+
+  async function store(index: number): Promise<string | null> {
+    const picture = pending.pictures[index];
+    if (picture === undefined || signal?.aborted === true) return null;
+    const { crop } = picture;
+    return await attachments.storeVariant(picture.path, JSON.stringify(crop), destination, async (bytes) =>
+      crop === null ? bytes : await runWordJob({ type: 'crop', bytes, crop }, signal),
+    );
+  }
+
+  try {
+    const texts: string[] = [];
+    for (const text of pending.texts) texts.push(await withStoredPictures(text, store));
+    return { texts, ...attachments.counts(), ...remarks.list() };
+  } finally {
+    await archive.close();
+  }
+}

@@ -1,0 +1,82 @@
+import type { NotesState } from '../notes/state/state-machine.ts';
+import { configurationOfOne } from '../raft/configuration.ts';
+import { createCluster, emptyRestored } from '../raft/raft.ts';
+import { asTerm, type MemberId, type SnapshotMetadata, type VoteRule } from '../raft/types.ts';
+import type { DataDirectory } from '../storage/data-directory.ts';
+import { openLogStore, type OpenedLog } from '../storage/log/log-store.ts';
+import type { BackupFile } from '../storage/snapshot/backup-file.ts';
+import { openSnapshotStore } from '../storage/snapshot/snapshot-store.ts';
+import type { LogWrite, SpaceState } from '../storage/types.ts';
+import { AttachmentStore } from '../notebook/attachments/attachment-store.ts';
+import { encodeSnapshotMetadata, interruptible } from '../replica/disk/restore-state.ts';
+import { attachmentsOf } from './save-backup.ts';
+
+/** Writes the first files of a new cluster with `self` as its only member. */
+export type ClusterBootstrap = (directory: DataDirectory, self: MemberId) => Promise<void>;
+
+/** Creates an empty log for a joining laptop, to be filled by that epoch's leader. */
+export function createEmptyLog(directory: DataDirectory, epoch = 0): Promise<void> {
+  const hardState = { ...emptyRestored.hardState, epoch };
+  const write = { resetTo: null, truncateFrom: null, entries: [], hardState, mustSync: true };
+  return writeLog(directory, epoch > 0 ? write : null);
+}
+
+export function emptyBootstrap(votes?: VoteRule): ClusterBootstrap {
+  return (directory, self) => {
+    const { entries, hardState } = createCluster(self, votes);
+    return writeLog(directory, { resetTo: null, truncateFrom: null, entries, hardState, mustSync: true });
+  };
+}
+
+/**
+ * Starts a cluster whose first snapshot holds an earlier cluster's notes. The new log continues from the old one's last
+ * index, so that later changes sort after earlier ones. Client sessions are omitted, because their sequence numbers
+ * would make the new cluster ignore its first commands as duplicates.
+ */
+export function bootstrapFromNotes(notes: NotesState, backup: BackupFile, clusterName: string): ClusterBootstrap {
+  const { index } = backup;
+  return async (directory, self) => {
+    await restoreImages(directory, backup);
+    // Name the cluster in the snapshot too. The command that does so is committed later, and a crash before then must
+    // not bring back the old name.
+    notes.apply({ type: 'name-cluster', name: clusterName }, { index, member: self });
+    const term = asTerm(1);
+    const snapshot: SnapshotMetadata = {
+      index,
+      term,
+      configuration: configurationOfOne(self),
+      configurationIndex: index,
+      sessions: [],
+    };
+    const { store } = await openSnapshotStore(directory.snapshotsPath, directory);
+    await store.write(
+      snapshot,
+      encodeSnapshotMetadata(snapshot),
+      interruptible(directory.clock, notes.capture().chunks()),
+    );
+    const hardState = { epoch: 0, term, votedFor: self, commitIndex: index };
+    await writeLog(directory, { resetTo: { index, term }, truncateFrom: null, entries: [], hardState, mustSync: true });
+  };
+}
+
+async function restoreImages({ attachmentsPath, files, clock }: DataDirectory, backup: BackupFile): Promise<void> {
+  const attachments = new AttachmentStore(attachmentsPath, files, clock);
+  try {
+    for await (const [content, described] of attachmentsOf(backup)) await attachments.addCopy(content, described);
+  } finally {
+    await attachments.close();
+  }
+}
+
+/** Creates a log. Unlike the log of a running cluster, it fails on a full disk instead of waiting for space. */
+async function writeLog({ logPath, logSizes, files, clock }: DataDirectory, write: LogWrite | null): Promise<void> {
+  const onSpace = (space: SpaceState): void => {
+    if (space === 'full') store.close().catch(() => undefined); // the write reports the failure
+  };
+  const { store }: OpenedLog = await openLogStore(logPath, { ...logSizes, files, clock, onSpace });
+  try {
+    if (write !== null) await store.write(write);
+  } finally {
+    await store.close();
+  }
+}

@@ -1,0 +1,111 @@
+import { join } from 'node:path';
+import { z } from 'zod';
+import type { MemberLine, MemberStatus } from '../api/contract.ts';
+import { membersOf } from '../raft/configuration.ts';
+import type { DataDirectory } from '../storage/data-directory.ts';
+import { removeTemporaries, writeFileDurably } from '../storage/files/durable-file.ts';
+import { readOptionalJson } from '../storage/files/optional-json.ts';
+import type { LaptopClock } from '../system/clock.ts';
+import { ClockJumpDetector } from '../system/durations.ts';
+import { logger } from '../system/logger.ts';
+import type { ClusterParts } from '../cluster/cluster-parts.ts';
+import { messageOf } from '../replica/errors.ts';
+import type { MemberEvents } from '../replica/shared/member-events.ts';
+import { SerialQueue } from '../replica/shared/serial-queue.ts';
+import type { CurrentCluster } from './current-cluster.ts';
+
+const fileName = 'seen.json';
+const unseenAfterMs = 14 * 24 * 3_600_000;
+const saveIntervalMs = 3_600_000;
+
+/** `sequence` identifies the member's latest command that this laptop had applied at that time. */
+const sightings = z.record(z.string(), z.object({ atMs: z.number(), sequence: z.number() }));
+type Sightings = z.infer<typeof sightings>;
+
+/**
+ * Records when each other member was last seen, across restarts. New commands count as well as connections, so that a
+ * laptop returning from a long trip does not conclude that everyone else has gone.
+ */
+export class LastSeen {
+  readonly #clock: LaptopClock;
+  readonly #directory: Pick<DataDirectory, 'path' | 'files'>;
+  readonly #writes = new SerialQueue();
+  readonly #skipped: ClockJumpDetector;
+  #sightings: Sightings = {};
+  #savedAtMs = 0;
+  #stopWatching = (): void => undefined;
+
+  constructor(clock: LaptopClock, directory: Pick<DataDirectory, 'path' | 'files'>) {
+    this.#clock = clock;
+    this.#directory = directory;
+    this.#skipped = new ClockJumpDetector(clock);
+  }
+
+  /** Starts tracking. If the saved file is missing or corrupt, every member's two weeks of absence are counted from now. */
+  async start(current: CurrentCluster, events: MemberEvents): Promise<void> {
+    const { path, files } = this.#directory;
+    await removeTemporaries(path, fileName, files);
+    this.#sightings = (await readOptionalJson(join(path, fileName), sightings, files)) ?? {};
+    const look = (): void => {
+      if (current.cluster !== null) this.#look(current.cluster.parts);
+    };
+    const stopListening = events.statusChanged.listen(look);
+    // Trigger status updates periodically, because an idle cluster's may not change for weeks.
+    const remind = (): void => {
+      events.updateStatus();
+      timer = this.#clock.after(saveIntervalMs, remind).unref();
+    };
+    let timer = this.#clock.after(saveIntervalMs, remind).unref();
+    this.#stopWatching = () => {
+      stopListening();
+      timer.cancel();
+      look();
+    };
+  }
+
+  /** Resolves when the file is written. */
+  stop(): Promise<void> {
+    this.#stopWatching();
+    return this.#save();
+  }
+
+  unseen(members: readonly MemberLine[]): MemberStatus['unseen'] {
+    this.#followDate();
+    return members.flatMap(({ member, connected }) => {
+      const sinceMs = this.#sightings[member]?.atMs ?? Infinity;
+      return !connected && this.#clock.dateMs() - sinceMs >= unseenAfterMs ? [{ member, sinceMs }] : [];
+    });
+  }
+
+  /** Compensates for clock changes, which must neither make a member look absent nor mask an absence for a year. */
+  #followDate(): void {
+    const [skippedMs, nowMs] = [this.#skipped.takeMs(), this.#clock.dateMs()];
+    for (const sighting of Object.values(this.#sightings)) sighting.atMs = Math.min(sighting.atMs + skippedMs, nowMs);
+  }
+
+  #look({ self, consensus, connected }: Pick<ClusterParts, 'self' | 'consensus' | 'connected'>): void {
+    this.#followDate();
+    const nowMs = this.#clock.dateMs();
+    const sequences = new Map(consensus.snapshotMetadata()?.sessions);
+    const before = this.#sightings;
+    this.#sightings = {};
+    for (const member of membersOf(consensus.status().configuration)) {
+      const known = before[member];
+      const sequence = sequences.get(member) ?? 0;
+      const isSeen = known === undefined || connected.has(member) || sequence > known.sequence;
+      if (member !== self) this.#sightings[member] = isSeen ? { atMs: nowMs, sequence } : known;
+    }
+    const hasNewMember = Object.keys(this.#sightings).some((member) => before[member] === undefined);
+    if (hasNewMember || Math.abs(nowMs - this.#savedAtMs) >= saveIntervalMs) void this.#save();
+  }
+
+  async #save(): Promise<void> {
+    if (Object.keys(this.#sightings).length === 0) return;
+    const { path, files } = this.#directory;
+    this.#savedAtMs = this.#clock.dateMs();
+    const bytes = Buffer.from(JSON.stringify(this.#sightings));
+    await this.#writes
+      .run(() => writeFileDurably(join(path, fileName), bytes, files))
+      .catch((error: unknown) => logger.error(`${fileName} could not be saved: ${messageOf(error)}`));
+  }
+}

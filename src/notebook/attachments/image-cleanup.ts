@@ -1,0 +1,84 @@
+import type { LaptopClock, Timer } from '../../system/clock.ts';
+import { ClockJumpDetector } from '../../system/durations.ts';
+import { logger } from '../../system/logger.ts';
+import type { AttachmentStore } from './attachment-store.ts';
+import type { Divergence } from '../../membership/divergence/divergence.ts';
+import { ApiError, messageOf } from '../../replica/errors.ts';
+import type { Consensus } from '../../replica/raft/consensus.ts';
+import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
+import type { MajorityRecovery } from '../../membership/recovery/majority-recovery.ts';
+import type { ImageUsage } from './image-usage.ts';
+
+export interface ImageCleanupOptions {
+  readonly clock: LaptopClock;
+  readonly attachments: AttachmentStore;
+  readonly consensus: Pick<Consensus, 'read'>;
+  readonly divergence: Pick<Divergence, 'hasDiverged'>;
+  readonly recovery: Pick<MajorityRecovery, 'facts'>;
+  readonly events: Pick<ClusterEvents, 'isOver'>;
+}
+
+const keptMs = 7 * 24 * 3_600_000;
+const firstDelayMs = 5_000;
+const intervalMs = 3_600_000;
+const readTimeoutMs = 30_000;
+
+/** Deletes this laptop's copy of an image a week after the last reference is gone. */
+export class ImageCleanup {
+  readonly #options: ImageCleanupOptions;
+  readonly #usage: Pick<ImageUsage, 'used'>;
+  readonly #skipped: ClockJumpDetector;
+  #timer: Timer | undefined;
+
+  constructor(options: ImageCleanupOptions, usage: Pick<ImageUsage, 'used'>) {
+    this.#options = options;
+    this.#usage = usage;
+    this.#skipped = new ClockJumpDetector(options.clock);
+  }
+
+  start(delayMs = firstDelayMs): void {
+    this.#timer = this.#options.clock
+      .after(delayMs, () => {
+        this.start(intervalMs);
+        this.run(this.#options.clock.dateMs()).catch((error: unknown) => {
+          if (!(error instanceof ApiError)) logger.warn(`unused images were kept: ${messageOf(error)}`);
+        });
+      })
+      .unref();
+  }
+
+  stop(): void {
+    this.#timer?.cancel();
+  }
+
+  /** Without a majority, this deletes nothing and throws ApiError. */
+  async run(nowMs: number): Promise<void> {
+    const { attachments, consensus, divergence, recovery, events } = this.#options;
+    await attachments.load();
+    await this.#markUnused(nowMs);
+    const isDue = (name: string): boolean => nowMs - (attachments.get(name)?.unusedSinceMs ?? nowMs) >= keptMs;
+    const due = attachments.all().filter(({ name }) => isDue(name));
+    const partials = await attachments.partials();
+    if (due.length === 0 && partials.length === 0) return;
+    // The other members may have used an image again while this laptop was away.
+    await consensus.read(readTimeoutMs);
+    await this.#markUnused(nowMs);
+    if (events.isOver || divergence.hasDiverged) return;
+    // A laptop that a recovery left out cannot fetch anything, and may use any file when it returns.
+    if ((recovery.facts()?.former.length ?? 0) > 0) return;
+    for (const { name } of due) await attachments.remove(name, () => isDue(name));
+    const needed = await this.#usage.used(partials.filter((name) => attachments.get(name) === undefined));
+    for (const name of partials) if (!needed.has(name)) await attachments.removePartial(name);
+  }
+
+  async #markUnused(nowMs: number): Promise<void> {
+    const { attachments } = this.#options;
+    const skippedMs = this.#skipped.takeMs();
+    const stored = attachments.all();
+    const used = await this.#usage.used(stored.map(({ name }) => name));
+    for (const { name, unusedSinceMs: before } of stored) {
+      const unusedSinceMs = used.has(name) ? null : Math.min((before ?? nowMs) + skippedMs, nowMs);
+      if (unusedSinceMs !== before) attachments.mark(name, { unusedSinceMs });
+    }
+  }
+}

@@ -1,0 +1,122 @@
+import { ProtocolError, UnreachableError } from '../../network/errors.ts';
+import type { Network } from '../../network/network.ts';
+import type { MemberId } from '../../raft/types.ts';
+import type { LaptopClock } from '../../system/clock.ts';
+import { logger } from '../../system/logger.ts';
+import type { AttachmentStore } from './attachment-store.ts';
+import type { Attachment } from './identify-image.ts';
+import { messageOf } from '../../replica/errors.ts';
+import type { ConnectedPeers } from '../../membership/peers/connected-peers.ts';
+import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
+import type { Disk } from '../../replica/disk/disk.ts';
+import type { ImageHolders } from './image-holders.ts';
+import { ImageReceiver } from './image-transfer.ts';
+
+export interface ImageFetcherOptions {
+  readonly clock: LaptopClock;
+  readonly attachments: AttachmentStore;
+  readonly network: Pick<Network, 'requestImages'>;
+  readonly connected: Pick<ConnectedPeers, 'all'>;
+  readonly disk: Pick<Disk, 'status' | 'changed'>;
+  readonly events: Pick<ClusterEvents, 'isOver' | 'notice'>;
+}
+
+const firstRetryMs = 500;
+const lastRetryMs = 30_000;
+/** Disk space reserved for the log, which this laptop needs in order to participate. */
+const reservedBytes = 100 * 1024 * 1024;
+
+/**
+ * Downloads missing images, one at a time per member. After a failure, it backs off from that member and uses the
+ * others.
+ */
+export class ImageFetcher {
+  /** The download queue of missing images that notes refer to. Call `wake` after adding to it. */
+  readonly wanted = new Set<string>();
+  readonly #options: ImageFetcherOptions;
+  readonly #holders: ImageHolders;
+  readonly #fetching = new Set<string>();
+  /** Members that we are downloading or backing off from. */
+  readonly #busy = new Set<MemberId>();
+  readonly #failures = new Map<MemberId, number>();
+  /** The bytes that were stored since the free disk space was last measured. */
+  #unmeasuredBytes = 0;
+
+  constructor(options: ImageFetcherOptions, holders: ImageHolders) {
+    this.#options = options;
+    this.#holders = holders;
+    options.disk.changed.listen(() => {
+      this.#unmeasuredBytes = 0;
+      this.wake();
+    });
+  }
+
+  wake(): void {
+    for (const peer of this.#options.connected.all()) {
+      if (this.#busy.has(peer) || this.#next(peer) === null) continue;
+      this.#busy.add(peer);
+      this.#fetchAllFrom(peer).then(
+        () => this.#release(peer),
+        (error: unknown) => this.#failed(peer, error),
+      );
+    }
+  }
+
+  #next(peer: MemberId): Attachment | null {
+    const { attachments, disk, events } = this.#options;
+    const spareBytes = (disk.status().freeBytes ?? Infinity) - this.#unmeasuredBytes - reservedBytes;
+    if (events.isOver || spareBytes < 0) return null;
+    for (const name of this.wanted) {
+      const offer = this.#holders.offerOf(peer, name);
+      if (offer === undefined || this.#fetching.has(name)) continue;
+      // Twice the size is needed, because the partial download is kept until the complete file is durable.
+      if (2 * offer.bytes <= spareBytes && attachments.hasRoomFor(offer.bytes)) return offer;
+    }
+    return null;
+  }
+
+  async #fetchAllFrom(peer: MemberId): Promise<void> {
+    const stream = await this.#options.network.requestImages(peer);
+    const receiver = new ImageReceiver(this.#options.clock, this.#options.attachments, stream);
+    try {
+      for (let offer = this.#next(peer); offer !== null; offer = this.#next(peer)) {
+        await this.#fetch(receiver, offer);
+        this.#failures.delete(peer);
+      }
+    } finally {
+      stream.close();
+    }
+  }
+
+  async #fetch(receiver: ImageReceiver, offer: Attachment): Promise<void> {
+    this.#fetching.add(offer.name);
+    try {
+      await receiver.fetch(offer);
+      this.#unmeasuredBytes += offer.bytes;
+    } finally {
+      this.#fetching.delete(offer.name);
+      // An image that always fails must not block the ones behind it.
+      if (this.wanted.delete(offer.name)) this.wanted.add(offer.name);
+    }
+  }
+
+  #failed(peer: MemberId, error: unknown): void {
+    const failures = this.#failures.get(peer) ?? 0;
+    this.#failures.set(peer, failures + 1);
+    if (failures === 0) this.#report(peer, error);
+    this.#options.clock.after(Math.min(lastRetryMs, firstRetryMs * 2 ** failures), () => this.#release(peer)).unref();
+    this.wake();
+  }
+
+  #report(peer: MemberId, error: unknown): void {
+    const { events } = this.#options;
+    if (events.isOver || error instanceof UnreachableError) return;
+    if (error instanceof ProtocolError) events.notice({ type: 'peer-misbehaves', peer, detail: error.message });
+    else logger.warn(`an image will be fetched again: ${messageOf(error)}`);
+  }
+
+  #release(peer: MemberId): void {
+    this.#busy.delete(peer);
+    this.wake();
+  }
+}

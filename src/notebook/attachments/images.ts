@@ -1,0 +1,276 @@
+import { readFile, stat } from 'node:fs/promises';
+import { attachmentLimits, isAttachmentName, isImageName } from '../../api/attachments/attachments.ts';
+import type { FileResults } from '../../api/attachments/files.ts';
+import type { FileLine, ImageLine } from '../../api/attachments/images.ts';
+import { mayHaveLocation, withoutLocation } from '../../api/files/photo-location.ts';
+import type { Network } from '../../network/network.ts';
+import { emptyConfiguration, membersOf, quorumOf } from '../../raft/configuration.ts';
+import type { Configuration, MemberId } from '../../raft/types.ts';
+import {
+  fileTooLargeError,
+  hashOf,
+  identifyFile,
+  identifyImage,
+  imageTooLargeError,
+  type Attachment,
+} from './identify-image.ts';
+import type { NoteListChanges } from '../editing/note-list-changes.ts';
+import type { ConnectedPeers } from '../../membership/peers/connected-peers.ts';
+import { ApiError, missingAttachmentError } from '../../replica/errors.ts';
+import { Emitter, Throttle } from '../../replica/shared/emitter.ts';
+import type { MemberEvents } from '../../replica/shared/member-events.ts';
+import { fileError } from '../../replica/shared/file-errors.ts';
+import { ImageCleanup, type ImageCleanupOptions } from './image-cleanup.ts';
+import { ImageFetcher, type ImageFetcherOptions } from './image-fetcher.ts';
+import { ImageHolders } from './image-holders.ts';
+import { ImageRelease, type ImageReleaseOptions } from './image-release.ts';
+import { ImageUsage, type ImageUsageOptions } from './image-usage.ts';
+import { largestFiles } from './largest-files.ts';
+import { MissingImages } from './missing-images.ts';
+import { scheduleTimeout, ProgressClock } from '../../replica/shared/time-limits.ts';
+
+export type ImagesOptions = ImageFetcherOptions &
+  ImageUsageOptions &
+  ImageReleaseOptions &
+  ImageCleanupOptions & {
+    readonly self: MemberId;
+    readonly network: Pick<Network, 'send'>;
+    readonly connected: Pick<ConnectedPeers, 'pace'>;
+    readonly noteListChanges: Pick<NoteListChanges, 'reported'>;
+    readonly memberEvents: Pick<MemberEvents, 'imagesChanged' | 'filesChanged'>;
+  };
+
+const reportIntervalMs = 50;
+const linesPerReport = 1_000;
+/** Enough to recognise a photo's format. */
+const signatureBytes = 12;
+
+/**
+ * Replicates a cluster's attachments outside the log. Files are named by their hash. Members announce which ones they
+ * hold, and each downloads the missing ones that its notes refer to. See docs/reference/attachments.md.
+ */
+export class Images {
+  readonly holders: ImageHolders;
+  readonly release: ImageRelease;
+  /** Advances whenever another member fetches a part of an attachment. */
+  readonly sending: ProgressClock;
+  readonly #options: ImagesOptions;
+  readonly #usage: ImageUsage;
+  readonly #missing: MissingImages;
+  readonly #cleanup: ImageCleanup;
+  readonly #reported = new Emitter<void>();
+  readonly #unreported = new Set<string>();
+  readonly #reporting: Throttle;
+  #configuration = emptyConfiguration;
+
+  constructor(options: ImagesOptions) {
+    const { clock, attachments, network, connected, noteListChanges } = options;
+    this.#options = options;
+    this.sending = new ProgressClock(clock);
+    this.#reporting = new Throttle(clock, reportIntervalMs, () => this.#report());
+    this.holders = new ImageHolders(clock, attachments, network, (intervalMs) => connected.pace(intervalMs));
+    this.#usage = new ImageUsage(options);
+    this.#missing = new MissingImages(
+      clock,
+      attachments,
+      this.holders,
+      this.#usage,
+      new ImageFetcher(options, this.holders),
+    );
+    this.#cleanup = new ImageCleanup(options, this.#usage);
+    this.release = new ImageRelease(options, this.#usage);
+    noteListChanges.reported.listen(() => this.#missing.notesChanged());
+    for (const source of [attachments, this.holders]) source.changed.listen((name) => this.#lineChanged(name));
+  }
+
+  start(): void {
+    void this.#options.attachments.load();
+    this.#cleanup.start();
+    this.release.reconsider();
+  }
+
+  stop(): void {
+    for (const part of [this.holders, this.#missing, this.#cleanup, this.release, this.#reporting]) part.stop();
+  }
+
+  /** Sets the committed configuration. */
+  configured(configuration: Configuration): void {
+    this.holders.retain(membersOf(configuration));
+    this.#configuration = configuration;
+    this.release.reconsider();
+    for (const name of this.#names()) this.#lineChanged(name);
+  }
+
+  /**
+   * Adds an image without its location, given its content or path. Throws ApiError `file-unreadable`, or like
+   * `AttachmentStore.add`.
+   */
+  async addImage(source: Uint8Array | string): Promise<ImageLine> {
+    const content = withoutLocation(await contentOf(source, attachmentLimits.photoBytes, imageTooLargeError));
+    return this.#add(content, await identifyImage(content));
+  }
+
+  /** Like `addImage`, for a file of any type. Can also throw ApiError `file-too-large`. */
+  async addFile(source: Uint8Array | string, fileName: string): Promise<FileLine | ImageLine> {
+    const original = await contentOf(source, attachmentLimits.fileBytes, fileTooLargeError);
+    // An attachment copied from another group must keep its hash, because notes already refer to it.
+    const isCopy = isAttachmentName(fileName) && fileName.startsWith(await hashOf(original));
+    const content = isCopy ? original : withoutLocation(original);
+    const line = await this.#add(content, await identifyFile(content, fileName));
+    return isImageName(line.name) ? line : withoutPixels(line);
+  }
+
+  async lines(): Promise<{ images: ImageLine[]; files: FileLine[] }> {
+    await this.#options.attachments.load();
+    return byKind([...this.#names()].flatMap((name) => this.#line(name) ?? []));
+  }
+
+  /** See `files.read`. Throws ApiError `file-unreadable`. */
+  async readPiece(name: string, offset: number): Promise<FileResults['files.read']> {
+    const { attachments } = this.#options;
+    await attachments.load();
+    const stored = attachments.get(name);
+    if (stored === undefined) throw missingAttachmentError();
+    const size = Math.min(attachmentLimits.pieceBytes, Math.max(0, stored.bytes - offset));
+    const piece = size === 0 ? new Uint8Array() : await attachments.readRange(name, offset, size);
+    if (piece.length < size) throw missingAttachmentError();
+    return { content: Buffer.from(piece).toString('base64'), bytes: stored.bytes };
+  }
+
+  /** Returns a stored photo without its location, or null if the file has none. Throws like `readPiece`. */
+  async strippedCopy(name: string): Promise<Uint8Array | null> {
+    const { attachments } = this.#options;
+    await attachments.load();
+    const stored = attachments.get(name);
+    if (stored === undefined) throw missingAttachmentError();
+    if (stored.bytes < signatureBytes) return null;
+    if (!mayHaveLocation(await attachments.readRange(name, 0, signatureBytes))) return null;
+    const original = await attachments.readRange(name, 0, stored.bytes);
+    if (original.length < stored.bytes) throw missingAttachmentError();
+    const stripped = withoutLocation(original);
+    return stripped === original ? null : stripped;
+  }
+
+  async space(): Promise<FileResults['files.space']> {
+    await this.#options.attachments.load();
+    const stored = this.#options.attachments.all();
+    return {
+      count: stored.length,
+      bytes: stored.reduce((sum, { bytes }) => sum + bytes, 0),
+      limitBytes: attachmentLimits.totalBytes,
+      largest: await largestFiles(this.#options, stored),
+      freeing: this.release.status(),
+    };
+  }
+
+  /**
+   * Waits until every attachment in use has a copy on another laptop. Returns immediately if no member is connected,
+   * and gives up after `stallMs` without progress.
+   *
+   * @throws ApiError `images-unsent`
+   */
+  async handOver(stallMs: number): Promise<void> {
+    const { attachments, connected } = this.#options;
+    if (connected.all().length === 0) return;
+    await attachments.load();
+    const isOnlyHere = (name: string): boolean =>
+      this.#line(name)?.holders === 1 && attachments.get(name) !== undefined;
+    const unsent = [...(await this.#usage.used([...this.#names()].filter(isOnlyHere)))];
+    if (!unsent.some(isOnlyHere)) return;
+    await new Promise<void>((resolve) => {
+      const end = (): void => {
+        timer.cancel();
+        stopListening();
+        resolve();
+      };
+      const timer = scheduleTimeout(this.#options.clock, this.sending.stallLimit(stallMs), end);
+      const stopListening = this.#reported.listen(() => {
+        if (!unsent.some(isOnlyHere)) end();
+      });
+    });
+    if (!unsent.some(isOnlyHere)) return;
+    throw new ApiError(
+      'images-unsent',
+      'Some images or files are only on this laptop. Nothing was changed. Try again later.',
+    );
+  }
+
+  async #add(content: Uint8Array, attachment: Attachment): Promise<ImageLine> {
+    const { attachments } = this.#options;
+    const line = this.#line(await attachments.add(content, attachment));
+    if (line === null) throw new Error('a new attachment is gone');
+    return line;
+  }
+
+  #names(): Set<string> {
+    return new Set([...this.#options.attachments.all().map(({ name }) => name), ...this.holders.names()]);
+  }
+
+  #line(name: string): ImageLine | null {
+    const { self, attachments } = this.#options;
+    const stored = attachments.get(name);
+    const image = stored ?? this.holders.anyOffer(name);
+    if (image === undefined) return null;
+    const here = stored !== undefined;
+    const holds = (member: MemberId): boolean =>
+      member === self ? here : this.holders.offerOf(member, name) !== undefined;
+    const holders = membersOf(this.#configuration).filter(holds).length;
+    const hasMajority = holders > 0 && quorumOf(this.#configuration).outcome(holds) === 'won';
+    const waiting = !hasMajority && stored?.isConfirmed !== true;
+    return { name, bytes: image.bytes, width: image.width, height: image.height, here, holders, waiting };
+  }
+
+  #lineChanged(name: string): void {
+    if (this.#options.events.isOver) return;
+    this.#unreported.add(name);
+    // A hostile member could otherwise announce and withdraw names faster than they are reported.
+    if (this.#unreported.size > 4 * attachmentLimits.count) this.#report();
+    this.#reporting.ask();
+  }
+
+  #report(): void {
+    const { attachments, memberEvents } = this.#options;
+    const lines: ImageLine[] = [];
+    const deleted: string[] = [];
+    for (const name of this.#unreported) {
+      if (lines.length + deleted.length === linesPerReport) break;
+      this.#unreported.delete(name);
+      const line = this.#line(name);
+      if (line === null) deleted.push(name);
+      else lines.push(line);
+    }
+    // Persist the confirmation, because a laptop that restarts offline does not know which images the others hold.
+    for (const { name, waiting } of lines) {
+      if (!waiting && attachments.get(name)?.isConfirmed === false) attachments.mark(name, { isConfirmed: true });
+    }
+    if (this.#unreported.size > 0) this.#reporting.ask();
+    const { images, files } = byKind(lines);
+    const [goneImages, goneFiles] = [deleted.filter(isImageName), deleted.filter((name) => !isImageName(name))];
+    if (images.length + goneImages.length > 0) memberEvents.imagesChanged.emit({ images, deleted: goneImages });
+    if (files.length + goneFiles.length > 0) memberEvents.filesChanged.emit({ files, deleted: goneFiles });
+    this.#reported.emit();
+  }
+}
+
+function byKind(lines: readonly ImageLine[]): { images: ImageLine[]; files: FileLine[] } {
+  return {
+    images: lines.filter(({ name }) => isImageName(name)),
+    files: lines.filter(({ name }) => !isImageName(name)).map(withoutPixels),
+  };
+}
+
+function withoutPixels({ name, bytes, here, holders, waiting }: ImageLine): FileLine {
+  return { name, bytes, here, holders, waiting };
+}
+
+async function contentOf(source: Uint8Array | string, maxBytes: number, tooLarge: () => ApiError): Promise<Uint8Array> {
+  if (typeof source !== 'string') return source;
+  try {
+    const file = await stat(source);
+    if (!file.isFile()) throw new ApiError('file-unreadable', `${source} is not a file. Nothing was added.`);
+    if (file.size > maxBytes) throw tooLarge();
+    return await readFile(source);
+  } catch (error) {
+    throw error instanceof ApiError ? error : fileError(error, 'file-unreadable');
+  }
+}

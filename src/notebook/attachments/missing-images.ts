@@ -1,0 +1,100 @@
+import type { LaptopClock } from '../../system/clock.ts';
+import { logger } from '../../system/logger.ts';
+import type { AttachmentStore } from './attachment-store.ts';
+import { messageOf } from '../../replica/errors.ts';
+import type { ImageFetcher } from './image-fetcher.ts';
+import type { ImageHolders } from './image-holders.ts';
+import type { ImageUsage } from './image-usage.ts';
+
+const textDelayMs = 20;
+/** A new image is announced just before its edit arrives, so this delay usually avoids scanning all revisions. */
+const historyDelayMs = 3_000;
+
+/**
+ * Decides which images to download: those that another member holds and that are in use. Downloading unused ones would
+ * bring back every image that this laptop has deleted. No notes are scanned unless an announced image is missing.
+ */
+export class MissingImages {
+  readonly #store: AttachmentStore;
+  readonly #holders: ImageHolders;
+  readonly #fetcher: ImageFetcher;
+  /** Missing images without a known reference. */
+  readonly #candidates = new Set<string>();
+  readonly #scans: readonly DelayedScan[];
+
+  constructor(
+    clock: LaptopClock,
+    store: AttachmentStore,
+    holders: ImageHolders,
+    usage: ImageUsage,
+    fetcher: ImageFetcher,
+  ) {
+    this.#store = store;
+    this.#holders = holders;
+    this.#fetcher = fetcher;
+    this.#scans = [
+      new DelayedScan(clock, textDelayMs, async () => this.#fetch(await usage.shown(this.#candidates))),
+      new DelayedScan(clock, historyDelayMs, async () => this.#fetch(await usage.used(this.#candidates))),
+    ];
+    for (const source of [store, holders]) source.changed.listen((name) => this.#imageChanged(name));
+  }
+
+  stop(): void {
+    this.#candidates.clear();
+  }
+
+  notesChanged(): void {
+    if (this.#candidates.size > 0) for (const scan of this.#scans) scan.ask();
+  }
+
+  #imageChanged(name: string): void {
+    const { wanted } = this.#fetcher;
+    if (this.#store.get(name) !== undefined || this.#holders.anyOffer(name) === undefined) {
+      this.#candidates.delete(name);
+      wanted.delete(name);
+      return;
+    }
+    if (!wanted.has(name)) this.#candidates.add(name);
+    for (const scan of this.#scans) scan.ask();
+  }
+
+  async #fetch(used: Iterable<string>): Promise<void> {
+    await this.#store.load();
+    for (const name of used) if (this.#candidates.delete(name)) this.#fetcher.wanted.add(name);
+    this.#fetcher.wake();
+  }
+}
+
+/** Runs a scan some time after `ask`. Runs never overlap. */
+class DelayedScan {
+  readonly #clock: LaptopClock;
+  readonly #delayMs: number;
+  readonly #scan: () => Promise<void>;
+  #state: 'idle' | 'planned' | 'running' | 'outdated' = 'idle';
+
+  constructor(clock: LaptopClock, delayMs: number, scan: () => Promise<void>) {
+    this.#clock = clock;
+    this.#delayMs = delayMs;
+    this.#scan = scan;
+  }
+
+  ask(): void {
+    if (this.#state === 'running') this.#state = 'outdated';
+    else if (this.#state === 'idle') this.#plan();
+  }
+
+  #plan(): void {
+    this.#state = 'planned';
+    this.#clock.after(this.#delayMs, () => this.#run()).unref();
+  }
+
+  #run(): void {
+    this.#state = 'running';
+    void this.#scan()
+      .catch((error: unknown) => logger.error(`a search for images failed: ${messageOf(error)}`))
+      .finally(() => {
+        if (this.#state === 'outdated') this.#plan();
+        else this.#state = 'idle';
+      });
+  }
+}

@@ -1,0 +1,71 @@
+/** Finds the attachments that notes refer to. Results are cached by the immutable objects that they came from. */
+import type { Text } from '@codemirror/state';
+import { attachmentsIn, maxAddressLength } from '../../api/attachments/attachments.ts';
+import { earlierPassages, type VersionHistory } from '../../notes/revisions/versions.ts';
+import type { NotesState } from '../../notes/state/state-machine.ts';
+import type { NoteId } from '../../notes/types.ts';
+import type { LaptopClock } from '../../system/clock.ts';
+import { runInSlices } from '../../replica/shared/time-slices.ts';
+
+/** An incremental scan, which yields the attachment names found in each short step. */
+export type ReferenceScan = Generator<readonly string[], void>;
+
+/** How long to run before yielding to heartbeats and keystrokes. */
+const sliceMs = 4;
+const none: readonly string[] = [];
+const cache = new WeakMap<Text | VersionHistory['revisions'], readonly string[]>();
+
+/** Runs a scan in time slices. Given `candidates`, looks only for those, and stops once it has found them all. */
+export async function collectReferences(
+  clock: LaptopClock,
+  scan: ReferenceScan,
+  candidates?: ReadonlySet<string>,
+): Promise<Set<string>> {
+  const found = new Set<string>();
+  await runInSlices(clock, scan, sliceMs, {
+    each: (names) => {
+      for (const name of names) if (candidates?.has(name) ?? true) found.add(name);
+    },
+    until: () => found.size === candidates?.size,
+  });
+  return found;
+}
+
+/**
+ * Returns the attachments that a text refers to. Cached per node of the `Text` tree, so only the changed branch is
+ * rescanned after an edit.
+ */
+export function referencesIn(text: Text): readonly string[] {
+  return cache.get(text) ?? remember(text, text.children?.flatMap(referencesIn) ?? attachmentsIn(text.toString()));
+}
+
+/** Scans the current text of all notes outside the bin. */
+export function* referencesInTexts(state: NotesState): ReferenceScan {
+  for (const { text } of state.texts()) yield referencesIn(text);
+}
+
+/** Scans every version of the given notes, as of the start of the scan. */
+export function* referencesInHistory(state: NotesState, notes: readonly { readonly note: NoteId }[]): ReferenceScan {
+  yield* referencesInVersionHistories(notes.flatMap(({ note }) => state.past(note) ?? []));
+}
+
+export function* referencesInVersionHistories(pasts: readonly VersionHistory[]): ReferenceScan {
+  for (const past of pasts) {
+    yield referencesIn(past.text);
+    yield cache.get(past.revisions) ?? (yield* scanRevisions(past));
+  }
+}
+
+function* scanRevisions(past: VersionHistory): Generator<readonly string[], readonly string[]> {
+  const names = new Set<string>();
+  for (const passage of earlierPassages(past, maxAddressLength)) {
+    for (const name of attachmentsIn(passage)) names.add(name);
+    yield none;
+  }
+  return remember(past.revisions, [...names]);
+}
+
+function remember(source: Text | VersionHistory['revisions'], names: readonly string[]): readonly string[] {
+  cache.set(source, names.length === 0 ? none : names);
+  return names;
+}

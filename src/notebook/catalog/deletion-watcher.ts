@@ -1,0 +1,158 @@
+import type { InboxDeletion, LineOrigin } from '../../api/notes/inbox.ts';
+import { movedFlag } from '../../notes/state/bin.ts';
+import type { NotesState } from '../../notes/state/state-machine.ts';
+import type { Erasure } from '../../notes/state/tombstone.ts';
+import { parseAuthorId } from '../../notes/text/author-ids.ts';
+import type { DeletedNote, NoteId } from '../../notes/types.ts';
+import { asMemberId, type MemberId } from '../../raft/types.ts';
+import type { LaptopClock } from '../../system/clock.ts';
+import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
+import { SerialQueue } from '../../replica/shared/serial-queue.ts';
+import { runInSlices } from '../../replica/shared/time-slices.ts';
+import type { Documents } from '../editing/documents.ts';
+import type { Guests } from '../../membership/joining/guests.ts';
+import type { ClusterIdentity, MemberDirectory } from '../../membership/peers/member-directory.ts';
+import type { TrustedPeers } from '../../membership/peers/trusted-peers.ts';
+import type { ChangeTimes } from './change-times.ts';
+import { sliceMs } from './local-texts.ts';
+import { RescuedNotes } from './rescued-notes.ts';
+import type { SeenDeletions } from './seen-deletions.ts';
+
+export interface DeletionWatcherOptions {
+  readonly clock: LaptopClock;
+  readonly times: ChangeTimes;
+  readonly self: MemberId;
+  readonly identity: Pick<ClusterIdentity, 'introduction'>;
+  readonly notes: Pick<
+    NotesState,
+    | 'authorsOf'
+    | 'deletedIndex'
+    | 'deletedNotes'
+    | 'document'
+    | 'isPurged'
+    | 'members'
+    | 'purgedNotes'
+    | 'summary'
+    | 'tombstone'
+  >;
+  readonly documents: Pick<Documents, 'isRestored' | 'isArriving'>;
+  readonly seenDeletions: SeenDeletions;
+  readonly guests: Pick<Guests, 'find'>;
+  readonly trusted: Pick<TrustedPeers, 'isNamed' | 'isFullMember'>;
+  readonly directory: Pick<MemberDirectory, 'nameOf'>;
+  readonly events: Pick<ClusterEvents, 'isOver' | 'notice'>;
+}
+
+/**
+ * Tells the user when someone else deletes or erases a note that they have written in, or rescues one that they have
+ * erased. It reads the bin and the tombstones instead of following commands, so a snapshot, a restart or a rejoin cannot
+ * make it miss one.
+ */
+export class DeletionWatcher {
+  readonly #options: DeletionWatcherOptions;
+  readonly #looks = new SerialQueue();
+  readonly #rescued: RescuedNotes;
+
+  constructor(options: DeletionWatcherOptions) {
+    this.#options = options;
+    this.#rescued = new RescuedNotes(options.self, options.notes);
+  }
+
+  notesChanged(notes: readonly NoteId[]): void {
+    if (notes.some((note) => this.#rescued.isRescue(note))) void this.look();
+  }
+
+  /** Resolves when `SeenDeletions` is up to date. */
+  look(): Promise<void> {
+    const { clock, documents, seenDeletions, events } = this.#options;
+    return this.#looks.run(async () => {
+      // During a repair or rejoin, the notes are incomplete.
+      await runInSlices(clock, this.#recordChanges(), sliceMs, { until: () => events.isOver || !documents.isRestored });
+      void seenDeletions.save();
+    });
+  }
+
+  inboxLines(isNew: (readAtMs: number | null) => boolean): InboxDeletion[] {
+    const { notes, documents, seenDeletions } = this.#options;
+    const deleted = notes.deletedNotes().flatMap(({ note, title, moved, deletedBy, deletedAtMs }): InboxDeletion[] => {
+      const seen = seenDeletions.get(note, notes.deletedIndex(note));
+      if (seen?.isInInbox !== true || documents.isArriving(note)) return [];
+      const origin = this.#origin(deletedBy, deletedAtMs);
+      return [{ type: moved === true ? 'moved' : 'deleted', note, title, isNew: isNew(seen.readAtMs), origin }];
+    });
+    const byEraser = new Map<string, { notes: NoteId[]; isNew: boolean; origin: LineOrigin }>();
+    for (const [note, { by, atMs }] of this.#erasuresOfOwnNotes()) {
+      const seen = seenDeletions.get(note, null);
+      if (seen?.isInInbox !== true) continue;
+      const earlier = byEraser.get(by) ?? { notes: new Array<NoteId>(), isNew: false };
+      earlier.notes.push(note);
+      byEraser.set(by, { ...earlier, isNew: earlier.isNew || isNew(seen.readAtMs), origin: this.#origin(by, atMs) });
+    }
+    const erased = Array.from(byEraser.values(), (line) => ({ type: 'erased', ...line }) as const);
+    const rescued = [...this.#rescued.all()].flatMap(([former, note]): InboxDeletion[] => {
+      const [seen, summary] = [seenDeletions.get(former, null), notes.summary(note)];
+      if (seen?.isInInbox !== true || summary === null) return [];
+      const origin = this.#origin(parseAuthorId(summary.changedBy).editor, summary.changedAtMs);
+      return [{ type: 'rescued', notes: [former], note, title: summary.title, isNew: isNew(seen.readAtMs), origin }];
+    });
+    return [...deleted, ...erased, ...rescued];
+  }
+
+  *#recordChanges(): Generator<void, void> {
+    const { self, notes, seenDeletions } = this.#options;
+    seenDeletions.forget(({ note, index }) =>
+      index === null ? !notes.isPurged(note) : notes.deletedIndex(note) !== index,
+    );
+    yield* this.#rescued.update();
+    const rescued = this.#rescued.all();
+    const isOwnErasure = (note: NoteId): boolean => notes.tombstone(note).erasure?.by === self;
+    // The rescued note may have been deleted again before the user saw it.
+    seenDeletions.forget(
+      ({ note, index, isInInbox }) => index === null && isInInbox && isOwnErasure(note) && !rescued.has(note),
+    );
+    for (const [note] of [...this.#erasuresOfOwnNotes(), ...rescued])
+      if (seenDeletions.get(note, null) === undefined) seenDeletions.add({ note, index: null, isInInbox: true });
+    const binned = notes.deletedNotes().map((deleted) => ({ deleted, index: notes.deletedIndex(deleted.note) }));
+    for (const { deleted, index } of binned.reverse()) {
+      if (index === null || seenDeletions.get(deleted.note, index) !== undefined) continue;
+      // The bin may have changed during a pause, in which case another look follows.
+      if (notes.deletedIndex(deleted.note) === index) this.#recordDeletion(deleted, index);
+      yield;
+    }
+  }
+
+  #recordDeletion(deleted: DeletedNote, index: number): void {
+    const { self, identity, notes, guests, directory, seenDeletions, events } = this.#options;
+    const { note, title } = deleted;
+    const by = asMemberId(deleted.deletedBy);
+    if (by === self) return seenDeletions.add({ note, index, isInInbox: false });
+    const authors = notes.authorsOf(note).filter((author) => author !== by);
+    const isByGuest = guests.find(by) !== undefined && index > (identity.introduction?.configurationIndex ?? 0);
+    const isInInbox = authors.includes(self) || (isByGuest && this.#standsInFor(authors));
+    seenDeletions.add({ note, index, isInInbox });
+    if (!isInInbox || !isByGuest) return;
+    const deleter = { deletedBy: directory.nameOf(by), deletedByMember: by };
+    events.notice({ type: 'deleted-by-guest', note, title, ...deleter, ...movedFlag(deleted) });
+  }
+
+  /** If none of a note's authors is still a member, as after restoring a backup, all full members guard it against guests. */
+  #standsInFor(authors: readonly string[]): boolean {
+    const { self, trusted } = this.#options;
+    const isOrphan = authors.length > 0 && !authors.some((author) => trusted.isNamed(asMemberId(author)));
+    return isOrphan && trusted.isFullMember(self);
+  }
+
+  /** Yields the user's notes that others have erased, oldest first. */
+  *#erasuresOfOwnNotes(): Generator<[NoteId, Erasure]> {
+    const { self, notes } = this.#options;
+    for (const note of notes.purgedNotes()) {
+      const { erasure } = notes.tombstone(note);
+      if (erasure !== undefined && erasure.by !== self && erasure.authors.includes(self)) yield [note, erasure];
+    }
+  }
+
+  #origin(member: string, atMs: number): LineOrigin {
+    const { directory, times } = this.#options;
+    return { by: directory.nameOf(member), atMs: atMs === 0 ? null : times.shown(atMs) };
+  }
+}

@@ -1,0 +1,244 @@
+import { Text } from '@codemirror/state';
+import { hasMentionSign } from '../../markdown/agenda/mentions.ts';
+import type { SearchableNote } from '../../search/search-notes.ts';
+import { noClosedThreads } from '../../notes/state/closed-threads.ts';
+import type { NotesState } from '../../notes/state/state-machine.ts';
+import { criticMarksIn } from '../../notes/text/critic-marks.ts';
+import type { ClosedThread, NoteId } from '../../notes/types.ts';
+import type { LaptopClock, Timer } from '../../system/clock.ts';
+import { logger } from '../../system/logger.ts';
+import { messageOf } from '../../replica/errors.ts';
+import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
+import type { NoteListChange } from '../../replica/shared/member-events.ts';
+import { SerialQueue } from '../../replica/shared/serial-queue.ts';
+import { runInSlices } from '../../replica/shared/time-slices.ts';
+import type { Agenda, InboxSource, InboxItem } from './agenda.ts';
+import type { InboxArrivals } from './arrivals.ts';
+import { mayContainOriginals, OriginalLines } from './copied-lines.ts';
+import type { InboxMarks } from './inbox-marks.ts';
+import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
+
+export interface MentionWatcherOptions extends TextSources {
+  readonly clock: LaptopClock;
+  readonly notes: Pick<NotesState, 'texts' | 'document' | 'closedThreadsOf'>;
+  readonly agenda: Pick<Agenda, 'ownLinesIn' | 'reader'>;
+  readonly marks: Pick<InboxMarks, 'load' | 'save'>;
+  readonly arrivals: Pick<InboxArrivals, 'edited' | 'added' | 'deleted' | 'includingEarlierChanges'>;
+  readonly events: Pick<ClusterEvents, 'isOver'>;
+}
+
+export interface SeenNote {
+  readonly text: Text;
+  readonly closed: readonly ClosedThread[];
+}
+
+const unseen: SeenNote = { text: Text.empty, closed: noClosedThreads };
+
+interface ChangedNotes {
+  readonly edited: { readonly before: InboxSource; readonly after: InboxSource }[];
+  readonly deleted: Set<NoteId>;
+}
+
+/**
+ * Scans are debounced, because `@Ana` may be the start of `@Anabel`. The wait is capped, because a meeting may never
+ * pause.
+ */
+const pauseMs = 2_000;
+const longestWaitMs = 15_000;
+
+/**
+ * Watches for changes to the lines that address the local user. Each changed note is compared with its text at the
+ * previous scan, so nothing is parsed at startup.
+ */
+export class MentionWatcher {
+  readonly #options: MentionWatcherOptions;
+  readonly #looks = new SerialQueue();
+  readonly #lastSeen = new Map<NoteId, SeenNote>();
+  /** The notes changed since the last scan. A null key means all notes. */
+  readonly #changed = new Map<NoteId | null, { readonly sinceMs: number; readonly lastMs: number }>();
+  #timer: Timer | null = null;
+  #isRunning = false;
+
+  constructor(options: MentionWatcherOptions) {
+    this.#options = options;
+  }
+
+  start(): void {
+    this.#isRunning = true;
+    this.takeTextsAsKnown();
+  }
+
+  /** Takes the current texts as the baseline, so that none of their lines is reported as new. */
+  takeTextsAsKnown(): void {
+    for (const { note, text } of localTexts(this.#options))
+      this.#lastSeen.set(note, { text, closed: this.#options.notes.closedThreadsOf(note) });
+  }
+
+  stop(): void {
+    this.#isRunning = false;
+    this.#timer?.cancel();
+  }
+
+  /** Scans immediately, and resolves when the marks are up to date. */
+  lookNow(): Promise<void> {
+    return this.#look([null]);
+  }
+
+  /** Finds what is new compared with the notes that this laptop showed before a rejoin, even if it predates the admission. */
+  lookSince(earlier: ReadonlyMap<NoteId, SeenNote>): Promise<void> {
+    return this.#enqueue(() => {
+      this.#lastSeen.clear();
+      for (const [note, seen] of earlier) this.#lastSeen.set(note, seen);
+      return this.#options.arrivals.includingEarlierChanges(() => this.#lookAt(this.#differingNotes()));
+    });
+  }
+
+  notesChanged(change: NoteListChange): void {
+    const { clock } = this.#options;
+    const lastMs = clock.awakeMs();
+    // The notes that a laptop receives during a repair are not new to its user.
+    if (change.type === 'replaced' && this.#lastSeen.size === 0) return this.takeTextsAsKnown();
+    for (const note of change.type === 'replaced' ? [null] : change.notes)
+      this.#changed.set(note, { sinceMs: this.#changed.get(note)?.sinceMs ?? lastMs, lastMs });
+    this.#plan();
+  }
+
+  #plan(): void {
+    if (this.#changed.size === 0 || this.#options.events.isOver) return;
+    this.#timer ??= this.#options.clock
+      .after(pauseMs / 2, () => {
+        this.#timer = null;
+        const due = this.#takeDue();
+        this.#plan();
+        if (due.length > 0) void this.#look(due);
+      })
+      .unref();
+  }
+
+  #takeDue(): (NoteId | null)[] {
+    const nowMs = this.#options.clock.awakeMs();
+    const due = [...this.#changed]
+      .filter(([, { sinceMs, lastMs }]) => nowMs - lastMs >= pauseMs || nowMs - sinceMs >= longestWaitMs)
+      .map(([note]) => note);
+    for (const note of due) this.#changed.delete(note);
+    return due;
+  }
+
+  #look(notes: readonly (NoteId | null)[]): Promise<void> {
+    return this.#enqueue(() => this.#lookAt(notes.flatMap((note) => note ?? this.#differingNotes())));
+  }
+
+  #enqueue(look: () => Promise<void>): Promise<void> {
+    return this.#looks
+      .run(look)
+      .catch((error: unknown) => logger.error(`a search for mentions failed: ${messageOf(error)}`));
+  }
+
+  /** Returns the notes that were changed or deleted since the last scan, with originals before their copies. */
+  #differingNotes(): NoteId[] {
+    const deleted = new Set(this.#lastSeen.keys());
+    const changed: NoteId[] = [];
+    for (const { note, text } of localTexts(this.#options)) {
+      deleted.delete(note);
+      const seen = this.#lastSeen.get(note);
+      if (text !== seen?.text || this.#options.notes.closedThreadsOf(note) !== seen.closed) changed.push(note);
+    }
+    return [...deleted, ...changed.reverse()];
+  }
+
+  async #lookAt(notes: readonly NoteId[]): Promise<void> {
+    const { clock, agenda, marks, arrivals } = this.#options;
+    await marks.load();
+    const changed = await runInSlices(clock, this.#changedSigns(notes), sliceMs, { until: () => !this.#isRunning });
+    if (changed === null) return;
+    const lines = await agenda.ownLinesIn(changed.edited.flatMap(({ before, after }) => [before, after]));
+    if (!this.#isRunning) return;
+    const reader = agenda.reader();
+    const additions = changed.edited
+      .map(({ before, after }) => ({
+        after,
+        added: arrivals.edited(after.note, lines.get(before) ?? [], lines.get(after) ?? [], reader),
+      }))
+      .filter(({ added }) => added.length > 0);
+    if (additions.length > 0) {
+      const newLines = additions.flatMap(({ added }) => added);
+      const earlier = await agenda.ownLinesIn(this.#textsBefore(changed, newLines));
+      await runInSlices(clock, this.#announce(additions, earlier), sliceMs, { until: () => !this.#isRunning });
+    }
+    if (changed.deleted.size > 0) arrivals.deleted(changed.deleted);
+    await marks.save();
+  }
+
+  /** Yields the earlier texts. Notes that cannot be the source of any new line are blanked, to avoid parsing them. */
+  *#textsBefore({ edited }: ChangedNotes, newLines: readonly InboxItem[]): Generator<InboxSource> {
+    const mayBeOriginal = mayContainOriginals(newLines);
+    const earlier = new Map(edited.map(({ before }) => [before.note, before]));
+    for (const [note, { text }] of this.#lastSeen)
+      yield (
+        earlier.get(note) ?? {
+          note,
+          title: '',
+          text: mayBeOriginal(text) ? text : Text.empty,
+          closed: noClosedThreads,
+        }
+      );
+  }
+
+  *#announce(
+    additions: readonly { readonly after: SearchableNote; readonly added: readonly InboxItem[] }[],
+    earlier: ReadonlyMap<SearchableNote, readonly InboxItem[]>,
+  ): Generator<void, void> {
+    const originals = new OriginalLines();
+    for (const [source, lines] of earlier) {
+      originals.add(source, lines);
+      yield;
+    }
+    for (const { after, added } of additions) {
+      yield* this.#options.arrivals.added(after, added, originals);
+      originals.add(after, added);
+      yield;
+    }
+  }
+
+  /** Filters out edits that touch neither a comment nor a line with an `@`, so that most edits need no parsing. */
+  *#changedSigns(notes: readonly NoteId[]): Generator<void, ChangedNotes> {
+    const changed: ChangedNotes = { edited: [], deleted: new Set() };
+    for (const note of notes) {
+      const [before = unseen, text] = [this.#lastSeen.get(note), this.#textOf(note)];
+      // Keep a deleted note's last text, because it may be restored.
+      if (text === undefined) changed.deleted.add(note);
+      const closed = this.#options.notes.closedThreadsOf(note);
+      if (text === undefined || (text === before.text && closed === before.closed)) continue;
+      this.#lastSeen.set(note, { text, closed });
+      if (closed !== before.closed || addressingParts(text) !== addressingParts(before.text))
+        changed.edited.push({ before: { note, title: '', ...before }, after: { note, title: '', text, closed } });
+      yield;
+    }
+    return changed;
+  }
+
+  #textOf(note: NoteId): Text | undefined {
+    const { documents, notes } = this.#options;
+    const local = documents.local(note);
+    return local?.isDeleted === true ? undefined : (local ?? notes.document(note))?.text;
+  }
+}
+
+const knownParts = new WeakMap<Text, string>();
+
+/**
+ * Returns the parts of a text that could address someone. Cached per node of the `Text` tree, so only the changed
+ * branch is rescanned after an edit.
+ */
+function addressingParts(text: Text): string {
+  const parts =
+    knownParts.get(text) ?? (text.children?.map(addressingParts) ?? text.toJSON().map(addressingPart)).join('');
+  knownParts.set(text, parts);
+  return parts;
+}
+
+function addressingPart(line: string): string {
+  if (hasMentionSign(line)) return line;
+  const marks = line.includes('{>>') ? criticMarksIn(line) : [];
+  return marks.map(({ source }) => source).join('');
+}

@@ -1,0 +1,151 @@
+import type { DoubtLine, DoubtResults, DoubtSideLine } from '../../api/notes/doubts.ts';
+import type { SearchableNote } from '../../search/search-notes.ts';
+import { transferDoubts, unseenDoubts } from '../../notes/stamps/draft-doubts.ts';
+import { newNote } from '../../notes/stamps/stamped-note.ts';
+import { applyChanges } from '../../notes/text/apply-changes.ts';
+import { reasonOf } from '../../notes/text/doubt-reasons.ts';
+import { joinDoubts, locateDoubts, type Doubt, type DoubtSide } from '../../notes/text/doubts.ts';
+import { followDoubts } from '../../notes/text/moved-doubts.ts';
+import { takeSide } from '../../notes/text/take-side.ts';
+import type { NoteId } from '../../notes/types.ts';
+import { ApiError } from '../../replica/errors.ts';
+import { noEffectError } from '../../replica/raft/proposals.ts';
+import type { TimeLimit } from '../../replica/shared/time-limits.ts';
+import { runInSlices } from '../../replica/shared/time-slices.ts';
+import type { LocalNote } from '../editing/documents.ts';
+import type { DuplicateRestoreWatcher } from '../editing/duplicate-restore-watcher.ts';
+import { localTexts, sliceMs } from './local-texts.ts';
+import type { NoteListOptions } from './note-list.ts';
+
+export type NoteDoubtsOptions = NoteListOptions & { readonly mends: Pick<DuplicateRestoreWatcher, 'restoring'> };
+
+/** A merge warning whose text is still in the note. */
+type ShownDoubt = Doubt & { readonly from: number };
+
+/** Lists and resolves merge warnings in the local text. See `src/api/notes/doubts.ts`. */
+export class NoteDoubts {
+  readonly #options: NoteDoubtsOptions;
+
+  constructor(options: NoteDoubtsOptions) {
+    this.#options = options;
+  }
+
+  async list(
+    only: { readonly note: NoteId | null; readonly mine: boolean },
+    limit: number,
+  ): Promise<DoubtResults['doubts.list']> {
+    const all =
+      only.note === null
+        ? await runInSlices(this.#options.clock, this.#linesOfAllNotes(), sliceMs, {})
+        : this.linesOf(only.note);
+    const doubts = (all ?? []).filter(({ mine }) => mine || !only.mine);
+    return { doubts: doubts.slice(0, limit), total: doubts.length };
+  }
+
+  /** Throws `unknown-note`. */
+  linesOf(note: NoteId): DoubtLine[] {
+    const source = this.#localText(note);
+    if (source === null) throw noEffectError('unknown-note');
+    return this.#shownIn(note).map((doubt) => this.#line(source, doubt));
+  }
+
+  /** Dismisses a warning, and replaces its passage with side `take`, if given. Resolves like `Documents.pin`. */
+  async settle(note: NoteId, id: number, take: 0 | 1 | null, limit: TimeLimit): Promise<number | null> {
+    const { documents, mends } = this.#options;
+    const { text } = documents.use(note);
+    const doubt = this.#shownIn(note).find((each) => each.id === id);
+    if (doubt === undefined) throw unknownDoubtError();
+    if (take !== null && doubt.isCut) throw cutDoubtError();
+    const { from, sides } = doubt;
+    const splices = take === null ? [] : takeSide(text, from, from + doubt.text.length, sides[take].text);
+    // Treat this like restoring a version, so that the text is not duplicated if two people choose the same side at
+    // once.
+    const taken = splices.length === 0 ? null : mends.restoring(note, () => documents.revise(note, splices, limit));
+    const [index] = await Promise.all([documents.settleDoubt(note, id, limit), taken]);
+    return index;
+  }
+
+  /** Notes may change or be deleted while this yields, so each note's text and warnings are read in the same step. */
+  *#linesOfAllNotes(): Generator<void, DoubtLine[]> {
+    const { notes, documents } = this.#options;
+    const mayHaveDoubts = ({ note }: SearchableNote): boolean =>
+      notes.doubtsOf(note).length > 0 || documents.local(note)?.isWaiting === true;
+    const lines: DoubtLine[] = [];
+    for (const { note } of localTexts(this.#options).filter(mayHaveDoubts)) {
+      const hasLines = this.#shownIn(note).length > 0 && this.#localText(note) !== null;
+      if (hasLines) lines.push(...this.linesOf(note));
+      yield;
+    }
+    return lines;
+  }
+
+  #localText(note: NoteId): SearchableNote | null {
+    const { notes, documents } = this.#options;
+    const [local, committed] = [documents.local(note), notes.document(note)];
+    const text = (local ?? committed)?.text;
+    if (text === undefined || local?.isDeleted === true) return null;
+    return { note, title: local?.title ?? committed?.title ?? '', text };
+  }
+
+  /** Returns the warnings in document order. */
+  #shownIn(note: NoteId): ShownDoubt[] {
+    const local = this.#options.documents.local(note);
+    const doubts = local?.isWaiting === true ? this.#afterWaiting(local) : this.#options.notes.doubtsOf(note);
+    if (doubts.length === 0) return [];
+    return doubts.filter((doubt): doubt is ShownDoubt => doubt.from !== null).sort((a, b) => a.from - b.from);
+  }
+
+  /** Adds the draft's warnings, maps them all through the pending edits, and omits those that were resolved locally. */
+  #afterWaiting({ note, draft, base, text: localText, waitingEdits, settledDoubts }: LocalNote): readonly Doubt[] {
+    const { notes } = this.#options;
+    let doubts = notes.doubtsOf(note);
+    if (doubts.length + (draft?.version.doubts.length ?? 0) === 0) return [];
+    if (draft !== null) {
+      const committed = notes.stamped(note) ?? newNote('', null);
+      const own = unseenDoubts(draft.version.doubts, committed.clock);
+      doubts = joinDoubts(transferDoubts(doubts, committed, draft.version), own);
+    }
+    let text = draft?.version.text ?? base?.text ?? localText;
+    doubts = locateDoubts(doubts, text);
+    for (const { changes } of waitingEdits) {
+      text = applyChanges(changes, text);
+      doubts = followDoubts(doubts, changes, text);
+    }
+    return doubts.filter(({ id }) => !settledDoubts.includes(id));
+  }
+
+  #line({ note, title, text: whole }: SearchableNote, { id, from, text, sides, isCut }: ShownDoubt): DoubtLine {
+    const { self, documents } = this.#options;
+    return {
+      note,
+      title,
+      doubt: id,
+      reason: reasonOf(id),
+      place: [from, from + text.length],
+      ...(documents.local(note)?.position() ?? { epoch: '', version: 0 }),
+      line: whole.lineAt(from).number,
+      text,
+      sides: [this.#sideLine(sides[0]), this.#sideLine(sides[1])],
+      isCut,
+      mine: sides.some(({ editor }) => editor === self),
+    };
+  }
+
+  #sideLine({ editor, atMs, text }: DoubtSide): DoubtSideLine {
+    const { times, directory } = this.#options;
+    const by = editor === null ? null : { member: editor, name: directory.nameOf(editor) };
+    return { by, atMs: times.shown(atMs), text };
+  }
+}
+
+const unknownDoubtError = (): ApiError =>
+  new ApiError(
+    'unknown-doubt',
+    'Someone has already resolved this merge warning or deleted its text. Nothing was changed. List the warnings again.',
+  );
+
+const cutDoubtError = (): ApiError =>
+  new ApiError(
+    'too-large',
+    'The merge warning stores only the beginning of this text. Nothing was changed. Copy the whole text from the history.',
+  );

@@ -1,0 +1,47 @@
+import type { NotesState } from '../../notes/state/state-machine.ts';
+import type { NoteId } from '../../notes/types.ts';
+import type { MemberId } from '../../raft/types.ts';
+import { asHeldId } from '../../sync/drafts/held-rescue.ts';
+import { derivedNoteId } from '../editing/notes-driver.ts';
+
+/** Each costs one hash per member. */
+const maxWatchedErasures = 1_000;
+
+/** Finds the notes in which this user's erased notes continue, because someone had changes that the user never saw. */
+export class RescuedNotes {
+  readonly #self: MemberId;
+  readonly #notes: Pick<NotesState, 'document' | 'members' | 'purgedNotes' | 'tombstone'>;
+  readonly #watched = new Set<NoteId>();
+  /** Maps each ID that a rescue may use to the erased note. */
+  readonly #formerOf = new Map<NoteId, NoteId>();
+
+  constructor(self: MemberId, notes: Pick<NotesState, 'document' | 'members' | 'purgedNotes' | 'tombstone'>) {
+    this.#self = self;
+    this.#notes = notes;
+  }
+
+  /** Starts watching the user's new erasures. */
+  *update(): Generator<void, void> {
+    const own = this.#notes.purgedNotes().filter((note) => this.#notes.tombstone(note).erasure?.by === this.#self);
+    for (const former of own.slice(-maxWatchedErasures)) {
+      if (this.#watched.has(former)) continue;
+      this.#watched.add(former);
+      // Text without stamps is rescued into a separate note for each laptop.
+      const seeds = [former, ...this.#notes.members.map((member) => `${former} ${member}`)];
+      for (const note of [asHeldId(derivedNoteId(former)), ...seeds.map(derivedNoteId)])
+        this.#formerOf.set(note, former);
+      yield;
+    }
+  }
+
+  isRescue(note: NoteId): boolean {
+    return this.#formerOf.has(note);
+  }
+
+  /** Maps each rescued note's former ID to its current one. Skips those in the bin. */
+  all(): Map<NoteId, NoteId> {
+    const rescued = new Map<NoteId, NoteId>();
+    for (const [note, former] of this.#formerOf) if (this.#notes.document(note) !== null) rescued.set(former, note);
+    return rescued;
+  }
+}

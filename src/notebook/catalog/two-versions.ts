@@ -1,0 +1,64 @@
+/** Lists the conflicts in the local texts. See `doubts.versions`. */
+import type { DoubtResults, TwoVersionsLine } from '../../api/notes/doubts.ts';
+import { openConflictsIn } from '../../markdown/open-versions.ts';
+import type { SearchableNote } from '../../search/search-notes.ts';
+import { withoutCriticMarks, stripTruncatedComment } from '../../notes/text/critic-marks.ts';
+import { versionAuthorOf } from '../../notes/text/second-version.ts';
+import { surrogateSafeLength } from '../../notes/text/unicode.ts';
+import type { NoteId } from '../../notes/types.ts';
+import type { LaptopClock } from '../../system/clock.ts';
+import { noEffectError } from '../../replica/raft/proposals.ts';
+import { runInSlices } from '../../replica/shared/time-slices.ts';
+import type { Agenda } from './agenda.ts';
+import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
+import type { NoteVersions } from './note-versions.ts';
+
+interface TwoVersionsSources extends TextSources {
+  readonly clock: LaptopClock;
+  readonly agenda: Pick<Agenda, 'reader'>;
+  readonly versions: Pick<NoteVersions, 'lastEdits'>;
+}
+
+const longestSide = 2_000;
+
+export async function listTwoVersions(
+  sources: TwoVersionsSources,
+  only: { readonly note: NoteId | null; readonly mine: boolean },
+  limit: number,
+): Promise<DoubtResults['doubts.versions']> {
+  const notes = localTexts(sources).filter(({ note }) => (only.note ?? note) === note);
+  if (only.note !== null && notes.length === 0) throw noEffectError('unknown-note');
+  const all = (await runInSlices(sources.clock, linesOf(notes, sources), sliceMs, {})) ?? [];
+  const versions = all.filter(({ mine }) => mine || !only.mine);
+  return { versions: versions.slice(0, limit), total: versions.length };
+}
+
+function* linesOf(
+  notes: readonly SearchableNote[],
+  { agenda, versions }: TwoVersionsSources,
+): Generator<void, TwoVersionsLine[]> {
+  const reader = agenda.reader();
+  const lines: TwoVersionsLine[] = [];
+  for (const { note, title, text } of notes) {
+    const lastEdits = versions.lastEdits(note);
+    for (const { from, firstTo, heading, second } of openConflictsIn(text)) {
+      const sides = [
+        {
+          name: lastEdits(from)?.name ?? null,
+          text: excerptOf(text.sliceString(from, Math.min(firstTo, from + longestSide + 1))),
+        },
+        { name: reader.group.presentName(versionAuthorOf(heading.text).name), text: excerptOf(second.join('\n')) },
+      ] as const;
+      const mine = sides.some(({ name }) => name === reader.name);
+      const { to } = text.line(heading.number + second.length);
+      lines.push({ note, title, place: [heading.from, to], line: heading.number, sides, mine });
+    }
+    yield;
+  }
+  return lines;
+}
+
+function excerptOf(source: string): string {
+  const length = surrogateSafeLength(source, Math.min(source.length, longestSide));
+  return withoutCriticMarks(stripTruncatedComment(source.slice(0, length)));
+}

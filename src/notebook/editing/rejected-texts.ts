@@ -1,0 +1,72 @@
+import { createHash } from 'node:crypto';
+import { attachmentsIn } from '../../api/attachments/attachments.ts';
+import type { FoundText } from '../../sync/laptop/host.ts';
+import type { NoteId } from '../../notes/types.ts';
+import type { DataDirectory } from '../../storage/data-directory.ts';
+import { errorCode } from '../../storage/errors.ts';
+import type { FoundTextRecord, FoundTextStore } from '../../storage/found-text-store.ts';
+import { backgroundDelay, type LaptopClock } from '../../system/clock.ts';
+import { logger } from '../../system/logger.ts';
+import { linkAttachments } from '../../replica/disk/link-attachments.ts';
+import type { MemberDirectory } from '../../membership/peers/member-directory.ts';
+import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
+
+/** The `found/` folder and the data directory that contains it. */
+export interface FoundFolder {
+  readonly texts: Pick<FoundTextStore, 'put' | 'size' | 'has' | 'remove'>;
+  readonly directory: Pick<DataDirectory, 'path' | 'foundPath' | 'files'>;
+}
+
+export interface RejectedTextsOptions {
+  readonly clock: LaptopClock;
+  readonly found: FoundFolder;
+  readonly directory: Pick<MemberDirectory, 'clusterName'>;
+  readonly events: Pick<ClusterEvents, 'isOver' | 'updateStatus'>;
+}
+
+const retryMs = 1_000;
+
+/**
+ * Keeps acknowledged text that the cluster rejected, along with its images, until the user decides what to do with it.
+ */
+export class RejectedTexts {
+  readonly #options: RejectedTextsOptions;
+
+  constructor(options: RejectedTextsOptions) {
+    this.#options = options;
+  }
+
+  /** Resolves when the text is in `found/`. Waits while the disk is full, as the outbox does. */
+  async keep(kept: FoundText): Promise<void> {
+    const { found, directory, events } = this.#options;
+    const { note, text } = kept;
+    const id = foundIdOf(note, text);
+    await linkAttachments(
+      found.directory.files,
+      found.directory.path,
+      found.directory.foundPath,
+      new Set(attachmentsIn(text)),
+    );
+    const { clusterName } = directory;
+    if (!(await this.#put({ ...kept, id, isWhole: false, clusterName, atMs: this.#options.clock.dateMs() })))
+      logger.error(`too many texts exist only on this laptop. A rejected edit of ${note} is not kept.`);
+    events.updateStatus();
+  }
+
+  async #put(text: FoundTextRecord): Promise<boolean> {
+    for (;;) {
+      try {
+        return await this.#options.found.texts.put(text);
+      } catch (error) {
+        const isFull = errorCode(error) === 'ENOSPC' || errorCode(error) === 'EDQUOT';
+        if (!isFull || this.#options.events.isOver) throw error;
+        await backgroundDelay(this.#options.clock, retryMs);
+      }
+    }
+  }
+}
+
+/** The ID is deterministic, so that no duplicate is stored if the same text is rejected again after a crash. */
+export function foundIdOf(note: NoteId, text: string): string {
+  return createHash('sha256').update(`${note} ${text}`).digest('hex').slice(0, 32);
+}

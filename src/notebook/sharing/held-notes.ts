@@ -1,0 +1,164 @@
+import { asHeldId, hasHoldMark, heldPrefix } from '../../sync/drafts/held-rescue.ts';
+import type { SearchableNote } from '../../search/search-notes.ts';
+import type { NotesState } from '../../notes/state/state-machine.ts';
+import type { NoteId } from '../../notes/types.ts';
+import type { MemberId } from '../../raft/types.ts';
+import { Emitter } from '../../replica/shared/emitter.ts';
+import type { Documents } from '../editing/documents.ts';
+import { derivedNoteId } from '../editing/notes-driver.ts';
+import type { Decisions } from './decisions.ts';
+import type { GroupLinks, StoredLink } from './group-links.ts';
+import type { TaggedNotes } from './tagged-notes.ts';
+
+export interface HeldNotesOptions {
+  readonly self: MemberId;
+  readonly notes: Pick<NotesState, 'deletedNotes' | 'purgedNotes' | 'clock'>;
+  readonly documents: Pick<Documents, 'deletedNotes' | 'local'>;
+  readonly links: GroupLinks;
+  readonly decisions: Decisions;
+  readonly tagged: Pick<TaggedNotes, 'textsOf'>;
+}
+
+export interface SavedHolds {
+  /**
+   * For each link, the notes that were in the bin when it was created, and the IDs that deleted notes would be rescued
+   * into.
+   */
+  readonly binned: readonly { readonly visit: string; readonly notes: readonly NoteId[] }[];
+  /** Notes with a hold mark that have already been withdrawn from this laptop's links. */
+  readonly withdrawn: readonly NoteId[];
+  /** Stored by releases 0.5 to 0.8: the links that were active while a laptop in the group ran 0.4. */
+  readonly mixed?: readonly string[] | undefined;
+}
+
+/** Returns a note ID that existing links do not share automatically. */
+export function heldNoteId(seed: string): NoteId {
+  return asHeldId(derivedNoteId(seed));
+}
+
+/**
+ * Finds the notes that this laptop's links hold back until someone shares them explicitly, because nobody would expect
+ * them to be visible:
+ *
+ * - The note was deleted before the link was created, and a colleague's late change has restored it, perhaps as a new
+ *   note.
+ * - One side of a recovery deleted the note permanently, and the rejoin rescued a change from the other side
+ *   (`heldNoteId`). If an offline laptop had already rescued the note, it gets a hold mark instead (`withHoldMark`).
+ * - The link dates from release 0.4, which recognised fewer tags (`hold`).
+ */
+export class HeldNotes {
+  /** Emitted when the result of `toSave` changes. */
+  readonly changed = new Emitter<void>();
+  /** See `SavedHolds.mixed`. */
+  readonly mixedLinks: readonly string[];
+  readonly #options: HeldNotesOptions;
+  readonly #binned: Map<string, Set<NoteId>>;
+  readonly #withdrawn: Set<NoteId>;
+
+  constructor(options: HeldNotesOptions, saved: SavedHolds | undefined) {
+    this.#options = options;
+    this.mixedLinks = saved?.mixed ?? [];
+    this.#binned = new Map(saved?.binned.map(({ visit, notes }) => [visit, new Set(notes)]));
+    this.#withdrawn = new Set(saved?.withdrawn);
+    options.decisions.made.listen(({ decisions }) => {
+      for (const { visit, note, isShared } of decisions) if (isShared) this.#release(visit, note);
+    });
+  }
+
+  linkMade(visit: string): void {
+    const { notes, documents, tagged, links, decisions } = this.#options;
+    this.#withdrawMarked();
+    const inBin = [...notes.deletedNotes().map(({ note }) => note), ...documents.deletedNotes()];
+    const rescued = [...inBin, ...notes.purgedNotes()].map(derivedNoteId);
+    const absent = [...inBin, ...rescued].filter((note) => tagged.textsOf([note]).length === 0);
+    this.#binned.set(visit, new Set(absent));
+    const rescuedBefore = tagged.textsOf().flatMap(({ note }) => (note.startsWith(heldPrefix) ? note : []));
+    for (const link of links.forAllNotes()) if (link.visit === visit) decisions.share(link, rescuedBefore);
+    this.changed.emit();
+  }
+
+  /** Withdraws notes from a link until someone shares them explicitly. */
+  hold(visit: string, notes: readonly NoteId[]): void {
+    this.#binned.set(visit, new Set([...(this.#binned.get(visit) ?? []), ...notes]));
+    for (const note of notes) this.#options.decisions.close({ visit }, note);
+    this.changed.emit();
+  }
+
+  /** Called when someone restores the note from the bin. */
+  restored(note: NoteId): void {
+    for (const visit of this.#binned.keys()) this.#release(visit, note);
+  }
+
+  wasInBin(visit: string, note: NoteId): boolean {
+    const binned = this.#binned.get(visit);
+    if (binned === undefined) return false;
+    return (
+      binned.has(note) ||
+      this.isNewlyMarked(note) ||
+      (note.startsWith(heldPrefix) && !this.#options.decisions.isShared({ visit }, note))
+    );
+  }
+
+  /** True from the moment a hold mark arrives until `look` has withdrawn the note. Earlier decisions do not count. */
+  isNewlyMarked(note: NoteId): boolean {
+    const { notes, documents } = this.#options;
+    if (this.#withdrawn.has(note)) return false;
+    return hasHoldMark(notes.clock(note)) || hasHoldMark(documents.local(note)?.draft?.version.clock);
+  }
+
+  /** A rejoin could not merge these notes, so they may again have a tag that was removed on this side. */
+  keepWithdrawn(notes: readonly NoteId[]): void {
+    const { self, links, decisions } = this.#options;
+    for (const link of links.forTags().filter(({ host }) => host === self)) {
+      for (const note of notes.filter((each) => decisions.roundOf(link, each) > 0)) {
+        this.#binned.get(link.visit)?.add(note);
+        decisions.close(link, note);
+      }
+    }
+  }
+
+  /** Updates `GroupLinks.heldBy` on all laptops. */
+  look(byTag: ReadonlyMap<string, readonly SearchableNote[]>): void {
+    const { self, links } = this.#options;
+    this.#withdrawMarked();
+    const held = links
+      .reportOf(self)
+      .links.flatMap((link) => this.#heldBy(link, byTag).map((note) => ({ visit: link.visit, note })));
+    links.report({ held });
+  }
+
+  toSave(): SavedHolds {
+    const { links } = this.#options;
+    for (const visit of this.#binned.keys()) if (!links.knows(visit)) this.#binned.delete(visit);
+    const binned = Array.from(this.#binned, ([visit, notes]) => ({ visit, notes: [...notes] }));
+    return { binned, withdrawn: [...this.#withdrawn] };
+  }
+
+  #withdrawMarked(): void {
+    const { tagged, decisions } = this.#options;
+    for (const { note } of tagged.textsOf().filter((each) => this.isNewlyMarked(each.note))) {
+      this.#withdrawn.add(note);
+      for (const [visit, binned] of this.#binned) {
+        binned.add(note);
+        decisions.close({ visit }, note);
+      }
+      this.changed.emit();
+    }
+  }
+
+  #heldBy({ visit, scope }: StoredLink, byTag: ReadonlyMap<string, readonly SearchableNote[]>): NoteId[] {
+    const { decisions, tagged } = this.#options;
+    if (scope.type === 'note') return [];
+    if (scope.type === 'all')
+      return tagged
+        .textsOf()
+        .flatMap(({ note }) => (this.wasInBin(visit, note) ? note : []))
+        .sort();
+    const waiting = byTag.get(scope.tag)?.filter(({ note }) => !decisions.isShared({ visit }, note)) ?? [];
+    return waiting.flatMap((each) => (this.wasInBin(visit, each.note) ? each.note : [])).sort();
+  }
+
+  #release(visit: string, note: NoteId): void {
+    if (this.#binned.get(visit)?.delete(note) === true) this.changed.emit();
+  }
+}

@@ -1,0 +1,132 @@
+import { ChangeSet, type Text } from '@codemirror/state';
+import type { VisitAccess } from '../../api/contract.ts';
+import type { SourceRange } from '../../markdown/parsed-note.ts';
+import { findComments, findRemarks, mayHaveRemarks, union } from '../../markdown/remarks.ts';
+import { mayHaveCriticMarks } from '../../notes/text/critic-marks.ts';
+import type { SearchableNote } from '../../search/search-notes.ts';
+import type { LaptopClock } from '../../system/clock.ts';
+import { runInSlices } from '../../replica/shared/time-slices.ts';
+import { sliceMs } from '../catalog/local-texts.ts';
+
+/** What a link may show of one version of a note. */
+export interface Redaction {
+  /** The text without remarks and, for a read-only link, without comments. */
+  readonly text: Text;
+  /** Turns the source into `text`. */
+  readonly removal: ChangeSet;
+  /** Editing and commenting need the exact source, so those links withhold a note while it has a remark. */
+  readonly isPaused: boolean;
+}
+
+/**
+ * Decides what visitors may see of a text: never a remark, and no comments through a read-only link. Everything that a
+ * visitor receives of a note's text is derived from a `Redaction`.
+ */
+export class Redactions {
+  readonly #clock: LaptopClock;
+  readonly #remarks = new WeakMap<Text, readonly SourceRange[]>();
+  readonly #forReaders = new WeakMap<Text, Redaction>();
+  readonly #forEditors = new WeakMap<Text, Redaction>();
+  readonly #withoutRemarkTags = new WeakMap<Text, Text>();
+
+  constructor(clock: LaptopClock) {
+    this.#clock = clock;
+  }
+
+  of(source: Text, access: VisitAccess): Promise<Redaction> {
+    return this.#run(this.#redact(source, access));
+  }
+
+  /** Like `of`, for many notes. */
+  ofAll(notes: readonly SearchableNote[], access: VisitAccess): Promise<(SearchableNote & Redaction)[]> {
+    return this.#run(mapTexts(notes, (text) => this.#redact(text, access)));
+  }
+
+  /** Disables the tags inside remarks, which share nothing. All positions stay the same. */
+  forTags(source: Text): Promise<Text> {
+    return this.#run(this.#disableRemarkTags(source)).then(({ text }) => text);
+  }
+
+  /** Like `forTags`, for many notes. */
+  allForTags(notes: readonly SearchableNote[]): Promise<SearchableNote[]> {
+    return this.#run(mapTexts(notes, (text) => this.#disableRemarkTags(text)));
+  }
+
+  *#redact(source: Text, access: VisitAccess): Generator<void, Redaction> {
+    if (!mayNeedRedaction(source)) return { text: source, removal: ChangeSet.empty(source.length), isPaused: false };
+    const isReader = access === 'read';
+    const cache = isReader ? this.#forReaders : this.#forEditors;
+    const known = cache.get(source);
+    if (known !== undefined) return known;
+    const remarks = yield* this.#remarksIn(source);
+    const hidden = union([...remarks, ...(isReader ? yield* findComments(source.toString()) : [])]);
+    const removal = ChangeSet.of(
+      hidden.map((range) => withOwnLines(source, range)),
+      source.length,
+    );
+    const text = removal.empty ? source : removal.apply(source);
+    const redaction = { text, removal, isPaused: !isReader && remarks.length > 0 };
+    cache.set(source, redaction);
+    return redaction;
+  }
+
+  *#disableRemarkTags(source: Text): Generator<void, { readonly text: Text }> {
+    const known = this.#withoutRemarkTags.get(source);
+    if (known !== undefined) return { text: known };
+    const masks = (yield* this.#remarksIn(source)).flatMap(({ from, to }) => {
+      const remark = source.sliceString(from, to);
+      return remark.includes('#') ? { from, to, insert: remark.replaceAll('#', 'x') } : [];
+    });
+    if (masks.length === 0) return { text: source };
+    const text = ChangeSet.of(masks, source.length).apply(source);
+    this.#withoutRemarkTags.set(source, text);
+    return { text };
+  }
+
+  *#remarksIn(source: Text): Generator<void, readonly SourceRange[]> {
+    if (!mayHaveRemarkLine(source)) return [];
+    const remarks = this.#remarks.get(source) ?? (yield* findRemarks(source.toString()));
+    this.#remarks.set(source, remarks);
+    return remarks;
+  }
+
+  async #run<Result>(steps: Generator<void, Result>): Promise<Result> {
+    const result = await runInSlices(this.#clock, steps, sliceMs, {});
+    if (result === null) throw new Error('a redaction was cancelled');
+    return result;
+  }
+}
+
+const mayHaveRemarkLine = lineTest(mayHaveRemarks);
+const mayHaveCommentLine = lineTest(mayHaveCriticMarks);
+
+/** False for most texts, which every link shows as they are. */
+export const mayNeedRedaction = (text: Text): boolean => mayHaveRemarkLine(text) || mayHaveCommentLine(text);
+
+/** Versions of a text share most of their tree, so a keystroke only tests the lines around it. */
+function lineTest(matches: (lines: string) => boolean): (text: Text) => boolean {
+  const results = new WeakMap<Text, boolean>();
+  return function test(text: Text): boolean {
+    const result = results.get(text) ?? text.children?.some(test) ?? matches(text.toString());
+    results.set(text, result);
+    return result;
+  };
+}
+
+/** Includes the line break of a range that fills its lines, because an empty line would split a list or a table. */
+function withOwnLines(text: Text, { from, to }: SourceRange): SourceRange {
+  const fillsLines = text.lineAt(from).from === from && text.lineAt(to).to === to;
+  return { from, to: fillsLines && to < text.length ? to + 1 : to };
+}
+
+function* mapTexts<Result>(
+  notes: readonly SearchableNote[],
+  convert: (text: Text) => Generator<void, Result>,
+): Generator<void, (SearchableNote & Result)[]> {
+  const converted: (SearchableNote & Result)[] = [];
+  for (const note of notes) {
+    converted.push({ ...note, ...(yield* convert(note.text)) });
+    yield;
+  }
+  return converted;
+}

@@ -1,0 +1,81 @@
+/** `visits.json` holds this laptop's links and their secrets, which never enter the log, a snapshot or a backup. */
+import { join } from 'node:path';
+import { z } from 'zod';
+import { sharedScope, visitAccess } from '../../api/visits/visits.ts';
+import type { DataDirectory } from '../../storage/data-directory.ts';
+import { removeTemporaries, writeFileDurably } from '../../storage/files/durable-file.ts';
+import { readOptionalJson } from '../../storage/files/optional-json.ts';
+import type { LaptopClock } from '../../system/clock.ts';
+import { Lifetime, Stopwatch, timeSince, type SavedTime } from '../../system/durations.ts';
+import { isSecret, linkKeys, type LinkKeys } from '../../visit/link-keys.ts';
+import { savedTime } from '../../lifecycle/cluster-file.ts';
+
+const fileName = 'visits.json';
+
+const savedLink = z.object({
+  secret: z.string().refine(isSecret),
+  /** The cluster whose notes the link shares, or null for the practice lab. */
+  cluster: z.string().nullable(),
+  scope: sharedScope,
+  access: visitAccess,
+  createdAtMs: z.number(),
+  expiresAtMs: z.number(),
+  /** Set if the link was created by 0.4: see `migrateLinks`. */
+  isEarlier: z.literal(true).optional(),
+  /** The photos that visitors have uploaded. They count towards the budget, and visitors may refer to them in notes. */
+  photos: z.array(z.object({ name: z.string(), bytes: z.number() })).default(() => []),
+  /** Hashes that tie each comment and name to its visitor, oldest first: see `VisitorComments`. */
+  comments: z.array(z.string()).default(() => []),
+});
+
+const savedVisits = z.object({
+  /** The port in the URLs that have been handed out. */
+  port: z.number().int().min(1).max(65_535).nullable(),
+  links: z.array(savedLink),
+  /** Absent in files written by 0.4. */
+  hasDecisions: z.literal(true).optional(),
+  /** Absent up to release 0.5. */
+  savedAt: savedTime.optional(),
+});
+
+type SavedLink = z.output<typeof savedLink>;
+export type SavedVisits = z.output<typeof savedVisits>;
+
+export interface VisitLink extends Readonly<Omit<SavedLink, 'createdAtMs' | 'expiresAtMs'>> {
+  readonly keys: LinkKeys;
+  /** Mutable, because the host can extend the expiry. */
+  lifetime: Lifetime;
+}
+
+type Directory = Pick<DataDirectory, 'path' | 'files'>;
+
+/** Returns no links if the file is missing or corrupt, so the user has to share again. Throws I/O errors. */
+export async function readLinks({ path, files }: Directory): Promise<SavedVisits> {
+  await removeTemporaries(path, fileName, files);
+  const saved = (await readOptionalJson(join(path, fileName), savedVisits, files)) ?? { port: null, links: [] };
+  return saved.hasDecisions ? saved : { ...saved, links: saved.links.map((link) => ({ ...link, isEarlier: true })) };
+}
+
+/** Restores a saved link. If the clock has been set back since `savedAt`, its expiry moves back by the same amount. */
+export async function resumedLink(
+  saved: SavedLink,
+  savedAt: SavedTime | undefined,
+  clock: LaptopClock,
+): Promise<VisitLink> {
+  const { createdAtMs, expiresAtMs, ...link } = saved;
+  const then = savedAt ?? { dateMs: createdAtMs, uptimeMs: clock.uptimeMs() };
+  const durationMs = expiresAtMs - createdAtMs;
+  const { passedMs, setBackMs } = timeSince(then, clock);
+  const watch = new Stopwatch(clock, then.dateMs - createdAtMs + passedMs + setBackMs, createdAtMs);
+  return { ...link, lifetime: new Lifetime(watch, durationMs), keys: await linkKeys(link.secret) };
+}
+
+/** Removes the file if there are no links left. Throws system errors. */
+export async function writeLinks({ path, files }: Directory, visits: SavedVisits): Promise<void> {
+  const file = join(path, fileName);
+  // Parsing with the schema drops each link's derived `keys`, which are not saved.
+  if (visits.links.length > 0)
+    return writeFileDurably(file, Buffer.from(JSON.stringify(savedVisits.parse(visits))), files);
+  await files.removeTree(file);
+  await files.syncDirectory(path);
+}

@@ -1,0 +1,19 @@
+import { attachmentLimits } from '../../api/attachments/attachments.ts';
+import type { FileResults } from '../../api/attachments/files.ts';
+import type { ClusterParts } from '../../cluster/cluster-parts.ts';
+
+/** Serves attachments to one visitor. Photos from backups and earlier releases may still have their location. */
+export class VisitorFiles {
+  /** The file being downloaded. `stripped` is null if it can be sent as it is stored. */
+  #current: { readonly name: string; readonly stripped: Uint8Array | null } | null = null;
+
+  /** Like `Images.readPiece`. */
+  async readPiece(images: ClusterParts['images'], name: string, offset: number): Promise<FileResults['files.read']> {
+    if (this.#current?.name !== name) this.#current = { name, stripped: await images.strippedCopy(name) };
+    const { stripped } = this.#current;
+    if (stripped === null) return images.readPiece(name, offset);
+    const end = offset + attachmentLimits.pieceBytes;
+    if (end >= stripped.length) this.#current = null;
+    return { content: Buffer.from(stripped.subarray(offset, end)).toString('base64'), bytes: stripped.length };
+  }
+}

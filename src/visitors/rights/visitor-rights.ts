@@ -1,0 +1,125 @@
+/**
+ * Everything that visitors may do. A method without the trait `visitors`, or a topic that is not listed here, is refused.
+ */
+import type { FileLine } from '../../api/attachments/images.ts';
+import type { ClosedThreadLine, EventTopic } from '../../api/contract.ts';
+import { methodTraits, type MethodWith, type VisitorAudience } from '../../api/method-traits.ts';
+import { mayHaveRemarks, suggestsRemark } from '../../markdown/remarks.ts';
+import { runToCompletion } from '../../notes/text/run-to-completion.ts';
+import { listClosedThreads } from '../../notebook/catalog/closed-thread-lines.ts';
+import { ApiError, missingAttachmentError } from '../../replica/errors.ts';
+import type { Handlers } from '../../lifecycle/server/rpc.ts';
+import type { VisitLink } from '../links/links-file.ts';
+import { VisitorComments } from './visitor-comments.ts';
+import type { VisitorEvents } from './visitor-events.ts';
+import { VisitorFiles } from './visitor-files.ts';
+import type { VisitorView } from './visitor-view.ts';
+
+const isInAudience: Readonly<Record<VisitorAudience, (link: VisitLink) => boolean>> = {
+  everyone: () => true,
+  // `reviewEdit` further restricts what reviewers can change.
+  reviewers: ({ access }) => access !== 'read',
+  writers: ({ access }) => access === 'write',
+  'several-notes': ({ scope }) => scope.type === 'tag' || scope.type === 'all',
+};
+
+const visitorTopics: ReadonlySet<EventTopic> = new Set(['status', 'notes', 'document', 'presence', 'images', 'files']);
+
+type VisitorMethod = MethodWith<'visitors'>;
+
+const defaultHits = 20;
+
+/** Returns the handlers of the methods that the visitor's link allows. None is shared with the member's other clients. */
+export function visitorHandlers(view: VisitorView, events: VisitorEvents): Partial<Handlers> {
+  const isAllowed = (method: string): boolean => {
+    const audience = methodTraits[method as VisitorMethod].visitors;
+    return audience !== undefined && isInAudience[audience](view.link);
+  };
+  return Object.fromEntries(Object.entries(allHandlers(view, events)).filter(([method]) => isAllowed(method)));
+}
+
+function allHandlers(view: VisitorView, events: VisitorEvents): Pick<Handlers, VisitorMethod> {
+  const { host } = view;
+  const files = new VisitorFiles();
+  const listedAttachments = async <Line extends FileLine>(lines: readonly Line[]): Promise<Line[]> => {
+    const names = await view.attachments();
+    for (const name of names) view.listedAttachments.add(name);
+    return lines.filter(({ name }) => names.has(name));
+  };
+  return {
+    // The client, which is shared with the app, subscribes to all topics. It only gets those that visitors may have.
+    subscribe: ({ topics }) => {
+      events.subscribe(topics.filter((topic) => visitorTopics.has(topic)));
+      return {};
+    },
+    status: () => host.status.now(),
+
+    'notes.list': async ({ named }) => {
+      const shared = await view.shared();
+      const lines = view.parts.noteList.lines(
+        ({ note, title }) => shared.has(note) && (named === undefined || note === named || title === named),
+      );
+      return { notes: await view.listed(lines) };
+    },
+    search: async ({ text, limit = defaultHits, operators = false, all = false }) => {
+      const request = { text, limit: all ? Infinity : limit, operators, among: await view.searchedTexts() };
+      const hits = await host.searches.run(() => view.parts.search.find(view, request));
+      if (hits === null) return { hits };
+      const lines = new Map((await view.listed(hits.map(({ line }) => line))).map((line) => [line.note, line]));
+      return {
+        hits: hits.flatMap((hit) => {
+          const line = lines.get(hit.line.note);
+          return line === undefined ? [] : { ...hit, line };
+        }),
+      };
+    },
+
+    'notes.open': async ({ note }) => {
+      await view.requireShared(note);
+      const opening = view.open(note);
+      events.opened(note);
+      const state = await opening;
+      // The note may have lost its tag during the first check.
+      await view.requireShared(note).catch((error: unknown) => {
+        view.close(note);
+        throw error;
+      });
+      if (state === null) throw new ApiError('note-paused', 'This note is paused while it has a remark.');
+      return state;
+    },
+    'notes.close': ({ note }) => {
+      view.close(note);
+      return {};
+    },
+    'notes.push': ({ updates, ...position }) =>
+      host.edits.push(view, { ...position, updates: updates.map((update) => view.withPrefix(update)) }),
+    'threads.closed': async ({ note }) => {
+      await view.requireShared(note);
+      const own = new VisitorComments(view, note);
+      const threads = listClosedThreads(view.parts, note).filter(({ comments }) =>
+        comments.some((each) => own.owns(each)),
+      );
+      return { threads: threads.map(redactThread) };
+    },
+    'presence.show': ({ selection }) => {
+      view.show(selection);
+      return { version: selection && (view.parts.notes.document(selection.note)?.version ?? null) };
+    },
+
+    'images.addPiece': async (piece) => ({ name: await host.photos.addPiece(view, piece) }),
+    'images.list': async () => ({ images: await listedAttachments((await view.parts.images.lines()).images) }),
+    'files.list': async () => ({ files: await listedAttachments((await view.parts.images.lines()).files) }),
+    'files.read': async ({ name, offset = 0 }) => {
+      const isShared = (await view.attachments([...view.openNotes])).has(name) || (await view.attachments()).has(name);
+      if (!isShared) throw missingAttachmentError();
+      return files.readPiece(view.parts.images, name, offset);
+    },
+  };
+}
+
+/** Omits the surrounding text, which may date from before the note was shared, and anything that quotes a remark. */
+function redactThread(thread: ClosedThreadLine): ClosedThreadLine {
+  const passage = mayHaveRemarks(thread.passage) ? '' : thread.passage;
+  const comments = thread.comments.filter(({ source }) => !runToCompletion(suggestsRemark(source)));
+  return { ...thread, passage, comments, prefix: '', suffix: '' };
+}

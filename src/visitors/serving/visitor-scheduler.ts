@@ -1,0 +1,34 @@
+import { delay, nextTurn, type LaptopClock } from '../../system/clock.ts';
+import { sliceMs } from '../../notebook/catalog/local-texts.ts';
+import { SerialQueue } from '../../replica/shared/serial-queue.ts';
+
+/** The length of a scheduling round. Edits in the same round share a disk write and a commit. */
+const roundMs = 50;
+
+/** Schedules visitors' work in time slices, so that it does not delay heartbeats. */
+export class VisitorScheduler {
+  readonly #clock: LaptopClock;
+  readonly #isCrowded: () => boolean;
+  readonly #queue = new SerialQueue();
+  #round: Promise<void> | null = null;
+  #sliceEndsAtMs = -Infinity;
+
+  constructor(clock: LaptopClock, isCrowded: () => boolean) {
+    this.#clock = clock;
+    this.#isCrowded = isCrowded;
+  }
+
+  async next(): Promise<void> {
+    if (this.#isCrowded()) await this.#nextRound();
+    await this.#queue.run(async () => {
+      if (this.#clock.awakeMs() < this.#sliceEndsAtMs) return;
+      await nextTurn(this.#clock);
+      this.#sliceEndsAtMs = this.#clock.awakeMs() + sliceMs;
+    });
+  }
+
+  #nextRound(): Promise<void> {
+    this.#round ??= delay(this.#clock, roundMs).then(() => void (this.#round = null));
+    return this.#round;
+  }
+}

@@ -1,0 +1,89 @@
+import { once } from 'node:events';
+import { watch } from 'node:fs';
+import { readdir, stat, utimes } from 'node:fs/promises';
+import { join } from 'node:path';
+import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { supportedFeatureLevel } from '../../src/notes/supported-level.ts';
+import { markdownIn, writeFolder, type FolderContents } from '../member/support/folders.ts';
+import { Laptops, type MemberProcess } from '../member/support/harness.ts';
+import { appendText, readText, writeNote } from '../member/support/notes.ts';
+
+describe('A member', () => {
+  const laptops = new Laptops();
+  let ana: MemberProcess;
+  const folderOf = async (files: FolderContents) => writeFolder(await laptops.folder(), files);
+  const list = async () => (await ana.call('notes.list', {})).notes;
+  const idOf = async (title: string) => (await list()).find((line) => line.title === title)!.note;
+
+  beforeAll(async () => {
+    ana = (await laptops.cluster('Ana'))[0]!;
+    await ana.until('the level has risen', ({ cluster }) => cluster?.featureLevel.current === supportedFeatureLevel);
+  });
+  afterEach(async () => {
+    for (const { note } of await list()) await ana.call('notes.delete', { note });
+  });
+  afterAll(() => laptops.close());
+
+  it('lists imported notes under their original dates until they are edited, and exports those dates', async () => {
+    await writeNote(ana, 'Today', 'text');
+    const path = await folderOf({
+      'Old.md': `---\nupdated: 2019-02-01 12:00Z\n---\n${'long '.repeat(30_000)}`,
+      'Empty.md': '',
+      'Bear.textbundle/text.md': 'text',
+      'Bear.textbundle/info.json': '{"net.shinyfrog.bear":{"modificationDate":"2024-06-01T12:00:00Z"}}',
+    });
+    await utimes(join(path, 'Empty.md'), new Date(), new Date('2021-01-01T12:00Z'));
+    await ana.call('notes.import', { path });
+    const [today, ...imported] = await list();
+    expect(today?.title).toBe('Today');
+    expect(
+      imported.map(({ title, changedAtMs }) => `${title} ${new Date(changedAtMs).toISOString().slice(0, 13)}`),
+    ).toEqual(['Bear 2024-06-01T12', 'Empty 2021-01-01T12', 'Old 2019-02-01T12']);
+    const { folder } = await ana.call('notes.export', { path: await laptops.folder() });
+    expect((await stat(join(folder, 'Old.md'))).mtime).toEqual(new Date('2019-02-01T12:00Z'));
+    await appendText(ana, await idOf('Old'), '!');
+    await expect.poll(async () => (await list())[0]?.title).toBe('Old');
+  });
+
+  it('previews an import, and reports the folders or turns them into tags', async () => {
+    const path = await folderOf({ 'Harbour/Q1 plans/Offer.md': '500', '2024/Code.md': '```\nopen', 'a.pdf': '' });
+    const before = await list();
+    expect(await ana.call('notes.previewImport', { path })).toEqual({
+      titles: ['Code', 'Offer'],
+      otherFiles: 1,
+      folderTags: ['Harbour/Q1-plans', '_2024'],
+      remarks: [],
+    });
+    expect(await list()).toHaveLength(before.length);
+    await ana.call('notes.import', { path, folderTags: true });
+    expect((await ana.call('tags.notes', { tag: 'harbour' })).notes).toEqual([await idOf('Offer')]);
+    expect((await ana.call('tags.notes', { tag: '_2024' })).notes).toEqual([await idOf('Code')]);
+
+    const { remarks } = await ana.call('notes.import', { path: await folderOf({ 'Airport/Contract.md': '900' }) });
+    expect(remarks).toEqual([{ kind: 'folder', file: 'Airport' }]);
+    expect(await readText(ana, await idOf('Contract'))).toBe('900');
+  });
+
+  it('rewrites links to match the exported file names', async () => {
+    for (const title of ['Plan', 'Plan?', 'Meeting: 3 May', 'C# [1]']) await writeNote(ana, title, 'text');
+    const kept = '[[plan]] [[Missing?]] `[[Plan?]]`';
+    await writeNote(ana, 'Index', `${kept} ![[Plan?#Day]] [[C# ［1］|C]]\n\n| [[Meeting: 3 May]] |\n|-|`);
+    const files = await markdownIn((await ana.call('notes.export', { path: await laptops.folder() })).folder);
+    expect(files['Index.md']).toBe(
+      `${kept} ![[Plan (2)#Day|Plan?]] [C](C%23%20%5B1%5D.md)\n\n| [[Meeting 3 May\\|Meeting: 3 May]] |\n|-|`,
+    );
+    expect(Object.keys(files)).toEqual(expect.arrayContaining(['Plan (2).md', 'C# [1].md', 'Meeting 3 May.md']));
+  });
+
+  it('removes the hidden folder of an export that was killed', async () => {
+    const files = Array.from({ length: 100 }, (_, count) => [`${count}.md`, 'text'] as const);
+    await ana.call('notes.import', { path: await folderOf(Object.fromEntries(files)) });
+    const path = await laptops.folder();
+    const watcher = watch(path);
+    ana.call('notes.export', { path }).catch(() => undefined);
+    await once(watcher, 'change').finally(() => watcher.close());
+    await ana.end('SIGKILL');
+    ana = await laptops.restart(ana);
+    await expect.poll(async () => (await readdir(path)).filter((name) => name.startsWith('.'))).toEqual([]);
+  });
+});
