@@ -1,7 +1,7 @@
 /** Tells the member why an edit adds or removes comments, because the text alone cannot tell a decision from a deletion or an undo. */
 import { invertedEffects } from '@codemirror/commands';
 import { StateEffect, type Extension, type Transaction } from '@codemirror/state';
-import { deletesComments, type EditIntent } from '../../src/notes/text/removed-threads.ts';
+import { deletesComments, type EditIntent } from '../../src/text/removed-threads.ts';
 
 const originalIntent = StateEffect.define<EditIntent>();
 

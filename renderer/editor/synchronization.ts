@@ -5,11 +5,11 @@
 import { isolateHistory } from '@codemirror/commands';
 import { Annotation, ChangeSet, EditorSelection, StateField, Transaction } from '@codemirror/state';
 import type { AnnotationType, EditorState, Extension } from '@codemirror/state';
-import { RecentInsertions } from '../../src/notes/text/recent-insertions.ts';
+import { RecentInsertions } from '../../src/text/recent-insertions.ts';
 import { rebaseAll } from '../../src/notes/text/rebase.ts';
 import type { Edit } from '../../src/notes/text/rebase.ts';
-import type { EditIntent } from '../../src/notes/text/removed-threads.ts';
-import { mapIntoMovedLine } from '../../src/notes/text/selections.ts';
+import type { EditIntent } from '../../src/text/removed-threads.ts';
+import { mapIntoMovedLine } from '../../src/text/selections.ts';
 import { tableOf } from '../../src/markdown/typing/table-cells.ts';
 import { intentOf, intentsInHistory } from './edit-intent.ts';
 import { holdOf, sharedChangesOf, sharedTextOf, showIncoming } from './suggesting/mode-state.ts';

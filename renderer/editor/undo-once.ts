@@ -1,13 +1,8 @@
 /** Collaborative undo, which avoids duplicating text that someone else has already restored. */
 import { redo, redoDepth, undo, undoDepth } from '@codemirror/commands';
 import { StateField, Transaction, type StateCommand } from '@codemirror/state';
-import {
-  insertionsIn,
-  isSameRestoredText,
-  mapInsertions,
-  findDuplicateRange,
-} from '../../src/notes/text/restored-text.ts';
-import type { TrackedInsertion, RestoredRange } from '../../src/notes/text/restored-text.ts';
+import { insertionsIn, isSameRestoredText, mapInsertions, findDuplicateRange } from '../../src/text/restored-text.ts';
+import type { TrackedInsertion, RestoredRange } from '../../src/text/restored-text.ts';
 import { withoutClosedThreads } from './suggesting/decided-threads.ts';
 import { acrossHistories } from './suggesting/mode-commands.ts';
 

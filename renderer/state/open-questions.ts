@@ -1,5 +1,5 @@
 import type { Notice } from '../../src/api/contract.ts';
-import { isConflictHeading } from '../../src/notes/text/second-version.ts';
+import { isConflictHeading } from '../../src/text/second-version.ts';
 import type { Member } from '../client/rpc.ts';
 
 type MergeNotice = Extract<Notice, { type: 'two-versions' | 'check-merge' }>;

@@ -1,5 +1,5 @@
 import type { ConfigurationLine, LogLine } from '../api/contract.ts';
-import { describeEdit } from '../notes/text/describe.ts';
+import { describeEdit } from '../text/describe.ts';
 import type { NotesState } from '../notes/state/state-machine.ts';
 import { isJoint } from '../raft/configuration.ts';
 import type { ConfigurationChange, LogEntry, LogIndex } from '../raft/types.ts';

@@ -1,6 +1,6 @@
 /** The comments of a parsed note. */
 import { Tree } from '@lezer/common';
-import type { ThreadOccurrence } from '../notes/text/comment-threads.ts';
+import type { ThreadOccurrence } from '../text/comment-threads.ts';
 import { criticMarkAt, type CriticMark } from '../notes/text/critic-marks.ts';
 import { ParsedNote, type SourceRange } from './parsed-note.ts';
 import type { VisibleText } from './visible-text.ts';

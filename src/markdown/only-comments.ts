@@ -3,10 +3,10 @@
  * code is literal text, one before a bullet breaks a task, and one inside a URL changes the link.
  */
 import type { SyntaxNodeRef } from '@lezer/common';
-import { CommentFreeText } from '../notes/text/comment-free-text.ts';
-import { marksOfPlace, threadsOf, type CommentThread } from '../notes/text/comment-threads.ts';
+import { CommentFreeText } from '../text/comment-free-text.ts';
+import { marksOfPlace, threadsOf, type CommentThread } from '../text/comment-threads.ts';
 import { writeComment, type CriticMark, type NoteComment } from '../notes/text/critic-marks.ts';
-import { lineMarksOf } from '../notes/text/suggested-insertions.ts';
+import { lineMarksOf } from '../text/suggested-insertions.ts';
 import { hiddenMarksOf } from './hidden-marks.ts';
 import { kindOf, permits } from './node-kinds.ts';
 import { criticMarksOf, isCriticMark } from './note-comments.ts';

@@ -1,7 +1,7 @@
 import { Text } from '@codemirror/state';
-import { threadsOf } from '../notes/text/comment-threads.ts';
+import { threadsOf } from '../text/comment-threads.ts';
 import { mayHaveCriticMarks } from '../notes/text/critic-marks.ts';
-import { suggestionsAmong } from '../notes/text/suggestions.ts';
+import { suggestionsAmong } from '../text/suggestions.ts';
 import { criticMarksOf } from './note-comments.ts';
 import { openConflictsIn } from './open-versions.ts';
 import { ParsedNote } from './parsed-note.ts';

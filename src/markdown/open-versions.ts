@@ -1,6 +1,6 @@
 /** Finds a note's unresolved conflicts, in both its body and its properties. */
 import type { Line, Text } from '@codemirror/state';
-import { isConflictHeading, conflictAt, type TwoVersions } from '../notes/text/second-version.ts';
+import { isConflictHeading, conflictAt, type TwoVersions } from '../text/second-version.ts';
 import { propertyConflictAt } from './property-versions.ts';
 
 /**

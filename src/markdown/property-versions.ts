@@ -9,8 +9,8 @@
  *     > status: review
  */
 import type { Line, Text } from '@codemirror/state';
-import { keepVersion, quoteBelow, quotedProperty } from '../notes/text/second-version.ts';
-import type { TwoVersions, VersionChoice } from '../notes/text/second-version.ts';
+import { keepVersion, quoteBelow, quotedProperty } from '../text/second-version.ts';
+import type { TwoVersions, VersionChoice } from '../text/second-version.ts';
 import type { Splice } from '../notes/text/splices.ts';
 import { frontMatterOf, maxFrontMatterLength } from './grammar/front-matter.ts';
 

@@ -1,6 +1,6 @@
 /** Every view that shows a thread as text, rather than as a card, gets that text here, so that none shows the stored form. */
 import { mayHaveCriticMarks, readComment } from '../notes/text/critic-marks.ts';
-import { readRewording, type SuggestedWording } from '../notes/text/suggestions.ts';
+import { readRewording, type SuggestedWording } from '../text/suggestions.ts';
 import { criticMarksOf } from './note-comments.ts';
 import { ParsedNote } from './parsed-note.ts';
 import { readableWording } from './readable-text.ts';

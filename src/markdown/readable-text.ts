@@ -2,7 +2,7 @@
 import { nameOf, type NodeName } from './node-kinds.ts';
 import { ParsedNote, type SourceRange } from './parsed-note.ts';
 import { VisibleText } from './visible-text.ts';
-import type { SuggestedWording } from '../notes/text/suggestions.ts';
+import type { SuggestedWording } from '../text/suggestions.ts';
 
 export interface StyledRun {
   readonly text: string;

@@ -4,7 +4,7 @@
  */
 import type { SyntaxNode } from '@lezer/common';
 import { criticMarksIn, mayHaveCriticMarks, readComment, withoutCriticMarks } from '../notes/text/critic-marks.ts';
-import { readRewording } from '../notes/text/suggestions.ts';
+import { readRewording } from '../text/suggestions.ts';
 import { isOneOf, kindOf } from './node-kinds.ts';
 import { isCriticMark } from './note-comments.ts';
 import type { ParsedNote, SourceRange } from './parsed-note.ts';

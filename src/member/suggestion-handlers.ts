@@ -2,18 +2,18 @@ import type { ReviewResults, SuggestionLine, SuggestionResults } from '../api/co
 import { Hasher, hashToHex } from '../notes/encoding/hash128.ts';
 import { commentedNote, differsOnlyInComments } from '../markdown/only-comments.ts';
 import { acceptIncrementally, commentFreeNoteOf } from '../markdown/review/acceptance.ts';
-import { replySplices, threadSplices } from '../notes/text/comment-threads.ts';
+import { replySplices, threadSplices } from '../text/comment-threads.ts';
 import { withoutCriticMarks, writeComment, type NoteComment } from '../notes/text/critic-marks.ts';
 import type { Splice } from '../notes/text/splices.ts';
-import { rangeToQuote } from '../notes/text/suggestion-places.ts';
-import { compatibleSuggestions, linkedSuggestions, withOtherHalves } from '../notes/text/suggestion-sets.ts';
+import { rangeToQuote } from '../text/suggestion-places.ts';
+import { compatibleSuggestions, linkedSuggestions, withOtherHalves } from '../text/suggestion-sets.ts';
 import {
   readRewording,
   rejectSuggestions,
   findSuggestionsIncrementally,
   writeRewording,
   type Suggestion,
-} from '../notes/text/suggestions.ts';
+} from '../text/suggestions.ts';
 import type { NoteId } from '../notes/types.ts';
 import { rebaseReview } from '../word/review/review-edit.ts';
 import { sliceMs } from '../notebook/catalog/local-texts.ts';

@@ -9,7 +9,7 @@ import { applyStep } from '../notes/stamps/steps.ts';
 import { wouldJoinAddedLine } from '../notes/text/added-lines.ts';
 import { applyChanges } from '../notes/text/apply-changes.ts';
 import { commonTextEnds } from '../notes/text/common-ends.ts';
-import { interferesWith } from '../notes/text/interference.ts';
+import { interferesWith } from '../text/interference.ts';
 import type { Edit } from '../notes/text/rebase.ts';
 import type { Splice } from '../notes/text/splices.ts';
 import { repetitionsIn } from './doubts/repetitions.ts';

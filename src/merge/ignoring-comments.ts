@@ -9,12 +9,12 @@ import { findPassage, SearchableText } from '../markdown/review/find-passage.ts'
 import { anchorsIn, reattachThreads, repeatedFirstComments, type Anchors } from '../markdown/review/thread-anchors.ts';
 import { sameStamp, type Stamp } from '../notes/stamps/version-vector.ts';
 import { linesOf, type StampedNote } from '../notes/stamps/stamped-note.ts';
-import { CommentFreeText } from '../notes/text/comment-free-text.ts';
-import { marksOfPlace, threadsOf } from '../notes/text/comment-threads.ts';
+import { CommentFreeText } from '../text/comment-free-text.ts';
+import { marksOfPlace, threadsOf } from '../text/comment-threads.ts';
 import { criticMarkAt, criticMarksIn, mayHaveCriticMarks, type CriticMark } from '../notes/text/critic-marks.ts';
-import { reasonOf } from '../notes/text/doubt-reasons.ts';
+import { reasonOf } from '../text/doubt-reasons.ts';
 import { mapDoubts } from '../notes/text/doubts.ts';
-import { wordSplices } from '../notes/text/word-diff.ts';
+import { wordSplices } from '../text/word-diff.ts';
 import { headlessEditor } from '../markdown/typing/headless-editor.ts';
 import type { Review } from './doubts/review.ts';
 import { orderSides, needsRuleBasedMerge, restampedVersion, type CheckedMerge } from './gate/gate.ts';

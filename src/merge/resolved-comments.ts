@@ -4,8 +4,8 @@
  */
 import { ChangeSet } from '@codemirror/state';
 import type { LineId, StampedLine } from '../notes/stamps/lines.ts';
-import type { CommentFreeText } from '../notes/text/comment-free-text.ts';
-import { marksOfPlace, threadsOf, type CommentThread, type ThreadOccurrence } from '../notes/text/comment-threads.ts';
+import type { CommentFreeText } from '../text/comment-free-text.ts';
+import { marksOfPlace, threadsOf, type CommentThread, type ThreadOccurrence } from '../text/comment-threads.ts';
 import {
   criticMarksIn,
   labelOf,

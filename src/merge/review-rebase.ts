@@ -7,7 +7,7 @@ import type { ChangeSet, Text } from '@codemirror/state';
 import type { Stamp } from '../notes/stamps/version-vector.ts';
 import { linesOf, type StampedNote } from '../notes/stamps/stamped-note.ts';
 import { applyChanges } from '../notes/text/apply-changes.ts';
-import { reasonOf } from '../notes/text/doubt-reasons.ts';
+import { reasonOf } from '../text/doubt-reasons.ts';
 import { doubtLimits, type Doubt } from '../notes/text/doubts.ts';
 import type { Edit } from '../notes/text/rebase.ts';
 import type { EditorId } from '../notes/types.ts';

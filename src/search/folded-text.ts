@@ -1,6 +1,6 @@
 import type { Text } from '@codemirror/state';
 import { surrogateSafeLength } from '../notes/text/unicode.ts';
-import { fold, unfoldRange, type TextRange } from '../notes/text/fold.ts';
+import { fold, unfoldRange, type TextRange } from '../text/fold.ts';
 
 /** A chunk of this length takes under a millisecond to fold. */
 const partLength = 16_384;

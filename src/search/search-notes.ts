@@ -1,6 +1,6 @@
 import type { Text } from '@codemirror/state';
 import type { NoteId } from '../notes/types.ts';
-import { fold } from '../notes/text/fold.ts';
+import { fold } from '../text/fold.ts';
 import type { SearchQuery } from './query.ts';
 import type { SearchCache } from './search-cache.ts';
 import type { TextMatch } from './searched-text.ts';

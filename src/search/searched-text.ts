@@ -4,9 +4,9 @@ import { criticMarksOf } from '../markdown/note-comments.ts';
 import { ParsedNote } from '../markdown/parsed-note.ts';
 import { readableComment } from '../markdown/readable-comments.ts';
 import { VisibleText } from '../markdown/visible-text.ts';
-import { CommentFreeText } from '../notes/text/comment-free-text.ts';
+import { CommentFreeText } from '../text/comment-free-text.ts';
 import { readComment, signaturePattern, type CriticMark } from '../notes/text/critic-marks.ts';
-import type { TextRange } from '../notes/text/fold.ts';
+import type { TextRange } from '../text/fold.ts';
 import { FoldedText } from './folded-text.ts';
 import { excerptAround, findBestMatch } from './words.ts';
 

@@ -4,7 +4,7 @@
  */
 import { decodeHTMLStrict } from 'entities/decode';
 import { hiddenTagPattern } from '../markdown/grammar/html-tags.ts';
-import { fold } from '../notes/text/fold.ts';
+import { fold } from '../text/fold.ts';
 
 /** Marks that contain letters: the address or title in a link, the size of an image, an HTML tag, an entity, a comment. */
 const letteredMarks = new RegExp(

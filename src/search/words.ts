@@ -1,6 +1,6 @@
 import type { Text } from '@codemirror/state';
 import { surrogateSafeLength } from '../notes/text/unicode.ts';
-import { fold, unfoldRange, type TextRange } from '../notes/text/fold.ts';
+import { fold, unfoldRange, type TextRange } from '../text/fold.ts';
 
 /**
  * Splits a query into folded words. Text without spaces, such as Chinese, counts as one word, as does a quoted phrase.

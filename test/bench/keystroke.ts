@@ -1,7 +1,7 @@
 import { join, resolve } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import { writeComment } from '../../src/notes/text/critic-marks.ts';
-import { writeRewording } from '../../src/notes/text/suggestions.ts';
+import { writeRewording } from '../../src/text/suggestions.ts';
 import type { Command } from '../../src/notes/types.ts';
 import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
 import { fill } from '../member/support/filled-log.ts';

@@ -8,7 +8,7 @@ import { mechanicalSequence, type EditRef } from '../../src/notes/stamps/lines.t
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../src/notes/stamps/steps.ts';
 import { runToCompletion } from '../../src/notes/text/run-to-completion.ts';
-import { isConflictHeading } from '../../src/notes/text/second-version.ts';
+import { isConflictHeading } from '../../src/text/second-version.ts';
 import { boHeading, committed, log, sign } from '../merge/apart.ts';
 import { examplesInBlocks, examplesInTables } from './support/merge-page.ts';
 

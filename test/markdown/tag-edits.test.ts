@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { tagChanges, type TagEdit } from '../../src/markdown/tags/tag-edits.ts';
 import { isTemplate, isWritableTag } from '../../src/markdown/tags/tag-names.ts';
 import { runToCompletion } from '../../src/notes/text/run-to-completion.ts';
-import { lateSplices } from '../../src/notes/text/late-changes.ts';
+import { lateSplices } from '../../src/text/late-changes.ts';
 
 const textOf = (source: string): Text => Text.of(source.split('\n'));
 

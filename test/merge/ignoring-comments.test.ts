@@ -8,11 +8,11 @@ import { mapAroundComments, separateSplices } from '../../src/markdown/review/ar
 import { nextStamp } from '../../src/notes/stamps/version-vector.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../src/notes/stamps/steps.ts';
-import { CommentFreeText } from '../../src/notes/text/comment-free-text.ts';
-import { threadSplices } from '../../src/notes/text/comment-threads.ts';
+import { CommentFreeText } from '../../src/text/comment-free-text.ts';
+import { threadSplices } from '../../src/text/comment-threads.ts';
 import { withoutCriticMarks } from '../../src/notes/text/critic-marks.ts';
 import type { Splice } from '../../src/notes/text/splices.ts';
-import { writeRewording } from '../../src/notes/text/suggestions.ts';
+import { writeRewording } from '../../src/text/suggestions.ts';
 import { headlessEditor } from '../../src/markdown/typing/headless-editor.ts';
 import { Random } from '../../src/simulation/shared/random.ts';
 import { seeds } from '../support/seeded-random.ts';

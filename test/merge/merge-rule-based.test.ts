@@ -6,7 +6,7 @@ import { mergeVersions } from '../../src/notes/stamps/merge.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { applyStep, repeatEdit } from '../../src/notes/stamps/steps.ts';
 import { linkStep } from '../../src/notes/state/link-update.ts';
-import { keepVersion, conflictAt } from '../../src/notes/text/second-version.ts';
+import { keepVersion, conflictAt } from '../../src/text/second-version.ts';
 import { Random, seeds } from '../notes/support/random.ts';
 import { boHeading, changesOf, committed, editBy, edited, log, merge, mergeBothWays } from './apart.ts';
 import { sampleSize } from '../support/thorough.ts';

@@ -5,7 +5,7 @@ import { resolvePropertyConflict } from '../../src/markdown/property-versions.ts
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../src/notes/stamps/steps.ts';
 import { nextStamp } from '../../src/notes/stamps/version-vector.ts';
-import { keepVersion, quotedProperty, type VersionChoice } from '../../src/notes/text/second-version.ts';
+import { keepVersion, quotedProperty, type VersionChoice } from '../../src/text/second-version.ts';
 import { boHeading, committed, editBy, edited, log, merge } from './apart.ts';
 
 const sentence = `Plan\nWe meet at ten.\n${boHeading}\n> We meet at eight.\n\nEnd`;

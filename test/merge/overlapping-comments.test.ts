@@ -4,8 +4,8 @@ import { anchorsIn } from '../../src/markdown/review/thread-anchors.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../src/notes/stamps/steps.ts';
 import { nextStamp } from '../../src/notes/stamps/version-vector.ts';
-import { CommentFreeText } from '../../src/notes/text/comment-free-text.ts';
-import { threadSplices } from '../../src/notes/text/comment-threads.ts';
+import { CommentFreeText } from '../../src/text/comment-free-text.ts';
+import { threadSplices } from '../../src/text/comment-threads.ts';
 import { comment } from '../markdown/review/support/reports.ts';
 import { committed, editBy, edited, log, merge } from './apart.ts';
 

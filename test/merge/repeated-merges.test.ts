@@ -4,7 +4,7 @@ import { commonText } from '../../src/merge/common-text.ts';
 import { clockAfter, nextStamp } from '../../src/notes/stamps/version-vector.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { applyStep, repeatEdit } from '../../src/notes/stamps/steps.ts';
-import { keepVersion, conflictAt } from '../../src/notes/text/second-version.ts';
+import { keepVersion, conflictAt } from '../../src/text/second-version.ts';
 import { boHeading, changesOf, committed, editBy, edited, log, merge } from './apart.ts';
 import { keystrokes, formatConflicts, typed, type Action } from './typing.ts';
 

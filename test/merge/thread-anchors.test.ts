@@ -5,10 +5,10 @@ import { UnconfirmedThreads } from '../../renderer/state/sync/unconfirmed-thread
 import { mergeNotes } from '../../src/merge/merge-notes.ts';
 import { applyStep } from '../../src/notes/stamps/steps.ts';
 import { nextStamp } from '../../src/notes/stamps/version-vector.ts';
-import { threadSplices, threadsOf } from '../../src/notes/text/comment-threads.ts';
+import { threadSplices, threadsOf } from '../../src/text/comment-threads.ts';
 import { criticMarksIn, withoutCriticMarks } from '../../src/notes/text/critic-marks.ts';
 import type { Splice } from '../../src/notes/text/splices.ts';
-import { writeRewording } from '../../src/notes/text/suggestions.ts';
+import { writeRewording } from '../../src/text/suggestions.ts';
 import { Random } from '../../src/simulation/shared/random.ts';
 import { applySplices, comment, withThreads } from '../markdown/review/support/reports.ts';
 import { changesOf, committed, editBy, edited, log, sign } from './apart.ts';

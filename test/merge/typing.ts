@@ -5,7 +5,7 @@ import type { CheckedMerge } from '../../src/merge/gate/gate.ts';
 import { nextStamp } from '../../src/notes/stamps/version-vector.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../src/notes/stamps/steps.ts';
-import { isConflictHeading } from '../../src/notes/text/second-version.ts';
+import { isConflictHeading } from '../../src/text/second-version.ts';
 import { changesOf, committed, log, merge, type Change } from './apart.ts';
 
 /**

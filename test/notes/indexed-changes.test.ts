@@ -1,6 +1,6 @@
 import { ChangeSet } from '@codemirror/state';
 import { expect, it, vi } from 'vitest';
-import { ComposedChanges } from '../../src/notes/text/indexed-changes.ts';
+import { ComposedChanges } from '../../src/text/indexed-changes.ts';
 
 /** Every deletion, insertion and replacement of up to two characters. */
 function smallChanges(length: number): ChangeSet[] {

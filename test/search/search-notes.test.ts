@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ParsedNote } from '../../src/markdown/parsed-note.ts';
 import { VisibleText } from '../../src/markdown/visible-text.ts';
-import { fold } from '../../src/notes/text/fold.ts';
+import { fold } from '../../src/text/fold.ts';
 import { parseQuery } from '../../src/search/query.ts';
 import { SearchCache } from '../../src/search/search-cache.ts';
 import { prefilterTerms, WordPrefilter } from '../../src/search/word-prefilter.ts';

@@ -1,6 +1,6 @@
 /** Changes to comments, tags and flagged text that cross each other on their way to the log. */
 import { afterEach, describe, expect, it } from 'vitest';
-import { threadSplices, threadsOf } from '../../src/notes/text/comment-threads.ts';
+import { threadSplices, threadsOf } from '../../src/text/comment-threads.ts';
 import { criticMarksIn, withoutCriticMarks, writeComment } from '../../src/notes/text/critic-marks.ts';
 import type { Splice } from '../../src/notes/text/splices.ts';
 import type { Laptop } from './support/laptop.ts';

@@ -1,7 +1,7 @@
 import { Text } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import { withoutCriticMarks, writeComment } from '../../src/notes/text/critic-marks.ts';
-import { keepVersion, conflictAt } from '../../src/notes/text/second-version.ts';
+import { keepVersion, conflictAt } from '../../src/text/second-version.ts';
 import { SplitGroup } from './rejoin/split-group.ts';
 
 const comment = (name: string, text: string): string =>

@@ -1,6 +1,6 @@
 /** Two edits to the same text cross on a healthy network. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { threadSplices } from '../../src/notes/text/comment-threads.ts';
+import { threadSplices } from '../../src/text/comment-threads.ts';
 import type { Splice } from '../../src/notes/text/splices.ts';
 import type { Laptop } from './support/laptop.ts';
 import { Office } from './support/office.ts';

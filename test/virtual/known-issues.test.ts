@@ -3,7 +3,7 @@
  * expected failure. After fixing a bug, make its test an ordinary one and remove it from that page.
  */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { threadSplices } from '../../src/notes/text/comment-threads.ts';
+import { threadSplices } from '../../src/text/comment-threads.ts';
 import { writeComment } from '../../src/notes/text/critic-marks.ts';
 import type { Splice } from '../../src/notes/text/splices.ts';
 import type { Laptop } from './support/laptop.ts';

@@ -1,6 +1,6 @@
 /** People on several laptops reopen one thread without seeing each other do it. */
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { threadSplices } from '../../src/notes/text/comment-threads.ts';
+import { threadSplices } from '../../src/text/comment-threads.ts';
 import { writeComment } from '../../src/notes/text/critic-marks.ts';
 import type { Splice } from '../../src/notes/text/splices.ts';
 import type { Laptop } from './support/laptop.ts';

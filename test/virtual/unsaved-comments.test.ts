@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { threadSplices } from '../../src/notes/text/comment-threads.ts';
+import { threadSplices } from '../../src/text/comment-threads.ts';
 import { comment, withThreads } from '../markdown/review/support/reports.ts';
 import type { Laptop } from './support/laptop.ts';
 import { NoteWindow } from './support/note-window.ts';

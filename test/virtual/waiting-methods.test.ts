@@ -2,7 +2,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { addNotes } from '../../src/import-export/import/add-notes.ts';
 import { originOf } from '../../src/import-export/import/imported-ids.ts';
-import { threadSplices } from '../../src/notes/text/comment-threads.ts';
+import { threadSplices } from '../../src/text/comment-threads.ts';
 import { withoutCriticMarks, writeComment } from '../../src/notes/text/critic-marks.ts';
 import type { Laptop } from './support/laptop.ts';
 import { Office } from './support/office.ts';

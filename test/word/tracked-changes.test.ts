@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { markdownToHtml } from '../../renderer/screens/files/export/note-markdown.ts';
 import { writeComment } from '../../src/notes/text/critic-marks.ts';
-import { writeRewording } from '../../src/notes/text/suggestions.ts';
+import { writeRewording } from '../../src/text/suggestions.ts';
 import { comment, exported } from './support/exported.ts';
 import { elementsIn, paragraphsIn, textIn, valuesIn } from './support/word-parts.ts';
 

@@ -7,7 +7,7 @@ import type { ChangeSpec, Extension, Transaction, TransactionSpec } from '@codem
 import { EditorView } from '@codemirror/view';
 import { criticMarksBetween } from '../../../src/markdown/note-comments.ts';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
-import { marksOfPlace, type ThreadOccurrence } from '../../../src/notes/text/comment-threads.ts';
+import { marksOfPlace, type ThreadOccurrence } from '../../../src/text/comment-threads.ts';
 import { withoutCriticMarks, type CriticMark } from '../../../src/notes/text/critic-marks.ts';
 import { inlineTexts } from '../../../src/markdown/typing/inline-text.ts';
 import { isInCode, subtractRanges } from '../../../src/markdown/typing/nodes.ts';

@@ -6,14 +6,14 @@ import { isolateHistory } from '@codemirror/commands';
 import { Facet, type ChangeSpec, type EditorState, type TransactionSpec } from '@codemirror/state';
 import { EditorView, type Command } from '@codemirror/view';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
-import { marksOfPlace, replySplices, threadSplices } from '../../../src/notes/text/comment-threads.ts';
+import { marksOfPlace, replySplices, threadSplices } from '../../../src/text/comment-threads.ts';
 import {
   newThreadId,
   writeComment,
   type CommentSignature,
   type NoteComment,
 } from '../../../src/notes/text/critic-marks.ts';
-import { readRewording, writeRewording } from '../../../src/notes/text/suggestions.ts';
+import { readRewording, writeRewording } from '../../../src/text/suggestions.ts';
 import { passageIn, nearestTextPosition } from '../../../src/markdown/typing/passages.ts';
 import { moveOutsideMarks } from '../../../src/markdown/typing/runs.ts';
 import { collapseSelection } from '../marks/refusal.ts';

@@ -4,14 +4,9 @@ import { EditorView } from '@codemirror/view';
 import { criticMarksOf } from '../../../src/markdown/note-comments.ts';
 import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
 import { acceptSuggestions } from '../../../src/markdown/review/acceptance.ts';
-import { threadsOf, type CommentThread } from '../../../src/notes/text/comment-threads.ts';
-import { compatibleSuggestions, linkedSuggestions, withOtherHalves } from '../../../src/notes/text/suggestion-sets.ts';
-import {
-  readRewording,
-  rejectSuggestions,
-  suggestionsAmong,
-  type Suggestion,
-} from '../../../src/notes/text/suggestions.ts';
+import { threadsOf, type CommentThread } from '../../../src/text/comment-threads.ts';
+import { compatibleSuggestions, linkedSuggestions, withOtherHalves } from '../../../src/text/suggestion-sets.ts';
+import { readRewording, rejectSuggestions, suggestionsAmong, type Suggestion } from '../../../src/text/suggestions.ts';
 import { isParsed } from '../../../src/markdown/typing/nodes.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { heldTextOf } from '../suggesting/mode-state.ts';

@@ -2,8 +2,8 @@
 import { Prec, StateField, type EditorState, type Extension, type Range } from '@codemirror/state';
 import { Decoration, EditorView, type DecorationSet, type ViewUpdate } from '@codemirror/view';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
-import type { CommentThread } from '../../../src/notes/text/comment-threads.ts';
-import { suggestionOf } from '../../../src/notes/text/suggestions.ts';
+import type { CommentThread } from '../../../src/text/comment-threads.ts';
+import { suggestionOf } from '../../../src/text/suggestions.ts';
 import { inlineTexts } from '../../../src/markdown/typing/inline-text.ts';
 import { linesBetween } from '../../../src/markdown/typing/line-marks.ts';
 import { intersectRanges } from '../../../src/markdown/typing/nodes.ts';

@@ -4,7 +4,7 @@ import { EditorView } from '@codemirror/view';
 import type { PassageEdge, UnsentComment } from '../../../src/api/notes/unsent.ts';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { criticMarksIn, newThreadId, readComment, withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
-import { readRewording } from '../../../src/notes/text/suggestions.ts';
+import { readRewording } from '../../../src/text/suggestions.ts';
 import { draftsField, threadsIn, type CommentDraft } from './threads.ts';
 
 export interface CommentDraftStore {

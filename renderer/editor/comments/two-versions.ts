@@ -8,13 +8,8 @@ import type { EditorView } from '@codemirror/view';
 import { openConflictsIn } from '../../../src/markdown/open-versions.ts';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { resolvePropertyConflict, propertyConflictAt } from '../../../src/markdown/property-versions.ts';
-import { createUniqueNamer } from '../../../src/notes/text/comment-threads.ts';
-import {
-  keepVersion,
-  conflictAt,
-  type TwoVersions,
-  type VersionChoice,
-} from '../../../src/notes/text/second-version.ts';
+import { createUniqueNamer } from '../../../src/text/comment-threads.ts';
+import { keepVersion, conflictAt, type TwoVersions, type VersionChoice } from '../../../src/text/second-version.ts';
 
 /** The range covers both versions. */
 export interface ConflictCard extends SourceRange {

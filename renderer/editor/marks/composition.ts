@@ -7,7 +7,7 @@ import { history } from '@codemirror/commands';
 import { ChangeSet, StateEffect, StateField, Transaction } from '@codemirror/state';
 import type { EditorState, Extension, Text, TransactionSpec } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import { diffText } from '../../../src/notes/text/text-diff.ts';
+import { diffText } from '../../../src/text/text-diff.ts';
 import { setStyles, typingState } from '../../../src/markdown/typing/typing-state.ts';
 
 interface Composition {

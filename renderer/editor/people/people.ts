@@ -1,7 +1,7 @@
 /** The cursors and selections of other people in an editor. `people-layer.ts` draws them. */
 import { StateEffect, StateField } from '@codemirror/state';
 import type { EditorState, StateEffectType, Transaction } from '@codemirror/state';
-import { mapSelection } from '../../../src/notes/text/selections.ts';
+import { mapSelection } from '../../../src/text/selections.ts';
 import { author } from '../synchronization.ts';
 
 export interface PersonCursor {

@@ -3,7 +3,7 @@ import type { Text } from '@codemirror/state';
 import { EditorView, WidgetType } from '@codemirror/view';
 import type { SyntaxNodeRef } from '@lezer/common';
 import { frontMatterOf, maxFrontMatterLength } from '../../../src/markdown/grammar/front-matter.ts';
-import { quotedProperty } from '../../../src/notes/text/second-version.ts';
+import { quotedProperty } from '../../../src/text/second-version.ts';
 import { frameAt } from '../../../src/markdown/typing/frames.ts';
 import { isPrimaryClick } from '../../ui/input/shortcuts.ts';
 import { replaceWithWidget } from './drawn-lines.ts';

@@ -1,7 +1,7 @@
 /** Undoing a rewording inserts the earlier wording. That must not bring back a thread that someone else has closed since. */
 import { StateField, Transaction, type EditorState, type StateCommand } from '@codemirror/state';
-import { marksOfPlace, type CommentThread } from '../../../src/notes/text/comment-threads.ts';
-import { threadRemovals, type TextChange } from '../../../src/notes/text/removed-threads.ts';
+import { marksOfPlace, type CommentThread } from '../../../src/text/comment-threads.ts';
+import { threadRemovals, type TextChange } from '../../../src/text/removed-threads.ts';
 import { sharedChangesOf, sharedTextOf } from './mode-state.ts';
 import { replaceHistory } from './shared-history.ts';
 

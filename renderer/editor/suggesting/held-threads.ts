@@ -1,5 +1,5 @@
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
-import type { CommentThread, CommentThreads, ThreadOccurrence } from '../../../src/notes/text/comment-threads.ts';
+import type { CommentThread, CommentThreads, ThreadOccurrence } from '../../../src/text/comment-threads.ts';
 import type { HeldText } from './held-text.ts';
 import { mapInwards, mapOutwards } from './text-changes.ts';
 

@@ -2,7 +2,7 @@
 import { ChangeSet, type ChangeDesc, type Text } from '@codemirror/state';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
-import { wordSplices } from '../../../src/notes/text/word-diff.ts';
+import { wordSplices } from '../../../src/text/word-diff.ts';
 
 /** Returns one replacement from the first line that differs to the last, with a line of context on each side. */
 export function changedLines(before: Text, after: Text): Splice {

@@ -7,7 +7,7 @@ import type { Text } from '@codemirror/state';
 import { refineAcrossLines } from '../../../src/notes/stamps/across-lines.ts';
 import type { Edit } from '../../../src/notes/text/rebase.ts';
 import { insertionsOf } from '../../../src/notes/text/rebase.ts';
-import { diffText } from '../../../src/notes/text/text-diff.ts';
+import { diffText } from '../../../src/text/text-diff.ts';
 
 export interface LocalEdits {
   /** The member's text as the editor last received it. */

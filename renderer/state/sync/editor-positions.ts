@@ -1,7 +1,7 @@
 /** Converts positions between the member's text and an editor, which also has its unconfirmed changes. */
 import { ChangeSet, type EditorState, type Transaction } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import { mapSelection, type TextSelection } from '../../../src/notes/text/selections.ts';
+import { mapSelection, type TextSelection } from '../../../src/text/selections.ts';
 import { setRevealedRange } from '../../editor/revealed-range-highlight.ts';
 import { changesFromShared } from '../../editor/suggesting/held-text.ts';
 import { heldTextOf, sharedTextOf } from '../../editor/suggesting/mode-state.ts';

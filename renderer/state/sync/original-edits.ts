@@ -1,6 +1,6 @@
 import type { ChangeSet, EditorState, Text, Transaction } from '@codemirror/state';
 import type { Params } from '../../../src/api/contract.ts';
-import { SideChangeExtractor } from '../../../src/notes/text/side-change-extractor.ts';
+import { SideChangeExtractor } from '../../../src/text/side-change-extractor.ts';
 import { sharedChangesOf } from '../../editor/suggesting/mode-state.ts';
 import { syncProgressOf } from '../../editor/synchronization.ts';
 import { batchSize, sizeInBatch, toChange } from './batches.ts';

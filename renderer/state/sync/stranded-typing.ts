@@ -5,7 +5,7 @@
  */
 import { EditorSelection, Transaction, type ChangeSet, type ChangeSpec, type Text } from '@codemirror/state';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
-import { contestedWords } from '../../../src/notes/text/contested-words.ts';
+import { contestedWords } from '../../../src/text/contested-words.ts';
 import { mayHaveCriticMarks, withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import { deletedRanges } from '../../../src/notes/text/deleted-ranges.ts';
 import type { Edit } from '../../../src/notes/text/rebase.ts';

@@ -1,6 +1,6 @@
 import { Transaction, type ChangeSet, type EditorState, type Text } from '@codemirror/state';
 import { anchorsIn, reattachThreads, type Anchors } from '../../../src/markdown/review/thread-anchors.ts';
-import { CommentFreeText } from '../../../src/notes/text/comment-free-text.ts';
+import { CommentFreeText } from '../../../src/text/comment-free-text.ts';
 import { criticMarksIn } from '../../../src/notes/text/critic-marks.ts';
 import { sharedChangesOf, sharedTextOf, showIncoming } from '../../editor/suggesting/mode-state.ts';
 import { syncProgressOf } from '../../editor/synchronization.ts';

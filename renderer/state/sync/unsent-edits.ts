@@ -4,7 +4,7 @@ import type { Change } from '../../../src/api/contract.ts';
 import { inlineCommentsAsText, readableComment } from '../../../src/markdown/readable-comments.ts';
 import { criticMarksIn, readComment, withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import type { Edit } from '../../../src/notes/text/rebase.ts';
-import type { EditIntent } from '../../../src/notes/text/removed-threads.ts';
+import type { EditIntent } from '../../../src/text/removed-threads.ts';
 import type { EditorEdit } from '../../editor/synchronization.ts';
 import { toChange } from './batches.ts';
 import { unreceivedEdits } from './carry-over.ts';

@@ -1,8 +1,8 @@
 /** Compares a backup with the cluster, and adds its notes together with their past. */
 import type { BackupNoteLine } from '../../api/import-export/backups.ts';
-import { allVersionsOf, versionsOf } from '../../notes/history/portable-versions.ts';
+import { allVersionsOf, versionsOf } from '../../text/history/portable-versions.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
-import { linkOwners } from '../../notes/text/link-owners.ts';
+import { linkOwners } from '../../text/link-owners.ts';
 import { titleKey } from '../../notes/text/tags-and-links.ts';
 import type { NoteId, NoteSummary } from '../../notes/types.ts';
 import type { Carried } from '../../notes/whole-note.ts';

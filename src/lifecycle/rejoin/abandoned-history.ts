@@ -1,7 +1,7 @@
 /** Finds the versions and merge warnings that a note has gained in the abandoned epoch. */
 import { Text } from '@codemirror/state';
-import { allVersionsOf, originKey, versionsOf, type PortableVersion } from '../../notes/history/portable-versions.ts';
-import { rebaseVersions } from '../../notes/history/rebase-versions.ts';
+import { allVersionsOf, originKey, versionsOf, type PortableVersion } from '../../text/history/portable-versions.ts';
+import { rebaseVersions } from '../../text/history/rebase-versions.ts';
 import type { VersionHistory } from '../../notes/revisions/versions.ts';
 import { transferDoubts } from '../../notes/stamps/draft-doubts.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';

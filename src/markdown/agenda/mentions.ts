@@ -1,5 +1,5 @@
 /** A mention is plain text: `@` followed by a person's name. Finding its end requires knowing the names in the group. */
-import { fold, unfoldRange } from '../../notes/text/fold.ts';
+import { fold, unfoldRange } from '../../text/fold.ts';
 
 const longestName = 80;
 const maxSuggestions = 8;

@@ -1,10 +1,10 @@
 /** Finds the items in a note that may need someone's attention: tasks, mentions and threads. */
 import { Hasher, hashToHex } from '../../notes/encoding/hash128.ts';
-import { CommentFreeText } from '../../notes/text/comment-free-text.ts';
-import { createUniqueNamer, threadsOf } from '../../notes/text/comment-threads.ts';
+import { CommentFreeText } from '../../text/comment-free-text.ts';
+import { createUniqueNamer, threadsOf } from '../../text/comment-threads.ts';
 import { criticMarkAt, withoutCriticMarks, type CriticMark } from '../../notes/text/critic-marks.ts';
-import { describeSuggestion } from '../../notes/text/describe.ts';
-import type { SuggestedWording } from '../../notes/text/suggestions.ts';
+import { describeSuggestion } from '../../text/describe.ts';
+import type { SuggestedWording } from '../../text/suggestions.ts';
 import { surrogateSafeLength } from '../../notes/text/unicode.ts';
 import { permits } from '../node-kinds.ts';
 import { findTagsAndLinksIncrementally } from '../note-contents.ts';

@@ -3,9 +3,9 @@
  * the line it lands on.
  */
 import { ChangeSet, type EditorState } from '@codemirror/state';
-import type { CommentFreeText } from '../../notes/text/comment-free-text.ts';
+import type { CommentFreeText } from '../../text/comment-free-text.ts';
 import type { CriticMark } from '../../notes/text/critic-marks.ts';
-import { firstIndex, IndexedChanges } from '../../notes/text/indexed-changes.ts';
+import { firstIndex, IndexedChanges } from '../../text/indexed-changes.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import { clamp } from '../typing/nodes.ts';
 import { passageIn, nearestTextPosition } from '../typing/passages.ts';

@@ -4,7 +4,7 @@
  */
 import type { EditorState } from '@codemirror/state';
 import { commonEnds } from '../../notes/text/common-ends.ts';
-import { weightOf, wordsOf, wouldJoinWords } from '../../notes/text/tokens.ts';
+import { weightOf, wordsOf, wouldJoinWords } from '../../text/tokens.ts';
 import type { SourceRange } from '../parsed-note.ts';
 import { headlessEditor } from '../typing/headless-editor.ts';
 import { passageIn } from '../typing/passages.ts';

@@ -2,8 +2,8 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { commentedNote } from '../only-comments.ts';
 import type { SourceRange } from '../parsed-note.ts';
-import { CommentFreeText } from '../../notes/text/comment-free-text.ts';
-import { marksOfPlace, threadSplices, type CommentThread } from '../../notes/text/comment-threads.ts';
+import { CommentFreeText } from '../../text/comment-free-text.ts';
+import { marksOfPlace, threadSplices, type CommentThread } from '../../text/comment-threads.ts';
 import {
   mayHaveCriticMarks,
   passageEnd,
@@ -12,7 +12,7 @@ import {
   type CriticMark,
 } from '../../notes/text/critic-marks.ts';
 import type { Splice } from '../../notes/text/splices.ts';
-import { wordSplices } from '../../notes/text/word-diff.ts';
+import { wordSplices } from '../../text/word-diff.ts';
 import type { ClosedThread } from '../../notes/types.ts';
 import { headlessEditor } from '../typing/headless-editor.ts';
 import { passageIn } from '../typing/passages.ts';

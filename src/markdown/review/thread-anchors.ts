@@ -3,8 +3,8 @@
  * them behind if the passage has moved. Both therefore record the anchors first, and reattach the threads afterwards.
  */
 import { ChangeSet, type ChangeSpec } from '@codemirror/state';
-import type { CommentFreeText } from '../../notes/text/comment-free-text.ts';
-import { marksOfPlace, threadsOf, type CommentThread } from '../../notes/text/comment-threads.ts';
+import type { CommentFreeText } from '../../text/comment-free-text.ts';
+import { marksOfPlace, threadsOf, type CommentThread } from '../../text/comment-threads.ts';
 import { passageEnd, passageStart } from '../../notes/text/critic-marks.ts';
 import type { SourceRange } from '../parsed-note.ts';
 import { findPassage, SearchableText } from './find-passage.ts';

@@ -1,6 +1,6 @@
 /** Tags that an edit may neither add to a note nor remove from it. A nested tag counts as its parent. */
 import { ChangeSet, type Text } from '@codemirror/state';
-import { splicesOf } from '../../notes/text/allowed-part.ts';
+import { splicesOf } from '../../text/allowed-part.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import { frontMatterOf } from '../grammar/front-matter.ts';
 import type { SourceRange } from '../parsed-note.ts';

@@ -3,7 +3,7 @@
  * enough to run on every keystroke.
  */
 import type { Text } from '@codemirror/state';
-import type { TextSelection } from '../../notes/text/selections.ts';
+import type { TextSelection } from '../../text/selections.ts';
 import { maxFrontMatterLength } from '../grammar/front-matter.ts';
 import { tagAt } from '../grammar/tag-spelling.ts';
 import { isWithin } from './tag-names.ts';

@@ -3,7 +3,7 @@
  * concurrent typing.
  */
 import { ChangeSet, Text } from '@codemirror/state';
-import { splicesOf } from '../../notes/text/allowed-part.ts';
+import { splicesOf } from '../../text/allowed-part.ts';
 import { criticMarksIn } from '../../notes/text/critic-marks.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import { tagKey } from '../../notes/text/tags-and-links.ts';

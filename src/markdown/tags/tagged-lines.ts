@@ -1,7 +1,7 @@
 /** A note's tags, line by line, for merging. It takes the whole note to tell whether a `#word` or a property is a tag. */
 import { runToCompletion } from '../../notes/text/run-to-completion.ts';
 import { Text } from '@codemirror/state';
-import { splicesOf } from '../../notes/text/allowed-part.ts';
+import { splicesOf } from '../../text/allowed-part.ts';
 import { tagChanges, type TagEdit } from './tag-edits.ts';
 import { findTagOccurrences } from './tag-occurrences.ts';
 

@@ -1,7 +1,7 @@
 /** Chooses the range that a merge warning covers, so that a single choice resolves it. */
 import type { Text } from '@codemirror/state';
 import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
-import type { DoubtReason } from '../../notes/text/doubt-reasons.ts';
+import type { DoubtReason } from '../../text/doubt-reasons.ts';
 import { textOf } from '../passages/merge-passage.ts';
 import { resultLines, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
 import { isBlank, isHeading, hasBodyText } from '../words/line-syntax.ts';

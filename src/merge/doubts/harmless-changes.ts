@@ -3,7 +3,7 @@
  * cannot.
  */
 import { commonTextEnds } from '../../notes/text/common-ends.ts';
-import { hasWords, tokensOf, wordsOf } from '../../notes/text/tokens.ts';
+import { hasWords, tokensOf, wordsOf } from '../../text/tokens.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { splitMarker } from '../words/line-syntax.ts';
 import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';

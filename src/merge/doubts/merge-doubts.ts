@@ -3,7 +3,7 @@ import type { Stamp } from '../../notes/stamps/version-vector.ts';
 import { derivedId, type EditRef, type LineId } from '../../notes/stamps/lines.ts';
 import type { DraftDoubt, StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { withoutCriticMarks } from '../../notes/text/critic-marks.ts';
-import { doubtId } from '../../notes/text/doubt-reasons.ts';
+import { doubtId } from '../../text/doubt-reasons.ts';
 import { doubtLimits, truncateDoubt } from '../../notes/text/doubts.ts';
 import type { Passage } from '../passages/passages.ts';
 import type { AlignedLines, LinePlace } from '../places/places.ts';

@@ -6,7 +6,7 @@
  *     - Send the invoice to Meier              - Send the invoice to Okafor            two things
  */
 import { withoutCriticMarks } from '../../notes/text/critic-marks.ts';
-import { isCjkToken } from '../../notes/text/tokens.ts';
+import { isCjkToken } from '../../text/tokens.ts';
 import { areFilledDifferently } from '../lines/blocks.ts';
 import { isSpellingVariant } from '../words/likeness.ts';
 import { isRow, splitMarker } from '../words/line-syntax.ts';

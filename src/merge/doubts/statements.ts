@@ -1,6 +1,6 @@
 /** Splits a note into *statements*: sections and sentences. */
 import type { Text } from '@codemirror/state';
-import { isConflictHeading } from '../../notes/text/second-version.ts';
+import { isConflictHeading } from '../../text/second-version.ts';
 import { isEntry } from '../lines/blocks.ts';
 import { endsWithPunctuation, isBlank, isFence, isHeading, isRow, splitMarker } from '../words/line-syntax.ts';
 

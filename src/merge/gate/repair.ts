@@ -10,7 +10,7 @@
 import { applyTagEditToLines, taggedLines } from '../../markdown/tags/tagged-lines.ts';
 import type { MergeFinding } from '../../notes/stamps/findings.ts';
 import { derivedId, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
-import { quoteVersion } from '../../notes/text/second-version.ts';
+import { quoteVersion } from '../../text/second-version.ts';
 import { tagKey, withParentTags } from '../../notes/text/tags-and-links.ts';
 import { textOf } from '../passages/merge-passage.ts';
 import { quotesIn, siblingQuotes, unquote } from '../passages/quotes.ts';

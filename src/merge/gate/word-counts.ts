@@ -1,5 +1,5 @@
 /** The gate has its own tokeniser, so that a bug in the rules' tokeniser cannot hide a loss. */
-import { isConflictHeading } from '../../notes/text/second-version.ts';
+import { isConflictHeading } from '../../text/second-version.ts';
 import { splitMarker } from '../words/line-syntax.ts';
 
 const character = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}ー\p{Extended_Pictographic}]/u.source;

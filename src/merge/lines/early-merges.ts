@@ -9,8 +9,8 @@
 import { isLogWriter, sameStamp, stampKey } from '../../notes/stamps/version-vector.ts';
 import type { EarlierLine } from '../../notes/stamps/earlier-lines.ts';
 import type { LineId, StampedLine } from '../../notes/stamps/lines.ts';
-import { isConflictHeading } from '../../notes/text/second-version.ts';
-import { wordsOf } from '../../notes/text/tokens.ts';
+import { isConflictHeading } from '../../text/second-version.ts';
+import { wordsOf } from '../../text/tokens.ts';
 import { mergePassage } from '../passages/merge-passage.ts';
 import { unquote } from '../passages/quotes.ts';
 import { firstAddedId } from '../passages/settle-passage.ts';

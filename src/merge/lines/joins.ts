@@ -10,7 +10,7 @@
 import type { Stamp } from '../../notes/stamps/version-vector.ts';
 import type { StampedLine } from '../../notes/stamps/lines.ts';
 import { mayHaveCriticMarks } from '../../notes/text/critic-marks.ts';
-import { quoteVersion } from '../../notes/text/second-version.ts';
+import { quoteVersion } from '../../text/second-version.ts';
 import { textOf } from '../passages/merge-passage.ts';
 import type { Passage } from '../passages/passages.ts';
 import { firstAddedId, type ConflictSigner } from '../passages/settle-passage.ts';

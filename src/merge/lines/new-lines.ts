@@ -1,6 +1,6 @@
 /** Puts new lines where their authors meant them to be. A *gap* is the space between two lines that both sides have. */
 import type { Stamp } from '../../notes/stamps/version-vector.ts';
-import { isConflictHeading } from '../../notes/text/second-version.ts';
+import { isConflictHeading } from '../../text/second-version.ts';
 import { groupBy } from '../places/group-by.ts';
 import { newLine, resultText, textOn, type AlignedLines, type LinePlace, type Parents } from '../places/places.ts';
 import { isBlank, isHeading, parentsOf, hasBodyText } from '../words/line-syntax.ts';

@@ -10,7 +10,7 @@ import { Text } from '@codemirror/state';
 import { propertyConflictAt } from '../../markdown/property-versions.ts';
 import { derivedId } from '../../notes/stamps/lines.ts';
 import { commonTextEnds } from '../../notes/text/common-ends.ts';
-import { isConflictHeading, quotedProperty, quoteVersion, conflictAt } from '../../notes/text/second-version.ts';
+import { isConflictHeading, quotedProperty, quoteVersion, conflictAt } from '../../text/second-version.ts';
 import { lastChanged, type ConflictSigner } from '../passages/settle-passage.ts';
 import { textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
 import { mapSides, otherSide, sides, type Side } from '../words/sides.ts';

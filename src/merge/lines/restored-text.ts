@@ -11,7 +11,7 @@
  */
 import { firstIdOf } from '../../notes/stamps/lines.ts';
 import { pairEqualKeys } from '../../notes/stamps/pair-lines.ts';
-import { isConflictHeading } from '../../notes/text/second-version.ts';
+import { isConflictHeading } from '../../text/second-version.ts';
 import { groupBy } from '../places/group-by.ts';
 import { isPasted } from '../places/origins.ts';
 import { haveSameParent, newLine, textOn } from '../places/places.ts';

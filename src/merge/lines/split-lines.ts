@@ -11,7 +11,7 @@
  * out of tables and code.
  */
 import { commonTextEnds } from '../../notes/text/common-ends.ts';
-import { hasWords } from '../../notes/text/tokens.ts';
+import { hasWords } from '../../text/tokens.ts';
 import { resultText, textOn, type LinePlace } from '../places/places.ts';
 import { isFence, isHeading, isRow } from '../words/line-syntax.ts';
 import { WordBag } from '../words/word-bag.ts';

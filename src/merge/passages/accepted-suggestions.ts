@@ -1,4 +1,4 @@
-import { threadsOf } from '../../notes/text/comment-threads.ts';
+import { threadsOf } from '../../text/comment-threads.ts';
 import { criticMarksIn, withoutCriticMarks } from '../../notes/text/critic-marks.ts';
 import {
   acceptVerbatim,
@@ -6,7 +6,7 @@ import {
   mayHaveSuggestions,
   suggestionsAmong,
   type Suggestion,
-} from '../../notes/text/suggestions.ts';
+} from '../../text/suggestions.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { hasWordsInPlace } from '../words/later-base.ts';
 import type { PerSide } from '../words/sides.ts';

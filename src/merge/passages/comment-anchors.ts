@@ -1,10 +1,10 @@
 /** Finds the text that each unsigned comment is about, and follows it into another version. */
 import { ChangeSet, type ChangeDesc } from '@codemirror/state';
-import type { CommentFreeText } from '../../notes/text/comment-free-text.ts';
-import { threadsOf } from '../../notes/text/comment-threads.ts';
+import type { CommentFreeText } from '../../text/comment-free-text.ts';
+import { threadsOf } from '../../text/comment-threads.ts';
 import { commonEnds } from '../../notes/text/common-ends.ts';
 import { readComment, type CriticMark } from '../../notes/text/critic-marks.ts';
-import { tokensOf } from '../../notes/text/tokens.ts';
+import { tokensOf } from '../../text/tokens.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { smallestChanges, splicesOf } from '../words/word-changes.ts';
 

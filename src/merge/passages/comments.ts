@@ -3,10 +3,10 @@
  * merged as a set, and reinserted into each version of the result. If one side comments on “nine” and the other changes
  * it to “ten”, the comment ends up on “ten”.
  */
-import { CommentFreeText } from '../../notes/text/comment-free-text.ts';
-import { createUniqueNamer, marksOfPlace, threadsOf } from '../../notes/text/comment-threads.ts';
+import { CommentFreeText } from '../../text/comment-free-text.ts';
+import { createUniqueNamer, marksOfPlace, threadsOf } from '../../text/comment-threads.ts';
 import { labelOf, passageStart, readComment, type CriticMark } from '../../notes/text/critic-marks.ts';
-import { tokensOf } from '../../notes/text/tokens.ts';
+import { tokensOf } from '../../text/tokens.ts';
 import { groupBy } from '../places/group-by.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { splitMarker } from '../words/line-syntax.ts';

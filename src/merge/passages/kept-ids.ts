@@ -1,6 +1,6 @@
 /** Decides which lines of a merged passage keep their IDs, so that later keystrokes find their lines. */
 import type { LineId, StampedLine } from '../../notes/stamps/lines.ts';
-import { hasWords } from '../../notes/text/tokens.ts';
+import { hasWords } from '../../text/tokens.ts';
 import { otherSide, type Side } from '../words/sides.ts';
 import type { Passage } from './passages.ts';
 

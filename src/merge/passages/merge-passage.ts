@@ -1,7 +1,7 @@
 /** Chooses the base of a passage, and merges its two texts. */
 import { sameEdit, type StampedLine } from '../../notes/stamps/lines.ts';
 import { criticMarksIn, mayHaveCriticMarks, withoutCriticMarks } from '../../notes/text/critic-marks.ts';
-import { isConflictHeading } from '../../notes/text/second-version.ts';
+import { isConflictHeading } from '../../text/second-version.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { hasAllChanges, hasWordsInPlace, withPartialInsertions } from '../words/later-base.ts';
 import { hasBodyText, splitMarker } from '../words/line-syntax.ts';

@@ -7,7 +7,7 @@
  *     gate at nine.                          gate at ten.          > We meet at the old
  *                                                                  > gate at ten.
  */
-import { wordsOf } from '../../notes/text/tokens.ts';
+import { wordsOf } from '../../text/tokens.ts';
 import { newLine, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { isReplaced } from '../words/likeness.ts';

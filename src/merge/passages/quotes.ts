@@ -11,7 +11,7 @@
 import { Text } from '@codemirror/state';
 import { sameStamp, type Stamp } from '../../notes/stamps/version-vector.ts';
 import type { StampedLine } from '../../notes/stamps/lines.ts';
-import { isConflictHeading, conflictAt } from '../../notes/text/second-version.ts';
+import { isConflictHeading, conflictAt } from '../../text/second-version.ts';
 import { groupBy } from '../places/group-by.ts';
 import type { LineHistories } from '../places/line-histories.ts';
 

@@ -7,7 +7,7 @@
  *     - [ ] Book the bus    - [ ] Cancel the bus    - [x] Book the bus    - [x] Cancel the bus, and a notice
  *     | Ana | 12 |          | Eva | 12 |            | Ana | 15 |          a conflict on the whole row
  */
-import { wordsOf } from '../../notes/text/tokens.ts';
+import { wordsOf } from '../../text/tokens.ts';
 import { isReplaced } from '../words/likeness.ts';
 import { cellsOf, isListItem, isProse, isRow, isTicked, hasBodyText, splitMarker } from '../words/line-syntax.ts';
 import { conflictingMerge, type MergedText } from '../words/merged-text.ts';

@@ -1,8 +1,8 @@
 /** Turns each passage's merged texts into lines: a single text, two entries or a conflict. */
 import { isLogWriter, type Stamp } from '../../notes/stamps/version-vector.ts';
 import { derivedId, type EditRef, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
-import { quoteMark, quoteVersion, type VersionAuthor } from '../../notes/text/second-version.ts';
-import { hasWords } from '../../notes/text/tokens.ts';
+import { quoteMark, quoteVersion, type VersionAuthor } from '../../text/second-version.ts';
+import { hasWords } from '../../text/tokens.ts';
 import { groupBy } from '../places/group-by.ts';
 import { newLine, textOn, vacate, type AlignedLines, type LinePlace } from '../places/places.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';

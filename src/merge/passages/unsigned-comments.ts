@@ -3,7 +3,7 @@
  * identical ones are told apart by their passages. Either mistake has a cost: a new comment that is taken for an old one
  * is lost if the other side removed that, and an old one that is taken for new loses the other side's reply.
  */
-import type { CommentFreeText } from '../../notes/text/comment-free-text.ts';
+import type { CommentFreeText } from '../../text/comment-free-text.ts';
 import type { CriticMark } from '../../notes/text/critic-marks.ts';
 import { groupBy } from '../places/group-by.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';

@@ -10,8 +10,8 @@ import { isLogWriter, sameStamp, stampKey, type Stamp } from '../../notes/stamps
 import type { EarlierLine } from '../../notes/stamps/earlier-lines.ts';
 import { sameEdit, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
-import { isConflictHeading } from '../../notes/text/second-version.ts';
-import { wordsOf } from '../../notes/text/tokens.ts';
+import { isConflictHeading } from '../../text/second-version.ts';
+import { wordsOf } from '../../text/tokens.ts';
 import { hasBodyText } from '../words/line-syntax.ts';
 import { mapSides, otherSide, type PerSide, type Side } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';

@@ -4,10 +4,10 @@ import type { EarlierLine } from '../../notes/stamps/earlier-lines.ts';
 import type { StampedLine } from '../../notes/stamps/lines.ts';
 import { isRepeated, repeatedEdit } from '../../notes/stamps/repeated-edits.ts';
 import { fromLines, linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
-import { CommentFreeText } from '../../notes/text/comment-free-text.ts';
-import { marksOfPlace, threadsOf } from '../../notes/text/comment-threads.ts';
+import { CommentFreeText } from '../../text/comment-free-text.ts';
+import { marksOfPlace, threadsOf } from '../../text/comment-threads.ts';
 import { criticMarksIn, withoutCriticMarks } from '../../notes/text/critic-marks.ts';
-import { readRewording } from '../../notes/text/suggestions.ts';
+import { readRewording } from '../../text/suggestions.ts';
 import { mapSides, otherSide, type PerSide } from '../words/sides.ts';
 import { LineHistories } from './line-histories.ts';
 

@@ -9,7 +9,7 @@ import {
   hasDuplicateKey,
 } from '../../markdown/grammar/properties.ts';
 import { derivedId, type StampedLine } from '../../notes/stamps/lines.ts';
-import { isConflictHeading, quoteMark, quoteVersion } from '../../notes/text/second-version.ts';
+import { isConflictHeading, quoteMark, quoteVersion } from '../../text/second-version.ts';
 import { textOf } from '../passages/merge-passage.ts';
 import { firstAddedId, lastChanged, leadingSide, type ConflictSigner } from '../passages/settle-passage.ts';
 import { flagStructure, newLine, resultLines, type AlignedLines, type LinePlace } from '../places/places.ts';

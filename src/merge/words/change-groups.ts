@@ -1,5 +1,5 @@
 /** Changes that overlap or touch form a group, which either merges cleanly as a whole or is a conflict. */
-import { endsSentence, hasWords, isPairedMark, tokensOf, wouldJoinWords } from '../../notes/text/tokens.ts';
+import { endsSentence, hasWords, isPairedMark, tokensOf, wouldJoinWords } from '../../text/tokens.ts';
 import type { PerSide } from './sides.ts';
 import type { SideChange, WordChange } from './word-changes.ts';
 

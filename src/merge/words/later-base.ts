@@ -3,7 +3,7 @@
  * the prefix as a separate change would duplicate it, so it becomes part of the base. Callers need proof that the other
  * side received the typist's keystrokes; similar text isn't enough.
  */
-import { hasWords, tokensOf } from '../../notes/text/tokens.ts';
+import { hasWords, tokensOf } from '../../text/tokens.ts';
 import type { DiffBudget } from './diff-budget.ts';
 import { applyWordChanges, smallestChanges, type WordChange } from './word-changes.ts';
 

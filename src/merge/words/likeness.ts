@@ -1,6 +1,6 @@
 /** Distinguishes an edited text from a replacement. */
 import { commonTextEnds } from '../../notes/text/common-ends.ts';
-import { weightOf } from '../../notes/text/tokens.ts';
+import { weightOf } from '../../text/tokens.ts';
 import { WordBag } from './word-bag.ts';
 
 /** Spelling corrections are only detected up to this many word pairs. */

@@ -2,7 +2,7 @@
  * Merges changes to line breaks. A *split* inserts line breaks between two words, possibly along with bullets or whole
  * new lines. A *join* removes them.
  */
-import { hasWords } from '../../notes/text/tokens.ts';
+import { hasWords } from '../../text/tokens.ts';
 import { isBlank, hasBodyText } from './line-syntax.ts';
 import { mapSides, otherSide, type PerSide } from './sides.ts';
 import type { SideChange, WordChange } from './word-changes.ts';

@@ -3,7 +3,7 @@
  * document. A property test checks it against the grammar.
  */
 import { pipesIn } from '../../markdown/grammar/tables.ts';
-import { hasWords } from '../../notes/text/tokens.ts';
+import { hasWords } from '../../text/tokens.ts';
 
 /** The start of a line, such as `  - [ ] `. Each part may be empty. */
 export type Marker = readonly [indent: string, bullet: string, box: string];

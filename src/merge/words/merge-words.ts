@@ -8,7 +8,7 @@
  *
  * “Eva” fits, so both versions have it. “ten” and “eight” are *contested*: each is only in the version of its side.
  */
-import { endsSentence, hasWords, isPairedMark, tokensOf } from '../../notes/text/tokens.ts';
+import { endsSentence, hasWords, isPairedMark, tokensOf } from '../../text/tokens.ts';
 import { groupOverlappingChanges, mergeGroup } from './change-groups.ts';
 import type { DiffBudget } from './diff-budget.ts';
 import { reconcileLineBreaks } from './line-breaks.ts';

@@ -7,7 +7,7 @@
  *     Anna Smith    Maria Smith    Anna Jones    Maria Jones
  *     3月14日        4月14日         3月20日        4月20日
  */
-import { hasWords, isCjkToken } from '../../notes/text/tokens.ts';
+import { hasWords, isCjkToken } from '../../text/tokens.ts';
 import { isSpellingVariant } from './likeness.ts';
 import { definedLabel, isProse } from './line-syntax.ts';
 import { WordBag } from './word-bag.ts';

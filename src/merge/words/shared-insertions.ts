@@ -6,7 +6,7 @@
  *     side 0    Book a red bus today
  *     side 1    Book the red bus today     “a” becomes “the”, and both sides insert “red ”
  */
-import { hasWords } from '../../notes/text/tokens.ts';
+import { hasWords } from '../../text/tokens.ts';
 import { mapSides, otherSide, type PerSide } from './sides.ts';
 import type { SideChange } from './word-changes.ts';
 

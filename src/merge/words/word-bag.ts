@@ -1,5 +1,5 @@
 import { withoutCriticMarks } from '../../notes/text/critic-marks.ts';
-import { endsSentence, hasWords, tokensOf, wordsOf } from '../../notes/text/tokens.ts';
+import { endsSentence, hasWords, tokensOf, wordsOf } from '../../text/tokens.ts';
 import { splitMarker } from './line-syntax.ts';
 
 /** A line's words as a multiset, ignoring case, comments and the line's marker. */

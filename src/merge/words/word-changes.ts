@@ -2,7 +2,7 @@
 import { diffArrays } from 'diff';
 import { commonEnds } from '../../notes/text/common-ends.ts';
 import type { Splice } from '../../notes/text/splices.ts';
-import { endsSentence, hasWords, isCjkToken, weightOf } from '../../notes/text/tokens.ts';
+import { endsSentence, hasWords, isCjkToken, weightOf } from '../../text/tokens.ts';
 import type { DiffBudget } from './diff-budget.ts';
 import type { Side } from './sides.ts';
 

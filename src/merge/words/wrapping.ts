@@ -6,7 +6,7 @@
  *     We meet at the      We meet at the gate    We meet at the      We meet at the door
  *     gate at nine.       at nine.               door at nine.       at nine.
  */
-import { hasWords, isCjkToken, tokensOf, wordsOf } from '../../notes/text/tokens.ts';
+import { hasWords, isCjkToken, tokensOf, wordsOf } from '../../text/tokens.ts';
 import type { DiffBudget } from './diff-budget.ts';
 import { isReplaced } from './likeness.ts';
 import {

@@ -15,7 +15,7 @@ import {
 } from '../../markdown/agenda/note-agenda.ts';
 import type { SearchableNote } from '../../search/search-notes.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
-import { createUniqueNamer } from '../../notes/text/comment-threads.ts';
+import { createUniqueNamer } from '../../text/comment-threads.ts';
 import type { ClosedThread, NoteId } from '../../notes/types.ts';
 import type { LaptopClock } from '../../system/clock.ts';
 import { ApiError } from '../../replica/errors.ts';

@@ -6,7 +6,7 @@ import type { ApplyResult } from '../../notes/state/apply-result.ts';
 import { isUserEdit, type LinksCommand } from '../../notes/state/link-update.ts';
 import type { NoteDocument } from '../../notes/state/notebook.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
-import { linkOwners, outdatedTitles, type NoteTitles } from '../../notes/text/link-owners.ts';
+import { linkOwners, outdatedTitles, type NoteTitles } from '../../text/link-owners.ts';
 import { titleKey, type NoteLink } from '../../notes/text/tags-and-links.ts';
 import { limits, type Command, type TitleRecord, type NoteId } from '../../notes/types.ts';
 import { type LaptopClock } from '../../system/clock.ts';

@@ -5,7 +5,7 @@ import { typistsOf } from '../../notes/revisions/revision-record.ts';
 import { walkRevisions, type VersionHistory } from '../../notes/revisions/versions.ts';
 import { changeBetweenTexts } from '../../notes/stamps/difference.ts';
 import { authorId } from '../../notes/text/author-ids.ts';
-import { CommentFreeText } from '../../notes/text/comment-free-text.ts';
+import { CommentFreeText } from '../../text/comment-free-text.ts';
 import type { EditorId } from '../../notes/types.ts';
 import { changesOf, type LocalVersion } from '../editing/local-versions.ts';
 

@@ -3,7 +3,7 @@ import type { TagChange, TagProgress } from '../../api/notes/tags.ts';
 import { planTagEdit, type TagEdit } from '../../markdown/tags/tag-edits.ts';
 import { isWritableTag } from '../../markdown/tags/tag-names.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
-import { lateSplices } from '../../notes/text/late-changes.ts';
+import { lateSplices } from '../../text/late-changes.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import type { NoteId } from '../../notes/types.ts';
 import type { LaptopClock } from '../../system/clock.ts';

@@ -3,7 +3,7 @@ import type { DoubtResults, TwoVersionsLine } from '../../api/notes/doubts.ts';
 import { openConflictsIn } from '../../markdown/open-versions.ts';
 import type { SearchableNote } from '../../search/search-notes.ts';
 import { withoutCriticMarks, stripTruncatedComment } from '../../notes/text/critic-marks.ts';
-import { versionAuthorOf } from '../../notes/text/second-version.ts';
+import { versionAuthorOf } from '../../text/second-version.ts';
 import { surrogateSafeLength } from '../../notes/text/unicode.ts';
 import type { NoteId } from '../../notes/types.ts';
 import type { LaptopClock } from '../../system/clock.ts';

@@ -3,7 +3,7 @@ import type { AuthorLine, ChangeSummary } from '../../api/contract.ts';
 import { visitorMarks } from '../../api/visits/visitor.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { readComment } from '../../notes/text/critic-marks.ts';
-import { threadRemovals, type TextChange } from '../../notes/text/removed-threads.ts';
+import { threadRemovals, type TextChange } from '../../text/removed-threads.ts';
 import { limits, type ClosedThread, type ThreadOutcome } from '../../notes/types.ts';
 
 /** When an author worked on a version, by their own clock. */

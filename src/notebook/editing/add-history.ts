@@ -1,5 +1,5 @@
 /** Commits the past of a note that has arrived from a backup or another epoch. */
-import { placeVersions, type TargetHistory, type PortableVersion } from '../../notes/history/portable-versions.ts';
+import { placeVersions, type TargetHistory, type PortableVersion } from '../../text/history/portable-versions.ts';
 import type { CarriedVersion } from '../../notes/state/carried-versions.ts';
 import type { VersionHistory } from '../../notes/revisions/versions.ts';
 import { historyCommands, type CarriedHistory } from '../../notes/state/carried-history.ts';

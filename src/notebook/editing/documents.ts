@@ -7,9 +7,9 @@ import type { DocumentChange, LocalEditResult, LocalRefusal } from '../../sync/s
 import type { ClientPush } from '../../sync/session/push-history.ts';
 import type { PushedUpdate } from '../../sync/session/local-document.ts';
 import type { NoteSession, ReviewedPush } from '../../sync/session/note-session.ts';
-import { mergeLines } from '../../notes/text/merge-lines.ts';
+import { mergeLines } from '../../text/merge-lines.ts';
 import { isValidTitle } from '../../notes/text/names.ts';
-import type { EditIntent } from '../../notes/text/removed-threads.ts';
+import type { EditIntent } from '../../text/removed-threads.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import { limits, type ClosedThread, type Command, type NoteId } from '../../notes/types.ts';
 import type { Disk } from '../../replica/disk/disk.ts';

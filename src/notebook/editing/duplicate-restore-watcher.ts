@@ -1,7 +1,7 @@
 import { ChangeSet } from '@codemirror/state';
 import type { Events } from '../../api/contract.ts';
 import { remoteClientId } from '../../sync/session/local-document.ts';
-import { DuplicateRestores, type EditSource } from '../../notes/text/duplicate-restores.ts';
+import { DuplicateRestores, type EditSource } from '../../text/duplicate-restores.ts';
 import type { NoteId } from '../../notes/types.ts';
 import type { LaptopClock } from '../../system/clock.ts';
 import { ApiError } from '../../replica/errors.ts';

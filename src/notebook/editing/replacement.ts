@@ -2,8 +2,8 @@
 import { presentableDiff } from '@codemirror/merge';
 import { criticMarksIn } from '../../notes/text/critic-marks.ts';
 import type { Splice } from '../../notes/text/splices.ts';
-import { longDifferences } from '../../notes/text/text-diff.ts';
-import type { Difference } from '../../notes/text/word-diff.ts';
+import { longDifferences } from '../../text/text-diff.ts';
+import type { Difference } from '../../text/word-diff.ts';
 
 /** After this long, the diff falls back to a coarser result. */
 const diffMs = 50;

@@ -3,7 +3,7 @@ import type { NoteSelection } from '../../api/contract.ts';
 import type { SharedSelection } from '../../network/types.ts';
 import { versionId } from '../../sync/drafts/version-id.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
-import { mapSelection, type TextSelection } from '../../notes/text/selections.ts';
+import { mapSelection, type TextSelection } from '../../text/selections.ts';
 import type { MemberId } from '../../raft/types.ts';
 import type { Documents, LocalNote } from './documents.ts';
 

@@ -6,10 +6,10 @@ import type { NoteSession } from '../../sync/session/note-session.ts';
 import { maxCommandLength } from '../../sync/session/listed-commands.ts';
 import { applyThreadChanges, lengthOfThreads } from '../../notes/state/closed-threads.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
-import { CommentFreeText } from '../../notes/text/comment-free-text.ts';
+import { CommentFreeText } from '../../text/comment-free-text.ts';
 import { onlyInserts } from '../../notes/text/change-json.ts';
 import type { NoteComment } from '../../notes/text/critic-marks.ts';
-import { threadRemovals, type EditIntent, type ThreadRemoval } from '../../notes/text/removed-threads.ts';
+import { threadRemovals, type EditIntent, type ThreadRemoval } from '../../text/removed-threads.ts';
 import { surrogateSafeLength } from '../../notes/text/unicode.ts';
 import { limits, type ClosedThread, type NoteId } from '../../notes/types.ts';
 

@@ -1,5 +1,5 @@
 import { linesOf } from '../../notes/stamps/stamped-note.ts';
-import type { VersionAuthor } from '../../notes/text/second-version.ts';
+import type { VersionAuthor } from '../../text/second-version.ts';
 import type { EditorId } from '../../notes/types.ts';
 import type { ConflictAuthors } from '../session/blended-words.ts';
 import type { NoteSession } from '../session/note-session.ts';

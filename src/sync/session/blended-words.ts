@@ -10,8 +10,8 @@ import { stampWhole, type StampedNote } from '../../notes/stamps/stamped-note.ts
 import { applyStep } from '../../notes/stamps/steps.ts';
 import { applyChanges } from '../../notes/text/apply-changes.ts';
 import { commonTextEnds } from '../../notes/text/common-ends.ts';
-import { contestedWords, wordsReplacedByBoth, type ContestedWords } from '../../notes/text/contested-words.ts';
-import { isConflictHeading, type VersionAuthor } from '../../notes/text/second-version.ts';
+import { contestedWords, wordsReplacedByBoth, type ContestedWords } from '../../text/contested-words.ts';
+import { isConflictHeading, type VersionAuthor } from '../../text/second-version.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import { limits, type EditorId } from '../../notes/types.ts';
 

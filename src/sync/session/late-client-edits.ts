@@ -1,6 +1,6 @@
 import { ChangeSet, type Text } from '@codemirror/state';
 import { applyChanges } from '../../notes/text/apply-changes.ts';
-import { replacementsOf } from '../../notes/text/contested-words.ts';
+import { replacementsOf } from '../../text/contested-words.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import { editTiming } from '../timing.ts';
 import type { EditorId } from '../../notes/types.ts';

@@ -1,7 +1,7 @@
 import { ChangeSet, type Text } from '@codemirror/state';
 import type { Closeness } from '../../merge/can-merge-by-position.ts';
 import type { AuthoredChange, RebasedEdits } from '../../merge/review-rebase.ts';
-import { SideChangeExtractor } from '../../notes/text/side-change-extractor.ts';
+import { SideChangeExtractor } from '../../text/side-change-extractor.ts';
 import type { Edit } from '../../notes/text/rebase.ts';
 import type { EditorId } from '../../notes/types.ts';
 

@@ -2,7 +2,7 @@ import { ChangeSet, Text } from '@codemirror/state';
 import { applyChanges } from '../../notes/text/apply-changes.ts';
 import { changesToJson, parseChanges } from '../../notes/text/change-json.ts';
 import type { Edit } from '../../notes/text/rebase.ts';
-import { diffText } from '../../notes/text/text-diff.ts';
+import { diffText } from '../../text/text-diff.ts';
 import type { AcceptedEdit, EditorId } from '../../notes/types.ts';
 import { LateEdits } from './late-edits.ts';
 import { isCount, isRecord } from './listed-commands.ts';

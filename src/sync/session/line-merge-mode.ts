@@ -1,4 +1,4 @@
-import type { VersionAuthor } from '../../notes/text/second-version.ts';
+import type { VersionAuthor } from '../../text/second-version.ts';
 import type { DocumentChange } from './document-change.ts';
 import { mergeByLine } from './merge-by-line.ts';
 import type { SessionNotes } from './saved-session.ts';

@@ -11,7 +11,7 @@ import {
   parseChangesOfAnyLength,
 } from '../../notes/text/change-json.ts';
 import { authorsIn, isVisitorName, validAuthors } from '../../notes/text/edit-authors.ts';
-import { joinEdits } from '../../notes/text/recent-insertions.ts';
+import { joinEdits } from '../../text/recent-insertions.ts';
 import type { Edit } from '../../notes/text/rebase.ts';
 import { limits } from '../../notes/types.ts';
 import type { ChangeJson, Command, EditorId, NoteId, ThreadChanges } from '../../notes/types.ts';

@@ -1,9 +1,9 @@
 import { ChangeSet, type Text } from '@codemirror/state';
 import type { NoteDocument } from '../../notes/state/notebook.ts';
 import { applyChanges } from '../../notes/text/apply-changes.ts';
-import { mergeLines } from '../../notes/text/merge-lines.ts';
-import type { VersionAuthor } from '../../notes/text/second-version.ts';
-import { diffText } from '../../notes/text/text-diff.ts';
+import { mergeLines } from '../../text/merge-lines.ts';
+import type { VersionAuthor } from '../../text/second-version.ts';
+import { diffText } from '../../text/text-diff.ts';
 import type { SessionNotes } from './saved-session.ts';
 import type { PendingCommands } from './pending-commands.ts';
 

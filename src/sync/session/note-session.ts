@@ -8,7 +8,7 @@ import { applyChanges } from '../../notes/text/apply-changes.ts';
 import { authorOf, type Author } from '../../notes/text/author-ids.ts';
 import { byVisitor } from '../../notes/text/edit-authors.ts';
 import type { Edit } from '../../notes/text/rebase.ts';
-import { mapSelection, type TextSelection } from '../../notes/text/selections.ts';
+import { mapSelection, type TextSelection } from '../../text/selections.ts';
 import { editsOnlyComments } from '../../notes/revisions/comment-markup.ts';
 import { changesFromSplices, type Splice } from '../../notes/text/splices.ts';
 import type { EditorId, NoteId, ThreadChanges } from '../../notes/types.ts';

@@ -4,7 +4,7 @@ import { applyChanges } from '../../notes/text/apply-changes.ts';
 import { countChangedRanges, parseChanges, weightOf } from '../../notes/text/change-json.ts';
 import { deletedRanges } from '../../notes/text/deleted-ranges.ts';
 import type { Edit } from '../../notes/text/rebase.ts';
-import { diffText } from '../../notes/text/text-diff.ts';
+import { diffText } from '../../text/text-diff.ts';
 import { keepsSurrogatePairs } from '../../notes/text/unicode.ts';
 import { editTiming } from '../timing.ts';
 import type { EditorId } from '../../notes/types.ts';

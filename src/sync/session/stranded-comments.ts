@@ -12,9 +12,9 @@ import { headlessEditor } from '../../markdown/typing/headless-editor.ts';
 import { nodeAround } from '../../markdown/typing/nodes.ts';
 import { groupBy } from '../../merge/places/group-by.ts';
 import { splitMarker } from '../../merge/words/line-syntax.ts';
-import { CommentFreeText } from '../../notes/text/comment-free-text.ts';
+import { CommentFreeText } from '../../text/comment-free-text.ts';
 import { labelOf, mayHaveCriticMarks, readComment, type CriticMark } from '../../notes/text/critic-marks.ts';
-import type { TextChange } from '../../notes/text/removed-threads.ts';
+import type { TextChange } from '../../text/removed-threads.ts';
 
 /** Bounds the work that a visitor can cause, because each search for nearby text can cover the whole note. */
 const maxMoves = 20;

@@ -1,6 +1,6 @@
 import type { ChangeSet } from '@codemirror/state';
 import type { Closeness } from '../../merge/can-merge-by-position.ts';
-import { maxWordLength } from '../../notes/text/contested-words.ts';
+import { maxWordLength } from '../../text/contested-words.ts';
 import { editTiming } from '../timing.ts';
 
 /** A local edit that followed a remote one. */

@@ -6,7 +6,7 @@ import { differsOnlyInComments } from '../../markdown/only-comments.ts';
 import { findRemarks } from '../../markdown/remarks.ts';
 import { preserveGuardedTags } from '../../markdown/tags/guarded-tags.ts';
 import type { TagReader } from '../../markdown/tags/tag-reader.ts';
-import { allowedPart, splicesOf } from '../../notes/text/allowed-part.ts';
+import { allowedPart, splicesOf } from '../../text/allowed-part.ts';
 import { mayHaveCriticMarks, type NoteComment } from '../../notes/text/critic-marks.ts';
 import { limits } from '../../notes/types.ts';
 import { suggestedOutcomes } from './suggested-outcomes.ts';

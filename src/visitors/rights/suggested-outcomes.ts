@@ -10,13 +10,13 @@ import { acceptIncrementally, commentFreeNoteOf } from '../../markdown/review/ac
 import { applyChanges } from '../../notes/text/apply-changes.ts';
 import { mayHaveCriticMarks } from '../../notes/text/critic-marks.ts';
 import type { Splice } from '../../notes/text/splices.ts';
-import { insertionOf } from '../../notes/text/suggested-insertions.ts';
+import { insertionOf } from '../../text/suggested-insertions.ts';
 import {
   differingWords,
   mayHaveSuggestions,
   findSuggestionsIncrementally,
   type Suggestion,
-} from '../../notes/text/suggestions.ts';
+} from '../../text/suggestions.ts';
 
 interface SuggestedOutcome {
   readonly rejected: Text;

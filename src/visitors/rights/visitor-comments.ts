@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import type { Text } from '@codemirror/state';
 import { visitorMarks } from '../../api/visits/visitor.ts';
 import { readComment, type NoteComment } from '../../notes/text/critic-marks.ts';
-import { commentSources } from '../../notes/text/removed-threads.ts';
+import { commentSources } from '../../text/removed-threads.ts';
 import type { ClosedThread, NoteId } from '../../notes/types.ts';
 import type { Commenter } from '../../notebook/editing/thread-records.ts';
 import type { VisitLink } from '../links/links-file.ts';

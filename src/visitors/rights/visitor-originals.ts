@@ -1,5 +1,5 @@
 import type { ChangeSet } from '@codemirror/state';
-import { diffText } from '../../notes/text/text-diff.ts';
+import { diffText } from '../../text/text-diff.ts';
 import type { NoteId } from '../../notes/types.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import type { LocalNote } from '../../notebook/editing/documents.ts';

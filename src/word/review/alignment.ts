@@ -1,5 +1,5 @@
 import type { SourceRange } from '../../markdown/parsed-note.ts';
-import { wordDifferences } from '../../notes/text/word-diff.ts';
+import { wordDifferences } from '../../text/word-diff.ts';
 import type { FileText } from './file-text.ts';
 import type { NoteText } from './note-text.ts';
 import { endsLine } from '../plain-text.ts';

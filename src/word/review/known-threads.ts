@@ -1,10 +1,10 @@
 import type { ClosedThreadLine } from '../../api/notes/threads.ts';
 import type { CommentedNote } from '../../markdown/only-comments.ts';
 import type { SourceRange } from '../../markdown/parsed-note.ts';
-import type { CommentFreeText } from '../../notes/text/comment-free-text.ts';
-import type { CommentThread } from '../../notes/text/comment-threads.ts';
+import type { CommentFreeText } from '../../text/comment-free-text.ts';
+import type { CommentThread } from '../../text/comment-threads.ts';
 import { readComment, type NoteComment } from '../../notes/text/critic-marks.ts';
-import { readRewording } from '../../notes/text/suggestions.ts';
+import { readRewording } from '../../text/suggestions.ts';
 import { fingerprintsOf } from '../fingerprints.ts';
 import type { Attribution } from '../reader/document.ts';
 import { segmentText, type FileEdit, type TrackedChange } from './file-text.ts';

@@ -1,10 +1,10 @@
 import type { EditorState } from '@codemirror/state';
 import type { SourceRange } from '../../markdown/parsed-note.ts';
-import { threadSplices } from '../../notes/text/comment-threads.ts';
+import { threadSplices } from '../../text/comment-threads.ts';
 import { writeComment } from '../../notes/text/critic-marks.ts';
 import { runToCompletion } from '../../notes/text/run-to-completion.ts';
 import type { Splice } from '../../notes/text/splices.ts';
-import { changeAt, readRewording, writeRewording } from '../../notes/text/suggestions.ts';
+import { changeAt, readRewording, writeRewording } from '../../text/suggestions.ts';
 import { isWellFormed } from '../../notes/text/unicode.ts';
 import { headlessEditor } from '../../markdown/typing/headless-editor.ts';
 import { passageIn, nearestTextPosition } from '../../markdown/typing/passages.ts';

@@ -3,7 +3,7 @@ import { ChangeSet, Text } from '@codemirror/state';
 import { differsOnlyInComments } from '../../markdown/only-comments.ts';
 import { criticMarksIn } from '../../notes/text/critic-marks.ts';
 import type { Splice } from '../../notes/text/splices.ts';
-import { diffText } from '../../notes/text/text-diff.ts';
+import { diffText } from '../../text/text-diff.ts';
 
 const documentOf = (text: string): Text => Text.of(text.split('\n'));
 

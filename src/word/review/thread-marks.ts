@@ -1,6 +1,6 @@
 /** Writes the marks of new threads and replies into a note that may already have others. */
 import type { SourceRange } from '../../markdown/parsed-note.ts';
-import type { CommentFreeText } from '../../notes/text/comment-free-text.ts';
+import type { CommentFreeText } from '../../text/comment-free-text.ts';
 import { passageEnd, passageStart } from '../../notes/text/critic-marks.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 

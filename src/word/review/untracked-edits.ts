@@ -1,7 +1,7 @@
 /** Compares the text of a file with the note, so that an edit made without Track Changes does not go unnoticed. */
 import type { ReviewSummary, UntrackedDifference } from '../../api/import-export/word-import.ts';
 import { surrogateSafeLength } from '../../notes/text/unicode.ts';
-import { wordDifferences } from '../../notes/text/word-diff.ts';
+import { wordDifferences } from '../../text/word-diff.ts';
 import { withoutAddedTitle } from './alignment.ts';
 import { ComparedDetails } from './details.ts';
 import type { FileText } from './file-text.ts';

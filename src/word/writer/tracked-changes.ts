@@ -2,8 +2,8 @@
 import type { SyntaxNode } from '@lezer/common';
 import type { VisibleText } from '../../markdown/visible-text.ts';
 import type { CommentSignature } from '../../notes/text/critic-marks.ts';
-import type { Suggestion } from '../../notes/text/suggestions.ts';
-import { wordDifferences, type Difference } from '../../notes/text/word-diff.ts';
+import type { Suggestion } from '../../text/suggestions.ts';
+import { wordDifferences, type Difference } from '../../text/word-diff.ts';
 import { InlineWriter, type TextContext } from './inline-text.ts';
 import type { NoteScope } from './note-scope.ts';
 import type { ParagraphPiece } from './pieces.ts';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { Locator } from 'playwright-core';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { threadSplices } from '../../../src/notes/text/comment-threads.ts';
+import { threadSplices } from '../../../src/text/comment-threads.ts';
 import { writeComment } from '../../../src/notes/text/critic-marks.ts';
 import type { Command } from '../../../src/notes/types.ts';
 import { fill } from '../../member/support/filled-log.ts';

@@ -1,6 +1,6 @@
 /** `npm run pictures`: takes the pictures in `docs/pictures/` in Ana's window. Bo and Chen are headless members. */
 import { writeComment } from '../../../src/notes/text/critic-marks.ts';
-import { writeRewording } from '../../../src/notes/text/suggestions.ts';
+import { writeRewording } from '../../../src/text/suggestions.ts';
 import { fill } from '../../member/support/filled-log.ts';
 import { everyoneVotes, joinAt, type MemberProcess } from '../../member/support/harness.ts';
 import { appendText, readText } from '../../member/support/notes.ts';

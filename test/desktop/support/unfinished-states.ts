@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import type { CDPSession, Locator } from 'playwright-core';
 import { expect } from 'vitest';
-import { quoteVersion } from '../../../src/notes/text/second-version.ts';
+import { quoteVersion } from '../../../src/text/second-version.ts';
 import { reviewed, saveWordFile } from '../../word/support/reviewed.ts';
 import { wordModifierKey, type DesktopApp } from './desktop.ts';
 

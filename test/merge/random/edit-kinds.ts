@@ -1,7 +1,7 @@
 /** The editing actions ("deeds") that random stories are made of. None of them touches an unresolved conflict. */
 import type { Text } from '@codemirror/state';
 import { tagChanges, type TagEdit } from '../../../src/markdown/tags/tag-edits.ts';
-import { splicesOf } from '../../../src/notes/text/allowed-part.ts';
+import { splicesOf } from '../../../src/text/allowed-part.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
 import { countedWord, type PhraseGenerator } from './phrase-generator.ts';

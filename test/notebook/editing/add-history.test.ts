@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { addHistory, type ArrivingHistory } from '../../../src/notebook/editing/add-history.ts';
-import { allVersionsOf, versionsOf } from '../../../src/notes/history/portable-versions.ts';
+import { allVersionsOf, versionsOf } from '../../../src/text/history/portable-versions.ts';
 import type { Doubt } from '../../../src/notes/text/doubts.ts';
 import { runToCompletion } from '../../../src/notes/text/run-to-completion.ts';
 import { limits, type Command } from '../../../src/notes/types.ts';

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { splicesBetween } from '../../../src/notebook/editing/replacement.ts';
 import { changeBetweenTexts } from '../../../src/notes/stamps/difference.ts';
 import { withoutCriticMarks, writeComment } from '../../../src/notes/text/critic-marks.ts';
-import { diffText } from '../../../src/notes/text/text-diff.ts';
+import { diffText } from '../../../src/text/text-diff.ts';
 
 const comment = (name: string, text: string): string =>
   writeComment({ name, time: '2026-03-14T09:30:00Z', thread: 'k3f9x2' }, text);

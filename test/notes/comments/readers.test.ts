@@ -13,7 +13,7 @@ import { changeBetweenTexts } from '../../../src/notes/stamps/difference.ts';
 import { previewOf } from '../../../src/notes/state/note.ts';
 import { criticMarksIn, writeComment } from '../../../src/notes/text/critic-marks.ts';
 import { runToCompletion } from '../../../src/notes/text/run-to-completion.ts';
-import { diffText } from '../../../src/notes/text/text-diff.ts';
+import { diffText } from '../../../src/text/text-diff.ts';
 import { editorText } from '../../markdown/support/seen-text.ts';
 
 const by = (name: string, text: string): string =>

@@ -1,7 +1,7 @@
 import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import { NoteSession } from '../../../src/sync/session/note-session.ts';
-import { describeRevision } from '../../../src/notes/history/describe-revision.ts';
+import { describeRevision } from '../../../src/text/history/describe-revision.ts';
 import { walkRevisions } from '../../../src/notes/revisions/versions.ts';
 import { changesToJson } from '../../../src/notes/text/change-json.ts';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';

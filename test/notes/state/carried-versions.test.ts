@@ -1,7 +1,7 @@
 import { Text } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import { versionsOf } from '../../../src/notes/history/portable-versions.ts';
-import { rebaseVersions } from '../../../src/notes/history/rebase-versions.ts';
+import { versionsOf } from '../../../src/text/history/portable-versions.ts';
+import { rebaseVersions } from '../../../src/text/history/rebase-versions.ts';
 import { afterNewest, type CarriedVersion } from '../../../src/notes/state/carried-versions.ts';
 import { historyCommands, type CarriedHistory } from '../../../src/notes/state/carried-history.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';

@@ -3,7 +3,7 @@ import { decodeCommand, encodeCommand } from '../../../src/replica/raft/command-
 import { walkRevisions } from '../../../src/notes/revisions/versions.ts';
 import { linesOf } from '../../../src/notes/stamps/stamped-note.ts';
 import type { LinksCommand } from '../../../src/notes/state/link-update.ts';
-import { linkOwners } from '../../../src/notes/text/link-owners.ts';
+import { linkOwners } from '../../../src/text/link-owners.ts';
 import type { Command } from '../../../src/notes/types.ts';
 import { machineWithNote, noEffect, note, otherNote, raiseLevel, type Machine } from '../support/commands.ts';
 import { StampedLog } from '../support/stamped-log.ts';

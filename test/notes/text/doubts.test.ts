@@ -1,7 +1,7 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import { doubtLimits, mapDoubts, joinDoubts, type Doubt } from '../../../src/notes/text/doubts.ts';
-import { takeSide } from '../../../src/notes/text/take-side.ts';
+import { takeSide } from '../../../src/text/take-side.ts';
 
 const sideOf = (editor: string) => ({ editor, atMs: 0, text: '' });
 const textOf = (text: string): Text => Text.of(text.split('\n'));

@@ -1,7 +1,7 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import type { ChangeSpec } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import { joinEdits, RecentInsertions } from '../../../src/notes/text/recent-insertions.ts';
+import { joinEdits, RecentInsertions } from '../../../src/text/recent-insertions.ts';
 import { rebaseAll, rebaseOver } from '../../../src/notes/text/rebase.ts';
 import type { Edit } from '../../../src/notes/text/rebase.ts';
 import { Random, seeds } from '../support/random.ts';

@@ -1,6 +1,6 @@
 import { Text } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import { describeEdit } from '../../../src/notes/text/describe.ts';
+import { describeEdit } from '../../../src/text/describe.ts';
 import { changesFromSplices } from '../../../src/notes/text/splices.ts';
 
 describe('splices', () => {

@@ -2,7 +2,7 @@ import { redo, undo } from '@codemirror/commands';
 import { Transaction, type StateCommand, type TransactionSpec } from '@codemirror/state';
 import { expect, it } from 'vitest';
 import { RemoteChanges } from '../../../renderer/screens/shared/differences/remote-changes.ts';
-import { wordDifferences } from '../../../src/notes/text/word-diff.ts';
+import { wordDifferences } from '../../../src/text/word-diff.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
 import { randomlyEdited, randomReport, withThreads } from '../../markdown/review/support/reports.ts';
 import { seeds } from '../../support/seeded-random.ts';

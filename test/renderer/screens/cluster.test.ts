@@ -4,7 +4,7 @@ import { writeBlockerOf, spareVoters } from '../../../renderer/client/quorum.ts'
 import { shortenName } from '../../../renderer/lab/names.ts';
 import { en } from '../../../renderer/i18n/en/index.ts';
 import { writeComment } from '../../../src/notes/text/critic-marks.ts';
-import { describeEdit } from '../../../src/notes/text/describe.ts';
+import { describeEdit } from '../../../src/text/describe.ts';
 
 describe('the number of voters that may fail', () => {
   const members = (voters: number, connected: number): Parameters<typeof spareVoters>[0] =>

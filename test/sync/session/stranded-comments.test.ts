@@ -1,6 +1,6 @@
 import { ChangeSet, Text, type ChangeSpec } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import { threadSplices } from '../../../src/notes/text/comment-threads.ts';
+import { threadSplices } from '../../../src/text/comment-threads.ts';
 import { writeComment } from '../../../src/notes/text/critic-marks.ts';
 import { LocalDocument } from '../../../src/sync/session/local-document.ts';
 

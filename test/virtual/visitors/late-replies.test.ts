@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { visitorMarks } from '../../../src/api/visits/visitor.ts';
-import { threadSplices } from '../../../src/notes/text/comment-threads.ts';
+import { threadSplices } from '../../../src/text/comment-threads.ts';
 import { writeComment } from '../../../src/notes/text/critic-marks.ts';
 import { VisitorPage } from './page.ts';
 import { setUpSharedTag } from './scene.ts';

@@ -6,7 +6,7 @@ import { setSuggesting } from '../../../renderer/editor/suggesting/mode-commands
 import { suggesting } from '../../../renderer/editor/suggesting/suggesting.ts';
 import { noteLanguage } from '../../../renderer/editor/syntax/markdown-language.ts';
 import { unsentLines } from '../../../renderer/state/sync/unsent-edits.ts';
-import { CommentFreeText } from '../../../src/notes/text/comment-free-text.ts';
+import { CommentFreeText } from '../../../src/text/comment-free-text.ts';
 import { signingAs } from '../../renderer/editor/support/suggesting.ts';
 import { VisitorPage } from './page.ts';
 import { setUpSharedTag } from './scene.ts';

@@ -1,4 +1,4 @@
-import { isConflictHeading, keepVersion, conflictAt } from '../../../src/notes/text/second-version.ts';
+import { isConflictHeading, keepVersion, conflictAt } from '../../../src/text/second-version.ts';
 import type { Laptop } from '../support/laptop.ts';
 import type { Office } from '../support/office.ts';
 

@@ -2,7 +2,7 @@ import { commentedNote } from '../../../src/markdown/only-comments.ts';
 import { acceptSuggestions } from '../../../src/markdown/review/acceptance.ts';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import { runToCompletion } from '../../../src/notes/text/run-to-completion.ts';
-import { suggestionsAmong } from '../../../src/notes/text/suggestions.ts';
+import { suggestionsAmong } from '../../../src/text/suggestions.ts';
 import { applySplices } from '../../../src/word/review/review-edit.ts';
 
 export function afterAcceptingAll(text: string): string {

@@ -8,7 +8,7 @@ import {
 import type { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
 import { readableComment } from '../../../../src/markdown/readable-comments.ts';
 import { VisibleText } from '../../../../src/markdown/visible-text.ts';
-import { threadsOf } from '../../../../src/notes/text/comment-threads.ts';
+import { threadsOf } from '../../../../src/text/comment-threads.ts';
 import type { NoteComment } from '../../../../src/notes/text/critic-marks.ts';
 import { addUrlScheme } from '../../../../src/markdown/addresses.ts';
 

@@ -4,7 +4,7 @@
   import { tick, untrack } from 'svelte';
   import type { ClosedThreadLine } from '../../../../src/api/contract.ts';
   import { readComment } from '../../../../src/notes/text/critic-marks.ts';
-  import { readRewording } from '../../../../src/notes/text/suggestions.ts';
+  import { readRewording } from '../../../../src/text/suggestions.ts';
   import { reopenThread } from '../../../editor/comments/reopen-thread.ts';
   import { runOnSharedText } from '../../../editor/suggesting/mode-commands.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';

@@ -4,7 +4,7 @@
   import type { EditorView } from '@codemirror/view';
   import { on } from 'svelte/events';
   import type { NoteComment } from '../../../../src/notes/text/critic-marks.ts';
-  import { readRewording } from '../../../../src/notes/text/suggestions.ts';
+  import { readRewording } from '../../../../src/text/suggestions.ts';
   import {
     applyStep,
     deleteComment,

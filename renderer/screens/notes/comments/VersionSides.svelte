@@ -3,7 +3,7 @@
   import type { EditorView } from '@codemirror/view';
   import { untrack } from 'svelte';
   import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
-  import { versionAuthorOf, type VersionChoice } from '../../../../src/notes/text/second-version.ts';
+  import { versionAuthorOf, type VersionChoice } from '../../../../src/text/second-version.ts';
   import { resolveConflictAt, conflictsField, type ConflictCard } from '../../../editor/comments/two-versions.ts';
   import { refuseIfSuggesting } from '../../../editor/suggesting/mode-commands.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';

@@ -1,7 +1,7 @@
 <!-- The history beside a note. A selected version covers the editor, which keeps its cursor and its undo history. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import type { Difference } from '../../../../src/notes/text/word-diff.ts';
+  import type { Difference } from '../../../../src/text/word-diff.ts';
   import Icon from '../../../ui/Icon.svelte';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { Action } from '../../../ui/action.svelte.ts';

@@ -3,7 +3,7 @@
   import { EditorState, Text } from '@codemirror/state';
   import { EditorView } from '@codemirror/view';
   import { inlineCommentsAsMarkdown } from '../../../../src/markdown/readable-comments.ts';
-  import type { Difference } from '../../../../src/notes/text/word-diff.ts';
+  import type { Difference } from '../../../../src/text/word-diff.ts';
   import { diagrams } from '../../../editor/preview/diagrams.ts';
   import { formattedText } from '../../../editor/editor.ts';
   import { carriedReferences } from '../../../editor/paste/references/carried-references.ts';

@@ -3,7 +3,7 @@ import type { Extension } from '@codemirror/state';
 import { ViewPlugin, type EditorView, type ViewUpdate } from '@codemirror/view';
 import { on } from 'svelte/events';
 import { SvelteMap } from 'svelte/reactivity';
-import type { Difference } from '../../../../src/notes/text/word-diff.ts';
+import type { Difference } from '../../../../src/text/word-diff.ts';
 import { applyStep } from '../../../editor/comments/commands.ts';
 import { refuseIfSuggesting } from '../../../editor/suggesting/mode-commands.ts';
 import { sharedTextOf, sharedTransactionOf } from '../../../editor/suggesting/mode-state.ts';

@@ -3,7 +3,7 @@ import { Text, type Transaction } from '@codemirror/state';
 import { commonTokenEnds } from '../../../../src/notes/text/common-ends.ts';
 import { mayHaveCriticMarks, withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
 import type { Splice } from '../../../../src/notes/text/splices.ts';
-import { wordSplices } from '../../../../src/notes/text/word-diff.ts';
+import { wordSplices } from '../../../../src/text/word-diff.ts';
 
 interface ChangedLines {
   readonly from: number;

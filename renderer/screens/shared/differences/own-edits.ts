@@ -6,7 +6,7 @@
  */
 import type { Text } from '@codemirror/state';
 import type { Splice } from '../../../../src/notes/text/splices.ts';
-import { wordsOf } from '../../../../src/notes/text/tokens.ts';
+import { wordsOf } from '../../../../src/text/tokens.ts';
 
 /** Chinese and Japanese characters are words of their own, except for numerals. */
 const separator = /^$|[\s|，。]|(?![〇零一二两三四五六七八九十百千万亿])[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]/u;

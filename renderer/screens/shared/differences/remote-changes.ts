@@ -2,10 +2,10 @@
 import { isolateHistory } from '@codemirror/commands';
 import { ChangeSet, Transaction, type Text, type TransactionSpec } from '@codemirror/state';
 import { mapAroundComments } from '../../../../src/markdown/review/around-comments.ts';
-import { CommentFreeText } from '../../../../src/notes/text/comment-free-text.ts';
+import { CommentFreeText } from '../../../../src/text/comment-free-text.ts';
 import { mayHaveCriticMarks, withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
 import type { Splice } from '../../../../src/notes/text/splices.ts';
-import { wordDifferences, wordSplices, type Difference } from '../../../../src/notes/text/word-diff.ts';
+import { wordDifferences, wordSplices, type Difference } from '../../../../src/text/word-diff.ts';
 import { headlessEditor } from '../../../../src/markdown/typing/headless-editor.ts';
 import { restoreEvent } from '../../../editor/marks/hidden-text.ts';
 import { commentFreeChanges, commentFreeLines } from './comment-free-changes.ts';

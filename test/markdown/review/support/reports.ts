@@ -1,7 +1,7 @@
 /** Random reports with headings, paragraphs, lists, tables, links and Chinese, and the edits that reviewers make to them. */
 import { writeComment } from '../../../../src/notes/text/critic-marks.ts';
 import type { Splice } from '../../../../src/notes/text/splices.ts';
-import { writeRewording } from '../../../../src/notes/text/suggestions.ts';
+import { writeRewording } from '../../../../src/text/suggestions.ts';
 import type { Random } from '../../../../src/simulation/shared/random.ts';
 
 const english =

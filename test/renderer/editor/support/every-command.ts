@@ -9,7 +9,7 @@ import { toggleAllFolds, toggleFoldOfLine } from '../../../../renderer/editor/ou
 import { insertText } from '../../../../renderer/editor/paste/insertion.ts';
 import { runTableCommand } from '../../../../renderer/editor/tables/table-commands.ts';
 import { formattingEn } from '../../../../renderer/i18n/en/formatting.ts';
-import type { VersionChoice } from '../../../../src/notes/text/second-version.ts';
+import type { VersionChoice } from '../../../../src/text/second-version.ts';
 import { openCommentField, edit, remove, resolve, postComment } from './commenting.ts';
 import { resolveConflictAt } from '../../../../renderer/editor/comments/two-versions.ts';
 import {

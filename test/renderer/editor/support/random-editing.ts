@@ -4,7 +4,7 @@
  */
 import { ParsedNote, type SourceRange } from '../../../../src/markdown/parsed-note.ts';
 import { VisibleText } from '../../../../src/markdown/visible-text.ts';
-import { quoteVersion } from '../../../../src/notes/text/second-version.ts';
+import { quoteVersion } from '../../../../src/text/second-version.ts';
 import { seededRandom } from '../../../support/seeded-random.ts';
 import { findViolation, hiddenTextsOf, formatSnapshot, type EditorSnapshot } from './hidden-text-faults.ts';
 import { RandomNoteGenerator } from './random-note-generator.ts';

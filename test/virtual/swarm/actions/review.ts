@@ -6,7 +6,7 @@ import {
   threadsOf,
   threadSplices,
   type CommentThread,
-} from '../../../../src/notes/text/comment-threads.ts';
+} from '../../../../src/text/comment-threads.ts';
 import { criticMarksIn, writeComment } from '../../../../src/notes/text/critic-marks.ts';
 import type { Attempt } from '../model/ledger.ts';
 import { wordsIn } from '../model/words.ts';

@@ -1,10 +1,10 @@
 /** Actions that edit the text of a note. */
 import { Text } from '@codemirror/state';
-import { threadsOf } from '../../../../src/notes/text/comment-threads.ts';
+import { threadsOf } from '../../../../src/text/comment-threads.ts';
 import { criticMarksIn } from '../../../../src/notes/text/critic-marks.ts';
-import { keepVersion, conflictAt } from '../../../../src/notes/text/second-version.ts';
+import { keepVersion, conflictAt } from '../../../../src/text/second-version.ts';
 import type { Splice } from '../../../../src/notes/text/splices.ts';
-import { takeSide } from '../../../../src/notes/text/take-side.ts';
+import { takeSide } from '../../../../src/text/take-side.ts';
 import type { NoteWindow } from '../../support/note-window.ts';
 import { filler } from '../model/filler.ts';
 import { onlyIn } from '../model/ledger.ts';

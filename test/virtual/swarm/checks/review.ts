@@ -1,8 +1,8 @@
 /** Checks comments, suggestions, merge warnings and the version history. */
 import { criticMarksOf } from '../../../../src/markdown/note-comments.ts';
 import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
-import { CommentFreeText } from '../../../../src/notes/text/comment-free-text.ts';
-import { marksOfPlace, threadsOf } from '../../../../src/notes/text/comment-threads.ts';
+import { CommentFreeText } from '../../../../src/text/comment-free-text.ts';
+import { marksOfPlace, threadsOf } from '../../../../src/text/comment-threads.ts';
 import type { Laptop } from '../../support/laptop.ts';
 import { isComment, shortNoteId, wordsIn } from '../model/words.ts';
 import type { World } from '../model/world.ts';

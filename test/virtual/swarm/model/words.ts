@@ -3,7 +3,7 @@
  * `z`, so a text reveals which words were lost, repeated, torn or glued together.
  */
 import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
-import { isConflictHeading } from '../../../../src/notes/text/second-version.ts';
+import { isConflictHeading } from '../../../../src/text/second-version.ts';
 import type { Random } from '../../../../src/simulation/shared/random.ts';
 
 export const wordPattern = /[A-Z][a-y]{3}\d+z/g;
