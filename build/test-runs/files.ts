@@ -39,7 +39,7 @@ export const slowUnitPaths = [
   'test/visitors/',
   'test/network/peers/',
   'test/network/transport/cut-connections',
-  'test/sync/laptop/office-days',
+  'test/sync/routing/office-days',
   'test/merge/merge-rule-based',
   'test/merge/random/',
   'test/notes/revisions/deletions',
@@ -59,7 +59,7 @@ export const slowUnitPaths = [
   'test/virtual/',
 ];
 /** These test a benchmark and simulate 750 days of one note, which takes three CPU minutes. */
-export const thoroughUnitPaths = ['test/bench/bench', 'test/sync/laptop/years'];
+export const thoroughUnitPaths = ['test/bench/bench', 'test/sync/routing/years'];
 /** Needs Firefox and WebKit, whose installation takes longer than the test. */
 export const otherBrowsersFile = 'test/desktop/visitors/visitor-browsers.test.ts';
 /** CI covers storage problems and network diagnosis without a window. Development mode is not part of the product. */

@@ -15,7 +15,7 @@ import type { NavigationDirection, NavigationEntry } from './notes/navigation-hi
 import { rememberedNotes, type EditedNote, type Pane, type Panes } from './notes/panes.svelte.ts';
 import { FilesState } from './files/files-state.svelte.ts';
 import { ImagesState } from './files/images-state.ts';
-import { OpenNotes } from './sync/open-notes.ts';
+import { OpenNotes } from '../session/open-notes.ts';
 import { ListFilter } from './notes/list-filter.svelte.ts';
 import { changeEach } from './organizing/note-actions.ts';
 import { SidebarList } from './organizing/sidebar-list.svelte.ts';

@@ -1,7 +1,7 @@
 import type { GroupFolder } from '../../src/api/shell/groups.ts';
 import type { Arrival, ClosingScope, Shell, ShellParams } from '../../src/api/shell/shell.ts';
 import type { HostedGuests } from './group/groups-state.svelte.ts';
-import type { OpenNotes } from './sync/open-notes.ts';
+import type { OpenNotes } from '../session/open-notes.ts';
 
 type UnsavedTexts = ReturnType<OpenNotes['unsettled']>;
 type ClosingShell = Pick<Shell, 'onClosing' | 'closing' | 'showGroup'>;

@@ -5,7 +5,7 @@ import type { MemberState } from './group/member-state.svelte.ts';
 import type { NoteListState } from './notes/note-list-state.svelte.ts';
 import type { SeenTexts } from './notes/seen-texts.ts';
 import type { UnsentInput } from './notes/unsent-input.ts';
-import type { OpenNotes } from './sync/open-notes.ts';
+import type { OpenNotes } from '../session/open-notes.ts';
 
 interface EarlyWindow {
   readonly connection: Pick<MemberConnection, 'holdCallsUntil'>;

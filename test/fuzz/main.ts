@@ -22,12 +22,12 @@ const targets: readonly Target[] = [
   {
     name: 'drafts',
     summary: 'the sync rules under lost messages and partitions',
-    run: () => import('../sync/laptop/main.ts'),
+    run: () => import('../sync/routing/main.ts'),
   },
   {
     name: 'outbox',
     summary: 'crashes and power cuts at any step of an edit',
-    run: () => import('../sync/laptop/crashes/main.ts'),
+    run: () => import('../sync/routing/crashes/main.ts'),
   },
   {
     name: 'swarm',

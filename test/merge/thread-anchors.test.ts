@@ -1,7 +1,7 @@
 import { ChangeSet, EditorState, type Transaction } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import { confirmLocalEdit, receive, synchronization } from '../../renderer/editor/synchronization.ts';
-import { UnconfirmedThreads } from '../../renderer/state/sync/unconfirmed-threads.ts';
+import { UnconfirmedThreads } from '../../renderer/session/unconfirmed-threads.ts';
 import { mergeNotes } from '../../src/merge/merge-notes.ts';
 import { applyStep } from '../../src/notes/stamps/steps.ts';
 import { nextStamp } from '../../src/notes/stamps/version-vector.ts';

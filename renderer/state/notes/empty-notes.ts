@@ -1,7 +1,7 @@
 import type { MemberConnection } from '../../client/rpc.ts';
 import type { MemberState } from '../group/member-state.svelte.ts';
 import type { NoteListState } from './note-list-state.svelte.ts';
-import type { OpenNotes } from '../sync/open-notes.ts';
+import type { OpenNotes } from '../../session/open-notes.ts';
 
 export interface EmptyNoteSources {
   readonly connection: Pick<MemberConnection, 'call'>;

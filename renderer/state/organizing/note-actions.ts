@@ -4,7 +4,7 @@ import type { Carried } from '../../../src/notes/whole-note.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import type { SharesState } from '../notes/shares-state.svelte.ts';
-import type { OpenNotes } from '../sync/open-notes.ts';
+import type { OpenNotes } from '../../session/open-notes.ts';
 
 interface DuplicateSources {
   readonly connection: Pick<MemberConnection, 'call'>;

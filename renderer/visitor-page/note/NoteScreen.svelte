@@ -5,9 +5,9 @@
   import { closeEditor, resumeEditor } from '../../editor/editor.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import Comments from '../../screens/notes/comments/Comments.svelte';
-  import type { DocumentSession } from '../../state/sync/document-session.ts';
-  import { editorOnScreen } from '../../state/sync/editor-on-screen.ts';
-  import type { Editor, SessionState } from '../../state/sync/session-view.ts';
+  import type { DocumentSession } from '../../session/document-session.ts';
+  import { editorOnScreen } from '../../session/editor-on-screen.ts';
+  import type { Editor, SessionState } from '../../session/session-view.ts';
   import Banner from '../../ui/feedback/Banner.svelte';
   import Spinner from '../../ui/feedback/Spinner.svelte';
   import Icon from '../../ui/Icon.svelte';

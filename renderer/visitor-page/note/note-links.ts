@@ -8,7 +8,7 @@ import type { LinkTargets } from '../../editor/preview/note-links.ts';
 import { isOpenableUrl } from '../../../src/markdown/addresses.ts';
 import { sharedTextOf } from '../../editor/suggesting/mode-state.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
-import { revealRange, type Range } from '../../state/sync/editor-positions.ts';
+import { revealRange, type Range } from '../../session/editor-positions.ts';
 import type { VisitState } from '../state/visit-state.svelte.ts';
 
 export function linkTargets(visit: VisitState, source: string): LinkTargets {

@@ -13,7 +13,7 @@ import { undoOnce } from '../../editor/undo-once.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import { diagramHost } from '../../screens/notes/images/enlarge.ts';
 import type { CommentHost } from '../../screens/notes/comments/comment-host.ts';
-import { batchSize, sizeInBatch } from '../../state/sync/batches.ts';
+import { batchSize, sizeInBatch } from '../../session/batches.ts';
 import type { VisitState } from '../state/visit-state.svelte.ts';
 import { cursors } from './cursors.ts';
 import { noteFiles } from './note-files.ts';

@@ -5,7 +5,7 @@ import { MemberState } from '../../state/group/member-state.svelte.ts';
 import { NoteListState } from '../../state/notes/note-list-state.svelte.ts';
 import { PresenceState } from '../../state/notes/presence-state.svelte.ts';
 import { SearchState } from '../../state/notes/search-state.svelte.ts';
-import type { Range } from '../../state/sync/editor-positions.ts';
+import type { Range } from '../../session/editor-positions.ts';
 import { ToastState } from '../../ui/feedback/toast-state.svelte.ts';
 import { setStorage } from '../../ui/window-memory.ts';
 import { HostLink } from './host-link.svelte.ts';

@@ -1,7 +1,7 @@
 import type { MemberConnection } from '../../client/rpc.ts';
-import { OpenNotes } from '../../state/sync/open-notes.ts';
-import { unsentFromJson, unsentLines, unsentToJson } from '../../state/sync/unsent-edits.ts';
-import type { UnsentEdits, UnsentJson } from '../../state/sync/unsent-edits.ts';
+import { OpenNotes } from '../../session/open-notes.ts';
+import { unsentFromJson, unsentLines, unsentToJson } from '../../session/unsent-edits.ts';
+import type { UnsentEdits, UnsentJson } from '../../session/unsent-edits.ts';
 import type { LinkStorage } from './link-storage.ts';
 
 /** Lines of a note that a person can copy. */

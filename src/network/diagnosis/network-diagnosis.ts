@@ -3,7 +3,7 @@ import type { Connection } from '@libp2p/interface';
 import { multiaddr } from '@multiformats/multiaddr';
 import type { MemberId } from '../../raft/types.ts';
 import { defaultPort } from '../transport/addresses.ts';
-import { relayOf } from '../carrying/relayed-connection.ts';
+import { relayOf } from '../relay/relayed-connection.ts';
 import type { PeerDiscovery } from '../discovery/peer-discovery.ts';
 import type { VersionMismatch } from '../shared/protocol-versions.ts';
 import { fallbackPortCount } from '../transport/host.ts';

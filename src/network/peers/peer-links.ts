@@ -1,7 +1,7 @@
 import type { Connection, Stream } from '@libp2p/interface';
 import { asMemberId } from '../../raft/types.ts';
 import type { MemberId } from '../../raft/types.ts';
-import { relayOf } from '../carrying/relayed-connection.ts';
+import { relayOf } from '../relay/relayed-connection.ts';
 import type { PeerDiscovery, Reconnector } from '../discovery/peer-discovery.ts';
 import { ProtocolError } from '../errors.ts';
 import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';

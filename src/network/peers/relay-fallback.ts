@@ -1,9 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Connection } from '@libp2p/interface';
 import type { MemberId } from '../../raft/types.ts';
-import { relayOf } from '../carrying/relayed-connection.ts';
-import { CarryProtocol } from '../carrying/carry-protocol.ts';
-import { NeighboursProtocol } from '../carrying/neighbours-protocol.ts';
+import { relayOf } from '../relay/relayed-connection.ts';
+import { CarryProtocol } from '../relay/carry-protocol.ts';
+import { NeighboursProtocol } from '../relay/neighbours-protocol.ts';
 import type { Reconnector } from '../discovery/peer-discovery.ts';
 import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
 import { longDialTimeouts, shortDialTimeouts } from '../transport/dialing.ts';

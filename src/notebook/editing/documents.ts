@@ -1,8 +1,8 @@
 import { Text, type ChangeSet } from '@codemirror/state';
 import type { DocumentState } from '../../api/contract.ts';
-import type { GroupConnectivity } from '../../sync/laptop/host.ts';
-import type { LocalNotes } from '../../sync/laptop/local-notes.ts';
-import type { EditCaller } from '../../sync/laptop/route.ts';
+import type { GroupConnectivity } from '../../sync/routing/host.ts';
+import type { LocalNotes } from '../../sync/routing/local-notes.ts';
+import type { EditCaller } from '../../sync/routing/route.ts';
 import type { DocumentChange, LocalEditResult, LocalRefusal } from '../../sync/session/document-change.ts';
 import type { ClientPush } from '../../sync/session/push-history.ts';
 import type { PushedUpdate } from '../../sync/session/local-document.ts';

@@ -1,4 +1,4 @@
-import type { LocalEvent } from '../../sync/laptop/host.ts';
+import type { LocalEvent } from '../../sync/routing/host.ts';
 import type { LaptopClock } from '../../system/clock.ts';
 import type { EditorId, NoteId } from '../../notes/types.ts';
 import { logger } from '../../system/logger.ts';

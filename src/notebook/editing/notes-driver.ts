@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import type { DraftMessage } from '../../sync/drafts/messages.ts';
 import { performJob, type Job, type JobResult } from '../../sync/jobs/jobs.ts';
-import type { LocalEvent, LocalHost, WithheldLines } from '../../sync/laptop/host.ts';
-import { LocalNotes } from '../../sync/laptop/local-notes.ts';
+import type { LocalEvent, LocalHost, WithheldLines } from '../../sync/routing/host.ts';
+import { LocalNotes } from '../../sync/routing/local-notes.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { Command, EditorId, NoteId } from '../../notes/types.ts';
 import { asMemberId } from '../../raft/types.ts';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { attachmentsIn } from '../../api/attachments/attachments.ts';
-import type { FoundText } from '../../sync/laptop/host.ts';
+import type { FoundText } from '../../sync/routing/host.ts';
 import type { NoteId } from '../../notes/types.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import { errorCode } from '../../storage/errors.ts';

@@ -1,4 +1,4 @@
-import type { WithheldLines } from '../../sync/laptop/host.ts';
+import type { WithheldLines } from '../../sync/routing/host.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { NoteId } from '../../notes/types.ts';
 import type { FoundTextStore } from '../../storage/found-text-store.ts';

@@ -1,5 +1,5 @@
-import type { LocalWrite } from '../../sync/laptop/host.ts';
-import type { LocalNotes } from '../../sync/laptop/local-notes.ts';
+import type { LocalWrite } from '../../sync/routing/host.ts';
+import type { LocalNotes } from '../../sync/routing/local-notes.ts';
 import { appliedKey, encodeJson } from '../../sync/session/outbox-records.ts';
 import type { AppliedFile } from '../../storage/applied-file.ts';
 import type { EditOutbox } from '../../storage/types.ts';

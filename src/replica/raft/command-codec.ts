@@ -6,7 +6,7 @@
  * structure. The state machine enforces its own limits, identically on every member.
  */
 import { supportedFeatureLevel } from '../../notes/supported-level.ts';
-import { maxWithheldLength, type WithheldLines } from '../../sync/laptop/host.ts';
+import { maxWithheldLength, type WithheldLines } from '../../sync/routing/host.ts';
 import { movedFlag } from '../../notes/state/bin.ts';
 import { isThreadChanges } from '../../notes/state/closed-threads.ts';
 import type { StagedPart } from '../../notes/state/staged-merges.ts';

@@ -11,8 +11,8 @@ import {
   postComment,
 } from '../../renderer/editor/support/commenting.ts';
 import { Keyboard, freezeTime } from '../../renderer/editor/support/keyboard.ts';
-import { Office } from '../../sync/laptop/support/office.ts';
-import type { TestLaptop } from '../../sync/laptop/support/test-laptop.ts';
+import { Office } from '../../sync/routing/support/office.ts';
+import type { TestLaptop } from '../../sync/routing/support/test-laptop.ts';
 import { editorText } from '../../markdown/support/seen-text.ts';
 import { note } from '../support/commands.ts';
 

@@ -5,7 +5,7 @@ import { defaultDigestPolicy } from '../../../src/membership/divergence/divergen
 import type { SnapshotPolicy } from '../../../src/replica/disk/snapshots.ts';
 import { forwardEvents, handlersFor } from '../../../src/member/handlers.ts';
 import { Member, type MemberOptions } from '../../../src/member/member.ts';
-import { asInWorker } from '../../sync/laptop/support/as-in-worker.ts';
+import { asInWorker } from '../../sync/routing/support/as-in-worker.ts';
 import type { MemberPorts } from '../../../src/member/ports.ts';
 import { handleRequest, type Client, type Handlers } from '../../../src/lifecycle/server/rpc.ts';
 import { MemberRecord } from '../../../src/replica/shared/member-record.ts';

@@ -1,8 +1,8 @@
 import { EditorState, type Transaction } from '@codemirror/state';
 import type { Member } from '../../../renderer/client/rpc.ts';
-import { DocumentSession } from '../../../renderer/state/sync/document-session.ts';
-import type { Editor } from '../../../renderer/state/sync/session-view.ts';
-import type { WallClock } from '../../../renderer/state/sync/typing-times.ts';
+import { DocumentSession } from '../../../renderer/session/document-session.ts';
+import type { Editor } from '../../../renderer/session/session-view.ts';
+import type { WallClock } from '../../../renderer/session/typing-times.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
 
 /** An open note, using the app's real `DocumentSession` with a headless editor. */

@@ -5,7 +5,7 @@ import { describe, expect, it } from 'vitest';
 import { setSuggesting } from '../../../renderer/editor/suggesting/mode-commands.ts';
 import { suggesting } from '../../../renderer/editor/suggesting/suggesting.ts';
 import { noteLanguage } from '../../../renderer/editor/syntax/markdown-language.ts';
-import { unsentLines } from '../../../renderer/state/sync/unsent-edits.ts';
+import { unsentLines } from '../../../renderer/session/unsent-edits.ts';
 import { CommentFreeText } from '../../../src/text/comment-free-text.ts';
 import { signingAs } from '../../renderer/editor/support/suggesting.ts';
 import { VisitorPage } from './page.ts';

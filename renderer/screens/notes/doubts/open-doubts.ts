@@ -2,7 +2,7 @@ import type { EditorView } from '@codemirror/view';
 import type { DoubtLine, Events } from '../../../../src/api/contract.ts';
 import type { MemberConnection } from '../../../client/rpc.ts';
 import { doubtsField, showDoubts, type DoubtCard } from '../../../editor/comments/doubts.ts';
-import type { DocumentSession } from '../../../state/sync/document-session.ts';
+import type { DocumentSession } from '../../../session/document-session.ts';
 
 /** How long to wait before retrying if a response refers to a different version of the text. */
 const retryMs = 250;

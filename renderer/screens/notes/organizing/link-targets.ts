@@ -5,7 +5,7 @@ import type { LinkTargets } from '../../../editor/preview/note-links.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import { createNote } from '../../../state/new-notes.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
-import type { Range } from '../../../state/sync/editor-positions.ts';
+import type { Range } from '../../../session/editor-positions.ts';
 
 /** Connects the editor of `note` with the other notes. */
 export function linkTargets(app: AppState, note: string): LinkTargets {

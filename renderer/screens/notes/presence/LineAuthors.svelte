@@ -14,7 +14,7 @@
   import { authorAt, authorMargin, showAuthors, type AuthorMark } from '../../../editor/people/author-margin.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import type { DocumentSession } from '../../../state/sync/document-session.ts';
+  import type { DocumentSession } from '../../../session/document-session.ts';
   import Face from '../../../ui/people/Face.svelte';
   import { authorsToggle } from '../../../state/notes/authors-toggle.svelte.ts';
   import { authorName } from '../author-name.ts';

@@ -7,7 +7,7 @@ import { remoteCursorLayer } from '../../../editor/people/people-layer.ts';
 import type { PersonCursor } from '../../../editor/people/people.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { Member } from '../../../client/rpc.ts';
-import type { DocumentSession } from '../../../state/sync/document-session.ts';
+import type { DocumentSession } from '../../../session/document-session.ts';
 import { LastVisits } from './last-visits.ts';
 import { showCursors } from './show-cursors.ts';
 import type { PresenceState } from '../../../state/notes/presence-state.svelte.ts';

@@ -2,7 +2,7 @@ import type { EditorView } from '@codemirror/view';
 import { hasPendingInput } from '../../../editor/composed-word.ts';
 import { remoteCursorsOf, setRemoteCursors, type PersonCursor } from '../../../editor/people/people.ts';
 import type { PresenceState } from '../../../state/notes/presence-state.svelte.ts';
-import type { DocumentSession } from '../../../state/sync/document-session.ts';
+import type { DocumentSession } from '../../../session/document-session.ts';
 
 /**
  * Forces a catch-up this often. With many people typing, an editor that defers edits would never match the cursors'

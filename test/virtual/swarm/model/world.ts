@@ -2,7 +2,7 @@ import { inspect } from 'node:util';
 import { MemberError } from '../../../../renderer/client/rpc.ts';
 import type { Method } from '../../../../src/api/contract.ts';
 import type { VoteRule } from '../../../../src/raft/types.ts';
-import { SyncInvariants } from '../../../sync/laptop/support/sync-invariants.ts';
+import { SyncInvariants } from '../../../sync/routing/support/sync-invariants.ts';
 import { FullEndpoint } from '../../support/full-endpoint.ts';
 import type { Laptop } from '../../support/laptop.ts';
 import { Office } from '../../support/office.ts';

@@ -107,7 +107,7 @@ const purge: readonly MemberMutation[] = [
     file: 'sync/laptop/draft-manager.ts',
     snippet: 'host.derivedId(note)',
     replacement: 'host.derivedId(note + this.#parts.self)',
-    foundBy: { test: 'test/sync/laptop/returns.test.ts', title: 'a single new note' },
+    foundBy: { test: 'test/sync/routing/returns.test.ts', title: 'a single new note' },
   },
   {
     name: 'A purge keeps the old log',
