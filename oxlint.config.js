@@ -30,7 +30,7 @@ export default defineConfig({
   rules,
   overrides: [
     {
-      files: ['src/{raft,notes,markdown,search,merge,sync,simulation}/**/*.ts'],
+      files: ['src/{raft,notes,text,markdown,search,merge,sync,simulation}/**/*.ts'],
       rules: {
         'no-undef': 'error',
         'no-restricted-globals': ['error', ...impure.map(([name, message]) => ({ name, message }))],
@@ -42,11 +42,11 @@ export default defineConfig({
       },
     },
     {
-      files: ['src/{notes,markdown,search,merge,sync,simulation}/**/*.ts'],
+      files: ['src/{notes,text,markdown,search,merge,sync,simulation}/**/*.ts'],
       globals: { TextEncoder: 'readonly', TextDecoder: 'readonly' },
     },
     {
-      files: ['src/member/{cluster,raft,shared}/**/*.ts'],
+      files: ['src/{cluster,notebook,membership,replica/raft,replica/shared}/**/*.ts'],
       rules: {
         'no-restricted-globals': [
           'error',
@@ -61,7 +61,7 @@ export default defineConfig({
       },
     },
     {
-      files: ['src/{notes,markdown,search,merge,sync}/**'],
+      files: ['src/{notes,text,markdown,search,merge,sync}/**'],
       excludeFiles: ['src/notes/{stamps,state}/**', 'src/merge/gate/gate.ts'],
       rules: {
         'no-restricted-imports': [

@@ -3,7 +3,7 @@
  *
  * The document is plain Markdown. `preview/` hides its marks and renders it in place with decorations, while the
  * transaction filters in `editing.ts` keep those hidden marks intact, whichever key or command made the change.
- * `synchronization.ts` tracks unconfirmed edits and rebases them over remote ones; `state/sync/` does the sending.
+ * `synchronization.ts` tracks unconfirmed edits and rebases them over remote ones; `renderer/session/` does the sending.
  *
  * An editor's state outlives its view, so returning to a note restores its undo history. The options that belong to one
  * view are in `EditorViewOptions`, and are reconfigured on resuming.

@@ -324,13 +324,9 @@
   @media (max-width: 700px) {
     .grid.simulated {
       --ring: clamp(236px, 37dvh, var(--height));
-      grid-template:
-        'sentence menu' auto 'ring ring' var(--ring)
-        'footer footer' auto 'logs logs' auto 'legend legend' auto 'switch switch' auto 'time time' auto / minmax(
-          0,
-          1fr
-        )
-        auto;
+      grid-template-areas: 'sentence menu' 'ring ring' 'footer footer' 'logs logs' 'legend legend' 'switch switch' 'time time';
+      grid-template-rows: auto var(--ring) repeat(5, auto);
+      grid-template-columns: minmax(0, 1fr) auto;
       align-content: start;
       gap: 0 4px;
     }

@@ -1,5 +1,4 @@
 import { Text } from '@codemirror/state';
-import type { NoticesState } from '../state/notices-state.svelte.ts';
 import type { FailureCode, MemberConnection } from '../client/rpc.ts';
 import { randomId } from '../client/random-id.ts';
 import { DocumentSession } from './document-session.ts';
@@ -12,7 +11,8 @@ export type SessionConnection = Pick<MemberConnection, 'call' | 'on' | 'onConnec
 
 export interface OpenNotesOptions {
   readonly connection: SessionConnection;
-  readonly notices: Pick<NoticesState, 'add'>;
+  /** Receives the text of a closed session whose note was deleted before the text could be saved. */
+  readonly onLost: (lost: { readonly note: string; readonly title: string; readonly text: string }) => void;
   readonly titleOf: (note: string) => string;
   /** Receives the notes whose last changes could not be persisted. */
   readonly unkeptChanged: (notes: ReadonlySet<string>) => void;
@@ -221,7 +221,7 @@ export class OpenNotes {
     const { text } = session;
     if (text !== null && text !== '') {
       const title = this.#left.get(note) ?? '';
-      this.#options.notices.add({ type: 'edit-lost', note, title, reason: 'note-deleted', text });
+      this.#options.onLost({ note, title, text });
     }
     this.#end(note, session);
   }

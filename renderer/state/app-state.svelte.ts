@@ -126,7 +126,7 @@ export class AppState {
     this.notices = new NoticesState(this.connection);
     this.openNotes = new OpenNotes({
       connection: this.connection,
-      notices: this.notices,
+      onLost: (lost) => this.notices.add({ type: 'edit-lost', reason: 'note-deleted', ...lost }),
       titleOf: (note) => this.notes.find(note)?.title ?? '',
       unkeptChanged: (notes) => this.notes.takeUnkept(notes),
     });

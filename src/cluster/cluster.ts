@@ -1,3 +1,4 @@
+/** The `cluster` module: connects everything that runs while the member is in a cluster. `cluster-parts.ts` lists it all. */
 import type { ClusterStatus, LogLine } from '../api/contract.ts';
 import type { SnapshotOffer, SnapshotReception } from '../network/types.ts';
 import type { Command } from '../notes/types.ts';

@@ -1,3 +1,4 @@
+/** The `import-export` module: moves notes between the member and the user's files. See also `backups.ts` and `mirror/`. */
 import { mkdir } from 'node:fs/promises';
 import type { ImportPreview, ImportReport, Params, Results } from '../api/contract.ts';
 import type { NoteId } from '../notes/types.ts';

@@ -1,3 +1,4 @@
+/** The `lifecycle` module: opens a member, and takes it into, between and out of clusters. */
 import { basename } from 'node:path';
 import type { ClusterStatus, InvitationLine, Phase } from '../api/contract.ts';
 import type { Cluster } from '../cluster/cluster.ts';

@@ -1,4 +1,3 @@
-import type { Events, EventTopic } from '../api/contract.ts';
 import type { InviteKind } from '../network/types.ts';
 import { asMemberId } from '../raft/types.ts';
 import { binHandlers } from './bin-handlers.ts';
@@ -11,6 +10,7 @@ import { ImageAssembler } from '../notebook/attachments/image-assembler.ts';
 import { ApiError } from '../replica/errors.ts';
 import { emptyBootstrap } from '../lifecycle/cluster-bootstrap.ts';
 import { setVotes } from '../lifecycle/vote-choice.ts';
+import { logLinesInEvents, presenceFor } from './forward-events.ts';
 import type { Member } from './member.ts';
 import { committedIndex, noEffectError } from '../replica/raft/proposals.ts';
 import type { Client, Handlers } from '../lifecycle/server/rpc.ts';
@@ -20,7 +20,6 @@ import { withSharedNoteReporting } from '../visitors/newly-shared.ts';
 import { visitHandlers } from '../visitors/visit-handlers.ts';
 import { defaultTimeoutMs, type TimeLimit } from '../replica/shared/time-limits.ts';
 
-const logLinesInEvents = 50;
 const defaultHits = 20;
 const defaultAgendaLines = 1_000;
 const defaultInviteMs = 3_600_000;
@@ -396,56 +395,6 @@ function plainHandlers(member: Member): Handlers {
       }
       return { swapped: true, current: value, index: committedIndex(applied) };
     },
-  };
-}
-
-/** Sends a client the events it has subscribed to. Returns a function that unsubscribes it and closes its notes. */
-export function forwardEvents(member: Member, client: Client): () => void {
-  const { lifecycle } = member;
-  const on = (topic: EventTopic): boolean => client.topics.has(topic);
-  const stops = [
-    member.events.statusChanged.listen(() => on('status') && client.notify('status', member.status())),
-    member.nearbyChanged.listen(() => on('nearby') && client.notify('nearby', member.nearby())),
-    member.events.noteListChanged.listen((change) => {
-      const cluster = lifecycle.readyCluster;
-      if (!on('notes') || cluster?.parts.divergence.hasDiverged === true) return;
-      if (change.type === 'replaced' || cluster === null) return client.notify('notes', { type: 'replaced' });
-      const lines = new Map(change.notes.map((note) => [note, cluster.parts.noteList.line(note)]));
-      const notes = [...lines.values()].filter((line) => line !== null);
-      const deleted = change.notes.filter((note) => lines.get(note) === null);
-      client.notify('notes', { type: 'changed', notes, deleted });
-    }),
-    member.events.binChanged.listen(() => on('bin') && client.notify('bin', {})),
-    member.events.logChanged.listen(
-      () => on('log') && client.notify('log', { entries: lifecycle.readyCluster?.log(logLinesInEvents) ?? [] }),
-    ),
-    member.events.documentChanged.listen((event) => {
-      // During a rejoin, an event would make the editor reopen its note too early.
-      if (lifecycle.readyCluster?.parts.divergence.hasDiverged !== false) return;
-      if (on('document') && client.openNotes.has(event.note)) client.notify('document', event);
-    }),
-    member.events.imagesChanged.listen((changes) => on('images') && client.notify('images', changes)),
-    member.events.filesChanged.listen((changes) => on('files') && client.notify('files', changes)),
-    member.events.presenceChanged.listen(
-      () => on('presence') && client.notify('presence', presenceFor(member, client)),
-    ),
-    member.events.visitsChanged.listen((list) => on('visits') && client.notify('visits', list)),
-    member.events.noticed.listen((notice) => on('notice') && client.notify('notice', notice)),
-    member.networkReports.tested.listen((test) => on('peerTest') && client.notify('peerTest', test)),
-  ];
-  return () => {
-    for (const stop of stops) stop();
-    member.events.removeNoticeReader(client);
-    member.traceWatches.setWatching(client, false);
-    for (const note of client.openNotes) lifecycle.cluster?.parts.documents.close(note, client);
-    lifecycle.cluster?.parts.presence.show(client, null);
-  };
-}
-
-function presenceFor({ lifecycle }: Member, client: Client): Events['presence'] {
-  const cluster = lifecycle.readyCluster;
-  return {
-    people: cluster?.parts.divergence.hasDiverged === false ? cluster.parts.presence.people(client.openNotes) : [],
   };
 }
 

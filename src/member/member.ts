@@ -1,3 +1,4 @@
+/** The `member` module: assembles a running member from the modules below it, and answers API calls. */
 import type { JoinRequestLine, MemberStatus, MetricsReport, NearbyStatus, NoteLine } from '../api/contract.ts';
 import { listenNowhere } from '../network/transport/addresses.ts';
 import type { NotesState } from '../notes/state/state-machine.ts';

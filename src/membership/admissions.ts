@@ -1,3 +1,4 @@
+/** The `membership` module: decides who belongs to the cluster, and keeps track of the other members. */
 import type { Network } from '../network/network.ts';
 import type {
   HelloInfo,

@@ -1,3 +1,4 @@
+/** The `visitors` module: shares notes with browsers through links, and enforces what each link allows. */
 import { createHmac } from 'node:crypto';
 import type {
   GroupVisitLine,

@@ -2,7 +2,22 @@ import path from 'node:path';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** The tests in these folders start processes or run thousands of seeds. */
-const slowFolders = ['member', 'compatibility', 'crash', 'bench', 'simulation', 'network', 'virtual'];
+const slowFolders = [
+  'member',
+  'visitors',
+  'import-export',
+  'lifecycle',
+  'cluster',
+  'notebook',
+  'membership',
+  'replica',
+  'compatibility',
+  'crash',
+  'bench',
+  'simulation',
+  'network',
+  'virtual',
+];
 
 /** Runs slow folders first, and large files first within each group, so that no long test starts at the end. */
 export class SlowFoldersFirst extends BaseSequencer {

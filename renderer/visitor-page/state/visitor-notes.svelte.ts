@@ -51,7 +51,7 @@ export class VisitorNotes {
     this.#titleInList = titleInList;
     this.openNotes = new OpenNotes({
       connection,
-      notices: { add: (notice) => notice.type === 'edit-lost' && this.#park(notice.note) },
+      onLost: ({ note }) => this.#park(note),
       titleOf: (note) => this.#titleOf(note),
       unkeptChanged: () => undefined,
       onDoubt: (note, unsent) => this.#giveBack(note, unsent),

@@ -1,3 +1,4 @@
+/** The `notebook` module: edits, lists and shares a cluster's notes. Every edit enters here. */
 import { Text, type ChangeSet } from '@codemirror/state';
 import type { DocumentState } from '../../api/contract.ts';
 import type { GroupConnectivity } from '../../sync/routing/host.ts';

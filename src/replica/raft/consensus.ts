@@ -1,3 +1,4 @@
+/** The `replica` module: runs the Raft core on a real disk and network, and monitors it. */
 import type { Network } from '../../network/network.ts';
 import type { Command } from '../../notes/types.ts';
 import type { Raft } from '../../raft/raft.ts';

@@ -3,7 +3,6 @@ import { codeFolding, foldedRanges, foldEffect } from '@codemirror/language';
 import type { StateCommand } from '@codemirror/state';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Events } from '../../../src/api/contract.ts';
-import type { WindowNotice } from '../../../renderer/state/notices-state.svelte.ts';
 import type { DocumentSession } from '../../../renderer/session/document-session.ts';
 import { OpenNotes, type SessionConnection } from '../../../renderer/session/open-notes.ts';
 import { unsentFromJson, unsentLines, unsentToJson, type UnsentJson } from '../../../renderer/session/unsent-edits.ts';
@@ -13,7 +12,7 @@ import { LocalDocument, note, type Client } from './local-document.ts';
 class Window {
   readonly client: Client;
   readonly notes: OpenNotes;
-  readonly notices: WindowNotice[] = [];
+  readonly lost: object[] = [];
   readonly doubtful: string[] = [];
   unkept: string[] = [];
   session: DocumentSession | null = null;
@@ -32,7 +31,7 @@ class Window {
     } as unknown as SessionConnection;
     this.notes = new OpenNotes({
       connection,
-      notices: { add: (notice) => void this.notices.push(notice) },
+      onLost: (lost) => void this.lost.push(lost),
       titleOf: () => 'Camp',
       unkeptChanged: (unkept) => (this.unkept = [...unkept]),
       ...(isVisitor && { onDoubt: (_note, unsent) => void this.doubtful.push(unsentLines(unsent)) }),
@@ -97,7 +96,7 @@ describe('a note that is closed', () => {
     vi.advanceTimersByTime(2_000);
     await window.client.settle();
     expect(document.text.toString()).toBe('kept, not kept');
-    expect([window.unkept, window.notes.unsettled(), window.notices]).toEqual([[], [], []]);
+    expect([window.unkept, window.notes.unsettled(), window.lost]).toEqual([[], [], []]);
   });
 
   test("and reopened shows the last input and other people's later edits", async () => {
@@ -146,7 +145,7 @@ describe('a note that is closed', () => {
     window.leave();
     document.delete();
     await window.client.settle();
-    expect(window.notices).toMatchObject([{ type: 'edit-lost', title: 'Camp', text: 'kept, not kept' }]);
+    expect(window.lost).toMatchObject([{ title: 'Camp', text: 'kept, not kept' }]);
     expect([window.unkept, window.notes.unsettled()]).toEqual([[], []]);
   });
 

@@ -7,7 +7,7 @@ const source = (file: string): string => new URL(`../../../src/${file}`, import.
 it("completed commands do not accumulate in the heap's old generation", async () => {
   const script = `
     import { getHeapSpaceStatistics } from 'node:v8';
-    import { Proposals } from '${source('member/raft/proposals.ts')}';
+    import { Proposals } from '${source('replica/raft/proposals.ts')}';
     import { systemClock } from '${source('system/clock.ts')}';
     import { allocateAllObjectsYoung } from '${source('system/young-objects.ts')}';
     allocateAllObjectsYoung();
