@@ -4,7 +4,7 @@ import type { NotesState } from '../notes/state/state-machine.ts';
 import { quorumOf } from '../raft/configuration.ts';
 import { Raft } from '../raft/raft.ts';
 import { lanTiming } from '../raft/types.ts';
-import { backgroundDelay, type LaptopClock } from '../system/clock.ts';
+import { backgroundDelay, type Clock } from '../system/clock.ts';
 import { logger } from '../system/logger.ts';
 import type { Randomness } from '../system/randomness.ts';
 import { Admissions } from '../membership/admissions.ts';
@@ -24,14 +24,14 @@ import { SeenDeletions, type DeletionsFile } from '../notebook/catalog/seen-dele
 import { InboxMarks, type InboxFile } from '../notebook/catalog/inbox-marks.ts';
 import { Inbox } from '../notebook/catalog/inbox.ts';
 import { MentionWatcher } from '../notebook/catalog/mention-watcher.ts';
-import { NoteDoubts } from '../notebook/catalog/note-doubts.ts';
+import { NoteWarnings } from '../notebook/catalog/note-doubts.ts';
 import { NoteList } from '../notebook/catalog/note-list.ts';
 import { NoteVersions } from '../notebook/catalog/note-versions.ts';
 import { Presence } from '../notebook/editing/presence.ts';
 import { RejectedTexts, type FoundFolder } from '../notebook/editing/rejected-texts.ts';
 import { WithheldTexts } from '../notebook/editing/withheld-texts.ts';
 import { ApiError, divergedError, messageOf, SavingPausedError } from '../replica/errors.ts';
-import { Images } from '../notebook/attachments/images.ts';
+import { Attachments } from '../notebook/attachments/images.ts';
 import type { MemberMetrics } from '../replica/monitoring/metrics/member-metrics.ts';
 import { AbsenceTracker } from '../membership/recovery/absence-tracker.ts';
 import { ConnectedPeers } from '../membership/peers/connected-peers.ts';
@@ -65,7 +65,7 @@ import { ProgressClock } from '../replica/shared/time-limits.ts';
 import { ChangeTimes } from '../notebook/catalog/change-times.ts';
 
 export interface ClusterOptions extends Pick<MergeBasesOptions, 'dataDirectory' | 'unloggedRecovery'> {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly random: Randomness;
   readonly jobs?: JobPort | undefined;
   readonly identity: ClusterIdentity;
@@ -186,10 +186,10 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     noteList: noteListChanges,
   });
   const agenda = new Agenda({ clock, notes, documents, directory });
-  const mends = new DuplicateRestoreWatcher({ clock, self, documents, memberEvents });
+  const duplicateRestores = new DuplicateRestoreWatcher({ clock, self, documents, memberEvents });
   const noteIndex = new NoteIndex({ clock, notes, documents });
   const noteList = new NoteList({ ...shared, documents });
-  const versions = new NoteVersions({ ...shared, documents, mends });
+  const versions = new NoteVersions({ ...shared, documents, duplicateRestores });
   const marks = new InboxMarks(options.inboxFile, events);
   const arrivals = new InboxArrivals({ ...shared, marks, noteList, versions });
   const mentionWatch = new MentionWatcher({ ...shared, documents, agenda, marks, arrivals });
@@ -234,7 +234,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     seenDeletions,
     deletionWatch,
     withheld: new WithheldTexts({ ...shared, texts: options.found.texts, rejectedTexts }),
-    images: new Images({
+    images: new Attachments({
       ...shared,
       isRepair: options.isRepair,
       recovery,
@@ -249,9 +249,9 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     sharing,
     noteList,
     noteListChanges,
-    mends,
+    duplicateRestores,
     versions,
-    doubts: new NoteDoubts({ ...shared, documents, mends }),
+    doubts: new NoteWarnings({ ...shared, documents, duplicateRestores }),
     arrivals,
     mentionWatch,
     inbox: new Inbox({ ...shared, documents, agenda, versions, marks, mentionWatch, seenDeletions, deletionWatch }),
@@ -319,7 +319,7 @@ export function connectParts(parts: ClusterParts): void {
     if (change.type === 'changed') parts.deletionWatch.notesChanged(change.notes);
   });
   parts.streams.changed.listen(() => parts.sharing.changed());
-  documents.opened.listen((note) => parts.mends.watch(note));
+  documents.opened.listen((note) => parts.duplicateRestores.watch(note));
   documents.noteChanged.listen((note) => parts.presence.draftChanged(note));
   parts.noteListChanges.reported.listen((change) => parts.memberEvents.noteListChanged.emit(change));
 }
@@ -373,7 +373,7 @@ export async function stopParts(parts: ClusterParts): Promise<void> {
     new ApiError('not-a-member', 'This member stopped or left its cluster before the call was completed.'),
   );
   for (const part of [invitations, shutdown, progress, disk, divergence, quarantine, admissions, streams]) part.stop();
-  for (const part of [parts.mends, parts.mentionWatch, documents, presence, images]) part.stop();
+  for (const part of [parts.duplicateRestores, parts.mentionWatch, documents, presence, images]) part.stop();
   parts.mergeBaseTransfers.stop();
   await Promise.all([parts.sharing.stop(), snapshots.stop(), parts.mergeBases.stop()]);
   for (const part of [noteListChanges, search, logChanges]) part.stop();

@@ -1,6 +1,6 @@
 import { quorumOf } from '../raft/configuration.ts';
 import type { MemberId } from '../raft/types.ts';
-import { backgroundDelay, type LaptopClock, type Timer } from '../system/clock.ts';
+import { backgroundDelay, type Clock, type Timer } from '../system/clock.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import type { Consensus } from '../replica/raft/consensus.ts';
 
@@ -27,14 +27,14 @@ const pollMs = 10;
  * without an election timeout. The rules are in `src/raft/voter-presence.ts`; this class only triggers them and waits.
  */
 export class GracefulShutdown {
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #self: MemberId;
   readonly #consensus: Pick<Consensus, 'status' | 'input'>;
   readonly #connected: Pick<ConnectedPeers, 'has'>;
   #wakeTimer: Timer | null = null;
 
   constructor(
-    clock: LaptopClock,
+    clock: Clock,
     self: MemberId,
     consensus: Pick<Consensus, 'status' | 'input'>,
     connected: Pick<ConnectedPeers, 'has'>,

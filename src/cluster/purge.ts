@@ -3,7 +3,7 @@ import type { NotesState } from '../notes/state/state-machine.ts';
 import { asLogIndex, type LogIndex } from '../raft/types.ts';
 import { isDiskFull } from '../storage/errors.ts';
 import type { SnapshotStore } from '../storage/types.ts';
-import { backgroundDelay, type LaptopClock, type Timer } from '../system/clock.ts';
+import { backgroundDelay, type Clock, type Timer } from '../system/clock.ts';
 import { logger } from '../system/logger.ts';
 import type { Disk } from '../replica/disk/disk.ts';
 import { lastPurgedNote, type PurgeRecord } from '../replica/disk/purge-record.ts';
@@ -16,7 +16,7 @@ import type { Documents } from '../notebook/editing/documents.ts';
 import type { MergeBases } from '../membership/merge-bases/merge-bases.ts';
 
 export interface PurgeOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly notes: Pick<NotesState, 'featureLevel' | 'isPurged' | 'purgedNotes'>;
   readonly consensus: Pick<Consensus, 'status' | 'entries' | 'input' | 'persistCommitIndex' | 'purgeLog'>;
   readonly snapshots: Pick<Snapshots, 'cover' | 'lacksSpace'>;

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { NotesState } from '../notes/state/state-machine.ts';
 import type { DataDirectory } from '../storage/data-directory.ts';
 import { bootstrapFromNotes } from '../lifecycle/cluster-bootstrap.ts';
-import type { FoundTexts } from '../lifecycle/found/found-texts.ts';
+import type { RecoveredTexts } from '../lifecycle/found/found-texts.ts';
 import { notesIn, openBackup, saveBackup } from '../lifecycle/save-backup.ts';
 import type { MemberRecord } from '../replica/shared/member-record.ts';
 import { requireName } from '../replica/shared/names.ts';
@@ -12,7 +12,7 @@ import { notesSource, type NotesSources } from './shared/notes-source.ts';
 interface OwnClusterOptions extends NotesSources {
   readonly directory: DataDirectory;
   readonly record: MemberRecord;
-  readonly foundTexts: FoundTexts;
+  readonly foundTexts: RecoveredTexts;
 }
 
 const leaveTimeoutMs = 3_000;

@@ -1,5 +1,5 @@
 import type { AddressStore, RememberedMember } from '../network/types.ts';
-import type { LaptopClock, Timer } from '../system/clock.ts';
+import type { Clock, Timer } from '../system/clock.ts';
 import type { MemberRecord } from '../replica/shared/member-record.ts';
 import { addressesFile, ClusterFile, type ClusterFileOptions } from './cluster-file.ts';
 
@@ -8,13 +8,13 @@ const leastIntervalMs = 1_000;
 
 /** Persists the network's `AddressBook`. The first change is written immediately, and later ones are batched. */
 export class AddressFile implements AddressStore {
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #record: Pick<MemberRecord, 'file'>;
   readonly #file: ClusterFile<{ readonly members: readonly RememberedMember[] }>;
   #unsaved: readonly RememberedMember[] | null = null;
   #pause: Timer | null = null;
 
-  constructor(clock: LaptopClock, disk: ClusterFileOptions, record: Pick<MemberRecord, 'file'>) {
+  constructor(clock: Clock, disk: ClusterFileOptions, record: Pick<MemberRecord, 'file'>) {
     this.#clock = clock;
     this.#record = record;
     this.#file = new ClusterFile(disk, addressesFile);

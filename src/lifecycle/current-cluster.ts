@@ -2,8 +2,8 @@ import type { Network } from '../network/network.ts';
 import { asMemberId } from '../raft/types.ts';
 import type { DataDirectory } from '../storage/data-directory.ts';
 import type { MemberFile } from '../storage/types.ts';
-import type { FoundTextStore } from '../storage/found-text-store.ts';
-import type { LaptopClock } from '../system/clock.ts';
+import type { RecoveredTextStore } from '../storage/found-text-store.ts';
+import type { Clock } from '../system/clock.ts';
 import type { Randomness } from '../system/randomness.ts';
 import { AttachmentStore } from '../notebook/attachments/attachment-store.ts';
 import type { SavedInbox } from '../notebook/catalog/inbox-marks.ts';
@@ -38,7 +38,7 @@ import type { StartupCounters } from '../replica/disk/startup-counters.ts';
 
 /** The parts of a member that exist with or without a cluster. */
 export interface MemberParts {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly random: Randomness;
   readonly jobs?: JobPort;
   readonly directory: DataDirectory;
@@ -47,7 +47,7 @@ export interface MemberParts {
   readonly network: Network;
   readonly events: MemberEvents;
   readonly starts: StartupCounters;
-  readonly foundTextStore: FoundTextStore;
+  readonly recoveredTextStore: RecoveredTextStore;
   readonly metrics: MemberMetrics;
 }
 
@@ -103,7 +103,7 @@ export class CurrentCluster {
 
   /** Starts the cluster specified in `member.json`. Pass `opened` if its files are already open. */
   async enter(opened?: OpenedCluster): Promise<Cluster> {
-    const { clock, random, record, directory, diskWait, network, starts, events, metrics, foundTextStore } =
+    const { clock, random, record, directory, diskWait, network, starts, events, metrics, recoveredTextStore } =
       this.#parts;
     // Start a new session, because the cluster remembers the last one's sequence numbers and would ignore reused ones
     // as duplicates.
@@ -121,7 +121,7 @@ export class CurrentCluster {
       memberEvents: events,
       starts,
       metrics,
-      found: { texts: foundTextStore, directory },
+      found: { texts: recoveredTextStore, directory },
       attachments: new AttachmentStore(directory.attachmentsPath, directory.files, clock),
       agesFile: {
         saved: await this.#savedAges.read(identity.id),

@@ -5,7 +5,7 @@ import { membersOf } from '../raft/configuration.ts';
 import type { DataDirectory } from '../storage/data-directory.ts';
 import { removeTemporaries, writeFileDurably } from '../storage/files/durable-file.ts';
 import { readOptionalJson } from '../storage/files/optional-json.ts';
-import type { LaptopClock } from '../system/clock.ts';
+import type { Clock } from '../system/clock.ts';
 import { ClockJumpDetector } from '../system/durations.ts';
 import { logger } from '../system/logger.ts';
 import type { ClusterParts } from '../cluster/cluster-parts.ts';
@@ -27,7 +27,7 @@ type Sightings = z.infer<typeof sightings>;
  * laptop returning from a long trip does not conclude that everyone else has gone.
  */
 export class LastSeen {
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #directory: Pick<DataDirectory, 'path' | 'files'>;
   readonly #writes = new SerialQueue();
   readonly #skipped: ClockJumpDetector;
@@ -35,7 +35,7 @@ export class LastSeen {
   #savedAtMs = 0;
   #stopWatching = (): void => undefined;
 
-  constructor(clock: LaptopClock, directory: Pick<DataDirectory, 'path' | 'files'>) {
+  constructor(clock: Clock, directory: Pick<DataDirectory, 'path' | 'files'>) {
     this.#clock = clock;
     this.#directory = directory;
     this.#skipped = new ClockJumpDetector(clock);

@@ -9,16 +9,16 @@ import {
   unusedArchivePath,
 } from '../storage/archive.ts';
 import { originalsName } from '../storage/legacy-files.ts';
-import type { KeptCopyRecord } from '../storage/types.ts';
+import type { ArchivedCopyRecord } from '../storage/types.ts';
 import { delay } from '../system/clock.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { requireDiskSpace, nothingChangedError } from '../replica/disk/disk-trial.ts';
 import { ApiError, messageOf, noClusterError } from '../replica/errors.ts';
 import type { Removal } from '../membership/admissions.ts';
 import { deadlineOf } from '../replica/shared/time-limits.ts';
-import { keptCopyOfRejoin, withKeptCopy, type SelfRepair } from './repair/self-repair.ts';
+import { archivedCopyOfRejoin, withArchivedCopy, type SelfRepair } from './repair/self-repair.ts';
 import type { CurrentCluster, MemberParts } from './current-cluster.ts';
-import { saveFoundTexts } from './found/save-found-texts.ts';
+import { saveRecoveredTexts } from './found/save-found-texts.ts';
 import { waitUntil } from './rejoin/wait-until.ts';
 
 /** The streams stay open for this long, so that the last messages about the removal still arrive. */
@@ -186,7 +186,7 @@ export class LeaveCoordinator {
       repair?.letIn === true &&
       !(await exists(join(directory.damagedPath, setAside), directory.files));
     const damaged = isDeleted ? undefined : setAside;
-    const copy: KeptCopyRecord = {
+    const copy: ArchivedCopyRecord = {
       folder: basename(keptIn),
       damaged,
       clusterName,
@@ -203,7 +203,7 @@ export class LeaveCoordinator {
       repair: undefined,
       diverged: undefined,
       removed: removal === null ? null : { clusterName, by: removal.by, atMs: removal.atMs },
-      kept: withKeptCopy(keptCopyOfRejoin(file).kept ?? file.kept, copy),
+      kept: withArchivedCopy(archivedCopyOfRejoin(file).kept ?? file.kept, copy),
       leaving: true,
     }));
     return keptIn;
@@ -217,7 +217,7 @@ export class LeaveCoordinator {
     if (copy === undefined) return;
     const keptIn = join(directory.leftPath, copy.folder);
     await moveToArchive(directory, [join(directory.path, originalsName), ...clusterPaths(directory)], keptIn);
-    await saveFoundTexts(this.#parts, keptIn, copy.clusterName, copy.appliedIndex);
+    await saveRecoveredTexts(this.#parts, keptIn, copy.clusterName, copy.appliedIndex);
     await record.save({ leaving: undefined });
   }
 }

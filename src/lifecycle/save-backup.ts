@@ -14,7 +14,7 @@ import {
   type BackupFile,
   type BackupPlacement,
 } from '../storage/snapshot/backup-file.ts';
-import type { LaptopClock } from '../system/clock.ts';
+import type { Clock } from '../system/clock.ts';
 import type { AttachmentReader } from '../notebook/attachments/attachment-store.ts';
 import { identifyAs, identifyImage, type Attachment } from '../notebook/attachments/identify-image.ts';
 import { collectReferences, referencesInHistory, referencesInTexts } from '../notebook/attachments/references.ts';
@@ -164,7 +164,7 @@ function parseMetadata(bytes: Uint8Array): z.infer<typeof backupMetadata> | null
 /** Reads the notes of a backup. Calls `progress` with the number of bytes read, out of `plainBytes`. Throws ApiError. */
 export async function notesIn(
   file: BackupFile,
-  clock: LaptopClock,
+  clock: Clock,
   progress: (bytes: number) => void = () => undefined,
 ): Promise<NotesState> {
   try {

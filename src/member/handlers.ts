@@ -2,7 +2,7 @@ import type { InviteKind } from '../network/types.ts';
 import { asMemberId } from '../raft/types.ts';
 import { binHandlers } from './bin-handlers.ts';
 import { listClosedThreads } from '../notebook/catalog/closed-thread-lines.ts';
-import { listTwoVersions } from '../notebook/catalog/two-versions.ts';
+import { listConflicts } from '../notebook/catalog/two-versions.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { ClusterParts } from '../cluster/cluster-parts.ts';
 import { appendingSplice, requireTextHash, textHashOf } from '../notebook/editing/script-edits.ts';
@@ -293,7 +293,7 @@ function plainHandlers(member: Member): Handlers {
     'doubts.list': ({ note = null, mine = false, limit = defaultAgendaLines }) =>
       soundParts().doubts.list({ note, mine }, limit),
     'doubts.versions': ({ note = null, mine = false, limit = defaultAgendaLines }) =>
-      listTwoVersions(soundParts(), { note, mine }, limit),
+      listConflicts(soundParts(), { note, mine }, limit),
     'doubts.settle': async ({ note, doubt, take = null, timeoutMs }) => ({
       index: await soundParts().doubts.settle(note, doubt, take, limitOf(timeoutMs)),
     }),

@@ -5,16 +5,16 @@ import type { NotesState } from '../notes/state/state-machine.ts';
 import type { NoteId } from '../notes/types.ts';
 import { asMemberId, type MemberId, type VoteRule } from '../raft/types.ts';
 import type { DataDirectory } from '../storage/data-directory.ts';
-import { FoundTextStore } from '../storage/found-text-store.ts';
+import { RecoveredTextStore } from '../storage/found-text-store.ts';
 import { writeLastAnswers } from '../storage/last-answers-file.ts';
 import { logger } from '../system/logger.ts';
 import { finishDeletions } from '../lifecycle/copies/kept-copy-deletion.ts';
 import { ArchiveCleaner } from '../lifecycle/copies/archive-cleaner.ts';
-import { KeptCopies } from '../lifecycle/copies/kept-copies.ts';
+import { ArchivedCopies } from '../lifecycle/copies/kept-copies.ts';
 import { AutomaticBackups } from '../import-export/automatic-backups/automatic-backups.ts';
 import { Backups } from '../import-export/backups.ts';
 import { UnfinishedFiles } from '../import-export/shared/unfinished-files.ts';
-import { FoundTexts } from '../lifecycle/found/found-texts.ts';
+import { RecoveredTexts } from '../lifecycle/found/found-texts.ts';
 import { shutdownTimeoutMs, type ShutdownResult } from '../cluster/graceful-shutdown.ts';
 import { nearbyStatus } from '../cluster/nearby-status.ts';
 import { NetworkReports } from '../replica/monitoring/network/network-reports.ts';
@@ -46,7 +46,7 @@ import type { OpenedMember } from '../lifecycle/open-member.ts';
 import { DiskRetry } from '../replica/disk/disk-retry.ts';
 import { StartupCounters } from '../replica/disk/startup-counters.ts';
 import { TraceSubscriptions } from '../replica/monitoring/trace/trace-subscriptions.ts';
-import { Visits } from '../visitors/visits.ts';
+import { ShareLinks } from '../visitors/visits.ts';
 import { reopenEditorsWithCluster } from '../lifecycle/reopen-editors.ts';
 
 export interface MemberOptions extends ClusterPolicies {
@@ -84,19 +84,19 @@ export class Member {
   readonly nearbyChanged: Emitter<void>;
 
   readonly lifecycle: Lifecycle;
-  readonly keptCopies: KeptCopies;
+  readonly keptCopies: ArchivedCopies;
   readonly backups: Backups;
   readonly automaticBackups: AutomaticBackups;
   readonly folders: MarkdownFolders;
   readonly mirror: Mirror;
-  readonly foundTexts: FoundTexts;
+  readonly foundTexts: RecoveredTexts;
   readonly unsentFile: UnsentFile;
   readonly viewedFile: ViewedFile;
   readonly networkReports: NetworkReports;
   readonly unplugging: SimulatedOutage;
   /** The clients that watch the events of all members. */
   readonly traceWatches: TraceSubscriptions;
-  readonly visits: Visits;
+  readonly visits: ShareLinks;
   readonly #parts: MemberParts;
   readonly #fileWork: FileTaskRunner;
   readonly #unfinishedFiles: UnfinishedFiles;
@@ -130,7 +130,7 @@ export class Member {
     await finishDeletions(directory, record).catch((error: unknown) => {
       logger.error(`the files of deleted copies could not be removed: ${messageOf(error)}`);
     });
-    const foundTextStore = await FoundTextStore.open(directory.foundPath, directory.files);
+    const recoveredTextStore = await RecoveredTextStore.open(directory.foundPath, directory.files);
     const { clock, random, jobs } = ports;
     const events = new MemberEvents(clock);
     const peers = new PeerHandler(record, events);
@@ -161,7 +161,7 @@ export class Member {
       network,
       events,
       starts,
-      foundTextStore,
+      recoveredTextStore,
       metrics,
     };
     const member = new Member(options, parts, peers, ports, privateKey, addressFile);
@@ -194,7 +194,7 @@ export class Member {
     privateKey: Uint8Array,
     addressFile: AddressFile,
   ) {
-    const { clock, directory, record, network, events, foundTextStore } = parts;
+    const { clock, directory, record, network, events, recoveredTextStore } = parts;
     this.#parts = parts;
     this.#addressFile = addressFile;
     this.#mdns = options.mdns;
@@ -206,7 +206,7 @@ export class Member {
     if (options.votes !== undefined) applyDefaultVotePolicy(lifecycle.current, events, options.votes);
     this.lifecycle = lifecycle;
     this.mirror = new Mirror(directory.path, lifecycle, events);
-    this.keptCopies = new KeptCopies({
+    this.keptCopies = new ArchivedCopies({
       ...parts,
       transitions: lifecycle.current.transitions,
       erasedIn: (id) => (lifecycle.cluster?.id === id ? lifecycle.cluster.parts.notes.purgedNotes() : []),
@@ -218,15 +218,15 @@ export class Member {
     this.#unfinishedFiles = unfinished;
     const files = { directory, record, lifecycle, keptCopies: this.keptCopies, work: this.#fileWork, unfinished };
     this.folders = new MarkdownFolders(files);
-    this.foundTexts = new FoundTexts({ clock, texts: foundTextStore, directory, events, lifecycle });
-    this.backups = new Backups({ ...files, foundTexts: this.foundTexts, foundTextStore, events });
+    this.foundTexts = new RecoveredTexts({ clock, texts: recoveredTextStore, directory, events, lifecycle });
+    this.backups = new Backups({ ...files, foundTexts: this.foundTexts, recoveredTextStore, events });
     this.automaticBackups = new AutomaticBackups({ ...parts, lifecycle, backups: this.backups });
     this.unsentFile = new UnsentFile(parts);
     this.viewedFile = new ViewedFile(parts, lifecycle);
     this.networkReports = new NetworkReports(network, () => lifecycle.cluster?.status().members ?? []);
     this.unplugging = new SimulatedOutage(clock, network, events);
     this.traceWatches = new TraceSubscriptions({ network, cluster: () => lifecycle.cluster });
-    this.visits = new Visits({
+    this.visits = new ShareLinks({
       ...parts,
       lifecycle,
       createVisitPort,

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { createNetwork } from '../network/libp2p-network.ts';
-import { systemClock, type LaptopClock } from '../system/clock.ts';
+import { systemClock, type Clock } from '../system/clock.ts';
 import { systemRandomness, type Randomness } from '../system/randomness.ts';
 import { JobThread, type JobPort } from '../notebook/editing/job-thread.ts';
 import { openMember } from '../lifecycle/open-member.ts';
@@ -12,7 +12,7 @@ import type { VisitPort } from '../visitors/serving/visit-server.ts';
  * process.
  */
 export interface MemberPorts {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly random: Randomness;
   readonly jobs: JobPort;
   /** The returned directory provides the storage ports: files, compression and a clock. */

@@ -4,12 +4,12 @@ import type { ClusterParts } from '../cluster/cluster-parts.ts';
 import { ApiError } from '../replica/errors.ts';
 import type { Client, Handlers } from '../lifecycle/server/rpc.ts';
 import { previewStep, type SharingPreviewParts } from '../visitors/links/sharing-preview.ts';
-import type { Visits } from '../visitors/visits.ts';
+import type { ShareLinks } from '../visitors/visits.ts';
 
 /** Implements the methods of `src/api/notes/tags.ts`. */
 export function tagHandlers(
   parts: () => Pick<ClusterParts, 'noteIndex' | 'sharing' | 'tagEditor'> & SharingPreviewParts,
-  visits: Pick<Visits, 'previewRename'>,
+  visits: Pick<ShareLinks, 'previewRename'>,
 ): Pick<Handlers, keyof TagResults> {
   /** A colour that a link shares always counts as a tag, so that users can see what visitors get. */
   const colourTest = (colours = true): ColourTagPredicate => {

@@ -13,7 +13,7 @@ import type { Invite } from '../notes/state/invite-table.ts';
 import type { NotesState } from '../notes/state/state-machine.ts';
 import { isMember, isObserver } from '../raft/configuration.ts';
 import type { ConfigurationEntry, MemberId, SnapshotMetadata } from '../raft/types.ts';
-import type { LaptopClock } from '../system/clock.ts';
+import type { Clock } from '../system/clock.ts';
 import { ApiError } from '../replica/errors.ts';
 import type { ConnectedPeers } from './peers/connected-peers.ts';
 import type { ClusterIdentity, MemberDirectory } from './peers/member-directory.ts';
@@ -36,7 +36,7 @@ import { provesMembership, lineageOf, statementBytes, withAdmissions } from './j
 import { RejoinRecord } from './joining/rejoin-record.ts';
 
 export interface AdmissionsOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly identity: ClusterIdentity;
   readonly network: Network;
   readonly notes: NotesState;

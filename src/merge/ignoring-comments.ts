@@ -13,7 +13,7 @@ import { CommentFreeText } from '../text/comment-free-text.ts';
 import { marksOfPlace, threadsOf } from '../text/comment-threads.ts';
 import { criticMarkAt, criticMarksIn, mayHaveCriticMarks, type CriticMark } from '../notes/text/critic-marks.ts';
 import { reasonOf } from '../text/doubt-reasons.ts';
-import { mapDoubts } from '../notes/text/doubts.ts';
+import { mapWarnings } from '../notes/text/doubts.ts';
 import { wordSplices } from '../text/word-diff.ts';
 import { headlessEditor } from '../markdown/typing/headless-editor.ts';
 import type { Review } from './doubts/review.ts';
@@ -53,13 +53,13 @@ export function mergeIgnoringComments(
   const insertionOfMarks = ChangeSet.of(bareByLine(text).marks, text.length).invert(text);
   const inCode = commentsInCode(commented, stamp);
   const doubts = [
-    ...mapDoubts(uncommented.note.doubts, insertionOfMarks, text),
-    ...mapDoubts(inCode.doubts, correction, text),
+    ...mapWarnings(uncommented.note.doubts, insertionOfMarks, text),
+    ...mapWarnings(inCode.doubts, correction, text),
   ];
   return {
     note: restampedVersion([theirs, own], proposedLines(lines, stamp), doubts, plain),
     findings: [...uncommented.findings, ...inCode.findings],
-    isMended: uncommented.isMended,
+    isCorrected: uncommented.isCorrected,
   };
 }
 

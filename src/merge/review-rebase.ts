@@ -8,11 +8,11 @@ import type { Stamp } from '../notes/stamps/version-vector.ts';
 import { linesOf, type StampedNote } from '../notes/stamps/stamped-note.ts';
 import { applyChanges } from '../notes/text/apply-changes.ts';
 import { reasonOf } from '../text/doubt-reasons.ts';
-import { doubtLimits, type Doubt } from '../notes/text/doubts.ts';
+import { warningLimits, type MergeWarning } from '../notes/text/doubts.ts';
 import type { Edit } from '../notes/text/rebase.ts';
 import type { EditorId } from '../notes/types.ts';
-import { findDoubtfulSentences } from './doubts/doubtful-sentences.ts';
-import { doubtOf } from './doubts/merge-doubts.ts';
+import { findSuspectSentences } from './doubts/doubtful-sentences.ts';
+import { warningOf } from './doubts/merge-doubts.ts';
 import type { Review } from './doubts/review.ts';
 import type { TextSpan } from './doubts/statements.ts';
 import { canMergeByPosition, mergeByRules, type Closeness } from './can-merge-by-position.ts';
@@ -43,7 +43,7 @@ export interface AuthoredChange {
 export interface ReviewContext {
   readonly present: StampedNote;
   /** The warnings that the note has already. */
-  readonly doubts: readonly Doubt[];
+  readonly doubts: readonly MergeWarning[];
   readonly atMs: number;
 }
 
@@ -64,20 +64,20 @@ export function reviewRebase(
   );
   const passages = disputedPassages(edits, present.text)
     .filter((passage) => !lineNumbers(present.text, mapped(passage, rebased)).some((number) => flagged.has(number)))
-    .slice(0, doubtLimits.doubts);
+    .slice(0, warningLimits.doubts);
   if (passages.length === 0) return null;
 
   const [stamp, lines] = [nextStamp(), linesOf(present)];
   const warnings = passages.map((passage) => {
     const written = [textAfter(theirs, passage, base), textAfter(own.changes, passage, base)] as const;
-    const { start, text, versions } = findDoubtfulSentences(textAfter(rebased, passage, base), written);
+    const { start, text, versions } = findSuspectSentences(textAfter(rebased, passage, base), written);
     const from = mapped(passage, rebased).from + start;
     const line = lines[present.text.lineAt(from).number - 1]?.id ?? 0;
     const editors = [nearestAuthor(edits, passage), self] as const;
     const names = editors.map((editor) => (editor === null ? null : { editor, sequence: 0, atMs }));
     const origin = { line, stamp, edits: mapSides((side) => names[side] ?? null) };
     return {
-      doubt: doubtOf({ reason: 'merged', from, to: from + text.length, texts: versions }, origin, present),
+      doubt: warningOf({ reason: 'merged', from, to: from + text.length, texts: versions }, origin, present),
       finding: { kind: 'doubt', line, editors: editors.filter((editor) => editor !== null) } as const,
     };
   });
@@ -142,7 +142,7 @@ function changedPassages(base: Text, changes: readonly ChangeSet[]): TextSpan[] 
 }
 
 /** Returns the numbers of the lines with a warning or in a conflict. */
-function flaggedLines(text: Text, doubts: readonly Doubt[]): ReadonlySet<number> {
+function flaggedLines(text: Text, doubts: readonly MergeWarning[]): ReadonlySet<number> {
   const conflicts = quotesIn(lineNumbers(text, { from: 0, to: text.length }), (number) => text.line(number).text);
   const warned = doubts.flatMap(({ from, text: { length } }) =>
     from === null ? [] : lineNumbers(text, { from, to: from + length }),

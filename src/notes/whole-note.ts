@@ -4,7 +4,7 @@
  */
 import type { VersionHistory } from './revisions/versions.ts';
 import type { NoteCapture } from './state/note-capture.ts';
-import type { Doubt } from './text/doubts.ts';
+import type { MergeWarning } from './text/doubts.ts';
 import type { ClosedThread } from './types.ts';
 
 /** Everything about a note that a person can see. */
@@ -17,7 +17,7 @@ export interface WholeNote {
   readonly lineAuthors: NoteCapture['stamps'];
   readonly history: VersionHistory;
   readonly closedThreads: readonly ClosedThread[];
-  readonly warnings: readonly Doubt[];
+  readonly warnings: readonly MergeWarning[];
   readonly pinned: boolean;
   readonly changedAtMs: number;
 }

@@ -11,7 +11,7 @@ import * as replication from './replication.ts';
 import { becomeFollower } from './roles.ts';
 import * as snapshots from './snapshots.ts';
 import * as transfer from './transfer.ts';
-import { defectOf } from './validate.ts';
+import { validationErrorOf } from './validate.ts';
 import type { Core } from './core.ts';
 import type { MemberId, Message, MessageBody } from './types.ts';
 
@@ -26,7 +26,7 @@ const responses: ReadonlySet<Message['type']> = new Set([
 export function receive(core: Core, from: MemberId, message: Message): void {
   const isResponse = responses.has(message.type);
   core.verdict = isResponse ? 'not-needed' : 'handled';
-  const defect = from === core.self ? 'the sender has the ID of this member' : defectOf(message);
+  const defect = from === core.self ? 'the sender has the ID of this member' : validationErrorOf(message);
   if (defect !== null) return ignore(core, from, message, defect);
   if (!hasSameEpoch(core, from, message)) return;
   if (idleCluster.isRequest(message)) idleCluster.wakeUp(core);
@@ -42,8 +42,8 @@ export function receive(core: Core, from: MemberId, message: Message): void {
     if (isResponse) core.verdict = 'newer-term';
   }
   if (message.term < core.term && message.type !== 'pre-vote-response') return receiveOldTerm(core, from, message);
-  const defectInContext = dispatch(core, from, message);
-  if (defectInContext !== null) ignore(core, from, message, defectInContext);
+  const validationErrorInContext = dispatch(core, from, message);
+  if (validationErrorInContext !== null) ignore(core, from, message, validationErrorInContext);
 }
 
 /**

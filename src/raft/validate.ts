@@ -11,7 +11,7 @@ import type { Configuration, LogEntry, MemberId, Message, MessageOf, Sequence, S
  *
  * @returns the defect, or null
  */
-export function defectOf(message: Message): string | null {
+export function validationErrorOf(message: Message): string | null {
   if (!isCount(message.term)) return 'invalid term';
   if (!isCount(message.epoch) || !isCount(message.event)) return 'invalid epoch or event';
   switch (message.type) {
@@ -24,7 +24,7 @@ export function defectOf(message: Message): string | null {
     case 'pre-vote-response':
       return isCount(message.askedTerm) ? null : 'invalid requested term';
     case 'append-request':
-      return appendDefect(message);
+      return appendError(message);
     case 'append-accepted':
       return isCount(message.matchIndex) && isCount(message.round) ? null : 'invalid numbers';
     case 'append-rejected': {
@@ -33,7 +33,7 @@ export function defectOf(message: Message): string | null {
       return isPossible && conflictIndex <= rejectedIndex ? null : 'invalid numbers';
     }
     case 'propose':
-      return proposeDefect(message);
+      return proposeError(message);
     case 'change-request':
       if (!isCount(message.request)) return 'invalid request ID';
       if (message.changes.length > limits.configurationMembers) return 'too many changes';
@@ -46,7 +46,7 @@ export function defectOf(message: Message): string | null {
       if (message.term === 0) return 'a leader in term 0';
       if (![message.session, message.round, message.nextMs ?? 0].every(isCount)) return 'invalid numbers';
       if (message.snapshot.term > message.term) return 'a snapshot of a future term';
-      return snapshotDefect(message.snapshot);
+      return snapshotError(message.snapshot);
     case 'snapshot-accepted':
       return isCount(message.session) && isCount(message.round) ? null : 'invalid numbers';
     case 'transfer-response':
@@ -66,7 +66,7 @@ export function defectOf(message: Message): string | null {
   }
 }
 
-function appendDefect(message: MessageOf<'append-request'>): string | null {
+function appendError(message: MessageOf<'append-request'>): string | null {
   const { term, previousIndex, previousTerm, entries, leaderCommit, round } = message;
   if (term === 0) return 'a leader in term 0';
   if (!isCount(leaderCommit) || !isCount(round) || !isCount(message.nextMs ?? 0)) return 'invalid numbers';
@@ -76,14 +76,14 @@ function appendDefect(message: MessageOf<'append-request'>): string | null {
     if (entry.index !== last.index + 1 || !isPosition(entry.index, entry.term))
       return 'the entries are not consecutive';
     if (entry.term < last.term) return 'the terms of the entries decrease';
-    const defect = entryDefect(entry);
+    const defect = entryError(entry);
     if (defect !== null) return defect;
     last = entry;
   }
   return last.term > term ? 'an entry of a future term' : null;
 }
 
-function entryDefect(entry: LogEntry): string | null {
+function entryError(entry: LogEntry): string | null {
   switch (entry.kind) {
     case 'no-op':
       return null;
@@ -92,13 +92,13 @@ function entryDefect(entry: LogEntry): string | null {
       return entry.payload.length > limits.payloadBytes ? 'a command that is too large' : null;
     case 'configuration':
       if (entry.changes.length === 0) return 'a configuration without changes';
-      return configurationDefect(entry.configuration);
+      return configurationError(entry.configuration);
     default:
       return unreachable(entry);
   }
 }
 
-function configurationDefect(configuration: Configuration): string | null {
+function configurationError(configuration: Configuration): string | null {
   const { voters, learners, votersOutgoing, demoted, observers = [] } = configuration;
   const members = [...voters, ...learners];
   if (voters.length === 0) return 'a configuration without voters';
@@ -112,17 +112,17 @@ function configurationDefect(configuration: Configuration): string | null {
   return demoted.every((member) => learners.includes(member)) ? null : 'a demoted member that is no learner';
 }
 
-function snapshotDefect(snapshot: SnapshotMetadata): string | null {
+function snapshotError(snapshot: SnapshotMetadata): string | null {
   const { index, term, configuration, configurationIndex, sessions } = snapshot;
   if (index === 0 || !isPosition(index, term)) return 'invalid position of the snapshot';
   if (!isCount(configurationIndex) || configurationIndex === 0 || configurationIndex > index) {
     return 'invalid position of the configuration';
   }
   if (sessions.some(([member, sequence]) => member === '' || !isSequence(sequence))) return 'invalid client table';
-  return configurationDefect(configuration);
+  return configurationError(configuration);
 }
 
-function proposeDefect({ commands }: MessageOf<'propose'>): string | null {
+function proposeError({ commands }: MessageOf<'propose'>): string | null {
   let last = 0;
   for (const { sequence, payload } of commands) {
     if (!isSequence(sequence) || sequence <= last) return 'the commands are not in order';

@@ -1,6 +1,6 @@
 import { chmod, mkdir, stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import { systemClock, type LaptopClock } from '../system/clock.ts';
+import { systemClock, type Clock } from '../system/clock.ts';
 import { removeTemporaries } from './files/durable-file.ts';
 import { DataDirectoryUnsafeError, errorCode } from './errors.ts';
 import { nodeFiles } from './files/file-layer.ts';
@@ -14,7 +14,7 @@ import type { LockHolder } from './types.ts';
 /** Everything that storage needs from the operating system. Tests in virtual time replace it. */
 export interface StoragePorts {
   readonly files: FileLayer;
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly compression: Compression;
 }
 
@@ -33,7 +33,7 @@ export interface DataDirectory extends StoragePorts {
   readonly leftPath: string;
   /** Damaged files. See archive.ts. */
   readonly damagedPath: string;
-  /** Recovered text. See `FoundTextStore`. */
+  /** Recovered text. See `RecoveredTextStore`. */
   readonly foundPath: string;
   readonly holder: LockHolder;
   /** True if the member runs without a network, so that its notes must not reach other laptops. */

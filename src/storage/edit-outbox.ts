@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { systemClock, type LaptopClock } from '../system/clock.ts';
+import { systemClock, type Clock } from '../system/clock.ts';
 import { makeDirectoryDurably, removeTemporaries } from './files/durable-file.ts';
 import { DiskFullError, isDiskFull, OutboxDamagedError } from './errors.ts';
 import { nodeFiles } from './files/file-layer.ts';
@@ -12,7 +12,7 @@ import type { EditOutbox, SpaceState } from './types.ts';
 
 export interface OutboxOptions {
   readonly files?: FileLayer;
-  readonly clock?: LaptopClock;
+  readonly clock?: Clock;
   /** The journal is compacted once obsolete records exceed both this size and half the file. */
   readonly compactAtDeadBytes?: number;
   readonly onSpace?: (space: SpaceState) => void;
@@ -131,7 +131,7 @@ class JournalOutbox implements EditOutbox {
   readonly #onCached: (() => void)[] = [];
 
   constructor(
-    clock: LaptopClock,
+    clock: Clock,
     path: string,
     live: LiveEntries,
     writer: JournalWriter,

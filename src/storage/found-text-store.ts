@@ -10,7 +10,7 @@ import { nodeFiles, readWholeFile, type FileLayer } from './files/file-layer.ts'
  * Recovered text that exists only on this laptop, outside the cluster's notes. The user decides whether to add or
  * discard it.
  */
-export interface FoundTextRecord {
+export interface RecoveredTextRecord {
   /** 32 hexadecimal digits. A note created from this text gets the same ID. */
   readonly id: string;
   /** The original note. */
@@ -26,7 +26,7 @@ export interface FoundTextRecord {
   readonly removed?: readonly string[] | undefined;
 }
 
-export type FoundTextSummary = Omit<FoundTextRecord, 'text'> & {
+export type RecoveredTextSummary = Omit<RecoveredTextRecord, 'text'> & {
   readonly length: number;
   /** The beginning of the text. */
   readonly excerpt: string;
@@ -39,13 +39,13 @@ export const foundLimits = { texts: 1_000, characters: 64 * 1024 * 1024, excerpt
  * The recovered texts in `found/` of a data directory, one file per text. Files are written atomically. Unreadable files
  * are ignored and kept.
  */
-export class FoundTextStore {
+export class RecoveredTextStore {
   readonly #path: string;
   readonly #files: FileLayer;
-  readonly #summaries = new Map<string, FoundTextSummary>();
+  readonly #summaries = new Map<string, RecoveredTextSummary>();
 
-  static async open(path: string, files: FileLayer = nodeFiles): Promise<FoundTextStore> {
-    const found = new FoundTextStore(path, files);
+  static async open(path: string, files: FileLayer = nodeFiles): Promise<RecoveredTextStore> {
+    const found = new RecoveredTextStore(path, files);
     for (const name of await found.#names()) {
       const id = /^([0-9a-f]{32})\.json$/.exec(name)?.[1];
       if (id === undefined) continue;
@@ -73,17 +73,17 @@ export class FoundTextStore {
   }
 
   /** Returns a summary of each text, sorted by title. */
-  lines(): FoundTextSummary[] {
+  lines(): RecoveredTextSummary[] {
     return [...this.#summaries.values()].sort((a, b) => a.title.localeCompare(b.title) || a.id.localeCompare(b.id));
   }
 
   /** Returns null if the ID is unknown. */
-  async read(id: string): Promise<FoundTextRecord | null> {
+  async read(id: string): Promise<RecoveredTextRecord | null> {
     return this.#summaries.has(id) ? await this.#readFile(id) : null;
   }
 
   /** Stores or replaces a text durably. Returns false if the limits are reached. */
-  async put(found: FoundTextRecord): Promise<boolean> {
+  async put(found: RecoveredTextRecord): Promise<boolean> {
     let characters = found.text.length;
     for (const { id, length } of this.#summaries.values()) if (id !== found.id) characters += length;
     const isKnown = this.#summaries.has(found.id);
@@ -112,14 +112,14 @@ export class FoundTextStore {
     }
   }
 
-  async #readFile(id: string): Promise<FoundTextRecord> {
+  async #readFile(id: string): Promise<RecoveredTextRecord> {
     const text = Buffer.from(await readWholeFile(this.#pathOf(id), this.#files)).toString('utf8');
     const { checksum, body } = z.object({ checksum: z.number(), body: z.string() }).parse(JSON.parse(text));
     if (crc32c(Buffer.from(body)) !== checksum) throw new Error('the checksum is wrong');
     return fileSchema.parse(JSON.parse(body));
   }
 
-  #addSummary({ id, note, title, isWhole, clusterName, atMs, text, removed }: FoundTextRecord): void {
+  #addSummary({ id, note, title, isWhole, clusterName, atMs, text, removed }: RecoveredTextRecord): void {
     const authors = removed === undefined ? {} : { removed };
     const excerpt = text.slice(0, foundLimits.excerpt);
     this.#summaries.set(id, { id, note, title, isWhole, clusterName, atMs, length: text.length, excerpt, ...authors });

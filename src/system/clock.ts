@@ -4,7 +4,7 @@ import os from 'node:os';
  * One laptop's clocks and timers. Like `Randomness`, this is injected rather than global, so that virtual-time tests
  * can give each member its own.
  */
-export interface LaptopClock {
+export interface Clock {
   /** Wall-clock Unix time, which jumps when the system clock is corrected. */
   dateMs(): number;
   /** Monotonic time, which may pause while the laptop sleeps. */
@@ -22,7 +22,7 @@ export interface Timer {
   unref(): Timer;
 }
 
-export const systemClock: LaptopClock = {
+export const systemClock: Clock = {
   dateMs: () => Date.now(),
   awakeMs: () => performance.now(),
   uptimeMs: () => os.uptime() * 1_000,
@@ -36,17 +36,17 @@ export function localTime(atMs: number): string {
   return new Date(atMs - offsetMs).toISOString().slice(0, 16).replace('T', ' ');
 }
 
-export function delay(clock: LaptopClock, delayMs: number): Promise<void> {
+export function delay(clock: Clock, delayMs: number): Promise<void> {
   return new Promise((resolve) => clock.after(delayMs, resolve));
 }
 
 /** Like `delay`, but does not keep the process alive. */
-export function backgroundDelay(clock: LaptopClock, delayMs: number): Promise<void> {
+export function backgroundDelay(clock: Clock, delayMs: number): Promise<void> {
   return new Promise((resolve) => clock.after(delayMs, resolve).unref());
 }
 
 /** Resolves after all events that are already queued. */
-export function nextTurn(clock: LaptopClock): Promise<void> {
+export function nextTurn(clock: Clock): Promise<void> {
   return new Promise((resolve) => clock.afterTurn(resolve));
 }
 

@@ -1,5 +1,5 @@
 /** Measures durations without relying on the wall clock, which may be wrong and can be corrected at any time. */
-import type { LaptopClock } from './clock.ts';
+import type { Clock } from './clock.ts';
 
 /** A reading of the clocks that remain meaningful after the process restarts. */
 export interface SavedTime {
@@ -13,13 +13,13 @@ const uptimeStepMs = 1_000;
 const adjustmentMs = 5_000;
 
 export class Stopwatch {
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #awakeMs: number;
   readonly #uptimeMs: number;
   #dateMs: number;
 
   /** @param dateMs the wall-clock start time; pass the saved value so that it is stable across restarts */
-  constructor(clock: LaptopClock, elapsedMs = 0, dateMs = Math.round(clock.dateMs() - elapsedMs)) {
+  constructor(clock: Clock, elapsedMs = 0, dateMs = Math.round(clock.dateMs() - elapsedMs)) {
     this.#clock = clock;
     this.#awakeMs = clock.awakeMs() - elapsedMs;
     this.#uptimeMs = clock.uptimeMs() - elapsedMs;
@@ -74,7 +74,7 @@ export class ClockJumpDetector {
   readonly #watch: Stopwatch;
   #startedAtMs: number;
 
-  constructor(clock: LaptopClock) {
+  constructor(clock: Clock) {
     this.#watch = new Stopwatch(clock);
     this.#startedAtMs = this.#watch.startedAtMs;
   }
@@ -87,7 +87,7 @@ export class ClockJumpDetector {
   }
 }
 
-export function captureTime(clock: LaptopClock): SavedTime {
+export function captureTime(clock: Clock): SavedTime {
   return { dateMs: clock.dateMs(), uptimeMs: clock.uptimeMs() };
 }
 
@@ -96,10 +96,7 @@ export function captureTime(clock: LaptopClock): SavedTime {
  * behind uptime. Anything that grants access counts that as elapsed too, so a small correction costs little while a
  * clock reset revokes access.
  */
-export function timeSince(
-  saved: SavedTime,
-  clock: LaptopClock,
-): { readonly passedMs: number; readonly setBackMs: number } {
+export function timeSince(saved: SavedTime, clock: Clock): { readonly passedMs: number; readonly setBackMs: number } {
   const uptimeMs = clock.uptimeMs();
   const hasRebooted = uptimeMs + uptimeStepMs < saved.uptimeMs;
   const leastMs = hasRebooted ? uptimeMs : uptimeMs - saved.uptimeMs;

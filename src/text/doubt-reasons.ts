@@ -8,12 +8,12 @@
 const reasons = ['merged', 'deleted', 'displaced', 'repeated', 'code', 'comment', 'label', 'property', 'tag'] as const;
 const hashes = 2 ** 28;
 
-export type DoubtReason = (typeof reasons)[number];
+export type MergeWarningReason = (typeof reasons)[number];
 
-export function doubtId(reason: DoubtReason, hash: number): number {
+export function warningId(reason: MergeWarningReason, hash: number): number {
   return reasons.indexOf(reason) * hashes + (hash % hashes);
 }
 
-export function reasonOf(id: number): DoubtReason {
+export function reasonOf(id: number): MergeWarningReason {
   return reasons[Math.floor(id / hashes)] ?? 'merged';
 }

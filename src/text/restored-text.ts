@@ -15,13 +15,13 @@ export interface TrackedInsertion extends RestoredRange {
  * The shortest text that counts as a duplicate restore. If two people type a single character or line break at the same
  * position, both are intended.
  */
-const shortestMend = 2;
+const shortestCorrection = 2;
 
 export function insertionsIn(changes: ChangeSet): TrackedInsertion[] {
   const insertions: TrackedInsertion[] = [];
   changes.iterChanges((_fromA, _toA, from, to, inserted) => {
     const text = inserted.toString();
-    if (text.trim().length >= shortestMend) insertions.push({ from, to, text });
+    if (text.trim().length >= shortestCorrection) insertions.push({ from, to, text });
   });
   return insertions;
 }

@@ -2,12 +2,12 @@ import type { VisitResults } from '../api/contract.ts';
 import type { ClusterParts } from '../cluster/cluster-parts.ts';
 import type { Handlers } from '../lifecycle/server/rpc.ts';
 import { previewStep, type SharingPreviewParts } from './links/sharing-preview.ts';
-import type { Visits } from './visits.ts';
+import type { ShareLinks } from './visits.ts';
 
 /** Implements the methods of `src/api/visits/visits.ts`. */
 export function visitHandlers(
   parts: () => Pick<ClusterParts, 'sharing'> & SharingPreviewParts,
-  visits: Visits,
+  visits: ShareLinks,
 ): Pick<Handlers, keyof VisitResults> {
   return {
     'visits.create': ({ scope, access = 'read', duration = 'hour' }) => visits.create(scope, access, duration),

@@ -29,14 +29,14 @@ import { fileError } from '../replica/shared/file-errors.ts';
 import { SerialQueue } from '../replica/shared/serial-queue.ts';
 import { groupLines } from './links/group-lines.ts';
 import { allInterfaces, linkUrl, reachableAddresses } from './links/link-addresses.ts';
-import { readLinks, resumedLink, writeLinks, type VisitLink } from './links/links-file.ts';
+import { readLinks, resumedLink, writeLinks, type ShareLink } from './links/links-file.ts';
 import { migrateLinks } from './links/migrate-links.ts';
 import { SharedNotes } from './links/shared-notes.ts';
 import { previewStep } from './links/sharing-preview.ts';
 import type { VisitorGatewayOptions } from './serving/visitor-gateway.ts';
 import type { VisitPort } from './serving/visit-server.ts';
 
-export interface VisitsOptions extends Pick<MemberParts, 'clock' | 'random' | 'directory' | 'record' | 'events'> {
+export interface ShareLinksOptions extends Pick<MemberParts, 'clock' | 'random' | 'directory' | 'record' | 'events'> {
   readonly lifecycle: Pick<Lifecycle, 'requireNotes' | 'cluster' | 'current'>;
   readonly createVisitPort: (options: VisitorGatewayOptions) => Promise<VisitPort>;
   /** See `NetworkOptions`. The visitor server listens on the same host. */
@@ -58,11 +58,11 @@ const checkIntervalMs = 5_000;
  * `links/` stores the links and decides which notes each one shares, `serving/` handles connections and rate limits,
  * and `rights/` restricts which calls, edits and events each visitor is allowed.
  */
-export class Visits {
-  readonly #options: VisitsOptions;
+export class ShareLinks {
+  readonly #options: ShareLinksOptions;
   readonly #shared: SharedNotes;
   /** Keyed by link ID, oldest first. */
-  readonly #links = new Map<string, VisitLink>();
+  readonly #links = new Map<string, ShareLink>();
   /** Serialises writing the file, and starting and stopping the server. */
   readonly #changes = new SerialQueue();
   /** Serialises reports, so that an older list never overtakes a newer one. */
@@ -81,7 +81,7 @@ export class Visits {
   #hasResumed = false;
   #isStopped = false;
 
-  constructor(options: VisitsOptions) {
+  constructor(options: ShareLinksOptions) {
     const { clock, events, lifecycle, record } = options;
     this.#options = options;
     this.#shared = new SharedNotes(lifecycle, record);
@@ -200,7 +200,7 @@ export class Visits {
   }
 
   /** Validates and normalises what the user wants to share. */
-  #sharing(scope: SharedScope): Pick<VisitLink, 'scope' | 'cluster'> {
+  #sharing(scope: SharedScope): Pick<ShareLink, 'scope' | 'cluster'> {
     if (scope.type === 'lab') return { scope, cluster: null };
     const { tagged } = this.#options.lifecycle.requireNotes().parts.sharing;
     const cluster = this.#options.record.file.cluster?.id ?? null;
@@ -213,7 +213,7 @@ export class Visits {
   }
 
   /** Adds a link, and immediately shares the notes that already have its tag. */
-  async #add(link: VisitLink): Promise<void> {
+  async #add(link: ShareLink): Promise<void> {
     const { keys, scope } = link;
     const sharing = this.#options.lifecycle.cluster?.parts.sharing;
     const tagged = scope.type === 'tag' ? await sharing?.notesWithTag(scope.tag) : undefined;
@@ -241,7 +241,7 @@ export class Visits {
   }
 
   /** Disconnects visitors first, without waiting for the disk. */
-  #end(links: readonly VisitLink[]): Promise<void> {
+  #end(links: readonly ShareLink[]): Promise<void> {
     for (const link of links) {
       this.#links.delete(link.keys.id);
       this.#server?.disconnect(link);
@@ -258,11 +258,11 @@ export class Visits {
     return this.#save([...this.#links.values()]).catch(() => this.#save([]));
   }
 
-  #isOver({ lifetime, cluster }: VisitLink): boolean {
+  #isOver({ lifetime, cluster }: ShareLink): boolean {
     return lifetime.isOver || (cluster !== null && cluster !== this.#options.record.file.cluster?.id);
   }
 
-  #running(id: string): VisitLink {
+  #running(id: string): ShareLink {
     const link = this.#links.get(id);
     if (link === undefined || this.#isOver(link))
       throw new ApiError(
@@ -292,7 +292,7 @@ export class Visits {
     if (this.#isStopped) throw new ApiError('refused', 'This member is stopping. Nothing was shared.');
     if (this.#server !== null) return;
     const { listen, clock, events, status, createVisitPort, privateKey } = this.#options;
-    const links = (): VisitLink[] => [...this.#links.values()].filter((link) => !this.#isOver(link));
+    const links = (): ShareLink[] => [...this.#links.values()].filter((link) => !this.#isOver(link));
     const saveLinks = (): Promise<void> => this.#changes.run(() => this.#save([...this.#links.values()]));
     const hostKey = createHmac('sha256', privateKey).update('raftpad visit 1 unsent text').digest('base64');
     const server = await createVisitPort({ clock, events, status, links, saveLinks, hostKey, shared: this.#shared });
@@ -308,7 +308,7 @@ export class Visits {
     await server?.close();
   }
 
-  async #save(links: VisitLink[]): Promise<void> {
+  async #save(links: ShareLink[]): Promise<void> {
     const port = this.port ?? this.#savedPort;
     const { clock, directory } = this.#options;
     const [dates, savedAt] = [datesOf(links), captureTime(clock)];
@@ -342,7 +342,7 @@ export class Visits {
     }
   }
 
-  #line(link: VisitLink, ofGroup: readonly GroupVisitLine[]): VisitLine {
+  #line(link: ShareLink, ofGroup: readonly GroupVisitLine[]): VisitLine {
     const { keys, scope, access, lifetime } = link;
     const { port } = this;
     const urls = port === null ? [] : this.#addresses.map((address) => linkUrl(link, address, port));
@@ -379,6 +379,6 @@ export class Visits {
   }
 }
 
-const endsSoon = ({ lifetime }: VisitLink): boolean => lifetime.leftMs <= visitWarningMs;
-const datesOf = (links: readonly VisitLink[]): string => JSON.stringify(links.map(({ lifetime }) => lifetime.dates));
+const endsSoon = ({ lifetime }: ShareLink): boolean => lifetime.leftMs <= visitWarningMs;
+const datesOf = (links: readonly ShareLink[]): string => JSON.stringify(links.map(({ lifetime }) => lifetime.dates));
 const logError = (error: unknown): void => logger.error(messageOf(error));

@@ -28,7 +28,7 @@ export async function recordConversation(checkout: string, folder: string): Prom
     await useRegisters(talk);
     await organize(talk);
     await useTasksAndTags(talk);
-    await useDoubtsAndUnsentWords(talk);
+    await useWarningsAndUnsentWords(talk);
     await useSuggestions(talk);
     await useReviews(talk, files);
     await useFiles(talk, files, backup);
@@ -176,7 +176,7 @@ async function shareTag(talk: Recorder): Promise<void> {
 }
 
 /** Creates no real merge warning, because the group's stored files already cover that. */
-async function useDoubtsAndUnsentWords(talk: Recorder): Promise<void> {
+async function useWarningsAndUnsentWords(talk: Recorder): Promise<void> {
   await talk.call('Ana', 'doubts.list', { note: plan, mine: true, limit: 5 });
   await talk.call('Ana', 'doubts.versions', { note: plan });
   await talk.fails('Ana', 'doubts.settle', { note: plan, doubt: 1, take: 0 }, 'unknown-doubt');

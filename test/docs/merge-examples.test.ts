@@ -20,16 +20,16 @@ describe.each([
     const start = committed(`${before}\n`);
     // Ana is either with the majority or also offline.
     for (const writer of [log, 'Ana']) {
-      const { note, isMended } = mergeNotes(changed(start, ana, 'Ana', writer), changed(start, bo, 'Bo', 'Bo'), {
+      const { note, isCorrected } = mergeNotes(changed(start, ana, 'Ana', writer), changed(start, bo, 'Bo', 'Bo'), {
         nextStamp: () => ({ writer: 'merger', step: 1 }),
         sign,
         wasDeleted: () => false,
         arrived: [],
       });
-      expect({ text: note.text.toString().trimEnd(), mark: markOf(note), isMended }).toEqual({
+      expect({ text: note.text.toString().trimEnd(), mark: markOf(note), isCorrected }).toEqual({
         text: results.join(`\n${boHeading}\n> `),
         mark,
-        isMended: false,
+        isCorrected: false,
       });
     }
   });

@@ -8,7 +8,7 @@ import { defaultSnapshotPolicy } from '../../src/replica/disk/snapshots.ts';
 import { MirrorLedger } from '../../src/import-export/mirror/mirror-ledger.ts';
 import { Member } from '../../src/member/member.ts';
 import { nodeFiles } from '../../src/storage/files/file-layer.ts';
-import { FoundTextStore } from '../../src/storage/found-text-store.ts';
+import { RecoveredTextStore } from '../../src/storage/found-text-store.ts';
 import { memoryFolder } from '../support/memory-folder.ts';
 import { failure } from '../storage/support/simulated-disk.ts';
 
@@ -207,7 +207,7 @@ it('the current mirror keeps running if its replacement cannot be saved', async 
 it('recovered text is deleted only once it is in its note, even after an interrupted attempt', async () => {
   await cp(join(root, 'sound'), join(root, 'finder'), { recursive: true });
   const id = 'f'.repeat(32);
-  const store = await FoundTextStore.open(join(root, 'finder', 'found'), nodeFiles);
+  const store = await RecoveredTextStore.open(join(root, 'finder', 'found'), nodeFiles);
   await store.put({ id, note: id, title: 'Found', text: 'Only here', isWhole: true, clusterName: 'Camp', atMs: 1 });
   const member = await start('finder');
   const { documents, notes } = member.lifecycle.requireNotes().parts;

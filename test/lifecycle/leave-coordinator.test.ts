@@ -2,7 +2,7 @@ import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { encodeCommand } from '../../src/replica/raft/command-codec.ts';
-import { KeptCopies } from '../../src/lifecycle/copies/kept-copies.ts';
+import { ArchivedCopies } from '../../src/lifecycle/copies/kept-copies.ts';
 import { defaultDigestPolicy } from '../../src/membership/divergence/divergence.ts';
 import { CurrentCluster } from '../../src/lifecycle/current-cluster.ts';
 import { LeaveCoordinator } from '../../src/lifecycle/leave-coordinator.ts';
@@ -108,7 +108,7 @@ async function leave(member: OpenedMember): Promise<void> {
     diskWait: new DiskRetry(systemClock),
     starts: {} as never,
     metrics: {} as never,
-    foundTextStore: { put: () => Promise.resolve(true) } as never,
+    recoveredTextStore: { put: () => Promise.resolve(true) } as never,
   };
   const policies = { snapshots: defaultSnapshotPolicy, digests: defaultDigestPolicy, awayMs: 60_000 };
   const leaving = new LeaveCoordinator(parts, new CurrentCluster(parts, policies), repairOf(member));
@@ -118,7 +118,7 @@ async function leave(member: OpenedMember): Promise<void> {
 
 /** Finds the archived copy that contains the note with its pending edit. */
 async function keptCopy({ directory, record }: OpenedMember): Promise<{ cameOver: boolean; name: string } | null> {
-  const copies = new KeptCopies({ clock: systemClock, directory, record, events: new MemberEvents(systemClock) });
+  const copies = new ArchivedCopies({ clock: systemClock, directory, record, events: new MemberEvents(systemClock) });
   try {
     for (const { copy, cameOver, clusterName } of copies.list()) {
       const opened = await copies.open(copy).catch(() => null);
@@ -157,7 +157,7 @@ describe('The files from before a rejoin', () => {
     await withMember(root, rejoin);
     await withMember(root, async (member) => {
       await leave(member);
-      const copies = new KeptCopies({ clock: systemClock, ...member, events: new MemberEvents(systemClock) });
+      const copies = new ArchivedCopies({ clock: systemClock, ...member, events: new MemberEvents(systemClock) });
       expect(copies.list()).toMatchObject([{ cameOver: false }, { cameOver: true, clusterName: 'Field team' }]);
       copies.stop();
       expect(await keptCopy(member)).toEqual({ cameOver: true, name: 'Field team' });

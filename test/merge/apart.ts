@@ -65,7 +65,7 @@ export function mergedBy(writer: string, a: StampedNote, b: StampedNote): Stampe
  */
 export function merge(a: StampedNote, b: StampedNote, merger = 'merger', lost = ''): CheckedMerge {
   const result = mergeBothWays(a, b, merger, lost);
-  expect(result.isMended, 'The gate has stepped in, so a rule is broken').toBe(false);
+  expect(result.isCorrected, 'The gate has stepped in, so a rule is broken').toBe(false);
   return result;
 }
 

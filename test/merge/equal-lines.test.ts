@@ -34,9 +34,9 @@ stories('identical new lines', [
 
 /** Both people paste a form at the end, and fill it in. */
 function form(name: string, empty: string, a: [string, string], b: [string, string], notice: Notice = 'silent'): Story {
-  const fill = ([old, value]: [string, string]): Action[] => [paste(`Visits{>${empty}}`), `{${old}>${value}}`];
-  const results = inAnyOrder('Visits', empty.replace(...a), empty.replace(...b));
-  return [name, 'Visits', fill(a), fill(b), results, notice];
+  const fill = ([old, value]: [string, string]): Action[] => [paste(`ShareLinks{>${empty}}`), `{${old}>${value}}`];
+  const results = inAnyOrder('ShareLinks', empty.replace(...a), empty.replace(...b));
+  return [name, 'ShareLinks', fill(a), fill(b), results, notice];
 }
 
 const visit = '\n\n## Visit\nPlace: office\nName: ?\nPaid: no';

@@ -56,9 +56,9 @@ describe('stamps', () => {
     );
     const bo = edited(start, 'Bo', ['{- insulin for Eva\n>}', 'tents\n{>- insulin for Eva\n}', 'six.{ >\n}']);
     const first = mergeAs('Bo', edited(start, 'Ana', ['{free>cheap}'], log), bo).note;
-    const { note, isMended } = mergeAs('Dee', { ...first, earlier: [] }, edited(bo, 'Dee', ['stove{>\n- matches}']));
+    const { note, isCorrected } = mergeAs('Dee', { ...first, earlier: [] }, edited(bo, 'Dee', ['stove{>\n- matches}']));
     expect(note.text.toString()).toContain('\n\n- tents\n- insulin for Eva\n- maps\n- stove\n- matches\n\n');
-    expect(isMended).toBe(false);
+    expect(isCorrected).toBe(false);
   });
 });
 
@@ -78,8 +78,8 @@ describe('a passage becomes a conflict if a rule', () => {
     ['damages a property', '---\nby: Ana\n---\nTop', [top], ['Ana{>, Bo}'], writes(', Bo', ''), `---\nby: Ana\n---\n\n${quote('Bo', 'by: Ana, Bo')}\nTrip`],
     ['damages a line whose tag was removed (the tag is not restored)', '- idea #work', ['{ #work>}'], ['{>good }idea'], writes('good ', ''), `- idea\n${quote('Bo', '- good idea work')}`],
   ])('%s', (_name, base, ana, bo, damage, text) => {
-    const { note, findings, isMended } = mergeBadly(base, ana, bo, damage);
-    expect([note.text.toString(), findings[0]?.kind, isMended]).toEqual([text, 'two-versions', true]);
+    const { note, findings, isCorrected } = mergeBadly(base, ana, bo, damage);
+    expect([note.text.toString(), findings[0]?.kind, isCorrected]).toEqual([text, 'two-versions', true]);
   });
 });
 
@@ -112,8 +112,8 @@ it('a tag that one side turned into a plain word survives as a word', () => {
 });
 
 it('the gate removes a word that a rule invents', () => {
-  const { note, isMended } = mergeBadly('Top\nDo go', ['{Top>Trip}'], ['go{> now}'], writes('Do', 'Do not'));
-  expect([note.text.toString(), isMended]).toEqual(['Trip\nDo go now', true]);
+  const { note, isCorrected } = mergeBadly('Top\nDo go', ['{Top>Trip}'], ['go{> now}'], writes('Do', 'Do not'));
+  expect([note.text.toString(), isCorrected]).toEqual(['Trip\nDo go now', true]);
 });
 
 it.each<[string, Change[], Change[], string]>([

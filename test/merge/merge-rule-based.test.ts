@@ -126,7 +126,7 @@ it('each part of a split line gets a warning if the other side moved and reworde
 it("a merge warning's position is reported only to the line's authors", () => {
   const base = committed('Top\nThe Lisbon hotel costs 80');
   const { note, findings } = merge(edited(base, 'Ana', ['{Lisbon>Porto}']), edited(base, 'Bo', ['{80>95}']));
-  const places = ['Ana', 'Bo', 'Chen'].map((member) => summarize(findingsAbout(findings, member), note).doubtAt);
+  const places = ['Ana', 'Bo', 'Chen'].map((member) => summarize(findingsAbout(findings, member), note).warningAt);
   expect(places).toEqual([4, 4, null]);
 });
 

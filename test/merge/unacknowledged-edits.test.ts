@@ -24,13 +24,13 @@ describe.each([
     const theirs = edited(applyStep(base, changes, nextStamp(base.clock, log), edit), 'Ana', ofAna, log);
     const own = edited(repeatEdit(base, changes, nextStamp(base.clock, 'Bo'), edit, true), 'Bo', rest);
 
-    const { note, isMended } = mergeNotes(theirs, own, {
+    const { note, isCorrected } = mergeNotes(theirs, own, {
       nextStamp: () => nextStamp(own.clock, 'merger'),
       sign,
       wasDeleted: () => false,
       arrived: [edit],
     });
     expect(note.text.toString()).toBe(edited(own, 'Ana', ofAna).text.toString());
-    expect(isMended).toBe(false);
+    expect(isCorrected).toBe(false);
   });
 });

@@ -11,12 +11,12 @@ const soupAt = (from: number, insert = 'Soup\n'): ChangeSpec => ({ from, insert 
 /** Returns the ranges that a laptop deletes as duplicates after these edits. */
 function deleted(...steps: readonly Step[]): unknown {
   let text = Text.of(start.split('\n'));
-  const mends = new DuplicateRestores(text);
+  const duplicateRestores = new DuplicateRestores(text);
   return steps.flatMap(([source, change, atMs = 0]) => {
     const changes = ChangeSet.of(change, text.length);
     text = changes.apply(text);
-    mends.edited(changes, source, atMs);
-    return mends.takeSecondCopies();
+    duplicateRestores.edited(changes, source, atMs);
+    return duplicateRestores.takeSecondCopies();
   });
 }
 

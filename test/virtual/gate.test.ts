@@ -37,7 +37,7 @@ it('an item moved in a shared draft survives two people reconnecting one after t
   expect((await office.gather())[0]?.text).toBe(
     `We leave at six.\nThe bus waits.\n\n- tents\n${insulin}- maps\n- stove\n- matches\n\nLunch is five euros.\n`,
   );
-  expect(office.isMended).toBe(false);
+  expect(office.isCorrected).toBe(false);
 });
 
 it('a merge that the gate corrects is counted in the metrics and reported to the user', async () => {

@@ -22,14 +22,14 @@ describe('the story judge', () => {
     isTold,
     doubts,
     fault: null,
-    isMended: false,
+    isCorrected: false,
     snapshotsSent: 0,
     trace: [],
   });
 
   it.each([
     ['a conflict', ending(both), 'marked'],
-    ['a conflict created by the gate', { ...ending(both), isMended: true }, 'wrong'],
+    ['a conflict created by the gate', { ...ending(both), isCorrected: true }, 'wrong'],
     ['a conflict with its versions swapped', ending(`Meet at eight\n${heading}\n> Meet at ten\n\n`), 'marked'],
     ['a conflict without a notice', ending(both, false), 'wrong'],
     ['a lost change', ending('Meet at ten\n'), 'wrong'],

@@ -41,7 +41,7 @@ async function restartBo(): Promise<void> {
 
 async function finalText(): Promise<string> {
   const { text } = (await office.gather())[0]!;
-  expect(office.isMended).toBe(false);
+  expect(office.isCorrected).toBe(false);
   return text;
 }
 

@@ -1,6 +1,6 @@
 import type { Extension } from '@codemirror/state';
 import { commentsOnClipboard } from './clipboard.ts';
-import { doubtsField } from './doubts.ts';
+import { warningsField } from './doubts.ts';
 import { keepComments } from './keep-comments.ts';
 import { activeField, draftsField, threadsField } from './threads.ts';
 import { conflictsField } from './two-versions.ts';
@@ -14,7 +14,7 @@ import { conflictsField } from './two-versions.ts';
 export const comments: Extension = [
   threadsField,
   draftsField,
-  doubtsField,
+  warningsField,
   conflictsField,
   activeField,
   keepComments,

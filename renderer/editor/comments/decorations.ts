@@ -10,7 +10,7 @@ import { intersectRanges } from '../../../src/markdown/typing/nodes.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { shiftedNumbers } from '../suggesting/shifted-numbers.ts';
 import { heldTextOf } from '../suggesting/mode-state.ts';
-import { doubtsField } from './doubts.ts';
+import { warningsField } from './doubts.ts';
 import { questionsOf } from './questions.ts';
 import { SuggestedNumbers } from './suggested-numbers.ts';
 import { decorateHeldChanges, spansLines, decorateSuggestion } from './suggestion-look.ts';
@@ -136,7 +136,7 @@ const twoVersions = EditorView.decorations.of(({ state, viewport }) => {
 
 /** A merge warning can also be in a code block, which has no inline text. */
 const doubts = EditorView.decorations.of(({ state, viewport }) => {
-  const ranges = intersectRanges(viewport, state.field(doubtsField)).flatMap((range) => {
+  const ranges = intersectRanges(viewport, state.field(warningsField)).flatMap((range) => {
     const texts = inlineTexts(state, range);
     return texts.length > 0 ? texts : [range];
   });

@@ -4,19 +4,19 @@ import type { DoubtLine } from '../../../src/api/contract.ts';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 
 /** A merge warning, with its range in the editor. */
-export interface DoubtCard extends SourceRange {
+export interface WarningCard extends SourceRange {
   /** Never collides with a thread's key. */
   readonly key: string;
   readonly doubt: DoubtLine;
 }
 
-export const showDoubts = StateEffect.define<readonly DoubtCard[]>();
+export const showWarnings = StateEffect.define<readonly WarningCard[]>();
 
 /** The ranges are mapped through edits until the member sends a new list. */
-export const doubtsField = StateField.define<readonly DoubtCard[]>({
+export const warningsField = StateField.define<readonly WarningCard[]>({
   create: () => [],
   update(cards, { effects, changes }) {
-    const shown = effects.find((effect) => effect.is(showDoubts));
+    const shown = effects.find((effect) => effect.is(showWarnings));
     if (shown !== undefined) return shown.value;
     if (cards.length === 0 || changes.empty) return cards;
     return cards

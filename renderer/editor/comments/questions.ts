@@ -1,13 +1,13 @@
 /** Open questions are what a merge leaves for people to decide: merge warnings and conflicts. */
 import type { EditorState } from '@codemirror/state';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
-import { doubtsField, type DoubtCard } from './doubts.ts';
+import { warningsField, type WarningCard } from './doubts.ts';
 import { conflictsField, type ConflictCard } from './two-versions.ts';
 
-export type QuestionCard = DoubtCard | ConflictCard;
+export type QuestionCard = WarningCard | ConflictCard;
 
 export function questionsOf(state: EditorState): QuestionCard[] {
-  return [...state.field(doubtsField), ...state.field(conflictsField)].sort((a, b) => a.from - b.from);
+  return [...state.field(warningsField), ...state.field(conflictsField)].sort((a, b) => a.from - b.from);
 }
 
 /** Returns the first question whose text touches a range. */

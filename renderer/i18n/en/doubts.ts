@@ -1,6 +1,6 @@
 import { count } from './grammar.ts';
 
-export const doubtsEn = {
+export const warningsEn = {
   title: 'Review this merge',
   joined: 'This text combines two changes that were made offline.',
   placed: 'The surrounding text changed during the merge. Does this still fit?',

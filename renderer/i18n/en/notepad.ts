@@ -1,7 +1,7 @@
 import { accessEn } from './access.ts';
 import { binEn } from './bin.ts';
 import { commentsEn } from './comments.ts';
-import { doubtsEn } from './doubts.ts';
+import { warningsEn } from './doubts.ts';
 import { failuresEn } from './failures.ts';
 import { filesEn } from './files.ts';
 import { forMeEn } from './for-me.ts';
@@ -35,7 +35,7 @@ export const notepadEn = {
   ...writingAidsEn,
   bin: binEn,
   comments: commentsEn,
-  doubts: doubtsEn,
+  doubts: warningsEn,
   formatting: formattingEn,
   groups: groupsEn,
   network: networkEn,

@@ -1,6 +1,6 @@
-import type { doubtsEn } from '../en/doubts.ts';
+import type { warningsEn } from '../en/doubts.ts';
 
-export const doubtsZhCN: typeof doubtsEn = {
+export const warningsZhCN: typeof warningsEn = {
   title: '请确认此处合并',
   joined: '这里由离线期间的两处修改合并而成。',
   placed: '离线期间，周围的内容被修改了。它放在这里还合适吗？',

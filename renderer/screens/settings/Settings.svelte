@@ -2,7 +2,7 @@
   import type { MemberStatus } from '../../../src/api/contract.ts';
   import BackupActions from '../files/backups/BackupActions.svelte';
   import Details from '../../ui/Details.svelte';
-  import KeptCopies from '../group/copies/KeptCopies.svelte';
+  import ArchivedCopies from '../group/copies/KeptCopies.svelte';
   import FileSettings from '../files/FileSettings.svelte';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
@@ -39,7 +39,7 @@
         <p class="hint">{t.backup.hint} {app.groups.isPrivate ? t.backup.privateOnly : t.backup.groupOnly}</p>
         <BackupActions clusterName={status.cluster?.name ?? ''} canImport />
       </section>
-      <KeptCopies />
+      <ArchivedCopies />
       <About self={status.self} />
       <!-- Keyed, so that switching the terminology opens or closes it. -->
       {#key i18n.isTechnical}

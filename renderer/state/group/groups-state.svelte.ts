@@ -15,7 +15,7 @@ import { hostedInvites } from './guests.ts';
 
 type MethodAcrossGroups = MethodWith<'isAcrossGroups'>;
 
-export type OtherMember = Member<MethodAcrossGroups>;
+export type OtherGroupClient = Member<MethodAcrossGroups>;
 
 /** The invites through which this laptop has admitted guests to one group. */
 export interface HostedGuests {
@@ -91,7 +91,7 @@ export class GroupsState {
   }
 
   /** Calls reject with a `MemberError`. */
-  memberOf(folder: GroupFolder): OtherMember {
+  memberOf(folder: GroupFolder): OtherGroupClient {
     const call = async <M extends MethodAcrossGroups>(method: M, params: Params<M>): Promise<Results[M]> => {
       const response = await this.#shell.callGroup({ folder, method, params });
       if (response === null) throw new MemberError('disconnected', 'the member of that group does not run');

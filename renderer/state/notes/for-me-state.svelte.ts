@@ -11,7 +11,7 @@ import type {
 import { compareMentions, compareTasks, inboxRows } from '../../../src/api/notes/inbox-order.ts';
 import { privateFolder, type GroupFolder } from '../../../src/api/shell/groups.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
-import type { GroupsState, OtherMember } from '../group/groups-state.svelte.ts';
+import type { GroupsState, OtherGroupClient } from '../group/groups-state.svelte.ts';
 import { Query } from '../query.svelte.ts';
 import { NoteQuery } from './note-query.svelte.ts';
 
@@ -150,7 +150,7 @@ export class ForMeState {
     return [this.#groups.shown, ...this.#groups.openOthers];
   }
 
-  #memberOf(folder: GroupFolder): OtherMember {
+  #memberOf(folder: GroupFolder): OtherGroupClient {
     return folder === this.#groups.shown ? this.#connection : this.#groups.memberOf(folder);
   }
 

@@ -68,7 +68,7 @@ function findingLines({ run, differsAtStep }: FailedRun, t: ReportStrings): stri
     `  ${t.theRule(rule)}`,
   ]);
   lines.push(...damageLines(run, t));
-  if (broken.length > 1) lines.push(t.severalRules(broken.length, run.damage !== null), `  ${t.mendFirst}`);
+  if (broken.length > 1) lines.push(t.severalRules(broken.length, run.damage !== null), `  ${t.correctFirst}`);
   if (differsAtStep !== null) lines.push(t.differs(differsAtStep), `  ${t.beRepeatable}`);
   return lines;
 }

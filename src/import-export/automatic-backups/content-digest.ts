@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import type { AttachmentStore } from '../../notebook/attachments/attachment-store.ts';
 import { collectReferences, referencesInTexts } from '../../notebook/attachments/references.ts';
 import { lastPurgedNote } from '../../replica/disk/purge-record.ts';
@@ -13,7 +13,7 @@ import type { BackupSource } from '../../lifecycle/save-backup.ts';
 export async function contentDigest(
   source: BackupSource,
   attachments: Pick<AttachmentStore, 'get' | 'load'>,
-  clock: LaptopClock,
+  clock: Clock,
 ): Promise<string> {
   // Backups have no bin, but an erasure must still start replacing the older ones that have the note.
   const hash = createHash('sha256').update(lastPurgedNote(source.notes));

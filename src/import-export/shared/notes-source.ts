@@ -1,10 +1,10 @@
-import type { KeptCopies } from '../../lifecycle/copies/kept-copies.ts';
+import type { ArchivedCopies } from '../../lifecycle/copies/kept-copies.ts';
 import type { Lifecycle } from '../../lifecycle/lifecycle.ts';
 import type { BackupSource } from '../../lifecycle/save-backup.ts';
 
 export interface NotesSources {
   readonly lifecycle: Lifecycle;
-  readonly keptCopies: KeptCopies;
+  readonly keptCopies: ArchivedCopies;
 }
 
 /** Returns the notes of this laptop, or of an archived copy. Throws ApiError. */

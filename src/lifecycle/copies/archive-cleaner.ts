@@ -8,7 +8,7 @@ import { SerialQueue } from '../../replica/shared/serial-queue.ts';
 import type { MemberParts } from '../current-cluster.ts';
 import type { Lifecycle } from '../lifecycle.ts';
 import { isInUse } from './kept-copy-deletion.ts';
-import type { KeptCopies } from './kept-copies.ts';
+import type { ArchivedCopies } from './kept-copies.ts';
 
 const retryMs = 60_000;
 
@@ -19,7 +19,7 @@ const retryMs = 60_000;
 export class ArchiveCleaner {
   readonly #parts: Pick<MemberParts, 'clock' | 'directory' | 'events' | 'record'>;
   readonly #lifecycle: Pick<Lifecycle, 'cluster' | 'current' | 'migration'>;
-  readonly #copies: KeptCopies;
+  readonly #copies: ArchivedCopies;
   readonly #queue = new SerialQueue();
   #isQueued = false;
   #isStopped = false;
@@ -28,7 +28,7 @@ export class ArchiveCleaner {
   constructor(
     parts: Pick<MemberParts, 'clock' | 'directory' | 'events' | 'record'>,
     lifecycle: Pick<Lifecycle, 'cluster' | 'current' | 'migration'>,
-    copies: KeptCopies,
+    copies: ArchivedCopies,
   ) {
     this.#parts = parts;
     this.#lifecycle = lifecycle;

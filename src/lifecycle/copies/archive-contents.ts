@@ -17,7 +17,7 @@ export interface ArchivePlace {
   readonly keptIn: string;
   /** The folder with the log and snapshots. It is in `damaged/` if the laptop left during a repair. */
   readonly notesIn: string;
-  /** See `KeptCopyRecord`. */
+  /** See `ArchivedCopyRecord`. */
   readonly appliedIndex?: number | undefined;
 }
 

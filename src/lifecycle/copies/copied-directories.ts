@@ -2,11 +2,11 @@ import { basename, join } from 'node:path';
 import { copiedFolders, parseArchiveFolderName, exists } from '../../storage/archive.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import { readMemberFile } from '../../storage/identity/member-file.ts';
-import type { KeptCopyRecord } from '../../storage/types.ts';
+import type { ArchivedCopyRecord } from '../../storage/types.ts';
 import { logger } from '../../system/logger.ts';
 import { messageOf } from '../../replica/errors.ts';
 import type { MemberRecord } from '../../replica/shared/member-record.ts';
-import { keptCopyOfRejoin, maxKeptCopies } from '../repair/self-repair.ts';
+import { archivedCopyOfRejoin, maxArchivedCopies } from '../repair/self-repair.ts';
 
 /**
  * Adopts the cluster and archives in each copied data directory as this member's archived copies. This runs at every
@@ -14,7 +14,7 @@ import { keptCopyOfRejoin, maxKeptCopies } from '../repair/self-repair.ts';
  */
 export async function listCopiedDirectories(directory: DataDirectory, record: MemberRecord): Promise<void> {
   const { kept = [] } = record.file;
-  const added: KeptCopyRecord[] = [];
+  const added: ArchivedCopyRecord[] = [];
   for (const path of await copiedFolders(directory)) {
     for (const copy of await copiesNamedIn(path, directory)) {
       const isListed = [...kept, ...added].some(({ folder }) => folder === copy.folder);
@@ -22,10 +22,10 @@ export async function listCopiedDirectories(directory: DataDirectory, record: Me
     }
   }
   // Prepend them, because `leaving` and `removed` refer to the last copy.
-  if (added.length > 0) await record.save({ kept: [...added, ...kept].slice(-maxKeptCopies) });
+  if (added.length > 0) await record.save({ kept: [...added, ...kept].slice(-maxArchivedCopies) });
 }
 
-async function copiesNamedIn(path: string, directory: DataDirectory): Promise<readonly KeptCopyRecord[]> {
+async function copiesNamedIn(path: string, directory: DataDirectory): Promise<readonly ArchivedCopyRecord[]> {
   const file = await readMemberFile(join(path, basename(directory.memberFilePath)), directory.files).catch(
     (error: unknown) => {
       logger.error(`the notes in ${path} cannot be listed: ${messageOf(error)}`);
@@ -34,7 +34,7 @@ async function copiesNamedIn(path: string, directory: DataDirectory): Promise<re
   );
   if (file === null) return [];
   const { cluster, repair } = file;
-  const earlier = keptCopyOfRejoin(file).kept ?? file.kept ?? [];
+  const earlier = archivedCopyOfRejoin(file).kept ?? file.kept ?? [];
   if (cluster === null) return earlier;
   const folder = basename(path);
   const damaged = repair?.damage ? basename(repair.keptIn) : undefined;

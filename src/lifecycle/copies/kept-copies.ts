@@ -7,7 +7,7 @@ import type { NoteId, NoteSummary } from '../../notes/types.ts';
 import { asMemberId } from '../../raft/types.ts';
 import { listIfPresent, parseArchiveFolderName } from '../../storage/archive.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
-import type { KeptCopyRecord } from '../../storage/types.ts';
+import type { ArchivedCopyRecord } from '../../storage/types.ts';
 import { AttachmentStore, type AttachmentReader } from '../../notebook/attachments/attachment-store.ts';
 import type { BackupSource } from '../save-backup.ts';
 import { copyBeingMerged } from '../repair/self-repair.ts';
@@ -22,10 +22,10 @@ import { SerialQueue } from '../../replica/shared/serial-queue.ts';
 import { noteLine } from '../../notebook/catalog/note-list.ts';
 import type { ReadableNotes } from '../../replica/disk/salvage-notes.ts';
 import { savedSessions } from '../../sync/session/outbox-records.ts';
-import type { LaptopClock, Timer } from '../../system/clock.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 
-export interface KeptCopiesOptions {
-  readonly clock: LaptopClock;
+export interface ArchivedCopiesOptions {
+  readonly clock: Clock;
   readonly directory: Pick<DataDirectory, 'leftPath' | 'damagedPath' | 'files' | 'compression'>;
   readonly record: MemberRecord;
   readonly events: Pick<MemberEvents, 'updateStatus'>;
@@ -42,13 +42,13 @@ export interface KeptCopiesOptions {
 const cacheMs = 120_000;
 
 /** The archived copies of the clusters that this laptop has left. People can read and delete them, but not change them. */
-export class KeptCopies {
-  readonly #options: KeptCopiesOptions;
+export class ArchivedCopies {
+  readonly #options: ArchivedCopiesOptions;
   /** Caches the most recently read copy, because people usually read several of its notes. */
   #open: {
     readonly copy: string;
     readonly lastErased: NoteId | undefined;
-    readonly notes: Promise<KeptCopyNotes>;
+    readonly notes: Promise<ArchivedCopyNotes>;
   } | null = null;
   #cacheTimer: Timer | null = null;
   /** Deleted copies that `member.json` may still contain. */
@@ -57,7 +57,7 @@ export class KeptCopies {
   /** Serialises the access to the files. Among other reasons, Windows cannot move open files. */
   readonly #access = new SerialQueue();
 
-  constructor(options: KeptCopiesOptions) {
+  constructor(options: ArchivedCopiesOptions) {
     this.#options = options;
   }
 
@@ -78,7 +78,7 @@ export class KeptCopies {
   }
 
   /** Throws ApiError. */
-  notes(copy: string): Promise<KeptCopyNotes> {
+  notes(copy: string): Promise<ArchivedCopyNotes> {
     this.#restartCacheTimer();
     const record = this.#record(copy);
     const lastErased = this.#erasedFrom(record).at(-1);
@@ -93,7 +93,7 @@ export class KeptCopies {
   }
 
   /** Reads the notes of a copied data directory from a folder of `left/`, under a new cluster name. Throws ApiError. */
-  copiedNotes(folder: string, clusterName: string): Promise<KeptCopyNotes> {
+  copiedNotes(folder: string, clusterName: string): Promise<ArchivedCopyNotes> {
     return this.#read({ folder, clusterName, by: null, atMs: 0 });
   }
 
@@ -155,7 +155,7 @@ export class KeptCopies {
     this.#cacheTimer = this.#options.clock.after(cacheMs, () => (this.#open = null)).unref();
   }
 
-  async #read(record: KeptCopyRecord): Promise<KeptCopyNotes> {
+  async #read(record: ArchivedCopyRecord): Promise<ArchivedCopyNotes> {
     const { clock, directory } = this.#options;
     await this.#filesMoved();
     const { clusterId } = this.#line(record);
@@ -166,7 +166,7 @@ export class KeptCopies {
         return await readArchive(place, this.#erasedFrom(record), { ...directory, clock });
       });
       const attachments = new AttachmentStore(join(place.keptIn, 'attachments'), directory.files, clock);
-      return new KeptCopyNotes({ id: clusterId, name: record.clusterName }, readable, outbox, attachments);
+      return new ArchivedCopyNotes({ id: clusterId, name: record.clusterName }, readable, outbox, attachments);
     } catch (error) {
       throw new ApiError('copy-unreadable', `The copy in ${place.notesIn} cannot be read: ${messageOf(error)}`);
     }
@@ -176,7 +176,7 @@ export class KeptCopies {
     folder,
     damaged,
     appliedIndex,
-  }: Pick<KeptCopyRecord, 'folder' | 'damaged' | 'appliedIndex'>): ArchivePlace {
+  }: Pick<ArchivedCopyRecord, 'folder' | 'damaged' | 'appliedIndex'>): ArchivePlace {
     const { leftPath, damagedPath } = this.#options.directory;
     const keptIn = join(leftPath, folder);
     return { keptIn, notesIn: damaged === undefined ? keptIn : join(damagedPath, damaged), appliedIndex };
@@ -187,7 +187,7 @@ export class KeptCopies {
     return names.includes('log') || names.includes('snapshots');
   }
 
-  #erasedFrom({ folder }: KeptCopyRecord): readonly NoteId[] {
+  #erasedFrom({ folder }: ArchivedCopyRecord): readonly NoteId[] {
     return this.#options.erasedIn?.(parseArchiveFolderName(folder).clusterId) ?? [];
   }
 
@@ -196,19 +196,19 @@ export class KeptCopies {
     if (record.file.leaving === true || record.file.repair?.letIn === false) await transitions?.idle();
   }
 
-  #record(copy: string): KeptCopyRecord {
+  #record(copy: string): ArchivedCopyRecord {
     const record = this.#records().find(({ folder }) => folder === copy);
     if (record === undefined) throw new ApiError('unknown-copy', 'This copy does not exist.');
     return record;
   }
 
-  #records(): readonly KeptCopyRecord[] {
+  #records(): readonly ArchivedCopyRecord[] {
     const { kept = [], repair } = this.#options.record.file;
     const all = kept.concat(copyBeingMerged(repair) ?? []);
     return all.filter(({ folder, isRedundant }) => isRedundant !== true && !this.#deleted.has(folder));
   }
 
-  #line({ folder, cameOver = false, damaged, clusterName, by, atMs }: KeptCopyRecord): CopyLine {
+  #line({ folder, cameOver = false, damaged, clusterName, by, atMs }: ArchivedCopyRecord): CopyLine {
     const { leftPath, damagedPath } = this.#options.directory;
     const { clusterId, copiedAtMs } = parseArchiveFolderName(folder);
     const alsoIn = damaged === undefined ? null : join(damagedPath, damaged);
@@ -227,7 +227,7 @@ export class KeptCopies {
 }
 
 /** The notes in an archived copy, including uncommitted edits and drafts. */
-export class KeptCopyNotes {
+export class ArchivedCopyNotes {
   readonly #cluster: { readonly id: string; readonly name: string };
   readonly #readable: ReadableNotes;
   readonly #attachments: AttachmentReader;

@@ -7,7 +7,7 @@ import {
   startDeletion,
   finishDeletion,
 } from '../../storage/archive.ts';
-import type { KeptCopyRecord, MemberFile } from '../../storage/types.ts';
+import type { ArchivedCopyRecord, MemberFile } from '../../storage/types.ts';
 import { logger } from '../../system/logger.ts';
 import { ApiError, messageOf } from '../../replica/errors.ts';
 import type { MemberRecord } from '../../replica/shared/member-record.ts';
@@ -81,7 +81,7 @@ export async function finishDeletions(
  * move, which the user must have seen by then.
  */
 function without(file: MemberFile, folders: readonly string[]): Partial<MemberFile> {
-  const isDeleted = ({ folder }: KeptCopyRecord): boolean => folders.includes(folder);
+  const isDeleted = ({ folder }: ArchivedCopyRecord): boolean => folders.includes(folder);
   const { kept = [], removed, copied } = file;
   const last = kept.at(-1);
   const isOfRemoval = last !== undefined && isDeleted(last);
@@ -92,7 +92,7 @@ function without(file: MemberFile, folders: readonly string[]): Partial<MemberFi
   };
 }
 
-/** Whether files are still being moved into the folder, or `saveFoundTexts` has yet to read it. */
+/** Whether files are still being moved into the folder, or `saveRecoveredTexts` has yet to read it. */
 export function isInUse({ leaving, kept, repair }: MemberFile, folder: string): boolean {
   const last = leaving === true ? kept?.at(-1)?.folder : undefined;
   return last === folder || (repair !== undefined && basename(repair.keptIn) === folder);

@@ -10,7 +10,7 @@ import { asLogIndex } from '../../raft/types.ts';
 import type { StoragePorts } from '../../storage/data-directory.ts';
 import { errorCode } from '../../storage/errors.ts';
 import type { FileLayer } from '../../storage/files/file-layer.ts';
-import type { FoundTextRecord } from '../../storage/found-text-store.ts';
+import type { RecoveredTextRecord } from '../../storage/found-text-store.ts';
 import { salvageLog, type SalvagedLog } from '../../storage/log/log-salvage.ts';
 import { salvageOutbox } from '../../storage/edit-outbox.ts';
 import { readNotes } from '../../replica/disk/salvage-notes.ts';
@@ -33,7 +33,11 @@ export interface FindOptions {
 }
 
 /** Finds uncommitted edits and drafts. `folder` holds an earlier cluster's log, snapshots and outbox. */
-export async function findTexts(folder: string, ports: StoragePorts, options: FindOptions): Promise<FoundTextRecord[]> {
+export async function findTexts(
+  folder: string,
+  ports: StoragePorts,
+  options: FindOptions,
+): Promise<RecoveredTextRecord[]> {
   const { files } = ports;
   const { appliedIndex = Infinity } = options;
   const outbox = savedSessions(await archivedOutbox(folder, files));
@@ -67,7 +71,7 @@ export function textsOnlyIn(
   { folder, notes, outbox: kept }: ArchivedCluster,
   present: CurrentNotes | null,
   { clusterName, nowMs }: Pick<FindOptions, 'clusterName' | 'nowMs'>,
-): FoundTextRecord[] {
+): RecoveredTextRecord[] {
   const comparison = present && { texts: new PresentTexts(present.notes, notes), commonIndex: present.commonIndex };
   const binned = present === null ? [] : restorableNotes(notes, present);
   const inLog = [...notes.notes(), ...binned].map((summary) => ({
@@ -100,7 +104,7 @@ function restorableNotes(archived: NotesState, { notes, wasMergeAttempted }: Cur
     .map(({ note, title }) => ({ note, title, changedIndex: newestStamp(archived.clock(note) ?? new Map()).step }));
 }
 
-type TextOfNote = Pick<FoundTextRecord, 'title' | 'text' | 'isWhole'>;
+type TextOfNote = Pick<RecoveredTextRecord, 'title' | 'text' | 'isWhole'>;
 
 /** The cluster that this laptop is in now. */
 interface Comparison {

@@ -4,8 +4,8 @@ import type { FoundTextLine } from '../../api/contract.ts';
 import { limits } from '../../notes/types.ts';
 import { surrogateSafeLength } from '../../notes/text/unicode.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
-import type { FoundTextRecord, FoundTextStore } from '../../storage/found-text-store.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { RecoveredTextRecord, RecoveredTextStore } from '../../storage/found-text-store.ts';
+import type { Clock } from '../../system/clock.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { AttachmentStore } from '../../notebook/attachments/attachment-store.ts';
 import { identifyAs } from '../../notebook/attachments/identify-image.ts';
@@ -14,20 +14,20 @@ import type { MemberEvents } from '../../replica/shared/member-events.ts';
 import { committedIndex } from '../../replica/raft/proposals.ts';
 import type { TimeLimit } from '../../replica/shared/time-limits.ts';
 
-export interface FoundTextsOptions {
-  readonly clock: LaptopClock;
-  readonly texts: FoundTextStore;
+export interface RecoveredTextsOptions {
+  readonly clock: Clock;
+  readonly texts: RecoveredTextStore;
   readonly directory: Pick<DataDirectory, 'foundPath' | 'files'>;
   readonly events: MemberEvents;
   readonly lifecycle: { requireNotes(): Cluster };
 }
 
 /** Recovered text, which only exists on this laptop. The user decides whether to add each item to the notes. */
-export class FoundTexts {
-  readonly #options: FoundTextsOptions;
+export class RecoveredTexts {
+  readonly #options: RecoveredTextsOptions;
   readonly #adding = new Map<string, Promise<string>>();
 
-  constructor(options: FoundTextsOptions) {
+  constructor(options: RecoveredTextsOptions) {
     this.#options = options;
   }
 
@@ -84,7 +84,7 @@ export class FoundTexts {
     return join(this.#options.directory.foundPath, 'attachments');
   }
 
-  async #found(id: string): Promise<FoundTextRecord> {
+  async #found(id: string): Promise<RecoveredTextRecord> {
     const found = await this.#options.texts.read(id);
     if (found === null) throw new ApiError('unknown-note', 'This text has already been added or discarded.');
     return found;

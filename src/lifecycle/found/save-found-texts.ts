@@ -1,38 +1,38 @@
 import { attachmentsIn } from '../../api/attachments/attachments.ts';
 import { logger } from '../../system/logger.ts';
 import { linkAttachments } from '../../replica/disk/link-attachments.ts';
-import type { FoundTextRecord } from '../../storage/found-text-store.ts';
+import type { RecoveredTextRecord } from '../../storage/found-text-store.ts';
 import { findTexts } from './find-texts.ts';
 import type { MemberParts } from '../current-cluster.ts';
 
-type FoundParts = Pick<MemberParts, 'directory' | 'foundTextStore' | 'events'>;
+type FoundParts = Pick<MemberParts, 'directory' | 'recoveredTextStore' | 'events'>;
 
 /**
  * Saves the unsent text in the archive `keptIn` as recovered text, for the user to review.
  *
  * @param appliedIndex the last entry that the archived notes contained, if known
  */
-export async function saveFoundTexts(
+export async function saveRecoveredTexts(
   parts: FoundParts,
   keptIn: string,
   clusterName: string,
   appliedIndex?: number,
 ): Promise<void> {
   const options = { clusterName, nowMs: parts.directory.clock.dateMs(), appliedIndex };
-  await storeFoundTexts(parts, keptIn, await findTexts(keptIn, parts.directory, options));
+  await storeRecoveredTexts(parts, keptIn, await findTexts(keptIn, parts.directory, options));
 }
 
 /** Saves texts with their attachments from `keptIn`. Returns the number of saved texts. */
-export async function storeFoundTexts(
-  { directory, foundTextStore, events }: FoundParts,
+export async function storeRecoveredTexts(
+  { directory, recoveredTextStore, events }: FoundParts,
   keptIn: string,
-  texts: readonly FoundTextRecord[],
+  texts: readonly RecoveredTextRecord[],
 ): Promise<number> {
   let count = 0;
   const images = new Set<string>();
   for (const text of texts) {
     for (const name of attachmentsIn(text.text)) images.add(name);
-    if (await foundTextStore.put(text)) count += 1;
+    if (await recoveredTextStore.put(text)) count += 1;
     else logger.error(`too many texts exist only on this laptop. The others are in ${keptIn}.`);
   }
   await linkAttachments(directory.files, keptIn, directory.foundPath, images);

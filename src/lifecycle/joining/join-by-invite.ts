@@ -6,7 +6,7 @@ import type { Invitation, InviteAnswer, KnownMember } from '../../network/types.
 import { sanitizeName } from '../../notes/text/names.ts';
 import { supportedFeatureLevel } from '../../notes/supported-level.ts';
 import type { MemberId } from '../../raft/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import type { Randomness } from '../../system/randomness.ts';
 import { pause, type Approval } from './join-by-request.ts';
 import { ApiError } from '../../replica/errors.ts';
@@ -43,7 +43,7 @@ export class JoinByInvite {
   readonly clusterId: string;
   readonly clusterName: string;
   readonly inviter: string;
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #random: Randomness;
   readonly #network: Pick<Network, 'joinByInvite' | 'nearby'>;
   readonly #invitation: Invitation;
@@ -58,7 +58,7 @@ export class JoinByInvite {
       random,
       network,
     }: {
-      readonly clock: LaptopClock;
+      readonly clock: Clock;
       readonly random: Randomness;
       readonly network: Pick<Network, 'joinByInvite' | 'nearby'>;
     },

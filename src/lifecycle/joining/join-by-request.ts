@@ -5,7 +5,7 @@ import { isBlank, type JoinAnswer, type NearbyPeer } from '../../network/types.t
 import { sanitizeName } from '../../notes/text/names.ts';
 import { limits } from '../../raft/limits.ts';
 import { supportedFeatureLevel } from '../../notes/supported-level.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import type { Randomness } from '../../system/randomness.ts';
 import { isOutdated } from '../../membership/peers/outdated-members.ts';
 import { ApiError } from '../../replica/errors.ts';
@@ -32,7 +32,7 @@ export class JoinByRequest {
   readonly clusterId: string;
   readonly clusterName: string;
   readonly sinceMs: number;
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #random: Randomness;
   readonly #network: RequestNetwork;
   readonly #abort = new AbortController();
@@ -45,7 +45,7 @@ export class JoinByRequest {
       clock,
       random,
       network,
-    }: { readonly clock: LaptopClock; readonly random: Randomness; readonly network: RequestNetwork },
+    }: { readonly clock: Clock; readonly random: Randomness; readonly network: RequestNetwork },
     via: NearbyPeer,
     cluster: { id: string; name: string },
     onChange: () => void,
@@ -136,7 +136,7 @@ function failureIn(answer: JoinAnswer | null): Failure {
   return answer.reason === 'other-epoch' ? 'other-cluster' : answer.reason;
 }
 
-export function pause(clock: LaptopClock, ms: number, signal: AbortSignal): Promise<void> {
+export function pause(clock: Clock, ms: number, signal: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const timer = clock.after(ms, done);
     signal.addEventListener('abort', done, { once: true });

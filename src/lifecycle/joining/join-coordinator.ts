@@ -1,7 +1,7 @@
 import type { InvitationLine, Phase } from '../../api/contract.ts';
 import type { Network } from '../../network/network.ts';
 import type { NearbyPeer } from '../../network/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import type { Randomness } from '../../system/randomness.ts';
 import { ApiError } from '../../replica/errors.ts';
 import type { MemberEvents } from '../../replica/shared/member-events.ts';
@@ -28,7 +28,7 @@ export interface ClusterEntry {
 }
 
 export interface JoinCoordinatorOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly random: Randomness;
   readonly record: MemberRecord;
   readonly network: Network;

@@ -3,11 +3,11 @@ import { Text } from '@codemirror/state';
 import { allVersionsOf, originKey, versionsOf, type PortableVersion } from '../../text/history/portable-versions.ts';
 import { rebaseVersions } from '../../text/history/rebase-versions.ts';
 import type { VersionHistory } from '../../notes/revisions/versions.ts';
-import { transferDoubts } from '../../notes/stamps/draft-doubts.ts';
+import { transferWarnings } from '../../notes/stamps/draft-doubts.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { covers, newestStamp } from '../../notes/stamps/version-vector.ts';
 import { parseAuthorId, withoutAlias } from '../../notes/text/author-ids.ts';
-import { joinDoubts } from '../../notes/text/doubts.ts';
+import { joinWarnings } from '../../notes/text/doubts.ts';
 import type { NoteId } from '../../notes/types.ts';
 import type { ArrivingHistory } from '../../notebook/editing/add-history.ts';
 import type { AbandonedEpoch } from './abandoned-epoch.ts';
@@ -29,8 +29,8 @@ export function withLoggedWarnings(
   const logged = warnings.length === 0 ? null : loggedVersion(note, abandoned);
   if (logged === null || !covers(version.clock, logged.clock)) return version;
   const stamp = newestStamp(logged.clock);
-  const stamped = transferDoubts(warnings, logged, version).map((warning) => ({ ...warning, stamp }));
-  return { ...version, doubts: joinDoubts(stamped, version.doubts) };
+  const stamped = transferWarnings(warnings, logged, version).map((warning) => ({ ...warning, stamp }));
+  return { ...version, doubts: joinWarnings(stamped, version.doubts) };
 }
 
 /** Returns the warnings that the surviving side already has, or has reviewed. */

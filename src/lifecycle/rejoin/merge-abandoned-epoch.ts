@@ -6,7 +6,7 @@ import type { MergedEpoch } from '../../membership/joining/admission-record.ts';
 import { ApiError } from '../../replica/errors.ts';
 import type { MemberParts } from '../current-cluster.ts';
 import { textsOnlyIn } from '../found/find-texts.ts';
-import { storeFoundTexts } from '../found/save-found-texts.ts';
+import { storeRecoveredTexts } from '../found/save-found-texts.ts';
 import { readAbandonedEpoch, type AbandonedEpoch } from './abandoned-epoch.ts';
 import { AbandonedNotes } from './abandoned-notes.ts';
 import { branchesOf } from './fork-point.ts';
@@ -82,7 +82,7 @@ async function merge(
   await replayTagRemovals(texts, abandoned, cluster.parts);
   sharing.held.keepWithdrawn(texts.map(({ note }) => note));
   await sharing.exchange.save();
-  const count = await storeFoundTexts(parts, abandoned.folder, texts);
+  const count = await storeRecoveredTexts(parts, abandoned.folder, texts);
   if (abandoned.isIntact) await mentionWatch.lookSince(new AbandonedNotes(abandoned, cluster.parts).shown());
   if (unmerged !== null && abandoned.isIntact)
     for (const merged of epochsMergedFrom(abandoned)) await admissions.rejoins.merged(merged);

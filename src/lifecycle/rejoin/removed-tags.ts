@@ -4,14 +4,14 @@ import { linesOf } from '../../notes/stamps/stamped-note.ts';
 import { hasSeen } from '../../notes/stamps/version-vector.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { NoteId } from '../../notes/types.ts';
-import type { FoundTextRecord } from '../../storage/found-text-store.ts';
+import type { RecoveredTextRecord } from '../../storage/found-text-store.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import type { AbandonedEpoch } from './abandoned-epoch.ts';
 import { loggedVersion, translateVersion } from './stamp-translation.ts';
 
 /** Removing a tag can hide a note from visitors, so it carries over even if the rest of the text becomes recovered text. */
 export async function replayTagRemovals(
-  unmerged: readonly Pick<FoundTextRecord, 'note' | 'text' | 'isWhole'>[],
+  unmerged: readonly Pick<RecoveredTextRecord, 'note' | 'text' | 'isWhole'>[],
   abandoned: AbandonedEpoch,
   { notes, tagEditor }: Pick<ClusterParts, 'notes' | 'tagEditor'>,
 ): Promise<void> {

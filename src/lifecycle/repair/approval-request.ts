@@ -1,11 +1,11 @@
 import type { RepairStep } from '../../api/contract.ts';
 import type { Network } from '../../network/network.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import type { Randomness } from '../../system/randomness.ts';
 import { JoinByRequest, type Approval } from '../joining/join-by-request.ts';
 
 export interface ApprovalRequestOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly random: Randomness;
   readonly network: Pick<Network, 'join' | 'hello' | 'nearby'>;
 }

@@ -2,7 +2,7 @@ import type { RepairStep } from '../../api/contract.ts';
 import type { Network } from '../../network/network.ts';
 import type { JoinAnswer, KnownMember, RemovalRecord } from '../../network/types.ts';
 import { sanitizeName } from '../../notes/text/names.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { type Approval, pause } from '../joining/join-by-request.ts';
 import { fingerprint } from '../../replica/shared/names.ts';
 
@@ -27,7 +27,7 @@ const longestPauseMs = 6_000;
  * receives.
  */
 export class RepairRequest {
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #network: Pick<Network, 'askForRepair' | 'nearby'>;
   readonly #clusterId: string;
   readonly #epoch: number | undefined;
@@ -39,7 +39,7 @@ export class RepairRequest {
   #step: RepairStep;
 
   constructor(
-    clock: LaptopClock,
+    clock: Clock,
     network: Pick<Network, 'askForRepair' | 'nearby'>,
     { clusterId, epoch, isRejoin = false }: RepairTarget,
     others: readonly KnownMember[],

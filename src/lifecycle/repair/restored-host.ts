@@ -2,7 +2,7 @@ import { emptyConfiguration } from '../../raft/configuration.ts';
 import { Log } from '../../raft/log.ts';
 import type { Configuration, MemberId } from '../../raft/types.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import type { Randomness } from '../../system/randomness.ts';
 import { isDamageError } from '../../replica/disk/diagnose-damage.ts';
 import { openCluster } from '../../replica/disk/open-cluster.ts';
@@ -10,7 +10,7 @@ import type { MemberRecord } from '../../replica/shared/member-record.ts';
 import { recoverOnDisk } from './recover-on-disk.ts';
 
 interface RestoredHost {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly random: Randomness;
   readonly directory: DataDirectory;
   readonly record: MemberRecord;

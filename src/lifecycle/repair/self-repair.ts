@@ -4,7 +4,7 @@ import type { Network } from '../../network/network.ts';
 import { asMemberId } from '../../raft/types.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import { deleteRepairedFiles, moveToArchive, unusedDamagedPath, unusedArchivePath } from '../../storage/archive.ts';
-import type { KeptCopyRecord, MemberAddress, MemberFile, RejoinLimits, RepairRecord } from '../../storage/types.ts';
+import type { ArchivedCopyRecord, MemberAddress, MemberFile, RejoinLimits, RepairRecord } from '../../storage/types.ts';
 import { logger } from '../../system/logger.ts';
 import type { DiskRetry } from '../../replica/disk/disk-retry.ts';
 import { requireDiskSpace } from '../../replica/disk/disk-trial.ts';
@@ -237,7 +237,7 @@ export class SelfRepair {
       await deleteRepairedFiles(directory, repair.keptIn).catch((error: unknown) => {
         logger.warn(`the damaged files could not be deleted: ${messageOf(error)}`);
       });
-    await record.save((file) => ({ repair: undefined, ...keptCopyOfRejoin(file, isRedundant) }));
+    await record.save((file) => ({ repair: undefined, ...archivedCopyOfRejoin(file, isRedundant) }));
   }
 
   async #archiveFiles({ keptIn, over }: RepairRecord): Promise<void> {
@@ -260,13 +260,13 @@ function requireRepair({ cluster, repair }: MemberFile): {
 }
 
 /** Returns `kept` with a finished rejoin's archive added, or `{}` if there was no rejoin. */
-export function keptCopyOfRejoin({ repair, kept }: MemberFile, isRedundant = false): Pick<MemberFile, 'kept'> {
+export function archivedCopyOfRejoin({ repair, kept }: MemberFile, isRedundant = false): Pick<MemberFile, 'kept'> {
   const copy = repair?.letIn === true ? copyBeingMerged(repair) : null;
-  return copy === null ? {} : { kept: withKeptCopy(kept, isRedundant ? { ...copy, isRedundant } : copy) };
+  return copy === null ? {} : { kept: withArchivedCopy(kept, isRedundant ? { ...copy, isRedundant } : copy) };
 }
 
 /** Returns the archived copy of an unfinished rejoin, which `member.json` does not list yet. */
-export function copyBeingMerged(repair: RepairRecord | undefined): KeptCopyRecord | null {
+export function copyBeingMerged(repair: RepairRecord | undefined): ArchivedCopyRecord | null {
   // Damaged files are in `damaged/` and not in the archive.
   if (repair?.over?.decided !== true || repair.damage !== null) return null;
   const { keptIn, over, sinceMs: atMs } = repair;
@@ -274,8 +274,11 @@ export function copyBeingMerged(repair: RepairRecord | undefined): KeptCopyRecor
 }
 
 /** Limits the list in `member.json`. The files of older clusters stay on disk. */
-export const maxKeptCopies = 50;
+export const maxArchivedCopies = 50;
 
-export function withKeptCopy(kept: readonly KeptCopyRecord[] = [], added: KeptCopyRecord): readonly KeptCopyRecord[] {
-  return [...kept, added].slice(-maxKeptCopies);
+export function withArchivedCopy(
+  kept: readonly ArchivedCopyRecord[] = [],
+  added: ArchivedCopyRecord,
+): readonly ArchivedCopyRecord[] {
+  return [...kept, added].slice(-maxArchivedCopies);
 }

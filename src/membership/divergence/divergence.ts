@@ -3,7 +3,7 @@ import type { DigestCapture } from '../../notes/state/state-digest.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { isMember, membersOf } from '../../raft/configuration.ts';
 import type { Configuration, MemberId } from '../../raft/types.ts';
-import { nextTurn, type LaptopClock, type Timer } from '../../system/clock.ts';
+import { nextTurn, type Clock, type Timer } from '../../system/clock.ts';
 import { ApiError } from '../../replica/errors.ts';
 import type { MemberDirectory } from '../peers/member-directory.ts';
 import type { DigestCommand } from '../../replica/raft/command-codec.ts';
@@ -32,7 +32,7 @@ export interface DigestMismatch {
 }
 
 export interface DivergenceOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly self: MemberId;
   readonly policy: DigestPolicy;
   readonly notes: Pick<NotesState, 'captureDigest'>;

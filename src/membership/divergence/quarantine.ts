@@ -2,7 +2,7 @@ import type { Network } from '../../network/network.ts';
 import { isObserver } from '../../raft/configuration.ts';
 import { asLogIndex, numberLimit, type MemberId } from '../../raft/types.ts';
 import type { StoredSnapshot } from '../../storage/types.ts';
-import { backgroundDelay, type LaptopClock, type Timer } from '../../system/clock.ts';
+import { backgroundDelay, type Clock, type Timer } from '../../system/clock.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
 import { Emitter } from '../../replica/shared/emitter.ts';
@@ -10,7 +10,7 @@ import type { Snapshots } from '../../replica/disk/snapshots.ts';
 import type { Divergence, DigestMismatch } from './divergence.ts';
 
 export interface QuarantineOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly consensus: Pick<Consensus, 'status' | 'transferLeadership'>;
   readonly divergence: Pick<Divergence, 'resumeDiverged' | 'holdersOf' | 'differs'>;
   readonly snapshots: Pick<Snapshots, 'newestIndex' | 'want' | 'transfers' | 'distrust' | 'keepOnly'>;

@@ -1,7 +1,7 @@
 import type { Results } from '../../api/contract.ts';
 import { isMember, isObserver, membersOf } from '../../raft/configuration.ts';
 import type { ConfigurationChange, MemberId } from '../../raft/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { ApiError } from '../../replica/errors.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
 import type { AdmissionRecord, Guest } from './admission-record.ts';
@@ -16,7 +16,7 @@ const maxUsedInvites = 4;
 const transferTimeoutMs = 1_500;
 
 export interface GuestsOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly self: MemberId;
   readonly record: AdmissionRecord;
   readonly removals: Pick<Removals, 'around'>;

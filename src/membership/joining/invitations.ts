@@ -9,7 +9,7 @@ import type { NotesState } from '../../notes/state/state-machine.ts';
 import { limits as notesLimits } from '../../notes/types.ts';
 import { isMember, isObserver, promotableLearners } from '../../raft/configuration.ts';
 import type { MemberId } from '../../raft/types.ts';
-import type { LaptopClock, Timer } from '../../system/clock.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 import { logger } from '../../system/logger.ts';
 import type { Randomness } from '../../system/randomness.ts';
 import { ApiError } from '../../replica/errors.ts';
@@ -24,7 +24,7 @@ import type { JoinApprovals } from './join-approvals.ts';
 import type { Removals } from './removals.ts';
 
 export interface InvitationsOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly random: Randomness;
   readonly clusterId: string;
   readonly network: Pick<Network, 'self'>;

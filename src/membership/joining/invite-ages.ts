@@ -2,7 +2,7 @@ import type { InviteAge } from '../../network/types.ts';
 import { isOpen } from '../../notes/state/invite-table.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { limits } from '../../notes/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { Stopwatch, timeSince, captureTime, type SavedTime } from '../../system/durations.ts';
 import { Emitter } from '../../replica/shared/emitter.ts';
 
@@ -31,7 +31,7 @@ const sameAgeMs = 500;
 export class InviteAges {
   /** Emitted when an open invite turns out to be older than the connected members may think. */
   readonly corrected = new Emitter<void>();
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #notes: Pick<NotesState, 'invites'>;
   readonly #file: AgesFile;
   /** The time since each invite was created, including those that have not reached this laptop's log yet. */
@@ -40,7 +40,7 @@ export class InviteAges {
   readonly #untold = new Set<string>();
   #written = Promise.resolve();
 
-  constructor(clock: LaptopClock, notes: Pick<NotesState, 'invites'>, file: AgesFile) {
+  constructor(clock: Clock, notes: Pick<NotesState, 'invites'>, file: AgesFile) {
     this.#clock = clock;
     this.#notes = notes;
     this.#file = file;

@@ -4,7 +4,7 @@ import type { NotesState } from '../../notes/state/state-machine.ts';
 import { sanitizeName } from '../../notes/text/names.ts';
 import { membersOf } from '../../raft/configuration.ts';
 import { asMemberId, type ConfigurationChange, type MemberId } from '../../raft/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { limits } from '../../raft/limits.ts';
 import { ApiError } from '../../replica/errors.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
@@ -19,7 +19,7 @@ import { additionOf, type Guests, type Room } from './guests.ts';
 import { JoinRequests } from './join-requests.ts';
 
 export interface JoinApprovalsOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly self: MemberId;
   readonly notes: Pick<NotesState, 'register'>;
   readonly consensus: Consensus;

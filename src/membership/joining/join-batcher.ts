@@ -1,4 +1,4 @@
-import type { LaptopClock, Timer } from '../../system/clock.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 
 /** How long the first laptop waits for a second one. */
 const aloneMs = 300;
@@ -15,12 +15,12 @@ const longestMs = 6_000;
  * only after 33 s.
  */
 export class JoinBatcher {
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #waiting: (() => void)[] = [];
   #timer: Timer | undefined;
   #latestMs = 0;
 
-  constructor(clock: LaptopClock) {
+  constructor(clock: Clock) {
     this.#clock = clock;
   }
 

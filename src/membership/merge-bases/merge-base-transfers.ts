@@ -2,7 +2,7 @@ import { SnapshotRefusedError } from '../../network/errors.ts';
 import type { Network } from '../../network/network.ts';
 import type { SnapshotOffer, SnapshotReception } from '../../network/types.ts';
 import { asLogIndex, asTerm, type MemberId } from '../../raft/types.ts';
-import { backgroundDelay, type LaptopClock } from '../../system/clock.ts';
+import { backgroundDelay, type Clock } from '../../system/clock.ts';
 import { logger } from '../../system/logger.ts';
 import { numberLimit } from '../../wire/checks.ts';
 import { ApiError, messageOf } from '../../replica/errors.ts';
@@ -11,7 +11,7 @@ import type { TrustedPeers } from '../peers/trusted-peers.ts';
 import type { MergeBaseFile, MergeBases } from './merge-bases.ts';
 
 export interface MergeBaseTransfersOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly network: Pick<Network, 'sendSnapshot'>;
   readonly connected: Pick<ConnectedPeers, 'broadcast'>;
   readonly trusted: Pick<TrustedPeers, 'isFullMember'>;

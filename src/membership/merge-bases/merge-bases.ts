@@ -6,7 +6,7 @@ import { isDiskFull, isIoError } from '../../storage/errors.ts';
 import { salvageLog } from '../../storage/log/log-salvage.ts';
 import { openSnapshotStore, snapshotFileName } from '../../storage/snapshot/snapshot-store.ts';
 import type { Fork, RecoveryFacts, SnapshotId, SnapshotStore, StoredSnapshot } from '../../storage/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { logger } from '../../system/logger.ts';
 import {
   advanceMergeBase,
@@ -21,7 +21,7 @@ import { SerialQueue } from '../../replica/shared/serial-queue.ts';
 import type { MajorityRecovery } from '../recovery/majority-recovery.ts';
 
 export interface MergeBasesOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly dataDirectory: Pick<DataDirectory, 'snapshotsPath' | 'logPath' | 'files' | 'compression'>;
   readonly notes: Pick<NotesState, 'purgedNotes'>;
   readonly snapshotStore: SnapshotStore;
@@ -204,7 +204,7 @@ async function openStore(path: string, { files, compression }: Omit<StoragePorts
   return (await openSnapshotStore(path, { files, compression, keep: Infinity })).store;
 }
 
-async function notesIn(store: SnapshotStore, index: number, clock: LaptopClock): Promise<NotesState | null> {
+async function notesIn(store: SnapshotStore, index: number, clock: Clock): Promise<NotesState | null> {
   const stored = store.all.filter(({ id }) => id.index >= index).at(-1);
   const base = stored === undefined ? null : await readMergeBase(store, stored, clock).catch(skipUnusable);
   return base && (await advanceMergeBase(base, index, clock));

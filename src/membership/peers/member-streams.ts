@@ -1,6 +1,6 @@
 import type { Network } from '../../network/network.ts';
 import type { MemberId } from '../../raft/types.ts';
-import type { LaptopClock, Timer } from '../../system/clock.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
 import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
 import { Emitter } from '../../replica/shared/emitter.ts';
@@ -17,7 +17,7 @@ const lastEntriesMs = 1_000;
 const introductionDelayMs = 2_000;
 
 export interface MemberStreamsOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly network: Pick<Network, 'self' | 'setMembers' | 'announce'>;
   readonly consensus: Pick<Consensus, 'status'>;
   readonly directory: Pick<MemberDirectory, 'peers' | 'membershipFrame'>;

@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { PeerFrame } from '../../network/types.ts';
 import { membersOf } from '../../raft/configuration.ts';
 import { asLogIndex, type MemberId, type RaftStatus } from '../../raft/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
 import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
 import { Throttle } from '../../replica/shared/emitter.ts';
@@ -15,7 +15,7 @@ const behindAfterMs = 5_000;
 
 /** Every member's match index, for status reports. Only the leader knows these, so it broadcasts them. */
 export class ReplicationProgress {
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #consensus: Pick<Consensus, 'status'>;
   readonly #peers: Pick<ConnectedPeers, 'broadcast' | 'has' | 'pace'>;
   readonly #events: Pick<ClusterEvents, 'updateCounters'>;
@@ -27,7 +27,7 @@ export class ReplicationProgress {
   readonly #lags = new Map<MemberId, { readonly index: number; readonly sinceMs: number }>();
 
   constructor(
-    clock: LaptopClock,
+    clock: Clock,
     consensus: Pick<Consensus, 'status'>,
     peers: Pick<ConnectedPeers, 'broadcast' | 'has' | 'pace'>,
     events: Pick<ClusterEvents, 'updateCounters'>,

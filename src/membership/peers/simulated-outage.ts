@@ -1,17 +1,17 @@
 import type { Network } from '../../network/network.ts';
-import type { LaptopClock, Timer } from '../../system/clock.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 import type { MemberEvents } from '../../replica/shared/member-events.ts';
 
 const unpluggedMs = 20_000;
 
 /** Disconnects this laptop from all others for 20 s, so that people can watch what the cluster does. */
 export class SimulatedOutage {
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #network: Pick<Network, 'setUnplugged'>;
   readonly #events: Pick<MemberEvents, 'updateStatus'>;
   #current: { readonly untilMs: number; readonly timer: Timer } | null = null;
 
-  constructor(clock: LaptopClock, network: Pick<Network, 'setUnplugged'>, events: Pick<MemberEvents, 'updateStatus'>) {
+  constructor(clock: Clock, network: Pick<Network, 'setUnplugged'>, events: Pick<MemberEvents, 'updateStatus'>) {
     this.#clock = clock;
     this.#network = network;
     this.#events = events;

@@ -8,7 +8,7 @@ import { sanitizeName } from '../../notes/text/names.ts';
 import { fullMembersOf, isMember, isObserver, membersOf, quorumOf } from '../../raft/configuration.ts';
 import { asMemberId, type MemberId } from '../../raft/types.ts';
 import type { RecoveryFacts } from '../../storage/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { ApiError } from '../../replica/errors.ts';
 import type { AbsenceTracker } from './absence-tracker.ts';
 import type { NeighboursWithLeader } from './neighbours-with-leader.ts';
@@ -21,7 +21,7 @@ import { fingerprint } from '../../replica/shared/names.ts';
 import { decodeFacts, encodeFacts, type RecoveryPlan } from './recovery-facts.ts';
 
 export interface MajorityRecoveryOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly identity: ClusterIdentity;
   readonly network: Pick<Network, 'self' | 'nearby'>;
   readonly notes: Pick<NotesState, 'register' | 'member'>;

@@ -1,12 +1,12 @@
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { MemberId } from '../../raft/types.ts';
-import { delay, type LaptopClock } from '../../system/clock.ts';
+import { delay, type Clock } from '../../system/clock.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
 import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
 
 export interface NeighboursWithLeaderOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly notes: Pick<NotesState, 'hasStamps'>;
   readonly consensus: Pick<Consensus, 'status' | 'slowness'>;
   readonly connected: Pick<ConnectedPeers, 'all'>;

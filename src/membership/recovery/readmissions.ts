@@ -1,6 +1,6 @@
 import type { JoinAnswer, JoinRequest } from '../../network/types.ts';
 import type { ConfigurationChange, MemberId } from '../../raft/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { ApiError } from '../../replica/errors.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
 import type { MemberDirectory } from '../peers/member-directory.ts';
@@ -17,7 +17,7 @@ export interface ReadmissionsOptions {
   readonly guests: { readmissionOf(member: MemberId): ConfigurationChange };
   readonly directory: Pick<MemberDirectory, 'approvalFor' | 'introduce'>;
   readonly connected: Pick<ConnectedPeers, 'broadcast'>;
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
 }
 
 interface RememberedRequest {

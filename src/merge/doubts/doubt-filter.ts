@@ -11,14 +11,14 @@ import { isFence, isListItem, isRow, hasBodyText } from '../words/line-syntax.ts
 import { mapSides, otherSide, type PerSide, type Side } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
 import { takenOverHeadings } from './displaced-lines.ts';
-import { containsMostWords, type DoubtLocation } from './doubt-locations.ts';
+import { containsMostWords, type MergeWarningLocation } from './doubt-locations.ts';
 import { sentencesOf } from './doubtful-sentences.ts';
 import { areHarmless, rewordingsOf, type Rewording } from './harmless-changes.ts';
 
 /** A word that one side replaced in this many lines is taken to be a rename. */
 const linesOfRenaming = 3;
 
-export class DoubtFilter {
+export class MergeWarningFilter {
   readonly #places: readonly LinePlace[];
   readonly #budget: DiffBudget;
   /** The places whose line each side has changed or added. */
@@ -45,7 +45,7 @@ export class DoubtFilter {
     this.#parentsOfDeleted = new Map(alignment.deletedByBoth.map(({ text, place }) => [text, oldParents.get(place)]));
   }
 
-  isReal({ place, base, texts: [first, second] }: DoubtLocation): boolean {
+  isReal({ place, base, texts: [first, second] }: MergeWarningLocation): boolean {
     const parent = this.#parentsNow.get(place);
     if (place.breaksStructure !== undefined) return true;
     if (first === second) return false;

@@ -6,18 +6,18 @@ import type { DiffBudget } from '../words/diff-budget.ts';
 import { mapSides, otherSide, type PerSide, type Side } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
 
-export interface DoubtLocation {
+export interface MergeWarningLocation {
   readonly place: LinePlace;
   readonly base: string | null;
   /** Each side's text, which spans several lines after a split or join. Null if the side has no such line. */
   readonly texts: PerSide<string | null>;
 }
 
-export function findDoubtLocations(
+export function findWarningLocations(
   { places }: AlignedLines,
   passages: readonly Passage[],
   budget: DiffBudget,
-): DoubtLocation[] {
+): MergeWarningLocation[] {
   const byHost = new Map(passages.map((passage) => [passage.host, passage]));
   const dropped = places.filter(({ result, isChanged }) => result.length === 0 && isChanged.includes(true));
   return places

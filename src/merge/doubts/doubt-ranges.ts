@@ -1,17 +1,17 @@
 /** Chooses the range that a merge warning covers, so that a single choice resolves it. */
 import type { Text } from '@codemirror/state';
 import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
-import type { DoubtReason } from '../../text/doubt-reasons.ts';
+import type { MergeWarningReason } from '../../text/doubt-reasons.ts';
 import { textOf } from '../passages/merge-passage.ts';
 import { resultLines, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
 import { isBlank, isHeading, hasBodyText } from '../words/line-syntax.ts';
 import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
-import type { DoubtLocation } from './doubt-locations.ts';
-import { findDoubtfulSentences } from './doubtful-sentences.ts';
+import type { MergeWarningLocation } from './doubt-locations.ts';
+import { findSuspectSentences } from './doubtful-sentences.ts';
 import type { TextSpan } from './statements.ts';
 
-export interface DoubtRange extends TextSpan {
-  readonly reason: DoubtReason;
+export interface MergeWarningRange extends TextSpan {
+  readonly reason: MergeWarningReason;
   /** The places from which each side's author is taken. */
   readonly places: PerSide<LinePlace>;
   /** The text that replaces the range if the user picks that side. */
@@ -21,7 +21,7 @@ export interface DoubtRange extends TextSpan {
 /** Two copies are covered by a single warning if they are at most this many characters apart. */
 const maxBetweenCopies = 200;
 
-export class DoubtRanges {
+export class MergeWarningRanges {
   readonly #text: Text;
   /** The place of each merged line. */
   readonly #places: readonly (LinePlace | undefined)[];
@@ -38,21 +38,21 @@ export class DoubtRanges {
   }
 
   /** Returns null if an earlier range already covers the place, or the note doesn't contain it. */
-  ofPlace({ place, texts }: DoubtLocation): DoubtRange | null {
+  ofPlace({ place, texts }: MergeWarningLocation): MergeWarningRange | null {
     const index = this.#indexes.get(place.result[0]?.id ?? -1);
     if (index === undefined || this.#covered.has(place)) return null;
     const author = sides.find((side) => texts[otherSide(side)] === null);
     const reason = place.breaksStructure;
     const isOfBlock = reason === undefined || (reason === 'code' && place.base !== null);
     if (author !== undefined && isOfBlock) return this.#ofBlock(place, index, author);
-    const { start, text, versions } = findDoubtfulSentences(textOf(place.result), texts);
+    const { start, text, versions } = findSuspectSentences(textOf(place.result), texts);
     const from = this.#text.line(index + 1).from + start;
     // The gate may have replaced the line.
     if (this.#text.sliceString(from, from + text.length) !== text) return null;
     return { reason: reason ?? 'merged', from, to: from + text.length, places: [place, place], texts: versions };
   }
 
-  ofRepetition(copies: PerSide<TextSpan>): DoubtRange | null {
+  ofRepetition(copies: PerSide<TextSpan>): MergeWarningRange | null {
     const [first, second] = copies.map(({ from }) => this.#places[this.#text.lineAt(from).number - 1]);
     if (first === undefined || second === undefined) return null;
     return { ...repeatedRange(this.#text, copies), places: [first, second] };
@@ -62,7 +62,7 @@ export class DoubtRanges {
    * Covers everything that `author` changed or added in a block that the other side deleted. Any lines that the other
    * side wrote in between become that side's text.
    */
-  #ofBlock(place: LinePlace, index: number, author: Side): DoubtRange {
+  #ofBlock(place: LinePlace, index: number, author: Side): MergeWarningRange {
     const [first, last] = [this.#endOfBlock(index, -1, author), this.#endOfBlock(index, 1, author)];
     const [places, lines] = [this.#places.slice(first, last + 1), [...this.#text.iterLines(first + 1, last + 2)]];
     for (const each of places) this.#covered.add(each);
@@ -99,7 +99,7 @@ export class DoubtRanges {
  * Covers both copies, giving each side the text without the other's copy. If they are far apart, covers only the later
  * one.
  */
-export function repeatedRange(merged: Text, copies: PerSide<TextSpan>): Omit<DoubtRange, 'places'> {
+export function repeatedRange(merged: Text, copies: PerSide<TextSpan>): Omit<MergeWarningRange, 'places'> {
   const upperSide = copies[0].from < copies[1].from ? 0 : 1;
   const [upper, lower] = [copies[upperSide], copies[otherSide(upperSide)]];
   const slice = (from: number, to: number): string => merged.sliceString(from, to);

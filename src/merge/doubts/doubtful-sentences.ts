@@ -11,7 +11,7 @@ import { mayHaveCriticMarks } from '../../notes/text/critic-marks.ts';
 import { isRow } from '../words/line-syntax.ts';
 import { mapSides, type PerSide } from '../words/sides.ts';
 
-interface DoubtedSentences {
+interface SuspectSentences {
   /** The position of `text` in the result. */
   readonly start: number;
   readonly text: string;
@@ -21,7 +21,7 @@ interface DoubtedSentences {
 /** Matches after the end of a sentence or at the start of a line. A list's `1. ` doesn't end a sentence. */
 const sentenceStart = /(?<=[.!?] )(?<!^[ \t>]{0,40}\d{1,9}\. )(?! )|(?<=[。！？\n])/m;
 
-export function findDoubtfulSentences(result: string, texts: PerSide<string | null>): DoubtedSentences {
+export function findSuspectSentences(result: string, texts: PerSide<string | null>): SuspectSentences {
   const [first, second] = texts;
   if (first === null || second === null || isRow(result) || [result, first, second].some(mayHaveCriticMarks))
     return { start: 0, text: result, versions: texts };

@@ -1,54 +1,54 @@
 /** Turns suspect places and repeated text into persistent merge warnings, which record each side's text and author. */
 import type { Stamp } from '../../notes/stamps/version-vector.ts';
 import { derivedId, type EditRef, type LineId } from '../../notes/stamps/lines.ts';
-import type { DraftDoubt, StampedNote } from '../../notes/stamps/stamped-note.ts';
+import type { DraftWarning, StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { withoutCriticMarks } from '../../notes/text/critic-marks.ts';
-import { doubtId } from '../../text/doubt-reasons.ts';
-import { doubtLimits, truncateDoubt } from '../../notes/text/doubts.ts';
+import { warningId } from '../../text/doubt-reasons.ts';
+import { warningLimits, truncateWarning } from '../../notes/text/doubts.ts';
 import type { Passage } from '../passages/passages.ts';
 import type { AlignedLines, LinePlace } from '../places/places.ts';
 import { DiffBudget } from '../words/diff-budget.ts';
 import { mapSides, type PerSide, type Side } from '../words/sides.ts';
-import { findDoubtLocations } from './doubt-locations.ts';
-import { DoubtRanges, type DoubtRange } from './doubt-ranges.ts';
-import { DoubtFilter } from './doubt-filter.ts';
+import { findWarningLocations } from './doubt-locations.ts';
+import { MergeWarningRanges, type MergeWarningRange } from './doubt-ranges.ts';
+import { MergeWarningFilter } from './doubt-filter.ts';
 import { overlap, repetitionsIn } from './repetitions.ts';
 import { linesWithSurplusWords } from './surplus-words.ts';
 
 /** `merged` is the version that resulted from `alignment`. */
-export function collectMergeDoubts(
+export function collectMergeWarnings(
   alignment: AlignedLines,
   passages: readonly Passage[],
   merged: StampedNote,
-): DraftDoubt[] {
+): DraftWarning[] {
   const budget = new DiffBudget();
-  const doubted = findDoubtLocations(alignment, passages, budget);
+  const doubted = findWarningLocations(alignment, passages, budget);
   const texts = mapSides((side) => alignment.notes[side].text);
   const repetitions = [...repetitionsIn(merged.text, texts), ...linesWithSurplusWords(alignment, merged, budget)];
   if (doubted.length + repetitions.length === 0) return [];
-  const [judge, ranges] = [new DoubtFilter(alignment, budget), new DoubtRanges(alignment, merged)];
-  const chosen: DoubtRange[] = [];
-  const add = (range: DoubtRange | null): void => {
+  const [judge, ranges] = [new MergeWarningFilter(alignment, budget), new MergeWarningRanges(alignment, merged)];
+  const chosen: MergeWarningRange[] = [];
+  const add = (range: MergeWarningRange | null): void => {
     if (range === null || range.from === range.to || chosen.some((each) => overlap(each, range))) return;
     chosen.push(range);
     for (const place of range.places) place.finding ??= 'doubt';
   };
-  for (const each of doubted) if (chosen.length < doubtLimits.doubts && judge.isReal(each)) add(ranges.ofPlace(each));
+  for (const each of doubted) if (chosen.length < warningLimits.doubts && judge.isReal(each)) add(ranges.ofPlace(each));
   for (const copies of repetitions) {
     const isMarked = copies.some((copy) => chosen.some((each) => overlap(each, copy)));
-    if (chosen.length < doubtLimits.doubts && !isMarked) add(ranges.ofRepetition(copies));
+    if (chosen.length < warningLimits.doubts && !isMarked) add(ranges.ofRepetition(copies));
   }
   return chosen.map(({ places, ...range }) => {
     const edits = mapSides((side) => nearestEdit(places[side], side, alignment));
-    return doubtOf(range, { line: Math.min(places[0].id, places[1].id), edits, stamp: alignment.stamp }, merged);
+    return warningOf(range, { line: Math.min(places[0].id, places[1].id), edits, stamp: alignment.stamp }, merged);
   });
 }
 
-export function doubtOf(
-  { reason, from, to, texts }: Omit<DoubtRange, 'places'>,
+export function warningOf(
+  { reason, from, to, texts }: Omit<MergeWarningRange, 'places'>,
   { line, edits, stamp }: { readonly line: LineId; readonly edits: PerSide<EditRef | null>; readonly stamp: Stamp },
   merged: StampedNote,
-): DraftDoubt {
+): DraftWarning {
   const sides = mapSides((side) => {
     const [edit, text] = [edits[side], texts[side]];
     return { editor: edit?.editor ?? null, atMs: edit?.atMs ?? 0, text: text && withoutCriticMarks(text) };
@@ -56,7 +56,7 @@ export function doubtOf(
   const text = merged.text.sliceString(from, to);
   // If two people choose opposite sides, the same texts merge into another result, which needs a warning of its own.
   const hash = derivedId(line, withoutCriticMarks(text), ...sides.map((side) => side.text ?? '').sort());
-  return truncateDoubt({ id: doubtId(reason, hash), from, text, sides, isCut: false, stamp });
+  return truncateWarning({ id: warningId(reason, hash), from, text, sides, isCut: false, stamp });
 }
 
 /** Returns a side's edit at a place, or else its nearest edit. Null if the side only deleted lines in the log. */

@@ -5,15 +5,15 @@
 import type { Stamp } from '../../notes/stamps/version-vector.ts';
 import type { MergeFinding } from '../../notes/stamps/findings.ts';
 import type { EditRef } from '../../notes/stamps/lines.ts';
-import { linesOf, type DraftDoubt, type StampedNote } from '../../notes/stamps/stamped-note.ts';
-import { doubtLimits } from '../../notes/text/doubts.ts';
+import { linesOf, type DraftWarning, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { warningLimits } from '../../notes/text/doubts.ts';
 import type { Passage } from '../passages/passages.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
 import type { PerSide } from '../words/sides.ts';
 import { flagCommentsInCode, flagAdjacentCodeEdits, flagDuplicateDefinitions } from './broken-structure.ts';
 import { flagDisplacedLines, flagEqualLines, flagLinesInSplits } from './displaced-lines.ts';
 import { repeatedRange } from './doubt-ranges.ts';
-import { doubtOf, collectMergeDoubts } from './merge-doubts.ts';
+import { warningOf, collectMergeWarnings } from './merge-doubts.ts';
 import { overlap, repetitionsIn } from './repetitions.ts';
 import type { TextSpan } from './statements.ts';
 
@@ -29,7 +29,7 @@ export interface MergeRecord {
 
 export interface Review {
   /** The merge warnings to store with the note. */
-  readonly doubts: readonly DraftDoubt[];
+  readonly doubts: readonly DraftWarning[];
   /** The findings to notify the authors about. */
   readonly findings: readonly MergeFinding[];
 }
@@ -42,7 +42,7 @@ export function review(alignment: AlignedLines, record: MergeRecord, merged: Sta
   flagLinesInSplits(alignment);
   flagDuplicateDefinitions(alignment);
   flagCommentsInCode(alignment);
-  const doubts = collectMergeDoubts(alignment, passages, merged);
+  const doubts = collectMergeWarnings(alignment, passages, merged);
   return { doubts, findings: alignment.places.flatMap(findingsAt) };
 }
 
@@ -58,14 +58,14 @@ export function reviewRepetitions(
 ): Review {
   const lines = linesOf(merged);
   const editors = edits.flatMap((edit) => edit?.editor ?? []);
-  const [doubts, findings]: [DraftDoubt[], MergeFinding[]] = [[], []];
+  const [doubts, findings]: [DraftWarning[], MergeFinding[]] = [[], []];
   const marked: TextSpan[] = [];
-  for (const copies of repetitionsIn(merged.text, [notes[0].text, notes[1].text]).slice(0, doubtLimits.doubts)) {
+  for (const copies of repetitionsIn(merged.text, [notes[0].text, notes[1].text]).slice(0, warningLimits.doubts)) {
     const range = repeatedRange(merged.text, copies);
     const line = lines[merged.text.lineAt(range.from).number - 1]?.id;
     if (line === undefined || marked.some((each) => overlap(each, range))) continue;
     marked.push(range);
-    doubts.push(doubtOf(range, { line, edits, stamp }, merged));
+    doubts.push(warningOf(range, { line, edits, stamp }, merged));
     findings.push({ kind: 'doubt', line, editors });
   }
   return { doubts, findings };

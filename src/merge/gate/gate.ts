@@ -12,8 +12,8 @@ import { mergeEarlierLines } from '../../notes/stamps/earlier-lines.ts';
 import { maxFindingsPerKind, type MergeFinding, type VersionWithFindings } from '../../notes/stamps/findings.ts';
 import { derivedId, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
 import { mergedVersion, mergeVersions } from '../../notes/stamps/merge.ts';
-import type { DraftDoubt, StampedNote } from '../../notes/stamps/stamped-note.ts';
-import { joinDoubts } from '../../notes/text/doubts.ts';
+import type { DraftWarning, StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { joinWarnings } from '../../notes/text/doubts.ts';
 import type { ConflictSigner } from '../passages/settle-passage.ts';
 import { sides, type PerSide } from '../words/sides.ts';
 import { LineOrder } from './line-order.ts';
@@ -23,7 +23,7 @@ import type { Merger, ProposedLine } from './proposal.ts';
 
 export interface CheckedMerge extends VersionWithFindings {
   /** Whether the gate corrected a result that would have lost or invented a word, or swapped two lines. */
-  readonly isMended: boolean;
+  readonly isCorrected: boolean;
 }
 
 /**
@@ -40,7 +40,7 @@ export function mergeChecked(
   merger: Merger,
 ): CheckedMerge {
   if (!needsRuleBasedMerge(theirs, own))
-    return { note: mergeVersions(theirs, own, nextStamp), findings: [], isMended: false };
+    return { note: mergeVersions(theirs, own, nextStamp), findings: [], isCorrected: false };
   const [notes, stamp] = [orderSides(theirs, own), nextStamp()];
   const proposal = merger(notes, stamp);
 
@@ -60,7 +60,7 @@ export function mergeChecked(
     ...finding,
     line: newIds.get(finding.line) ?? finding.line,
   }));
-  return { note: completed(note, review.doubts, plain), findings, isMended: reordered !== null || mended !== null };
+  return { note: completed(note, review.doubts, plain), findings, isCorrected: reordered !== null || mended !== null };
 }
 
 /**
@@ -70,17 +70,17 @@ export function mergeChecked(
 export function restampedVersion(
   [theirs, own]: PerSide<StampedNote>,
   lines: readonly ProposedLine[],
-  doubts: readonly DraftDoubt[],
+  doubts: readonly DraftWarning[],
   plain: PlainMerge,
 ): StampedNote {
   return completed(mergedVersion(theirs, own, withStamps(lines, plain), plain.stamp), doubts, plain);
 }
 
 /** Adds this merge's warnings, and the earlier texts that the next merge will need. */
-function completed(note: StampedNote, doubts: readonly DraftDoubt[], { histories }: PlainMerge): StampedNote {
+function completed(note: StampedNote, doubts: readonly DraftWarning[], { histories }: PlainMerge): StampedNote {
   const replacedInLog = sides.flatMap((side) => histories.replacedInLog(side));
   const earlier = replacedInLog.length === 0 ? note.earlier : mergeEarlierLines(replacedInLog, note.earlier);
-  return { ...note, earlier, doubts: joinDoubts(note.doubts, doubts) };
+  return { ...note, earlier, doubts: joinWarnings(note.doubts, doubts) };
 }
 
 /** Returns false if one version covers the other, or if the note is too long. */

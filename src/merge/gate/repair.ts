@@ -24,7 +24,7 @@ import { findTouchedLines, type TouchedLines } from './touched-lines.ts';
 import { inventedLines, countWordsLostByRules, countAllLostWords } from './word-check.ts';
 import { WordCounts } from './word-counts.ts';
 
-interface MendedLines {
+interface CorrectedLines {
   readonly lines: readonly StampedLine[];
   readonly findings: readonly MergeFinding[];
 }
@@ -47,7 +47,7 @@ export function repairMerge(
   proposed: readonly StampedLine[],
   plain: PlainMerge,
   sign: ConflictSigner,
-): MendedLines | null {
+): CorrectedLines | null {
   const findings: MergeFinding[] = [];
   let [lines, touched] = [proposed, findTouchedLines(proposed, plain)];
   const invented = inventedLines(touched, plain);
@@ -127,7 +127,7 @@ function withSecondVersions(
   harmed: readonly HarmedLine[],
   plain: PlainMerge,
   sign: ConflictSigner,
-): MendedLines {
+): CorrectedLines {
   const positionOf = positionsIn(lines, plain);
   // Lines from before feature level 2 have no author.
   const unknownAuthor = { editor: '?', sequence: 0, atMs: lastChanged(lines)?.edit?.atMs ?? 0 };

@@ -47,7 +47,7 @@ export function pairMoves(alignment: AlignedLines, budget: DiffBudget): Set<Line
   );
   const ofBothSides = deletedByBoth.flatMap((old) => {
     const both = mapSides((side) => destinations[side].get(old));
-    doubtPastedLines(old.text, both);
+    warnAboutPastedLines(old.text, both);
     return moveOfBothSides(old, both, parents) ?? [];
   });
   return applyMoves([...ofOneSide, ...ofBothSides], alignment);
@@ -118,7 +118,7 @@ function moveOfBothSides(
  * Warns if both sides deleted a line and one pasted it elsewhere. The line is kept, although the other side may have
  * wanted it gone.
  */
-function doubtPastedLines(base: string, destinations: PerSide<LinePlace | undefined>): void {
+function warnAboutPastedLines(base: string, destinations: PerSide<LinePlace | undefined>): void {
   for (const side of sides) {
     const place = destinations[side];
     if (place === undefined || destinations[otherSide(side)] !== undefined) continue;

@@ -11,7 +11,7 @@ import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import { LineHistories } from './line-histories.ts';
 import { isPasted } from './origins.ts';
-import { noDoubts, type AlignedLines, type DeletionPredicate, type LinePlace } from './places.ts';
+import { noWarnings, type AlignedLines, type DeletionPredicate, type LinePlace } from './places.ts';
 import { repeatedMerges } from './repeated-merges.ts';
 
 type Lines = LinePlace['lines'];
@@ -80,7 +80,7 @@ function placeOfDeleted({ id, text }: EarlierLine): LinePlace {
     lines: [null, null],
     isChanged: [false, false],
     base: text,
-    baseDoubts: noDoubts,
+    baseDoubts: noWarnings,
     linkUpdate: null,
     result: [],
     appended: [],
@@ -156,7 +156,7 @@ function unchangedLine(lines: Lines, isChanged: PerSide<boolean>, histories: Lin
 }
 
 function certainBase({ text }: StampedLine): Base {
-  return { base: text, baseDoubts: noDoubts, linkUpdate: null };
+  return { base: text, baseDoubts: noWarnings, linkUpdate: null };
 }
 
 /** Returns the base of a line that is new, or that neither side left unchanged. */
@@ -166,7 +166,7 @@ function earlierBase(id: LineId, lines: Lines, histories: LineHistories): Base {
   if (unanswered?.hasArrived === true) return certainBase(unanswered.line);
   if (base === undefined) {
     const first = firstText(lines);
-    return first === null ? { base: null, baseDoubts: noDoubts, linkUpdate: null } : certainBase(first);
+    return first === null ? { base: null, baseDoubts: noWarnings, linkUpdate: null } : certainBase(first);
   }
   const stepAfter = histories.commonStepAfter(base);
   return {

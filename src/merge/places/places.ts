@@ -12,7 +12,7 @@ import type { EarlierLine } from '../../notes/stamps/earlier-lines.ts';
 import type { MergeFinding } from '../../notes/stamps/findings.ts';
 import type { LineId, StampedLine } from '../../notes/stamps/lines.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
-import type { DoubtReason } from '../../text/doubt-reasons.ts';
+import type { MergeWarningReason } from '../../text/doubt-reasons.ts';
 import { isFence, isListItem, parentsOf } from '../words/line-syntax.ts';
 import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import type { LineHistories } from './line-histories.ts';
@@ -27,7 +27,7 @@ export interface LinePlace {
   readonly isChanged: [boolean, boolean];
   /** The newest text that both sides have seen. Null if the line is new or that text has been forgotten. */
   base: string | null;
-  baseDoubts: BaseDoubts;
+  baseDoubts: BaseWarnings;
   /** The side whose only change is an automatic update of link titles, which loses to any change by a user. */
   readonly linkUpdate: Side | null;
   /** The merged lines. Initially what the state machine's merge would produce, or empty if both sides changed the line. */
@@ -37,11 +37,11 @@ export interface LinePlace {
   /** Why the authors should be notified about this line. A `doubt` asks them to review it. */
   finding: MergeFinding['kind'] | null;
   /** Set if the result may be broken as a footnote, property, tag or code, however harmless the wording looks. */
-  breaksStructure?: DoubtReason;
+  breaksStructure?: MergeWarningReason;
 }
 
 /** Reasons why the base may not be the true common ancestor. */
-export interface BaseDoubts {
+export interface BaseWarnings {
   /** Both sides have seen a later text, which no side has kept. */
   readonly isOutdated: boolean;
   /** The side that was in the middle of typing that later text, and has continued since. */
@@ -57,7 +57,7 @@ export interface BaseDoubts {
   readonly ancestor: string | null;
 }
 
-export const noDoubts: BaseDoubts = {
+export const noWarnings: BaseWarnings = {
   isOutdated: false,
   typedOnBy: null,
   unanswered: null,
@@ -117,7 +117,7 @@ export interface ResultLine {
   readonly place: LinePlace;
 }
 
-export function flagStructure(place: LinePlace, reason: DoubtReason): void {
+export function flagStructure(place: LinePlace, reason: MergeWarningReason): void {
   place.finding ??= 'doubt';
   place.breaksStructure = reason;
 }

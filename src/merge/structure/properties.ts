@@ -43,7 +43,7 @@ export function keepPropertiesValid(alignment: AlignedLines, properties: PairedP
   const ends = blocks.map((block) => block.at(-1));
   const closing = alignment.places.filter((place) => ends.includes(place) && place.result.length > 0).at(-1);
   if (closing !== undefined) for (const property of contested) settleProperty(alignment, property, closing, sign);
-  doubtLinesOutside(alignment, properties);
+  warnAboutLinesOutside(alignment, properties);
 }
 
 /**
@@ -156,7 +156,7 @@ function replaceResult(places: readonly LinePlace[], lines: readonly StampedLine
 }
 
 /** Warns about a changed line that is no longer a property. */
-function doubtLinesOutside({ places }: AlignedLines, { blocks }: PairedProperties): void {
+function warnAboutLinesOutside({ places }: AlignedLines, { blocks }: PairedProperties): void {
   const changed = sides.flatMap((side) =>
     blocks[side].filter((place) => place.isChanged[side] && place.result.length > 0),
   );

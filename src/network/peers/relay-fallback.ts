@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Connection } from '@libp2p/interface';
 import type { MemberId } from '../../raft/types.ts';
 import { relayOf } from '../relay/relayed-connection.ts';
-import { CarryProtocol } from '../relay/carry-protocol.ts';
+import { RelayProtocol } from '../relay/carry-protocol.ts';
 import { NeighboursProtocol } from '../relay/neighbours-protocol.ts';
 import type { Reconnector } from '../discovery/peer-discovery.ts';
 import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
@@ -31,7 +31,7 @@ export function headStartMs(linkCount: number, wasCarried: boolean): number {
 export class RelayFallback {
   readonly #host: Host;
   readonly #neighbours: NeighboursProtocol;
-  readonly #carry: CarryProtocol;
+  readonly #carry: RelayProtocol;
   readonly #searches = new Map<MemberId, AbortController>();
   /** The peers whose last raft stream ran through a relay. */
   readonly #carried = new Set<MemberId>();
@@ -44,7 +44,7 @@ export class RelayFallback {
   ) {
     this.#host = host;
     this.#neighbours = new NeighboursProtocol(host, notices, (peer) => links.onAnnounced(peer));
-    this.#carry = new CarryProtocol(host, directory, this.#neighbours, notices);
+    this.#carry = new RelayProtocol(host, directory, this.#neighbours, notices);
   }
 
   async start(): Promise<void> {

@@ -36,7 +36,7 @@ const agreed = new Uint8Array(0);
  * `/raftpad/carry/1` connects two members through a common neighbour, the relay, which forwards their bytes. Noise runs
  * end to end, so the relay can neither read nor modify them. All three must regard each other as members.
  */
-export class CarryProtocol {
+export class RelayProtocol {
   readonly #host: Host;
   readonly #directory: Pick<PeerDirectory, 'membershipOf'>;
   readonly #neighbours: Pick<NeighboursProtocol, 'connectionWith'>;

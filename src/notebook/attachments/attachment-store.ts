@@ -5,7 +5,7 @@ import { listIfPresent } from '../../storage/archive.ts';
 import { isDiskFull, nullIfMissing } from '../../storage/errors.ts';
 import { makeDirectoryDurably, writeFileDurably } from '../../storage/files/durable-file.ts';
 import { nodeFiles, readWholeFile, type FileLayer } from '../../storage/files/file-layer.ts';
-import { systemClock, type LaptopClock, type Timer } from '../../system/clock.ts';
+import { systemClock, type Clock, type Timer } from '../../system/clock.ts';
 import { logger } from '../../system/logger.ts';
 import { ApiError, messageOf } from '../../replica/errors.ts';
 import { Emitter } from '../../replica/shared/emitter.ts';
@@ -34,7 +34,7 @@ export class AttachmentStore {
   readonly addedAgain = new Emitter<string>();
   readonly #folder: string;
   readonly #files: FileLayer;
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #entries = new Map<string, StoredAttachment>();
   readonly #writes = new SerialQueue();
   #bytes = 0;
@@ -42,7 +42,7 @@ export class AttachmentStore {
   #indexTimer: Timer | null = null;
   #isClosed = false;
 
-  constructor(folder: string, files: FileLayer = nodeFiles, clock: LaptopClock = systemClock) {
+  constructor(folder: string, files: FileLayer = nodeFiles, clock: Clock = systemClock) {
     this.#clock = clock;
     this.#folder = folder;
     this.#files = files;

@@ -1,4 +1,4 @@
-import type { LaptopClock, Timer } from '../../system/clock.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 import { ClockJumpDetector } from '../../system/durations.ts';
 import { logger } from '../../system/logger.ts';
 import type { AttachmentStore } from './attachment-store.ts';
@@ -10,7 +10,7 @@ import type { MajorityRecovery } from '../../membership/recovery/majority-recove
 import type { ImageUsage } from './image-usage.ts';
 
 export interface ImageCleanupOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly attachments: AttachmentStore;
   readonly consensus: Pick<Consensus, 'read'>;
   readonly divergence: Pick<Divergence, 'hasDiverged'>;

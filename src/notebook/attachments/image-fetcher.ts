@@ -1,7 +1,7 @@
 import { ProtocolError, UnreachableError } from '../../network/errors.ts';
 import type { Network } from '../../network/network.ts';
 import type { MemberId } from '../../raft/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { logger } from '../../system/logger.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import type { Attachment } from './identify-image.ts';
@@ -13,7 +13,7 @@ import type { ImageHolders } from './image-holders.ts';
 import { ImageReceiver } from './image-transfer.ts';
 
 export interface ImageFetcherOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly attachments: AttachmentStore;
   readonly network: Pick<Network, 'requestImages'>;
   readonly connected: Pick<ConnectedPeers, 'all'>;

@@ -2,7 +2,7 @@ import { attachmentLimits, isAttachmentName } from '../../api/attachments/attach
 import type { Network } from '../../network/network.ts';
 import { networkLimits, type PeerFrame } from '../../network/types.ts';
 import type { MemberId } from '../../raft/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import { isWithinLimits, type Attachment } from './identify-image.ts';
 import { Emitter, Throttle } from '../../replica/shared/emitter.ts';
@@ -28,7 +28,7 @@ export class ImageHolders {
   readonly #sending: Throttle;
 
   constructor(
-    clock: LaptopClock,
+    clock: Clock,
     store: AttachmentStore,
     network: Pick<Network, 'send'>,
     stretch: (intervalMs: number) => number,

@@ -5,7 +5,7 @@ import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { NoteId } from '../../notes/types.ts';
 import { membersOf } from '../../raft/configuration.ts';
 import { asMemberId, type MemberId } from '../../raft/types.ts';
-import type { LaptopClock, Timer } from '../../system/clock.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 import { logger } from '../../system/logger.ts';
 import { messageOf } from '../../replica/errors.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
@@ -24,7 +24,7 @@ import { collectReferences, referencesIn, referencesInVersionHistories } from '.
 import { sendReleaseRequest, type ReleaseResponse, type ReleaseRequest } from './release-request.ts';
 
 export interface ImageReleaseOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly self: MemberId;
   /** See `ClusterOptions.isRepair`. */
   readonly isRepair: boolean;

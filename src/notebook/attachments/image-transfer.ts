@@ -4,7 +4,7 @@ import { ProtocolError, UnreachableError } from '../../network/errors.ts';
 import { networkLimits, type RequestResponder, type RequestStream } from '../../network/types.ts';
 import { DecodeError, guardDecode, required, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
-import { delay, type LaptopClock } from '../../system/clock.ts';
+import { delay, type Clock } from '../../system/clock.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import { identifyAs, type Attachment } from './identify-image.ts';
 import {
@@ -71,14 +71,14 @@ const patienceMs = 10_000;
 
 /** Fetches images over one stream. */
 export class ImageReceiver {
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #store: AttachmentStore;
   readonly #stream: RequestStream;
   #chunkBytes = minChunkBytes;
   #pausedMs = 0;
   #shortestTripMs = Infinity;
 
-  constructor(clock: LaptopClock, store: AttachmentStore, stream: RequestStream) {
+  constructor(clock: Clock, store: AttachmentStore, stream: RequestStream) {
     this.#clock = clock;
     this.#store = store;
     this.#stream = stream;

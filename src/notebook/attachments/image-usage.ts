@@ -1,12 +1,12 @@
 import { attachmentsIn } from '../../api/attachments/attachments.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { EditOutbox } from '../../storage/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { collectReferences, referencesIn, referencesInHistory, type ReferenceScan } from './references.ts';
 import { localTexts, type TextSources } from '../catalog/local-texts.ts';
 
 export interface ImageUsageOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly notes: NotesState;
   readonly documents: TextSources['documents'];
   readonly outbox: Pick<EditOutbox, 'entries'>;

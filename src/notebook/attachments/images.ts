@@ -29,7 +29,7 @@ import { largestFiles } from './largest-files.ts';
 import { MissingImages } from './missing-images.ts';
 import { scheduleTimeout, ProgressClock } from '../../replica/shared/time-limits.ts';
 
-export type ImagesOptions = ImageFetcherOptions &
+export type AttachmentsOptions = ImageFetcherOptions &
   ImageUsageOptions &
   ImageReleaseOptions &
   ImageCleanupOptions & {
@@ -49,12 +49,12 @@ const signatureBytes = 12;
  * Replicates a cluster's attachments outside the log. Files are named by their hash. Members announce which ones they
  * hold, and each downloads the missing ones that its notes refer to. See docs/reference/attachments.md.
  */
-export class Images {
+export class Attachments {
   readonly holders: ImageHolders;
   readonly release: ImageRelease;
   /** Advances whenever another member fetches a part of an attachment. */
   readonly sending: ProgressClock;
-  readonly #options: ImagesOptions;
+  readonly #options: AttachmentsOptions;
   readonly #usage: ImageUsage;
   readonly #missing: MissingImages;
   readonly #cleanup: ImageCleanup;
@@ -63,7 +63,7 @@ export class Images {
   readonly #reporting: Throttle;
   #configuration = emptyConfiguration;
 
-  constructor(options: ImagesOptions) {
+  constructor(options: AttachmentsOptions) {
     const { clock, attachments, network, connected, noteListChanges } = options;
     this.#options = options;
     this.sending = new ProgressClock(clock);

@@ -1,4 +1,4 @@
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { logger } from '../../system/logger.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import { messageOf } from '../../replica/errors.ts';
@@ -22,13 +22,7 @@ export class MissingImages {
   readonly #candidates = new Set<string>();
   readonly #scans: readonly DelayedScan[];
 
-  constructor(
-    clock: LaptopClock,
-    store: AttachmentStore,
-    holders: ImageHolders,
-    usage: ImageUsage,
-    fetcher: ImageFetcher,
-  ) {
+  constructor(clock: Clock, store: AttachmentStore, holders: ImageHolders, usage: ImageUsage, fetcher: ImageFetcher) {
     this.#store = store;
     this.#holders = holders;
     this.#fetcher = fetcher;
@@ -67,12 +61,12 @@ export class MissingImages {
 
 /** Runs a scan some time after `ask`. Runs never overlap. */
 class DelayedScan {
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #delayMs: number;
   readonly #scan: () => Promise<void>;
   #state: 'idle' | 'planned' | 'running' | 'outdated' = 'idle';
 
-  constructor(clock: LaptopClock, delayMs: number, scan: () => Promise<void>) {
+  constructor(clock: Clock, delayMs: number, scan: () => Promise<void>) {
     this.#clock = clock;
     this.#delayMs = delayMs;
     this.#scan = scan;

@@ -4,7 +4,7 @@ import { attachmentsIn, maxAddressLength } from '../../api/attachments/attachmen
 import { earlierPassages, type VersionHistory } from '../../notes/revisions/versions.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { NoteId } from '../../notes/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { runInSlices } from '../../replica/shared/time-slices.ts';
 
 /** An incremental scan, which yields the attachment names found in each short step. */
@@ -17,7 +17,7 @@ const cache = new WeakMap<Text | VersionHistory['revisions'], readonly string[]>
 
 /** Runs a scan in time slices. Given `candidates`, looks only for those, and stops once it has found them all. */
 export async function collectReferences(
-  clock: LaptopClock,
+  clock: Clock,
   scan: ReferenceScan,
   candidates?: ReadonlySet<string>,
 ): Promise<Set<string>> {

@@ -17,7 +17,7 @@ import type { SearchableNote } from '../../search/search-notes.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { createUniqueNamer } from '../../text/comment-threads.ts';
 import type { ClosedThread, NoteId } from '../../notes/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { ApiError } from '../../replica/errors.ts';
 import { runInSlices } from '../../replica/shared/time-slices.ts';
 import type { Documents } from '../editing/documents.ts';
@@ -30,7 +30,7 @@ import { DeadlineNoteIterator } from './deadline-note-iterator.ts';
 import type { TimeLimit } from '../../replica/shared/time-limits.ts';
 
 export interface AgendaOptions extends TextSources {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly notes: Pick<NotesState, 'texts' | 'closedThreadsOf'>;
   readonly documents: TextSources['documents'] & Pick<Documents, 'use' | 'edit'>;
   readonly directory: Pick<MemberDirectory, 'members' | 'formerNamesOf'>;

@@ -5,7 +5,7 @@ import type { AgendaReader } from '../../markdown/agenda/note-agenda.ts';
 import type { SearchableNote } from '../../search/search-notes.ts';
 import type { NoteId } from '../../notes/types.ts';
 import type { MemberId } from '../../raft/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
 import type { ClusterIdentity } from '../../membership/peers/member-directory.ts';
 import type { InboxItem } from './agenda.ts';
@@ -16,7 +16,7 @@ import type { NoteList } from './note-list.ts';
 import type { LastEdits, NoteVersions } from './note-versions.ts';
 
 export interface InboxArrivalsOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly self: MemberId;
   readonly identity: Pick<ClusterIdentity, 'introduction'>;
   readonly marks: InboxMarks;

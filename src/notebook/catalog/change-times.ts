@@ -1,4 +1,4 @@
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 
 /** The maximum skew between correctly set clocks. */
 const toleranceMs = 60_000;
@@ -8,11 +8,11 @@ const toleranceMs = 60_000;
  * ours.
  */
 export class ChangeTimes {
-  readonly #clock: Pick<LaptopClock, 'dateMs'>;
+  readonly #clock: Pick<Clock, 'dateMs'>;
   /** The latest timestamp seen from each member. */
   readonly #latestMs = new Map<string, number>();
 
-  constructor(clock: Pick<LaptopClock, 'dateMs'>) {
+  constructor(clock: Pick<Clock, 'dateMs'>) {
     this.#clock = clock;
   }
 

@@ -1,5 +1,5 @@
 import type { SearchableNote } from '../../search/search-notes.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 
 /**
  * Iterates over notes until a deadline. Parsing thousands of notes after startup takes seconds, so windows show partial
@@ -10,7 +10,7 @@ export class DeadlineNoteIterator implements Iterable<SearchableNote> {
   readonly #isLate: () => boolean;
   #handedOut = 0;
 
-  constructor(clock: LaptopClock, notes: readonly SearchableNote[], withinMs: number) {
+  constructor(clock: Clock, notes: readonly SearchableNote[], withinMs: number) {
     const endMs = clock.awakeMs() + withinMs;
     this.#notes = notes;
     this.#isLate = () => clock.awakeMs() >= endMs;

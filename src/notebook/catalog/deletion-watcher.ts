@@ -5,7 +5,7 @@ import type { Erasure } from '../../notes/state/tombstone.ts';
 import { parseAuthorId } from '../../notes/text/author-ids.ts';
 import type { DeletedNote, NoteId } from '../../notes/types.ts';
 import { asMemberId, type MemberId } from '../../raft/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
 import { SerialQueue } from '../../replica/shared/serial-queue.ts';
 import { runInSlices } from '../../replica/shared/time-slices.ts';
@@ -19,7 +19,7 @@ import { RescuedNotes } from './rescued-notes.ts';
 import type { SeenDeletions } from './seen-deletions.ts';
 
 export interface DeletionWatcherOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly times: ChangeTimes;
   readonly self: MemberId;
   readonly identity: Pick<ClusterIdentity, 'introduction'>;

@@ -2,7 +2,7 @@ import { compareMentions, compareTasks, inboxRows } from '../../api/notes/inbox-
 import type { InboxMention, InboxResults, InboxTask, LineOrigin, PartialList } from '../../api/notes/inbox.ts';
 import type { SearchableNote } from '../../search/search-notes.ts';
 import type { NoteId } from '../../notes/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { ApiError } from '../../replica/errors.ts';
 import { runInSlices } from '../../replica/shared/time-slices.ts';
 import type { Agenda, InboxItem } from './agenda.ts';
@@ -16,7 +16,7 @@ import type { SeenDeletions } from './seen-deletions.ts';
 import { DeadlineNoteIterator } from './deadline-note-iterator.ts';
 
 export interface InboxOptions extends TextSources {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly times: ChangeTimes;
   readonly agenda: Pick<Agenda, 'ownLinesIn' | 'reader'>;
   readonly versions: Pick<NoteVersions, 'lastEdits' | 'aboutOwnText'>;

@@ -5,7 +5,7 @@ import { noClosedThreads } from '../../notes/state/closed-threads.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { criticMarksIn } from '../../notes/text/critic-marks.ts';
 import type { ClosedThread, NoteId } from '../../notes/types.ts';
-import type { LaptopClock, Timer } from '../../system/clock.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 import { logger } from '../../system/logger.ts';
 import { messageOf } from '../../replica/errors.ts';
 import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
@@ -19,7 +19,7 @@ import type { InboxMarks } from './inbox-marks.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 
 export interface MentionWatcherOptions extends TextSources {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly notes: Pick<NotesState, 'texts' | 'document' | 'closedThreadsOf'>;
   readonly agenda: Pick<Agenda, 'ownLinesIn' | 'reader'>;
   readonly marks: Pick<InboxMarks, 'load' | 'save'>;

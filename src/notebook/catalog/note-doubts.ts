@@ -1,11 +1,11 @@
 import type { DoubtLine, DoubtResults, DoubtSideLine } from '../../api/notes/doubts.ts';
 import type { SearchableNote } from '../../search/search-notes.ts';
-import { transferDoubts, unseenDoubts } from '../../notes/stamps/draft-doubts.ts';
+import { transferWarnings, unseenWarnings } from '../../notes/stamps/draft-doubts.ts';
 import { newNote } from '../../notes/stamps/stamped-note.ts';
 import { applyChanges } from '../../notes/text/apply-changes.ts';
 import { reasonOf } from '../../text/doubt-reasons.ts';
-import { joinDoubts, locateDoubts, type Doubt, type DoubtSide } from '../../notes/text/doubts.ts';
-import { followDoubts } from '../../notes/text/moved-doubts.ts';
+import { joinWarnings, locateWarnings, type MergeWarning, type MergeWarningSide } from '../../notes/text/doubts.ts';
+import { followWarnings } from '../../notes/text/moved-doubts.ts';
 import { takeSide } from '../../text/take-side.ts';
 import type { NoteId } from '../../notes/types.ts';
 import { ApiError } from '../../replica/errors.ts';
@@ -17,16 +17,18 @@ import type { DuplicateRestoreWatcher } from '../editing/duplicate-restore-watch
 import { localTexts, sliceMs } from './local-texts.ts';
 import type { NoteListOptions } from './note-list.ts';
 
-export type NoteDoubtsOptions = NoteListOptions & { readonly mends: Pick<DuplicateRestoreWatcher, 'restoring'> };
+export type NoteWarningsOptions = NoteListOptions & {
+  readonly duplicateRestores: Pick<DuplicateRestoreWatcher, 'restoring'>;
+};
 
 /** A merge warning whose text is still in the note. */
-type ShownDoubt = Doubt & { readonly from: number };
+type ShownWarning = MergeWarning & { readonly from: number };
 
 /** Lists and resolves merge warnings in the local text. See `src/api/notes/doubts.ts`. */
-export class NoteDoubts {
-  readonly #options: NoteDoubtsOptions;
+export class NoteWarnings {
+  readonly #options: NoteWarningsOptions;
 
-  constructor(options: NoteDoubtsOptions) {
+  constructor(options: NoteWarningsOptions) {
     this.#options = options;
   }
 
@@ -51,16 +53,17 @@ export class NoteDoubts {
 
   /** Dismisses a warning, and replaces its passage with side `take`, if given. Resolves like `Documents.pin`. */
   async settle(note: NoteId, id: number, take: 0 | 1 | null, limit: TimeLimit): Promise<number | null> {
-    const { documents, mends } = this.#options;
+    const { documents, duplicateRestores } = this.#options;
     const { text } = documents.use(note);
     const doubt = this.#shownIn(note).find((each) => each.id === id);
-    if (doubt === undefined) throw unknownDoubtError();
-    if (take !== null && doubt.isCut) throw cutDoubtError();
+    if (doubt === undefined) throw unknownWarningError();
+    if (take !== null && doubt.isCut) throw cutWarningError();
     const { from, sides } = doubt;
     const splices = take === null ? [] : takeSide(text, from, from + doubt.text.length, sides[take].text);
     // Treat this like restoring a version, so that the text is not duplicated if two people choose the same side at
     // once.
-    const taken = splices.length === 0 ? null : mends.restoring(note, () => documents.revise(note, splices, limit));
+    const taken =
+      splices.length === 0 ? null : duplicateRestores.restoring(note, () => documents.revise(note, splices, limit));
     const [index] = await Promise.all([documents.settleDoubt(note, id, limit), taken]);
     return index;
   }
@@ -88,33 +91,40 @@ export class NoteDoubts {
   }
 
   /** Returns the warnings in document order. */
-  #shownIn(note: NoteId): ShownDoubt[] {
+  #shownIn(note: NoteId): ShownWarning[] {
     const local = this.#options.documents.local(note);
     const doubts = local?.isWaiting === true ? this.#afterWaiting(local) : this.#options.notes.doubtsOf(note);
     if (doubts.length === 0) return [];
-    return doubts.filter((doubt): doubt is ShownDoubt => doubt.from !== null).sort((a, b) => a.from - b.from);
+    return doubts.filter((doubt): doubt is ShownWarning => doubt.from !== null).sort((a, b) => a.from - b.from);
   }
 
   /** Adds the draft's warnings, maps them all through the pending edits, and omits those that were resolved locally. */
-  #afterWaiting({ note, draft, base, text: localText, waitingEdits, settledDoubts }: LocalNote): readonly Doubt[] {
+  #afterWaiting({
+    note,
+    draft,
+    base,
+    text: localText,
+    waitingEdits,
+    settledDoubts,
+  }: LocalNote): readonly MergeWarning[] {
     const { notes } = this.#options;
     let doubts = notes.doubtsOf(note);
     if (doubts.length + (draft?.version.doubts.length ?? 0) === 0) return [];
     if (draft !== null) {
       const committed = notes.stamped(note) ?? newNote('', null);
-      const own = unseenDoubts(draft.version.doubts, committed.clock);
-      doubts = joinDoubts(transferDoubts(doubts, committed, draft.version), own);
+      const own = unseenWarnings(draft.version.doubts, committed.clock);
+      doubts = joinWarnings(transferWarnings(doubts, committed, draft.version), own);
     }
     let text = draft?.version.text ?? base?.text ?? localText;
-    doubts = locateDoubts(doubts, text);
+    doubts = locateWarnings(doubts, text);
     for (const { changes } of waitingEdits) {
       text = applyChanges(changes, text);
-      doubts = followDoubts(doubts, changes, text);
+      doubts = followWarnings(doubts, changes, text);
     }
     return doubts.filter(({ id }) => !settledDoubts.includes(id));
   }
 
-  #line({ note, title, text: whole }: SearchableNote, { id, from, text, sides, isCut }: ShownDoubt): DoubtLine {
+  #line({ note, title, text: whole }: SearchableNote, { id, from, text, sides, isCut }: ShownWarning): DoubtLine {
     const { self, documents } = this.#options;
     return {
       note,
@@ -131,20 +141,20 @@ export class NoteDoubts {
     };
   }
 
-  #sideLine({ editor, atMs, text }: DoubtSide): DoubtSideLine {
+  #sideLine({ editor, atMs, text }: MergeWarningSide): DoubtSideLine {
     const { times, directory } = this.#options;
     const by = editor === null ? null : { member: editor, name: directory.nameOf(editor) };
     return { by, atMs: times.shown(atMs), text };
   }
 }
 
-const unknownDoubtError = (): ApiError =>
+const unknownWarningError = (): ApiError =>
   new ApiError(
     'unknown-doubt',
     'Someone has already resolved this merge warning or deleted its text. Nothing was changed. List the warnings again.',
   );
 
-const cutDoubtError = (): ApiError =>
+const cutWarningError = (): ApiError =>
   new ApiError(
     'too-large',
     'The merge warning stores only the beginning of this text. Nothing was changed. Copy the whole text from the history.',

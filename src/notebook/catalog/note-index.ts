@@ -6,7 +6,7 @@ import { findTagsAndLinksIncrementally } from '../../markdown/note-contents.ts';
 import { hasTag } from '../../markdown/tags/tag-names.ts';
 import { tagKey, titleKey, withParentTags } from '../../notes/text/tags-and-links.ts';
 import type { NoteId } from '../../notes/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { runInSlices } from '../../replica/shared/time-slices.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 import { DeadlineNoteIterator } from './deadline-note-iterator.ts';
@@ -43,7 +43,7 @@ const maxTags = 1_000;
 const maxCountedTags = 10_000;
 
 export interface NoteIndexOptions extends TextSources {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
 }
 
 /** Indexes the tags and links in all notes. Notes are parsed on demand, so this adds no cost to startup or typing. */

@@ -9,7 +9,7 @@ import type { NotesState } from '../../notes/state/state-machine.ts';
 import { linkOwners, outdatedTitles, type NoteTitles } from '../../text/link-owners.ts';
 import { titleKey, type NoteLink } from '../../notes/text/tags-and-links.ts';
 import { limits, type Command, type TitleRecord, type NoteId } from '../../notes/types.ts';
-import { type LaptopClock } from '../../system/clock.ts';
+import { type Clock } from '../../system/clock.ts';
 import { logger } from '../../system/logger.ts';
 import { ApiError } from '../../replica/errors.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
@@ -21,7 +21,7 @@ import type { NoteIndex } from './note-index.ts';
 import { scheduleTimeout, type ProgressClock, type TimeLimit } from '../../replica/shared/time-limits.ts';
 
 export interface NoteLinksOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly notes: Pick<NotesState, 'texts' | 'document' | 'deletedNotes' | 'titlesOf'>;
   readonly documents: Pick<Documents, 'local' | 'arrivingNotes' | 'rename'>;
   readonly noteIndex: Pick<NoteIndex, 'linksTo'>;

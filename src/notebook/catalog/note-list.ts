@@ -5,7 +5,7 @@ import { previewOf } from '../../notes/state/note.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { LatestChange, NoteId, NoteSummary } from '../../notes/types.ts';
 import type { MemberId } from '../../raft/types.ts';
-import { systemClock, type LaptopClock } from '../../system/clock.ts';
+import { systemClock, type Clock } from '../../system/clock.ts';
 import { localClosedThreads } from '../editing/thread-records.ts';
 import type { MemberDirectory } from '../../membership/peers/member-directory.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
@@ -19,7 +19,7 @@ import type { Documents, LocalNote } from '../editing/documents.ts';
 export type NoteFilter = (note: Pick<NoteLine, 'note' | 'title'>) => boolean;
 
 export interface NoteListOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly times: ChangeTimes;
   readonly self: MemberId;
   readonly notes: NotesState;

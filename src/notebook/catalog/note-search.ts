@@ -5,7 +5,7 @@ import { isEmptyQuery, plainQuery, parseQuery, type SearchQuery } from '../../se
 import { SearchCache } from '../../search/search-cache.ts';
 import { prepareSearch, searchNotes, type SearchableNote } from '../../search/search-notes.ts';
 import { wordRanges } from '../../search/words.ts';
-import type { LaptopClock, Timer } from '../../system/clock.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 import { runInSlices } from '../../replica/shared/time-slices.ts';
 import type { Agenda } from './agenda.ts';
 import type { NoteIndex } from './note-index.ts';
@@ -13,7 +13,7 @@ import type { NoteList } from './note-list.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 
 export interface NoteSearchOptions extends TextSources {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly noteList: Pick<NoteList, 'line'>;
   readonly noteIndex: Pick<NoteIndex, 'withTags'>;
   readonly agenda: Pick<Agenda, 'withOpenTasks'>;

@@ -28,7 +28,9 @@ import { ownPassages, writingSteps } from './passage-authors.ts';
 import { VersionDecisions } from './version-decisions.ts';
 import type { TimeLimit } from '../../replica/shared/time-limits.ts';
 
-export type NoteVersionsOptions = NoteListOptions & { readonly mends: Pick<DuplicateRestoreWatcher, 'restoring'> };
+export type NoteVersionsOptions = NoteListOptions & {
+  readonly duplicateRestores: Pick<DuplicateRestoreWatcher, 'restoring'>;
+};
 
 /** Returns the last edit to the line at `position` in the local text, or null if unknown. */
 export type LastEdits = (position: number) => (AuthorLine & { readonly atMs: number | null }) | null;
@@ -158,7 +160,7 @@ export class NoteVersions {
    * in place.
    */
   async restore(note: NoteId, index: number, isLocal: boolean, limit: TimeLimit): Promise<number | null> {
-    const { documents, notes, mends, clock } = this.#options;
+    const { documents, notes, duplicateRestores, clock } = this.#options;
     const session = documents.use(note);
     const seen = session.text;
     const closings = {
@@ -178,7 +180,7 @@ export class NoteVersions {
     const present = documents.use(note).text.toString();
     const splices = splicesBetween(present, documents.withChangesSince(note, seen, wanted));
     if (splices.length === 0) return null;
-    return mends.restoring(note, () => documents.revise(note, splices, limit, { shares: true }));
+    return duplicateRestores.restoring(note, () => documents.revise(note, splices, limit, { shares: true }));
   }
 
   authors(note: NoteId, from: number, to: number): LineAuthors {

@@ -1,5 +1,5 @@
 import type { NoteId } from '../../notes/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { captureTime, Stopwatch, timeSince, type SavedTime } from '../../system/durations.ts';
 
 /** What this laptop remembers about a note's deletion or erasure. */
@@ -31,14 +31,14 @@ export interface DeletionsFile {
 export class SeenDeletions {
   /** The number of unread deletions in the inbox. */
   newCount = 0;
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #file: DeletionsFile;
   readonly #events: { updateStatus(): void };
   readonly #seen = new Map<NoteId, SeenDeletion & { readonly age: Stopwatch }>();
   #isChanged = false;
   #written = Promise.resolve();
 
-  constructor(clock: LaptopClock, file: DeletionsFile, events: { updateStatus(): void }) {
+  constructor(clock: Clock, file: DeletionsFile, events: { updateStatus(): void }) {
     this.#clock = clock;
     this.#file = file;
     this.#events = events;

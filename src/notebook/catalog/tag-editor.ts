@@ -6,7 +6,7 @@ import type { NotesState } from '../../notes/state/state-machine.ts';
 import { lateSplices } from '../../text/late-changes.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import type { NoteId } from '../../notes/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import type { Randomness } from '../../system/randomness.ts';
 import { ApiError } from '../../replica/errors.ts';
 import type { MemberEvents } from '../../replica/shared/member-events.ts';
@@ -18,7 +18,7 @@ import { sliceMs } from './local-texts.ts';
 import type { NoteIndex } from './note-index.ts';
 
 export interface TagEditorOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly random: Randomness;
   readonly notes: Pick<NotesState, 'document' | 'summary'>;
   readonly documents: Pick<Documents, 'local' | 'use' | 'revise' | 'retag'>;

@@ -6,23 +6,23 @@ import { withoutCriticMarks, stripTruncatedComment } from '../../notes/text/crit
 import { versionAuthorOf } from '../../text/second-version.ts';
 import { surrogateSafeLength } from '../../notes/text/unicode.ts';
 import type { NoteId } from '../../notes/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { noEffectError } from '../../replica/raft/proposals.ts';
 import { runInSlices } from '../../replica/shared/time-slices.ts';
 import type { Agenda } from './agenda.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 import type { NoteVersions } from './note-versions.ts';
 
-interface TwoVersionsSources extends TextSources {
-  readonly clock: LaptopClock;
+interface ConflictSources extends TextSources {
+  readonly clock: Clock;
   readonly agenda: Pick<Agenda, 'reader'>;
   readonly versions: Pick<NoteVersions, 'lastEdits'>;
 }
 
 const longestSide = 2_000;
 
-export async function listTwoVersions(
-  sources: TwoVersionsSources,
+export async function listConflicts(
+  sources: ConflictSources,
   only: { readonly note: NoteId | null; readonly mine: boolean },
   limit: number,
 ): Promise<DoubtResults['doubts.versions']> {
@@ -35,7 +35,7 @@ export async function listTwoVersions(
 
 function* linesOf(
   notes: readonly SearchableNote[],
-  { agenda, versions }: TwoVersionsSources,
+  { agenda, versions }: ConflictSources,
 ): Generator<void, TwoVersionsLine[]> {
   const reader = agenda.reader();
   const lines: TwoVersionsLine[] = [];

@@ -2,14 +2,14 @@ import type { Network } from '../../network/network.ts';
 import type { DraftMessage } from '../../sync/drafts/messages.ts';
 import type { MemberId } from '../../raft/types.ts';
 import { DecodeError } from '../../wire/checks.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import type { Disk } from '../../replica/disk/disk.ts';
 import { Emitter } from '../../replica/shared/emitter.ts';
 import { decodeDraftMessage, encodeDraftMessage } from './draft-codec.ts';
 import { PartChannel, type PartFrame } from './part-channel.ts';
 
 export interface DraftLinksOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly network: Pick<Network, 'send'>;
   readonly disk: Pick<Disk, 'status'>;
 }

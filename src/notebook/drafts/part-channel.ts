@@ -1,6 +1,6 @@
 import { networkLimits, type PeerFrame } from '../../network/types.ts';
 import { DecodeError } from '../../wire/checks.ts';
-import type { LaptopClock, Timer } from '../../system/clock.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 
 export type PartFrame = Extract<PeerFrame, { type: 'draft-part' | 'draft-receipt' }>;
 
@@ -13,7 +13,7 @@ const retryMs = 50;
  * into parts and flow-controlled to keep heartbeats from queueing behind them.
  */
 export class PartChannel {
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #send: (frame: PartFrame) => boolean;
   /** The unsent remainder of each message. */
   readonly #queue = new Set<{ rest: Uint8Array }>();
@@ -26,7 +26,7 @@ export class PartChannel {
   #retry: Timer | undefined;
 
   /** @param send returns false if the frame was dropped */
-  constructor(clock: LaptopClock, send: (frame: PartFrame) => boolean) {
+  constructor(clock: Clock, send: (frame: PartFrame) => boolean) {
     this.#clock = clock;
     this.#send = send;
   }

@@ -6,7 +6,7 @@ import { historyCommands, type CarriedHistory } from '../../notes/state/carried-
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { aliasOf, authorId, parseAuthorId } from '../../notes/text/author-ids.ts';
 import type { NoteId, Outcome } from '../../notes/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { ApiError } from '../../replica/errors.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
 import { noEffectError } from '../../replica/raft/proposals.ts';
@@ -14,7 +14,7 @@ import type { TimeLimit } from '../../replica/shared/time-limits.ts';
 import { runInSlices } from '../../replica/shared/time-slices.ts';
 
 interface AddHistoryParts {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly notes: NotesState;
   readonly consensus: Pick<Consensus, 'run'>;
 }

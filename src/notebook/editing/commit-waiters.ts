@@ -1,5 +1,5 @@
 import type { NoteId } from '../../notes/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import type { ApiError } from '../../replica/errors.ts';
 import { scheduleTimeout, type TimeLimit } from '../../replica/shared/time-limits.ts';
 
@@ -12,10 +12,10 @@ interface CommitWaiter {
 
 /** Tracks callers that are waiting for their change to a note to be committed. */
 export class CommitWaiters {
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #waiters = new Map<NoteId, Set<CommitWaiter>>();
 
-  constructor(clock: LaptopClock) {
+  constructor(clock: Clock) {
     this.#clock = clock;
   }
 

@@ -3,21 +3,21 @@ import type { Events } from '../../api/contract.ts';
 import { remoteClientId } from '../../sync/session/local-document.ts';
 import { DuplicateRestores, type EditSource } from '../../text/duplicate-restores.ts';
 import type { NoteId } from '../../notes/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { ApiError } from '../../replica/errors.ts';
 import type { MemberEvents } from '../../replica/shared/member-events.ts';
 import type { Documents, LocalNote } from './documents.ts';
 
 export interface DuplicateRestoreWatcherOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly self: string;
   readonly documents: Pick<Documents, 'local' | 'edit'>;
   readonly memberEvents: Pick<MemberEvents, 'documentChanged'>;
 }
 
 interface Watched {
-  readonly mends: DuplicateRestores;
-  /** The version of the local text that `mends` has reached. */
+  readonly duplicateRestores: DuplicateRestores;
+  /** The version of the local text that `duplicateRestores` has reached. */
   version: number;
   isRestoring: boolean;
 }
@@ -57,7 +57,7 @@ export class DuplicateRestoreWatcher {
 
   #begin(session: LocalNote): void {
     const { version } = session.position();
-    this.#watched.set(session, { mends: new DuplicateRestores(session.text), version, isRestoring: false });
+    this.#watched.set(session, { duplicateRestores: new DuplicateRestores(session.text), version, isRestoring: false });
   }
 
   #changed(event: Events['document']): void {
@@ -71,7 +71,7 @@ export class DuplicateRestoreWatcher {
       const source: EditSource = clientId === remoteClientId ? remote : own;
       watched.version += 1;
       const after = watched.version === session.position().version ? session.text : undefined;
-      watched.mends.edited(ChangeSet.fromJSON(changes), source, this.#options.clock.dateMs(), after);
+      watched.duplicateRestores.edited(ChangeSet.fromJSON(changes), source, this.#options.clock.dateMs(), after);
     }
     // Deferred, because the notes must not be modified while they are reporting a change.
     queueMicrotask(() => void this.#deleteSecondCopies(event.note, session));
@@ -81,7 +81,7 @@ export class DuplicateRestoreWatcher {
     const { documents } = this.#options;
     const watched = this.#watched.get(session);
     if (documents.local(note) !== session || watched?.version !== session.position().version) return;
-    const splices = watched.mends.takeSecondCopies().map((range) => ({ ...range, insert: '' }));
+    const splices = watched.duplicateRestores.takeSecondCopies().map((range) => ({ ...range, insert: '' }));
     try {
       if (splices.length > 0) await documents.edit(note, splices, null);
     } catch (error) {

@@ -1,5 +1,5 @@
 import type { LocalEvent } from '../../sync/routing/host.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import type { EditorId, NoteId } from '../../notes/types.ts';
 import { logger } from '../../system/logger.ts';
 import type { MemberMetrics } from '../../replica/monitoring/metrics/member-metrics.ts';
@@ -12,13 +12,13 @@ import { CommitWaiters } from './commit-waiters.ts';
 import type { NoteListChanges } from './note-list-changes.ts';
 
 export interface LocalChangeReporterOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly editor: EditorId;
   readonly directory: Pick<MemberDirectory, 'authorName'>;
   readonly noteList: Pick<NoteListChanges, 'changed' | 'binChanged'>;
   readonly events: Pick<ClusterEvents, 'notice' | 'updateCounters'>;
   readonly memberEvents: Pick<MemberEvents, 'documentChanged'>;
-  readonly metrics: Pick<MemberMetrics, 'mergeMended'>;
+  readonly metrics: Pick<MemberMetrics, 'mergeCorrected'>;
 }
 
 /** Tells windows, scripts and the other parts of the member what happens to the local notes. */
@@ -67,7 +67,7 @@ export class LocalChangeReporter {
       case 'drafted':
         return logger.debug(`edits to note ${note} routed to a draft: ${event.trigger} while ${event.syncState}`);
       case 'merge-mended':
-        return metrics.mergeMended();
+        return metrics.mergeCorrected();
       case 'repaired':
         return logger.error(
           `the local text of note ${note} differed from the log and was corrected; please report this`,
@@ -93,9 +93,9 @@ export class LocalChangeReporter {
   }
 
   /** A conflict takes priority over a merge warning, so its notice also carries the warning's position. */
-  #reportMerged({ note, title, hasTwoVersions, doubtAt: at }: Extract<LocalEvent, { type: 'merged' }>): void {
+  #reportMerged({ note, title, hasConflict, warningAt: at }: Extract<LocalEvent, { type: 'merged' }>): void {
     const { events } = this.#options;
-    if (hasTwoVersions) events.notice({ type: 'two-versions', note, title, ...(at === null ? {} : { at }) });
+    if (hasConflict) events.notice({ type: 'two-versions', note, title, ...(at === null ? {} : { at }) });
     else if (at !== null) events.notice({ type: 'check-merge', note, title, at });
   }
 

@@ -1,5 +1,5 @@
 import type { NoteId } from '../../notes/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { Emitter, Throttle } from '../../replica/shared/emitter.ts';
 import type { MemberEvents, NoteListChange } from '../../replica/shared/member-events.ts';
 
@@ -23,7 +23,7 @@ export class NoteListChanges {
   readonly #changed = new Set<NoteId>();
   #replaced = false;
 
-  constructor(clock: LaptopClock, { binChanged }: Pick<MemberEvents, 'binChanged'>) {
+  constructor(clock: Clock, { binChanged }: Pick<MemberEvents, 'binChanged'>) {
     this.#throttle = new Throttle(clock, intervalMs, () => this.#report());
     this.#binThrottle = new Throttle(clock, intervalMs, () => {
       this.binReported.emit();

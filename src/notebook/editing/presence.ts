@@ -6,7 +6,7 @@ import { insertedRanges } from '../../text/inserted-ranges.ts';
 import { sanitizeName } from '../../notes/text/names.ts';
 import type { TextSelection } from '../../text/selections.ts';
 import type { MemberId } from '../../raft/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { ApiError } from '../../replica/errors.ts';
 import type { ConnectedPeers } from '../../membership/peers/connected-peers.ts';
 import { Emitter, Throttle } from '../../replica/shared/emitter.ts';
@@ -14,7 +14,7 @@ import type { MemberEvents } from '../../replica/shared/member-events.ts';
 import { SelectionMapper, type SelectionMapperOptions } from './selection-mapper.ts';
 
 export interface PresenceOptions extends SelectionMapperOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly self: MemberId;
   readonly connected: Pick<ConnectedPeers, 'broadcast' | 'areMany' | 'pace'>;
   readonly network: Pick<Network, 'send'>;

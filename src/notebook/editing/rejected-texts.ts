@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import { attachmentsIn } from '../../api/attachments/attachments.ts';
-import type { FoundText } from '../../sync/routing/host.ts';
+import type { RecoveredText } from '../../sync/routing/host.ts';
 import type { NoteId } from '../../notes/types.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import { errorCode } from '../../storage/errors.ts';
-import type { FoundTextRecord, FoundTextStore } from '../../storage/found-text-store.ts';
-import { backgroundDelay, type LaptopClock } from '../../system/clock.ts';
+import type { RecoveredTextRecord, RecoveredTextStore } from '../../storage/found-text-store.ts';
+import { backgroundDelay, type Clock } from '../../system/clock.ts';
 import { logger } from '../../system/logger.ts';
 import { linkAttachments } from '../../replica/disk/link-attachments.ts';
 import type { MemberDirectory } from '../../membership/peers/member-directory.ts';
@@ -13,12 +13,12 @@ import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
 
 /** The `found/` folder and the data directory that contains it. */
 export interface FoundFolder {
-  readonly texts: Pick<FoundTextStore, 'put' | 'size' | 'has' | 'remove'>;
+  readonly texts: Pick<RecoveredTextStore, 'put' | 'size' | 'has' | 'remove'>;
   readonly directory: Pick<DataDirectory, 'path' | 'foundPath' | 'files'>;
 }
 
 export interface RejectedTextsOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly found: FoundFolder;
   readonly directory: Pick<MemberDirectory, 'clusterName'>;
   readonly events: Pick<ClusterEvents, 'isOver' | 'updateStatus'>;
@@ -37,7 +37,7 @@ export class RejectedTexts {
   }
 
   /** Resolves when the text is in `found/`. Waits while the disk is full, as the outbox does. */
-  async keep(kept: FoundText): Promise<void> {
+  async keep(kept: RecoveredText): Promise<void> {
     const { found, directory, events } = this.#options;
     const { note, text } = kept;
     const id = foundIdOf(note, text);
@@ -53,7 +53,7 @@ export class RejectedTexts {
     events.updateStatus();
   }
 
-  async #put(text: FoundTextRecord): Promise<boolean> {
+  async #put(text: RecoveredTextRecord): Promise<boolean> {
     for (;;) {
       try {
         return await this.#options.found.texts.put(text);

@@ -1,7 +1,7 @@
 import type { WithheldLines } from '../../sync/routing/host.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { NoteId } from '../../notes/types.ts';
-import type { FoundTextStore } from '../../storage/found-text-store.ts';
+import type { RecoveredTextStore } from '../../storage/found-text-store.ts';
 import { logger } from '../../system/logger.ts';
 import { messageOf } from '../../replica/errors.ts';
 import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
@@ -9,7 +9,7 @@ import { foundIdOf, type RejectedTexts } from './rejected-texts.ts';
 
 export interface WithheldTextsOptions {
   readonly notes: Pick<NotesState, 'document' | 'isDeleted'>;
-  readonly texts: Pick<FoundTextStore, 'size' | 'has' | 'remove'>;
+  readonly texts: Pick<RecoveredTextStore, 'size' | 'has' | 'remove'>;
   readonly rejectedTexts: Pick<RejectedTexts, 'keep'>;
   readonly events: Pick<ClusterEvents, 'notice' | 'updateStatus'>;
 }

@@ -3,7 +3,7 @@ import type { LocalNotes } from '../../sync/routing/local-notes.ts';
 import { appliedKey, encodeJson } from '../../sync/session/outbox-records.ts';
 import type { AppliedFile } from '../../storage/applied-file.ts';
 import type { EditOutbox } from '../../storage/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { diskAdvice, type Disk } from '../../replica/disk/disk.ts';
 import { ApiError, messageOf } from '../../replica/errors.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
@@ -11,7 +11,7 @@ import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
 import type { RejectedTexts } from './rejected-texts.ts';
 
 export interface WriteLoopOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly outbox: EditOutbox;
   readonly appliedFile: Pick<AppliedFile, 'write'>;
   readonly rejectedTexts: Pick<RejectedTexts, 'keep'>;

@@ -3,7 +3,7 @@ import { sharingLimits, type AnnouncedLink, type SharingReport } from '../../net
 import { sanitizeName } from '../../notes/text/names.ts';
 import type { NoteId } from '../../notes/types.ts';
 import type { MemberId } from '../../raft/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { Lifetime, Stopwatch, timeSince, captureTime, type SavedTime } from '../../system/durations.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
 import { Emitter } from '../../replica/shared/emitter.ts';
@@ -11,7 +11,7 @@ import type { ConnectedPeers } from '../../membership/peers/connected-peers.ts';
 import type { TrustedPeers } from '../../membership/peers/trusted-peers.ts';
 
 export interface GroupLinksOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly self: MemberId;
   readonly consensus: Pick<Consensus, 'status'>;
   readonly trusted: Pick<TrustedPeers, 'membershipOf'>;
@@ -207,7 +207,7 @@ function dated(report: StoredReport): DatedReport {
  * Restores a saved report's lifetimes. If the clock was set back, it is safer to list a link for too long than to hide
  * one that is still open.
  */
-function resumed(report: DatedReport, { savedAt }: SavedReports, clock: LaptopClock): StoredReport {
+function resumed(report: DatedReport, { savedAt }: SavedReports, clock: Clock): StoredReport {
   const then = savedAt ?? captureTime(clock);
   const watch = new Stopwatch(clock, timeSince(then, clock).passedMs, then.dateMs);
   const links = report.links.map(({ expiresAtMs, ...link }) => ({

@@ -3,7 +3,7 @@ import { isAtTag } from '../../markdown/tags/tag-at-cursor.ts';
 import { isWithin } from '../../markdown/tags/tag-names.ts';
 import { findTagOccurrences, type TagOccurrence } from '../../markdown/tags/tag-occurrences.ts';
 import type { NoteId } from '../../notes/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { Emitter } from '../../replica/shared/emitter.ts';
 import { runInSlices } from '../../replica/shared/time-slices.ts';
 import { sliceMs } from '../catalog/local-texts.ts';
@@ -16,7 +16,7 @@ import type { Redactions } from './redactions.ts';
 import type { TaggedNotes } from './tagged-notes.ts';
 
 export interface LocalEditSharingOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly presence: Pick<Presence, 'ownCursor'>;
   readonly links: GroupLinks;
   readonly decisions: Decisions;

@@ -6,7 +6,7 @@ import { findTagOccurrences } from '../../markdown/tags/tag-occurrences.ts';
 import type { SearchableNote } from '../../search/search-notes.ts';
 import type { NoteId } from '../../notes/types.ts';
 import { asMemberId, type MemberId } from '../../raft/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { ApiError } from '../../replica/errors.ts';
 import { runInSlices } from '../../replica/shared/time-slices.ts';
 import { sliceMs } from '../catalog/local-texts.ts';
@@ -19,7 +19,7 @@ import type { Decisions } from './decisions.ts';
 import type { GroupLinks, TagLink } from './group-links.ts';
 
 export interface PendingSharesOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly self: MemberId;
   readonly noteList: Pick<NoteList, 'line'>;
   readonly versions: Pick<NoteVersions, 'authors'>;

@@ -4,7 +4,7 @@ import type { SourceRange } from '../../markdown/parsed-note.ts';
 import { findComments, findRemarks, mayHaveRemarks, union } from '../../markdown/remarks.ts';
 import { mayHaveCriticMarks } from '../../notes/text/critic-marks.ts';
 import type { SearchableNote } from '../../search/search-notes.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { runInSlices } from '../../replica/shared/time-slices.ts';
 import { sliceMs } from '../catalog/local-texts.ts';
 
@@ -23,13 +23,13 @@ export interface Redaction {
  * visitor receives of a note's text is derived from a `Redaction`.
  */
 export class Redactions {
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #remarks = new WeakMap<Text, readonly SourceRange[]>();
   readonly #forReaders = new WeakMap<Text, Redaction>();
   readonly #forEditors = new WeakMap<Text, Redaction>();
   readonly #withoutRemarkTags = new WeakMap<Text, Text>();
 
-  constructor(clock: LaptopClock) {
+  constructor(clock: Clock) {
     this.#clock = clock;
   }
 

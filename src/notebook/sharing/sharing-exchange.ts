@@ -2,7 +2,7 @@ import { tagQuietMs } from '../../api/visits/visits.ts';
 import type { Network } from '../../network/network.ts';
 import { sharingLimits, type PeerFrame, type SharingDecision, type SharingUpdate } from '../../network/types.ts';
 import type { MemberId } from '../../raft/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import type { Disk } from '../../replica/disk/disk.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
 import { Throttle } from '../../replica/shared/emitter.ts';
@@ -18,7 +18,7 @@ export interface SavedSharing extends SavedReports {
 }
 
 export interface SharingExchangeOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly self: MemberId;
   readonly network: Pick<Network, 'send'>;
   readonly connected: Pick<ConnectedPeers, 'broadcast' | 'areMany'>;

@@ -4,7 +4,7 @@ import { TagReader } from '../../markdown/tags/tag-reader.ts';
 import type { SearchableNote } from '../../search/search-notes.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { NoteId } from '../../notes/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { SerialQueue } from '../../replica/shared/serial-queue.ts';
 import { runInSlices } from '../../replica/shared/time-slices.ts';
 import { localTexts, sliceMs } from '../catalog/local-texts.ts';
@@ -13,7 +13,7 @@ import type { Documents, LocalNote } from '../editing/documents.ts';
 import type { Redactions } from './redactions.ts';
 
 export interface TaggedNotesOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly notes: Pick<NotesState, 'texts' | 'document'>;
   readonly documents: Pick<Documents, 'local' | 'arrivingNotes' | 'isArriving' | 'hasClient'>;
   readonly noteIndex: Pick<NoteIndex, 'withTags'>;

@@ -2,7 +2,7 @@
 import { firstStamp, hasSeen, newestStamp } from './version-vector.ts';
 import type { VersionVector, Stamp } from './version-vector.ts';
 import { unseenClosings } from './draft-closings.ts';
-import { unseenDoubts } from './draft-doubts.ts';
+import { unseenWarnings } from './draft-doubts.ts';
 import { draftVersions } from './draft-versions.ts';
 import type { DraftVersion } from './draft-versions.ts';
 import type { MergeFinding } from './findings.ts';
@@ -10,7 +10,7 @@ import { LineRuns } from './line-runs.ts';
 import type { IdRun, LineRun, StampedLine, StampedText } from './lines.ts';
 import type { RepeatedEdit } from './repeated-edits.ts';
 import { linesOf } from './stamped-note.ts';
-import type { DraftDoubt, StampedNote } from './stamped-note.ts';
+import type { DraftWarning, StampedNote } from './stamped-note.ts';
 
 export interface NoteDelta {
   /** The newest step of the committed version that the sender knew. */
@@ -28,7 +28,7 @@ export interface NoteDelta {
   /** The findings from the merges that produced the draft. The log only relays them to their authors. */
   readonly findings: readonly MergeFinding[];
   /** The warnings from the same merges. The log stores them from feature level 4 on. */
-  readonly doubts: readonly DraftDoubt[];
+  readonly doubts: readonly DraftWarning[];
   readonly closings?: StampedNote['closings'];
 }
 
@@ -53,7 +53,7 @@ export function deltaOf(
     texts,
     versions: draftVersions(draft, committed),
     findings,
-    doubts: unseenDoubts(draft.doubts, known),
+    doubts: unseenWarnings(draft.doubts, known),
     closings: draft.closings && unseenClosings(draft.closings, known),
   };
 }

@@ -7,11 +7,11 @@
 import type { ByteReader } from '../encoding/byte-reader.ts';
 import type { ByteWriter } from '../encoding/byte-writer.ts';
 import { damagedSnapshotError } from '../encoding/snapshot-error.ts';
-import { doubtLimits, type Doubt, type DoubtSide } from '../text/doubts.ts';
+import { warningLimits, type MergeWarning, type MergeWarningSide } from '../text/doubts.ts';
 import { limits } from '../types.ts';
 import { storableTime } from './stamp-writer.ts';
 
-export function writeDoubt(bytes: ByteWriter, { id, from, text, isCut, sides }: Doubt): void {
+export function writeWarning(bytes: ByteWriter, { id, from, text, isCut, sides }: MergeWarning): void {
   bytes.number(id);
   bytes.number(from === null ? 0 : from + 1);
   bytes.text(text);
@@ -25,14 +25,14 @@ export function writeDoubt(bytes: ByteWriter, { id, from, text, isCut, sides }: 
 }
 
 /** Throws a `SnapshotError` if the bytes are damaged or exceed a limit. */
-export function readDoubt(bytes: ByteReader): Doubt {
+export function readWarning(bytes: ByteReader): MergeWarning {
   const [id, position, text] = [bytes.number(), bytes.number(), readText(bytes)];
   if (text === '') throw damagedSnapshotError('a doubt has no place');
   const isCut = bytes.number(1) === 1;
   return { id, from: position === 0 ? null : position - 1, text, isCut, sides: [readSide(bytes), readSide(bytes)] };
 }
 
-function readSide(bytes: ByteReader): DoubtSide {
+function readSide(bytes: ByteReader): MergeWarningSide {
   const [editor, atMs] = [bytes.text(), bytes.number()];
   if (editor.length > limits.idLength) throw damagedSnapshotError('the author of a doubt has no valid ID');
   return { editor: editor === '' ? null : editor, atMs, text: bytes.number(1) === 1 ? readText(bytes) : null };
@@ -40,7 +40,7 @@ function readSide(bytes: ByteReader): DoubtSide {
 
 function readText(bytes: ByteReader): string {
   const text = bytes.text();
-  if (text.length > doubtLimits.textLength || text.includes('\r'))
+  if (text.length > warningLimits.textLength || text.includes('\r'))
     throw damagedSnapshotError('the text of a doubt is invalid');
   return text;
 }

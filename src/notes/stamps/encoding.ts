@@ -29,13 +29,13 @@ import { Text } from '@codemirror/state';
 import { ByteReader } from '../encoding/byte-reader.ts';
 import { ByteWriter } from '../encoding/byte-writer.ts';
 import { damagedSnapshotError, SnapshotError } from '../encoding/snapshot-error.ts';
-import { doubtLimits, locateDoubts } from '../text/doubts.ts';
+import { warningLimits, locateWarnings } from '../text/doubts.ts';
 import { isValidTitle } from '../text/names.ts';
 import { limits } from '../types.ts';
 import type { EditorId } from '../types.ts';
 import type { VersionVector } from './version-vector.ts';
 import type { NoteDelta } from './delta.ts';
-import { readDoubt, writeDoubt } from './doubt-encoding.ts';
+import { readWarning, writeWarning } from './doubt-encoding.ts';
 import { closingLimits } from './draft-closings.ts';
 import { versionLimits } from './draft-versions.ts';
 import type { DraftVersion } from './draft-versions.ts';
@@ -84,7 +84,7 @@ export function decodeDraft(encoding: Uint8Array): StampedNote | null {
     });
     return { ...stamps, title: stampedTitle, text, earlier };
   });
-  return draft && { ...draft, doubts: locateDoubts(draft.doubts, draft.text) };
+  return draft && { ...draft, doubts: locateWarnings(draft.doubts, draft.text) };
 }
 
 export function encodeNoteDelta(delta: NoteDelta): Uint8Array {
@@ -166,7 +166,7 @@ function encoded(
   if (format >= 3)
     out.list(doubts, (doubt) => {
       out.stamp(doubt.stamp);
-      writeDoubt(bytes, doubt);
+      writeWarning(bytes, doubt);
     });
   if (format >= 4)
     out.list(formerTitles, ({ stamp, edit, text }) => {
@@ -198,7 +198,7 @@ function decoded<Value>(
     const input = new StampReader(bytes, [], format as StampFormat);
     const value = read(bytes, input);
     const doubts =
-      format < 3 ? [] : input.list(doubtLimits.doubts, () => ({ stamp: input.stamp(), ...readDoubt(bytes) }));
+      format < 3 ? [] : input.list(warningLimits.doubts, () => ({ stamp: input.stamp(), ...readWarning(bytes) }));
     const readFormerTitle = () => ({ stamp: input.stamp(), edit: input.edit(), text: readTitle(bytes) });
     const titles = format < 4 ? {} : { formerTitles: input.list(maxFormerTitles, readFormerTitle) };
     const readClosing = () => ({

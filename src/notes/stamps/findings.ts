@@ -35,16 +35,16 @@ export function unreportedFindings(
     .slice(-2 * maxFindingsPerKind);
 }
 
-/** Summarises a merge's findings. `doubtAt` is the start of the first line with a warning. */
+/** Summarises a merge's findings. `warningAt` is the start of the first line with a warning. */
 export function summarize(
   findings: readonly MergeFinding[],
   note: StampedNote,
-): { readonly hasTwoVersions: boolean; readonly doubtAt: number | null } {
+): { readonly hasConflict: boolean; readonly warningAt: number | null } {
   const doubted = new Set(findings.filter(({ kind }) => kind === 'doubt').map(({ line }) => line));
   const index = doubted.size === 0 ? -1 : linesOf(note).findIndex(({ id }) => doubted.has(id));
   return {
-    hasTwoVersions: findings.some(({ kind }) => kind === 'two-versions'),
-    doubtAt: index < 0 ? null : note.text.line(index + 1).from,
+    hasConflict: findings.some(({ kind }) => kind === 'two-versions'),
+    warningAt: index < 0 ? null : note.text.line(index + 1).from,
   };
 }
 

@@ -1,5 +1,5 @@
 import { Text } from '@codemirror/state';
-import type { Doubt } from '../text/doubts.ts';
+import type { MergeWarning } from '../text/doubts.ts';
 import { firstStamp } from './version-vector.ts';
 import type { VersionVector, Stamp } from './version-vector.ts';
 import type { DraftClosing } from './draft-closings.ts';
@@ -29,13 +29,13 @@ export interface StampedNote {
   /** The earlier texts of changed and deleted lines, oldest first. Empty in a committed note. */
   readonly earlier: readonly EarlierLine[];
   /** The merge warnings, oldest first. Empty in a committed note, where the state machine keeps them. */
-  readonly doubts: readonly DraftDoubt[];
+  readonly doubts: readonly DraftWarning[];
   /** The threads that a draft has closed, oldest first. The state machine keeps those of a committed note. */
   readonly closings?: readonly DraftClosing[] | undefined;
 }
 
 /** `stamp` identifies the merge that raised the warning. */
-export interface DraftDoubt extends Doubt {
+export interface DraftWarning extends MergeWarning {
   readonly stamp: Stamp;
 }
 

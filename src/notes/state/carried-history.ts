@@ -8,8 +8,8 @@ import { ByteReader } from '../encoding/byte-reader.ts';
 import { ByteWriter } from '../encoding/byte-writer.ts';
 import { SnapshotError } from '../encoding/snapshot-error.ts';
 import { carriedVersionLimits, type CarriedVersion } from './carried-versions.ts';
-import { readDoubt, writeDoubt } from '../stamps/doubt-encoding.ts';
-import { doubtLimits, type Doubt } from '../text/doubts.ts';
+import { readWarning, writeWarning } from '../stamps/doubt-encoding.ts';
+import { warningLimits, type MergeWarning } from '../text/doubts.ts';
 import { isValidTitle } from '../text/names.ts';
 import { limits, type Command, type NoteId, type RosterEntry } from '../types.ts';
 import { stagedParts } from './merge-commands.ts';
@@ -26,7 +26,7 @@ export interface CarriedHistory {
   /** The names of authors who have never been members of this cluster, by `aliasOf`. Ignored from an observer. */
   readonly names: readonly Pick<RosterEntry, 'member' | 'name'>[];
   readonly formerTitles: readonly string[];
-  readonly warnings: readonly Doubt[];
+  readonly warnings: readonly MergeWarning[];
 }
 
 /** Returns the commands that add `history` to a note, all of which must be proposed in order. */
@@ -59,7 +59,7 @@ function encodeHistory(history: CarriedHistory): Uint8Array {
     bytes.text(name);
   });
   list(history.formerTitles, (title) => bytes.text(title));
-  list(history.warnings, (doubt) => writeDoubt(bytes, doubt));
+  list(history.warnings, (doubt) => writeWarning(bytes, doubt));
   return bytes.view();
 }
 
@@ -81,7 +81,7 @@ export function decodeHistory(data: Uint8Array): CarriedHistory | null {
       })),
       names: list(limits.rosterEntries, () => ({ member: bytes.text(), name: bytes.text() })),
       formerTitles: list(limits.titles, () => bytes.text()),
-      warnings: list(doubtLimits.doubts, () => readDoubt(bytes)),
+      warnings: list(warningLimits.doubts, () => readWarning(bytes)),
     };
     bytes.end();
     return history.formerTitles.every(isValidTitle) ? history : null;

@@ -3,7 +3,7 @@ import { ByteWriter } from '../encoding/byte-writer.ts';
 import type { PackedEdits } from '../recent-edits/edit-window.ts';
 import { encodeClosedThreads } from './closed-threads.ts';
 import type { LastChangeInfo, NoteCapture } from './note-capture.ts';
-import { doubtBytes } from './note-doubts.ts';
+import { warningBytes } from './note-doubts.ts';
 import { stampBytes } from './note-stamps.ts';
 import { textBlockLength, historyBlockBytes, idLength, stampBlockBytes } from './state-format.ts';
 import { surrogateSafeLength } from '../text/unicode.ts';
@@ -19,7 +19,7 @@ export function* noteBlocks(block: ByteWriter, note: NoteCapture): Generator<Uin
   const stamps = stampBytes(note.stamps, note.editors);
   for (let from = 0; from <= stamps.length; from += stampBlockBytes)
     yield stamps.subarray(from, from + stampBlockBytes);
-  if (note.doubts.length > 0) yield doubtBytes(note.doubts);
+  if (note.doubts.length > 0) yield warningBytes(note.doubts);
   if (note.closedThreads.length > 0) yield encodeClosedThreads(note.closedThreads);
 }
 

@@ -1,7 +1,7 @@
 import type { Text } from '@codemirror/state';
 import type { PackedEdits } from '../recent-edits/edit-window.ts';
 import type { Revisions } from '../revisions/revisions.ts';
-import type { Doubt } from '../text/doubts.ts';
+import type { MergeWarning } from '../text/doubts.ts';
 import type { ClosedThread, EditorId, TitleRecord, NoteId } from '../types.ts';
 import type { NoteStamps } from './note-stamps.ts';
 
@@ -55,7 +55,7 @@ export interface NoteCapture extends LastChangeInfo {
   /** The note's titles, oldest first and ending with the current one. Empty at feature level 1. */
   readonly titles: readonly TitleRecord[];
   /** The merge warnings, oldest first. Empty below feature level 4. */
-  readonly doubts: readonly Doubt[];
+  readonly doubts: readonly MergeWarning[];
   /** Oldest first. Empty below feature level 6. */
   readonly closedThreads: readonly ClosedThread[];
 }

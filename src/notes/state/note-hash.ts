@@ -2,7 +2,7 @@ import { Hasher } from '../encoding/hash128.ts';
 import type { Hash128 } from '../encoding/hash128.ts';
 import { encodeClosedThreads } from './closed-threads.ts';
 import type { NoteCapture } from './note-capture.ts';
-import { doubtBytes } from './note-doubts.ts';
+import { warningBytes } from './note-doubts.ts';
 import { stampBytes } from './note-stamps.ts';
 
 /** Hashes a note in small steps. `history` is the hash of its recent edits. */
@@ -27,7 +27,7 @@ export function* hashOfNote(capture: NoteCapture, history: Hash128): Generator<v
     .bytes(capture.revisions.encode());
   if (capture.stamps !== null) hasher.bytes(stampBytes(capture.stamps, editors));
   for (const held of capture.titles) hasher.text(held.title).number(held.index);
-  if (capture.doubts.length > 0) hasher.bytes(doubtBytes(capture.doubts));
+  if (capture.doubts.length > 0) hasher.bytes(warningBytes(capture.doubts));
   if (capture.closedThreads.length > 0) hasher.bytes(encodeClosedThreads(capture.closedThreads));
   if (beforeRetag !== null)
     hasher.number(beforeRetag.changedIndex).text(beforeRetag.changedBy).number(beforeRetag.changedAtMs);

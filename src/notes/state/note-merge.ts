@@ -10,7 +10,7 @@ import { linesOfDelta } from '../stamps/delta.ts';
 import type { NoteDelta } from '../stamps/delta.ts';
 import { changeBetween, changeBetweenTexts } from '../stamps/difference.ts';
 import { unseenClosings } from '../stamps/draft-closings.ts';
-import { unseenDoubts } from '../stamps/draft-doubts.ts';
+import { unseenWarnings } from '../stamps/draft-doubts.ts';
 import type { DraftVersion } from '../stamps/draft-versions.ts';
 import { allTitlesOf } from '../stamps/former-titles.ts';
 import { LineRuns } from '../stamps/line-runs.ts';
@@ -22,7 +22,7 @@ import { fromLines, linesOf } from '../stamps/stamped-note.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
 import { applyChanges } from '../text/apply-changes.ts';
 import { authorId, type Author } from '../text/author-ids.ts';
-import { locateDoubts, type Doubt, type DoubtSide } from '../text/doubts.ts';
+import { locateWarnings, type MergeWarning, type MergeWarningSide } from '../text/doubts.ts';
 import { keepsSurrogatePairs } from '../text/unicode.ts';
 import { limits } from '../types.ts';
 import type { ApplyContext, EditorId, NoEffectReason, ThreadChanges } from '../types.ts';
@@ -53,7 +53,7 @@ export interface AcceptedMerge {
   /** Edits already contained in the draft, which must be ignored if they arrive later. */
   readonly usedUp: readonly EditRef[];
   /** The new merge warnings, located in the merged text. */
-  readonly doubts: readonly Doubt[];
+  readonly doubts: readonly MergeWarning[];
   /** The threads that the draft's new steps have closed. */
   readonly threadChanges: readonly ThreadChanges[];
   /** False if the draft only renamed or removed tags. Ignored below feature level 4. */
@@ -132,9 +132,9 @@ export function evaluateDraft(
     last === undefined
       ? null
       : { index: context.index, member: last.editor, visitor: last.visitor ?? null, atMs: last.atMs };
-  const doubts = locateDoubts(unseenDoubts(delta.doubts, committed.clock), merged.text)
+  const doubts = locateWarnings(unseenWarnings(delta.doubts, committed.clock), merged.text)
     .filter(({ from }) => from !== null)
-    .map((doubt) => storedDoubt(doubt, note.changedBy));
+    .map((doubt) => storedWarning(doubt, note.changedBy));
   const named = delta.versions.flatMap((each) => each.edits);
   const isWriting = isNew || isRenamed || named.length === 0 || !named.every(isMechanical);
   const written = delta.runs.slice().filter((run) => !hasSeen(committed.clock, run.stamp));
@@ -156,8 +156,11 @@ export function evaluateDraft(
 }
 
 /** The log doesn't record who deleted a line, so that side is attributed to the note's last author. */
-function storedDoubt({ id, from, text, sides: [first, second], isCut }: Doubt, lastAuthor: EditorId): Doubt {
-  const named = (side: DoubtSide, other: DoubtSide): DoubtSide =>
+function storedWarning(
+  { id, from, text, sides: [first, second], isCut }: MergeWarning,
+  lastAuthor: EditorId,
+): MergeWarning {
+  const named = (side: MergeWarningSide, other: MergeWarningSide): MergeWarningSide =>
     side.editor === null && other.editor !== lastAuthor ? { ...side, editor: lastAuthor } : side;
   return { id, from, text, sides: [named(first, second), named(second, first)], isCut };
 }

@@ -16,7 +16,7 @@ import { sanitizeTime } from './valid-values.ts';
 import type {
   CreateCommand,
   DeleteCommand,
-  DoubtCommand,
+  MergeWarningCommand,
   EditCommand,
   PinCommand,
   RenameCommand,
@@ -32,7 +32,7 @@ import type { StampedNote } from '../stamps/stamped-note.ts';
 import { RevisionBudget } from './revision-budget.ts';
 import type { VersionHistory } from '../revisions/versions.ts';
 import { parseAuthorId } from '../text/author-ids.ts';
-import type { Doubt } from '../text/doubts.ts';
+import type { MergeWarning } from '../text/doubts.ts';
 import { isValidTitle } from '../text/names.ts';
 import type { LazyHash } from './state-digest.ts';
 import {
@@ -125,7 +125,7 @@ export class Notebook {
     return refusal === null ? applied({ type: 'note-pinned', note: command.note }) : noEffect(refusal);
   }
 
-  settleDoubt(command: DoubtCommand, context: ApplyContext, rules: LevelRules): ApplyResult {
+  settleDoubt(command: MergeWarningCommand, context: ApplyContext, rules: LevelRules): ApplyResult {
     if (!rules.storesDoubts) return noEffect('bad-command');
     const note = this.#require(command.note);
     const refusal = typeof note === 'string' ? note : note.settleDoubt(command, context);
@@ -335,7 +335,7 @@ export class Notebook {
     return this.#find(id)?.titles ?? [];
   }
 
-  doubtsOf(id: NoteId): readonly Doubt[] {
+  doubtsOf(id: NoteId): readonly MergeWarning[] {
     return this.#find(id)?.doubts ?? [];
   }
 

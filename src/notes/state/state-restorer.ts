@@ -15,7 +15,7 @@ import { MemberColors } from './member-colors.ts';
 import { isValidId } from './valid-values.ts';
 import type { EditorProgress, LastChangeInfo, NoteCapture } from './note-capture.ts';
 import { isLogWriter, isVouchingLog, isWriter } from '../stamps/version-vector.ts';
-import { parseDoubts } from './note-doubts.ts';
+import { parseWarnings } from './note-doubts.ts';
 import { packedStamps, type SnapshotOrigin } from './note-stamps.ts';
 import { parseStaged, StagedMerges } from './staged-merges.ts';
 import { Notebook } from './notebook.ts';
@@ -265,7 +265,7 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
   while (!history.complete) history.read(yield);
   const revisions = Revisions.decode(yield, text.length, rules);
   const stamps = rules.hasStamps ? packedStamps(yield* parseStamps(), text, editors, origin) : null;
-  const doubts = hasFlag(4) ? parseDoubts(yield, text) : [];
+  const doubts = hasFlag(4) ? parseWarnings(yield, text) : [];
   const closedThreads = hasFlag(32) ? decodeClosedThreads(yield) : noClosedThreads;
   return {
     id,

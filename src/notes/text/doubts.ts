@@ -7,7 +7,7 @@ import type { ChangeSet, Text } from '@codemirror/state';
 import type { EditorId } from '../types.ts';
 import { surrogateSafeLength } from './unicode.ts';
 
-export interface Doubt {
+export interface MergeWarning {
   /** A deterministic ID, which is the same whichever laptop does the merge. */
   readonly id: number;
   /**
@@ -17,13 +17,13 @@ export interface Doubt {
   readonly from: number | null;
   /** The flagged text, including any later edits. */
   readonly text: string;
-  readonly sides: readonly [DoubtSide, DoubtSide];
+  readonly sides: readonly [MergeWarningSide, MergeWarningSide];
   /** Whether any of the texts was truncated, in which case neither side can be chosen as a replacement. */
   readonly isCut: boolean;
 }
 
 /** What one side of the merge had written. */
-export interface DoubtSide {
+export interface MergeWarningSide {
   /** Null if the author is unknown. */
   readonly editor: EditorId | null;
   /** The time on the author's clock, or 0. */
@@ -36,12 +36,12 @@ export interface DoubtSide {
  * Limits on the number of warnings per note and the length of each of their texts. The total is smaller than the
  * longest note.
  */
-export const doubtLimits = { doubts: 100, textLength: 2_000 } as const;
+export const warningLimits = { doubts: 100, textLength: 2_000 } as const;
 
 const sentenceEnd = /[.!?。！？] ?$/;
 
 /** Maps warnings through an edit that produces the text `after`. */
-export function mapDoubts<Each extends Doubt>(
+export function mapWarnings<Each extends MergeWarning>(
   doubts: readonly Each[],
   changes: ChangeSet,
   after: Text,
@@ -52,7 +52,7 @@ export function mapDoubts<Each extends Doubt>(
   return doubts.flatMap((doubt) => {
     const place = placeAfter(doubt, changes, insertions);
     if (place !== null)
-      return truncateDoubt({ ...doubt, from: place.from, text: after.sliceString(place.from, place.to) });
+      return truncateWarning({ ...doubt, from: place.from, text: after.sliceString(place.from, place.to) });
     // Drop a warning that was backspaced away character by character, or any keystroke could seem to restore it.
     return doubt.text.length < 2 ? [] : { ...doubt, from: startIn(insertions, doubt.text) };
   });
@@ -62,7 +62,7 @@ export function mapDoubts<Each extends Doubt>(
  * Re-anchors warnings in a text that may have changed. If a warning's text has moved, searches for it, and hides the
  * warning if it is gone.
  */
-export function locateDoubts<Each extends Doubt>(doubts: readonly Each[], text: Text): readonly Each[] {
+export function locateWarnings<Each extends MergeWarning>(doubts: readonly Each[], text: Text): readonly Each[] {
   let whole: string | undefined;
   return doubts.map((doubt) => {
     if (fitsText(doubt, text)) return doubt;
@@ -71,7 +71,7 @@ export function locateDoubts<Each extends Doubt>(doubts: readonly Each[], text: 
   });
 }
 
-export function fitsText({ from, text }: Doubt, note: Text): boolean {
+export function fitsText({ from, text }: MergeWarning, note: Text): boolean {
   return from === null || note.sliceString(from, from + text.length) === text;
 }
 
@@ -79,21 +79,25 @@ export function fitsText({ from, text }: Doubt, note: Text): boolean {
  * Combines both lists, oldest first. A newer warning replaces an older one about the same people and range, whose merge
  * happened while they were still typing. Beyond the limit, hidden warnings are dropped first, then the oldest.
  */
-export function joinDoubts<Each extends Doubt>(older: readonly Each[], newer: readonly Each[]): readonly Each[] {
+export function joinWarnings<Each extends MergeWarning>(
+  older: readonly Each[],
+  newer: readonly Each[],
+): readonly Each[] {
   const all = [...older, ...newer].filter(
     (doubt, i, list) => !list.some((later, j) => j > i && (later.id === doubt.id || isAboutSameChanges(doubt, later))),
   );
   const byWorth = [...all.filter(({ from }) => from === null), ...all.filter(({ from }) => from !== null)];
-  const kept = new Set(byWorth.slice(-doubtLimits.doubts));
+  const kept = new Set(byWorth.slice(-warningLimits.doubts));
   return all.filter((doubt) => kept.has(doubt));
 }
 
 /** Truncates any text that exceeds the limit. */
-export function truncateDoubt<Each extends Doubt>(doubt: Each): Each {
+export function truncateWarning<Each extends MergeWarning>(doubt: Each): Each {
   const [first, second] = doubt.sides;
-  if ([doubt, first, second].every(({ text }) => (text?.length ?? 0) <= doubtLimits.textLength)) return doubt;
-  const cut = (text: string): string => text.slice(0, surrogateSafeLength(text, doubtLimits.textLength));
-  const cutSide = (side: DoubtSide): DoubtSide => (side.text === null ? side : { ...side, text: cut(side.text) });
+  if ([doubt, first, second].every(({ text }) => (text?.length ?? 0) <= warningLimits.textLength)) return doubt;
+  const cut = (text: string): string => text.slice(0, surrogateSafeLength(text, warningLimits.textLength));
+  const cutSide = (side: MergeWarningSide): MergeWarningSide =>
+    side.text === null ? side : { ...side, text: cut(side.text) };
   return { ...doubt, text: cut(doubt.text), sides: [cutSide(first), cutSide(second)], isCut: true };
 }
 
@@ -108,7 +112,7 @@ interface Insertion {
  * end of the sentence or line.
  */
 function placeAfter(
-  { from: start, text }: Doubt,
+  { from: start, text }: MergeWarning,
   changes: ChangeSet,
   insertions: readonly Insertion[],
 ): { readonly from: number; readonly to: number } | null {
@@ -129,10 +133,10 @@ function startIn(insertions: readonly Insertion[], text: string): number | null 
   return found === undefined ? null : found.from + found.text.indexOf(text);
 }
 
-function isAboutSameChanges(a: Doubt, b: Doubt): boolean {
+function isAboutSameChanges(a: MergeWarning, b: MergeWarning): boolean {
   if (a.from === null || b.from === null) return false;
   if (a.from + a.text.length <= b.from || b.from + b.text.length <= a.from) return false;
-  const authorsOf = ({ sides }: Doubt): string =>
+  const authorsOf = ({ sides }: MergeWarning): string =>
     sides
       .map(({ editor }) => editor ?? '')
       .sort()

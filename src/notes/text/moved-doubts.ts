@@ -4,7 +4,7 @@
  */
 import type { ChangeSet, Text } from '@codemirror/state';
 import { mayHaveCriticMarks } from './critic-marks.ts';
-import { mapDoubts, truncateDoubt, type Doubt } from './doubts.ts';
+import { mapWarnings, truncateWarning, type MergeWarning } from './doubts.ts';
 
 interface Range {
   readonly from: number;
@@ -23,8 +23,8 @@ const minLikeness = 0.5;
 /** Bounds the work for one change. */
 const maxSearchedLength = 200_000;
 
-/** Like `mapDoubts`, but a warning that loses most of its words moves to the most similar sentences that the change wrote. */
-export function followDoubts<Each extends Doubt>(
+/** Like `mapWarnings`, but a warning that loses most of its words moves to the most similar sentences that the change wrote. */
+export function followWarnings<Each extends MergeWarning>(
   doubts: readonly Each[],
   changes: ChangeSet,
   after: Text,
@@ -32,7 +32,7 @@ export function followDoubts<Each extends Doubt>(
   if (doubts.length === 0) return doubts;
   const originals = new Map(doubts.filter(({ from }) => from !== null).map(({ id, text }) => [id, text]));
   let written: Sentence[][] | undefined;
-  return mapDoubts(doubts, changes, after).map((doubt) => {
+  return mapWarnings(doubts, changes, after).map((doubt) => {
     const original = originals.get(doubt.id);
     const remaining = doubt.from === null ? '' : doubt.text;
     if (original === undefined || remaining.includes(original)) return doubt;
@@ -41,7 +41,7 @@ export function followDoubts<Each extends Doubt>(
     if (bestMatch(sought, [[inPlace]]) !== null) return doubt;
     const match = bestMatch(sought, (written ??= writtenSentences(changes, after)));
     if (match === null) return doubt;
-    return truncateDoubt({ ...doubt, from: match.from, text: after.sliceString(match.from, match.to) });
+    return truncateWarning({ ...doubt, from: match.from, text: after.sliceString(match.from, match.to) });
   });
 }
 

@@ -1,5 +1,5 @@
 import { errorCode, isDiskFull, isOutOfDescriptors } from '../../storage/errors.ts';
-import { delay, type LaptopClock, type Timer } from '../../system/clock.ts';
+import { delay, type Clock, type Timer } from '../../system/clock.ts';
 import { logger } from '../../system/logger.ts';
 import { messageOf, PostponedError } from '../errors.ts';
 import { Emitter } from '../shared/emitter.ts';
@@ -14,13 +14,13 @@ const retryMs = 1_000;
 export class DiskRetry {
   /** Emitted when a step begins to wait. */
   readonly postponed = new Emitter<PostponedError>();
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   /** The latest write for each name, until it has succeeded or failed permanently. */
   readonly #unsaved = new Map<string, () => Promise<void>>();
   #flushTimer: Timer | null = null;
   #phase: 'starting' | 'running' | 'stopping' = 'starting';
 
-  constructor(clock: LaptopClock) {
+  constructor(clock: Clock) {
     this.#clock = clock;
   }
 

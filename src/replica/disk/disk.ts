@@ -2,7 +2,7 @@ import type { DiskStatus } from '../../api/contract.ts';
 import { errorCode } from '../../storage/errors.ts';
 import type { FileLayer } from '../../storage/files/file-layer.ts';
 import type { SpaceState } from '../../storage/types.ts';
-import type { LaptopClock, Timer } from '../../system/clock.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 import { Emitter } from '../shared/emitter.ts';
 import { ApiError, obstacles, type Obstacle } from '../errors.ts';
 
@@ -40,7 +40,7 @@ export class Disk {
   readonly displaced = new Emitter<ApiError>();
   /** The data directory. */
   readonly path: string;
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #files: DiskFiles;
   #log: SpaceState = 'ok';
   #outbox: SpaceState = 'ok';
@@ -52,7 +52,7 @@ export class Disk {
   #isRunning = false;
   #stopWatching: (() => void) | undefined;
 
-  constructor(clock: LaptopClock, files: DiskFiles, path: string) {
+  constructor(clock: Clock, files: DiskFiles, path: string) {
     this.#files = files;
     this.#clock = clock;
     this.path = path;

@@ -3,7 +3,7 @@ import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { NoteId } from '../../notes/types.ts';
 import { asLogIndex, type LogEntry, type SnapshotMetadata } from '../../raft/types.ts';
 import type { Fork, SnapshotStore, StoredSnapshot } from '../../storage/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { guardDecode, required } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 import { decodeCommand } from '../raft/command-codec.ts';
@@ -27,7 +27,7 @@ export async function rebuildMergeBase(
   { committed, last }: Fork,
   snapshots: SnapshotStore,
   entries: readonly LogEntry[],
-  clock: LaptopClock,
+  clock: Clock,
 ): Promise<MergeBase | null> {
   const replay = await replayUpTo(committed, snapshots, entries, clock);
   const snapshot = replay?.metadata() ?? null;
@@ -39,7 +39,7 @@ export async function rebuildMergeBase(
 export async function advanceMergeBase(
   { notes, snapshot, tail }: MergeBase,
   index: number,
-  clock: LaptopClock,
+  clock: Clock,
 ): Promise<NotesState | null> {
   const replay = new LogReplay(notes, snapshot);
   await replay.takeUpTo(index, tail, clock);
@@ -51,7 +51,7 @@ export async function writeMergeBase(
   store: SnapshotStore,
   { notes, snapshot, tail }: MergeBase,
   current: Pick<NotesState, 'purgedNotes'>,
-  clock: LaptopClock,
+  clock: Clock,
 ): Promise<void> {
   const purged = new Set(current.purgedNotes());
   const metadata = raftpad.MergeBase.encode({
@@ -64,11 +64,7 @@ export async function writeMergeBase(
 }
 
 /** Throws DecodeError, SnapshotDamagedError or SnapshotError. */
-export async function readMergeBase(
-  store: SnapshotStore,
-  stored: StoredSnapshot,
-  clock: LaptopClock,
-): Promise<MergeBase> {
+export async function readMergeBase(store: SnapshotStore, stored: StoredSnapshot, clock: Clock): Promise<MergeBase> {
   const { snapshot, tail } = decodeMetadata(stored);
   return { notes: await restoreState(clock, store, stored), snapshot, tail };
 }

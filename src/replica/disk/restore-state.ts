@@ -10,7 +10,7 @@ import type { LogPosition, SnapshotStore, StoredSnapshot } from '../../storage/t
 import { logger } from '../../system/logger.ts';
 import { DecodeError, guardDecode } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
-import { nextTurn, type LaptopClock } from '../../system/clock.ts';
+import { nextTurn, type Clock } from '../../system/clock.ts';
 
 /** The state that a member starts from. The log contains all later changes. */
 export interface RestoredState {
@@ -42,7 +42,7 @@ export class SnapshotMissingError extends Error {
  * @throws SnapshotMissingError, or SnapshotError if the snapshot has a newer format
  */
 export async function restoreNewest(
-  clock: LaptopClock,
+  clock: Clock,
   { store, damaged }: OpenedSnapshots,
   base: LogPosition,
 ): Promise<RestoredState> {
@@ -66,13 +66,13 @@ function isDamage(error: unknown): boolean {
 }
 
 /** Throws SnapshotDamagedError or SnapshotError. */
-export function restoreState(clock: LaptopClock, store: SnapshotStore, snapshot: StoredSnapshot): Promise<NotesState> {
+export function restoreState(clock: Clock, store: SnapshotStore, snapshot: StoredSnapshot): Promise<NotesState> {
   return restoreStateFrom(clock, store.read(snapshot.id));
 }
 
 /** Deserialises a state, yielding to the event loop as it goes. Throws SnapshotError, or any error from `pieces`. */
 export async function restoreStateFrom(
-  clock: LaptopClock,
+  clock: Clock,
   pieces: AsyncIterable<Uint8Array>,
   { origin, progress }: { readonly origin?: SnapshotOrigin; readonly progress?: (bytes: number) => void } = {},
 ): Promise<NotesState> {
@@ -96,7 +96,7 @@ export class StateRestoration {
   readonly state: Promise<NotesState>;
   #failure: { readonly error: unknown } | null = null;
 
-  constructor(clock: LaptopClock, data: AsyncIterable<Uint8Array>) {
+  constructor(clock: Clock, data: AsyncIterable<Uint8Array>) {
     this.state = restoreStateFrom(clock, data);
     this.state.catch((error: unknown) => (this.#failure = { error }));
   }
@@ -108,7 +108,7 @@ export class StateRestoration {
 }
 
 /** Yields to the event loop after each chunk, because encoding one takes as long as handling many messages. */
-export async function* interruptible(clock: LaptopClock, chunks: Iterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+export async function* interruptible(clock: Clock, chunks: Iterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   for (const chunk of chunks) {
     yield chunk;
     await nextTurn(clock);

@@ -17,7 +17,7 @@ import type { SalvagedLog } from '../../storage/log/log-salvage.ts';
 import { openSnapshotStore } from '../../storage/snapshot/snapshot-store.ts';
 import type { StoragePorts } from '../../storage/data-directory.ts';
 import type { SnapshotStore } from '../../storage/types.ts';
-import { nextTurn, type LaptopClock } from '../../system/clock.ts';
+import { nextTurn, type Clock } from '../../system/clock.ts';
 import { isIoError } from '../../storage/errors.ts';
 import { decodeCommand } from '../raft/command-codec.ts';
 import { migrateNotes } from '../raft/migrate-notes.ts';
@@ -81,7 +81,7 @@ export async function replayUpTo(
   index: number,
   store: SnapshotStore,
   entries: readonly LogEntry[],
-  clock: LaptopClock,
+  clock: Clock,
 ): Promise<LogReplay | null> {
   const stored = store.all.find(({ id }) => id.index <= index);
   // A newer snapshot may replace this one while it is being read.
@@ -171,7 +171,7 @@ export class LogReplay {
     return this.#unusable;
   }
 
-  async takeUpTo(upTo: number, entries: readonly LogEntry[], clock: LaptopClock): Promise<void> {
+  async takeUpTo(upTo: number, entries: readonly LogEntry[], clock: Clock): Promise<void> {
     for (const [count, entry] of entries.entries()) {
       if (entry.index > upTo) break;
       this.#take(entry);

@@ -16,7 +16,7 @@ import {
 } from '../../raft/types.ts';
 import { DiskFullError, SnapshotDamagedError } from '../../storage/errors.ts';
 import type { SnapshotStore, StoredSnapshot } from '../../storage/types.ts';
-import { backgroundDelay, nextTurn, type LaptopClock } from '../../system/clock.ts';
+import { backgroundDelay, nextTurn, type Clock } from '../../system/clock.ts';
 import { Emitter } from '../shared/emitter.ts';
 import { TypingPauseWatcher } from './typing-pause-watcher.ts';
 import { decodeSnapshotMetadata, encodeSnapshotMetadata, interruptible, StateRestoration } from './restore-state.ts';
@@ -38,7 +38,7 @@ export interface RequestedSnapshot {
 }
 
 export interface SnapshotsOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly store: SnapshotStore;
   readonly network: Pick<Network, 'sendSnapshot'>;
   readonly raft: () => Pick<RaftStatus, 'appliedIndex' | 'snapshotIndex' | 'bytesSinceSnapshot'>;

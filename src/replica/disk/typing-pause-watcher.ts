@@ -1,4 +1,4 @@
-import type { LaptopClock, Timer } from '../../system/clock.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 
 const pauseMs = 30_000;
 /** A pause may contain this many entries, so that a script that writes every few seconds does not prevent it. */
@@ -6,11 +6,11 @@ const maxEntriesInPause = 30;
 
 /** Waits until nobody is typing. */
 export class TypingPauseWatcher {
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #appliedIndex: () => number;
   #timer: Timer | null = null;
 
-  constructor(clock: LaptopClock, appliedIndex: () => number) {
+  constructor(clock: Clock, appliedIndex: () => number) {
     this.#clock = clock;
     this.#appliedIndex = appliedIndex;
   }

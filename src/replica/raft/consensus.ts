@@ -13,7 +13,7 @@ import type {
 } from '../../raft/types.ts';
 import type { AppliedMark } from '../../storage/applied-file.ts';
 import type { LogStore } from '../../storage/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import type { ApiError } from '../errors.ts';
 import type { DurationHistogram } from '../monitoring/metrics/duration-histogram.ts';
 import { TraceRecorder } from '../monitoring/trace/trace-recorder.ts';
@@ -28,7 +28,7 @@ import type { TimeLimit } from '../shared/time-limits.ts';
 const maxSlowness = 5;
 
 export interface ConsensusOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly raft: Raft;
   readonly store: LogStore;
   /** This run's session number. It must already be durable, because command sequence numbers are derived from it. */

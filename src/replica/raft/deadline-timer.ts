@@ -1,4 +1,4 @@
-import type { LaptopClock, Timer } from '../../system/clock.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 
 /**
  * Calls `onDeadline` at the most recently set deadline. Nearly every message moves it, for example by postponing a
@@ -6,7 +6,7 @@ import type { LaptopClock, Timer } from '../../system/clock.ts';
  * replaced if it would fire too late.
  */
 export class DeadlineTimer {
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #onDeadline: () => void;
   #dueMs: number | null = null;
   #timer: Timer | null = null;
@@ -15,7 +15,7 @@ export class DeadlineTimer {
   #isDue = false;
 
   /** @param clock deadlines are measured on its `awakeMs` */
-  constructor(clock: LaptopClock, onDeadline: () => void) {
+  constructor(clock: Clock, onDeadline: () => void) {
     this.#clock = clock;
     this.#onDeadline = onDeadline;
   }

@@ -1,5 +1,5 @@
 import type { MemberId, TransferOutcome } from '../../raft/types.ts';
-import { delay, type LaptopClock } from '../../system/clock.ts';
+import { delay, type Clock } from '../../system/clock.ts';
 import { ApiError, busyError, noMajorityError, observerError } from '../errors.ts';
 import { timeoutError } from '../shared/time-limits.ts';
 import { isRetryable, type RetryableReason } from './retryable-refusals.ts';
@@ -9,7 +9,7 @@ type TransferRefusalReason = Extract<TransferOutcome, { type: 'refused' }>['reas
 export interface LeadershipTransferOptions {
   /** Asks the leader once. Rejects with an ApiError if no answer comes in time. */
   readonly transfer: (to: MemberId | null, timeoutMs: number) => Promise<TransferOutcome>;
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
 }
 
 /** The retry delay is short, because the core completes or abandons a transfer within an election timeout. */

@@ -1,6 +1,6 @@
 import { limits } from '../../raft/limits.ts';
 import type { ChangeOutcome, ConfigurationChange } from '../../raft/types.ts';
-import { delay, type LaptopClock } from '../../system/clock.ts';
+import { delay, type Clock } from '../../system/clock.ts';
 import { ApiError, busyError, noMajorityError, observerError } from '../errors.ts';
 import { timeoutError } from '../shared/time-limits.ts';
 import { isRetryable, type RetryableReason } from './retryable-refusals.ts';
@@ -27,7 +27,7 @@ interface ChangeRequest {
 export interface MembershipChangesOptions {
   /** Asks the leader once. Rejects with an ApiError if no answer comes in time. */
   readonly change: (changes: readonly ConfigurationChange[], timeoutMs: number) => Promise<ChangeOutcome>;
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
 }
 
 /** The retry delay is short, because a temporary refusal usually clears within one commit. */

@@ -1,6 +1,6 @@
 import { limits, type Command, type NoEffectReason, type Outcome } from '../../notes/types.ts';
 import type { Sequence } from '../../raft/types.ts';
-import type { LaptopClock, Timer } from '../../system/clock.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 import { encodeCommand, type LogCommand } from './command-codec.ts';
 import { ApiError } from '../errors.ts';
 import { deadlineOf, timeoutError, type TimeLimit } from '../shared/time-limits.ts';
@@ -23,7 +23,7 @@ interface ProposalWaiter {
 
 /** Tracks the commands proposed since startup whose callers are waiting for a result. */
 export class Proposals {
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #propose: (payload: Uint8Array) => Sequence;
   /**
    * The waiting callers, oldest first. This is an array because V8 retains a `Map`'s deleted entries until the next
@@ -38,7 +38,7 @@ export class Proposals {
   #timer: Timer | null = null;
   #timerAtMs = Infinity;
 
-  constructor(clock: LaptopClock, propose: (payload: Uint8Array) => Sequence) {
+  constructor(clock: Clock, propose: (payload: Uint8Array) => Sequence) {
     this.#clock = clock;
     this.#propose = propose;
   }

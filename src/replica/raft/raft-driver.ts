@@ -21,7 +21,7 @@ import {
 } from '../../raft/types.ts';
 import type { AppliedMark } from '../../storage/applied-file.ts';
 import type { LogStore } from '../../storage/types.ts';
-import type { LaptopClock, Timer } from '../../system/clock.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 import { ApiError } from '../errors.ts';
 import { scheduleTimeout, ReadTimeoutError, timeoutError, type TimeLimit } from '../shared/time-limits.ts';
 import type { DurationHistogram } from '../monitoring/metrics/duration-histogram.ts';
@@ -42,7 +42,7 @@ export interface RaftDriverOptions {
   readonly store: LogStore;
   /** This run's session number. It must be durable before the driver is created. */
   readonly session: number;
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly network: Pick<Network, 'send'>;
   readonly recorder: Pick<TraceRecorder, 'stepped' | 'sent' | 'stored'>;
   /** Records the duration of each durable write. */

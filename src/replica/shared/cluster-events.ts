@@ -1,5 +1,5 @@
 import type { Notice } from '../../api/contract.ts';
-import type { LaptopClock, Timer } from '../../system/clock.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 import { closedClusterError, type ApiError } from '../errors.ts';
 import { Emitter, Throttle } from './emitter.ts';
 import type { MemberEvents } from './member-events.ts';
@@ -14,7 +14,7 @@ export class ClusterEvents {
   /** Emitted once if this member cannot continue, for example because its log is unwritable. The process must then exit. */
   readonly halted = new Emitter<ApiError>();
 
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #member: MemberEvents;
   readonly #stretch: (intervalMs: number) => number;
   readonly #status: Throttle;
@@ -23,7 +23,7 @@ export class ClusterEvents {
   #failure: ApiError | null = null;
 
   /** @param stretch scales intervals up for large clusters, whose status is bigger */
-  constructor(clock: LaptopClock, member: MemberEvents, stretch = (intervalMs: number): number => intervalMs) {
+  constructor(clock: Clock, member: MemberEvents, stretch = (intervalMs: number): number => intervalMs) {
     this.#clock = clock;
     this.#status = new Throttle(
       clock,

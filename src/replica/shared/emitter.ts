@@ -1,4 +1,4 @@
-import type { LaptopClock, Timer } from '../../system/clock.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 
 /** Calls all listeners of one event. If a listener throws, the others still run, and the process reports the error. */
 export class Emitter<T> {
@@ -24,13 +24,13 @@ export class Emitter<T> {
 
 /** Calls `run` after `ask`, at most once per `intervalMs`. */
 export class Throttle {
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #run: () => void;
   readonly #intervalMs: () => number;
   #timer: Timer | null = null;
   #asked = false;
 
-  constructor(clock: LaptopClock, intervalMs: number | (() => number), run: () => void) {
+  constructor(clock: Clock, intervalMs: number | (() => number), run: () => void) {
     this.#clock = clock;
     this.#intervalMs = typeof intervalMs === 'number' ? () => intervalMs : intervalMs;
     this.#run = run;

@@ -1,6 +1,6 @@
 import type { Events, Notice } from '../../api/contract.ts';
 import type { NoteId } from '../../notes/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { ApiError, messageOf, PostponedError } from '../errors.ts';
 import { Emitter, Throttle } from './emitter.ts';
 
@@ -43,7 +43,7 @@ export class MemberEvents {
   /** Queues notices while nobody is subscribed, for example while the window is closed. */
   readonly #pendingNotices: Notice[] = [];
 
-  constructor(clock: LaptopClock) {
+  constructor(clock: Clock) {
     this.#busyStatus = new Throttle(clock, busyStatusIntervalMs, () => this.statusChanged.emit());
     this.#status = new Throttle(clock, statusIntervalMs, () => this.statusChanged.emit());
   }

@@ -1,5 +1,5 @@
 /** Paces a job that changes hundreds of notes, so that it finishes quickly without holding up keystrokes. */
-import { nextTurn, type LaptopClock } from '../../system/clock.ts';
+import { nextTurn, type Clock } from '../../system/clock.ts';
 
 /** The target time for starting a batch. Each member later applies it in one turn, which takes about as long. */
 const batchMs = 10;
@@ -14,7 +14,7 @@ type BatchStarter<Item, Result> = (batch: readonly Item[], done: number) => Prom
  * next batch starts while those are pending, so at most two are in flight.
  */
 export async function inPacedBatches<Item, Result>(
-  clock: LaptopClock,
+  clock: Clock,
   items: readonly Item[],
   start: BatchStarter<Item, Result>,
 ): Promise<Result[]> {
@@ -50,7 +50,7 @@ function nextBatchSize(size: number, tookMs: number): number {
  * Yields until pending socket reads have run. That takes two event loop turns, because a batch completes during Node's
  * poll phase and the first turn follows immediately.
  */
-async function letCallsIn(clock: LaptopClock): Promise<void> {
+async function letCallsIn(clock: Clock): Promise<void> {
   await nextTurn(clock);
   await nextTurn(clock);
 }

@@ -1,5 +1,5 @@
 /** Timeouts. Long jobs only time out when they stall, because any fixed limit would be too short on some network. */
-import type { LaptopClock, Timer } from '../../system/clock.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 import { ApiError } from '../errors.ts';
 
 /** A number is a fixed timeout in milliseconds, or Infinity for none. */
@@ -15,10 +15,10 @@ export const defaultTimeoutMs = 10_000;
 
 /** Records when some work last made progress. */
 export class ProgressClock {
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   #lastMs = -Infinity;
 
-  constructor(clock: LaptopClock) {
+  constructor(clock: Clock) {
     this.#clock = clock;
   }
 
@@ -40,9 +40,9 @@ export function deadlineOf(limit: TimeLimit, beganAtMs: number): number {
   return typeof limit === 'number' ? beganAtMs + limit : Math.max(beganAtMs, limit.progress.lastMs) + limit.stallMs;
 }
 
-/** Like `LaptopClock.after`. */
+/** Like `Clock.after`. */
 export function scheduleTimeout(
-  clock: LaptopClock,
+  clock: Clock,
   limit: TimeLimit,
   run: () => void,
   beganAtMs = clock.awakeMs(),

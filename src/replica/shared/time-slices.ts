@@ -1,11 +1,11 @@
-import { nextTurn, type LaptopClock } from '../../system/clock.ts';
+import { nextTurn, type Clock } from '../../system/clock.ts';
 
 /**
  * Runs `steps`, yielding to the event loop every `sliceMs` so that heartbeats and keystrokes are not delayed. Returns
  * their result, or null if `until` stops them early.
  */
 export async function runInSlices<Step, Result>(
-  clock: LaptopClock,
+  clock: Clock,
   steps: Iterator<Step, Result>,
   sliceMs: number,
   { each, until }: { readonly each?: (step: Step) => void; readonly until?: () => boolean },

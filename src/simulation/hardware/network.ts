@@ -112,7 +112,7 @@ export class VirtualNetwork {
     else this.poorLinks.set(linkOf(from, to), poorLink);
   }
 
-  mendAll(): void {
+  correctAll(): void {
     this.cuts.fill(0);
   }
 

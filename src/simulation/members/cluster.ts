@@ -108,7 +108,7 @@ export class SimulatedCluster extends Environment {
     const pairs = all.flatMap((a) => all.filter((b) => a.number < b.number).map((b) => [a, b] as const));
     const toOpen = pairs.filter(([a, b]) => reconnectsAll || !network.isConnected(a.number, b.number));
     network.makeReliable();
-    network.mendAll();
+    network.correctAll();
     this.settings = { ...this.settings, diskMs: [0.2, 5] };
     for (const member of all) {
       member.plannedCrash = null;

@@ -1,10 +1,10 @@
-import type { LaptopClock, Timer } from '../../system/clock.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 import { DiskFullError } from '../errors.ts';
 import type { SpaceState } from '../types.ts';
 
 /** Retries writes to a full disk, and reports the disk space for a log or an outbox. */
 export class DiskSpace {
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #onSpace: (space: SpaceState) => void;
   readonly #retryAfterMs: number;
   /** Called regularly while the disk is full. May try to reserve space and then `report` the result. */
@@ -16,7 +16,7 @@ export class DiskSpace {
   #isClosed = false;
 
   constructor(
-    clock: LaptopClock,
+    clock: Clock,
     options: {
       readonly onSpace?: ((space: SpaceState) => void) | undefined;
       readonly retryAfterMs?: number | undefined;

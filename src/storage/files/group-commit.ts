@@ -1,4 +1,4 @@
-import type { LaptopClock, Timer } from '../../system/clock.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 import { StorageFailedError } from '../errors.ts';
 
 interface WaitingWrite<T> {
@@ -16,7 +16,7 @@ interface WaitingWrite<T> {
  * fsync, the kernel may drop the dirty pages and report success next time.
  */
 export class GroupCommit<T> {
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #path: string;
   readonly #commit: (batch: readonly T[]) => Promise<void>;
   #waiting: WaitingWrite<T>[] = [];
@@ -27,7 +27,7 @@ export class GroupCommit<T> {
   #closing: Promise<void> | null = null;
 
   /** @param commit resolves when the batch is durable. Never called concurrently. */
-  constructor(clock: LaptopClock, path: string, commit: (batch: readonly T[]) => Promise<void>) {
+  constructor(clock: Clock, path: string, commit: (batch: readonly T[]) => Promise<void>) {
     this.#clock = clock;
     this.#path = path;
     this.#commit = commit;

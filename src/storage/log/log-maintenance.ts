@@ -1,4 +1,4 @@
-import type { LaptopClock, Timer } from '../../system/clock.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 import { isDiskFull } from '../errors.ts';
 import type { FileLayer } from '../files/file-layer.ts';
 import { segmentPath } from './segment-list.ts';
@@ -15,7 +15,7 @@ export interface MaintainedLog {
  * Seals the log shortly after a write and deletes obsolete segments, one task at a time and independent of the writes.
  */
 export class LogMaintenance {
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #directory: string;
   readonly #seal: SealFile;
   readonly #files: FileLayer;
@@ -26,7 +26,7 @@ export class LogMaintenance {
   #turn: Promise<void> = Promise.resolve();
   #isClosed = false;
 
-  constructor(clock: LaptopClock, directory: string, seal: SealFile, files: FileLayer, sealAfterMs: number) {
+  constructor(clock: Clock, directory: string, seal: SealFile, files: FileLayer, sealAfterMs: number) {
     this.#clock = clock;
     this.#directory = directory;
     this.#seal = seal;

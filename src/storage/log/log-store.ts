@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { makeDirectoryDurably, removeTemporaries } from '../files/durable-file.ts';
 import { DiskFullError, LogDamagedError } from '../errors.ts';
 import type { HardState, LogEntry, LogIndex } from '../../raft/types.ts';
-import { systemClock, type LaptopClock } from '../../system/clock.ts';
+import { systemClock, type Clock } from '../../system/clock.ts';
 import { nodeFiles } from '../files/file-layer.ts';
 import type { FileLayer } from '../files/file-layer.ts';
 import { GroupCommit } from '../files/group-commit.ts';
@@ -26,7 +26,7 @@ export interface LogStoreOptions {
   /** The amount of disk space to preallocate at a time. At least half of it is still available when the disk fills up. */
   readonly spareBytes?: number;
   readonly files?: FileLayer;
-  readonly clock?: LaptopClock;
+  readonly clock?: Clock;
   readonly onSpace?: (space: SpaceState) => void;
   readonly onSealed?: OnSealed | undefined;
   /** Time between a write and its seal. */

@@ -12,7 +12,7 @@ import type { EarlierLine } from '../../notes/stamps/earlier-lines.ts';
 import type { EditRef, LineId, StampedLine, StampedText } from '../../notes/stamps/lines.ts';
 import { fromLines, linesOf, newNote, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { commonTextEnds } from '../../notes/text/common-ends.ts';
-import { locateDoubts } from '../../notes/text/doubts.ts';
+import { locateWarnings } from '../../notes/text/doubts.ts';
 import type { EditorId } from '../../notes/types.ts';
 
 export interface RemovalCheck {
@@ -122,7 +122,7 @@ class Screening {
       version: {
         ...draft,
         ...content,
-        doubts: locateDoubts(doubts, content.text),
+        doubts: locateWarnings(doubts, content.text),
         title,
         formerTitles: draft.formerTitles?.filter((former) => former !== title),
         closings: draft.closings?.filter(

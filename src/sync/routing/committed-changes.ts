@@ -74,9 +74,9 @@ export class CommittedChanges {
     const { session, title } = open;
     const name = notes.member(session.editor)?.name ?? session.editor;
     const time = host.localTime(session.changedAtMs ?? host.now());
-    const { change, hasTwoVersions } = session.lineMerge.merge(notes, { name, time }, host.now());
+    const { change, hasConflict } = session.lineMerge.merge(notes, { name, time }, host.now());
     this.#inUse.emit(open, change);
-    if (hasTwoVersions) host.report({ type: 'merged', note: session.note, title, hasTwoVersions, doubtAt: null });
+    if (hasConflict) host.report({ type: 'merged', note: session.note, title, hasConflict, warningAt: null });
     this.#parts.unanswered.forget(session);
     this.#inUse.refresh(open);
     this.#settled(open, index);

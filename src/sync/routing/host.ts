@@ -69,12 +69,12 @@ export type LocalEvent = { readonly note: NoteId } & (
   | { readonly type: 'returned'; readonly title: string; readonly changedBy: EditorId }
   /** The log refused this laptop's deletion, so the note is kept. Comes before `settled`. */
   | { readonly type: 'bin-full'; readonly title: string }
-  /** `doubtAt` is the position where the merge may have changed the meaning. */
+  /** `warningAt` is the position where the merge may have changed the meaning. */
   | {
       readonly type: 'merged';
       readonly title: string;
-      readonly hasTwoVersions: boolean;
-      readonly doubtAt: number | null;
+      readonly hasConflict: boolean;
+      readonly warningAt: number | null;
     }
   /** The routing table sent the note's pending edits to a draft instead of the log. */
   | { readonly type: 'drafted'; readonly syncState: SyncState; readonly trigger: RouteEvent }
@@ -98,7 +98,7 @@ export interface WithheldLines {
 /** The number of characters that fit into one log entry. */
 export const maxWithheldLength = 100_000;
 
-export interface FoundText {
+export interface RecoveredText {
   readonly note: NoteId;
   readonly title: string;
   readonly text: string;
@@ -108,7 +108,7 @@ export interface FoundText {
 
 /** Persist `found` first, then the records in order. After a crash, any prefix of the records is consistent. */
 export interface LocalWrite {
-  readonly found: readonly FoundText[];
+  readonly found: readonly RecoveredText[];
   /** Outbox entries. A null value deletes the entry. */
   readonly records: readonly (readonly [key: string, value: Uint8Array | null])[];
   /** Call this once all records are in the OS page cache, where they survive a process crash, but before the fsync. */

@@ -1,13 +1,13 @@
 import { ChangeSet } from '@codemirror/state';
 import type { Review } from '../../merge/doubts/review.ts';
-import { transferDoubts } from '../../notes/stamps/draft-doubts.ts';
+import { transferWarnings } from '../../notes/stamps/draft-doubts.ts';
 import type { LateEdits } from '../session/late-edits.ts';
 import { clockAfter, type Stamp } from '../../notes/stamps/version-vector.ts';
 import { maxFindingsPerKind, type VersionWithFindings } from '../../notes/stamps/findings.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { mergeCommands } from '../../notes/state/merge-commands.ts';
 import type { MergeCommand } from '../../notes/state/staged-merges.ts';
-import { joinDoubts, locateDoubts } from '../../notes/text/doubts.ts';
+import { joinWarnings, locateWarnings } from '../../notes/text/doubts.ts';
 import type { NoteId } from '../../notes/types.ts';
 import type { DraftExchange } from './draft-exchange.ts';
 import type { DraftManager } from './draft-manager.ts';
@@ -150,7 +150,7 @@ export class LateWarnings {
     const { self, notes, host } = this.#parts;
     const edits = late.sidesOf(present.text, self);
     if (edits === null) return;
-    const doubts = locateDoubts([...notes.doubtsOf(note), ...present.doubts], present.text);
+    const doubts = locateWarnings([...notes.doubtsOf(note), ...present.doubts], present.text);
     this.#jobs.run(note, { type: 'review-rebase', edits, present, doubts, atMs: host.now() }, (review) => {
       if (review !== null) found(review);
     });
@@ -160,9 +160,9 @@ export class LateWarnings {
 /** Adds the warnings about `reviewed` to that version or a later one, as the step `stamp`. */
 function withWarnings(present: StampedNote, reviewed: StampedNote, review: Review, stamp: Stamp): VersionWithFindings {
   const stamped = review.doubts.map((doubt) => ({ ...doubt, stamp }));
-  const doubts = joinDoubts(
+  const doubts = joinWarnings(
     present.doubts,
-    present === reviewed ? stamped : transferDoubts(stamped, reviewed, present),
+    present === reviewed ? stamped : transferWarnings(stamped, reviewed, present),
   );
   return {
     note: { ...present, clock: clockAfter(present.clock, stamp), doubts },

@@ -30,11 +30,11 @@ export class MergeNotices {
     if (findings.length === 0 || this.#wasJustNotified(note)) return;
     const { host } = this.#parts;
     const open = this.#inUse.open.get(note);
-    const { hasTwoVersions, doubtAt: at } = summarize(findings, version);
-    if (!hasTwoVersions && at === null) return;
-    const doubtAt = at === null ? null : (open?.session.localSelection({ anchor: at, head: at }).head ?? at);
+    const { hasConflict, warningAt: at } = summarize(findings, version);
+    if (!hasConflict && at === null) return;
+    const warningAt = at === null ? null : (open?.session.localSelection({ anchor: at, head: at }).head ?? at);
     this.#notifiedAtMs.set(note, host.now());
-    host.report({ type: 'merged', note, title: open?.title ?? version.title.text, hasTwoVersions, doubtAt });
+    host.report({ type: 'merged', note, title: open?.title ?? version.title.text, hasConflict, warningAt });
   }
 
   #wasJustNotified(note: NoteId): boolean {

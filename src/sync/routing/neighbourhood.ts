@@ -9,7 +9,7 @@ import { editTiming } from '../timing.ts';
 import type { EditorId, NoteId } from '../../notes/types.ts';
 import type { LaptopParts, NotesInUse } from './notes-in-use.ts';
 
-type ApartAnnouncement = Extract<Announcement, { type: 'apart' }>;
+type LeaderlessAnnouncement = Extract<Announcement, { type: 'apart' }>;
 
 /**
  * | from               | event                                                       | to          |
@@ -23,7 +23,7 @@ type Participation =
   | { readonly type: 'led' }
   /** This laptop is looking for neighbours, but keeps its drafts private. */
   | { readonly type: 'searching' }
-  | { readonly type: 'placed'; readonly place: ApartAnnouncement };
+  | { readonly type: 'placed'; readonly place: LeaderlessAnnouncement };
 
 /**
  * Tracks the roles of this laptop's neighbours, sends them messages, and periodically compares all notes with them
@@ -50,7 +50,7 @@ export class Neighbourhood {
     return this.#place !== null;
   }
 
-  get #place(): ApartAnnouncement | null {
+  get #place(): LeaderlessAnnouncement | null {
     return this.#participation.type === 'placed' ? this.#participation.place : null;
   }
 

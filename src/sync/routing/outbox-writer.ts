@@ -5,7 +5,7 @@ import type { SessionDraft } from '../session/session-draft.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { editTiming } from '../timing.ts';
 import type { NoteId } from '../../notes/types.ts';
-import type { FoundText, LocalHost, LocalWrite } from './host.ts';
+import type { RecoveredText, LocalHost, LocalWrite } from './host.ts';
 
 type OutboxChanges = [key: string, value: Uint8Array | null][];
 
@@ -41,7 +41,7 @@ export class OutboxWriter {
   /** Changed entries that don't belong to a note. */
   readonly #others = new Map<string, Uint8Array>();
   #nextRecord = 0;
-  #found: FoundText[] = [];
+  #found: RecoveredText[] = [];
   #whenCached: (() => void)[] = [];
   #afterNext: (() => void)[] = [];
   /** Effects to run after the current write, or null if none is in progress. */
@@ -127,7 +127,7 @@ export class OutboxWriter {
   }
 
   /** Persists recovered text in `found/` before the outbox next changes. */
-  keep(text: FoundText): void {
+  keep(text: RecoveredText): void {
     this.#found.push(text);
     this.#host.wantsWrite();
   }

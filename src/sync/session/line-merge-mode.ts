@@ -20,14 +20,10 @@ export class LineMergeMode {
    * Merges the pending edits into the current text, line by line. The log must have accepted or rejected every edit
    * that was sent.
    */
-  merge(
-    notes: SessionNotes,
-    author: VersionAuthor,
-    nowMs: number,
-  ): { change: DocumentChange; hasTwoVersions: boolean } {
+  merge(notes: SessionNotes, author: VersionAuthor, nowMs: number): { change: DocumentChange; hasConflict: boolean } {
     const state = this.#state;
     const present = state.present(notes);
-    const { ofLocal, hasTwoVersions } = mergeByLine(notes, state.waiting, {
+    const { ofLocal, hasConflict } = mergeByLine(notes, state.waiting, {
       base: state.confirmed,
       present,
       author,
@@ -35,6 +31,6 @@ export class LineMergeMode {
     });
     state.confirmed = present.text;
     state.mode = { type: 'follows-log' };
-    return { change: state.repair(ofLocal), hasTwoVersions };
+    return { change: state.repair(ofLocal), hasConflict };
   }
 }

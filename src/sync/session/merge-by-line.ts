@@ -29,7 +29,7 @@ export function mergeByLine(
   state: SessionNotes,
   waiting: PendingCommands,
   { base, present: { version, text }, author, nowMs }: TextsApart,
-): { readonly ofLocal: ChangeSet; readonly hasTwoVersions: boolean } {
+): { readonly ofLocal: ChangeSet; readonly hasConflict: boolean } {
   const { note, editor, sentEdit } = waiting;
   const local = waiting.localText(base);
   const missed = state.history(note, waiting.version);
@@ -44,5 +44,5 @@ export function mergeByLine(
   else waiting.skipTo(version, { changes: diffText(text, merged), sinceMs: nowMs });
   waiting.settledUpTo(state.lastSequence(note, editor));
   // Insert the quote markers first, so that the user's cursor stays in their own version.
-  return { ofLocal: quoting.compose(diffText(applyChanges(quoting, local), merged)), hasTwoVersions: !quoting.empty };
+  return { ofLocal: quoting.compose(diffText(applyChanges(quoting, local), merged)), hasConflict: !quoting.empty };
 }

@@ -2,7 +2,7 @@ import { isIPv6 } from 'node:net';
 import { routeProbeAddress, routeTo } from '../../network/diagnosis/routes.ts';
 import { rankAddresses } from '../../network/transport/address-order.ts';
 import { interfaceAddresses } from '../../network/transport/interface-watcher.ts';
-import type { VisitLink } from './links-file.ts';
+import type { ShareLink } from './links-file.ts';
 
 export const allInterfaces = '0.0.0.0';
 
@@ -19,7 +19,7 @@ export async function reachableAddresses(host: string): Promise<string[]> {
   );
 }
 
-export function linkUrl({ scope, secret }: VisitLink, address: string, port: number): string {
+export function linkUrl({ scope, secret }: ShareLink, address: string, port: number): string {
   const origin = `http://${isIPv6(address) ? `[${address}]` : address}:${port}`;
   return scope.type === 'lab' ? `${origin}/lab/` : `${origin}/#${secret}`;
 }

@@ -5,7 +5,7 @@ import { sharedScope, visitAccess } from '../../api/visits/visits.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import { removeTemporaries, writeFileDurably } from '../../storage/files/durable-file.ts';
 import { readOptionalJson } from '../../storage/files/optional-json.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { Lifetime, Stopwatch, timeSince, type SavedTime } from '../../system/durations.ts';
 import { isSecret, linkKeys, type LinkKeys } from '../../visit/link-keys.ts';
 import { savedTime } from '../../lifecycle/cluster-file.ts';
@@ -41,7 +41,7 @@ const savedVisits = z.object({
 type SavedLink = z.output<typeof savedLink>;
 export type SavedVisits = z.output<typeof savedVisits>;
 
-export interface VisitLink extends Readonly<Omit<SavedLink, 'createdAtMs' | 'expiresAtMs'>> {
+export interface ShareLink extends Readonly<Omit<SavedLink, 'createdAtMs' | 'expiresAtMs'>> {
   readonly keys: LinkKeys;
   /** Mutable, because the host can extend the expiry. */
   lifetime: Lifetime;
@@ -57,11 +57,7 @@ export async function readLinks({ path, files }: Directory): Promise<SavedVisits
 }
 
 /** Restores a saved link. If the clock has been set back since `savedAt`, its expiry moves back by the same amount. */
-export async function resumedLink(
-  saved: SavedLink,
-  savedAt: SavedTime | undefined,
-  clock: LaptopClock,
-): Promise<VisitLink> {
+export async function resumedLink(saved: SavedLink, savedAt: SavedTime | undefined, clock: Clock): Promise<ShareLink> {
   const { createdAtMs, expiresAtMs, ...link } = saved;
   const then = savedAt ?? { dateMs: createdAtMs, uptimeMs: clock.uptimeMs() };
   const durationMs = expiresAtMs - createdAtMs;

@@ -1,5 +1,5 @@
 import type { Sharing } from '../../notebook/sharing/sharing.ts';
-import type { VisitLink } from './links-file.ts';
+import type { ShareLink } from './links-file.ts';
 
 /**
  * Migrates stored links that date from release 0.4, which recognised fewer tags. Nobody chose to share the notes whose
@@ -7,8 +7,8 @@ import type { VisitLink } from './links-file.ts';
  *
  * @param sharing undefined while the notes are unavailable. Links that cannot be migrated are then dropped.
  */
-export async function migrateLinks(links: readonly VisitLink[], sharing: Sharing | undefined): Promise<VisitLink[]> {
-  const migrated: VisitLink[] = [];
+export async function migrateLinks(links: readonly ShareLink[], sharing: Sharing | undefined): Promise<ShareLink[]> {
+  const migrated: ShareLink[] = [];
   for (const { isEarlier = false, ...link } of links) {
     const { scope, keys } = link;
     if (scope.type === 'tag' && (isEarlier || sharing?.held.mixedLinks.includes(keys.id) === true)) {

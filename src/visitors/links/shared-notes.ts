@@ -10,7 +10,7 @@ import { noClusterError } from '../../replica/errors.ts';
 import type { Lifecycle } from '../../lifecycle/lifecycle.ts';
 import type { MemberRecord } from '../../replica/shared/member-record.ts';
 import { runInSlices } from '../../replica/shared/time-slices.ts';
-import type { VisitLink } from './links-file.ts';
+import type { ShareLink } from './links-file.ts';
 
 /**
  * Decides which notes a link shares. Every result is based on text at least as recent as the call, so read what you
@@ -29,19 +29,19 @@ export class SharedNotes {
   }
 
   /** A link only exposes the cluster it was created in. */
-  partsOf({ cluster }: VisitLink): ClusterParts {
+  partsOf({ cluster }: ShareLink): ClusterParts {
     const { parts } = this.#lifecycle.requireNotes();
     if (cluster !== this.#record.file.cluster?.id) throw noClusterError();
     return parts;
   }
 
   /** Returns the `candidates` (all notes by default) that the link shares. */
-  async among(link: VisitLink, candidates?: readonly NoteId[]): Promise<Set<NoteId>> {
+  async among(link: ShareLink, candidates?: readonly NoteId[]): Promise<Set<NoteId>> {
     return new Set((await this.#texts(link, candidates)).map(({ note }) => note));
   }
 
   /** Like `among`, with the text that the link may show of each note. */
-  async redactedAmong(link: VisitLink, candidates?: readonly NoteId[]): Promise<(SearchableNote & Redaction)[]> {
+  async redactedAmong(link: ShareLink, candidates?: readonly NoteId[]): Promise<(SearchableNote & Redaction)[]> {
     const texts = await this.#texts(link, candidates);
     return this.partsOf(link).sharing.redactions.ofAll(texts, link.access);
   }
@@ -50,7 +50,7 @@ export class SharedNotes {
    * Returns the names of the attachments in the redacted notes. `VisitorEdits` ensures that each was added by a member
    * or uploaded through the link.
    */
-  async attachmentsAmong(link: VisitLink, candidates?: readonly NoteId[]): Promise<Set<string>> {
+  async attachmentsAmong(link: ShareLink, candidates?: readonly NoteId[]): Promise<Set<string>> {
     const texts = await this.redactedAmong(link, candidates);
     const { clock, sharing } = this.partsOf(link);
     const names = await sharing.tagged.reading.run(() => runInSlices(clock, this.#attachmentsIn(texts), sliceMs, {}));
@@ -58,11 +58,11 @@ export class SharedNotes {
   }
 
   /** Changes whenever the note loses the link's tag: see `Decisions`. */
-  roundOf(link: VisitLink, note: NoteId): number {
+  roundOf(link: ShareLink, note: NoteId): number {
     return this.partsOf(link).sharing.decisions.roundOf({ visit: link.keys.id }, note);
   }
 
-  async #texts(link: VisitLink, candidates: readonly NoteId[] | undefined): Promise<readonly SearchableNote[]> {
+  async #texts(link: ShareLink, candidates: readonly NoteId[] | undefined): Promise<readonly SearchableNote[]> {
     const { scope, keys } = link;
     const { sharing } = this.partsOf(link);
     if (scope.type !== 'tag')

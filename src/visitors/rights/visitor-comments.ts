@@ -5,12 +5,12 @@ import { readComment, type NoteComment } from '../../notes/text/critic-marks.ts'
 import { commentSources } from '../../text/removed-threads.ts';
 import type { ClosedThread, NoteId } from '../../notes/types.ts';
 import type { Commenter } from '../../notebook/editing/thread-records.ts';
-import type { VisitLink } from '../links/links-file.ts';
+import type { ShareLink } from '../links/links-file.ts';
 
 interface CommentingVisitor {
   readonly id: string;
   readonly name: string;
-  readonly link: Pick<VisitLink, 'comments'>;
+  readonly link: Pick<ShareLink, 'comments'>;
 }
 
 /** How many comments' owners are remembered per link. Older comments become unowned. */

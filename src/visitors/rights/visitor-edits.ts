@@ -13,7 +13,7 @@ import { ApiError, messageOf } from '../../replica/errors.ts';
 import type { ValidatedParams } from '../../lifecycle/server/rpc.ts';
 import { SerialQueue } from '../../replica/shared/serial-queue.ts';
 import { runInSlices } from '../../replica/shared/time-slices.ts';
-import type { VisitLink } from '../links/links-file.ts';
+import type { ShareLink } from '../links/links-file.ts';
 import { attachmentHashes, hashInName, reviewEdit, type EditReview } from './edit-review.ts';
 import { claimName, VisitorComments } from './visitor-comments.ts';
 import { VisitorOriginals, type OriginalClaims } from './visitor-originals.ts';
@@ -22,7 +22,7 @@ import { VisitorOriginals, type OriginalClaims } from './visitor-originals.ts';
 export interface EditingVisitor {
   readonly id: string;
   readonly name: string;
-  readonly link: VisitLink;
+  readonly link: ShareLink;
   readonly parts: Pick<ClusterParts, 'clock' | 'documents' | 'notes' | 'sharing'>;
   readonly openNotes: ReadonlySet<NoteId>;
   readonly hasEnded: boolean;

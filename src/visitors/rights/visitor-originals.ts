@@ -4,7 +4,7 @@ import type { NoteId } from '../../notes/types.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import type { LocalNote } from '../../notebook/editing/documents.ts';
 import type { ValidatedParams } from '../../lifecycle/server/rpc.ts';
-import type { VisitLink } from '../links/links-file.ts';
+import type { ShareLink } from '../links/links-file.ts';
 
 /** What follows from a visitor's account of what they typed. Both changes still need the checks of an edit. */
 export interface OriginalClaims {
@@ -17,7 +17,7 @@ export interface OriginalClaims {
 
 interface PushingVisitor {
   readonly name: string;
-  readonly link: VisitLink;
+  readonly link: ShareLink;
   readonly parts: Pick<ClusterParts, 'documents'>;
   wasInterrupted(note: NoteId): boolean;
 }
@@ -35,11 +35,11 @@ const maxRanges = 100;
 
 /** Decides how far the host follows a visitor's `original` edits. */
 export class VisitorOriginals {
-  readonly #shown = new WeakMap<LocalNote, WeakMap<VisitLink, ShownVersions>>();
+  readonly #shown = new WeakMap<LocalNote, WeakMap<ShareLink, ShownVersions>>();
 
   /** Returns a function to call with each version that the visitor is sent from now on. */
-  opened(link: VisitLink, session: LocalNote, round: number): (version: number) => void {
-    const ofNote = this.#shown.get(session) ?? new WeakMap<VisitLink, ShownVersions>();
+  opened(link: ShareLink, session: LocalNote, round: number): (version: number) => void {
+    const ofNote = this.#shown.get(session) ?? new WeakMap<ShareLink, ShownVersions>();
     this.#shown.set(session, ofNote);
     const [known, { epoch, version: from }] = [ofNote.get(link), session.position()];
     const shown =

@@ -3,11 +3,11 @@ import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import { ImageAssembler, type ImageChunk } from '../../notebook/attachments/image-assembler.ts';
 import { ApiError } from '../../replica/errors.ts';
 import { SerialQueue } from '../../replica/shared/serial-queue.ts';
-import type { VisitLink } from '../links/links-file.ts';
+import type { ShareLink } from '../links/links-file.ts';
 
 /** The parts of a visitor that uploading needs. */
 interface SendingVisitor {
-  readonly link: VisitLink;
+  readonly link: ShareLink;
   readonly parts: Pick<ClusterParts, 'images'>;
 }
 
@@ -48,7 +48,7 @@ export class VisitorPhotos {
   }
 }
 
-function requireBudget({ photos }: VisitLink, bytes: number): void {
+function requireBudget({ photos }: ShareLink, bytes: number): void {
   const usedBytes = photos.reduce((sum, photo) => sum + photo.bytes, 0);
   if (usedBytes + bytes <= visitLimits.photoBytes && photos.length < visitLimits.photos) return;
   throw new ApiError(

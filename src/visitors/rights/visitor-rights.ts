@@ -9,13 +9,13 @@ import { runToCompletion } from '../../notes/text/run-to-completion.ts';
 import { listClosedThreads } from '../../notebook/catalog/closed-thread-lines.ts';
 import { ApiError, missingAttachmentError } from '../../replica/errors.ts';
 import type { Handlers } from '../../lifecycle/server/rpc.ts';
-import type { VisitLink } from '../links/links-file.ts';
+import type { ShareLink } from '../links/links-file.ts';
 import { VisitorComments } from './visitor-comments.ts';
 import type { VisitorEvents } from './visitor-events.ts';
 import { VisitorFiles } from './visitor-files.ts';
 import type { VisitorView } from './visitor-view.ts';
 
-const isInAudience: Readonly<Record<VisitorAudience, (link: VisitLink) => boolean>> = {
+const isInAudience: Readonly<Record<VisitorAudience, (link: ShareLink) => boolean>> = {
   everyone: () => true,
   // `reviewEdit` further restricts what reviewers can change.
   reviewers: ({ access }) => access !== 'read',

@@ -4,7 +4,7 @@ import { visitLimits } from '../../api/visits/visitor.ts';
 import { visitorPrefix } from '../../sync/session/client-ids.ts';
 import { previewOf } from '../../notes/state/note.ts';
 import type { NoteId } from '../../notes/types.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import type { Redaction } from '../../notebook/sharing/redactions.ts';
 import { ApiError } from '../../replica/errors.ts';
@@ -13,7 +13,7 @@ import type { Client } from '../../lifecycle/server/rpc.ts';
 import type { Emitter } from '../../replica/shared/emitter.ts';
 import type { MemberEvents } from '../../replica/shared/member-events.ts';
 import type { SerialQueue } from '../../replica/shared/serial-queue.ts';
-import type { VisitLink } from '../links/links-file.ts';
+import type { ShareLink } from '../links/links-file.ts';
 import type { SharedNotes } from '../links/shared-notes.ts';
 import { NoteFeed } from './note-feed.ts';
 import type { VisitorEdits } from './visitor-edits.ts';
@@ -22,7 +22,7 @@ import type { VisitorStatus } from './visitor-status.ts';
 
 /** The dependencies shared by all of a member's visitors. */
 export interface VisitorParts {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly events: MemberEvents;
   readonly shared: SharedNotes;
   readonly status: VisitorStatus;
@@ -35,7 +35,7 @@ export interface VisitorParts {
 }
 
 export interface VisitorIdentity {
-  readonly link: VisitLink;
+  readonly link: ShareLink;
   readonly id: string;
   readonly name: string;
 }
@@ -43,7 +43,7 @@ export interface VisitorIdentity {
 /** Tracks which notes one visitor can see and has open. */
 export class VisitorView implements Client {
   readonly host: VisitorParts;
-  readonly link: VisitLink;
+  readonly link: ShareLink;
   readonly id: string;
   readonly name: string;
   readonly topics = new Set<EventTopic>();

@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 
 /**
  * These limits are generous because a whole class may share one address behind a router, and each browser opens up to
@@ -22,11 +22,11 @@ interface AddressUse {
  * a link.
  */
 export class AddressLimits {
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #uses = new Map<string, AddressUse>();
   readonly #useOfSocket = new WeakMap<Socket, AddressUse>();
 
-  constructor(clock: LaptopClock) {
+  constructor(clock: Clock) {
     this.#clock = clock;
   }
 

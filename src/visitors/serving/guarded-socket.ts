@@ -1,5 +1,5 @@
 import { visitLimits } from '../../api/visits/visitor.ts';
-import type { LaptopClock } from '../../system/clock.ts';
+import type { Clock } from '../../system/clock.ts';
 import { Channel, type VisitSocket } from '../../visit/channel.ts';
 
 /**
@@ -40,11 +40,11 @@ export interface VisitorSocket extends Pick<GuardedSocket, 'send' | 'checkAlive'
 export class GuardedSocket {
   readonly channel: Channel;
   readonly #socket: HostSocket;
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   #heardAtMs: number;
   #second = { beganAtMs: 0, pieces: 0 };
 
-  constructor(socket: HostSocket, clock: LaptopClock) {
+  constructor(socket: HostSocket, clock: Clock) {
     this.#socket = socket;
     this.#clock = clock;
     this.#heardAtMs = clock.awakeMs();

@@ -9,7 +9,7 @@ import { logger } from '../../system/logger.ts';
 import { channelPath, maxPieceBytes } from '../../visit/channel.ts';
 import { ApiError, messageOf } from '../../replica/errors.ts';
 import type { Emitter } from '../../replica/shared/emitter.ts';
-import type { VisitLink } from '../links/links-file.ts';
+import type { ShareLink } from '../links/links-file.ts';
 import { AddressLimits, connectionLimits } from './address-limits.ts';
 import { GuardedSocket, type HostSocket } from './guarded-socket.ts';
 import { PageFiles } from './page-files.ts';
@@ -26,7 +26,7 @@ const fixedHeaders = {
   'Cross-Origin-Resource-Policy': 'same-origin',
 };
 
-/** The server's public interface, as used by `Visits`. */
+/** The server's public interface, as used by `ShareLinks`. */
 export type VisitPort = Pick<VisitServer, keyof VisitServer>;
 
 /** The HTTP server for browsers. It serves the pages to anyone, and hands connections to `VisitorGateway`. */
@@ -111,11 +111,11 @@ export class VisitServer {
     this.#http.closeAllConnections();
   }
 
-  disconnect(link: VisitLink): void {
+  disconnect(link: ShareLink): void {
     this.#reception.disconnect(link);
   }
 
-  visitorsOf(link: VisitLink): VisitorLine[] {
+  visitorsOf(link: ShareLink): VisitorLine[] {
     return this.#reception.visitorsOf(link);
   }
 

@@ -4,12 +4,12 @@ import type { MemberStatus, VisitorLine } from '../../api/contract.ts';
 import { visitHeartbeatMs, visitLimits, type VisitorGreeting } from '../../api/visits/visitor.ts';
 import { sanitizeName } from '../../notes/text/names.ts';
 import { surrogateSafeLength } from '../../notes/text/unicode.ts';
-import type { LaptopClock, Timer } from '../../system/clock.ts';
+import type { Clock, Timer } from '../../system/clock.ts';
 import { crowdThresholds } from '../../notebook/editing/presence.ts';
 import { Emitter } from '../../replica/shared/emitter.ts';
 import type { MemberEvents } from '../../replica/shared/member-events.ts';
 import { SerialQueue } from '../../replica/shared/serial-queue.ts';
-import type { VisitLink } from '../links/links-file.ts';
+import type { ShareLink } from '../links/links-file.ts';
 import type { SharedNotes } from '../links/shared-notes.ts';
 import { VisitorEdits } from '../rights/visitor-edits.ts';
 import { VisitorPhotos } from '../rights/visitor-photos.ts';
@@ -19,14 +19,14 @@ import { VisitorScheduler } from './visitor-scheduler.ts';
 import { Visitor, type VisitorHost } from './visitor.ts';
 
 export interface VisitorGatewayOptions {
-  readonly clock: LaptopClock;
+  readonly clock: Clock;
   readonly events: MemberEvents;
   readonly shared: SharedNotes;
   readonly status: () => MemberStatus;
   /** See `VisitorWelcome`. */
   readonly hostKey: string;
   /** Returns the links that are valid now. */
-  readonly links: () => readonly VisitLink[];
+  readonly links: () => readonly ShareLink[];
   /** Persists the links with their photos and comment owners. Rejects with ApiError. */
   readonly saveLinks: () => Promise<void>;
 }
@@ -51,7 +51,7 @@ export class VisitorGateway {
   readonly #options: VisitorGatewayOptions;
   readonly #host: VisitorHost;
   /** Includes connections that have not sent their greeting yet. */
-  readonly #sockets = new Map<VisitorSocket, VisitLink>();
+  readonly #sockets = new Map<VisitorSocket, ShareLink>();
   readonly #visitors = new Map<string, Visitor>();
   #timer: Timer | undefined;
   #pingedAtMs = 0;
@@ -84,11 +84,11 @@ export class VisitorGateway {
     for (const { channel } of this.#sockets.keys()) channel.close();
   }
 
-  disconnect(link: VisitLink): void {
+  disconnect(link: ShareLink): void {
     for (const [{ channel }, own] of this.#sockets) if (own === link) channel.close('ended');
   }
 
-  visitorsOf(link: VisitLink): VisitorLine[] {
+  visitorsOf(link: ShareLink): VisitorLine[] {
     return [...this.#visitors.values()].filter((visitor) => visitor.link === link).map((visitor) => visitor.line());
   }
 
@@ -111,13 +111,13 @@ export class VisitorGateway {
     this.#sockets.delete(socket);
   }
 
-  async #shakeHands({ channel }: VisitorSocket, { keys }: VisitLink): Promise<void> {
+  async #shakeHands({ channel }: VisitorSocket, { keys }: ShareLink): Promise<void> {
     await this.#host.ownTurn();
     // A failed handshake closes the channel itself.
     if (channel.isOpen) await channel.secure(keys).catch(() => undefined);
   }
 
-  #welcome(socket: VisitorSocket, link: VisitLink, { name, device }: VisitorGreeting): void {
+  #welcome(socket: VisitorSocket, link: ShareLink, { name, device }: VisitorGreeting): void {
     const id = visitorId(link, device);
     const earlier = this.#visitors.get(id);
     if (earlier === undefined && this.#visitors.size >= visitLimits.visitors) return socket.channel.close('full');
@@ -146,7 +146,7 @@ export class VisitorGateway {
  * Derives a visitor's public ID. The device token is hashed, because revealing it would let others impersonate the
  * visitor.
  */
-function visitorId({ keys }: VisitLink, device: string): string {
+function visitorId({ keys }: ShareLink, device: string): string {
   return createHash('sha256').update(`${keys.id} ${device}`).digest('hex').slice(0, 16);
 }
 

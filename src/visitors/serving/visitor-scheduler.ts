@@ -1,4 +1,4 @@
-import { delay, nextTurn, type LaptopClock } from '../../system/clock.ts';
+import { delay, nextTurn, type Clock } from '../../system/clock.ts';
 import { sliceMs } from '../../notebook/catalog/local-texts.ts';
 import { SerialQueue } from '../../replica/shared/serial-queue.ts';
 
@@ -7,13 +7,13 @@ const roundMs = 50;
 
 /** Schedules visitors' work in time slices, so that it does not delay heartbeats. */
 export class VisitorScheduler {
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #isCrowded: () => boolean;
   readonly #queue = new SerialQueue();
   #round: Promise<void> | null = null;
   #sliceEndsAtMs = -Infinity;
 
-  constructor(clock: LaptopClock, isCrowded: () => boolean) {
+  constructor(clock: Clock, isCrowded: () => boolean) {
     this.#clock = clock;
     this.#isCrowded = isCrowded;
   }

@@ -6,7 +6,7 @@ import { logger } from '../../system/logger.ts';
 import type { ChannelCloseReason, ChannelMessage, VisitorBatch } from '../../visit/channel.ts';
 import { handleRequest, type Handlers } from '../../lifecycle/server/rpc.ts';
 import { SerialQueue } from '../../replica/shared/serial-queue.ts';
-import type { VisitLink } from '../links/links-file.ts';
+import type { ShareLink } from '../links/links-file.ts';
 import { VisitorEvents } from '../rights/visitor-events.ts';
 import { visitorHandlers } from '../rights/visitor-rights.ts';
 import { VisitorView, type VisitorIdentity, type VisitorParts } from '../rights/visitor-view.ts';
@@ -31,7 +31,7 @@ const maxWaitingBytes = 2 * visitLimits.callBytes;
  * between.
  */
 export class Visitor {
-  readonly link: VisitLink;
+  readonly link: ShareLink;
   readonly #host: VisitorHost;
   readonly #socket: VisitorSocket;
   readonly #view: VisitorView;

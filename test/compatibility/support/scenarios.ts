@@ -89,7 +89,7 @@ export async function runGroupScenario(
     await writeNote(c, 'Untouched', 'The same everywhere.'),
   ];
   const meeting = (await hasDrafts(a)) ? await writeNote(a, 'Meeting', meetingText) : null;
-  const hut = (await hasDoubts(a)) ? await writeNote(a, 'Hut', 'The hut costs 80.') : null;
+  const hut = (await hasWarnings(a)) ? await writeNote(a, 'Hut', 'The hut costs 80.') : null;
   await watch(a);
 
   // Chen corrects a typo that Ana has corrected before the snapshot. Releases merge this differently.
@@ -182,7 +182,7 @@ async function useEverything(member: MemberProcess, when: string): Promise<void>
   await writeNote(member, `Links ${when}`, `See [[Offer ${when}]].`);
   await member.call('notes.rename', { note: linked, title: `Price ${when}` });
 
-  if (await hasDoubts(member)) await useLevel4(member, when);
+  if (await hasWarnings(member)) await useLevel4(member, when);
 }
 
 /** Creates a moved note, a renamed tag, a former name, a mention marked as done, and an unsent title. */
@@ -201,7 +201,7 @@ async function useLevel4(member: MemberProcess, when: string): Promise<void> {
   await member.call('unsent.write', { clusterId: cluster!.id, notes });
 }
 
-async function hasDoubts(member: MemberProcess): Promise<boolean> {
+async function hasWarnings(member: MemberProcess): Promise<boolean> {
   return (await ifSupported(member, 'doubts.list', {})) !== undefined;
 }
 

@@ -9,7 +9,7 @@ import { MemberMetrics } from '../../../src/replica/monitoring/metrics/member-me
 import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
 import type { MemberId } from '../../../src/raft/types.ts';
 import { pathsIn, type DataDirectory } from '../../../src/storage/data-directory.ts';
-import { FoundTextStore } from '../../../src/storage/found-text-store.ts';
+import { RecoveredTextStore } from '../../../src/storage/found-text-store.ts';
 import { systemClock } from '../../../src/system/clock.ts';
 import { systemRandomness } from '../../../src/system/randomness.ts';
 import { SimulatedDisk } from '../../storage/support/simulated-disk.ts';
@@ -74,7 +74,7 @@ export class SimulatedLaptop {
     await files.syncDirectory('/');
     const directory = dataDirectory(files);
     const record = await MemberRecord.open(directory, this.name);
-    const foundTextStore = await FoundTextStore.open(directory.foundPath, files);
+    const recoveredTextStore = await RecoveredTextStore.open(directory.foundPath, files);
     // No `await` between `open` and `new Lifecycle`, because other members can send messages from then on.
     const cluster = (): Cluster | null => lifecycle.cluster;
     const network = this.#network.open({
@@ -113,7 +113,7 @@ export class SimulatedLaptop {
       network,
       events,
       starts,
-      foundTextStore,
+      recoveredTextStore,
       metrics,
       diskWait: new DiskRetry(systemClock),
     };

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { deleteKeptCopy, finishDeletions } from '../../../src/lifecycle/copies/kept-copy-deletion.ts';
 import { systemStorage } from '../../../src/storage/data-directory.ts';
-import { KeptCopies } from '../../../src/lifecycle/copies/kept-copies.ts';
+import { ArchivedCopies } from '../../../src/lifecycle/copies/kept-copies.ts';
 import { MemberRecord } from '../../../src/replica/shared/member-record.ts';
 import { nodeFiles, type FileLayer } from '../../../src/storage/files/file-layer.ts';
 import type { MemberFile } from '../../../src/storage/types.ts';
@@ -155,7 +155,7 @@ describe('Deleting an archived copy', () => {
   it('happens once if requested twice, after which the ID is unknown', async () => {
     const record = await furnish(place);
     let told = 0;
-    const copies = new KeptCopies({
+    const copies = new ArchivedCopies({
       clock: systemClock,
       directory: { ...systemStorage, ...place },
       record,

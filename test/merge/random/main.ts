@@ -17,7 +17,7 @@ function reportStories(): void {
   const totals = new Map<Shape, typeof nothing>();
   for (let seed = seeds.first; seed <= seeds.last; seed++) {
     const story = storyOf(seed);
-    const { faults, warnings, conflicts, hasUnmarkedRepetition, isMended, trace } = play(story);
+    const { faults, warnings, conflicts, hasUnmarkedRepetition, isCorrected, trace } = play(story);
     if (seeds.isReplay) console.log(trace.join('\n'));
     if (faults.length > 0)
       console.log(`\nSeed ${seed} fails: ${describeMinimalStory(story, (ending) => ending.faults.length > 0)}`);
@@ -27,7 +27,7 @@ function reportStories(): void {
     total.warnings += warnings;
     total.conflicts += conflicts;
     total.repeated += Number(hasUnmarkedRepetition);
-    total.mended += Number(isMended);
+    total.mended += Number(isCorrected);
     totals.set(story.shape, total);
   }
 

@@ -18,7 +18,7 @@ export interface StoryOutcome {
   readonly warnings: number;
   readonly conflicts: number;
   /** Whether the gate had to correct the merge. */
-  readonly isMended: boolean;
+  readonly isCorrected: boolean;
   readonly trace: readonly string[];
 }
 
@@ -53,7 +53,7 @@ class Group {
   readonly #judge = new Judge();
   readonly #faults: string[] = [];
   readonly #trace: string[] = [];
-  #isMended = false;
+  #isCorrected = false;
   #sequence = 0;
   #nowMs = 1e9;
 
@@ -90,13 +90,13 @@ class Group {
     const mergeAs = (writer: string, theirs: StampedNote, own: StampedNote) =>
       this.#merge(theirs, own, mergeContext(writer, own));
     const [theirs, own] = [this.#notes[other], this.#notes[who]];
-    const { note, isMended } = mergeAs(who, theirs, own);
+    const { note, isCorrected } = mergeAs(who, theirs, own);
     if (this.#story.mergesTwice && contentOf(mergeAs('Zoe', own, theirs).note) !== contentOf(note))
       this.#faults.push(`The merge of ${who} and ${other} depends on who merges.`);
-    this.#isMended ||= isMended;
+    this.#isCorrected ||= isCorrected;
     const result = this.#hasLog(other) && note !== theirs ? committed(note) : note;
     [this.#notes[who], this.#notes[other]] = [result, result];
-    this.#record(`${who} meets ${other}${isMended ? ' (gate)' : ''}`, result);
+    this.#record(`${who} meets ${other}${isCorrected ? ' (gate)' : ''}`, result);
   }
 
   ending(): StoryOutcome {
@@ -112,7 +112,7 @@ class Group {
       hasUnmarkedRepetition: repeated.length > 0,
       warnings: shownDoubts.length,
       conflicts,
-      isMended: this.#isMended,
+      isCorrected: this.#isCorrected,
       trace: this.#trace,
     };
   }

@@ -20,7 +20,7 @@ it('random stories never lose or invent words, whoever merges, and rarely need t
     const ending = play(storyOf(seed));
     if (fails(ending))
       expect.fail(`npm run fuzz -- merges --seeds ${seed}\n${describeMinimalStory(storyOf(seed), fails)}`);
-    if (ending.isMended) mended.push(seed);
+    if (ending.isCorrected) mended.push(seed);
   }
   // The typical rate is about one in 800.
   expect(mended.length, `The gate has stepped in for the seeds ${mended.join()}`).toBeLessThanOrEqual(
@@ -50,7 +50,7 @@ it.each<[string, (text: string) => string | null]>([
     return play(story, (a, b, { nextStamp, sign }) => mergeChecked(a, b, nextStamp, sign, brokenMerger(damage)));
   });
   expect(endings.filter(fails)).toEqual([]);
-  expect(endings.filter(({ isMended }) => isMended).length).toBeGreaterThan(stories.length / 2);
+  expect(endings.filter(({ isCorrected }) => isCorrected).length).toBeGreaterThan(stories.length / 2);
 });
 
 it('a failing story shrinks to the steps needed to reproduce it', () => {

@@ -1,14 +1,14 @@
 import { expect, it } from 'vitest';
 import { addHistory, type ArrivingHistory } from '../../../src/notebook/editing/add-history.ts';
 import { allVersionsOf, versionsOf } from '../../../src/text/history/portable-versions.ts';
-import type { Doubt } from '../../../src/notes/text/doubts.ts';
+import type { MergeWarning } from '../../../src/notes/text/doubts.ts';
 import { runToCompletion } from '../../../src/notes/text/run-to-completion.ts';
 import { limits, type Command } from '../../../src/notes/types.ts';
 import { systemClock } from '../../../src/system/clock.ts';
 import { machineWithNote, note, type Machine } from '../../notes/support/commands.ts';
 
 const side = { editor: 'ann', atMs: 1, text: 'b' };
-const warning: Doubt = { id: 1, from: 0, text: 'aa', sides: [side, side], isCut: false };
+const warning: MergeWarning = { id: 1, from: 0, text: 'aa', sides: [side, side], isCut: false };
 const historyOf = (machine: Machine) =>
   runToCompletion(versionsOf(machine.past(note)!)).map(({ atMs, after }) => [atMs, after.length]);
 

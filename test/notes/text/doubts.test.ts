@@ -1,24 +1,24 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import { doubtLimits, mapDoubts, joinDoubts, type Doubt } from '../../../src/notes/text/doubts.ts';
+import { warningLimits, mapWarnings, joinWarnings, type MergeWarning } from '../../../src/notes/text/doubts.ts';
 import { takeSide } from '../../../src/text/take-side.ts';
 
 const sideOf = (editor: string) => ({ editor, atMs: 0, text: '' });
 const textOf = (text: string): Text => Text.of(text.split('\n'));
 
-function doubtAt(from: number | null, text: string, id = 1, other = 'Bo'): Doubt {
+function warningAt(from: number | null, text: string, id = 1, other = 'Bo'): MergeWarning {
   return { id, from, text, sides: [sideOf('Ana'), sideOf(other)], isCut: false };
 }
 
 /** Brackets mark the warning's range. Each edit replaces the first `old` that follows `after`. */
 function placeAfter(marked: string, ...edits: [after: string, old: string, insert: string][]): string {
   let text = textOf(marked.replace(/[[\]]/g, ''));
-  let doubts: readonly Doubt[] = [doubtAt(marked.indexOf('['), /\[([^]*)\]/.exec(marked)![1]!)];
+  let doubts: readonly MergeWarning[] = [warningAt(marked.indexOf('['), /\[([^]*)\]/.exec(marked)![1]!)];
   for (const [after, old, insert] of edits) {
     const from = text.toString().indexOf(after + old) + after.length;
     const changes = ChangeSet.of({ from, to: from + old.length, insert }, text.length);
     text = changes.apply(text);
-    doubts = mapDoubts(doubts, changes, text);
+    doubts = mapWarnings(doubts, changes, text);
   }
   const { from = null, text: place = '' } = doubts[0] ?? {};
   return from === null
@@ -54,14 +54,14 @@ describe("a merge warning's range", () => {
 
 describe("a note's merge warnings", () => {
   it('stay within the limit, dropping hidden ones before the oldest', () => {
-    const many = Array.from({ length: doubtLimits.doubts }, (_, i) => doubtAt(i === 5 ? null : 2 * i, 'ab', i));
-    const joined = joinDoubts(many, [doubtAt(900, 'ab', 900), doubtAt(902, 'ab', 902)]);
-    expect(joined).toHaveLength(doubtLimits.doubts);
+    const many = Array.from({ length: warningLimits.doubts }, (_, i) => warningAt(i === 5 ? null : 2 * i, 'ab', i));
+    const joined = joinWarnings(many, [warningAt(900, 'ab', 900), warningAt(902, 'ab', 902)]);
+    expect(joined).toHaveLength(warningLimits.doubts);
     expect(joined.slice(0, 5).map(({ id }) => id)).toEqual([1, 2, 3, 4, 6]);
   });
 
   it('are replaced by a newer warning in the same place only if it involves the same people', () => {
-    const joined = joinDoubts([doubtAt(0, 'abc', 1), doubtAt(0, 'abc', 2, 'Chen')], [doubtAt(1, 'bc', 3)]);
+    const joined = joinWarnings([warningAt(0, 'abc', 1), warningAt(0, 'abc', 2, 'Chen')], [warningAt(1, 'bc', 3)]);
     expect(joined.map(({ id }) => id)).toEqual([2, 3]);
   });
 });

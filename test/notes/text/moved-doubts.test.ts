@@ -1,7 +1,7 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { expect, it } from 'vitest';
-import type { Doubt } from '../../../src/notes/text/doubts.ts';
-import { followDoubts } from '../../../src/notes/text/moved-doubts.ts';
+import type { MergeWarning } from '../../../src/notes/text/doubts.ts';
+import { followWarnings } from '../../../src/notes/text/moved-doubts.ts';
 
 /** Deletes `flagged` from the start of a note and appends `written`, in one change. Returns the text that is flagged afterwards. */
 function flaggedAfter(flagged: string, written: string): string | null {
@@ -15,7 +15,7 @@ function flaggedAfter(flagged: string, written: string): string | null {
   );
   const side = { editor: null, atMs: 0, text: null };
   const after = changes.apply(before);
-  const [doubt] = followDoubts<Doubt>(
+  const [doubt] = followWarnings<MergeWarning>(
     [{ id: 1, from: 0, text: flagged, sides: [side, side], isCut: false }],
     changes,
     after,

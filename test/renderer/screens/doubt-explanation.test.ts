@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { doubtsEn } from '../../../renderer/i18n/en/doubts.ts';
-import { doubtsZhCN } from '../../../renderer/i18n/zh-CN/doubts.ts';
+import { warningsEn } from '../../../renderer/i18n/en/doubts.ts';
+import { warningsZhCN } from '../../../renderer/i18n/zh-CN/doubts.ts';
 import { explanationOf } from '../../../renderer/screens/notes/doubts/explanation.ts';
 
 const ana = { by: { member: 'a', name: 'Ana' }, atMs: 0, text: null };
@@ -15,7 +15,7 @@ it.each([
     [ana, bo],
     [bo, ana],
   ] as const) {
-    expect(explanationOf({ reason, sides }, bo.text, doubtsEn).summary).toMatch(english);
-    expect(explanationOf({ reason, sides }, bo.text, doubtsZhCN).summary).toMatch(chinese);
+    expect(explanationOf({ reason, sides }, bo.text, warningsEn).summary).toMatch(english);
+    expect(explanationOf({ reason, sides }, bo.text, warningsZhCN).summary).toMatch(chinese);
   }
 });

@@ -8,7 +8,7 @@ import { defaultDigestPolicy } from '../../../src/membership/divergence/divergen
 import { defaultSnapshotPolicy } from '../../../src/replica/disk/snapshots.ts';
 import { Member } from '../../../src/member/member.ts';
 import { nodeFiles } from '../../../src/storage/files/file-layer.ts';
-import { FoundTextStore } from '../../../src/storage/found-text-store.ts';
+import { RecoveredTextStore } from '../../../src/storage/found-text-store.ts';
 import { memoryFolder } from '../../support/memory-folder.ts';
 import { failure } from '../../storage/support/simulated-disk.ts';
 import { icon, markdownIn } from '../../member/support/folders.ts';
@@ -88,7 +88,7 @@ describe('startup', () => {
     async (file, code, advice) => {
       await member.stop();
       for (const name of ['sharing.json', 'visits.json']) await writeFile(join(root, 'data', name), '{}');
-      const found = await FoundTextStore.open(join(root, 'data', 'found'));
+      const found = await RecoveredTextStore.open(join(root, 'data', 'found'));
       const text = { note: 'n', title: 'Lost', text: 'tents', isWhole: true, clusterName: 'Camp', atMs: 1 };
       await found.put({ ...text, id: 'f'.repeat(32) });
 

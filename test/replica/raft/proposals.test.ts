@@ -3,7 +3,7 @@ import { ApiError } from '../../../src/replica/errors.ts';
 import { Proposals, type AppliedCommand } from '../../../src/replica/raft/proposals.ts';
 import { ProgressClock, type TimeLimit } from '../../../src/replica/shared/time-limits.ts';
 import { asSequence } from '../../../src/raft/types.ts';
-import { systemClock, type LaptopClock, type Timer } from '../../../src/system/clock.ts';
+import { systemClock, type Clock, type Timer } from '../../../src/system/clock.ts';
 
 const command = { type: 'name-cluster', name: 'Room 4' } as const;
 const applied: AppliedCommand = { index: 7, outcome: { type: 'applied' } };
@@ -13,7 +13,7 @@ let outcomes: string[];
 
 /** Count timers ourselves, because Vitest would include those started by libraries from an earlier test file. */
 const waitingTimers = new Set<Timer>();
-const countingClock: LaptopClock = {
+const countingClock: Clock = {
   ...systemClock,
   after(delayMs, run) {
     const inner = systemClock.after(delayMs, () => {

@@ -181,7 +181,7 @@ describe('a merge', () => {
     type(b, 'at ', 'eight', 'nine');
     move(office, room);
     expect(a.text(note)).toMatch(/^Bring:\nWe meet at (ten|eight)\n> \*\*[AB] · .*\*\*\n> We meet at (ten|eight)\n?$/);
-    expect([...a.notices, ...b.notices]).toContainEqual(expect.objectContaining({ hasTwoVersions: true }));
+    expect([...a.notices, ...b.notices]).toContainEqual(expect.objectContaining({ hasConflict: true }));
   });
 
   it.each([
@@ -199,7 +199,7 @@ describe('a merge', () => {
     move(office, 'ABCDE');
     expect(committed(b)).toBe('Bring:\nWe eat at ten');
     const told = office.laptops.map(({ notices }) =>
-      notices.flatMap((each) => ('doubtAt' in each ? each.doubtAt : [])),
+      notices.flatMap((each) => ('warningAt' in each ? each.warningAt : [])),
     );
     // B performed the merge.
     expect(told).toEqual([[7], [7], [7], [], []]);

@@ -71,7 +71,7 @@ it.each([
     office.arrange('ABC');
     office.wait(8_000);
     expect(ana.notes.note(note)?.text).toBe('- [x] Cancel the bus');
-    for (const { notices } of [ana, bo]) expect(notices).toMatchObject([{ type: 'merged', doubtAt: 0 }]);
+    for (const { notices } of [ana, bo]) expect(notices).toMatchObject([{ type: 'merged', warningAt: 0 }]);
     expect(ana.notes.doubtsOf(note)).toHaveLength(doubts);
   },
 );

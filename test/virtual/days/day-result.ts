@@ -5,6 +5,6 @@ export interface DayResult extends Audit {
   /** The `repeated` words that no merge warning or conflict points out. */
   readonly unmarked: readonly string[];
   /** Whether the gate had to correct a merge. */
-  readonly isMended: boolean;
+  readonly isCorrected: boolean;
   readonly trace: readonly string[];
 }

@@ -15,14 +15,14 @@ else await reportDays();
 async function reportDays(): Promise<void> {
   const totals = { failed: 0, words: 0, repeated: 0, unmarked: 0, mended: 0 };
   for (let seed = seeds.first; seed <= seeds.last; seed++) {
-    const { description, problems, words, repeated, unmarked, isMended, trace } = await playRandomStory(seed);
+    const { description, problems, words, repeated, unmarked, isCorrected, trace } = await playRandomStory(seed);
     if (seeds.isReplay) console.log(trace.join('\n'));
     if (problems.length > 0) console.log(`seed ${seed} (${description}) fails: ${problems.slice(0, 4).join('; ')}`);
     const how = unmarked.length > 0 ? 'without a mark' : 'with a mark';
     if (repeated.length > 0)
       console.log(`seed ${seed} (${description}) repeats ${how}: ${repeated.slice(0, 8).join(' ')}`);
-    if (isMended) console.log(`seed ${seed} (${description}) needs the gate`);
-    totals.mended += Number(isMended);
+    if (isCorrected) console.log(`seed ${seed} (${description}) needs the gate`);
+    totals.mended += Number(isCorrected);
     totals.failed += problems.length > 0 ? 1 : 0;
     totals.unmarked += unmarked.length;
     totals.words += words;

@@ -32,7 +32,14 @@ export async function playRandomStory(seed: number): Promise<DayResult> {
     trace.push(`--- calm return\n${calm.text}`);
   }
   const unmarked = unmarkedWords(audit.repeated, [ending]);
-  return { ...audit, problems, unmarked, isMended: ending.isMended, description: `two sides, ${order.name}`, trace };
+  return {
+    ...audit,
+    problems,
+    unmarked,
+    isCorrected: ending.isCorrected,
+    description: `two sides, ${order.name}`,
+    trace,
+  };
 }
 
 function randomActions(base: string, words: WordGenerator, ledger: Ledger, random: Random): Action[] {

@@ -17,10 +17,10 @@ for (const cut of chosenCuts) {
   for (const breakMs of breaksMs)
     for (let seed = seeds.first; seed <= seeds.last; seed++) {
       const stall: Stall = { cut, breakMs, seed, language: seed % 3 === 0 ? 'Chinese' : 'English' };
-      const { text, wanted, isMarked, isMended, unseenMs } = await playStall(stall);
+      const { text, wanted, isMarked, isCorrected, unseenMs } = await playStall(stall);
       if (text === wanted && !isMarked) row.exact += 1;
       else row[isMarked ? 'marked' : 'wrong'] += 1;
-      row.gate += Number(isMended);
+      row.gate += Number(isCorrected);
       row['longest unseen (ms)'] = Math.max(row['longest unseen (ms)'], unseenMs);
       if (text !== wanted) console.log(`${JSON.stringify(stall)} gives\n${text}instead of\n${wanted}`);
       else if (isMarked) console.log(`${JSON.stringify(stall)} gives the right text, with a warning`);

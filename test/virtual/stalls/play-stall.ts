@@ -38,7 +38,7 @@ export interface StallResult {
   readonly wanted: string;
   /** Whether the note has a conflict or a stored merge warning. */
   readonly isMarked: boolean;
-  readonly isMended: boolean;
+  readonly isCorrected: boolean;
   /** The time from reconnection until each window had everything the others had typed by then. */
   readonly unseenMs: number;
 }
@@ -89,7 +89,7 @@ export async function playStall({ cut: name, breakMs, language: languageName, se
     const { text } = (await office.gather())[0]!;
     const wanted = noteWith(typists.map(({ typed }) => typed));
     const isMarked = /^> /m.test(text) || office.doubtsIn(note).length > 0;
-    return { text, wanted, isMarked, isMended: office.isMended, unseenMs };
+    return { text, wanted, isMarked, isCorrected: office.isCorrected, unseenMs };
   } finally {
     await office.close();
   }

@@ -15,7 +15,7 @@ export type Verdict =
 export function judge(story: Story, order: ReconnectOrder, ending: StoryOutcome, calm: StoryOutcome): Verdict {
   if (ending.fault !== null) return { type: 'wrong', problem: ending.fault };
   if (order.isDelay === true) return judgeDelay(story, ending);
-  if (ending.isMended) return { type: 'wrong', problem: 'the gate has stepped in, so a rule is broken' };
+  if (ending.isCorrected) return { type: 'wrong', problem: 'the gate has stepped in, so a rule is broken' };
   const isRight = isRightText(story, ending.text);
   const damage = isRight ? null : damageIn(story, order, ending);
   if (damage !== null) return { type: 'wrong', problem: damage };

@@ -8,7 +8,7 @@ export interface StoryOutcome {
   readonly text: string;
   /** True if somebody got a notice about the merge. */
   readonly isTold: boolean;
-  readonly isMended: boolean;
+  readonly isCorrected: boolean;
   /** The text of each stored merge warning. */
   readonly doubts: readonly string[];
   /** A failure in the members, such as diverged notes. If set, `text` is empty. */
@@ -28,7 +28,7 @@ export async function playStory(
   const ending = (shown: VisibleNote | null, fault: string | null): StoryOutcome => ({
     text: shown?.text ?? '',
     fault,
-    isMended: office.isMended,
+    isCorrected: office.isCorrected,
     isTold: shown !== null && office.wasToldOfMerge(shown.note),
     doubts: shown === null ? [] : office.doubtsIn(shown.note).map(({ text }) => text),
     snapshotsSent: office.network.snapshotsSent,

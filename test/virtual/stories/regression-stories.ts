@@ -139,16 +139,19 @@ export const regressionStories: readonly Story[] = [
   },
   {
     name: 'both paste a form and fill it in',
-    base: '# Visits\n',
+    base: '# ShareLinks\n',
     a: [
-      { after: 'Visits\n', paste: emptyForm },
+      { after: 'ShareLinks\n', paste: emptyForm },
       { after: 'Name: ', type: 'Meier' },
     ],
     b: [
-      { after: 'Visits\n', paste: emptyForm },
+      { after: 'ShareLinks\n', paste: emptyForm },
       { after: 'Name: ', type: 'Okafor' },
     ],
-    right: [`# Visits\n${formOf('Meier')}${formOf('Okafor')}`, `# Visits\n${formOf('Okafor')}${formOf('Meier')}`],
+    right: [
+      `# ShareLinks\n${formOf('Meier')}${formOf('Okafor')}`,
+      `# ShareLinks\n${formOf('Okafor')}${formOf('Meier')}`,
+    ],
     keep: [formOf('Meier'), formOf('Okafor')],
   },
   {

@@ -130,7 +130,7 @@ export class Office {
   }
 
   /** Whether the gate has corrected a merge on any laptop. */
-  get isMended(): boolean {
+  get isCorrected(): boolean {
     return this.laptops.some(({ mendedMerges }) => mendedMerges > 0);
   }
 

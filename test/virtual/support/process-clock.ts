@@ -1,9 +1,9 @@
-import type { LaptopClock, Timer } from '../../../src/system/clock.ts';
+import type { Clock, Timer } from '../../../src/system/clock.ts';
 import { Hardware } from './hardware.ts';
 import type { VirtualTime } from './virtual-time.ts';
 
 /** One member process's clock in virtual time. Its timers pause while the lid is closed, and die with the process. */
-export class ProcessClock implements LaptopClock {
+export class ProcessClock implements Clock {
   readonly hardware: Hardware;
   /** The date at virtual time 0. */
   firstDateMs: number;

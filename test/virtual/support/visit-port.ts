@@ -3,7 +3,7 @@ import type { MemberEvents } from '../../../src/replica/shared/member-events.ts'
 import type { VisitorSocket } from '../../../src/visitors/serving/guarded-socket.ts';
 import { VisitorGateway, type VisitorGatewayOptions } from '../../../src/visitors/serving/visitor-gateway.ts';
 import type { VisitPort } from '../../../src/visitors/serving/visit-server.ts';
-import type { LaptopClock } from '../../../src/system/clock.ts';
+import type { Clock } from '../../../src/system/clock.ts';
 import type { ChannelCloseReason, ChannelMessage } from '../../../src/visit/channel.ts';
 
 const ports = new WeakMap<MemberEvents, MemoryVisitPort>();
@@ -14,7 +14,7 @@ export class MemoryVisitPort implements VisitPort {
   readonly port = 47_151;
   readonly changed: VisitPort['changed'];
   readonly #reception: VisitorGateway;
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
 
   static of(member: Member): MemoryVisitPort {
     return ports.get(member.events)!;
@@ -44,11 +44,11 @@ export class PlainSocket implements VisitorSocket {
   /** Why the connection ended, or null while it is open. */
   end: ChannelCloseReason | null = null;
   readonly channel: VisitorSocket['channel'];
-  readonly #clock: LaptopClock;
+  readonly #clock: Clock;
   readonly #receive: (json: string) => void;
   #take: (message: ChannelMessage) => void = () => undefined;
 
-  constructor(clock: LaptopClock, receive: (json: string) => void) {
+  constructor(clock: Clock, receive: (json: string) => void) {
     this.#clock = clock;
     this.#receive = receive;
     let reportEnd: (end: ChannelCloseReason) => void;

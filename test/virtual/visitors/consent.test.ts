@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import type { VisitList } from '../../../src/api/contract.ts';
 import { methods, type Method } from '../../../src/api/methods.ts';
 import { nodeFiles } from '../../../src/storage/files/file-layer.ts';
-import { FoundTextStore } from '../../../src/storage/found-text-store.ts';
+import { RecoveredTextStore } from '../../../src/storage/found-text-store.ts';
 import { Laptops, type MemberProcess } from '../../member/support/harness.ts';
 import { writeNote } from '../../member/support/notes.ts';
 import { ownAddress } from '../../visitors/support.ts';
@@ -154,7 +154,7 @@ function withFiles(step: (scene: { member: MemberProcess; folder: string }) => P
     onTestFinished(() => laptops.close());
     const member = (await laptops.clusterOf([{ name: 'Ana', listen: ownAddress() }]))[0]!;
     await member.end('SIGTERM');
-    const found = await FoundTextStore.open(join(member.dataDirectory, 'found'), nodeFiles);
+    const found = await RecoveredTextStore.open(join(member.dataDirectory, 'found'), nodeFiles);
     await found.put({
       id: foundId,
       note: foundId,

@@ -6,7 +6,7 @@ import { visitLimits } from '../../../src/api/visits/visitor.ts';
 import { handleRequest } from '../../../src/lifecycle/server/rpc.ts';
 import { Emitter } from '../../../src/replica/shared/emitter.ts';
 import { SerialQueue } from '../../../src/replica/shared/serial-queue.ts';
-import type { VisitLink } from '../../../src/visitors/links/links-file.ts';
+import type { ShareLink } from '../../../src/visitors/links/links-file.ts';
 import { SharedNotes } from '../../../src/visitors/links/shared-notes.ts';
 import { VisitorEdits } from '../../../src/visitors/rights/visitor-edits.ts';
 import { VisitorEvents } from '../../../src/visitors/rights/visitor-events.ts';
@@ -33,7 +33,7 @@ async function stagedVisit(access: VisitAccess = 'write', scopeOf?: (offer: stri
   const record = { file: { cluster: { id: 'office' } } as MemberFile };
   const shared = new SharedNotes(member.lifecycle, record);
   const scope = scopeOf?.(offer) ?? { type: 'tag', tag: 'work' };
-  const link: VisitLink = {
+  const link: ShareLink = {
     secret: '',
     cluster: 'office',
     scope,

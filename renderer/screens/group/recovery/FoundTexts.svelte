@@ -6,7 +6,7 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { Query } from '../../../state/query.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import FoundText from './FoundText.svelte';
+  import RecoveredText from './FoundText.svelte';
 
   let { status }: { status: MemberStatus } = $props();
   const app = useApp();
@@ -41,7 +41,7 @@
       {:else}
         <ul>
           {#each texts as text (text.id)}
-            <FoundText {text} laptop={status.self.name} mayAdd={app.member.cluster !== null} />
+            <RecoveredText {text} laptop={status.self.name} mayAdd={app.member.cluster !== null} />
           {/each}
         </ul>
       {/if}

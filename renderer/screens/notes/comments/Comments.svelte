@@ -9,7 +9,7 @@
   import { on } from 'svelte/events';
   import { nextCard } from '../../../editor/comments/commands.ts';
   import { isOpenSuggestion } from '../../../editor/comments/decisions.ts';
-  import type { DoubtCard } from '../../../editor/comments/doubts.ts';
+  import type { WarningCard } from '../../../editor/comments/doubts.ts';
   import { cardAnchorSelector, watchCards } from '../../../editor/comments/decorations.ts';
   import { questionAt, questionsOf } from '../../../editor/comments/questions.ts';
   import {
@@ -41,7 +41,7 @@
     isOpening: boolean;
     host: CommentHost;
     /** Renders a merge warning's card. The visitor page has none. */
-    doubtCard?: Snippet<[card: DoubtCard, isActive: boolean]>;
+    doubtCard?: Snippet<[card: WarningCard, isActive: boolean]>;
     /** Whether merge warnings are about to be added to the editor. */
     awaitsDoubts?: boolean;
     /** Reports the number of conflicts and merge warnings that have a card. */

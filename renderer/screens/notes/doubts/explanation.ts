@@ -1,7 +1,7 @@
 import type { DoubtLine } from '../../../../src/api/contract.ts';
-import type { doubtsEn } from '../../../i18n/en/doubts.ts';
+import type { warningsEn } from '../../../i18n/en/doubts.ts';
 
-interface DoubtExplanation {
+interface MergeWarningExplanation {
   readonly summary: string;
   /** The placeholder for the side without text. */
   readonly absence: string;
@@ -11,8 +11,8 @@ interface DoubtExplanation {
 export function explanationOf(
   { reason, sides }: Pick<DoubtLine, 'reason' | 'sides'>,
   result: string,
-  t: typeof doubtsEn,
-): DoubtExplanation {
+  t: typeof warningsEn,
+): MergeWarningExplanation {
   const [author, other] = sides[0].text === null ? [sides[1], sides[0]] : sides;
   const names = [author.by?.name ?? t.unknown, other.by?.name ?? t.unknown] as const;
   const hasOneText = other.text === null;

@@ -1,14 +1,14 @@
 import type { EditorView } from '@codemirror/view';
 import type { DoubtLine, Events } from '../../../../src/api/contract.ts';
 import type { MemberConnection } from '../../../client/rpc.ts';
-import { doubtsField, showDoubts, type DoubtCard } from '../../../editor/comments/doubts.ts';
+import { warningsField, showWarnings, type WarningCard } from '../../../editor/comments/doubts.ts';
 import type { DocumentSession } from '../../../session/document-session.ts';
 
 /** How long to wait before retrying if a response refers to a different version of the text. */
 const retryMs = 250;
 
 /** Keeps an open note's merge warnings in sync with the member. */
-export class OpenDoubts {
+export class OpenWarnings {
   hasAny = false;
   /** Resolves with the first answer. Until then, the note may still make room for the cards. */
   readonly loaded: Promise<void>;
@@ -47,16 +47,16 @@ export class OpenDoubts {
     clearTimeout(this.#retry);
     if (this.#editor?.session.state.type !== 'open') return;
     const { view, session } = this.#editor;
-    if (!this.hasAny && view.state.field(doubtsField).length === 0) return;
+    if (!this.hasAny && view.state.field(warningsField).length === 0) return;
     session.catchUp();
     const cards = answer.doubts.flatMap((doubt) => cardOf(doubt, session) ?? []);
     if (cards.length < answer.doubts.length) this.#retry = setTimeout(() => void this.#load(), retryMs);
-    else view.dispatch({ effects: showDoubts.of(cards) });
+    else view.dispatch({ effects: showWarnings.of(cards) });
   }
 }
 
 /** Returns null if the editor is at a different version. */
-function cardOf(doubt: DoubtLine, session: DocumentSession): DoubtCard | null {
+function cardOf(doubt: DoubtLine, session: DocumentSession): WarningCard | null {
   const { epoch, version, place } = doubt;
   const shown = session.toEditor({ epoch, version, anchor: place[0], head: place[1] });
   return shown && { key: `doubt ${doubt.doubt}`, from: shown.anchor, to: shown.head, doubt };

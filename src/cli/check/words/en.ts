@@ -45,7 +45,7 @@ export const reportEn = {
   damage: (kind: DamageKind, step: number): string => `Damage at step ${step}: ${damageTitles[kind]}`,
   severalRules: (rules: number, hasDamage: boolean): string =>
     `This run breaks ${rules} rules.${hasDamage ? ' Not all of them necessarily caused the damage.' : ''}`,
-  mendFirst: 'One violation can cause another, so fix the first one listed and check again.',
+  correctFirst: 'One violation can cause another, so fix the first one listed and check again.',
   differs: (step: number): string => `This run is not reproducible: a new process answers differently at step ${step}.`,
   beRepeatable: 'Do not use clocks, random numbers or threads, and reset all state on each start event.',
   alsoBroken: (title: string, text: string): string => `Also broken: ${title}. ${text}`,

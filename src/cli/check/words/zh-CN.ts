@@ -34,7 +34,7 @@ export const reportZhCN: ReportStrings = {
   damage: (kind, step) => `第 ${step} 步出现损害：${damageTitles[kind]}（${damagesZhCN[kind].title}）`,
   severalRules: (rules, hasDamage) =>
     `这次运行违反了 ${rules} 条规则。${hasDamage ? '损害不一定与每一条都有关。' : ''}`,
-  mendFirst: '一条可能由另一条引起，所以请先修好列出的第一条，再重新检查。',
+  correctFirst: '一条可能由另一条引起，所以请先修好列出的第一条，再重新检查。',
   differs: (step) => `这次运行无法重现：新进程在第 ${step} 步给出了不同的输出。`,
   beRepeatable: '不要使用时钟、随机数或线程，也不要保留启动之前的状态。',
   alsoBroken: (title, text) => `还违反了：${title}。${text}`,

@@ -8,7 +8,7 @@ import { openOutbox } from '../../../storage/edit-outbox.ts';
 import { makeDirectoryDurably } from '../../../storage/files/durable-file.ts';
 import { openLogStore } from '../../../storage/log/log-store.ts';
 import { openSnapshotStore } from '../../../storage/snapshot/snapshot-store.ts';
-import { FoundTextStore } from '../../../storage/found-text-store.ts';
+import { RecoveredTextStore } from '../../../storage/found-text-store.ts';
 import { logger } from '../../../system/logger.ts';
 import { raftpad } from '../../../wire/generated/raftpad.js';
 import { readLegacyCluster, type LegacyCluster } from './legacy-cluster.ts';
@@ -105,7 +105,7 @@ async function writeEdits(
   } finally {
     await outbox.close();
   }
-  const found = await FoundTextStore.open(foundPath, files);
+  const found = await RecoveredTextStore.open(foundPath, files);
   for (const [note, text] of unplaced) {
     if (text.trim() === '') continue;
     // The ID is deterministic, so retrying after a crash creates no duplicate.

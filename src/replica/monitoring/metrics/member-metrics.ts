@@ -24,7 +24,7 @@ export class MemberMetrics {
     this.#commands += 1;
   }
 
-  mergeMended(): void {
+  mergeCorrected(): void {
     this.#mendedMerges += 1;
   }
 

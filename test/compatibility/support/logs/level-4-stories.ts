@@ -4,14 +4,14 @@ import { nextStamp } from '../../../../src/notes/stamps/version-vector.ts';
 import { mechanicalSequence, type EditRef } from '../../../../src/notes/stamps/lines.ts';
 import type { StampedNote } from '../../../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../../../src/notes/stamps/steps.ts';
-import { doubtLimits } from '../../../../src/notes/text/doubts.ts';
+import { warningLimits } from '../../../../src/notes/text/doubts.ts';
 import { limits } from '../../../../src/notes/types.ts';
 import { Random } from '../../../notes/support/random.ts';
 import { members, noteId, type LogAuthor } from './log-author.ts';
 
 export const level4Stories: Readonly<Record<string, (log: LogAuthor) => void>> = {
   doubts,
-  'doubt-limits': limitsOfDoubts,
+  'doubt-limits': limitsOfWarnings,
   'added-lines': addedLines,
   breaks,
   visitors,
@@ -31,7 +31,7 @@ function doubts(log: LogAuthor): void {
     const from = random.below(log.committed(note).text.length - 20);
     const to = from + random.pick([1, 2, 9, 20]);
     const place = log.committed(note).text.sliceString(from, to);
-    bringDoubt(log, { from, to, claimedFrom: random.pick([from, from, 0]) }, random.pick([null, ...members]));
+    bringWarning(log, { from, to, claimedFrom: random.pick([from, from, 0]) }, random.pick([null, ...members]));
     if (random.chance(0.3)) {
       log.edit('ana', note, { from, to });
       if (random.chance(0.7)) log.edit('ana', note, { from: 0, insert: place });
@@ -46,18 +46,18 @@ function doubts(log: LogAuthor): void {
 }
 
 /** A warning's range grows past its limit. Then a note gets too many warnings, one of which is hidden. */
-function limitsOfDoubts(log: LogAuthor): void {
-  const { textLength, doubts: most } = doubtLimits;
+function limitsOfWarnings(log: LogAuthor): void {
+  const { textLength, doubts: most } = warningLimits;
   log.raiseLevel();
   log.create(note, 'x'.repeat(2 * textLength));
-  bringDoubt(log, { from: 0, to: textLength - 1 }, 'ana');
+  bringWarning(log, { from: 0, to: textLength - 1 }, 'ana');
   for (const insert of ['a', 'b']) {
     log.edit('ana', note, { from: 1, insert });
     log.check();
   }
   for (let count = 2; count <= most + 2; count += 1) {
     const place = { from: textLength + 5 * count, to: textLength + 5 * count + 3 };
-    bringDoubt(log, place, 'ana');
+    bringWarning(log, place, 'ana');
     if (count === 50) log.edit('ana', note, place);
     if (count >= most) log.check();
   }
@@ -178,7 +178,7 @@ function draftWith(log: LogAuthor, change: ChangeSpec, edit: Partial<EditRef> = 
 }
 
 /** Commits a draft with a merge warning between Bo and `editor`. */
-function bringDoubt(
+function bringWarning(
   log: LogAuthor,
   { from, to, claimedFrom = from }: { from: number; to: number; claimedFrom?: number },
   editor: string | null,

@@ -18,7 +18,7 @@ import { makeDirectoryDurably, writeFileDurably } from '../../../../src/storage/
 import { readMemberFile, writeMemberFile } from '../../../../src/storage/identity/member-file.ts';
 import { openSnapshotStore } from '../../../../src/storage/snapshot/snapshot-store.ts';
 import type { MemberFile } from '../../../../src/storage/types.ts';
-import { FoundTextStore } from '../../../../src/storage/found-text-store.ts';
+import { RecoveredTextStore } from '../../../../src/storage/found-text-store.ts';
 import { systemClock } from '../../../../src/system/clock.ts';
 import { hashIfLong } from '../../../compatibility/support/content.ts';
 import { readExpected, fixturePath, type DirectoryName } from '../../../compatibility/support/fixtures.ts';
@@ -123,7 +123,7 @@ describe('Migrating a 0.1 data directory', () => {
     const edits = { editor: expected.bo.self.member, version: 1, sequence: 0, inFlight: null };
     await putEdits(disk, { ...edits, note: 'a'.repeat(32), waiting: [3, [0, 'Only here']] });
     await start(disk);
-    expect((await FoundTextStore.open('/data/found', disk)).lines()).toMatchObject([{ excerpt: 'Only here' }]);
+    expect((await RecoveredTextStore.open('/data/found', disk)).lines()).toMatchObject([{ excerpt: 'Only here' }]);
   });
 });
 

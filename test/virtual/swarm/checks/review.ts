@@ -12,7 +12,7 @@ import type { NoteView } from './views.ts';
 export async function checkReviews(world: World, { notes, reader }: Outcome): Promise<void> {
   for (const view of notes) {
     checkComments(world, view);
-    checkSettledDoubts(world, view);
+    checkSettledWarnings(world, view);
     await checkSuggestions(world, view, reader);
     checkAuthors(world, view);
     await checkHistory(world, view, reader);
@@ -47,7 +47,7 @@ async function checkSuggestions(world: World, { note, text }: NoteView, reader: 
   }
 }
 
-function checkSettledDoubts(world: World, { note, doubts }: NoteView): void {
+function checkSettledWarnings(world: World, { note, doubts }: NoteView): void {
   const { ledger } = world;
   for (const { attempt, doubt } of ledger.settledDoubts)
     if (attempt.note === note && ledger.isBinding(attempt) && doubts.some((line) => line.doubt === doubt))
