@@ -24,14 +24,14 @@ import { SeenDeletions, type DeletionsFile } from '../notebook/catalog/seen-dele
 import { InboxMarks, type InboxFile } from '../notebook/catalog/inbox-marks.ts';
 import { Inbox } from '../notebook/catalog/inbox.ts';
 import { MentionWatcher } from '../notebook/catalog/mention-watcher.ts';
-import { NoteWarnings } from '../notebook/catalog/note-doubts.ts';
+import { NoteWarnings } from '../notebook/catalog/note-warnings.ts';
 import { NoteList } from '../notebook/catalog/note-list.ts';
 import { NoteVersions } from '../notebook/catalog/note-versions.ts';
 import { Presence } from '../notebook/editing/presence.ts';
 import { RejectedTexts, type FoundFolder } from '../notebook/editing/rejected-texts.ts';
 import { WithheldTexts } from '../notebook/editing/withheld-texts.ts';
 import { ApiError, divergedError, messageOf, SavingPausedError } from '../replica/errors.ts';
-import { Attachments } from '../notebook/attachments/images.ts';
+import { Attachments } from '../notebook/attachments/attachments.ts';
 import type { MemberMetrics } from '../replica/monitoring/metrics/member-metrics.ts';
 import { AbsenceTracker } from '../membership/recovery/absence-tracker.ts';
 import { ConnectedPeers } from '../membership/peers/connected-peers.ts';

@@ -6,7 +6,7 @@ import type { BackupFile } from '../storage/snapshot/backup-file.ts';
 import type { Timer } from '../system/clock.ts';
 import { requireKeptPrivate } from '../lifecycle/private-backups.ts';
 import { notesIn, openBackup, saveBackup, type BackupSource } from '../lifecycle/save-backup.ts';
-import type { RecoveredTexts } from '../lifecycle/found/found-texts.ts';
+import type { RecoveredTexts } from '../lifecycle/recovered-text/recovered-texts.ts';
 import { nothingChangedError } from '../replica/disk/disk-trial.ts';
 import { temporaryPathBeside } from '../storage/files/temporary-names.ts';
 import { ApiError } from '../replica/errors.ts';
@@ -21,7 +21,7 @@ import type { UnfinishedFiles } from './shared/unfinished-files.ts';
 import type { ImportResult } from './import/add-notes.ts';
 import type { MemberParts } from '../lifecycle/current-cluster.ts';
 import type { Departure } from '../lifecycle/leave-coordinator.ts';
-import { saveRecoveredTexts } from '../lifecycle/found/save-found-texts.ts';
+import { saveRecoveredTexts } from '../lifecycle/recovered-text/save-recovered-texts.ts';
 
 export interface BackupsOptions
   extends NotesSources, Pick<MemberParts, 'directory' | 'record' | 'recoveredTextStore' | 'events'> {

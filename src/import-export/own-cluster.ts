@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { NotesState } from '../notes/state/state-machine.ts';
 import type { DataDirectory } from '../storage/data-directory.ts';
 import { bootstrapFromNotes } from '../lifecycle/cluster-bootstrap.ts';
-import type { RecoveredTexts } from '../lifecycle/found/found-texts.ts';
+import type { RecoveredTexts } from '../lifecycle/recovered-text/recovered-texts.ts';
 import { notesIn, openBackup, saveBackup } from '../lifecycle/save-backup.ts';
 import type { MemberRecord } from '../replica/shared/member-record.ts';
 import { requireName } from '../replica/shared/names.ts';

@@ -2,7 +2,7 @@ import type { Network } from '../network/network.ts';
 import { asMemberId } from '../raft/types.ts';
 import type { DataDirectory } from '../storage/data-directory.ts';
 import type { MemberFile } from '../storage/types.ts';
-import type { RecoveredTextStore } from '../storage/found-text-store.ts';
+import type { RecoveredTextStore } from '../storage/recovered-text-store.ts';
 import type { Clock } from '../system/clock.ts';
 import type { Randomness } from '../system/randomness.ts';
 import { AttachmentStore } from '../notebook/attachments/attachment-store.ts';

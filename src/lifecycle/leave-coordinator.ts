@@ -18,7 +18,7 @@ import type { Removal } from '../membership/admissions.ts';
 import { deadlineOf } from '../replica/shared/time-limits.ts';
 import { archivedCopyOfRejoin, withArchivedCopy, type SelfRepair } from './repair/self-repair.ts';
 import type { CurrentCluster, MemberParts } from './current-cluster.ts';
-import { saveRecoveredTexts } from './found/save-found-texts.ts';
+import { saveRecoveredTexts } from './recovered-text/save-recovered-texts.ts';
 import { waitUntil } from './rejoin/wait-until.ts';
 
 /** The streams stay open for this long, so that the last messages about the removal still arrive. */

@@ -2,7 +2,7 @@ import type { InviteKind } from '../network/types.ts';
 import { asMemberId } from '../raft/types.ts';
 import { binHandlers } from './bin-handlers.ts';
 import { listClosedThreads } from '../notebook/catalog/closed-thread-lines.ts';
-import { listConflicts } from '../notebook/catalog/two-versions.ts';
+import { listConflicts } from '../notebook/catalog/conflicts.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { ClusterParts } from '../cluster/cluster-parts.ts';
 import { appendingSplice, requireTextHash, textHashOf } from '../notebook/editing/script-edits.ts';

@@ -12,7 +12,7 @@ import { commonTextEnds } from '../notes/text/common-ends.ts';
 import { interferesWith } from '../text/interference.ts';
 import type { Edit } from '../notes/text/rebase.ts';
 import type { Splice } from '../notes/text/splices.ts';
-import { repetitionsIn } from './doubts/repetitions.ts';
+import { repetitionsIn } from './warnings/repetitions.ts';
 import { mergeRuleBased } from './merge-rule-based.ts';
 import { isRow } from './words/line-syntax.ts';
 import { WordBag } from './words/word-bag.ts';

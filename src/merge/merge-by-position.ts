@@ -10,7 +10,7 @@ import { pairTexts } from '../notes/stamps/pair-lines.ts';
 import { linesOf, type StampedNote } from '../notes/stamps/stamped-note.ts';
 import { applyStep } from '../notes/stamps/steps.ts';
 import { wordLevelChange, commonText } from './common-text.ts';
-import { reviewRepetitions } from './doubts/review.ts';
+import { reviewRepetitions } from './warnings/review.ts';
 import {
   canApplyBoth,
   interruptsSplit,

@@ -13,7 +13,7 @@
 import type { Stamp } from '../notes/stamps/version-vector.ts';
 import type { EditRef } from '../notes/stamps/lines.ts';
 import type { StampedNote } from '../notes/stamps/stamped-note.ts';
-import { review } from './doubts/review.ts';
+import { review } from './warnings/review.ts';
 import { mergeChecked, type CheckedMerge } from './gate/gate.ts';
 import { proposedLines, type Merger, type ProposedMerge } from './gate/proposal.ts';
 import { mergeIgnoringComments } from './ignoring-comments.ts';

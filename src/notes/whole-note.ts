@@ -4,7 +4,7 @@
  */
 import type { VersionHistory } from './revisions/versions.ts';
 import type { NoteCapture } from './state/note-capture.ts';
-import type { MergeWarning } from './text/doubts.ts';
+import type { MergeWarning } from './text/merge-warnings.ts';
 import type { ClosedThread } from './types.ts';
 
 /** Everything about a note that a person can see. */

@@ -8,7 +8,7 @@ import { defaultSnapshotPolicy } from '../../src/replica/disk/snapshots.ts';
 import { MirrorLedger } from '../../src/import-export/mirror/mirror-ledger.ts';
 import { Member } from '../../src/member/member.ts';
 import { nodeFiles } from '../../src/storage/files/file-layer.ts';
-import { RecoveredTextStore } from '../../src/storage/found-text-store.ts';
+import { RecoveredTextStore } from '../../src/storage/recovered-text-store.ts';
 import { memoryFolder } from '../support/memory-folder.ts';
 import { failure } from '../storage/support/simulated-disk.ts';
 

@@ -2,7 +2,7 @@ import { mkdtemp, readdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { encodeCommand } from '../../src/replica/raft/command-codec.ts';
-import { ArchivedCopies } from '../../src/lifecycle/copies/kept-copies.ts';
+import { ArchivedCopies } from '../../src/lifecycle/copies/archived-copies.ts';
 import { defaultDigestPolicy } from '../../src/membership/divergence/divergence.ts';
 import { CurrentCluster } from '../../src/lifecycle/current-cluster.ts';
 import { LeaveCoordinator } from '../../src/lifecycle/leave-coordinator.ts';

@@ -1,6 +1,6 @@
 import type { Extension } from '@codemirror/state';
 import { commentsOnClipboard } from './clipboard.ts';
-import { warningsField } from './doubts.ts';
+import { warningsField } from './merge-warnings.ts';
 import { keepComments } from './keep-comments.ts';
 import { activeField, draftsField, threadsField } from './threads.ts';
 import { conflictsField } from './two-versions.ts';

@@ -10,7 +10,7 @@ import { intersectRanges } from '../../../src/markdown/typing/nodes.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { shiftedNumbers } from '../suggesting/shifted-numbers.ts';
 import { heldTextOf } from '../suggesting/mode-state.ts';
-import { warningsField } from './doubts.ts';
+import { warningsField } from './merge-warnings.ts';
 import { questionsOf } from './questions.ts';
 import { SuggestedNumbers } from './suggested-numbers.ts';
 import { decorateHeldChanges, spansLines, decorateSuggestion } from './suggestion-look.ts';

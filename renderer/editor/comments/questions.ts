@@ -1,7 +1,7 @@
 /** Open questions are what a merge leaves for people to decide: merge warnings and conflicts. */
 import type { EditorState } from '@codemirror/state';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
-import { warningsField, type WarningCard } from './doubts.ts';
+import { warningsField, type WarningCard } from './merge-warnings.ts';
 import { conflictsField, type ConflictCard } from './two-versions.ts';
 
 export type QuestionCard = WarningCard | ConflictCard;

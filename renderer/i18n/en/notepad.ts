@@ -1,7 +1,7 @@
 import { accessEn } from './access.ts';
 import { binEn } from './bin.ts';
 import { commentsEn } from './comments.ts';
-import { warningsEn } from './doubts.ts';
+import { warningsEn } from './merge-warnings.ts';
 import { failuresEn } from './failures.ts';
 import { filesEn } from './files.ts';
 import { forMeEn } from './for-me.ts';

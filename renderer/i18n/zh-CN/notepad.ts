@@ -2,7 +2,7 @@ import type { notepadEn } from '../en/notepad.ts';
 import { accessZhCN } from './access.ts';
 import { binZhCN } from './bin.ts';
 import { commentsZhCN } from './comments.ts';
-import { warningsZhCN } from './doubts.ts';
+import { warningsZhCN } from './merge-warnings.ts';
 import { failuresZhCN } from './failures.ts';
 import { filesZhCN } from './files.ts';
 import { forMeZhCN } from './for-me.ts';

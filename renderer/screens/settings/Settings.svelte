@@ -2,7 +2,7 @@
   import type { MemberStatus } from '../../../src/api/contract.ts';
   import BackupActions from '../files/backups/BackupActions.svelte';
   import Details from '../../ui/Details.svelte';
-  import ArchivedCopies from '../group/copies/KeptCopies.svelte';
+  import ArchivedCopies from '../group/copies/ArchivedCopies.svelte';
   import FileSettings from '../files/FileSettings.svelte';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';

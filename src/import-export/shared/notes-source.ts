@@ -1,4 +1,4 @@
-import type { ArchivedCopies } from '../../lifecycle/copies/kept-copies.ts';
+import type { ArchivedCopies } from '../../lifecycle/copies/archived-copies.ts';
 import type { Lifecycle } from '../../lifecycle/lifecycle.ts';
 import type { BackupSource } from '../../lifecycle/save-backup.ts';
 

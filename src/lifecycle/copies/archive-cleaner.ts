@@ -7,8 +7,8 @@ import { messageOf } from '../../replica/errors.ts';
 import { SerialQueue } from '../../replica/shared/serial-queue.ts';
 import type { MemberParts } from '../current-cluster.ts';
 import type { Lifecycle } from '../lifecycle.ts';
-import { isInUse } from './kept-copy-deletion.ts';
-import type { ArchivedCopies } from './kept-copies.ts';
+import { isInUse } from './archived-copy-deletion.ts';
+import type { ArchivedCopies } from './archived-copies.ts';
 
 const retryMs = 60_000;
 

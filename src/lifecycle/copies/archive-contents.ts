@@ -10,7 +10,7 @@ import { readOptionalJson } from '../../storage/files/optional-json.ts';
 import { salvageLog, type SalvagedLog } from '../../storage/log/log-salvage.ts';
 import { noteOfKey, type OutboxEntries } from '../../sync/session/outbox-records.ts';
 import { readNotes, type ReadableNotes } from '../../replica/disk/salvage-notes.ts';
-import { archivedOutbox } from '../found/find-texts.ts';
+import { archivedOutbox } from '../recovered-text/find-texts.ts';
 
 export interface ArchivePlace {
   /** The folder in `left/`. */

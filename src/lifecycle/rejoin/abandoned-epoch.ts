@@ -10,7 +10,7 @@ import { mergedPartIn } from '../../membership/joining/rejoin-record.ts';
 import { decodeFacts } from '../../membership/recovery/recovery-facts.ts';
 import { archivedNotesAt } from '../../membership/merge-bases/merge-bases.ts';
 import { readNotes, replayUpTo } from '../../replica/disk/salvage-notes.ts';
-import { archivedLog, archivedOutbox, type ArchivedCluster } from '../found/find-texts.ts';
+import { archivedLog, archivedOutbox, type ArchivedCluster } from '../recovered-text/find-texts.ts';
 import {
   branchesOf,
   forkPointOf,

@@ -11,7 +11,7 @@ import { addHistory, type ArrivingHistory } from '../../notebook/editing/add-his
 import { AttachmentStore } from '../../notebook/attachments/attachment-store.ts';
 import { collectReferences, referencesInHistory } from '../../notebook/attachments/references.ts';
 import { ApiError } from '../../replica/errors.ts';
-import { copyAttachments } from '../found/found-texts.ts';
+import { copyAttachments } from '../recovered-text/recovered-texts.ts';
 import { waitUntil } from './wait-until.ts';
 
 type NoteDeliveryParts = Pick<

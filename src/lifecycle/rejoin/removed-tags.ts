@@ -4,7 +4,7 @@ import { linesOf } from '../../notes/stamps/stamped-note.ts';
 import { hasSeen } from '../../notes/stamps/version-vector.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { NoteId } from '../../notes/types.ts';
-import type { RecoveredTextRecord } from '../../storage/found-text-store.ts';
+import type { RecoveredTextRecord } from '../../storage/recovered-text-store.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import type { AbandonedEpoch } from './abandoned-epoch.ts';
 import { loggedVersion, translateVersion } from './stamp-translation.ts';

@@ -11,7 +11,7 @@ import { readNotes } from '../../replica/disk/salvage-notes.ts';
 import { messageOf } from '../../replica/errors.ts';
 import { fingerprint } from '../../replica/shared/names.ts';
 import type { CurrentCluster, MemberParts } from '../current-cluster.ts';
-import { archivedLog } from '../found/find-texts.ts';
+import { archivedLog } from '../recovered-text/find-texts.ts';
 import type { RejoinTarget } from '../repair/self-repair.ts';
 
 /** Both methods are called within `CurrentCluster.transitions`. */

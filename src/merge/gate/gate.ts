@@ -13,7 +13,7 @@ import { maxFindingsPerKind, type MergeFinding, type VersionWithFindings } from 
 import { derivedId, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
 import { mergedVersion, mergeVersions } from '../../notes/stamps/merge.ts';
 import type { DraftWarning, StampedNote } from '../../notes/stamps/stamped-note.ts';
-import { joinWarnings } from '../../notes/text/doubts.ts';
+import { joinWarnings } from '../../notes/text/merge-warnings.ts';
 import type { ConflictSigner } from '../passages/settle-passage.ts';
 import { sides, type PerSide } from '../words/sides.ts';
 import { LineOrder } from './line-order.ts';

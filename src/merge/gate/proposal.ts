@@ -2,7 +2,7 @@
 import { sameStamp, type Stamp } from '../../notes/stamps/version-vector.ts';
 import type { StampedLine } from '../../notes/stamps/lines.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
-import type { Review } from '../doubts/review.ts';
+import type { Review } from '../warnings/review.ts';
 import type { PerSide } from '../words/sides.ts';
 
 /**

@@ -12,7 +12,7 @@ import type { EarlierLine } from '../../notes/stamps/earlier-lines.ts';
 import type { MergeFinding } from '../../notes/stamps/findings.ts';
 import type { LineId, StampedLine } from '../../notes/stamps/lines.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
-import type { MergeWarningReason } from '../../text/doubt-reasons.ts';
+import type { MergeWarningReason } from '../../text/warning-reasons.ts';
 import { isFence, isListItem, parentsOf } from '../words/line-syntax.ts';
 import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import type { LineHistories } from './line-histories.ts';

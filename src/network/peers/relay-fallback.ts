@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Connection } from '@libp2p/interface';
 import type { MemberId } from '../../raft/types.ts';
 import { relayOf } from '../relay/relayed-connection.ts';
-import { RelayProtocol } from '../relay/carry-protocol.ts';
+import { RelayProtocol } from '../relay/relay-protocol.ts';
 import { NeighboursProtocol } from '../relay/neighbours-protocol.ts';
 import type { Reconnector } from '../discovery/peer-discovery.ts';
 import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';

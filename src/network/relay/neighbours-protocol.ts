@@ -5,7 +5,7 @@ import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
 import { FramedStream } from '../transport/framed-stream.ts';
 import type { Host } from '../transport/host.ts';
 import { networkLimits, protocols } from '../types.ts';
-import { decodeNeighbours, encodeNeighbours } from './carry-codec.ts';
+import { decodeNeighbours, encodeNeighbours } from './relay-codec.ts';
 
 interface DirectNeighbour {
   /** The connection that carries the raft stream. */

@@ -4,7 +4,7 @@ import type { RecoveredText } from '../../sync/routing/host.ts';
 import type { NoteId } from '../../notes/types.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import { errorCode } from '../../storage/errors.ts';
-import type { RecoveredTextRecord, RecoveredTextStore } from '../../storage/found-text-store.ts';
+import type { RecoveredTextRecord, RecoveredTextStore } from '../../storage/recovered-text-store.ts';
 import { backgroundDelay, type Clock } from '../../system/clock.ts';
 import { logger } from '../../system/logger.ts';
 import { linkAttachments } from '../../replica/disk/link-attachments.ts';

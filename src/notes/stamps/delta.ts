@@ -2,7 +2,7 @@
 import { firstStamp, hasSeen, newestStamp } from './version-vector.ts';
 import type { VersionVector, Stamp } from './version-vector.ts';
 import { unseenClosings } from './draft-closings.ts';
-import { unseenWarnings } from './draft-doubts.ts';
+import { unseenWarnings } from './draft-warnings.ts';
 import { draftVersions } from './draft-versions.ts';
 import type { DraftVersion } from './draft-versions.ts';
 import type { MergeFinding } from './findings.ts';

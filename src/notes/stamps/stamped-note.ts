@@ -1,5 +1,5 @@
 import { Text } from '@codemirror/state';
-import type { MergeWarning } from '../text/doubts.ts';
+import type { MergeWarning } from '../text/merge-warnings.ts';
 import { firstStamp } from './version-vector.ts';
 import type { VersionVector, Stamp } from './version-vector.ts';
 import type { DraftClosing } from './draft-closings.ts';

@@ -3,7 +3,7 @@ import { ByteWriter } from '../encoding/byte-writer.ts';
 import type { PackedEdits } from '../recent-edits/edit-window.ts';
 import { encodeClosedThreads } from './closed-threads.ts';
 import type { LastChangeInfo, NoteCapture } from './note-capture.ts';
-import { warningBytes } from './note-doubts.ts';
+import { warningBytes } from './note-warnings.ts';
 import { stampBytes } from './note-stamps.ts';
 import { textBlockLength, historyBlockBytes, idLength, stampBlockBytes } from './state-format.ts';
 import { surrogateSafeLength } from '../text/unicode.ts';

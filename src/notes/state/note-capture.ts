@@ -1,7 +1,7 @@
 import type { Text } from '@codemirror/state';
 import type { PackedEdits } from '../recent-edits/edit-window.ts';
 import type { Revisions } from '../revisions/revisions.ts';
-import type { MergeWarning } from '../text/doubts.ts';
+import type { MergeWarning } from '../text/merge-warnings.ts';
 import type { ClosedThread, EditorId, TitleRecord, NoteId } from '../types.ts';
 import type { NoteStamps } from './note-stamps.ts';
 

@@ -2,7 +2,7 @@ import { Hasher } from '../encoding/hash128.ts';
 import type { Hash128 } from '../encoding/hash128.ts';
 import { encodeClosedThreads } from './closed-threads.ts';
 import type { NoteCapture } from './note-capture.ts';
-import { warningBytes } from './note-doubts.ts';
+import { warningBytes } from './note-warnings.ts';
 import { stampBytes } from './note-stamps.ts';
 
 /** Hashes a note in small steps. `history` is the hash of its recent edits. */

@@ -32,7 +32,7 @@ import type { StampedNote } from '../stamps/stamped-note.ts';
 import { RevisionBudget } from './revision-budget.ts';
 import type { VersionHistory } from '../revisions/versions.ts';
 import { parseAuthorId } from '../text/author-ids.ts';
-import type { MergeWarning } from '../text/doubts.ts';
+import type { MergeWarning } from '../text/merge-warnings.ts';
 import { isValidTitle } from '../text/names.ts';
 import type { LazyHash } from './state-digest.ts';
 import {

@@ -15,7 +15,7 @@ import { MemberColors } from './member-colors.ts';
 import { isValidId } from './valid-values.ts';
 import type { EditorProgress, LastChangeInfo, NoteCapture } from './note-capture.ts';
 import { isLogWriter, isVouchingLog, isWriter } from '../stamps/version-vector.ts';
-import { parseWarnings } from './note-doubts.ts';
+import { parseWarnings } from './note-warnings.ts';
 import { packedStamps, type SnapshotOrigin } from './note-stamps.ts';
 import { parseStaged, StagedMerges } from './staged-merges.ts';
 import { Notebook } from './notebook.ts';

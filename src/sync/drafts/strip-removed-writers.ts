@@ -12,7 +12,7 @@ import type { EarlierLine } from '../../notes/stamps/earlier-lines.ts';
 import type { EditRef, LineId, StampedLine, StampedText } from '../../notes/stamps/lines.ts';
 import { fromLines, linesOf, newNote, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { commonTextEnds } from '../../notes/text/common-ends.ts';
-import { locateWarnings } from '../../notes/text/doubts.ts';
+import { locateWarnings } from '../../notes/text/merge-warnings.ts';
 import type { EditorId } from '../../notes/types.ts';
 
 export interface RemovalCheck {

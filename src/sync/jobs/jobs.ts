@@ -5,7 +5,7 @@
 import type { CheckedMerge } from '../../merge/gate/gate.ts';
 import { positionMerger } from '../../merge/merge-by-position.ts';
 import { mergeNotes } from '../../merge/merge-notes.ts';
-import type { Review } from '../../merge/doubts/review.ts';
+import type { Review } from '../../merge/warnings/review.ts';
 import { reviewRebase, type RebasedEdits, type ReviewContext } from '../../merge/review-rebase.ts';
 import type { EditRef } from '../../notes/stamps/lines.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';

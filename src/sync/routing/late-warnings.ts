@@ -1,13 +1,13 @@
 import { ChangeSet } from '@codemirror/state';
-import type { Review } from '../../merge/doubts/review.ts';
-import { transferWarnings } from '../../notes/stamps/draft-doubts.ts';
+import type { Review } from '../../merge/warnings/review.ts';
+import { transferWarnings } from '../../notes/stamps/draft-warnings.ts';
 import type { LateEdits } from '../session/late-edits.ts';
 import { clockAfter, type Stamp } from '../../notes/stamps/version-vector.ts';
 import { maxFindingsPerKind, type VersionWithFindings } from '../../notes/stamps/findings.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { mergeCommands } from '../../notes/state/merge-commands.ts';
 import type { MergeCommand } from '../../notes/state/staged-merges.ts';
-import { joinWarnings, locateWarnings } from '../../notes/text/doubts.ts';
+import { joinWarnings, locateWarnings } from '../../notes/text/merge-warnings.ts';
 import type { NoteId } from '../../notes/types.ts';
 import type { DraftExchange } from './draft-exchange.ts';
 import type { DraftManager } from './draft-manager.ts';

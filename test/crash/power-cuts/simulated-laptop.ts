@@ -9,7 +9,7 @@ import { MemberMetrics } from '../../../src/replica/monitoring/metrics/member-me
 import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
 import type { MemberId } from '../../../src/raft/types.ts';
 import { pathsIn, type DataDirectory } from '../../../src/storage/data-directory.ts';
-import { RecoveredTextStore } from '../../../src/storage/found-text-store.ts';
+import { RecoveredTextStore } from '../../../src/storage/recovered-text-store.ts';
 import { systemClock } from '../../../src/system/clock.ts';
 import { systemRandomness } from '../../../src/system/randomness.ts';
 import { SimulatedDisk } from '../../storage/support/simulated-disk.ts';

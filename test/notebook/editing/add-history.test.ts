@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { addHistory, type ArrivingHistory } from '../../../src/notebook/editing/add-history.ts';
 import { allVersionsOf, versionsOf } from '../../../src/text/history/portable-versions.ts';
-import type { MergeWarning } from '../../../src/notes/text/doubts.ts';
+import type { MergeWarning } from '../../../src/notes/text/merge-warnings.ts';
 import { runToCompletion } from '../../../src/notes/text/run-to-completion.ts';
 import { limits, type Command } from '../../../src/notes/types.ts';
 import { systemClock } from '../../../src/system/clock.ts';

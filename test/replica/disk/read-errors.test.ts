@@ -8,7 +8,7 @@ import { defaultDigestPolicy } from '../../../src/membership/divergence/divergen
 import { defaultSnapshotPolicy } from '../../../src/replica/disk/snapshots.ts';
 import { Member } from '../../../src/member/member.ts';
 import { nodeFiles } from '../../../src/storage/files/file-layer.ts';
-import { RecoveredTextStore } from '../../../src/storage/found-text-store.ts';
+import { RecoveredTextStore } from '../../../src/storage/recovered-text-store.ts';
 import { memoryFolder } from '../../support/memory-folder.ts';
 import { failure } from '../../storage/support/simulated-disk.ts';
 import { icon, markdownIn } from '../../member/support/folders.ts';

@@ -4,7 +4,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import type { VisitList } from '../../../src/api/contract.ts';
 import { methods, type Method } from '../../../src/api/methods.ts';
 import { nodeFiles } from '../../../src/storage/files/file-layer.ts';
-import { RecoveredTextStore } from '../../../src/storage/found-text-store.ts';
+import { RecoveredTextStore } from '../../../src/storage/recovered-text-store.ts';
 import { Laptops, type MemberProcess } from '../../member/support/harness.ts';
 import { writeNote } from '../../member/support/notes.ts';
 import { ownAddress } from '../../visitors/support.ts';

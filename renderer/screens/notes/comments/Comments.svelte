@@ -9,7 +9,7 @@
   import { on } from 'svelte/events';
   import { nextCard } from '../../../editor/comments/commands.ts';
   import { isOpenSuggestion } from '../../../editor/comments/decisions.ts';
-  import type { WarningCard } from '../../../editor/comments/doubts.ts';
+  import type { WarningCard } from '../../../editor/comments/merge-warnings.ts';
   import { cardAnchorSelector, watchCards } from '../../../editor/comments/decorations.ts';
   import { questionAt, questionsOf } from '../../../editor/comments/questions.ts';
   import {

@@ -8,7 +8,7 @@ import { openOutbox } from '../../../storage/edit-outbox.ts';
 import { makeDirectoryDurably } from '../../../storage/files/durable-file.ts';
 import { openLogStore } from '../../../storage/log/log-store.ts';
 import { openSnapshotStore } from '../../../storage/snapshot/snapshot-store.ts';
-import { RecoveredTextStore } from '../../../storage/found-text-store.ts';
+import { RecoveredTextStore } from '../../../storage/recovered-text-store.ts';
 import { logger } from '../../../system/logger.ts';
 import { raftpad } from '../../../wire/generated/raftpad.js';
 import { readLegacyCluster, type LegacyCluster } from './legacy-cluster.ts';

@@ -4,7 +4,7 @@ import { nextStamp } from '../../../../src/notes/stamps/version-vector.ts';
 import { mechanicalSequence, type EditRef } from '../../../../src/notes/stamps/lines.ts';
 import type { StampedNote } from '../../../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../../../src/notes/stamps/steps.ts';
-import { warningLimits } from '../../../../src/notes/text/doubts.ts';
+import { warningLimits } from '../../../../src/notes/text/merge-warnings.ts';
 import { limits } from '../../../../src/notes/types.ts';
 import { Random } from '../../../notes/support/random.ts';
 import { members, noteId, type LogAuthor } from './log-author.ts';

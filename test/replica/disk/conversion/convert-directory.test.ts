@@ -18,7 +18,7 @@ import { makeDirectoryDurably, writeFileDurably } from '../../../../src/storage/
 import { readMemberFile, writeMemberFile } from '../../../../src/storage/identity/member-file.ts';
 import { openSnapshotStore } from '../../../../src/storage/snapshot/snapshot-store.ts';
 import type { MemberFile } from '../../../../src/storage/types.ts';
-import { RecoveredTextStore } from '../../../../src/storage/found-text-store.ts';
+import { RecoveredTextStore } from '../../../../src/storage/recovered-text-store.ts';
 import { systemClock } from '../../../../src/system/clock.ts';
 import { hashIfLong } from '../../../compatibility/support/content.ts';
 import { readExpected, fixturePath, type DirectoryName } from '../../../compatibility/support/fixtures.ts';

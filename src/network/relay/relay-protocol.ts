@@ -11,7 +11,7 @@ import type { Host } from '../transport/host.ts';
 import { ping, reduceWindowUpdates, skipEventsWithoutListeners } from '../transport/libp2p-patches.ts';
 import { networkLimits, protocols, type PeerDirectory } from '../types.ts';
 import { RelayedConnection, onStreamEnd } from './relayed-connection.ts';
-import { decodeCarryAsk, encodeCarryAsk, type CarryAsk } from './carry-codec.ts';
+import { decodeCarryAsk, encodeCarryAsk, type CarryAsk } from './relay-codec.ts';
 import { RelayScheduler } from './relay-scheduler.ts';
 import type { NeighboursProtocol } from './neighbours-protocol.ts';
 

@@ -11,8 +11,8 @@ import { isFence, isListItem, isRow, hasBodyText } from '../words/line-syntax.ts
 import { mapSides, otherSide, type PerSide, type Side } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
 import { takenOverHeadings } from './displaced-lines.ts';
-import { containsMostWords, type MergeWarningLocation } from './doubt-locations.ts';
-import { sentencesOf } from './doubtful-sentences.ts';
+import { containsMostWords, type MergeWarningLocation } from './warning-locations.ts';
+import { sentencesOf } from './suspect-sentences.ts';
 import { areHarmless, rewordingsOf, type Rewording } from './harmless-changes.ts';
 
 /** A word that one side replaced in this many lines is taken to be a rename. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { warningsEn } from '../../../renderer/i18n/en/doubts.ts';
-import { warningsZhCN } from '../../../renderer/i18n/zh-CN/doubts.ts';
-import { explanationOf } from '../../../renderer/screens/notes/doubts/explanation.ts';
+import { warningsEn } from '../../../renderer/i18n/en/merge-warnings.ts';
+import { warningsZhCN } from '../../../renderer/i18n/zh-CN/merge-warnings.ts';
+import { explanationOf } from '../../../renderer/screens/notes/warnings/explanation.ts';
 
 const ana = { by: { member: 'a', name: 'Ana' }, atMs: 0, text: null };
 const bo = { by: { member: 'b', name: 'Bo' }, atMs: 0, text: '- tent' };

@@ -2,9 +2,9 @@ import { mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { deleteKeptCopy, finishDeletions } from '../../../src/lifecycle/copies/kept-copy-deletion.ts';
+import { deleteKeptCopy, finishDeletions } from '../../../src/lifecycle/copies/archived-copy-deletion.ts';
 import { systemStorage } from '../../../src/storage/data-directory.ts';
-import { ArchivedCopies } from '../../../src/lifecycle/copies/kept-copies.ts';
+import { ArchivedCopies } from '../../../src/lifecycle/copies/archived-copies.ts';
 import { MemberRecord } from '../../../src/replica/shared/member-record.ts';
 import { nodeFiles, type FileLayer } from '../../../src/storage/files/file-layer.ts';
 import type { MemberFile } from '../../../src/storage/types.ts';

@@ -3,8 +3,8 @@ import type { Text } from '@codemirror/state';
 import { ByteReader } from '../encoding/byte-reader.ts';
 import { ByteWriter } from '../encoding/byte-writer.ts';
 import { damagedSnapshotError } from '../encoding/snapshot-error.ts';
-import { readWarning, writeWarning } from '../stamps/doubt-encoding.ts';
-import { warningLimits, fitsText, type MergeWarning } from '../text/doubts.ts';
+import { readWarning, writeWarning } from '../stamps/warning-encoding.ts';
+import { warningLimits, fitsText, type MergeWarning } from '../text/merge-warnings.ts';
 
 export function warningBytes(doubts: readonly MergeWarning[]): Uint8Array {
   const bytes = new ByteWriter();

@@ -1,5 +1,5 @@
 import type { DoubtLine } from '../../../../src/api/contract.ts';
-import type { warningsEn } from '../../../i18n/en/doubts.ts';
+import type { warningsEn } from '../../../i18n/en/merge-warnings.ts';
 
 interface MergeWarningExplanation {
   readonly summary: string;

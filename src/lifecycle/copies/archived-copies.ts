@@ -13,7 +13,7 @@ import type { BackupSource } from '../save-backup.ts';
 import { copyBeingMerged } from '../repair/self-repair.ts';
 import { readArchive, type ArchivePlace } from './archive-contents.ts';
 import { eraseInArchive } from './erase-in-archive.ts';
-import { deleteKeptCopy } from './kept-copy-deletion.ts';
+import { deleteKeptCopy } from './archived-copy-deletion.ts';
 import { ApiError, messageOf } from '../../replica/errors.ts';
 import { fingerprint } from '../../replica/shared/names.ts';
 import type { MemberEvents } from '../../replica/shared/member-events.ts';

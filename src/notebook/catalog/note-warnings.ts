@@ -1,11 +1,16 @@
 import type { DoubtLine, DoubtResults, DoubtSideLine } from '../../api/notes/doubts.ts';
 import type { SearchableNote } from '../../search/search-notes.ts';
-import { transferWarnings, unseenWarnings } from '../../notes/stamps/draft-doubts.ts';
+import { transferWarnings, unseenWarnings } from '../../notes/stamps/draft-warnings.ts';
 import { newNote } from '../../notes/stamps/stamped-note.ts';
 import { applyChanges } from '../../notes/text/apply-changes.ts';
-import { reasonOf } from '../../text/doubt-reasons.ts';
-import { joinWarnings, locateWarnings, type MergeWarning, type MergeWarningSide } from '../../notes/text/doubts.ts';
-import { followWarnings } from '../../notes/text/moved-doubts.ts';
+import { reasonOf } from '../../text/warning-reasons.ts';
+import {
+  joinWarnings,
+  locateWarnings,
+  type MergeWarning,
+  type MergeWarningSide,
+} from '../../notes/text/merge-warnings.ts';
+import { followWarnings } from '../../notes/text/moved-warnings.ts';
 import { takeSide } from '../../text/take-side.ts';
 import type { NoteId } from '../../notes/types.ts';
 import { ApiError } from '../../replica/errors.ts';

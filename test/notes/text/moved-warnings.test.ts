@@ -1,7 +1,7 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { expect, it } from 'vitest';
-import type { MergeWarning } from '../../../src/notes/text/doubts.ts';
-import { followWarnings } from '../../../src/notes/text/moved-doubts.ts';
+import type { MergeWarning } from '../../../src/notes/text/merge-warnings.ts';
+import { followWarnings } from '../../../src/notes/text/moved-warnings.ts';
 
 /** Deletes `flagged` from the start of a note and appends `written`, in one change. Returns the text that is flagged afterwards. */
 function flaggedAfter(flagged: string, written: string): string | null {

@@ -1,6 +1,6 @@
 /** A draft carries the warnings from its own merges until they reach the log. */
-import type { MergeWarning } from '../text/doubts.ts';
-import { followWarnings } from '../text/moved-doubts.ts';
+import type { MergeWarning } from '../text/merge-warnings.ts';
+import { followWarnings } from '../text/moved-warnings.ts';
 import { hasSeen, type VersionVector } from './version-vector.ts';
 import { changeBetween } from './difference.ts';
 import type { DraftWarning, StampedNote } from './stamped-note.ts';

@@ -7,7 +7,7 @@
 import type { ByteReader } from '../encoding/byte-reader.ts';
 import type { ByteWriter } from '../encoding/byte-writer.ts';
 import { damagedSnapshotError } from '../encoding/snapshot-error.ts';
-import { warningLimits, type MergeWarning, type MergeWarningSide } from '../text/doubts.ts';
+import { warningLimits, type MergeWarning, type MergeWarningSide } from '../text/merge-warnings.ts';
 import { limits } from '../types.ts';
 import { storableTime } from './stamp-writer.ts';
 

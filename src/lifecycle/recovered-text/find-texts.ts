@@ -10,7 +10,7 @@ import { asLogIndex } from '../../raft/types.ts';
 import type { StoragePorts } from '../../storage/data-directory.ts';
 import { errorCode } from '../../storage/errors.ts';
 import type { FileLayer } from '../../storage/files/file-layer.ts';
-import type { RecoveredTextRecord } from '../../storage/found-text-store.ts';
+import type { RecoveredTextRecord } from '../../storage/recovered-text-store.ts';
 import { salvageLog, type SalvagedLog } from '../../storage/log/log-salvage.ts';
 import { salvageOutbox } from '../../storage/edit-outbox.ts';
 import { readNotes } from '../../replica/disk/salvage-notes.ts';

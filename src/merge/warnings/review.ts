@@ -6,14 +6,14 @@ import type { Stamp } from '../../notes/stamps/version-vector.ts';
 import type { MergeFinding } from '../../notes/stamps/findings.ts';
 import type { EditRef } from '../../notes/stamps/lines.ts';
 import { linesOf, type DraftWarning, type StampedNote } from '../../notes/stamps/stamped-note.ts';
-import { warningLimits } from '../../notes/text/doubts.ts';
+import { warningLimits } from '../../notes/text/merge-warnings.ts';
 import type { Passage } from '../passages/passages.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
 import type { PerSide } from '../words/sides.ts';
 import { flagCommentsInCode, flagAdjacentCodeEdits, flagDuplicateDefinitions } from './broken-structure.ts';
 import { flagDisplacedLines, flagEqualLines, flagLinesInSplits } from './displaced-lines.ts';
-import { repeatedRange } from './doubt-ranges.ts';
-import { warningOf, collectMergeWarnings } from './merge-doubts.ts';
+import { repeatedRange } from './warning-ranges.ts';
+import { warningOf, collectMergeWarnings } from './merge-warnings.ts';
 import { overlap, repetitionsIn } from './repetitions.ts';
 import type { TextSpan } from './statements.ts';
 

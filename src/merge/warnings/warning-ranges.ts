@@ -1,13 +1,13 @@
 /** Chooses the range that a merge warning covers, so that a single choice resolves it. */
 import type { Text } from '@codemirror/state';
 import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
-import type { MergeWarningReason } from '../../text/doubt-reasons.ts';
+import type { MergeWarningReason } from '../../text/warning-reasons.ts';
 import { textOf } from '../passages/merge-passage.ts';
 import { resultLines, textOn, type AlignedLines, type LinePlace } from '../places/places.ts';
 import { isBlank, isHeading, hasBodyText } from '../words/line-syntax.ts';
 import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
-import type { MergeWarningLocation } from './doubt-locations.ts';
-import { findSuspectSentences } from './doubtful-sentences.ts';
+import type { MergeWarningLocation } from './warning-locations.ts';
+import { findSuspectSentences } from './suspect-sentences.ts';
 import type { TextSpan } from './statements.ts';
 
 export interface MergeWarningRange extends TextSpan {

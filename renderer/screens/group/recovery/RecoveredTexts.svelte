@@ -6,7 +6,7 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { Query } from '../../../state/query.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import RecoveredText from './FoundText.svelte';
+  import RecoveredText from './RecoveredText.svelte';
 
   let { status }: { status: MemberStatus } = $props();
   const app = useApp();

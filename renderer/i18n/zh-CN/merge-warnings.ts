@@ -1,4 +1,4 @@
-import type { warningsEn } from '../en/doubts.ts';
+import type { warningsEn } from '../en/merge-warnings.ts';
 
 export const warningsZhCN: typeof warningsEn = {
   title: '请确认此处合并',

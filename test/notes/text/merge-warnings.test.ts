@@ -1,6 +1,6 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import { warningLimits, mapWarnings, joinWarnings, type MergeWarning } from '../../../src/notes/text/doubts.ts';
+import { warningLimits, mapWarnings, joinWarnings, type MergeWarning } from '../../../src/notes/text/merge-warnings.ts';
 import { takeSide } from '../../../src/text/take-side.ts';
 
 const sideOf = (editor: string) => ({ editor, atMs: 0, text: '' });

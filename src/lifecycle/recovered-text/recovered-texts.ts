@@ -4,7 +4,7 @@ import type { FoundTextLine } from '../../api/contract.ts';
 import { limits } from '../../notes/types.ts';
 import { surrogateSafeLength } from '../../notes/text/unicode.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
-import type { RecoveredTextRecord, RecoveredTextStore } from '../../storage/found-text-store.ts';
+import type { RecoveredTextRecord, RecoveredTextStore } from '../../storage/recovered-text-store.ts';
 import type { Clock } from '../../system/clock.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { AttachmentStore } from '../../notebook/attachments/attachment-store.ts';

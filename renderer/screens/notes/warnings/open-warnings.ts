@@ -1,7 +1,7 @@
 import type { EditorView } from '@codemirror/view';
 import type { DoubtLine, Events } from '../../../../src/api/contract.ts';
 import type { MemberConnection } from '../../../client/rpc.ts';
-import { warningsField, showWarnings, type WarningCard } from '../../../editor/comments/doubts.ts';
+import { warningsField, showWarnings, type WarningCard } from '../../../editor/comments/merge-warnings.ts';
 import type { DocumentSession } from '../../../session/document-session.ts';
 
 /** How long to wait before retrying if a response refers to a different version of the text. */

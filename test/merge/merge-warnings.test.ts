@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { positionMerger } from '../../src/merge/merge-by-position.ts';
 import { decodeDraft, encodeDraft } from '../../src/notes/stamps/encoding.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
-import { reasonOf } from '../../src/text/doubt-reasons.ts';
+import { reasonOf } from '../../src/text/warning-reasons.ts';
 import { committed, edited, log, merge, type Change } from './apart.ts';
 
 type Example = [base: string, ana: Change[], bo: Change[]];

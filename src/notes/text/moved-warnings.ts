@@ -4,7 +4,7 @@
  */
 import type { ChangeSet, Text } from '@codemirror/state';
 import { mayHaveCriticMarks } from './critic-marks.ts';
-import { mapWarnings, truncateWarning, type MergeWarning } from './doubts.ts';
+import { mapWarnings, truncateWarning, type MergeWarning } from './merge-warnings.ts';
 
 interface Range {
   readonly from: number;

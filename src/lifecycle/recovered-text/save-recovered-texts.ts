@@ -1,7 +1,7 @@
 import { attachmentsIn } from '../../api/attachments/attachments.ts';
 import { logger } from '../../system/logger.ts';
 import { linkAttachments } from '../../replica/disk/link-attachments.ts';
-import type { RecoveredTextRecord } from '../../storage/found-text-store.ts';
+import type { RecoveredTextRecord } from '../../storage/recovered-text-store.ts';
 import { findTexts } from './find-texts.ts';
 import type { MemberParts } from '../current-cluster.ts';
 

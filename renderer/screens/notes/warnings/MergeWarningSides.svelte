@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { EditorView } from '@codemirror/view';
   import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
-  import type { WarningCard } from '../../../editor/comments/doubts.ts';
+  import type { WarningCard } from '../../../editor/comments/merge-warnings.ts';
   import { editorKeys } from '../../../editor/marks/editor-keys.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';

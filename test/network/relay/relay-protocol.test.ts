@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import net from 'node:net';
 import type { Stream } from '@libp2p/interface';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { encodeCarryAsk, type CarryAsk } from '../../../src/network/relay/carry-codec.ts';
+import { encodeCarryAsk, type CarryAsk } from '../../../src/network/relay/relay-codec.ts';
 import { encodePeerFrame } from '../../../src/network/codec/frame-codec.ts';
 import { RelayFallback } from '../../../src/network/peers/relay-fallback.ts';
 import { exchangeFrames } from '../../../src/network/transport/framing.ts';
