@@ -1,5 +1,5 @@
 import type { SyntaxNode } from '@lezer/common';
-import { countLeading } from '../system/binary-search.ts';
+import { countLeading } from '../raft/binary-search.ts';
 import { hiddenMarksOf, type HiddenMark } from './hidden-marks.ts';
 import { isOneOf, type NodeNames } from './node-kinds.ts';
 import type { ParsedNote, SourceRange } from './parsed-note.ts';

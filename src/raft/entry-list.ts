@@ -1,4 +1,4 @@
-import { countLeading } from '../system/binary-search.ts';
+import { countLeading } from './binary-search.ts';
 import { pack } from './packed-entries.ts';
 import type { EntryRun, LogEntry } from './types.ts';
 

@@ -1,4 +1,4 @@
-import { countLeading } from '../system/binary-search.ts';
+import { countLeading } from './binary-search.ts';
 import { ByteSums } from './byte-sums.ts';
 import { emptyConfiguration, membersOf } from './configuration.ts';
 import { EntryList } from './entry-list.ts';

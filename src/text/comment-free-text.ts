@@ -1,4 +1,4 @@
-import { countLeading } from '../system/binary-search.ts';
+import { countLeading } from '../raft/binary-search.ts';
 import { criticMarksIn, type CriticMark } from '../notes/text/critic-marks.ts';
 import type { Splice } from '../notes/text/splices.ts';
 

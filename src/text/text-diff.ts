@@ -7,7 +7,7 @@
  */
 import { ChangeSet, Text } from '@codemirror/state';
 import { diffArrays, diffChars } from 'diff';
-import { countLeading } from '../system/binary-search.ts';
+import { countLeading } from '../raft/binary-search.ts';
 import { commonTextEnds, type CommonEnds } from '../notes/text/common-ends.ts';
 import { criticMarksIn, mayHaveCriticMarks } from '../notes/text/critic-marks.ts';
 import type { Splice } from '../notes/text/splices.ts';

@@ -1,4 +1,4 @@
-import { countLeading } from '../../system/binary-search.ts';
+import { countLeading } from '../../raft/binary-search.ts';
 import { commonTextEnds } from '../text/common-ends.ts';
 /**
  * Pairs the lines of two texts. The state machine uses these rules, so they change only with a feature level. They are therefore

@@ -1,4 +1,4 @@
-import { countLeading } from '../../system/binary-search.ts';
+import { countLeading } from '../../raft/binary-search.ts';
 import { Revisions } from '../revisions/revisions.ts';
 import { limits } from '../types.ts';
 import type { Note } from './note.ts';

@@ -1,6 +1,6 @@
 import { asLogIndex } from '../../raft/types.ts';
 import type { EntryRun, LogEntry } from '../../raft/types.ts';
-import { countLeading } from '../../system/binary-search.ts';
+import { countLeading } from '../../raft/binary-search.ts';
 import { readEntry } from './record-reader.ts';
 import type { SegmentImage } from './segment-image.ts';
 

@@ -1,4 +1,4 @@
-import { countLeading } from '../../../system/binary-search.ts';
+import { countLeading } from '../../../raft/binary-search.ts';
 import type { NarratedEvent } from './narrator.ts';
 import type {
   ClientRequest,
