@@ -32,7 +32,7 @@ function runWithDialogs(code: string, userFolder: string | null = null): string[
 }
 
 it('every file dialog opens without Documents and Downloads', () => {
-  const purposes = ['save-backup', 'open-backup', 'import-archive', 'import-word', 'export-notes'];
+  const purposes = ['save-backup', 'open-backup', 'import-notes', 'import-folder', 'import-word', 'export-notes'];
   const lines = runWithDialogs(`
     const { askForFile } = await load('file-dialogs.ts');
     for (const purpose of ${JSON.stringify(purposes)}) console.log(await askForFile(null, { purpose, name: 'Camp' }, {}));
