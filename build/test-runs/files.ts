@@ -3,7 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { projectDirectory } from '../project.ts';
 
-/** Path prefixes of unit tests that start many members or run many seeds. New tests go into the quick run by default. */
+/** Path prefixes of unit tests that start many members, run many seeds or read every release's data. New tests go into the quick run by default. */
 export const slowUnitPaths = [
   'test/bench/',
   'test/build/steps',
@@ -15,6 +15,8 @@ export const slowUnitPaths = [
   'test/cli/group',
   'test/cli/notes',
   'test/cli/share',
+  'test/compatibility/imports',
+  'test/compatibility/stored-files',
   'test/crash/',
   'test/docs/api-examples',
   'test/notebook/catalog/',
@@ -48,6 +50,7 @@ export const slowUnitPaths = [
   'test/sync/session/convergence',
   'test/sync/session/writing-together',
   'test/notes/stamps/weeks',
+  'test/notes/state/released-levels',
   'test/notes/state/snapshot',
   'test/renderer/lab/lessons/',
   'test/renderer/lab/narration',

@@ -57,7 +57,7 @@ function quickPlan(): Plan {
   return {
     steps: [
       build,
-      { title: 'Quick unit tests, with the files of earlier releases', script: 'test:unit', args: unitFilters },
+      { title: 'Quick unit tests', script: 'test:unit', args: unitFilters },
       { title: 'LAN test of joining', script: 'test:lan', args: quickLanFiles, obstacle: lanObstacle },
       { title: 'Desktop tests of the editor', script: 'test:desktop', args: quickDesktopFiles },
     ],
