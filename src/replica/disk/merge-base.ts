@@ -9,7 +9,8 @@ import { raftpad } from '../../wire/generated/raftpad.js';
 import { decodeCommand } from '../raft/command-codec.ts';
 import { lastPurgedNote } from './purge-record.ts';
 import { decodeSnapshotMetadata, encodeSnapshotMetadata, interruptible, restoreState } from './restore-state.ts';
-import { LogReplay, replayUpTo } from './salvage-notes.ts';
+import { LogReplay } from './log-replay.ts';
+import { replayUpTo } from './salvage-notes.ts';
 
 /**
  * A log at the point where a recovery forked it. The uncommitted tail is kept apart from the state, because only a rejoin can tell
