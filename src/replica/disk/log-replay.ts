@@ -1,4 +1,4 @@
-import { NotesState } from '../../notes/state/state-machine.ts';
+import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { Command, NoteId } from '../../notes/types.ts';
 import { membersOf } from '../../raft/configuration.ts';
 import { SessionTable } from '../../raft/sessions.ts';
