@@ -22,6 +22,12 @@ export interface OpenNotesOptions {
   readonly onRefused?: (note: string, texts: readonly string[]) => void;
 }
 
+export interface UnsavedText {
+  readonly note: string;
+  readonly title: string;
+  readonly text: string;
+}
+
 /**
  * The sessions of this window. A session outlives its editor until all typed text is persisted. Otherwise, opening another
  * note would lose text while the disk is full or the member restarts.
@@ -167,9 +173,18 @@ export class OpenNotes {
   }
 
   /** The texts of all notes with changes that exist only in this window. */
-  unsettled(): readonly { readonly note: string; readonly title: string; readonly text: string }[] {
+  unsettled(): readonly UnsavedText[] {
+    return this.#unsaved((state) => !isOver(state));
+  }
+
+  /** Like `unsettled`, for the changes that can never be persisted, because their note or group is gone. */
+  stranded(): readonly UnsavedText[] {
+    return this.#unsaved(isOver);
+  }
+
+  #unsaved(isWanted: (state: SessionState) => boolean): UnsavedText[] {
     return [...this.#sessions].flatMap(([note, session]) => {
-      if (session.isSettled || isOver(session.state)) return [];
+      if (session.isSettled || !isWanted(session.state)) return [];
       return [{ note, title: this.#left.get(note) ?? this.#options.titleOf(note), text: session.text ?? '' }];
     });
   }

@@ -1,9 +1,10 @@
 import type { GroupFolder } from '../../src/api/shell/groups.ts';
 import type { Arrival, ClosingScope, Shell, ShellParams } from '../../src/api/shell/shell.ts';
 import type { HostedGuests } from './group/groups-state.svelte.ts';
-import type { OpenNotes } from '../session/open-notes.ts';
+import type { OpenNotes, UnsavedText } from '../session/open-notes.ts';
 
-type UnsavedTexts = ReturnType<OpenNotes['unsettled']>;
+type UnsavedTexts = readonly UnsavedText[];
+type ClosingNotes = Pick<OpenNotes, 'settled' | 'unsettled' | 'stranded'>;
 type ClosingShell = Pick<Shell, 'onClosing' | 'closing' | 'showGroup'>;
 
 export type ClosingStep =
@@ -54,14 +55,14 @@ const slowMs = 1_000;
  */
 export class ClosingState {
   readonly #shell: ClosingShell;
-  readonly #openNotes: Pick<OpenNotes, 'settled' | 'unsettled'>;
+  readonly #openNotes: ClosingNotes;
   readonly #window: ClosingWindow;
   #scope: ClosingScope = 'app';
   /** The group switch that is waiting for text to be saved, or null if there is none or the window is closing. */
   #switch: ShellParams<'showGroup'> | null = null;
   #step = $state.raw<ClosingStep>({ type: 'open' });
 
-  constructor(shell: ClosingShell, openNotes: Pick<OpenNotes, 'settled' | 'unsettled'>, window: ClosingWindow) {
+  constructor(shell: ClosingShell, openNotes: ClosingNotes, window: ClosingWindow) {
     this.#shell = shell;
     this.#openNotes = openNotes;
     this.#window = window;
@@ -86,7 +87,7 @@ export class ClosingState {
     do await this.#openNotes.settled(untilMs - performance.now());
     while (this.#openNotes.unsettled().length > 0 && performance.now() < untilMs);
     if (this.#switch !== wanted) return;
-    const texts = [...this.#openNotes.unsettled(), ...this.#window.returnedTexts, ...words];
+    const texts = [...this.#openNotes.unsettled(), ...this.#refusedTexts(), ...words];
     if (texts.length > 0) this.#step = { type: 'unkept', texts, isSwitch: true };
     else if (this.#window.isImporting) this.#step = { type: 'importing' };
     else await this.proceed();
@@ -132,6 +133,11 @@ export class ClosingState {
     await this.#shell.closing('go');
   }
 
+  /** The texts that the member will never save. */
+  #refusedTexts(): UnsavedTexts {
+    return [...this.#openNotes.stranded(), ...this.#window.returnedTexts];
+  }
+
   async #memberStarted(): Promise<void> {
     await Promise.race([this.#window.memberStarted(), timeout(startLimitMs)]);
   }
@@ -161,10 +167,13 @@ export class ClosingState {
     this.#scope = scope;
     this.#switch = null;
     sendTitle();
+    // The user has seen these, but not any that are refused from now on, such as early typing in a deleted note.
+    const seen = new Set(this.#refusedTexts().map(({ text }) => text));
     await this.#shell.closing('heard');
     await this.#memberStarted();
     const [words] = await Promise.all([this.#unsavedWords(), this.#openNotes.settled(settleLimitMs)]);
-    const texts = [...this.#openNotes.unsettled(), ...words];
+    const refused = this.#refusedTexts().filter(({ text }) => !seen.has(text));
+    const texts = [...this.#openNotes.unsettled(), ...refused, ...words];
     if (texts.length === 0) return await this.proceed();
     this.#step = { type: 'unkept', texts, isSwitch: false };
     return undefined;

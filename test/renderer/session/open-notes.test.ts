@@ -86,6 +86,18 @@ test('a preloaded note has its text before its editor is created', async () => {
   expect(makeEditor).toHaveBeenCalledExactlyOnceWith('kept', expect.anything());
 });
 
+test('early typing is stranded if its note turns out to be deleted', async () => {
+  const document = new LocalDocument('kept');
+  const window = new Window(document);
+  document.delete();
+  window.notes.prepare(note, 'kept');
+  window.session = window.notes.enter(note, window.client.view());
+  window.type(4, ', typed');
+  expect(window.notes.stranded()).toEqual([]);
+  await window.client.settle();
+  expect(window.notes.stranded()).toEqual([{ note, title: 'Camp', text: 'kept, typed' }]);
+});
+
 describe('a note that is closed', () => {
   test('while the disk is full still saves its last edits once there is space', async () => {
     const { document, window } = await typeOnFullDisk();
