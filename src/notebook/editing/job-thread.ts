@@ -31,10 +31,12 @@ export class JobThread implements JobPort {
       this.#idle?.cancel();
       const worker = (this.#worker ??= await this.#start());
       try {
-        // Copying a large note takes a while too, so it gets a turn of its own.
-        await nextTurn(systemClock);
-        worker.postMessage(toPortable(job));
-        const [result] = (await once(worker, 'message')) as [Portable<JobResult<Given>>];
+        const [[result]] = await Promise.all([
+          // Listen at once, because a worker that cannot start may fail before the next turn.
+          once(worker, 'message') as Promise<[Portable<JobResult<Given>>]>,
+          // Copying a large note takes a while too, so it gets a turn of its own.
+          nextTurn(systemClock).then(() => worker.postMessage(toPortable(job))),
+        ]);
         return fromPortable(result);
       } finally {
         worker.unref();
