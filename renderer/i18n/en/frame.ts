@@ -136,7 +136,7 @@ export const frameEn = {
     now: 'Close now',
     unkept: (notes: number): string =>
       notes === 1 ? 'Your latest changes to a note are not saved' : 'Your latest changes to some notes are not saved',
-    unkeptText: 'They couldn’t be written to disk. Free up some space, or copy the text before you close Raftpad.',
+    unkeptText: 'Copy the text before you close Raftpad. If the disk is full, you can also free up some space.',
     stay: 'Keep open',
     closeAnyway: 'Close without saving',
   },

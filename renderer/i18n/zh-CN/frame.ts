@@ -127,7 +127,7 @@ export const frameZhCN: typeof frameEn = {
     nowText: '需要几秒钟。你的笔记不会丢失。',
     now: '立即关闭',
     unkept: (notes) => (notes === 1 ? '有一篇笔记的最新修改尚未保存' : '有多篇笔记的最新修改尚未保存'),
-    unkeptText: '这台电脑的磁盘无法写入。请先腾出空间，或复制文字，再关闭 Raftpad。',
+    unkeptText: '请先复制文字，再关闭 Raftpad。如果磁盘已满，也可以先腾出空间。',
     stay: '暂不关闭',
     closeAnyway: '不保存并关闭',
   },
