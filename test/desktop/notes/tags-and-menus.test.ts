@@ -82,13 +82,16 @@ it('a note that a colleague moved to another group is labelled as moved, includi
   await app.get('bin-item').getByText('Bo moved it out of these notes').waitFor();
 });
 
-it("templates from an imported folder are offered, and new notes do not inherit the folder's tag", async () => {
-  const path = await writeFolder(await desktop.members.folder(), { 'Meta/Templates/Call.md': '# {{title}}' });
+it("a template from an imported folder gives a note without the folder's tag, dated in the app's language", async () => {
+  const files = { 'Meta/Templates/Call.md': '# {{title}} {{date:dddd}}' };
+  const path = await writeFolder(await desktop.members.folder(), files);
   await bo.call('notes.import', { path, folderTags: true });
   await app.page.locator('[data-tag=meta]').waitFor();
+  await app.page.evaluate(`window.raftpad.setSettings({ language: 'zh-CN' })`);
+  await app.page.locator('html[lang="zh-CN"]').waitFor();
   await app.get('list-menu').click();
   await app.get('from-template').click();
   await app.get('title-from-template').fill('Eva');
   await app.get('confirm-button').click();
-  await app.untilText('# Eva\n');
+  await expect.poll(() => app.text()).toMatch(/^# Eva 星期.\n$/);
 });
