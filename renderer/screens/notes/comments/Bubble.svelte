@@ -22,7 +22,8 @@
 <style>
   button {
     display: flex;
-    gap: 6px;
+    flex-wrap: wrap;
+    gap: 0 6px;
     max-width: 100%;
     padding: 3px;
     border: 0;
@@ -38,9 +39,11 @@
   }
   .words {
     display: none;
+    /* If a word is too long to fit next to the icon, the text moves below it. */
+    flex: 1 1 min-content;
     padding: 1px 4px 1px 0;
     overflow: hidden;
-    overflow-wrap: anywhere;
+    overflow-wrap: break-word;
     -webkit-box-orient: vertical;
     -webkit-line-clamp: 3;
     line-clamp: 3;
