@@ -19,7 +19,7 @@ export class CourseProgress {
     this.#followOtherTabs();
     const stored = remembered(passedKey);
     const ids = Array.isArray(stored) ? stored.filter((id): id is string => typeof id === 'string') : [];
-    return [...new Set([...ids, ...this.#passedHere])];
+    return [...ids, ...this.#passedHere.filter((id) => !ids.includes(id))];
   }
 
   /** Where to continue: this tab's task, else any tab's latest task in an open lesson, else the first open lesson. */
@@ -37,7 +37,8 @@ export class CourseProgress {
     rememberInTab(placeKey, { lesson, task });
     const tasks = lessons.find(({ id }) => id === lesson)?.tasks ?? [];
     if (task !== tasks.length - 1 || done !== tasks.at(-1)?.statements.length) return;
-    this.#passedHere = [...new Set([...this.passed, lesson])];
+    const { passed } = this;
+    this.#passedHere = passed.includes(lesson) ? passed : [...passed, lesson];
     remember(passedKey, this.#passedHere);
   }
 }
