@@ -491,14 +491,15 @@ describe('the editor', () => {
     await write('Dropped', 'one\n');
     const files = ['gb.txt', 'latin.txt', 'Trip'].map((name) => desktop.file(name));
     await writeFile(files[0]!, Buffer.from('bbe1d2e9bcc7c2bc', 'hex'));
-    await writeFile(files[1]!, Buffer.from('Käse', 'latin1'));
+    await writeFile(files[1]!, Buffer.from('Käse für Müller', 'latin1'));
     await mkdir(files[2]!);
     await dropFiles(app, '.cm-line:last-child', files);
-    await expect.poll(() => markdownOf('Dropped')).toBe('one\n会议记录\nKäse');
+    await expect.poll(() => markdownOf('Dropped')).toBe('one\n会议记录\nKäse für Müller');
     await app.page.getByRole('alert').filter({ hasText: '“Trip” could not be read' }).waitFor();
+    await app.page.getByRole('alert').filter({ hasText: '“latin.txt” is not valid UTF-8' }).waitFor();
     // Dropping files outside the editor does nothing.
     await dropFiles(app, '[data-testid=note-title]', files);
-    expect(await app.text()).toBe('one\n会议记录\nKäse');
+    expect(await app.text()).toBe('one\n会议记录\nKäse für Müller');
   });
 
   it('reports that a file was not inserted if the user has since left the note', async () => {
