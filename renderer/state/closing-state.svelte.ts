@@ -168,11 +168,11 @@ export class ClosingState {
     this.#switch = null;
     sendTitle();
     // The user has seen these, but not any that are refused from now on, such as early typing in a deleted note.
-    const seen = new Set(this.#refusedTexts().map(({ text }) => text));
+    const seen = this.#refusedTexts().map(({ text }) => text);
     await this.#shell.closing('heard');
     await this.#memberStarted();
     const [words] = await Promise.all([this.#unsavedWords(), this.#openNotes.settled(settleLimitMs)]);
-    const refused = this.#refusedTexts().filter(({ text }) => !seen.has(text));
+    const refused = this.#refusedTexts().filter(({ text }) => !seen.includes(text));
     const texts = [...this.#openNotes.unsettled(), ...refused, ...words];
     if (texts.length === 0) return await this.proceed();
     this.#step = { type: 'unkept', texts, isSwitch: false };

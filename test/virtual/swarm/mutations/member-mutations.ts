@@ -236,14 +236,14 @@ const access: readonly MemberMutation[] = [
   },
   {
     name: 'Revoking a link leaves its visitors connected',
-    file: 'visitors/visits.ts',
+    file: 'visitors/share-links.ts',
     snippet: 'this.#server?.disconnect(link);',
     replacement: '',
     foundBy: { swarmWith: ['visitors', 'writing'] },
   },
   {
     name: 'A revoked link returns after a restart',
-    file: 'visitors/visits.ts',
+    file: 'visitors/share-links.ts',
     snippet: 'this.#saveRemaining().finally(',
     replacement: 'Promise.resolve().finally(',
     foundBy: { swarmWith: ['visitors', 'kill', 'powerCut'] },
