@@ -213,7 +213,7 @@ describe('the visitor page on a phone', { tags: ['browser', 'linux'] }, () => {
     const rowAt = (position: number) => mia.page.locator(`[aria-posinset="${position}"][aria-setsize="150"]`);
 
     await rowAt(1).getByRole('button').focus();
-    for (let step = 0; step < 50; step += 1) await mia.page.keyboard.press('Tab');
+    for (let step = 0; step < 50; step += 1) await mia.page.keyboard.press('ArrowDown');
     await rowAt(51).locator(':focus').waitFor();
     await mia.page.evaluate('document.querySelector("[data-testid=shared-notes]").scrollTop = 100_000');
     await rowAt(150).waitFor();
