@@ -71,7 +71,7 @@ describe('the window', () => {
       [ana, bo] = await Promise.all([desktop.members.restart(ana), desktop.members.restart(bo)]);
       await app.get('cluster-standing').filter({ hasText: '3 voters' }).waitFor();
       await app.get('cluster-attendance').waitFor({ state: 'detached' });
-      await app.get('note-item').first().click();
+      await app.get('note-item').filter({ hasText: 'Written alone' }).click();
       await app.get('saved').filter({ hasText: 'on all 3' }).waitFor();
       await app.get('nav-raft').click();
       await app.get('log-row').filter({ hasText: 'caught up and can vote' }).first().waitFor();
