@@ -18,6 +18,9 @@ describe('a traveller who recovers alone', () => {
     await writeNote(bo, 'Agenda', 'Tents');
     await chen.openNote('Agenda');
     await chen.untilText('Tents');
+    // The list can lag behind the editor, and a change only counts as read once the list has it.
+    const agenda = chen.get('note-item').filter({ hasText: 'Agenda' }).filter({ hasText: 'Tents' });
+    await agenda.filter({ hasNot: chen.get('unread') }).waitFor();
     await chen.openNote('Plan');
     await chen.untilText('We leave on Monday.');
 
