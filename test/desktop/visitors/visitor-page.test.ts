@@ -216,8 +216,9 @@ describe('the visitor page on a phone', { tags: ['browser', 'linux'] }, () => {
     for (let step = 0; step < 50; step += 1) await mia.page.keyboard.press('ArrowDown');
     await rowAt(51).locator(':focus').waitFor();
     await mia.page.evaluate('document.querySelector("[data-testid=shared-notes]").scrollTop = 100_000');
-    await rowAt(150).waitFor();
-    expect(await mia.get('note-item').count()).toBeLessThan(60);
+    // The last row is always rendered, as are a page of rows on each side of the focused one.
+    await rowAt(149).waitFor();
+    expect(await mia.get('note-item').count()).toBeLessThan(70);
     await rowAt(150).tap();
     await mia.get('note-title').filter({ hasText: 'Handbook' }).waitFor();
   });
