@@ -67,7 +67,7 @@ describe('a long list renders only the rows near the viewport', () => {
   }
 
   it('when the oldest note is opened, and tells a screen reader its position', async () => {
-    expect(await app.get('note-item').count()).toBeLessThan(maxRenderedRows);
+    await expect.poll(() => app.get('note-item').count()).toBeLessThan(maxRenderedRows);
     await app.page.locator(`li[aria-posinset="${length}"][aria-setsize="${length}"]`).getByText('Handbook').waitFor();
     await checkScreen(app, 'long-list');
   });
@@ -84,7 +84,7 @@ describe('a long list renders only the rows near the viewport', () => {
     await app.get(testId).first().press('End');
     await untilInView(app.page.locator('[data-row]:focus-within', { hasText: lastRow }));
     await untilInView(app.get(testId).nth(-3));
-    expect(await app.get(testId).count()).toBeLessThan(maxRenderedRows);
+    await expect.poll(() => app.get(testId).count()).toBeLessThan(maxRenderedRows);
     await app.page.keyboard.press('Home');
     await untilInView(app.get(testId).first().and(focused()));
     await app.page.keyboard.press('Escape');
@@ -131,7 +131,7 @@ describe('a long list renders only the rows near the viewport', () => {
     await rowAt(size - 10).waitFor();
     for (let page = 0; page < 5; page += 1) await app.page.keyboard.press('PageUp');
     await untilInView(rowAt(size - 53).and(hasFocus));
-    expect(await list.getByRole('listitem').count()).toBeLessThan(maxRenderedRows);
+    await expect.poll(() => list.getByRole('listitem').count()).toBeLessThan(maxRenderedRows);
     expect(await list.locator('li [tabindex="0"]').count()).toBe(1);
     await app.page.keyboard.press('Home');
     await untilInView(rowAt(1).and(hasFocus));
