@@ -48,19 +48,19 @@ export function mergeChecked(
   const stamped = withUniqueIds(withStamps(proposal.lines, plain), stamp);
   const order = new LineOrder(plain);
   const reordered = order.restore(stamped);
-  const mended = repairMerge(reordered ?? stamped, plain, sign);
-  const lines = mended === null ? (reordered ?? stamped) : withUniqueIds(mended.lines, stamp);
+  const repair = repairMerge(reordered ?? stamped, plain, sign);
+  const lines = repair === null ? (reordered ?? stamped) : withUniqueIds(repair.lines, stamp);
   const checked = mergedVersion(theirs, own, lines, stamp);
   // The review refers to lines by their proposed IDs.
   const review = proposal.review(checked);
   const newIds = order.newIds(lines);
   const note = newIds.size === 0 ? checked : mergedVersion(theirs, own, withNewIds(lines, newIds, stamp), stamp);
 
-  const findings = firstOfEachKind([...(mended?.findings ?? []), ...review.findings]).map((finding) => ({
+  const findings = firstOfEachKind([...(repair?.findings ?? []), ...review.findings]).map((finding) => ({
     ...finding,
     line: newIds.get(finding.line) ?? finding.line,
   }));
-  return { note: completed(note, review.doubts, plain), findings, isCorrected: reordered !== null || mended !== null };
+  return { note: completed(note, review.doubts, plain), findings, isCorrected: reordered !== null || repair !== null };
 }
 
 /**

@@ -61,9 +61,9 @@ export function repairMerge(
   ] as const) {
     const lost = lostIn(touched, plain);
     if (lost.size === 0) continue;
-    const mended = withSecondVersions(lines, harmedLines(lost, touched[scope], plain), plain, sign);
-    for (const finding of mended.findings) findings.push(finding);
-    [lines, touched] = [mended.lines, findTouchedLines(mended.lines, plain)];
+    const corrected = withSecondVersions(lines, harmedLines(lost, touched[scope], plain), plain, sign);
+    for (const finding of corrected.findings) findings.push(finding);
+    [lines, touched] = [corrected.lines, findTouchedLines(corrected.lines, plain)];
   }
   return lines === proposed ? null : { lines: withoutTakenTags(lines, proposed, plain), findings };
 }
