@@ -102,7 +102,7 @@ export const theme = EditorView.theme({
   },
   '.cm-done': { color: 'var(--ink-3)', textDecoration: 'line-through', textDecorationColor: 'var(--line-strong)' },
   // On a tinted background, the grey of a done task is too faint.
-  '.cm-done .cm-doubt, .cm-done .cm-passage, .cm-done .cm-new-text': { color: 'var(--ink-2)' },
+  '.cm-done .cm-merge-warning, .cm-done .cm-passage, .cm-done .cm-new-text': { color: 'var(--ink-2)' },
 
   '.cm-code': {
     padding: '0 14px',

@@ -51,7 +51,7 @@ export interface SessionOptions {
    * Called when the member has forgotten this editor, so that it is unknown whether these edits arrived. The session
    * then drops them. Without this callback, it resends them.
    */
-  readonly onDoubt?: ((unsent: UnsentEdits) => void) | undefined;
+  readonly onUnconfirmed?: ((unsent: UnsentEdits) => void) | undefined;
   /** Receives the text that the member has refused. */
   readonly onRefused?: ((texts: readonly string[]) => void) | undefined;
 }
@@ -433,11 +433,11 @@ export class DocumentSession {
     this.publish();
     const current = Text.of(text.split('\n'));
     const { count = 0, end = 0 } = received.find(({ clientId }) => clientId === this.#options.clientId) ?? {};
-    const doubtful = count === 0 ? this.#doubtful(current) : null;
+    const unconfirmed = count === 0 ? this.#unconfirmed(current) : null;
     const [editor, isSameEpoch] = [this.#editor, epoch === this.#synced.epoch];
     if (!isSameEpoch) this.#original = this.#sentOriginal = null;
     if (editor === null) this.#slot.fill(text, version);
-    else if (doubtful === null) {
+    else if (unconfirmed === null) {
       // The response to these edits was lost, and it may have been a rejection.
       const unanswered = syncProgressOf(editor.state).unconfirmed.slice(0, Math.max(0, count - this.#synced.confirmed));
       for (const edit of unanswered) if (edit.comments !== undefined) this.#returnMissing([edit], current);
@@ -455,7 +455,7 @@ export class DocumentSession {
       editor.update([
         resync(editor.state, { version, unconfirmed: [], difference: diffText(sharedTextOf(editor.state), current) }),
       ]);
-      this.#options.onDoubt?.(doubtful);
+      this.#options.onUnconfirmed?.(unconfirmed);
     }
     this.#synced = new SyncedText(current, count, epoch);
     const incoming = new IncomingEvents(this.#slot, (event) => this.#apply(event));
@@ -478,11 +478,11 @@ export class DocumentSession {
   }
 
   /**
-   * Returns the edits to pass to `onDoubt` when the member has no record of this editor. If the text is unchanged, they
+   * Returns the edits to pass to `onUnconfirmed` when the member has no record of this editor. If the text is unchanged, they
    * definitely didn't arrive.
    */
-  #doubtful(current: Text): UnsentEdits | null {
-    const unsent = this.#options.onDoubt === undefined ? null : this.unsent;
+  #unconfirmed(current: Text): UnsentEdits | null {
+    const unsent = this.#options.onUnconfirmed === undefined ? null : this.unsent;
     return unsent !== null && unsent.count > 0 && !unsent.text.eq(current) ? unsent : null;
   }
 

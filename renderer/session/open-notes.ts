@@ -16,8 +16,8 @@ export interface OpenNotesOptions {
   readonly titleOf: (note: string) => string;
   /** Receives the notes whose last changes could not be persisted. */
   readonly unkeptChanged: (notes: ReadonlySet<string>) => void;
-  /** See `SessionOptions.onDoubt`. */
-  readonly onDoubt?: (note: string, unsent: UnsentEdits) => void;
+  /** See `SessionOptions.onUnconfirmed`. */
+  readonly onUnconfirmed?: (note: string, unsent: UnsentEdits) => void;
   /** See `SessionOptions.onRefused`. */
   readonly onRefused?: (note: string, texts: readonly string[]) => void;
 }
@@ -129,7 +129,7 @@ export class OpenNotes {
   }
 
   #newSession(note: string, view: SessionView, clientId = randomId()): DocumentSession {
-    const { connection: member, onDoubt, onRefused } = this.#options;
+    const { connection: member, onUnconfirmed, onRefused } = this.#options;
     const onSettled = (): void => this.#settled(note);
     return new DocumentSession(
       {
@@ -138,7 +138,7 @@ export class OpenNotes {
         clientId,
         clock: Date,
         onSettled,
-        onDoubt: onDoubt?.bind(null, note),
+        onUnconfirmed: onUnconfirmed?.bind(null, note),
         onRefused: onRefused?.bind(null, note),
       },
       view,

@@ -14,7 +14,7 @@ import { removeEmptyNotes } from './notes/empty-notes.ts';
 import type { NavigationDirection, NavigationEntry } from './notes/navigation-history.svelte.ts';
 import { rememberedNotes, type EditedNote, type Pane, type Panes } from './notes/panes.svelte.ts';
 import { FilesState } from './files/files-state.svelte.ts';
-import { ImagesState } from './files/images-state.ts';
+import { AttachmentsState } from './files/images-state.ts';
 import { OpenNotes } from '../session/open-notes.ts';
 import { ListFilter } from './notes/list-filter.svelte.ts';
 import { changeEach } from './organizing/note-actions.ts';
@@ -47,12 +47,12 @@ import { UnreadNotes } from './notes/unread-notes.svelte.ts';
 import { placeholderNoteId, memberBackedStorage, joinUnsentText, UnsentInput } from './notes/unsent-input.ts';
 import { ToastState } from '../ui/feedback/toast-state.svelte.ts';
 
-/** `missing` is for when too few laptops are online, and `found` lists recovered text. */
+/** `missing` is for when too few laptops are online, and `recovered-text` lists recovered text. */
 export type Screen =
-  'notes' | 'for-me' | 'bin' | 'laptops' | 'raft' | 'settings' | 'network' | 'missing' | 'found' | 'practice';
+  'notes' | 'for-me' | 'bin' | 'laptops' | 'raft' | 'settings' | 'network' | 'missing' | 'recovered-text' | 'practice';
 
 /** Screens that open from a message and return to the previous screen. All others return to the notes. */
-const detours: readonly Screen[] = ['network', 'missing', 'found'];
+const detours: readonly Screen[] = ['network', 'missing', 'recovered-text'];
 
 export type HelpPage = 'guide' | 'shortcuts';
 
@@ -66,7 +66,7 @@ export type HelpPage = 'guide' | 'shortcuts';
  */
 export class AppState {
   readonly connection = new MemberConnection();
-  readonly images = new ImagesState(this.connection);
+  readonly images = new AttachmentsState(this.connection);
   readonly settings: SettingsState;
   readonly groups: GroupsState;
   readonly member: MemberState;

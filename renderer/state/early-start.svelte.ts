@@ -1,6 +1,6 @@
 import type { LastAnswers } from '../../src/api/shell/last-answers.ts';
 import type { MemberConnection } from '../client/rpc.ts';
-import type { ImagesState } from './files/images-state.ts';
+import type { AttachmentsState } from './files/images-state.ts';
 import type { MemberState } from './group/member-state.svelte.ts';
 import type { NoteListState } from './notes/note-list-state.svelte.ts';
 import type { SeenTexts } from './notes/seen-texts.ts';
@@ -12,7 +12,7 @@ interface EarlyWindow {
   readonly member: Pick<MemberState, 'takeRecorded' | 'whenDown'>;
   readonly notes: Pick<NoteListState, 'takeRecorded' | 'whenLoaded' | 'find' | 'panes'>;
   readonly openNotes: Pick<OpenNotes, 'prepare' | 'whenReopened' | 'sessionOf'>;
-  readonly images: Pick<ImagesState, 'takeRecorded'>;
+  readonly images: Pick<AttachmentsState, 'takeRecorded'>;
   readonly seenTexts: Pick<SeenTexts, 'takeRecorded'>;
   readonly unsent: Pick<UnsentInput, 'takeRecorded'>;
 }

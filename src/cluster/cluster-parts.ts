@@ -28,7 +28,7 @@ import { NoteWarnings } from '../notebook/catalog/note-warnings.ts';
 import { NoteList } from '../notebook/catalog/note-list.ts';
 import { NoteVersions } from '../notebook/catalog/note-versions.ts';
 import { Presence } from '../notebook/editing/presence.ts';
-import { RejectedTexts, type FoundFolder } from '../notebook/editing/rejected-texts.ts';
+import { RejectedTexts, type RecoveredTextFolder } from '../notebook/editing/rejected-texts.ts';
 import { WithheldTexts } from '../notebook/editing/withheld-texts.ts';
 import { ApiError, divergedError, messageOf, SavingPausedError } from '../replica/errors.ts';
 import { Attachments } from '../notebook/attachments/attachments.ts';
@@ -75,8 +75,8 @@ export interface ClusterOptions extends Pick<MergeBasesOptions, 'dataDirectory' 
   readonly memberEvents: MemberEvents;
   readonly starts: StartupCounters;
   readonly metrics: MemberMetrics;
-  readonly attachments: AttachmentStore;
-  readonly found: FoundFolder;
+  readonly attachmentStore: AttachmentStore;
+  readonly recovered: RecoveredTextFolder;
   readonly agesFile: AgesFile;
   readonly sharingFile: SharingFile;
   readonly inboxFile: InboxFile;
@@ -109,7 +109,7 @@ const persistTimeoutMs = 500;
  * because that would keep the entire log read at startup in memory.
  */
 export function createParts(options: ClusterOptions, state: OpenedCluster) {
-  const { clock, random, identity, network, memberEvents, starts, metrics, attachments, formerNames } = options;
+  const { clock, random, identity, network, memberEvents, starts, metrics, attachmentStore, formerNames } = options;
   const { self } = network;
   const { files, compression } = options.dataDirectory;
   const { disk, store, outbox, appliedFile, unsent } = state;
@@ -170,7 +170,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
   const divergence = new Divergence({ ...shared, policy: options.digests });
   const noteListChanges = new NoteListChanges(clock, memberEvents);
   const draftLinks = new DraftLinks({ clock, network, disk });
-  const rejectedTexts = new RejectedTexts({ clock, found: options.found, directory, events });
+  const rejectedTexts = new RejectedTexts({ clock, recovered: options.recovered, directory, events });
   const documents = new Documents({
     ...shared,
     editor: self,
@@ -202,7 +202,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     ...shared,
     starts,
     metrics,
-    attachments,
+    attachmentStore,
     storage: { files, compression, clock },
     store,
     outbox,
@@ -233,12 +233,12 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     formerNames,
     seenDeletions,
     deletionWatch,
-    withheld: new WithheldTexts({ ...shared, texts: options.found.texts, rejectedTexts }),
-    images: new Attachments({
+    withheld: new WithheldTexts({ ...shared, texts: options.recovered.texts, rejectedTexts }),
+    attachments: new Attachments({
       ...shared,
       isRepair: options.isRepair,
       recovery,
-      attachments,
+      attachmentStore,
       documents,
       outbox,
       disk,
@@ -251,7 +251,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     noteListChanges,
     duplicateRestores,
     versions,
-    doubts: new NoteWarnings({ ...shared, documents, duplicateRestores }),
+    warnings: new NoteWarnings({ ...shared, documents, duplicateRestores }),
     arrivals,
     mentionWatch,
     inbox: new Inbox({ ...shared, documents, agenda, versions, marks, mentionWatch, seenDeletions, deletionWatch }),
@@ -330,7 +330,7 @@ export function startParts({
   directory,
   invitations,
   disk,
-  images,
+  attachments,
   mentionWatch,
   mergeBases,
 }: ClusterParts): void {
@@ -339,7 +339,7 @@ export function startParts({
   directory.introduceSelf();
   invitations.changed();
   disk.start();
-  images.start();
+  attachments.start();
   mergeBases.start();
 }
 
@@ -364,7 +364,7 @@ export function checkLeader({
 /** Resolves when all files are closed. */
 export async function stopParts(parts: ClusterParts): Promise<void> {
   const { consensus, invitations, shutdown, progress, disk, divergence, quarantine, admissions, streams } = parts;
-  const { documents, presence, images, snapshots, noteListChanges, search, logChanges } = parts;
+  const { documents, presence, attachments, snapshots, noteListChanges, search, logChanges } = parts;
   documents.saveDeferred();
   // This lets a restart show the same notes and inbox, even offline. A hung disk must not delay shutdown.
   const persisted = Promise.all([consensus.persistCommitIndex(), parts.mentionWatch.lookNow()]);
@@ -373,13 +373,13 @@ export async function stopParts(parts: ClusterParts): Promise<void> {
     new ApiError('not-a-member', 'This member stopped or left its cluster before the call was completed.'),
   );
   for (const part of [invitations, shutdown, progress, disk, divergence, quarantine, admissions, streams]) part.stop();
-  for (const part of [parts.duplicateRestores, parts.mentionWatch, documents, presence, images]) part.stop();
+  for (const part of [parts.duplicateRestores, parts.mentionWatch, documents, presence, attachments]) part.stop();
   parts.mergeBaseTransfers.stop();
   await Promise.all([parts.sharing.stop(), snapshots.stop(), parts.mergeBases.stop()]);
   for (const part of [noteListChanges, search, logChanges]) part.stop();
   await parts.inviteAges.stop();
   await parts.seenDeletions.stop();
-  await parts.attachments.close();
+  await parts.attachmentStore.close();
   await documents.stopped();
   await parts.appliedFile.close();
   await parts.outbox.close();

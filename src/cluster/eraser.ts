@@ -86,7 +86,7 @@ export class Eraser {
 
   /** Returns the log index of the last command. Even with nothing to erase, there is one. */
   async #erase(chosen: readonly NoteId[], guard: { upTo?: number }, what: string, limit: TimeLimit): Promise<number> {
-    const { clock, images } = this.#cluster.parts;
+    const { clock, attachments } = this.#cluster.parts;
     const left = [...chosen];
     let index: number;
     do {
@@ -95,7 +95,7 @@ export class Eraser {
       index = committedIndex(await this.#cluster.run(command, what, limit));
     } while (left.length > 0);
     const freeingMs = typeof limit === 'number' ? limit : defaultTimeoutMs;
-    await Promise.race([images.release.settled(), backgroundDelay(clock, freeingMs)]);
+    await Promise.race([attachments.release.settled(), backgroundDelay(clock, freeingMs)]);
     return index;
   }
 }

@@ -39,7 +39,7 @@ type LogApplierParts = Pick<
   | 'documents'
   | 'events'
   | 'identity'
-  | 'images'
+  | 'attachments'
   | 'invitations'
   | 'logChanges'
   | 'mentionWatch'
@@ -125,7 +125,7 @@ export class LogApplier implements Replica {
   configured(configuration: Configuration): void {
     this.#parts.notes.configured(membersOf(configuration), configuration.observers);
     this.#parts.divergence.configured(configuration);
-    this.#parts.images.configured(configuration);
+    this.#parts.attachments.configured(configuration);
   }
 
   /**
@@ -180,7 +180,7 @@ export class LogApplier implements Replica {
     documents.beforeApplying(command);
     const applied =
       command.type === 'erase-notes' && isFresh
-        ? this.#parts.images.release.during(command.notes, index, () => notes.apply(command, context))
+        ? this.#parts.attachments.release.during(command.notes, index, () => notes.apply(command, context))
         : notes.apply(command, context);
     // Open notes and drafts do not depend on registers.
     if (command.type !== 'set-register')
@@ -202,7 +202,7 @@ export class LogApplier implements Replica {
     const { notes, presence, streams, network, admissions, invitations, noteListChanges, events } = this.#parts;
     if ('note' in event) noteListChanges.changed(event.note);
     else if (event.type !== 'register-changed') events.updateStatus();
-    else if (event.name === ownRegisters.recovery) this.#parts.images.release.reconsider();
+    else if (event.name === ownRegisters.recovery) this.#parts.attachments.release.reconsider();
     switch (event.type) {
       case 'note-edited':
         if (by !== this.#parts.self) this.#parts.withheld.edited(event.note);
@@ -220,7 +220,7 @@ export class LogApplier implements Replica {
         if (isFresh) this.#reportReturned(event);
         return;
       case 'roster-changed':
-        this.#parts.images.release.reconsider();
+        this.#parts.attachments.release.reconsider();
         return streams.update();
       case 'cluster-named':
         return network.announce();
@@ -236,7 +236,7 @@ export class LogApplier implements Replica {
       case 'note-created':
       case 'note-renamed':
       case 'note-pinned':
-      case 'doubt-settled':
+      case 'warning-settled':
       case 'history-added':
       case 'threads-recorded':
         return;
@@ -287,7 +287,7 @@ export class LogApplier implements Replica {
   #install(snapshot: SnapshotMetadata): void {
     const { self, notes, snapshots, divergence, consensus, documents, admissions, network } = this.#parts;
     const before = [...notes.texts(), ...notes.deletedNotes()].map(({ note }) => note);
-    this.#parts.images.release.during(before, snapshot.index, () =>
+    this.#parts.attachments.release.during(before, snapshot.index, () =>
       notes.replaceWith(snapshots.takeReceived(snapshot)),
     );
     notes.configured(membersOf(snapshot.configuration), snapshot.configuration.observers);
@@ -297,7 +297,7 @@ export class LogApplier implements Replica {
     documents.snapshotInstalled(snapshot.index);
     this.#parts.purge.startIfDue();
     this.#parts.presence.snapshotInstalled();
-    this.#parts.images.configured(snapshot.configuration);
+    this.#parts.attachments.configured(snapshot.configuration);
     admissions.snapshotInstalled(snapshot);
     this.#parts.invitations.changed();
     this.#parts.directory.completeIntroduction();

@@ -16,7 +16,7 @@ type PeerProtocolParts = Pick<
   | 'documents'
   | 'draftLinks'
   | 'events'
-  | 'images'
+  | 'attachments'
   | 'inviteAges'
   | 'mergeBaseTransfers'
   | 'network'
@@ -81,8 +81,8 @@ export class PeerProtocol {
     this.#parts.sharing.exchange.connected(peer);
     presence.connected(peer);
     this.#parts.sharing.changed();
-    this.#parts.images.holders.connected(peer);
-    this.#parts.images.release.reconsider();
+    this.#parts.attachments.holders.connected(peer);
+    this.#parts.attachments.release.reconsider();
     consensus.input({ type: 'peer-connected', peer });
     checkLeader(this.#parts);
     this.#parts.draftLinks.streamOpened(peer);
@@ -102,7 +102,7 @@ export class PeerProtocol {
     this.#parts.newcomers.disconnected(peer);
     presence.disconnected(peer);
     this.#parts.sharing.changed();
-    this.#parts.images.holders.disconnected(peer);
+    this.#parts.attachments.holders.disconnected(peer);
     consensus.input({ type: 'peer-disconnected', peer });
     checkLeader(this.#parts);
     this.#parts.draftLinks.streamClosed(peer);
@@ -149,7 +149,7 @@ export class PeerProtocol {
       case 'draft-receipt':
         return this.#parts.draftLinks.received(from, frame);
       case 'images':
-        return this.#parts.images.holders.received(from, frame);
+        return this.#parts.attachments.holders.received(from, frame);
       case 'presence':
         return this.#parts.presence.received(from, frame);
       default:

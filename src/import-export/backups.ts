@@ -26,7 +26,7 @@ import { saveRecoveredTexts } from '../lifecycle/recovered-text/save-recovered-t
 export interface BackupsOptions
   extends NotesSources, Pick<MemberParts, 'directory' | 'record' | 'recoveredTextStore' | 'events'> {
   readonly work: FileTaskRunner;
-  readonly foundTexts: RecoveredTexts;
+  readonly recoveredTexts: RecoveredTexts;
   readonly unfinished: UnfinishedFiles;
 }
 
@@ -110,14 +110,14 @@ export class Backups {
 
   /** Creates a cluster from a copied data directory, via an intermediate backup in the same folder. */
   async restoreCopied(clusterName: string): Promise<void> {
-    const { directory, record, keptCopies, work } = this.#options;
+    const { directory, record, archivedCopies, work } = this.#options;
     if (record.file.copied === undefined) throw new ApiError('refused', 'This data directory is not a copy.');
     const folder = basename(record.file.copied);
     const keptIn = join(directory.leftPath, folder);
     const path = join(keptIn, 'copied.raftpad');
     try {
       await work.run('saving', async () => {
-        const notes = await keptCopies.copiedNotes(folder, clusterName);
+        const notes = await archivedCopies.copiedNotes(folder, clusterName);
         await saveBackup(notes.source(), path, record.file.name, directory);
         await saveRecoveredTexts(this.#options, keptIn, clusterName).catch((error: unknown) => {
           throw nothingChangedError(error);

@@ -101,7 +101,11 @@ class PrivateLog {
     const committed = this.notes.stamped(note);
     const title = { ...local.title, text: committed?.title.text ?? local.title.text };
     const stamp = { writer: `backup${this.index.toString(36)}`, step: 1 };
-    const version = restamp({ ...local, title, clock: committed?.clock ?? new Map(), repeated: [] }, () => true, stamp);
+    const version = restamp(
+      { ...local, title, vector: committed?.vector ?? new Map(), repeated: [] },
+      () => true,
+      stamp,
+    );
     for (const command of mergeCommands(note, version, committed, { onlyIfCovers: true, atMs })) this.commit(command);
   }
 }

@@ -54,7 +54,8 @@ export class MarkdownFolders {
           title,
           changedAtMs,
           text: () => list?.textOf(note) ?? state.note(note)?.text ?? '',
-          doubts: (parts?.doubts.linesOf(note) ?? state.doubtsOf(note).filter(({ from }) => from !== null)).length,
+          warnings: (parts?.warnings.linesOf(note) ?? state.warningsOf(note).filter(({ from }) => from !== null))
+            .length,
         }));
       const name = chosen?.size === 1 ? notes[0]?.title : cluster.name;
       if (name === undefined) throw noEffectError('unknown-note');
@@ -94,7 +95,7 @@ export class MarkdownFolders {
     const closed = note === undefined ? [] : listClosedThreads(this.#options.lifecycle.requireNotes().parts, note);
     return this.#options.work.run('reading', async () => {
       const { planWordReview } = await import('./import/word-import.ts');
-      return await planWordReview(path, text, closed, this.#options.lifecycle.requireNotes().parts.images);
+      return await planWordReview(path, text, closed, this.#options.lifecycle.requireNotes().parts.attachments);
     });
   }
 

@@ -12,7 +12,7 @@ import { notesSource, type NotesSources } from './shared/notes-source.ts';
 interface OwnClusterOptions extends NotesSources {
   readonly directory: DataDirectory;
   readonly record: MemberRecord;
-  readonly foundTexts: RecoveredTexts;
+  readonly recoveredTexts: RecoveredTexts;
 }
 
 const leaveTimeoutMs = 3_000;
@@ -24,7 +24,7 @@ const leaveTimeoutMs = 3_000;
  * @throws ApiError
  */
 export async function startFromLocalCopy(options: OwnClusterOptions, clusterName: string | undefined): Promise<string> {
-  const { lifecycle, directory, record, foundTexts } = options;
+  const { lifecycle, directory, record, recoveredTexts } = options;
   const cluster = lifecycle.requireNotes();
   const name = clusterName ?? cluster.name;
   requireName(name);
@@ -34,12 +34,12 @@ export async function startFromLocalCopy(options: OwnClusterOptions, clusterName
     await saveBackup(source, path, record.file.name, directory);
     const { file } = await openBackup(path, directory);
     const notes = await notesIn(file, directory.clock);
-    const foundBefore = new Set(foundTexts.list().map(({ id }) => id));
+    const foundBefore = new Set(recoveredTexts.list().map(({ id }) => id));
     const own = { clusterName: name, name: undefined, bootstrap: bootstrapFromNotes(notes, file, name) };
     const keptIn = await lifecycle.replace(own, { force: true, timeoutMs: leaveTimeoutMs });
     // Leaving has turned each draft into recovered text, but the new notes already contain it.
-    for (const { id } of foundTexts.list()) {
-      if (!foundBefore.has(id) && hasText(notes, await foundTexts.read(id))) await foundTexts.discard(id);
+    for (const { id } of recoveredTexts.list()) {
+      if (!foundBefore.has(id) && hasText(notes, await recoveredTexts.read(id))) await recoveredTexts.discard(id);
     }
     return keptIn;
   } finally {

@@ -60,11 +60,11 @@ export function bootstrapFromNotes(notes: NotesState, backup: BackupFile, cluste
 }
 
 async function restoreImages({ attachmentsPath, files, clock }: DataDirectory, backup: BackupFile): Promise<void> {
-  const attachments = new AttachmentStore(attachmentsPath, files, clock);
+  const attachmentStore = new AttachmentStore(attachmentsPath, files, clock);
   try {
-    for await (const [content, described] of attachmentsOf(backup)) await attachments.addCopy(content, described);
+    for await (const [content, described] of attachmentsOf(backup)) await attachmentStore.addCopy(content, described);
   } finally {
-    await attachments.close();
+    await attachmentStore.close();
   }
 }
 

@@ -184,7 +184,7 @@ export class ClusterOpener {
       await this.#parts.diskWait.retry(() => this.#selfRepair.finish(isComplete));
       events.archiveMerged.emit();
       cluster.restoreEdits();
-      cluster.parts.images.release.repaired();
+      cluster.parts.attachments.release.repaired();
       events.notice(
         over === undefined
           ? { type: 'repaired', keptIn }

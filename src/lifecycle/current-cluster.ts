@@ -121,8 +121,8 @@ export class CurrentCluster {
       memberEvents: events,
       starts,
       metrics,
-      found: { texts: recoveredTextStore, directory },
-      attachments: new AttachmentStore(directory.attachmentsPath, directory.files, clock),
+      recovered: { texts: recoveredTextStore, directory },
+      attachmentStore: new AttachmentStore(directory.attachmentsPath, directory.files, clock),
       agesFile: {
         saved: await this.#savedAges.read(identity.id),
         save: (ages: SavedAges) => this.#savedAges.save(identity.id, ages),

@@ -65,7 +65,7 @@ export class LeaveCoordinator {
     const { cluster } = this.#current;
     if (cluster === null) return await this.#leaveDuringRepair();
     const stalledMs = force ? 0 : await commitPendingChanges(cluster, timeoutMs * stallShare);
-    if (!force) await cluster.parts.images.handOver(timeoutMs);
+    if (!force) await cluster.parts.attachments.handOver(timeoutMs);
     await requireDiskSpace(this.#parts.directory, bytesToLeave(cluster));
     this.#isLeaving = true;
     this.#wasRemoved = false;

@@ -1,6 +1,6 @@
 /** Finds a note's unresolved conflicts, in both its body and its properties. */
 import type { Line, Text } from '@codemirror/state';
-import { isConflictHeading, conflictAt, type TwoVersions } from '../text/second-version.ts';
+import { isConflictHeading, conflictAt, type TextConflict } from '../text/second-version.ts';
 import { propertyConflictAt } from './property-versions.ts';
 
 /**
@@ -9,13 +9,13 @@ import { propertyConflictAt } from './property-versions.ts';
  */
 const maxVersions = 200;
 
-export function openConflictsIn(text: Text): TwoVersions[] {
+export function openConflictsIn(text: Text): TextConflict[] {
   return headingsIn(text)
     .slice(0, maxVersions)
     .flatMap((number) => openVersionsAt(text, text.line(number)) ?? []);
 }
 
-function openVersionsAt(text: Text, heading: Line): TwoVersions | null {
+function openVersionsAt(text: Text, heading: Line): TextConflict | null {
   return conflictAt(text, heading) ?? propertyConflictAt(text, heading);
 }
 

@@ -10,12 +10,12 @@
  */
 import type { Line, Text } from '@codemirror/state';
 import { keepVersion, quoteBelow, quotedProperty } from '../text/second-version.ts';
-import type { TwoVersions, VersionChoice } from '../text/second-version.ts';
+import type { TextConflict, VersionChoice } from '../text/second-version.ts';
 import type { Splice } from '../notes/text/splices.ts';
 import { frontMatterOf, maxFrontMatterLength } from './grammar/front-matter.ts';
 
 /** Returns null if the line is not a property conflict's heading, or if the property no longer exists. */
-export function propertyConflictAt(text: Text, heading: Line): TwoVersions | null {
+export function propertyConflictAt(text: Text, heading: Line): TextConflict | null {
   const name = quotedProperty(heading.text);
   if (name === null) return null;
   const { properties = [] } = frontMatterOf(text.sliceString(0, Math.min(heading.from, maxFrontMatterLength))) ?? {};
@@ -31,7 +31,7 @@ export function propertyConflictAt(text: Text, heading: Line): TwoVersions | nul
 }
 
 /** A property can only have one value, so choosing `both` keeps the second version as ordinary text. */
-export function resolvePropertyConflict(versions: TwoVersions, choice: VersionChoice): Splice[] {
+export function resolvePropertyConflict(versions: TextConflict, choice: VersionChoice): Splice[] {
   if (choice !== 'second') return [keepVersion(versions, choice)];
   return [
     { from: versions.from, to: versions.firstTo, insert: versions.second.join('\n') },

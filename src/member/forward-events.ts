@@ -34,7 +34,7 @@ export function forwardEvents(member: Member, client: Client): () => void {
     member.events.presenceChanged.listen(
       () => on('presence') && client.notify('presence', presenceFor(member, client)),
     ),
-    member.events.visitsChanged.listen((list) => on('visits') && client.notify('visits', list)),
+    member.events.shareLinksChanged.listen((list) => on('visits') && client.notify('visits', list)),
     member.events.noticed.listen((notice) => on('notice') && client.notify('notice', notice)),
     member.networkReports.tested.listen((test) => on('peerTest') && client.notify('peerTest', test)),
   ];

@@ -17,7 +17,7 @@ import type { Client, Handlers } from '../lifecycle/server/rpc.ts';
 import { suggestionHandlers } from './suggestion-handlers.ts';
 import { tagHandlers } from './tag-handlers.ts';
 import { withSharedNoteReporting } from '../visitors/newly-shared.ts';
-import { visitHandlers } from '../visitors/visit-handlers.ts';
+import { shareLinkHandlers } from '../visitors/visit-handlers.ts';
 import { defaultTimeoutMs, type TimeLimit } from '../replica/shared/time-limits.ts';
 
 const defaultHits = 20;
@@ -44,7 +44,7 @@ function plainHandlers(member: Member): Handlers {
   /** Partial uploads are garbage-collected along with their client. */
   const imagePieces = new WeakMap<Client, ImageAssembler>();
   const checkAttachment = async ({ name }: { readonly name: string }): Promise<{ intact: boolean }> => ({
-    intact: await lifecycle.requireCluster().parts.attachments.check(name),
+    intact: await lifecycle.requireCluster().parts.attachmentStore.check(name),
   });
   return {
     status: () => member.status(),
@@ -71,7 +71,8 @@ function plainHandlers(member: Member): Handlers {
       return {};
     },
     nearby: () => member.nearby(),
-    network: () => member.networkReports.report(member.visits.port, lifecycle.readyCluster?.parts.progress.behind()),
+    network: () =>
+      member.networkReports.report(member.shareLinks.port, lifecycle.readyCluster?.parts.progress.behind()),
     testPeer: (params) => {
       if (member.unplugging.untilMs !== null) {
         throw new ApiError('refused', 'This laptop has been disconnected for a few seconds as an experiment.');
@@ -167,13 +168,13 @@ function plainHandlers(member: Member): Handlers {
     },
     unplug: () => ({ untilMs: member.unplugging.begin() }),
     metrics: () => member.metrics(),
-    'found.list': () => ({ texts: member.foundTexts.list() }),
-    'found.read': async ({ id }) => ({ text: await member.foundTexts.read(id) }),
+    'found.list': () => ({ texts: member.recoveredTexts.list() }),
+    'found.read': async ({ id }) => ({ text: await member.recoveredTexts.read(id) }),
     'found.add': async ({ id, title, timeoutMs }) => ({
-      note: await member.foundTexts.add(id, title ?? null, limitOf(timeoutMs)),
+      note: await member.recoveredTexts.add(id, title ?? null, limitOf(timeoutMs)),
     }),
     'found.discard': async ({ id }) => {
-      await member.foundTexts.discard(id);
+      await member.recoveredTexts.discard(id);
       return {};
     },
     'viewed.read': async () => ({ texts: await member.viewedFile.read() }),
@@ -186,10 +187,10 @@ function plainHandlers(member: Member): Handlers {
       await member.unsentFile.write(clusterId, notes);
       return {};
     },
-    'copies.list': () => ({ copies: member.keptCopies.list() }),
-    'copies.open': ({ copy }) => member.keptCopies.open(copy),
-    'copies.read': async ({ copy, note }) => (await member.keptCopies.notes(copy)).read(note),
-    'copies.delete': async ({ copy }) => ({ remainsIn: await member.keptCopies.delete(copy) }),
+    'copies.list': () => ({ copies: member.archivedCopies.list() }),
+    'copies.open': ({ copy }) => member.archivedCopies.open(copy),
+    'copies.read': async ({ copy, note }) => (await member.archivedCopies.notes(copy)).read(note),
+    'copies.delete': async ({ copy }) => ({ remainsIn: await member.archivedCopies.delete(copy) }),
     dismiss: async () => {
       await lifecycle.dismiss();
       return {};
@@ -257,10 +258,10 @@ function plainHandlers(member: Member): Handlers {
     },
     'notes.backlinks': async ({ note }) => ({ links: await soundParts().noteLinks.backlinks(note) }),
     'links.targets': ({ title }) => ({ targets: soundParts().noteLinks.targets(title) }),
-    ...tagHandlers(soundParts, member.visits),
+    ...tagHandlers(soundParts, member.shareLinks),
     ...suggestionHandlers(soundParts, member),
     'threads.closed': ({ note }) => ({ threads: listClosedThreads(soundParts(), note) }),
-    ...visitHandlers(soundParts, member.visits),
+    ...shareLinkHandlers(soundParts, member.shareLinks),
     'notes.insertedSince': ({ note, version }) => soundParts().presence.insertedSince(note, version),
     'presence.show': ({ selection }, client) => {
       const { notes, presence } = soundParts();
@@ -291,11 +292,11 @@ function plainHandlers(member: Member): Handlers {
     },
 
     'doubts.list': ({ note = null, mine = false, limit = defaultAgendaLines }) =>
-      soundParts().doubts.list({ note, mine }, limit),
+      soundParts().warnings.list({ note, mine }, limit),
     'doubts.versions': ({ note = null, mine = false, limit = defaultAgendaLines }) =>
       listConflicts(soundParts(), { note, mine }, limit),
-    'doubts.settle': async ({ note, doubt, take = null, timeoutMs }) => ({
-      index: await soundParts().doubts.settle(note, doubt, take, limitOf(timeoutMs)),
+    'doubts.settle': async ({ note, doubt: warning, take = null, timeoutMs }) => ({
+      index: await soundParts().warnings.settle(note, warning, take, limitOf(timeoutMs)),
     }),
 
     'history.list': async ({ note, local = false }) => ({ versions: await soundParts().versions.list(note, local) }),
@@ -344,30 +345,30 @@ function plainHandlers(member: Member): Handlers {
       member.backups.import(client.pathOf(path, 'read'), { mark, only: notes, share, stallMs: timeoutMs }),
 
     'images.add': (params, client) => {
-      const { images } = lifecycle.requireCluster().parts;
-      return images.addImage('path' in params ? client.pathOf(params.path, 'read') : params.content);
+      const { attachments } = lifecycle.requireCluster().parts;
+      return attachments.addImage('path' in params ? client.pathOf(params.path, 'read') : params.content);
     },
     'images.addPiece': async (piece, client) => {
-      const { images } = lifecycle.requireCluster().parts;
+      const { attachments } = lifecycle.requireCluster().parts;
       const pieces = imagePieces.get(client) ?? new ImageAssembler();
       imagePieces.set(client, pieces);
       const content = pieces.add(client, piece);
-      return { name: content && (await images.addImage(content)).name };
+      return { name: content && (await attachments.addImage(content)).name };
     },
-    'images.list': async () => ({ images: (await lifecycle.requireCluster().parts.images.lines()).images }),
+    'images.list': async () => ({ images: (await lifecycle.requireCluster().parts.attachments.lines()).images }),
     'images.check': checkAttachment,
     'files.add': (params, client) => {
-      const { images } = lifecycle.requireCluster().parts;
-      if ('content' in params) return images.addFile(params.content, params.fileName);
+      const { attachments } = lifecycle.requireCluster().parts;
+      if ('content' in params) return attachments.addFile(params.content, params.fileName);
       const path = client.pathOf(params.path, 'read');
-      return images.addFile(path, params.fileName ?? path);
+      return attachments.addFile(path, params.fileName ?? path);
     },
-    'files.list': async () => ({ files: (await lifecycle.requireCluster().parts.images.lines()).files }),
+    'files.list': async () => ({ files: (await lifecycle.requireCluster().parts.attachments.lines()).files }),
     'files.check': checkAttachment,
-    'files.read': ({ name, offset = 0 }) => lifecycle.requireCluster().parts.images.readPiece(name, offset),
-    'files.space': () => soundParts().images.space(),
+    'files.read': ({ name, offset = 0 }) => lifecycle.requireCluster().parts.attachments.readPiece(name, offset),
+    'files.space': () => soundParts().attachments.space(),
     'files.stopWaiting': async () => {
-      await lifecycle.requireFullMember().parts.images.release.stopWaiting();
+      await lifecycle.requireFullMember().parts.attachments.release.stopWaiting();
       return {};
     },
 

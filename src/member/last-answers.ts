@@ -27,7 +27,7 @@ export async function lastAnswersOf(member: StoppedMember, shown: ReadonlySet<No
     .map(({ note }) => ({ note, text: parts.noteList.textOf(note) }));
   if (open.length === 0) return null;
   const used = new Set(open.flatMap(({ text }) => attachmentsIn(text)));
-  const { images, files } = await parts.images.lines();
+  const { images, files } = await parts.attachments.lines();
   return {
     status: statusAtRest(status, status.cluster),
     notes,

@@ -84,19 +84,19 @@ export class Member {
   readonly nearbyChanged: Emitter<void>;
 
   readonly lifecycle: Lifecycle;
-  readonly keptCopies: ArchivedCopies;
+  readonly archivedCopies: ArchivedCopies;
   readonly backups: Backups;
   readonly automaticBackups: AutomaticBackups;
   readonly folders: MarkdownFolders;
   readonly mirror: Mirror;
-  readonly foundTexts: RecoveredTexts;
+  readonly recoveredTexts: RecoveredTexts;
   readonly unsentFile: UnsentFile;
   readonly viewedFile: ViewedFile;
   readonly networkReports: NetworkReports;
   readonly unplugging: SimulatedOutage;
   /** The clients that watch the events of all members. */
   readonly traceWatches: TraceSubscriptions;
-  readonly visits: ShareLinks;
+  readonly shareLinks: ShareLinks;
   readonly #parts: MemberParts;
   readonly #fileWork: FileTaskRunner;
   readonly #unfinishedFiles: UnfinishedFiles;
@@ -130,7 +130,7 @@ export class Member {
     await finishDeletions(directory, record).catch((error: unknown) => {
       logger.error(`the files of deleted copies could not be removed: ${messageOf(error)}`);
     });
-    const recoveredTextStore = await RecoveredTextStore.open(directory.foundPath, directory.files);
+    const recoveredTextStore = await RecoveredTextStore.open(directory.recoveredTextsPath, directory.files);
     const { clock, random, jobs } = ports;
     const events = new MemberEvents(clock);
     const peers = new PeerHandler(record, events);
@@ -177,7 +177,7 @@ export class Member {
       await addressFile.stop();
       throw error;
     }
-    await member.visits.resume().catch((error: unknown) => failures.push(error));
+    await member.shareLinks.resume().catch((error: unknown) => failures.push(error));
     stopListening();
     void member.#unfinishedFiles.removeLeftovers();
     member.automaticBackups.start(options.backupFolder);
@@ -206,27 +206,34 @@ export class Member {
     if (options.votes !== undefined) applyDefaultVotePolicy(lifecycle.current, events, options.votes);
     this.lifecycle = lifecycle;
     this.mirror = new Mirror(directory.path, lifecycle, events);
-    this.keptCopies = new ArchivedCopies({
+    this.archivedCopies = new ArchivedCopies({
       ...parts,
       transitions: lifecycle.current.transitions,
       erasedIn: (id) => (lifecycle.cluster?.id === id ? lifecycle.cluster.parts.notes.purgedNotes() : []),
     });
-    this.#archiveCleaner = new ArchiveCleaner(parts, lifecycle, this.keptCopies);
+    this.#archiveCleaner = new ArchiveCleaner(parts, lifecycle, this.archivedCopies);
     this.#fileWork = new FileTaskRunner(events);
     this.#lastSeen = new LastSeen(clock, directory);
     const unfinished = new UnfinishedFiles(parts);
     this.#unfinishedFiles = unfinished;
-    const files = { directory, record, lifecycle, keptCopies: this.keptCopies, work: this.#fileWork, unfinished };
+    const files = {
+      directory,
+      record,
+      lifecycle,
+      archivedCopies: this.archivedCopies,
+      work: this.#fileWork,
+      unfinished,
+    };
     this.folders = new MarkdownFolders(files);
-    this.foundTexts = new RecoveredTexts({ clock, texts: recoveredTextStore, directory, events, lifecycle });
-    this.backups = new Backups({ ...files, foundTexts: this.foundTexts, recoveredTextStore, events });
+    this.recoveredTexts = new RecoveredTexts({ clock, texts: recoveredTextStore, directory, events, lifecycle });
+    this.backups = new Backups({ ...files, recoveredTexts: this.recoveredTexts, recoveredTextStore, events });
     this.automaticBackups = new AutomaticBackups({ ...parts, lifecycle, backups: this.backups });
     this.unsentFile = new UnsentFile(parts);
     this.viewedFile = new ViewedFile(parts, lifecycle);
     this.networkReports = new NetworkReports(network, () => lifecycle.cluster?.status().members ?? []);
     this.unplugging = new SimulatedOutage(clock, network, events);
     this.traceWatches = new TraceSubscriptions({ network, cluster: () => lifecycle.cluster });
-    this.visits = new ShareLinks({
+    this.shareLinks = new ShareLinks({
       ...parts,
       lifecycle,
       createVisitPort,
@@ -282,9 +289,9 @@ export class Member {
     this.networkReports.stop();
     this.traceWatches.stop();
     this.unplugging.stop();
-    this.keptCopies.stop();
+    this.archivedCopies.stop();
     this.automaticBackups.stop();
-    await this.visits.stop();
+    await this.shareLinks.stop();
     await Promise.all([this.mirror.close(), this.viewedFile.close(), this.lifecycle.cluster?.parts.purge.finish()]);
     await this.#archiveCleaner.stop();
     await this.lifecycle.stop();
@@ -353,8 +360,8 @@ export class Member {
       ),
       invites: cluster?.parts.invitations.lines() ?? [],
       waitingEdits: cluster?.parts.documents.waitingCount() ?? 0,
-      foundTexts: this.foundTexts.size,
-      keptCopies: this.keptCopies.size,
+      foundTexts: this.recoveredTexts.size,
+      keptCopies: this.archivedCopies.size,
       ...(previousLaptop !== null && { previousLaptop }),
       backup: this.#fileWork.current,
       ...(automaticBackups !== null && { automaticBackups }),

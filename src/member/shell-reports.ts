@@ -43,14 +43,14 @@ export function reportChanges(member: Member, send: (summary: MemberSummary) => 
   };
   const throttle = new Throttle(systemClock, intervalMs, report);
   const changed = (): void => {
-    const standing = `${member.lifecycle.phase().type} ${member.recordedCluster?.id ?? ''} ${member.keptCopies.size}`;
+    const standing = `${member.lifecycle.phase().type} ${member.recordedCluster?.id ?? ''} ${member.archivedCopies.size}`;
     if (standing === lastStanding) throttle.ask();
     else report();
     lastStanding = standing;
   };
   member.events.statusChanged.listen(changed);
   member.nearbyChanged.listen(changed);
-  member.events.visitsChanged.listen(changed);
+  member.events.shareLinksChanged.listen(changed);
   changed();
 }
 
@@ -66,7 +66,10 @@ export function diagnosticsOf(member: Member): unknown {
   };
 }
 
-function summaryOf({ recordedCluster, lifecycle, keptCopies, visits }: Member, status: MemberStatus): MemberSummary {
+function summaryOf(
+  { recordedCluster, lifecycle, archivedCopies, shareLinks }: Member,
+  status: MemberStatus,
+): MemberSummary {
   const { self, phase, cluster, joinRequests, waitingEdits, foundTexts, automaticBackups } = status;
   const wantedName = 'clusterName' in phase && phase.type !== 'removed' ? phase.clusterName : null;
   return {
@@ -74,7 +77,7 @@ function summaryOf({ recordedCluster, lifecycle, keptCopies, visits }: Member, s
     contents: {
       clusterId: recordedCluster?.id ?? lifecycle.joining.clusterId,
       groupName: cluster?.name ?? recordedCluster?.name ?? wantedName,
-      formerGroups: keptCopies.list().map(({ clusterName }) => clusterName),
+      formerGroups: archivedCopies.list().map(({ clusterName }) => clusterName),
       laptopName: self.name,
     },
     hasNotes: phase.type === 'member',
@@ -87,7 +90,7 @@ function summaryOf({ recordedCluster, lifecycle, keptCopies, visits }: Member, s
     waitingAtIndex: cluster !== null && waitingEdits > 0 ? cluster.commitIndex : null,
     mention: lifecycle.cluster?.parts.arrivals.latest ?? undefined,
     newLines: lifecycle.cluster?.parts.inbox.newCount ?? 0,
-    linkEndsSoon: visits.hasLinkThatEndsSoon,
+    linkEndsSoon: shareLinks.hasLinkThatEndsSoon,
     isOnlyCopy: cluster?.members.length === 1 && (lifecycle.cluster?.parts.notes.noteCount ?? 0) > 0,
     automaticBackups,
     otherVersions: (cluster?.members ?? [])

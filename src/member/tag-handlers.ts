@@ -9,7 +9,7 @@ import type { ShareLinks } from '../visitors/share-links.ts';
 /** Implements the methods of `src/api/notes/tags.ts`. */
 export function tagHandlers(
   parts: () => Pick<ClusterParts, 'noteIndex' | 'sharing' | 'tagEditor'> & SharingPreviewParts,
-  visits: Pick<ShareLinks, 'previewRename'>,
+  shareLinks: Pick<ShareLinks, 'previewRename'>,
 ): Pick<Handlers, keyof TagResults> {
   /** A colour that a link shares always counts as a tag, so that users can see what visitors get. */
   const colourTest = (colours = true): ColourTagPredicate => {
@@ -45,7 +45,7 @@ export function tagHandlers(
       return result;
     },
     'tags.rename': async ({ tag, to, shareMore = false }, client) => {
-      if (!shareMore && (await visits.previewRename(tag, to)).notes.length > 0) throw sharesMoreError();
+      if (!shareMore && (await shareLinks.previewRename(tag, to)).notes.length > 0) throw sharesMoreError();
       return parts().tagEditor.edit({ type: 'rename', tag, to }, null, progressTo(client));
     },
     'tags.remove': ({ tag, notes = null }, client) =>

@@ -29,7 +29,7 @@ export function commonText(theirs: StampedNote, own: StampedNote, arrived: reado
   const [firstLines, secondLines] = [linesOf(first), linesOf(second)];
   const earlier = [...first.earlier, ...second.earlier];
   const known = { present: [...firstLines, ...secondLines], earlier, order: orderOf(firstLines, earlier, secondLines) };
-  const isCommon = (stamp: Stamp): boolean => hasSeen(theirs.clock, stamp) && hasSeen(own.clock, stamp);
+  const isCommon = (stamp: Stamp): boolean => hasSeen(theirs.vector, stamp) && hasSeen(own.vector, stamp);
   const lines = linesAfter(known, isCommon);
   // An edit that only added lines has replaced none, so its step is unknown.
   const traceable = arrived.filter((edit) => stepOf(edit, own) !== undefined);

@@ -52,12 +52,12 @@ export function mergeIgnoringComments(
   });
   const insertionOfMarks = ChangeSet.of(bareByLine(text).marks, text.length).invert(text);
   const inCode = commentsInCode(commented, stamp);
-  const doubts = [
-    ...mapWarnings(uncommented.note.doubts, insertionOfMarks, text),
-    ...mapWarnings(inCode.doubts, correction, text),
+  const warnings = [
+    ...mapWarnings(uncommented.note.warnings, insertionOfMarks, text),
+    ...mapWarnings(inCode.warnings, correction, text),
   ];
   return {
-    note: restampedVersion([theirs, own], proposedLines(lines, stamp), doubts, plain),
+    note: restampedVersion([theirs, own], proposedLines(lines, stamp), warnings, plain),
     findings: [...uncommented.findings, ...inCode.findings],
     isCorrected: uncommented.isCorrected,
   };
@@ -78,10 +78,12 @@ function agreedAnchors({ notes }: PlainMerge): Anchors {
 
 /** A comment that ends up inside code becomes literal text. Only the merge with comments can warn about that. */
 function commentsInCode({ note, findings }: CheckedMerge, stamp: Stamp): Review {
-  const doubts = note.doubts.filter((doubt) => sameStamp(doubt.stamp, stamp) && reasonOf(doubt.id) === 'comment');
-  const numbers = doubts.map(({ from }) => note.text.lineAt(from ?? 0).number);
+  const warnings = note.warnings.filter(
+    (warning) => sameStamp(warning.stamp, stamp) && reasonOf(warning.id) === 'comment',
+  );
+  const numbers = warnings.map(({ from }) => note.text.lineAt(from ?? 0).number);
   const ids = numbers.map((number) => linesOf(note, number - 1, number)[0]?.id);
-  return { doubts, findings: findings.filter(({ line }) => ids.includes(line)) };
+  return { warnings, findings: findings.filter(({ line }) => ids.includes(line)) };
 }
 
 /**

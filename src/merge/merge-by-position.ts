@@ -62,22 +62,22 @@ export function positionMerger(theirs: StampedNote, own: StampedNote, arrived: r
     review: (merged) =>
       repeats
         ? reviewRepetitions(notes, [first.lastEdit, second.lastEdit], stamp, merged)
-        : { doubts: [], findings: [] },
+        : { warnings: [], findings: [] },
   });
 }
 
 /** Renaming or removing a tag also affects the other side's lines, which a positional merge cannot handle. */
-function hasRetagged({ runs, earlier }: StampedNote, { clock }: StampedNote): boolean {
+function hasRetagged({ runs, earlier }: StampedNote, { vector }: StampedNote): boolean {
   return (
-    runs.slice().some(({ edit, stamp }) => isMechanical(edit) && !hasSeen(clock, stamp)) ||
-    earlier.some(({ replacedBy, until }) => isMechanical(replacedBy) && !hasSeen(clock, until))
+    runs.slice().some(({ edit, stamp }) => isMechanical(edit) && !hasSeen(vector, stamp)) ||
+    earlier.some(({ replacedBy, until }) => isMechanical(replacedBy) && !hasSeen(vector, until))
   );
 }
 
 function lastUnseenEdit(note: StampedNote, other: StampedNote): EditRef | null {
   return note.runs
     .slice()
-    .filter(({ stamp }) => !hasSeen(other.clock, stamp))
+    .filter(({ stamp }) => !hasSeen(other.vector, stamp))
     .reduce<EditRef | null>((last, { edit }) => (edit !== null && edit.atMs >= (last?.atMs ?? 0) ? edit : last), null);
 }
 

@@ -3,7 +3,7 @@
  * docs/reference/merge-rules.md for the rules. Each folder depends only on those listed below it:
  *
  *     gate/       the invariants, which hold whatever the rules do
- *     doubts/     reviews the merged text, producing notices and merge warnings
+ *     warnings/   reviews the merged text, producing notices and merge warnings
  *     structure/  whole-note rules: tags, footnotes and properties
  *     lines/      whole-line rules: moves, joins, columns, duplicates and new lines
  *     passages/   text that both sides changed, and conflicts

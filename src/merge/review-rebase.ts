@@ -43,7 +43,7 @@ export interface AuthoredChange {
 export interface ReviewContext {
   readonly present: StampedNote;
   /** The warnings that the note has already. */
-  readonly doubts: readonly MergeWarning[];
+  readonly warnings: readonly MergeWarning[];
   readonly atMs: number;
 }
 
@@ -52,7 +52,7 @@ const clauseEnd = /([,.!?;](?= |$)|[，、。！？；])/;
 /** Returns null if no place needs a new warning. */
 export function reviewRebase(
   edits: RebasedEdits,
-  { present, doubts, atMs }: ReviewContext,
+  { present, warnings, atMs }: ReviewContext,
   nextStamp: () => Stamp,
 ): (Review & { readonly stamp: Stamp }) | null {
   const { base, own, theirs, rebased, closeness, self } = edits;
@@ -60,15 +60,15 @@ export function reviewRebase(
   // The other author may have warned first, and seen only the beginning of these edits. The log replaces that warning with the new one.
   const flagged = flaggedLines(
     present.text,
-    doubts.filter(({ id }) => reasonOf(id) !== 'merged'),
+    warnings.filter(({ id }) => reasonOf(id) !== 'merged'),
   );
   const passages = disputedPassages(edits, present.text)
     .filter((passage) => !lineNumbers(present.text, mapped(passage, rebased)).some((number) => flagged.has(number)))
-    .slice(0, warningLimits.doubts);
+    .slice(0, warningLimits.warnings);
   if (passages.length === 0) return null;
 
   const [stamp, lines] = [nextStamp(), linesOf(present)];
-  const warnings = passages.map((passage) => {
+  const added = passages.map((passage) => {
     const written = [textAfter(theirs, passage, base), textAfter(own.changes, passage, base)] as const;
     const { start, text, versions } = findSuspectSentences(textAfter(rebased, passage, base), written);
     const from = mapped(passage, rebased).from + start;
@@ -77,11 +77,11 @@ export function reviewRebase(
     const names = editors.map((editor) => (editor === null ? null : { editor, sequence: 0, atMs }));
     const origin = { line, stamp, edits: mapSides((side) => names[side] ?? null) };
     return {
-      doubt: warningOf({ reason: 'merged', from, to: from + text.length, texts: versions }, origin, present),
-      finding: { kind: 'doubt', line, editors: editors.filter((editor) => editor !== null) } as const,
+      warning: warningOf({ reason: 'merged', from, to: from + text.length, texts: versions }, origin, present),
+      finding: { kind: 'warning', line, editors: editors.filter((editor) => editor !== null) } as const,
     };
   });
-  return { stamp, doubts: warnings.map(({ doubt }) => doubt), findings: warnings.map(({ finding }) => finding) };
+  return { stamp, warnings: added.map(({ warning }) => warning), findings: added.map(({ finding }) => finding) };
 }
 
 /**
@@ -89,8 +89,8 @@ export function reviewRebase(
  * would have changed or flagged.
  */
 function disputedPassages({ base, own, theirs, rebased }: RebasedEdits, present: Text): TextSpan[] {
-  const { text, doubts } = mergeByRules(base, theirs, own.changes).note;
-  const flagged = flaggedLines(text, doubts);
+  const { text, warnings } = mergeByRules(base, theirs, own.changes).note;
+  const flagged = flaggedLines(text, warnings);
   const approved = groupBy(
     meaningsOf(text).filter((_, i) => !flagged.has(i + 1)),
     (meaning) => meaning,
@@ -142,9 +142,9 @@ function changedPassages(base: Text, changes: readonly ChangeSet[]): TextSpan[] 
 }
 
 /** Returns the numbers of the lines with a warning or in a conflict. */
-function flaggedLines(text: Text, doubts: readonly MergeWarning[]): ReadonlySet<number> {
+function flaggedLines(text: Text, warnings: readonly MergeWarning[]): ReadonlySet<number> {
   const conflicts = quotesIn(lineNumbers(text, { from: 0, to: text.length }), (number) => text.line(number).text);
-  const warned = doubts.flatMap(({ from, text: { length } }) =>
+  const warned = warnings.flatMap(({ from, text: { length } }) =>
     from === null ? [] : lineNumbers(text, { from, to: from + length }),
   );
   return new Set([...warned, ...conflicts.flatMap(({ first, all }) => [...first, ...all])]);

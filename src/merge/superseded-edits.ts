@@ -12,7 +12,7 @@ import { hasSeen } from '../notes/stamps/version-vector.ts';
 export function withSupersededEdits(note: StampedNote, other: StampedNote, arrived: readonly EditRef[]): StampedNote {
   if (other.repeated.length === 0) return note;
   const replayed = linesOf(other).filter(
-    (line) => !hasSeen(note.clock, line.stamp) && isRepeated(other.repeated, line),
+    (line) => !hasSeen(note.vector, line.stamp) && isRepeated(other.repeated, line),
   );
   if (replayed.length === 0) return note;
 

@@ -74,7 +74,11 @@ class LibP2PNetwork implements Network {
     const { requests } = options;
     // Trace streams have a low rate limit, because each new one replays the last ten minutes of events.
     this.#trace = serve({ name: 'trace', streamsPerSecond: 1, respondTo: (peer) => requests.onWatched(peer) });
-    this.#images = serve({ name: 'image', streamsPerSecond: 10, respondTo: (peer) => requests.onImagesWanted(peer) });
+    this.#images = serve({
+      name: 'image',
+      streamsPerSecond: 10,
+      respondTo: (peer) => requests.onAttachmentsWanted(peer),
+    });
     this.diagnosis = new NetworkDiagnosis({
       host,
       discovery: this.#discovery,
@@ -161,7 +165,7 @@ class LibP2PNetwork implements Network {
     return this.#trace.open(peer);
   }
 
-  requestImages(peer: MemberId): Promise<RequestStream> {
+  requestAttachments(peer: MemberId): Promise<RequestStream> {
     return this.#images.open(peer);
   }
 

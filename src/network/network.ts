@@ -56,7 +56,7 @@ export interface Network {
   /** Opens a stream to ask a connected member for its events. Throws UnreachableError. */
   watch(peer: MemberId): Promise<RequestStream>;
   /** Opens a stream for fetching chunks of attachments from a connected member. Throws UnreachableError. */
-  requestImages(peer: MemberId): Promise<RequestStream>;
+  requestAttachments(peer: MemberId): Promise<RequestStream>;
   /** Unplugging closes all connections, blocks new ones in both directions and stops discovery. Pass false to reconnect. */
   setUnplugged(isUnplugged: boolean): void;
   /** Closes all connections, and dials the members again. */

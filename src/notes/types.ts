@@ -355,7 +355,7 @@ export type NotesEvent =
         | 'note-pinned'
         | 'note-deleted'
         | 'note-restored'
-        | 'doubt-settled'
+        | 'warning-settled'
         | 'history-added'
         | 'threads-recorded';
       readonly note: NoteId;

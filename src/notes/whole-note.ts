@@ -34,7 +34,7 @@ interface PartOf {
   revisions: 'history';
   editors: 'history';
   closedThreads: 'closedThreads';
-  doubts: 'warnings';
+  warnings: 'warnings';
   pinned: 'pinned';
   changedAtMs: 'changedAtMs';
   isDated: 'changedAtMs';

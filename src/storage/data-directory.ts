@@ -34,7 +34,7 @@ export interface DataDirectory extends StoragePorts {
   /** Damaged files. See archive.ts. */
   readonly damagedPath: string;
   /** Recovered text. See `RecoveredTextStore`. */
-  readonly foundPath: string;
+  readonly recoveredTextsPath: string;
   readonly holder: LockHolder;
   /** True if the member runs without a network, so that its notes must not reach other laptops. */
   readonly isPrivate: boolean;
@@ -85,7 +85,7 @@ export function pathsIn(root: string): Pick<DataDirectory, 'path' | Extract<keyo
     attachmentsPath: join(root, 'attachments'),
     leftPath: join(root, 'left'),
     damagedPath: join(root, 'damaged'),
-    foundPath: join(root, 'found'),
+    recoveredTextsPath: join(root, 'found'),
   };
 }
 

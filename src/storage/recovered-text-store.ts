@@ -33,7 +33,7 @@ export type RecoveredTextSummary = Omit<RecoveredTextRecord, 'text'> & {
 };
 
 /** Texts above these limits are not stored here. They remain in the files in which they were found. */
-export const foundLimits = { texts: 1_000, characters: 64 * 1024 * 1024, excerpt: 400 } as const;
+export const recoveredTextLimits = { texts: 1_000, characters: 64 * 1024 * 1024, excerpt: 400 } as const;
 
 /**
  * The recovered texts in `found/` of a data directory, one file per text. Files are written atomically. Unreadable files
@@ -45,18 +45,18 @@ export class RecoveredTextStore {
   readonly #summaries = new Map<string, RecoveredTextSummary>();
 
   static async open(path: string, files: FileLayer = nodeFiles): Promise<RecoveredTextStore> {
-    const found = new RecoveredTextStore(path, files);
-    for (const name of await found.#names()) {
+    const recovered = new RecoveredTextStore(path, files);
+    for (const name of await recovered.#names()) {
       const id = /^([0-9a-f]{32})\.json$/.exec(name)?.[1];
       if (id === undefined) continue;
       try {
-        found.#addSummary(await found.#readFile(id));
+        recovered.#addSummary(await recovered.#readFile(id));
       } catch (error) {
         if (isIoError(error)) throw error;
         logger.error(`${join(path, name)} cannot be read: ${String(error)}`);
       }
     }
-    return found;
+    return recovered;
   }
 
   private constructor(path: string, files: FileLayer) {
@@ -83,16 +83,17 @@ export class RecoveredTextStore {
   }
 
   /** Stores or replaces a text durably. Returns false if the limits are reached. */
-  async put(found: RecoveredTextRecord): Promise<boolean> {
-    let characters = found.text.length;
-    for (const { id, length } of this.#summaries.values()) if (id !== found.id) characters += length;
-    const isKnown = this.#summaries.has(found.id);
-    if (characters > foundLimits.characters || (!isKnown && this.#summaries.size >= foundLimits.texts)) return false;
+  async put(recovered: RecoveredTextRecord): Promise<boolean> {
+    let characters = recovered.text.length;
+    for (const { id, length } of this.#summaries.values()) if (id !== recovered.id) characters += length;
+    const isKnown = this.#summaries.has(recovered.id);
+    if (characters > recoveredTextLimits.characters || (!isKnown && this.#summaries.size >= recoveredTextLimits.texts))
+      return false;
     await makeDirectoryDurably(this.#path, this.#files);
-    const body = JSON.stringify(fileSchema.parse(found));
+    const body = JSON.stringify(fileSchema.parse(recovered));
     const bytes = Buffer.from(JSON.stringify({ checksum: crc32c(Buffer.from(body)), body }));
-    await writeFileDurably(this.#pathOf(found.id), bytes, this.#files);
-    this.#addSummary(found);
+    await writeFileDurably(this.#pathOf(recovered.id), bytes, this.#files);
+    this.#addSummary(recovered);
     return true;
   }
 
@@ -121,7 +122,7 @@ export class RecoveredTextStore {
 
   #addSummary({ id, note, title, isWhole, clusterName, atMs, text, removed }: RecoveredTextRecord): void {
     const authors = removed === undefined ? {} : { removed };
-    const excerpt = text.slice(0, foundLimits.excerpt);
+    const excerpt = text.slice(0, recoveredTextLimits.excerpt);
     this.#summaries.set(id, { id, note, title, isWhole, clusterName, atMs, length: text.length, excerpt, ...authors });
   }
 

@@ -23,7 +23,7 @@ export interface VersionAuthor {
   readonly time: string;
 }
 
-export interface TwoVersions {
+export interface TextConflict {
   /** The start of the first version. */
   readonly from: number;
   /** The end of the first version. */
@@ -66,7 +66,7 @@ export function quotedProperty(heading: string): string | null {
 }
 
 /** Returns the versions around a line, or null if the line is not the heading of a second version. */
-export function conflictAt(text: Text, heading: Line): TwoVersions | null {
+export function conflictAt(text: Text, heading: Line): TextConflict | null {
   const match = headingPattern.exec(heading.text);
   if (match === null) return null;
   const { to, second } = quoteBelow(text, heading);
@@ -77,7 +77,7 @@ export function conflictAt(text: Text, heading: Line): TwoVersions | null {
   return { from, firstTo, quotesAbove: text.sliceString(firstTo, Math.max(0, heading.from - 1)), heading, to, second };
 }
 
-export function quoteBelow(text: Text, heading: Line): Pick<TwoVersions, 'to' | 'second'> {
+export function quoteBelow(text: Text, heading: Line): Pick<TextConflict, 'to' | 'second'> {
   const second: string[] = [];
   let { to } = heading;
   for (let number = heading.number + 1; number <= text.lines; number += 1) {
@@ -105,7 +105,7 @@ function headingAbove(text: Text, below: number): number | null {
  * Returns the edit that resolves a conflict, leaving other quoted versions alone. A chosen second version is
  * reinserted, so it survives even if someone concurrently keeps the first.
  */
-export function keepVersion({ from, quotesAbove, heading, to, second }: TwoVersions, choice: VersionChoice): Splice {
+export function keepVersion({ from, quotesAbove, heading, to, second }: TextConflict, choice: VersionChoice): Splice {
   if (choice === 'first') return { from: Math.max(0, heading.from - 1), to, insert: '' };
   const belowFirst = heading.from - quotesAbove.length;
   return { from: choice === 'second' ? from : belowFirst, to, insert: second.join('\n') + quotesAbove };

@@ -373,7 +373,7 @@ export class ShareLinks {
       if (list.elsewhere !== undefined)
         this.#expiryTimer = this.#options.clock.after(checkIntervalMs, () => this.#reporting.ask()).unref();
       const json = JSON.stringify(list);
-      if (json !== this.#reported) this.#options.events.visitsChanged.emit(list);
+      if (json !== this.#reported) this.#options.events.shareLinksChanged.emit(list);
       this.#reported = json;
     });
   }

@@ -5,21 +5,21 @@ import { previewStep, type SharingPreviewParts } from './links/sharing-preview.t
 import type { ShareLinks } from './share-links.ts';
 
 /** Implements the methods of `src/api/visits/visits.ts`. */
-export function visitHandlers(
+export function shareLinkHandlers(
   parts: () => Pick<ClusterParts, 'sharing'> & SharingPreviewParts,
-  visits: ShareLinks,
+  shareLinks: ShareLinks,
 ): Pick<Handlers, keyof VisitResults> {
   return {
-    'visits.create': ({ scope, access = 'read', duration = 'hour' }) => visits.create(scope, access, duration),
-    'visits.list': () => visits.list(),
+    'visits.create': ({ scope, access = 'read', duration = 'hour' }) => shareLinks.create(scope, access, duration),
+    'visits.list': () => shareLinks.list(),
     'visits.end': async ({ visit }) => {
-      await visits.end(visit);
+      await shareLinks.end(visit);
       return {};
     },
-    'visits.extend': ({ visit, duration = 'hour' }) => visits.extend(visit, duration),
+    'visits.extend': ({ visit, duration = 'hour' }) => shareLinks.extend(visit, duration),
     'visits.shareNow': async ({ notes }) => ({ shared: await parts().sharing.ownEdits.shareNow(notes) }),
     'visits.preview': ({ step }, client) =>
       previewStep(parts(), 'path' in step ? { ...step, path: client.pathOf(step.path, 'read') } : step),
-    'visits.previewRename': ({ tag, to }) => visits.previewRename(tag, to),
+    'visits.previewRename': ({ tag, to }) => shareLinks.previewRename(tag, to),
   };
 }

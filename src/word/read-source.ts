@@ -2,7 +2,7 @@
 import { attachmentsIn, isImageName, typeOfAttachment } from '../api/attachments/attachments.ts';
 import type { ImageLine } from '../api/attachments/images.ts';
 import type { Method, Params, Results } from '../api/contract.ts';
-import { countDoubts, isUnsettled, type UnsettledNote } from '../api/import-export/open-questions.ts';
+import { countWarnings, isUnsettled, type UnsettledNote } from '../api/import-export/open-questions.ts';
 import { openQuestionsIn } from '../markdown/open-questions.ts';
 import { TooLargeForWordError, wordLimits, type WordNote, type WordPicture, type WordSource } from './types.ts';
 
@@ -35,7 +35,12 @@ export async function readNotes(
     characters += read.text.length;
     if (characters > wordLimits.characters) throw new TooLargeForWordError();
     notes.push({ note, title: read.title === '' ? untitled : read.title, text: read.text });
-    questions.push({ note, title: read.title, doubts: await countDoubts(member, note), ...openQuestionsIn(read.text) });
+    questions.push({
+      note,
+      title: read.title,
+      doubts: await countWarnings(member, note),
+      ...openQuestionsIn(read.text),
+    });
   }
   const { targets } = await member.call('links.targets', {});
   return { notes, targets, unsettled: questions.filter(isUnsettled) };

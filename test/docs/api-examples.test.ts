@@ -102,7 +102,7 @@ it('every example has the same fields as the real response or event', async () =
   await useInvites(examples, ana, bo, note);
   await startAfterDamage(examples, backup);
   await startFromCopy(examples);
-  await settleDoubt(examples);
+  await settleWarning(examples);
   await recoverGroup(examples);
 
   expect(
@@ -367,7 +367,7 @@ async function startAfterDamage(examples: ExampleRunner, backup: string): Promis
 }
 
 /** Fay ticks a task, and Gus changes it, each while the other laptops are off. */
-async function settleDoubt(examples: ExampleRunner): Promise<void> {
+async function settleWarning(examples: ExampleRunner): Promise<void> {
   const members = await laptops.cluster('Fay', 'Gus', 'Hal');
   let [fay, gus] = members as [MemberProcess, MemberProcess];
   await fay.call('setVotes', { votes: 'keep' });
@@ -386,10 +386,10 @@ async function settleDoubt(examples: ExampleRunner): Promise<void> {
   fay = await laptops.restart(fay);
   await expect.poll(async () => (await fay.call('doubts.list', {})).total, { timeout: 60_000 }).toBe(1);
   const exported = await fay.call('notes.export', { path: await laptops.folder() });
-  expect(exported.unsettled).toEqual([{ note, title: 'Trip', versions: 0, doubts: 1, suggestions: 0 }]);
-  const { doubts } = await examples.run(fay, 'doubts.list');
+  expect(exported.unsettled).toEqual([{ note, title: 'Trip', versions: 0, warnings: 1, suggestions: 0 }]);
+  const { doubts: warnings } = await examples.run(fay, 'doubts.list');
   await examples.run(fay, 'doubts.versions');
-  await examples.run(fay, 'doubts.settle', { note, doubt: doubts[0]!.doubt });
+  await examples.run(fay, 'doubts.settle', { note, warning: warnings[0]!.doubt });
 }
 
 /** Dee recovers the group alone. Eli cancels his first attempt to rejoin, and later leaves with two unsent texts. */

@@ -39,7 +39,7 @@ function changed(note: StampedNote, textOrDeed: string, editor: string, writer: 
   const tagEdit = tagEditIn(textOrDeed);
   if (tagEdit !== null) return retagged(note, tagEdit, editor, writer);
   const changes = wordLevelChange(note.text, Text.of(`${textOrDeed}\n`.split('\n')));
-  return applyStep(note, changes, nextStamp(note.clock, writer), editBy(editor));
+  return applyStep(note, changes, nextStamp(note.vector, writer), editBy(editor));
 }
 
 /** Bo writes a minute after Ana. */
@@ -57,12 +57,12 @@ function retagged(note: StampedNote, tagEdit: TagEdit, editor: string, writer: s
   const edit = { ...editBy(editor), sequence: mechanicalSequence };
   const { steps } = runToCompletion(planTagEdit(note.text, tagEdit))!;
   return steps.reduce(
-    (each, splices) => applyStep(each, ChangeSet.of(splices, each.text.length), nextStamp(each.clock, writer), edit),
+    (each, splices) => applyStep(each, ChangeSet.of(splices, each.text.length), nextStamp(each.vector, writer), edit),
     note,
   );
 }
 
-function markOf({ text, doubts }: StampedNote): string {
+function markOf({ text, warnings }: StampedNote): string {
   if (text.toJSON().some(isConflictHeading)) return 'conflict';
-  return doubts.length > 0 ? 'review' : 'none';
+  return warnings.length > 0 ? 'review' : 'none';
 }

@@ -116,7 +116,7 @@ const operations: Record<string, Operation> = {
 
 /** True if the titles are in the notes of the member or in one of its archived copies. */
 async function hasSomewhere(member: Member, titles: readonly string[]): Promise<boolean> {
-  const copies = await Promise.all(member.keptCopies.list().map(({ copy }) => member.keptCopies.open(copy)));
+  const copies = await Promise.all(member.archivedCopies.list().map(({ copy }) => member.archivedCopies.open(copy)));
   const kept = copies.flatMap(({ notes }) => notes.map(({ title }) => title));
   const present = member.lifecycle.phase().type === 'alone' ? [] : titlesOf(member);
   return titles.every((title) => [...present, ...kept].includes(title));
@@ -213,7 +213,7 @@ it('recovered text is deleted only once it is in its note, even after an interru
   const { documents, notes } = member.lifecycle.requireNotes().parts;
   await documents.create(id, 'Found', departure.timeoutMs);
   await documents.edit(id, [{ from: 0, to: 0, insert: '?' }], departure.timeoutMs);
-  await member.foundTexts.add(id, null, departure.timeoutMs);
+  await member.recoveredTexts.add(id, null, departure.timeoutMs);
   expect(notes.note(id)?.text).toBe('Only here?');
   await member.stop();
 });

@@ -117,7 +117,7 @@ async function leave(member: OpenedMember): Promise<void> {
 }
 
 /** Finds the archived copy that contains the note with its pending edit. */
-async function keptCopy({ directory, record }: OpenedMember): Promise<{ cameOver: boolean; name: string } | null> {
+async function archivedCopy({ directory, record }: OpenedMember): Promise<{ cameOver: boolean; name: string } | null> {
   const copies = new ArchivedCopies({ clock: systemClock, directory, record, events: new MemberEvents(systemClock) });
   try {
     for (const { copy, cameOver, clusterName } of copies.list()) {
@@ -146,9 +146,9 @@ describe('The files from before a rejoin', () => {
     await furnish(root);
     await withMember(root, rejoin);
     await withMember(root, async (member) => {
-      expect(await keptCopy(member)).toEqual({ cameOver: true, name: 'Field team' });
+      expect(await archivedCopy(member)).toEqual({ cameOver: true, name: 'Field team' });
       await repairOf(member).finish();
-      expect(await keptCopy(member)).toEqual({ cameOver: true, name: 'Field team' });
+      expect(await archivedCopy(member)).toEqual({ cameOver: true, name: 'Field team' });
     });
   });
 
@@ -160,7 +160,7 @@ describe('The files from before a rejoin', () => {
       const copies = new ArchivedCopies({ clock: systemClock, ...member, events: new MemberEvents(systemClock) });
       expect(copies.list()).toMatchObject([{ cameOver: false }, { cameOver: true, clusterName: 'Field team' }]);
       copies.stop();
-      expect(await keptCopy(member)).toEqual({ cameOver: true, name: 'Field team' });
+      expect(await archivedCopy(member)).toEqual({ cameOver: true, name: 'Field team' });
     });
   });
 
@@ -172,7 +172,7 @@ describe('The files from before a rejoin', () => {
       const died = await crashBefore(dieBefore, () => withMember(root, rejoin), 'names');
       await withMember(root, async (member) => {
         await leave(member);
-        const found = await keptCopy(member);
+        const found = await archivedCopy(member);
         expect(found, `crashed before change ${dieBefore}`).not.toBeNull();
         outcomes.add(`${found?.cameOver}`);
       });
@@ -189,7 +189,7 @@ describe('The files from before a rejoin', () => {
       await repair.begin({ what: 'log', file: null, detail: 'as if' }, []);
       await rejoin(member);
       await leave(member);
-      expect(await keptCopy(member)).toEqual({ cameOver: false, name: 'Field team' });
+      expect(await archivedCopy(member)).toEqual({ cameOver: false, name: 'Field team' });
     });
   });
 });

@@ -36,7 +36,7 @@ export function changesOf(note: StampedNote, change: Change): ChangeSet {
 
 export function edited(note: StampedNote, editor: string, changes: readonly Change[], writer = editor): StampedNote {
   return changes.reduce(
-    (each, change) => applyStep(each, changesOf(each, change), nextStamp(each.clock, writer), editBy(editor)),
+    (each, change) => applyStep(each, changesOf(each, change), nextStamp(each.vector, writer), editBy(editor)),
     note,
   );
 }
@@ -50,7 +50,7 @@ export function replaced(
   return replacements.reduce((note, [old, insert]) => {
     const from = note.text.toString().indexOf(old);
     const changes = ChangeSet.of({ from, to: from + old.length, insert }, note.text.length);
-    return applyStep(note, changes, nextStamp(note.clock, by), editBy(by === 'Bo' ? 'Bo' : 'Ana'));
+    return applyStep(note, changes, nextStamp(note.vector, by), editBy(by === 'Bo' ? 'Bo' : 'Ana'));
   }, start);
 }
 
@@ -75,7 +75,7 @@ export function mergeBothWays(a: StampedNote, b: StampedNote, merger: string, lo
     mergeRuleBased(
       theirs,
       own,
-      () => ({ writer, step: Math.max(...[a, b].map(({ clock }) => nextStamp(clock, writer).step)) }),
+      () => ({ writer, step: Math.max(...[a, b].map(({ vector }) => nextStamp(vector, writer).step)) }),
       sign,
       (line) => lost.split('\n').includes(line),
     );

@@ -21,11 +21,11 @@ it.each([
 
   let logged = committed('List');
   for (const [line, edit] of unanswered)
-    logged = applyStep(logged, adding(line, logged), nextStamp(logged.clock, log), edit);
+    logged = applyStep(logged, adding(line, logged), nextStamp(logged.vector, log), edit);
 
   let draft = committed('List');
   for (const line of inDraft) {
-    const [changes, stamp, sent] = [adding(line, draft), nextStamp(draft.clock, 'Ana'), unanswered.get(line)];
+    const [changes, stamp, sent] = [adding(line, draft), nextStamp(draft.vector, 'Ana'), unanswered.get(line)];
     draft =
       sent === undefined
         ? applyStep(draft, changes, stamp, editBy(line.split(' ')[0]!))

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { boHeading, committed, edited, log, merge, type Change } from './apart.ts';
 
 /** The last element is true if the result should get a merge warning. */
-type Example = readonly [name: string, base: string, ana: Change[], bo: Change[], merged: string, isDoubted?: true];
+type Example = readonly [name: string, base: string, ana: Change[], bo: Change[], merged: string, isFlagged?: true];
 
 /** Runs each example with two drafts, and with Ana's edits in the log, which keeps no earlier texts. */
 function examples(topic: string, list: readonly Example[]): void {
   describe(topic, () => {
-    for (const [name, base, ana, bo, merged, isDoubted = false] of list)
+    for (const [name, base, ana, bo, merged, isFlagged = false] of list)
       it(name, () => {
         for (const writer of ['Ana', 'Zoe', log]) {
           const { note, findings } = merge(
@@ -15,9 +15,9 @@ function examples(topic: string, list: readonly Example[]): void {
             edited(committed(base), 'Bo', bo),
           );
           const has = (wanted: string): boolean => findings.some(({ kind }) => kind === wanted);
-          expect([note.text.toString(), has('doubt'), has('two-versions')]).toEqual([
+          expect([note.text.toString(), has('warning'), has('two-versions')]).toEqual([
             merged,
-            isDoubted,
+            isFlagged,
             merged.includes(boHeading),
           ]);
         }

@@ -14,7 +14,7 @@ const quote = (name: string, text: string): string => `> **${name} · 2026-03-14
 const byEva = (text: string): StampedNote => edited(committed(''), 'Eva', [`{>${text}}`], log);
 
 function mergeAs(writer: string, theirs: StampedNote, own: StampedNote): CheckedMerge {
-  const context = { nextStamp: () => nextStamp(own.clock, writer), sign, wasDeleted: () => false, arrived: [] };
+  const context = { nextStamp: () => nextStamp(own.vector, writer), sign, wasDeleted: () => false, arrived: [] };
   return mergeNotes(theirs, own, context);
 }
 
@@ -88,7 +88,7 @@ it("the gate does not restore a removed laptop's line, even if it contains a wor
   const draft = edited(edited(start, 'Bo', ['Bo{> today}']), 'Ed', ['Top{>\nPay Ed}'], 'Bo');
   const ana = edited(start, 'Ana', ['{Top>Trip}'], log);
   const suspicion = { isRemoved: (editor: string) => editor === 'Ed', isEarlier: () => false };
-  const { version } = stripRemovedWriters(draft, ana, suspicion, () => nextStamp(draft.clock, 'Bo'))!;
+  const { version } = stripRemovedWriters(draft, ana, suspicion, () => nextStamp(draft.vector, 'Bo'))!;
   const { note } = mergeChecked(ana, version, () => stamp, sign, brokenMerger(drops('Pay')));
   expect(note.text.toString()).toBe(`Trip\n\n${quote('Bo', 'Pay Bo today')}`);
 });

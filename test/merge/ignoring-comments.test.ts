@@ -28,7 +28,7 @@ import { committed, editBy, edited, log, merge, replaced, sign } from './apart.t
 
 function commented(note: StampedNote, from: number, to: number, writer: string, id = 'c', text = 'Why?'): StampedNote {
   const marks = threadSplices(from, note.text.sliceString(from, to), id.padStart(6, '0'), comment(id, text));
-  return applyStep(note, ChangeSet.of(marks, note.text.length), nextStamp(note.clock, writer), editBy('Chen'));
+  return applyStep(note, ChangeSet.of(marks, note.text.length), nextStamp(note.vector, writer), editBy('Chen'));
 }
 
 function commentedOn(note: StampedNote, words: string, writer: string): StampedNote {
@@ -71,7 +71,7 @@ describe.each([log, 'Ana'])('a comment that %s has written', (writer) => {
     const base = commented(committed('- tents\n- long rope\n- soup'), 10, 14, log, 'old', 'How long?');
     const { from, to } = base.text.line(2);
     const deletion = ChangeSet.of({ from, to: to + 1 }, base.text.length);
-    const bo = applyStep(base, deletion, nextStamp(base.clock, 'Bo'), editBy('Bo'));
+    const bo = applyStep(base, deletion, nextStamp(base.vector, 'Bo'), editBy('Bo'));
     const { note } = merge(commentedOn(base, 'rope', writer), bo);
     expect(note.text.toString()).toBe(withThreads('- tents\n- «»soup'));
   });
@@ -95,7 +95,7 @@ describe.each([log, 'Ana'])('a comment that %s has written', (writer) => {
     const base = committed('- tents\n- rope\n- old town maps');
     const moved = edited(base, 'Ana', ['{\n- old town maps>}', 'tents{>\n- old town maps}', ...changes], writer);
     const bo = edited(base, 'Bo', ['rope{\n- > with pegs, nails, hammers and }']);
-    const context = { nextStamp: () => nextStamp(bo.clock, 'merger'), sign, wasDeleted: () => false, arrived: [] };
+    const context = { nextStamp: () => nextStamp(bo.vector, 'merger'), sign, wasDeleted: () => false, arrived: [] };
     const { note } = mergeNotes(commentedOn(moved, 'rope', writer), bo, context);
     expect(note.text.toString()).toContain(withThreads(expected));
   });
@@ -109,7 +109,7 @@ describe.each([log, 'Ana'])('a comment that %s has written', (writer) => {
       'pegs{\n- > }',
       '[{ >x}] rope',
     ]);
-    const context = { nextStamp: () => nextStamp(bo.clock, 'merger'), sign, wasDeleted: () => false, arrived: [] };
+    const context = { nextStamp: () => nextStamp(bo.vector, 'merger'), sign, wasDeleted: () => false, arrived: [] };
     const { note } = mergeNotes(commentedOn(base, 'rope', writer), bo, context);
     expect(note.text.toString()).toBe(
       withThreads('- tents\n- [x] «rope» with pegs or hammers\n- [ ] soup maps and tea'),
@@ -123,7 +123,7 @@ describe.each([log, 'Ana'])('a comment that %s has written', (writer) => {
     const base = committed('- tents\n- rope\n- soup\n\nNotes\n\nEnd');
     const line = `${marker}rope bridges near the old mill are closed until further notice`;
     const bo = edited(base, 'Bo', [change, `Notes{>\n\n${line}}`]);
-    const context = { nextStamp: () => nextStamp(bo.clock, 'merger'), sign, wasDeleted: () => false, arrived: [] };
+    const context = { nextStamp: () => nextStamp(bo.vector, 'merger'), sign, wasDeleted: () => false, arrived: [] };
     const { note } = mergeNotes(commentedOn(base, 'rope', writer), bo, context);
     expect(note.text.toString()).toContain(`\n${line}\n`);
   });
@@ -155,7 +155,7 @@ it('a thread appears once in each version of a conflict, even if the comment cha
 it('a thread is not duplicated when the texts conflict with their comments but not without them', () => {
   const base = committed(withThreads('Bring «rope» on Friday'));
   const [ana, bo] = [edited(base, 'Ana', ['{Friday>Monday}']), edited(base, 'Bo', ['{Friday>Sunday}'])];
-  const stamp = nextStamp(ana.clock, 'merger');
+  const stamp = nextStamp(ana.vector, 'merger');
   const context = { nextStamp: () => stamp, sign, wasDeleted: () => false, arrived: [] };
   const { note } = mergeIgnoringComments(ana, bo, context.nextStamp, (a, b) =>
     mergeNotes(a, a === ana ? b : a, context),
@@ -196,7 +196,7 @@ function afterRandomWork(random: Random, twins: Twins, editor: string, writer: s
     const { plain, reviewed } = twins;
     const text = plain.text.toString();
     const splices = randomEdit(random, text);
-    const [stamp, name] = [nextStamp(reviewed.clock, writer), editBy(editor)];
+    const [stamp, name] = [nextStamp(reviewed.vector, writer), editBy(editor)];
     twins = {
       plain: applyStep(plain, ChangeSet.of(splices, text.length), stamp, name),
       reviewed: applyStep(
@@ -212,7 +212,7 @@ function afterRandomWork(random: Random, twins: Twins, editor: string, writer: s
 }
 
 function merged(a: Twins, b: Twins): Twins {
-  const step = Math.max(...[a, b].map(({ reviewed }) => nextStamp(reviewed.clock, 'merger').step));
+  const step = Math.max(...[a, b].map(({ reviewed }) => nextStamp(reviewed.vector, 'merger').step));
   const context = { nextStamp: () => ({ writer: 'merger', step }), sign, wasDeleted: () => false, arrived: [] };
   return {
     plain: mergeNotes(a.plain, b.plain, context).note,

@@ -9,7 +9,7 @@ const writers = [
   ['Ana', log],
   ['Ana', 'Bo'],
 ] as const;
-const flagged = ({ doubts }: StampedNote): string => doubts.map(({ text }) => text).join('\n');
+const flagged = ({ warnings }: StampedNote): string => warnings.map(({ text }) => text).join('\n');
 
 function results(base: string, ofAna: Change[], ofBo: Change[]): StampedNote[] {
   const start = committed(base);

@@ -13,7 +13,7 @@ import { sampleSize } from '../support/thorough.ts';
 
 const mergedText = (a: StampedNote, b: StampedNote): string => merge(a, b).note.text.toString();
 const replaced = (note: StampedNote, editor: string, changes: ChangeSet, writer = editor): StampedNote =>
-  applyStep(note, changes, nextStamp(note.clock, writer), editBy(editor));
+  applyStep(note, changes, nextStamp(note.vector, writer), editBy(editor));
 
 it('a replace-all merges with an edit to one item', () => {
   const text = Array.from({ length: 40 }, (_, i) => `- Day ${i}: Lisbon gets sample ${i + 100} from Lisbon`).join('\n');
@@ -43,7 +43,7 @@ it('a line with no merge base becomes a conflict, and either version can be kept
 
 it('a partition between two keystrokes does not duplicate words in the line', () => {
   const type = (note: StampedNote, change: string, atMs: number): StampedNote =>
-    applyStep(note, changesOf(note, change), nextStamp(note.clock, 'Bo'), { editor: 'Bo', sequence: atMs, atMs });
+    applyStep(note, changesOf(note, change), nextStamp(note.vector, 'Bo'), { editor: 'Bo', sequence: atMs, atMs });
   const shared = type(committed('Then we'), 'we{> take th}', 1);
   const [ana, bo] = [edited(shared, 'Ana', ['we{> all}'], log), type(shared, ' th{>e bus}', 2)];
   expect(mergedText(ana, bo)).toBe(`Then we all take th\n${boHeading}\n> Then we take the bus\n`);
@@ -56,7 +56,7 @@ it('two laptops that perform the same merge agree, even if one of them keeps typ
     edited(base, 'Bo', ['{cooks>drives}', '{Drop>Keep}']),
   ];
   const [first, second] = [merge(ana, bo, 'Chen').note, merge(ana, bo, 'Dee').note];
-  const inLog = mergeVersions(first, second, () => nextStamp(base.clock, log));
+  const inLog = mergeVersions(first, second, () => nextStamp(base.vector, log));
   expect(inLog.text.toString()).toBe(first.text.toString());
   const later = edited(first, 'Chen', ['{ten>two}', '{drives>walks}']);
   expect(mergedText(later, second)).toBe(later.text.toString());
@@ -90,8 +90,8 @@ it.each([log, 'Chen'])(
   (writer) => {
     const base = committed('- milk\n- tea');
     const [cut, edit] = [changesOf(base, '{- milk\n>}'), editBy('Bo')];
-    const arrived = applyStep(base, cut, nextStamp(base.clock, writer), edit);
-    const bo = edited(repeatEdit(base, cut, nextStamp(base.clock, 'Bo'), edit, true), 'Bo', ['tea{>\n- milk}']);
+    const arrived = applyStep(base, cut, nextStamp(base.vector, writer), edit);
+    const bo = edited(repeatEdit(base, cut, nextStamp(base.vector, 'Bo'), edit, true), 'Bo', ['tea{>\n- milk}']);
     expect(mergedText(arrived, bo)).toBe('- tea\n- milk');
   },
 );
@@ -99,9 +99,9 @@ it.each([log, 'Chen'])(
 it('a line split that is both committed and replayed loses no words, even if each copy keeps the line ID on a different half', () => {
   const [base, edit] = [committed('Tent Rope'), editBy('Bo')];
   const longer = edited(base, 'Ana', ['Rope{>s}'], log);
-  const arrived = applyStep(longer, changesOf(longer, 'Tent{ >\n}'), nextStamp(longer.clock, log), edit);
+  const arrived = applyStep(longer, changesOf(longer, 'Tent{ >\n}'), nextStamp(longer.vector, log), edit);
   const ana = edited(arrived, 'Ana', ['Ropes{> and gas}'], log);
-  const bo = repeatEdit(base, changesOf(base, 'Tent{ >\n}'), nextStamp(base.clock, 'Bo'), edit, true);
+  const bo = repeatEdit(base, changesOf(base, 'Tent{ >\n}'), nextStamp(base.vector, 'Bo'), edit, true);
   expect(mergedText({ ...ana, earlier: [] }, bo)).toBe('Tent\nRopes and gas');
 });
 
@@ -111,7 +111,7 @@ it.each([
   ['a deletion of the line', '{\nSee [[Plan]] at nine>}', 'Top'],
 ])('an updated link and %s merge without a warning', (_name, change, merged) => {
   const base = committed('Top\nSee [[Plan]] at nine');
-  const updated = linkStep(base, changesOf(base, '{Plan>Trip}'), nextStamp(base.clock, log));
+  const updated = linkStep(base, changesOf(base, '{Plan>Trip}'), nextStamp(base.vector, log));
   const { note, findings } = merge(updated, edited(base, 'Bo', [change]));
   expect([note.text.toString(), findings]).toEqual([merged, []]);
 });
@@ -120,7 +120,7 @@ it('each part of a split line gets a warning if the other side moved and reworde
   const base = committed('Pack the tent, lock the door\nPay');
   const bo = edited(base, 'Bo', ['{Pack the tent, lock the door\n>}', 'Pay{>\nPack the red tent, lock the door}']);
   const { note } = merge(edited(base, 'Ana', ['{, >\n}']), bo);
-  expect(note.doubts.map(({ text }) => text)).toEqual(['Pack the tent\nlock the door']);
+  expect(note.warnings.map(({ text }) => text)).toEqual(['Pack the tent\nlock the door']);
 });
 
 it("a merge warning's position is reported only to the line's authors", () => {

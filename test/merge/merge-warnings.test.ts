@@ -56,15 +56,15 @@ describe('a merge stores a warning', () => {
     ],
   ])('%s', (_name, example, expected) => {
     const note = merged(example);
-    expect(note.doubts.map(({ text, sides }) => [text, sides[0].text, sides[1].text])).toEqual([expected]);
-    expect(note.doubts[0]?.from).toBe(note.text.toString().indexOf(expected[0]!));
-    expect(decodeDraft(encodeDraft(note))?.doubts).toEqual(note.doubts);
+    expect(note.warnings.map(({ text, sides }) => [text, sides[0].text, sides[1].text])).toEqual([expected]);
+    expect(note.warnings[0]?.from).toBe(note.text.toString().indexOf(expected[0]!));
+    expect(decodeDraft(encodeDraft(note))?.warnings).toEqual(note.warnings);
   });
 
   it('with overlong texts truncated', () => {
-    const [doubt] = merged([`The hut ${'is far '.repeat(400)}and costs 80`, ['{hut>inn}'], ['{80>95}']]).doubts;
-    expect(doubt).toMatchObject({ from: 0, isCut: true });
-    expect(doubt?.text).toHaveLength(2_000);
+    const [warning] = merged([`The hut ${'is far '.repeat(400)}and costs 80`, ['{hut>inn}'], ['{80>95}']]).warnings;
+    expect(warning).toMatchObject({ from: 0, isCut: true });
+    expect(warning?.text).toHaveLength(2_000);
   });
 });
 
@@ -75,12 +75,12 @@ it.each<[string, Example]>([
   ['an identical new item', ['- tea\n', ['tea{>\n- milk}'], ['tea{>\n- milk}']]],
   ['a changed item that the other side has deleted', ['- Pay 12\n- Pack\n', ['{- Pay 12\n>}'], ['{12>15}']]],
 ])('a merge stores no warning for %s', (_name, example) => {
-  expect(merged(example).doubts).toEqual([]);
+  expect(merged(example).warnings).toEqual([]);
 });
 
 /** Returns each warning's reason, followed by Ana's and Bo's text. */
 function cardsOf(example: Example): (string | null)[][] {
-  return merged(example).doubts.map(({ id, sides }) => [reasonOf(id), ...sides.map(({ text }) => text)]);
+  return merged(example).warnings.map(({ id, sides }) => [reasonOf(id), ...sides.map(({ text }) => text)]);
 }
 
 describe('near-duplicate text', () => {

@@ -8,9 +8,9 @@ stories("an entry is kept even if it is a prefix of the other side's", [
   ['in an empty Chinese item', '1. ', ['. {>李明}'], ['. {>李明华}'], ['1. 李明\n1. 李明华', '1. 李明华\n1. 李明'], 'silent'],
   ['in an empty cell', `${head}| van |  |`, ['van | {>Dan}'], ['van | {>Daniela}'], `${head}| van | Dan | ‖ | van | Daniela |`, 'two-versions'],
   ['in a filled cell', `${head}| van | Bo |`, ['{Bo>no}'], ['{Bo>no problem}'], `${head}| van | no problem | ‖ | van | no |`, 'two-versions'],
-  ['in a comma-separated list', 'Coming: Ana', ['Ana{>, Chris}'], ['Ana{>, Christina}'], 'Coming: Ana, Chris, Christina', 'doubt'],
-  ['in a comma-separated Chinese list', '报名：张伟', ['伟{>、李明}'], ['伟{>、李明华}'], '报名：张伟、李明、李明华', 'doubt'],
-  ['but an entry that both sides wrote is deduplicated', 'Coming: Ana', ['Ana{>, Bo}'], ['Ana{>, Bo, Chen}'], 'Coming: Ana, Bo, Chen', 'doubt'],
+  ['in a comma-separated list', 'Coming: Ana', ['Ana{>, Chris}'], ['Ana{>, Christina}'], 'Coming: Ana, Chris, Christina', 'warning'],
+  ['in a comma-separated Chinese list', '报名：张伟', ['伟{>、李明}'], ['伟{>、李明华}'], '报名：张伟、李明、李明华', 'warning'],
+  ['but an entry that both sides wrote is deduplicated', 'Coming: Ana', ['Ana{>, Bo}'], ['Ana{>, Bo, Chen}'], 'Coming: Ana, Bo, Chen', 'warning'],
   ['as an answer', 'Parking?', ['?{> no}'], ['?{> no problem}'], 'Parking? no ‖ Parking? no problem', 'two-versions'],
   ['after a colon', 'Price:', [':{> 10}'], [':{> 25}'], 'Price: 10 ‖ Price: 25', 'two-versions'],
   ['as a longer name', 'Ask Jo now', ['Jo{>e}'], ['Jo{>el}'], 'Ask Joe now ‖ Ask Joel now', 'two-versions'],
@@ -20,8 +20,8 @@ stories("an entry is kept even if it is a prefix of the other side's", [
 stories("words are not repeated if they are also part of the other side's insertion", [
   ['at its end', 'Book a bus', ['a{> red}'], ['a{> big red}'], 'Book a big red bus ‖ Book a red bus', 'two-versions'],
   ['in its middle', 'Book a bus', ['a{> red}'], ['a{> big red city}'], 'Book a big red city bus ‖ Book a red bus', 'two-versions'],
-  ['but part of a word does not count', 'Book a bus', ['a{> red}'], ['a{> big reddish}'], 'Book a big reddish red bus', 'doubt'],
-  ['nor does part of an entry', 'Coming: Ana', ['Ana{>, Li}'], ['Ana{>, Bo, Li Wei}'], 'Coming: Ana, Bo, Li Wei, Li', 'doubt'],
+  ['but part of a word does not count', 'Book a bus', ['a{> red}'], ['a{> big reddish}'], 'Book a big reddish red bus', 'warning'],
+  ['nor does part of an entry', 'Coming: Ana', ['Ana{>, Li}'], ['Ana{>, Bo, Li Wei}'], 'Coming: Ana, Bo, Li Wei, Li', 'warning'],
   ['nor does a word of another sentence', 'Book a bus', ['bus{> today}'], ['bus{>. Pay today.}'], 'Book a bus today. Pay today.', 'silent'],
   ['nor does the end of a sentence', 'Bring tea.', ['tea.{> Pay.}'], ['tea.{> Use Apple Pay.}'], 'Bring tea. Pay. Use Apple Pay.', 'silent'],
 ]);
@@ -53,18 +53,18 @@ const section = (name: string): string => `## ${name}\n- Send the invoice`;
 
 // prettier-ignore
 stories('a change does not move to a line that is merely similar', [
-  ['typed further down', invoices, [dropMeier, `paper{>\n${okafor}}`], [discount], `${withDiscount}\n- Order paper\n${okafor}`, 'doubt'],
-  ['pasted further down', invoices, [dropMeier, paste(`paper{>\n${okafor}}`)], [discount], `${withDiscount}\n- Order paper\n${okafor}`, 'doubt'],
-  ['typed in its place', invoices, [dropMeier, `{>${okafor}\n}- Order`], [discount], inAnyOrder('', `${withDiscount}\n`, `${okafor}\n`, '- Order paper'), 'doubt'],
-  ['containing all the original words', invoices, [dropMeier, `paper{>\n${meier} junior}`], [discount], `${withDiscount}\n- Order paper\n${meier} junior`, 'doubt'],
-  ['in an empty item below', `${meier}\n- `, [dropMeier, `- {>${okafor.slice(2)}}`], [discount], `${withDiscount}\n${okafor}`, 'doubt'],
-  ['in an empty item far away', `${invoices}\n- `, [dropMeier, `r\n- {>${okafor.slice(2)}}`], [discount], `${withDiscount}\n- Order paper\n${okafor}`, 'doubt'],
-  ['typed over the next item', invoices, [dropMeier, `{Order paper>${okafor.slice(2)}}`], [discount], `${withDiscount}\n${okafor}`, 'doubt'],
-  ['below the emptied item', meier, [`{${meier.slice(2)}>}`, `- {>\n${okafor}}`], [discount], `${withDiscount}\n${okafor}`, 'doubt'],
-  ['a Chinese item', '- 把发票寄给王丽\n- 买纸', ['{- 把发票寄给王丽\n>}', '纸{>\n- 把发票寄给李明}'], ['丽{>，打八折}'], '- 把发票寄给王丽，打八折\n- 买纸\n- 把发票寄给李明', 'doubt'],
-  ['a row', '| Meier | 12 | |\n| Li | 3 | |', ['{| Meier | 12 | |\n>}', paste('3 | |{>\n| Meier junior | 12 | |}')], ['12 | {>paid }'], '| Meier | 12 | paid |\n| Li | 3 | |\n| Meier junior | 12 | |', 'doubt'],
-  ['a new sub-item', invoices, [dropMeier, `paper{>\n${okafor}}`], ['Meier{>\n  - 20 % off}'], `  - 20 % off\n- Order paper\n${okafor}`, 'doubt'],
-  ['an identical line in another section', `${section('Meier')}\n## End`, [`{${section('Meier')}\n>}`, paste(`End{>\n${section('Okafor')}}`)], ['invoice{> twice}'], `- Send the invoice twice\n## End\n${section('Okafor')}`, 'doubt'],
+  ['typed further down', invoices, [dropMeier, `paper{>\n${okafor}}`], [discount], `${withDiscount}\n- Order paper\n${okafor}`, 'warning'],
+  ['pasted further down', invoices, [dropMeier, paste(`paper{>\n${okafor}}`)], [discount], `${withDiscount}\n- Order paper\n${okafor}`, 'warning'],
+  ['typed in its place', invoices, [dropMeier, `{>${okafor}\n}- Order`], [discount], inAnyOrder('', `${withDiscount}\n`, `${okafor}\n`, '- Order paper'), 'warning'],
+  ['containing all the original words', invoices, [dropMeier, `paper{>\n${meier} junior}`], [discount], `${withDiscount}\n- Order paper\n${meier} junior`, 'warning'],
+  ['in an empty item below', `${meier}\n- `, [dropMeier, `- {>${okafor.slice(2)}}`], [discount], `${withDiscount}\n${okafor}`, 'warning'],
+  ['in an empty item far away', `${invoices}\n- `, [dropMeier, `r\n- {>${okafor.slice(2)}}`], [discount], `${withDiscount}\n- Order paper\n${okafor}`, 'warning'],
+  ['typed over the next item', invoices, [dropMeier, `{Order paper>${okafor.slice(2)}}`], [discount], `${withDiscount}\n${okafor}`, 'warning'],
+  ['below the emptied item', meier, [`{${meier.slice(2)}>}`, `- {>\n${okafor}}`], [discount], `${withDiscount}\n${okafor}`, 'warning'],
+  ['a Chinese item', '- 把发票寄给王丽\n- 买纸', ['{- 把发票寄给王丽\n>}', '纸{>\n- 把发票寄给李明}'], ['丽{>，打八折}'], '- 把发票寄给王丽，打八折\n- 买纸\n- 把发票寄给李明', 'warning'],
+  ['a row', '| Meier | 12 | |\n| Li | 3 | |', ['{| Meier | 12 | |\n>}', paste('3 | |{>\n| Meier junior | 12 | |}')], ['12 | {>paid }'], '| Meier | 12 | paid |\n| Li | 3 | |\n| Meier junior | 12 | |', 'warning'],
+  ['a new sub-item', invoices, [dropMeier, `paper{>\n${okafor}}`], ['Meier{>\n  - 20 % off}'], `  - 20 % off\n- Order paper\n${okafor}`, 'warning'],
+  ['an identical line in another section', `${section('Meier')}\n## End`, [`{${section('Meier')}\n>}`, paste(`End{>\n${section('Okafor')}}`)], ['invoice{> twice}'], `- Send the invoice twice\n## End\n${section('Okafor')}`, 'warning'],
   ['but does follow a moved line that gained a sentence', invoices, [dropMeier, paste(`paper{>\n${meier}}`), 'Meier{>. Ask Eva}'], ['the {>new }'], '- Order paper\n- Send the new invoice to Meier. Ask Eva', 'silent'],
   ['but does follow a moved row that gained a value', '| Meier | 12 | |\n| Li | 3 | |', ['{| Meier | 12 | |\n>}', paste('3 | |{>\n| Meier | 12 | paid |}')], ['{12>15}'], '| Li | 3 | |\n| Meier | 15 | paid |', 'silent'],
 ]);
@@ -77,22 +77,22 @@ const onThursday = '# Mon\n# Thu\n- [ ] Shop\n- [ ] Feed the goats';
 // prettier-ignore
 stories('a line that is deleted and retyped elsewhere', [
   ["survives the other side's deletion", week, [dropGoats, goatsAgain], [dropGoats], onThursday, 'silent'],
-  ["survives the other side's deletion if it is pasted", week, [dropGoats, paste(goatsAgain)], [dropGoats], onThursday, 'doubt'],
+  ["survives the other side's deletion if it is pasted", week, [dropGoats, paste(goatsAgain)], [dropGoats], onThursday, 'warning'],
   ['survives the other side clearing the original', '- milk\n- tea', ['{- milk\n>}', 'tea{>\n- milk}'], ['{milk>}'], '- \n- tea\n- milk', 'silent'],
-  ['survives the other side replacing the original', '- milk\n- tea', ['{- milk\n>}', paste('tea{>\n- milk}')], ['{milk>beer}'], '- beer\n- tea\n- milk', 'doubt'],
-  ['does not inherit a tick on the original', week, [dropGoats, goatsAgain], ['[{ >x}] Feed'], onThursday.replace('Mon', 'Mon\n- [x] Feed the goats'), 'doubt'],
-  ['is kept twice if the sides put it under different headings', `${week}\n# Fri`, [dropGoats, goatsAgain], [dropGoats, 'Fri{>\n- [ ] Feed the goats}'], `${onThursday}\n# Fri\n- [ ] Feed the goats`, 'doubt'],
+  ['survives the other side replacing the original', '- milk\n- tea', ['{- milk\n>}', paste('tea{>\n- milk}')], ['{milk>beer}'], '- beer\n- tea\n- milk', 'warning'],
+  ['does not inherit a tick on the original', week, [dropGoats, goatsAgain], ['[{ >x}] Feed'], onThursday.replace('Mon', 'Mon\n- [x] Feed the goats'), 'warning'],
+  ['is kept twice if the sides put it under different headings', `${week}\n# Fri`, [dropGoats, goatsAgain], [dropGoats, 'Fri{>\n- [ ] Feed the goats}'], `${onThursday}\n# Fri\n- [ ] Feed the goats`, 'warning'],
   ['survives even as part of another line', '- tea\n- milk', ['{\n- milk>}', 'tea{> and milk}'], ['{\n- milk>}'], '- tea and milk', 'silent'],
 ]);
 
 // prettier-ignore
 stories('a merge never says something that nobody wrote', [
-  ['a tick on a replaced task', 'Do\n- [ ] Buy milk', ['{Buy milk>Call the bank}'], ['[{ >x}]'], inAnyOrder('Do', '\n- [x] Buy milk', '\n- [ ] Call the bank'), 'doubt'],
-  ['a tick on a replaced Chinese task', 'Do\n- [ ] 买牛奶', ['{牛奶>面包}'], ['[{ >x}]'], inAnyOrder('Do', '\n- [x] 买牛奶', '\n- [ ] 买面包'), 'doubt'],
-  ['strikethrough on a replaced task', 'Do\n- Buy milk', ['{Buy milk>Call the bank}'], ['{>~~}Buy', 'milk{>~~}'], inAnyOrder('Do', '\n- ~~Buy milk~~', '\n- Call the bank'), 'doubt'],
-  ['a tick on a task that was inserted above', '- [ ] Buy milk', ['{>Renew our insurance\n- [ ] }Buy'], ['[{ >x}]'], '- [ ] Renew our insurance\n- [x] Buy milk', 'doubt'],
-  ['but a task with a corrected typo is ticked', '- [ ] Buy mlik', ['{mlik>milk}'], ['[{ >x}]'], '- [x] Buy milk', 'doubt'],
-  ['a sub-item under a replaced task, unless it is flagged', '- Buy milk', ['{Buy milk>Call the bank}'], ['milk{>\n  - two litres}'], '- Call the bank\n  - two litres', 'doubt'],
+  ['a tick on a replaced task', 'Do\n- [ ] Buy milk', ['{Buy milk>Call the bank}'], ['[{ >x}]'], inAnyOrder('Do', '\n- [x] Buy milk', '\n- [ ] Call the bank'), 'warning'],
+  ['a tick on a replaced Chinese task', 'Do\n- [ ] 买牛奶', ['{牛奶>面包}'], ['[{ >x}]'], inAnyOrder('Do', '\n- [x] 买牛奶', '\n- [ ] 买面包'), 'warning'],
+  ['strikethrough on a replaced task', 'Do\n- Buy milk', ['{Buy milk>Call the bank}'], ['{>~~}Buy', 'milk{>~~}'], inAnyOrder('Do', '\n- ~~Buy milk~~', '\n- Call the bank'), 'warning'],
+  ['a tick on a task that was inserted above', '- [ ] Buy milk', ['{>Renew our insurance\n- [ ] }Buy'], ['[{ >x}]'], '- [ ] Renew our insurance\n- [x] Buy milk', 'warning'],
+  ['but a task with a corrected typo is ticked', '- [ ] Buy mlik', ['{mlik>milk}'], ['[{ >x}]'], '- [x] Buy milk', 'warning'],
+  ['a sub-item under a replaced task, unless it is flagged', '- Buy milk', ['{Buy milk>Call the bank}'], ['milk{>\n  - two litres}'], '- Call the bank\n  - two litres', 'warning'],
   ['a value in a row that was relabelled', `${head}| Ana | 12 |`, ['{Ana>Eva}'], ['{12>15}'], `${head}| Ana | 15 | ‖ | Eva | 12 |`, 'two-versions'],
   ['but two columns can be renamed', `${head}| a | b |`, ['{what>thing}'], ['{who>person}'], '| thing | person |\n| --- | --- |\n| a | b |', 'silent'],
   ['a blend of two Chinese names', '请联系王小明。', ['{明>红}'], ['{王>李}'], '请联系李小明。 ‖ 请联系王小红。', 'two-versions'],
@@ -100,7 +100,7 @@ stories('a merge never says something that nobody wrote', [
   ['a blend of two dates', '我们3月14日出发', ['{3>4}'], ['{14>20}'], '我们3月20日出发 ‖ 我们4月14日出发', 'two-versions'],
   ['a blend of two amounts', 'We pay twelve hundred euros', ['{twelve>fifteen}'], ['{hundred>thousand}'], 'We pay fifteen hundred euros ‖ We pay twelve thousand euros', 'two-versions'],
   ['a blend of two phone numbers', 'Please ring me on 0171 555 1234', ['{0171>0160}'], ['{1234>9876}'], 'Please ring me on 0160 555 1234 ‖ Please ring me on 0171 555 9876', 'two-versions'],
-  ['but a Chinese time and place merge', '我们九点在门口集合', ['{九>十}'], ['{门口>车站}'], '我们十点在车站集合', 'doubt'],
+  ['but a Chinese time and place merge', '我们九点在门口集合', ['{九>十}'], ['{门口>车站}'], '我们十点在车站集合', 'warning'],
 ]);
 
 const [leave, bus, lunch, pay] = [
@@ -149,10 +149,10 @@ const joinFarAway = ['{Go home.\n>}', paste('up.{> Go home.}')];
 
 // prettier-ignore
 stories('a line that is moved into another line appears once', [
-  ["with the other side's change applied", steps, joinFarAway, ['Go {>straight }home'], 'Pack up. Go straight home.\nPay.\nSleep.', 'doubt'],
-  ['if one side joined it upwards, and the other side downwards', 'Pack up.\nGo home.\nSleep well.', ['up.{> Now.}', paste('home.{\n> }')], ['up.{\n> }', 'well{> tonight}'], 'Pack up. Go home. Now.\nSleep well tonight.', 'doubt'],
+  ["with the other side's change applied", steps, joinFarAway, ['Go {>straight }home'], 'Pack up. Go straight home.\nPay.\nSleep.', 'warning'],
+  ['if one side joined it upwards, and the other side downwards', 'Pack up.\nGo home.\nSleep well.', ['up.{> Now.}', paste('home.{\n> }')], ['up.{\n> }', 'well{> tonight}'], 'Pack up. Go home. Now.\nSleep well tonight.', 'warning'],
   ['as a conflict if the other side replaced half of it', steps, joinFarAway, ['{home>out}'], 'Pack up. Go home. ‖ Pack up. Go out.\nPay.\nSleep.', 'two-versions'],
-  ['if the other side moved it too', steps, joinFarAway, ['{Go home.\n>}', paste('Sleep.{>\nGo home.}')], 'Pack up. Go home.\nPay.\nSleep.', 'doubt'],
+  ['if the other side moved it too', steps, joinFarAway, ['{Go home.\n>}', paste('Sleep.{>\nGo home.}')], 'Pack up. Go home.\nPay.\nSleep.', 'warning'],
   ['as a conflict if one side also reworded it', 'Pack up.\nPay.\nGo home by bus.', ['{\nGo home by bus.>}', paste('up.{> Go home by bus.}'), '{bus>train}'], ['{\nGo home by bus.>}', paste('{>Go home by bus.\n}Pay')], 'Go home by bus. ‖ Pack up. Go home by train.\nPay.', 'two-versions'],
-  ['if both joined it to different lines', steps, joinFarAway, ['{Go home.\n>}', paste('Sleep.{> Go home.}')], ['Pack up. Go home.\nPay.\nSleep.', 'Pack up.\nPay.\nSleep. Go home.'], 'doubt'],
+  ['if both joined it to different lines', steps, joinFarAway, ['{Go home.\n>}', paste('Sleep.{> Go home.}')], ['Pack up. Go home.\nPay.\nSleep.', 'Pack up.\nPay.\nSleep. Go home.'], 'warning'],
 ]);

@@ -26,7 +26,7 @@ function chosen(text: string, editor: string, choice: VersionChoice, writer = ed
   return applyStep(
     note,
     ChangeSet.of(keep(versions, choice), text.length),
-    nextStamp(note.clock, writer),
+    nextStamp(note.vector, writer),
     editBy(editor),
   );
 }
@@ -43,7 +43,7 @@ describe.each(Object.entries(conflicts))('resolving a conflict twice (%s)', (_ki
   ] as const)('reopens it if the log kept the %s version and a draft the %s', (ana, bo) => {
     const { note, findings } = merge(chosen(text, 'Ana', ana, log), chosen(text, 'Bo', bo));
     expect(versionsIn(note.text), note.text.toString()).toEqual(versionsIn(committed(text).text));
-    expect([findings[0]?.kind, note.doubts]).toEqual(['two-versions', []]);
+    expect([findings[0]?.kind, note.warnings]).toEqual(['two-versions', []]);
   });
 
   it.each(['first', 'second', 'both'] as const)('settles it if both people choose %s', (choice) => {

@@ -17,7 +17,7 @@ function commented(note: StampedNote, writer: string, id: string, passage: strin
   const at = bare.text.indexOf(passage);
   const [from, to] = [bare.sourceOf(at), bare.sourceOf(at + passage.length - 1) + 1];
   const marks = threadSplices(from, note.text.sliceString(from, to), id.padStart(6, '0'), comment(id, 'Why?'));
-  return applyStep(note, ChangeSet.of(marks, note.text.length), nextStamp(note.clock, writer), editBy(writer));
+  return applyStep(note, ChangeSet.of(marks, note.text.length), nextStamp(note.vector, writer), editBy(writer));
 }
 
 it.each([
@@ -50,7 +50,7 @@ it('resolving a thread also removes the label that a merge has added meanwhile',
   const ana = commented(base, 'Ana', 'a', 'red rope');
   const merged = merge(ana, commented(base, 'Bo', 'b', 'long red')).note;
   const removal = ChangeSet.of(new CommentFreeText(ana.text.toString()).marks, ana.text.length);
-  const resolved = applyStep(ana, removal, nextStamp(ana.clock, 'Ana'), editBy('Ana'));
+  const resolved = applyStep(ana, removal, nextStamp(ana.vector, 'Ana'), editBy('Ana'));
   expect(merge(edited(merged, 'Bo', ['Please{> also}']), resolved).note.text.toString()).toBe(
     `- Please also bring the {==long red==}${comment('b', 'Why?')} rope along`,
   );

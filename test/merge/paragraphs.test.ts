@@ -25,7 +25,7 @@ stories('the line breaks of a hard-wrapped paragraph count as spaces', [
   ['small changes to adjacent lines', inNote(old), ['{north>south}'], ['{nine>ten}'], inNote(old.replace('north', 'south').replace('nine', 'ten')), 'silent'],
   ['an item', '- Bring a warm coat and a pair of\n  good boots for the long walk.', [paste('of{\n  good boots > good boots\n  }')], ['{good>dry}'], '- Bring a warm coat and a pair of dry boots\n  for the long walk.', 'silent'],
   ['Chinese', chinese, [paste(`{${chinese}>我们周五早上九点在学校的北门口集合，大巴\n车稍后就会出发，不会等迟到的同学。}`)], ['{稍后>马上}'], '我们周五早上九点在学校的北门口集合，大巴\n车马上就会出发，不会等迟到的同学。', 'silent'],
-  ['but not those of a list without bullets', 'Day 1 at the office in the north\nDay 2 at the office in the south\nEnd', ['{Day 1 at the office in the north\nDay 2 at the office in the south\n>}'], ['south{> (Eva)}'], 'Day 2 at the office in the south (Eva)\nEnd', 'doubt'],
+  ['but not those of a list without bullets', 'Day 1 at the office in the north\nDay 2 at the office in the south\nEnd', ['{Day 1 at the office in the north\nDay 2 at the office in the south\n>}'], ['south{> (Eva)}'], 'Day 2 at the office in the south (Eva)\nEnd', 'warning'],
 ]);
 
 describe('editing a paragraph that the other side rewrote or deleted produces a conflict', () => {

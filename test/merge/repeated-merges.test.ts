@@ -1,7 +1,7 @@
 import { ChangeSet } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
 import { commonText } from '../../src/merge/common-text.ts';
-import { clockAfter, nextStamp } from '../../src/notes/stamps/version-vector.ts';
+import { vectorAfter, nextStamp } from '../../src/notes/stamps/version-vector.ts';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { applyStep, repeatEdit } from '../../src/notes/stamps/steps.ts';
 import { keepVersion, conflictAt } from '../../src/text/second-version.ts';
@@ -78,9 +78,9 @@ describe('a word that is half-typed when the connection drops ends up intact, ex
     for (const writer of writers) {
       const base = committed(text);
       const [changes, edit] = [changesOf(base, sent), editBy('Bo')];
-      const arrived = applyStep(base, changes, nextStamp(base.clock, writer), edit);
-      const again = repeatEdit(base, changes, nextStamp(base.clock, 'Bo'), edit, true);
-      const bo = applyStep(again, changesOf(again, rest), nextStamp(again.clock, 'Bo'), {
+      const arrived = applyStep(base, changes, nextStamp(base.vector, writer), edit);
+      const again = repeatEdit(base, changes, nextStamp(base.vector, 'Bo'), edit, true);
+      const bo = applyStep(again, changesOf(again, rest), nextStamp(again.vector, 'Bo'), {
         ...editBy('Bo'),
         atMs: edit.atMs + 150,
       });
@@ -149,13 +149,13 @@ describe('a merge that another partition also performed is not a new change', ()
   const base = committed('Top\nWe meet at nine. The tent is red.\n- [ ] Pay\n- tea\nEnd');
   const inLog = (note: StampedNote): StampedNote => ({
     ...note,
-    clock: clockAfter(note.clock, nextStamp(note.clock, log)),
+    vector: vectorAfter(note.vector, nextStamp(note.vector, log)),
     earlier: [],
   });
   const everything = (note: StampedNote): string => note.text.toString().slice('Top\n'.length, -'\nEnd'.length);
   const replaceAll = (note: StampedNote, insert: string): StampedNote => {
     const changes = ChangeSet.of({ from: 4, to: 4 + everything(note).length, insert }, note.text.length);
-    return applyStep(note, changes, nextStamp(note.clock, 'Ana'), editBy('Ana'));
+    return applyStep(note, changes, nextStamp(note.vector, 'Ana'), editBy('Ana'));
   };
   // prettier-ignore
   const changes: [name: string, a: Action[], b: Action[]][] = [
@@ -227,7 +227,7 @@ describe('after two laptops have merged the same changes', () => {
     const base = committed(`Trip\n${line}\nCall Eva`);
     const moved = edited(base, 'Eva', [`{\n${line}>}`, `Eva{>\n${line}}`]);
     const changed = edited(moved, 'Eva', ['the {>big }']);
-    const split = repeatEdit(base, changesOf(base, '.{ >\n}'), nextStamp(base.clock, 'Dee'), editBy('Dee'), true);
+    const split = repeatEdit(base, changesOf(base, '.{ >\n}'), nextStamp(base.vector, 'Dee'), editBy('Dee'), true);
     const here = edited(merge(split, moved, 'Ana').note, 'Ana', changes);
     const there = merge(split, changed, 'Bo').note;
 
@@ -270,9 +270,9 @@ describe('after two laptops have merged the same changes', () => {
 });
 
 function choose(note: StampedNote, headingLine: number, choice: 'first' | 'second' | 'both'): StampedNote {
-  const { text, clock } = note;
+  const { text, vector } = note;
   const changes = ChangeSet.of(keepVersion(conflictAt(text, text.line(headingLine))!, choice), text.length);
-  return applyStep(note, changes, nextStamp(clock, 'Bo'), editBy('Bo'));
+  return applyStep(note, changes, nextStamp(vector, 'Bo'), editBy('Bo'));
 }
 
 it('criss-cross merges of a list of names do not conflict if the log gets the shorter list first', () => {
@@ -281,7 +281,7 @@ it('criss-cross merges of a list of names do not conflict if the log gets the sh
   const [ana, bo, chen] = [withName('Ana'), withName('Bo'), withName('Chen')];
   const all = merge(merge(ana, bo, 'first').note, chen, 'second').note;
   const two = merge(ana, chen, 'third').note;
-  const logged = { ...two, earlier: [], clock: clockAfter(two.clock, nextStamp(two.clock, log)) };
+  const logged = { ...two, earlier: [], vector: vectorAfter(two.vector, nextStamp(two.vector, log)) };
   expect(merged(logged, all).text.toString()).toBe('Coming: Eva, Ana, Bo, Chen');
 });
 
@@ -293,8 +293,8 @@ it.each([
   (_name, sent, next, isKnown) => {
     const start = committed('- tent\n- map');
     const [changes, name] = [changesOf(start, sent), editBy('Bo')];
-    const logged = applyStep(start, changes, nextStamp(start.clock, log), name);
-    const draft = edited(repeatEdit(start, changes, nextStamp(start.clock, 'Bo'), name, true), 'Bo', [next]);
+    const logged = applyStep(start, changes, nextStamp(start.vector, log), name);
+    const draft = edited(repeatEdit(start, changes, nextStamp(start.vector, 'Bo'), name, true), 'Bo', [next]);
     expect(commonText(logged, draft, isKnown ? [name] : [])).toBeNull();
   },
 );

@@ -10,7 +10,7 @@ stories('new lines do not come between the parts of a split line', [
   ['an item below', 'We go at six. We need:\nEnd', ['six.{ >\n}'], ['need:{>\n- tea}'], 'We go at six.\nWe need:\n- tea\nEnd', 'silent'],
   ['a line below a new paragraph', 'We go at six. Be there.', ['six.{ >\n\n}'], ['there.{>\nOr call.}'], 'We go at six.\n\nBe there.\nOr call.', 'silent'],
   ['a paragraph above', 'Trip\nHi all. We go at six.', ['all.{ >\n}'], ['Trip{>\n\nBy Bo}'], 'Trip\n\nBy Bo\nHi all.\nWe go at six.', 'silent'],
-  ['children of a split item', '- rice and beans, tea\n- salt', ['beans{, >\n- }'], ['tea{>\n  - green\n  - black}'], '- rice and beans\n- tea\n  - green\n  - black\n- salt', 'doubt'],
+  ['children of a split item', '- rice and beans, tea\n- salt', ['beans{, >\n- }'], ['tea{>\n  - green\n  - black}'], '- rice and beans\n- tea\n  - green\n  - black\n- salt', 'warning'],
   ['splits in two adjacent lines', 'We go at six. Be there.\nIt rains. Bring your boots.', ['six.{ >\n\n}'], ['rains.{ >\n}'], 'We go at six.\n\nBe there.\nIt rains.\nBring your boots.', 'silent'],
   ['an item between two split ones', '- rice and beans, tea\n- oil, salt and pepper', ['beans{, >\n- }', 'oil{, >\n- }'], ['tea{>\n- milk}'], '- rice and beans\n- tea\n- milk\n- oil\n- salt and pepper', 'silent'],
   ['Chinese', '我们六点出发。要带：', ['。{>\n}'], ['：{>\n- 茶}'], '我们六点出发。\n要带：\n- 茶', 'silent'],
@@ -20,7 +20,7 @@ stories('new lines do not come between the parts of a split line', [
 stories('a line that happens to look like part of a split', [
   ['does not break up its code block', 'Use port 80', ['{80>443\n```\ndeny 80\nallow all\n```}'], ['80{>\nAsk Eva.}'], 'Use port 443\n```\ndeny 80\nallow all\n```\nAsk Eva.', 'silent'],
   ['does not pull an item into a new section', '- milk for the kids', ['{ for the kids>}', 'milk{>\n\n## Games for the kids\n- cards}'], ['kids{>\n- bread}'], '- milk\n- bread\n\n## Games for the kids\n- cards', 'silent'],
-  ['appears once if both sides added it', '- green tea', ['{tea>beans\n- black tea}'], ['tea{>\n- black tea}'], '- green beans\n- black tea', 'doubt'],
+  ['appears once if both sides added it', '- green tea', ['{tea>beans\n- black tea}'], ['tea{>\n- black tea}'], '- green beans\n- black tea', 'warning'],
 ]);
 
 // prettier-ignore
@@ -50,9 +50,9 @@ describe('a new line next to a split', () => {
 
   it('is flagged if a new heading keeps it between the parts', () => {
     const split = ['six.{ >\n\n## Food\n}', '{soup>rice}'];
-    for (const { text, doubts } of results('We go at six. We eat soup', split, ['soup{>\n- with bread}'])) {
+    for (const { text, warnings } of results('We go at six. We eat soup', split, ['soup{>\n- with bread}'])) {
       expect(text.toString()).toBe('We go at six.\n- with bread\n\n## Food\nWe eat rice');
-      expect(doubts.map((doubt) => doubt.text)).toEqual(['- with bread']);
+      expect(warnings.map((warning) => warning.text)).toEqual(['- with bread']);
     }
   });
 });

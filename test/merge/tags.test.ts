@@ -19,7 +19,7 @@ function after(base: string, editor: string, actions: readonly (Action | TagEdit
     if (typeof action === 'string' || 'paste' in action) return typed(note, editor, [action], writer);
     const edit = { ...editBy(editor), sequence: mechanicalSequence };
     return runToCompletion(planTagEdit(note.text, action))!.steps.reduce(
-      (each, splices) => applyStep(each, ChangeSet.of(splices, each.text.length), nextStamp(each.clock, writer), edit),
+      (each, splices) => applyStep(each, ChangeSet.of(splices, each.text.length), nextStamp(each.vector, writer), edit),
       note,
     );
   }, committed(base));
@@ -73,10 +73,10 @@ describe('renaming or removing a tag neither revives nor duplicates text', () =>
     ['a removed line of tags and a tag added to it', 'Text\n\n#work', [remove('work')], ['#work{> #soon}'], 'Text\n#soon'],
     ['but a tag added before a removal is kept', ideas, ['#work{> #soon}', remove('work')], [remove('work')], 'Ideas\n- an idea work #soon\n- a plan'],
     ['but a tag added before a rename follows a move', ideas, ['#work{> #soon}', toOffice], [dropIdea, paste('plan{>\n- an idea #work}')], 'Ideas\n- a plan\n- an idea #office #soon'],
-    ['but adding and then renaming a tag wins over a deletion', ideas, ['plan{> #soon}', rename('soon', 'now')], ['{\n- a plan>}'], `${ideas} #now`, 'doubt'],
-    ['but formatting added before a rename is kept', ideas, ['{>**}an', 'an{>**}', toOffice], ['{idea>aim}'], 'Ideas\n- **an** aim #office\n- a plan', 'doubt'],
-    ['but an edit made before a rename wins over a deletion', ideas, ['{an>my}', toOffice], [dropIdea], 'Ideas\n- my idea #office\n- a plan', 'doubt'],
-    ['but editing a tag by hand wins over a deletion', ideas, [paste('#{work>done}')], [dropIdea], 'Ideas\n- an idea #done\n- a plan', 'doubt'],
+    ['but adding and then renaming a tag wins over a deletion', ideas, ['plan{> #soon}', rename('soon', 'now')], ['{\n- a plan>}'], `${ideas} #now`, 'warning'],
+    ['but formatting added before a rename is kept', ideas, ['{>**}an', 'an{>**}', toOffice], ['{idea>aim}'], 'Ideas\n- **an** aim #office\n- a plan', 'warning'],
+    ['but an edit made before a rename wins over a deletion', ideas, ['{an>my}', toOffice], [dropIdea], 'Ideas\n- my idea #office\n- a plan', 'warning'],
+    ['but editing a tag by hand wins over a deletion', ideas, [paste('#{work>done}')], [dropIdea], 'Ideas\n- an idea #done\n- a plan', 'warning'],
   ];
   it.each(list.map((each) => [each[0], each] as const))('%s', (_name, [, base, ana, bo, result, notice = 'silent']) => {
     for (const [anasWriter, bosWriter] of writers) {
@@ -95,16 +95,16 @@ describe('renaming or removing a tag neither revives nor duplicates text', () =>
 
 // prettier-ignore
 stories('a tag that someone removed from a note does not come back', [
-  ['with a changed line', ideas, [dropIdea], ['{an>my}'], 'Ideas\n- my idea work\n- a plan', 'doubt'],
+  ['with a changed line', ideas, [dropIdea], ['{an>my}'], 'Ideas\n- my idea work\n- a plan', 'warning'],
   ['with a changed line of tags', 'Text\n#work', ['{\n#work>}'], ['#work{> #soon}'], 'Text\n#soon', 'silent'],
-  ['within a sentence', 'Top\nGo to #work, then home.', ['{\nGo to #work, then home.>}'], ['{Go>Run}'], 'Top\nRun to work, then home.', 'doubt'],
-  ['as a child', 'Top\n- a #work/x', ['{\n- a #work/x>}'], ['/{x>y}'], 'Top\n- a work/y', 'doubt'],
-  ['with a moved line', ideas, [dropIdea], [dropIdea, paste('plan{>\n- an idea #work}')], 'Ideas\n- a plan\n- an idea work', 'doubt'],
+  ['within a sentence', 'Top\nGo to #work, then home.', ['{\nGo to #work, then home.>}'], ['{Go>Run}'], 'Top\nRun to work, then home.', 'warning'],
+  ['as a child', 'Top\n- a #work/x', ['{\n- a #work/x>}'], ['/{x>y}'], 'Top\n- a work/y', 'warning'],
+  ['with a moved line', ideas, [dropIdea], [dropIdea, paste('plan{>\n- an idea #work}')], 'Ideas\n- a plan\n- an idea work', 'warning'],
   ['with an emptied item', ideas, ['{an idea #work>}'], ['{an>my}'], 'Ideas\n- my idea work\n- a plan', 'silent'],
   ['in a conflict', 'Meet at nine #work', ['{nine #work>ten}'], ['{nine>eight}'], 'Meet at eight work ‖ Meet at ten', 'two-versions'],
-  ['with a changed property', '---\ntags: [work]\nby: Ana\n---', ['{tags: [work]\n>}'], ['work{>, club}'], '---\ntags: [club]\nby: Ana\n---', 'doubt'],
-  ['in Chinese', '想法\n- 主意 #工作', ['{\n- 主意 #工作>}'], ['{>好}主意'], '想法\n- 好主意 工作', 'doubt'],
-  ['but stays if the note still has it', `${ideas} #work`, [dropIdea], ['{an>my}'], 'Ideas\n- my idea #work\n- a plan #work', 'doubt'],
+  ['with a changed property', '---\ntags: [work]\nby: Ana\n---', ['{tags: [work]\n>}'], ['work{>, club}'], '---\ntags: [club]\nby: Ana\n---', 'warning'],
+  ['in Chinese', '想法\n- 主意 #工作', ['{\n- 主意 #工作>}'], ['{>好}主意'], '想法\n- 好主意 工作', 'warning'],
+  ['but stays if the note still has it', `${ideas} #work`, [dropIdea], ['{an>my}'], 'Ideas\n- my idea #work\n- a plan #work', 'warning'],
   ['but can be typed again', ideas, [dropIdea], ['plan{> #work}'], 'Ideas\n- a plan #work', 'silent'],
 ]);
 
@@ -153,10 +153,10 @@ it.each([
   ['---\ntags: [a, b]\n---', 'b{>, food}'],
 ])("opposing tag merges in %j and a third person's new tag look like a rename, and are flagged", (base, adds) => {
   const two = merge(after(base, 'Chen', [adds], log), after(base, 'Bo', [rename('b', 'a')], 'Bo')).note;
-  const { text, doubts } = merge({ ...two, earlier: [] }, after(base, 'Ana', [rename('a', 'b')], 'Ana')).note;
+  const { text, warnings } = merge({ ...two, earlier: [] }, after(base, 'Ana', [rename('a', 'b')], 'Ana')).note;
   expect(taggedLines(text.toJSON()).flatMap(({ tags }) => tags)).toEqual(['food']);
-  expect(doubts).toHaveLength(1);
-  expect(doubts[0]?.sides.map((side) => side.text)).toEqual([
+  expect(warnings).toHaveLength(1);
+  expect(warnings[0]?.sides.map((side) => side.text)).toEqual([
     expect.stringMatching(/a.*food/),
     expect.stringContaining('b'),
   ]);
@@ -179,11 +179,11 @@ describe.each(['Top\n\n#a #b', '---\ntags: [a, b]\n---', '---\ntags:\n  - a\n  -
   'a tag that is merged into another in %j',
   (base) => {
     const outcome = (edit: TagEdit, writer: string) => {
-      const { text, doubts } = merge(
+      const { text, warnings } = merge(
         after(base, 'Ana', [rename('a', 'b')], 'Ana'),
         after(base, 'Bo', [edit], writer),
       ).note;
-      return { tags: taggedLines(text.toJSON()).flatMap(({ tags }) => tags), warnings: doubts.length };
+      return { tags: taggedLines(text.toJSON()).flatMap(({ tags }) => tags), warnings: warnings.length };
     };
 
     it('follows that tag when it is renamed or removed', () => {

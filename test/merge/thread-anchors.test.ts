@@ -20,7 +20,7 @@ function merging(writerOfAna: string, writerOfBo: string): Combine {
   return (base, threads, edits) => {
     const after = (steps: readonly ChangeSet[], editor: string, writer: string) =>
       steps.reduce(
-        (note, step) => applyStep(note, step, nextStamp(note.clock, writer), editBy(editor)),
+        (note, step) => applyStep(note, step, nextStamp(note.vector, writer), editBy(editor)),
         committed(base),
       );
     const context = { nextStamp: () => ({ writer: 'Chen', step: 1 }), sign, wasDeleted: () => false, arrived: [] };

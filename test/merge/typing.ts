@@ -33,7 +33,7 @@ export function keystrokes(
   const press = (from: number, to: number, insert: string): void => {
     sequence += 1;
     const changes = ChangeSet.of({ from, to, insert }, note.text.length);
-    note = applyStep(note, changes, nextStamp(note.clock, writer), { editor, sequence, atMs: 1e9 + 150 * sequence });
+    note = applyStep(note, changes, nextStamp(note.vector, writer), { editor, sequence, atMs: 1e9 + 150 * sequence });
     states.push(note);
   };
   for (const action of actions) {
@@ -53,7 +53,7 @@ export function typed(note: StampedNote, editor: string, actions: readonly Actio
   return keystrokes(note, editor, actions, writer).at(-1) ?? note;
 }
 
-export type Notice = 'silent' | 'doubt' | 'two-versions';
+export type Notice = 'silent' | 'warning' | 'two-versions';
 
 export function noticeOf({ findings }: CheckedMerge): Notice {
   return findings[0]?.kind ?? 'silent';

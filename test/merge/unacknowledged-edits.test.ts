@@ -21,11 +21,11 @@ describe.each([
   ])('%s', (_story, sent, rest) => {
     const base = committed('Plan the trip\n\nbus car\nEnd');
     const [changes, edit] = [changesOf(base, sent), editBy('Bo')];
-    const theirs = edited(applyStep(base, changes, nextStamp(base.clock, log), edit), 'Ana', ofAna, log);
-    const own = edited(repeatEdit(base, changes, nextStamp(base.clock, 'Bo'), edit, true), 'Bo', rest);
+    const theirs = edited(applyStep(base, changes, nextStamp(base.vector, log), edit), 'Ana', ofAna, log);
+    const own = edited(repeatEdit(base, changes, nextStamp(base.vector, 'Bo'), edit, true), 'Bo', rest);
 
     const { note, isCorrected } = mergeNotes(theirs, own, {
-      nextStamp: () => nextStamp(own.clock, 'merger'),
+      nextStamp: () => nextStamp(own.vector, 'merger'),
       sign,
       wasDeleted: () => false,
       arrived: [edit],

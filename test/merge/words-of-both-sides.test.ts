@@ -21,15 +21,15 @@ function rewriting({ text }: StampedNote, insert: string): ChangeSet {
 }
 
 function rewritten(note: StampedNote, editor: string, text: string, writer = editor): StampedNote {
-  return applyStep(note, rewriting(note, text), nextStamp(note.clock, writer), editBy(editor));
+  return applyStep(note, rewriting(note, text), nextStamp(note.vector, writer), editBy(editor));
 }
 
 describe('an unacknowledged edit by Bo', () => {
   function returnOfBo(text: string, sent: Change, ofAna: Change, hasArrived: boolean): string {
     const base = committed(text);
     const [changes, edit] = [changesOf(base, sent), editBy('Bo')];
-    const inLog = hasArrived ? applyStep(base, changes, nextStamp(base.clock, log), edit) : base;
-    const bo = repeatEdit(base, changes, nextStamp(base.clock, 'Bo'), edit, true);
+    const inLog = hasArrived ? applyStep(base, changes, nextStamp(base.vector, log), edit) : base;
+    const bo = repeatEdit(base, changes, nextStamp(base.vector, 'Bo'), edit, true);
     // `mergeNotes` would merge such short stories by position, without the rules.
     const rules = ruleBasedMerger(sign, () => false, hasArrived ? [edit] : []);
     return formatConflicts(mergeChecked(typed(inLog, 'Ana', [ofAna], log), bo, stampOfMerge, sign, rules).note);
@@ -51,8 +51,8 @@ describe('an unacknowledged edit by Bo', () => {
   it('is merged by position, without waiting for a typing pause, if it was committed and is his only edit', () => {
     const base = committed('Bring tea.');
     const [changes, edit] = [changesOf(base, 'tea{> and milk}'), editBy('Bo')];
-    const inLog = applyStep(base, changes, nextStamp(base.clock, log), edit);
-    const bo = repeatEdit(base, changes, nextStamp(base.clock, 'Bo'), edit, true);
+    const inLog = applyStep(base, changes, nextStamp(base.vector, log), edit);
+    const bo = repeatEdit(base, changes, nextStamp(base.vector, 'Bo'), edit, true);
     const ana = typed(inLog, 'Ana', ['{Bring>Buy}'], log);
 
     const merger = positionMerger(ana, bo, [edit]);
@@ -75,8 +75,8 @@ describe('a suggestion by Bo that reached the log without being acknowledged', (
   function returnOfBo(ofAna: string, ofBo: string): string {
     const base = committed('We meet at nine in the hall.');
     const [changes, edit] = [rewriting(base, suggested), editBy('Bo')];
-    const inLog = applyStep(base, changes, nextStamp(base.clock, log), edit);
-    const draft = repeatEdit(base, changes, nextStamp(base.clock, 'Bo'), edit, true);
+    const inLog = applyStep(base, changes, nextStamp(base.vector, log), edit);
+    const draft = repeatEdit(base, changes, nextStamp(base.vector, 'Bo'), edit, true);
     return formatConflicts(merge(rewritten(inLog, 'Ana', ofAna, log), rewritten(draft, 'Bo', ofBo)).note);
   }
 

@@ -84,7 +84,7 @@ it('a warning follows a line that a later merge moves and changes', async () => 
   await replace(bo, 'six.', `six.\n${line}`);
   await replace(bo, 'red', 'blue');
   await office.gather();
-  expect(office.doubtsIn(note).map(({ text }) => text)).toEqual([line.replace('red', 'blue')]);
+  expect(office.warningsIn(note).map(({ text }) => text)).toEqual([line.replace('red', 'blue')]);
 });
 
 describe('a laptop closes a thread offline, and is removed after a neighbour has passed the change on', () => {

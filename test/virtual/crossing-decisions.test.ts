@@ -26,14 +26,16 @@ describe.each([
       Promise.all(people.map((each, i) => each.call('notes.edit', { note, splices: [splices[i]!] }))),
     );
     await office.gather();
-    const { doubt } = office.doubtsIn(note)[0]!;
+    const { doubt: warning } = office.warningsIn(note)[0]!;
 
     await group.arrange(room);
-    const choices = ([0, 1] as const).map((take) => people[take]!.call('doubts.settle', { note, doubt, take }));
+    const choices = ([0, 1] as const).map((take) =>
+      people[take]!.call('doubts.settle', { note, doubt: warning, take }),
+    );
     await office.time.finish(Promise.all(choices));
     await office.time.pass(5_000);
     expect((await office.gather())[0]!.text).not.toMatch(/door.*door/);
-    expect(office.doubtsIn(note)).toHaveLength(1);
+    expect(office.warningsIn(note)).toHaveLength(1);
   });
 
   it('replacing the same word at once gives a conflict, instead of joining the replacements', async () => {

@@ -63,7 +63,7 @@ describe('the archive of a rejoin', () => {
     await expect(group.call(chen, 'copies.read', { copy, note })).rejects.toMatchObject({ code: 'unknown-note' });
     expect(await foldersWith(code, chen.disk)).toEqual([]);
     expect((await group.call(chen, 'copies.read', { copy, note: other })).text).toBe('Tents');
-    expect((await chen.member.keptCopies.notes(copy)).source().notes.register('lock')).not.toBeNull();
+    expect((await chen.member.archivedCopies.notes(copy)).source().notes.register('lock')).not.toBeNull();
 
     await group.purge(ana, other);
     await group.office.time.pass(10_000);
@@ -111,7 +111,7 @@ it('a laptop that left and joined again removes the note and its attachment from
   const attach = async (to: string, content: string) => {
     const file = await identifyFile(Buffer.from(content), 'Notes.txt');
     const name = await group.office.time.finish(
-      chen.member.lifecycle.requireCluster().parts.attachments.add(Buffer.from(content), file),
+      chen.member.lifecycle.requireCluster().parts.attachmentStore.add(Buffer.from(content), file),
     );
     await group.replace(chen, to, '', `[File](attachments/${name})\n`);
   };

@@ -78,7 +78,7 @@ describe('on three laptops', () => {
       ]),
     );
     await time.pass(10_000);
-    return { text: (await office.gather())[0]!.text, warnings: office.doubtsIn(note).length };
+    return { text: (await office.gather())[0]!.text, warnings: office.warningsIn(note).length };
   }
 
   describe.each([

@@ -156,8 +156,8 @@ describe.each(['before', 'after'])('a replacement held in an editor that was ope
     window.session.send();
     await time.pass(2_000);
 
-    const { doubts } = await time.finish(ana.call('doubts.list', { note }));
-    expect(doubts).toEqual([]);
+    const { doubts: warnings } = await time.finish(ana.call('doubts.list', { note }));
+    expect(warnings).toEqual([]);
     expect((await time.finish(ana.call('notes.read', { note }))).text).toMatch(expected);
   });
 });

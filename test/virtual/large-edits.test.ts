@@ -93,7 +93,7 @@ it('a long paste arrives while a colleague keeps typing, and neither gets a warn
     await time.pass(5);
   }
   expect((await office.gather())[0]!.text === `Log\n${readings(0, 500)}\nNotes: ${typed}`).toBe(true);
-  expect(office.doubtsIn(note)).toEqual([]);
+  expect(office.warningsIn(note)).toEqual([]);
 });
 
 async function versionLengths(note: string): Promise<number[]> {

@@ -31,7 +31,7 @@ async function play(base: string, actions: readonly Action[], { stallMs, idleMs 
   await time.pass(stallMs - idleMs);
   const { text } = (await office.gather())[0]!;
   const warnings = office
-    .doubtsIn(note)
+    .warningsIn(note)
     .map(({ sides }) => followers.map(({ name }) => sides.find(({ by }) => by?.name === name)?.text));
   return { text, warnings, told: followers.map(({ notices }) => notices.some(({ type }) => type === 'check-merge')) };
 }
@@ -82,7 +82,7 @@ async function fiveLaptops(base: string) {
     .sort((a, b) => (idOf(a) < idOf(b) ? -1 : 1)) as [Laptop, Laptop, Laptop, Laptop];
   const textOn = (laptop: Laptop): string => laptop.windowOf(note)!.text;
   const warningsOn = (laptop?: Laptop) =>
-    office.doubtsIn(note, laptop).map(({ sides }) => sides.map(({ text }) => text ?? '').sort());
+    office.warningsIn(note, laptop).map(({ sides }) => sides.map(({ text }) => text ?? '').sort());
   return {
     time,
     followers,

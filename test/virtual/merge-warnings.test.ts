@@ -16,7 +16,7 @@ afterEach(() => office.close());
 describe('a merge warning', () => {
   it('contains each side\'s text, and is marked as "mine" on both authors\' laptops', async () => {
     await mergeOnReturn();
-    expect(office.doubtsIn(note, chen)).toMatchObject([
+    expect(office.warningsIn(note, chen)).toMatchObject([
       {
         place: [7, 7 + guess.length],
         line: 3,
@@ -43,7 +43,7 @@ describe('a merge warning', () => {
     for (const laptop of [ana, bo]) await restart(laptop);
     await office.gather();
     expect(office.network.snapshotsSent).toBeGreaterThan(snapshotsSent);
-    for (const laptop of office.laptops) expect(doubtedOn(laptop)).toEqual([guess]);
+    for (const laptop of office.laptops) expect(flaggedOn(laptop)).toEqual([guess]);
   });
 
   it('names a colleague whose only committed change was to delete lines', async () => {
@@ -57,7 +57,7 @@ describe('a merge warning', () => {
       { by: { name: 'Chen' }, text: null },
       { by: { name: 'Bo' }, text: '- stove' },
     ];
-    expect(office.doubtsIn(note)).toMatchObject([{ text: '- stove', sides }]);
+    expect(office.warningsIn(note)).toMatchObject([{ text: '- stove', sides }]);
     await settle(chen, 0);
     expect(await textOn(chen)).toBe('# Food\n- rice\n');
   });
@@ -70,7 +70,7 @@ describe('a merge warning', () => {
     await stay('AC');
     await office.gather();
     const sides = [{ by: { name: 'Chen' }, text: null }, { by: { name: 'Bo' } }];
-    expect(office.doubtsIn(note)).toMatchObject([{ reason: 'deleted', sides }]);
+    expect(office.warningsIn(note)).toMatchObject([{ reason: 'deleted', sides }]);
     await settle(chen, 0);
     expect(await office.gather()).toMatchObject([{ text: '# Food\n- rice\n' }]);
   });
@@ -81,7 +81,7 @@ describe('a merge warning', () => {
     await replace(ana, '出发。', '出发。大巴9点在北门等,别迟到。');
     await replace(bo, '带水。', '带水。大巴 9 点在北门等，别迟到。');
     await office.gather();
-    expect(office.doubtsIn(note)).toMatchObject([{ reason: 'repeated' }]);
+    expect(office.warningsIn(note)).toMatchObject([{ reason: 'repeated' }]);
     expect(bo.notices).toMatchObject([{ type: 'check-merge' }]);
     await settle(chen, 1);
     expect(await textOn(chen)).toBe('周六出发。路很远。带水。大巴 9 点在北门等，别迟到。\n');
@@ -104,10 +104,10 @@ describe('a merge warning', () => {
     await changeApart();
     await stay('ABC');
     for (const laptop of [ana, bo, chen]) await restart(laptop);
-    for (const laptop of [ana, bo, chen]) expect(doubtedOn(laptop)).toEqual([guess]);
+    for (const laptop of [ana, bo, chen]) expect(flaggedOn(laptop)).toEqual([guess]);
     await stay('CDEFG');
     await stay('CDEFG');
-    expect(doubtedOn(office.laptops[6]!)).toEqual([guess]);
+    expect(flaggedOn(office.laptops[6]!)).toEqual([guess]);
     const versions = await versionsOn(chen);
     for (const sentence of [byAna, byBo]) expect(versions).toContainEqual(expect.stringContaining(sentence));
   });
@@ -120,12 +120,12 @@ describe('resolving a merge warning', () => {
     [undefined, guess],
   ] as const)('with side %s gives everyone “%s”, and clears the warning', async (take, sentence) => {
     await mergeOnReturn();
-    const { doubt } = office.doubtsIn(note)[0]!;
+    const { doubt: warning } = office.warningsIn(note)[0]!;
     await settle(chen, take);
     expect(await office.gather()).toMatchObject([{ text: base.replace('The gate may be opened.', sentence) }]);
-    expect(doubtedOn(bo)).toEqual([]);
+    expect(flaggedOn(bo)).toEqual([]);
     expect(await versionsOn(bo)).toContainEqual(expect.stringContaining(guess));
-    const again = office.time.finish(bo.call('doubts.settle', { note, doubt, take: 1 }));
+    const again = office.time.finish(bo.call('doubts.settle', { note, doubt: warning, take: 1 }));
     await expect(again).rejects.toMatchObject({ code: 'unknown-doubt' });
   });
 
@@ -133,11 +133,11 @@ describe('resolving a merge warning', () => {
     await begin({ laptops: 5 });
     await changeApart();
     await stay('AB');
-    await settle(bo, office.doubtsIn(note, bo)[0]!.sides[0].text === byBo ? 0 : 1);
+    await settle(bo, office.warningsIn(note, bo)[0]!.sides[0].text === byBo ? 0 : 1);
     await restart(bo);
-    expect(doubtedOn(bo)).toEqual([]);
+    expect(flaggedOn(bo)).toEqual([]);
     expect(await office.gather()).toMatchObject([{ text: expect.stringContaining(byBo) as string }]);
-    expect(doubtedOn(chen)).toEqual([]);
+    expect(flaggedOn(chen)).toEqual([]);
   });
 
   it('is final, even if a laptop returns with a draft that still has the warning', async () => {
@@ -149,7 +149,7 @@ describe('resolving a merge warning', () => {
     await settle(chen);
     await replace(bo, 'ten', 'nine');
     await office.gather();
-    expect(doubtedOn(chen)).toEqual([]);
+    expect(flaggedOn(chen)).toEqual([]);
   });
 
   it('concurrently with the same side neither invents nor duplicates a sentence', async () => {
@@ -164,7 +164,7 @@ describe('resolving a merge warning', () => {
     await Promise.all([settleSoon(ana, 0), settleSoon(bo, 1), office.time.pass(whileMs)]);
     const [merged] = await office.gather();
     expect(merged!.text.match(/The gate[^.]*\./g)).toEqual(['The gate may be opened.']);
-    const offers = office.doubtsIn(merged!.note).map(({ sides }) => sides.map(({ text }) => text).sort());
+    const offers = office.warningsIn(merged!.note).map(({ sides }) => sides.map(({ text }) => text).sort());
     expect(offers).toEqual([[byAna, byBo]]);
   });
 });
@@ -178,7 +178,7 @@ it("the history keeps the returning side's text, even if the merge raised no war
   await stay('AC');
   await restart(bo);
   await office.gather();
-  expect(doubtedOn(bo)).toEqual([]);
+  expect(flaggedOn(bo)).toEqual([]);
   expect(await versionsOn(chen)).toEqual([
     'We meet at ten. Bring soup.\nBo walks.\n',
     'We meet at nine. Bring soup.\nBo walks.\n',
@@ -221,8 +221,8 @@ async function replace(laptop: Laptop, old: string, insert: string): Promise<voi
 }
 
 function settleSoon(laptop: Laptop, take?: 0 | 1): Promise<unknown> {
-  const { doubt } = office.doubtsIn(note, laptop)[0]!;
-  return laptop.call('doubts.settle', { note, doubt, take });
+  const { doubt: warning } = office.warningsIn(note, laptop)[0]!;
+  return laptop.call('doubts.settle', { note, doubt: warning, take });
 }
 
 async function settle(laptop: Laptop, take?: 0 | 1): Promise<void> {
@@ -233,12 +233,12 @@ async function textOn(laptop: Laptop): Promise<string> {
   return (await office.time.finish(laptop.call('notes.read', { note, local: true }))).text;
 }
 
-function doubtedOn(laptop: Laptop): string[] {
-  return office.doubtsIn(note, laptop).map(({ text }) => text);
+function flaggedOn(laptop: Laptop): string[] {
+  return office.warningsIn(note, laptop).map(({ text }) => text);
 }
 
 async function placeOn(laptop: Laptop): Promise<string> {
-  return (await textOn(laptop)).slice(...office.doubtsIn(note, laptop)[0]!.place);
+  return (await textOn(laptop)).slice(...office.warningsIn(note, laptop)[0]!.place);
 }
 
 /** Returns the text of each version, newest first. */

@@ -41,7 +41,7 @@ it.each([
   for (const { note, text } of await office.gather()) {
     expect.soft(expected.get(note)).toContain(text);
     // In a list, the committed merge looks like a removal of the other tag, so it may get a warning.
-    const warnings = office.doubtsIn(note).map(({ sides }) => sides.map(({ by }) => by?.name).sort());
+    const warnings = office.warningsIn(note).map(({ sides }) => sides.map(({ by }) => by?.name).sort());
     const isList = !/Our|one/.test(text);
     expect.soft(isList ? [[], [['Ana', 'Bo']]] : [[]]).toContainEqual(warnings);
   }

@@ -17,10 +17,10 @@ describe('the story judge', () => {
   };
   const twoLines = 'Meet at ten\nMeet at eight\n';
   const both = `Meet at ten\n${heading}\n> Meet at eight\n\n`;
-  const ending = (text: string, isTold = true, doubts: string[] = []) => ({
+  const ending = (text: string, isTold = true, warnings: string[] = []) => ({
     text,
     isTold,
-    doubts,
+    warnings,
     fault: null,
     isCorrected: false,
     snapshotsSent: 0,
@@ -42,9 +42,9 @@ describe('the story judge', () => {
   });
 
   it('accepts a merge warning on wrong text, but not on correct text', () => {
-    const doubted = ending(twoLines, true, ['Meet at ten']);
-    expect(judge(story, defaultOrder, doubted, doubted).type).toBe('marked');
-    expect(judge({ ...story, right: [twoLines] }, defaultOrder, doubted, doubted).type).toBe('needless mark');
+    const flagged = ending(twoLines, true, ['Meet at ten']);
+    expect(judge(story, defaultOrder, flagged, flagged).type).toBe('marked');
+    expect(judge({ ...story, right: [twoLines] }, defaultOrder, flagged, flagged).type).toBe('needless mark');
   });
 });
 
@@ -65,5 +65,5 @@ describe('the word ledger', () => {
 
 it('a repeated word counts as flagged only if it is in a merge warning or a conflict', () => {
   const text = `Bakul Demot\n${heading}\n> Bakul Fisan\n\nDemot Gorul\nGorul Kemap\nKemap Lunit\nLunit`;
-  expect(unmarkedWords(['Demot', 'Gorul', 'Kemap', 'Lunit'], [{ text, doubts: ['Gorul Kemap'] }])).toEqual(['Lunit']);
+  expect(unmarkedWords(['Demot', 'Gorul', 'Kemap', 'Lunit'], [{ text, warnings: ['Gorul Kemap'] }])).toEqual(['Lunit']);
 });

@@ -50,8 +50,8 @@ describe.each(seeds(2))('with any timing (seed %i)', (seed) => {
 
     const { text } = (await office.gather())[0]!;
     const copies = text.split('\n').filter((each) => each.startsWith('Call the ferry office'));
-    const hasDoubt = office.doubtsIn(note).some((doubt) => doubt.text.includes('ferry'));
-    expect(copies.length, text).toBeOneOf(hasDoubt ? [1, 2] : [1]);
+    const hasWarning = office.warningsIn(note).some((warning) => warning.text.includes('ferry'));
+    expect(copies.length, text).toBeOneOf(hasWarning ? [1, 2] : [1]);
   });
 
   it('a line survives if two sides joined it to different neighbours and a third laptop missed their merge', async () => {

@@ -63,7 +63,7 @@ it('leaving waits for as long as unsent text makes progress', async () => {
   await office.time.finish(laptop.call('leave', {}));
   const other = office.laptops.find((each) => each !== laptop)!;
   const { text } = await office.time.finish(other.call('notes.read', { note }));
-  expect([text.length, laptop.member.foundTexts.list()]).toEqual([longText.length, []]);
+  expect([text.length, laptop.member.recoveredTexts.list()]).toEqual([longText.length, []]);
 });
 
 it('leaving gives up within its timeout, including the wait for pending changes', async () => {

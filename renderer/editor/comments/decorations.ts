@@ -23,7 +23,7 @@ const [passage, suggested] = [looksOf('passage'), looksOf('suggested')];
 const heldPassage = Decoration.mark({ class: 'cm-held-passage' });
 const firstVersion = Decoration.line({ class: 'cm-first-version' });
 const secondVersion = Decoration.line({ class: 'cm-second-version' });
-const doubt = Decoration.mark({ class: 'cm-doubt', attributes: { 'data-testid': 'doubted-place' } });
+const warning = Decoration.mark({ class: 'cm-merge-warning', attributes: { 'data-testid': 'warning-range' } });
 
 function looksOf(name: string): Readonly<Record<'resting' | 'active', Decoration>> {
   const attributes = { 'data-testid': name };
@@ -120,7 +120,7 @@ const suggestedLineClicks = EditorView.domEventHandlers({
   },
 });
 
-const twoVersions = EditorView.decorations.of(({ state, viewport }) => {
+const conflicts = EditorView.decorations.of(({ state, viewport }) => {
   const marked = (look: Decoration, from: number, to: number): Range<Decoration>[] =>
     intersectRanges(viewport, [{ from, to }]).flatMap((range) =>
       linesBetween(state, range.from, range.to).map((line) => look.range(line.from)),
@@ -135,13 +135,13 @@ const twoVersions = EditorView.decorations.of(({ state, viewport }) => {
 });
 
 /** A merge warning can also be in a code block, which has no inline text. */
-const doubts = EditorView.decorations.of(({ state, viewport }) => {
+const warnings = EditorView.decorations.of(({ state, viewport }) => {
   const ranges = intersectRanges(viewport, state.field(warningsField)).flatMap((range) => {
     const texts = inlineTexts(state, range);
     return texts.length > 0 ? texts : [range];
   });
   return Decoration.set(
-    ranges.filter(({ from, to }) => from < to).map(({ from, to }) => doubt.range(from, to)),
+    ranges.filter(({ from, to }) => from < to).map(({ from, to }) => warning.range(from, to)),
     true,
   );
 });
@@ -188,7 +188,7 @@ const style = EditorView.theme({
     color: 'var(--accent)',
     textDecoration: 'none',
   },
-  '.cm-doubt': {
+  '.cm-merge-warning': {
     background: 'var(--candidate-soft)',
     borderBottom: '2px dashed var(--candidate)',
     '--ink-3': 'var(--ink-2)',
@@ -210,15 +210,15 @@ const style = EditorView.theme({
 
 /** A selector for the editor elements that have a card. */
 export const cardAnchorSelector =
-  '.cm-passage, .cm-suggested, .cm-new-words, .cm-doubt, .cm-first-version, .cm-second-version';
+  '.cm-passage, .cm-suggested, .cm-new-words, .cm-merge-warning, .cm-first-version, .cm-second-version';
 
 /** Higher-precedence marks nest inside the others, so words suggested within bold text are bold. */
 export const commentDecorations: Extension = [
   passages,
   Prec.highest([suggestions, suggestedLines]),
   suggestedLineClicks,
-  doubts,
-  twoVersions,
+  warnings,
+  conflicts,
   cardUpdates,
   style,
 ];

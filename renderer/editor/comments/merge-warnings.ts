@@ -1,4 +1,4 @@
-/** The open note's merge warnings ("doubts"). They aren't stored in the text, so the member supplies them. */
+/** The open note's merge warnings. They aren't stored in the text, so the member supplies them. */
 import { StateEffect, StateField } from '@codemirror/state';
 import type { DoubtLine } from '../../../src/api/contract.ts';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
@@ -7,7 +7,7 @@ import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 export interface WarningCard extends SourceRange {
   /** Never collides with a thread's key. */
   readonly key: string;
-  readonly doubt: DoubtLine;
+  readonly warning: DoubtLine;
 }
 
 export const showWarnings = StateEffect.define<readonly WarningCard[]>();

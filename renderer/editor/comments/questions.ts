@@ -14,7 +14,7 @@ export function questionsOf(state: EditorState): QuestionCard[] {
 export function questionAt(state: EditorState, { from, to }: SourceRange): QuestionCard | undefined {
   const touches = (start: number, end: number): boolean => start <= to && from <= end;
   return questionsOf(state).find((card) =>
-    'doubt' in card
+    'warning' in card
       ? touches(card.from, card.to)
       : touches(card.from, card.versions.firstTo) || touches(card.versions.heading.from, card.to),
   );

@@ -9,13 +9,13 @@ import { openConflictsIn } from '../../../src/markdown/open-versions.ts';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { resolvePropertyConflict, propertyConflictAt } from '../../../src/markdown/property-versions.ts';
 import { createUniqueNamer } from '../../../src/text/comment-threads.ts';
-import { keepVersion, conflictAt, type TwoVersions, type VersionChoice } from '../../../src/text/second-version.ts';
+import { keepVersion, conflictAt, type TextConflict, type VersionChoice } from '../../../src/text/second-version.ts';
 
 /** The range covers both versions. */
 export interface ConflictCard extends SourceRange {
   /** Unique among all cards. */
   readonly key: string;
-  readonly versions: TwoVersions;
+  readonly versions: TextConflict;
   /** The text of the first version. */
   readonly first: string;
 }

@@ -28,7 +28,7 @@ export const warningsEn = {
   keep: 'Keep as is',
   taken: (undoKey: string) => `Replaced. Press ${undoKey} to undo.`,
   kept: 'Kept as is. The highlight was cleared for everyone.',
-  count: (doubts: number) => `${count(doubts, 'merge', 'merges')} to review`,
+  count: (warnings: number) => `${count(warnings, 'merge', 'merges')} to review`,
   forMe: 'Merges to review',
   mergedFrom: (names: readonly string[]) => `Changed by ${names.join(' and ')}`,
   logEntry: (title: string) => `Merge in “${title}” reviewed`,

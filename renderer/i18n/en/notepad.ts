@@ -35,7 +35,7 @@ export const notepadEn = {
   ...writingAidsEn,
   bin: binEn,
   comments: commentsEn,
-  doubts: warningsEn,
+  warnings: warningsEn,
   formatting: formattingEn,
   groups: groupsEn,
   network: networkEn,

@@ -82,7 +82,7 @@ export const visitorPageEn = {
     notKept: 'Your text is only in this tab, so keep it open.',
     copyIt: 'Copy this text if you still need it.',
     closed: 'This text was not sent. Copy it, or wait until the note is shared again.',
-    doubtful: 'This text may be missing from the note. Copy anything you still need.',
+    unconfirmed: 'This text may be missing from the note. Copy anything you still need.',
     show: 'Show',
     discard: 'Discard',
     onlyDeletions: 'Your only changes were deletions.',

@@ -25,7 +25,7 @@ export const warningsZhCN: typeof warningsEn = {
   keep: '保持现状',
   taken: (undoKey) => `已替换。按 ${undoKey} 可恢复合并后的文字。`,
   kept: '已保持现状。所有人都不会再看到这个标记。',
-  count: (doubts) => `${doubts} 处待确认`,
+  count: (warnings) => `${warnings} 处待确认`,
   forMe: '待确认的合并内容',
   mergedFrom: (names) => `${names.join(' 和 ')} 都修改过`,
   logEntry: (title) => `已确认“${title}”中的一处合并内容`,

@@ -35,7 +35,7 @@ export const notepadZhCN: typeof notepadEn = {
   ...writingAidsZhCN,
   bin: binZhCN,
   comments: commentsZhCN,
-  doubts: warningsZhCN,
+  warnings: warningsZhCN,
   formatting: formattingZhCN,
   groups: groupsZhCN,
   network: networkZhCN,

@@ -69,7 +69,7 @@ export const visitorPageZhCN: typeof visitorPageEn = {
     notKept: '你的文字只在这个标签页里，请不要关闭它。',
     copyIt: '如果还需要这些文字，请复制。',
     closed: '这些文字尚未发送。请复制，或等待笔记恢复。',
-    doubtful: '笔记里可能缺少这些文字。请复制还需要的部分。',
+    unconfirmed: '笔记里可能缺少这些文字。请复制还需要的部分。',
     show: '查看',
     discard: '丢弃',
     onlyDeletions: '你只删除了文字。',

@@ -35,9 +35,9 @@
     void app.restoreNote(note);
   }
 
-  function showFound(id: number): void {
+  function showRecovered(id: number): void {
     app.notices.dismiss(id);
-    app.show('found');
+    app.show('recovered-text');
   }
 </script>
 
@@ -83,8 +83,8 @@
             {t.bin.restore}
           </button>
         {:else if notice.type === 'lines-withheld' && notice.isOffered}
-          <button type="button" class="button" data-testid="notice-show-found" onclick={() => showFound(id)}>
-            {t.recovery.foundShow}
+          <button type="button" class="button" data-testid="notice-show-recovered" onclick={() => showRecovered(id)}>
+            {t.recovery.showRecovered}
           </button>
         {:else if (notice.type === 'check-merge' || notice.type === 'two-versions') && notice.at !== undefined}
           {@const { note, at } = notice}

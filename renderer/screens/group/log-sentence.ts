@@ -27,7 +27,7 @@ export function logSentence(t: Messages, { what, term }: Pick<LogLine, 'what' | 
     case 'add-history':
       return t.history.addedEntry(what.title);
     case 'settle-doubt':
-      return t.doubts.logEntry(what.title);
+      return t.warnings.logEntry(what.title);
     case 'record-threads':
       return t.comments.closed.logEntry(what.title);
     case 'withhold-lines':

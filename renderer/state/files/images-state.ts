@@ -3,10 +3,10 @@ import { attachmentAddress, isImageName } from '../../../src/api/attachments/att
 import type { FileLine, ImageLine } from '../../../src/api/attachments/images.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 
-export type PictureSource = Pick<ImagesState, 'find' | 'addressOf' | 'check'>;
+export type PictureSource = Pick<AttachmentsState, 'find' | 'addressOf' | 'check'>;
 
 /** All images and files of the group. The sizes are known before a note opens, so that its text does not jump. */
-export class ImagesState {
+export class AttachmentsState {
   readonly #connection: MemberConnection;
   readonly #lines = new SvelteMap<string, FileLine | ImageLine>();
   readonly #uploads = new SvelteSet<Promise<string>>();

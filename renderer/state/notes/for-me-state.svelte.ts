@@ -19,7 +19,7 @@ export type InGroup<Line> = Line & { readonly folder: GroupFolder };
 
 interface ForMeLines {
   readonly deletions: InboxDeletion;
-  readonly doubts: DoubtLine | TwoVersionsLine;
+  readonly warnings: DoubtLine | TwoVersionsLine;
   readonly mentions: InboxMention;
   readonly mine: InboxTask | TaskLine;
   readonly others: TaskLine;
@@ -62,7 +62,7 @@ export class ForMeState {
   readonly #queries = new SvelteMap<GroupFolder, Query<GroupAnswer>>();
   readonly #limits = $state({
     deletions: firstLines,
-    doubts: firstLines,
+    warnings: firstLines,
     mentions: firstLines,
     mine: firstLines,
     others: firstLines,
@@ -75,7 +75,7 @@ export class ForMeState {
 
   readonly lists: MergedLists = $derived({
     deletions: this.#merged('deletions', compareMentions),
-    doubts: this.#merged('doubts', () => 0),
+    warnings: this.#merged('warnings', () => 0),
     mentions: this.#merged('mentions', compareMentions, inboxRows),
     mine: this.#merged('mine', compareTasks),
     others: this.#merged('others', compareTasks),
@@ -205,8 +205,8 @@ export class ForMeState {
       member.call('doubts.list', { mine: true, limit }),
       member.call('doubts.versions', { mine: true, limit }),
     ]);
-    const doubts = { lines: [...unmerged.versions, ...merged.doubts], total: unmerged.total + merged.total };
-    const own = { deletions, doubts, mentions, mine, done };
+    const warnings = { lines: [...unmerged.versions, ...merged.doubts], total: unmerged.total + merged.total };
+    const own = { deletions, warnings, mentions, mine, done };
     // Other people's tasks are collapsed at the bottom of the page, so they can wait for the second response.
     if (isFirst && folder !== privateFolder)
       return { lists: { ...own, others: lastAnswers.get(folder)?.lists.others ?? noLines }, isComplete: false };

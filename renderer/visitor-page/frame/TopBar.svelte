@@ -87,7 +87,7 @@
       {:else}
         <TextsToCopy
           texts={dialog === 'waiting' ? unsent.all : unsent.stranded}
-          hint={dialog === 'waiting' ? whereabouts : t.unsent.doubtful}
+          hint={dialog === 'waiting' ? whereabouts : t.unsent.unconfirmed}
         />
       {/if}
     </div>

@@ -2,7 +2,7 @@ import { SvelteMap } from 'svelte/reactivity';
 import { attachmentTypes, savedFileName, typeOfAttachment } from '../../../src/api/attachments/attachments.ts';
 import type { FileLine, ImageLine } from '../../../src/api/attachments/images.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
-import { ImagesState, type PictureSource } from '../../state/files/images-state.ts';
+import { AttachmentsState, type PictureSource } from '../../state/files/images-state.ts';
 import { download } from './download.ts';
 import { fromBase64 } from './link-storage.ts';
 import { sendPhoto } from './send-photo.ts';
@@ -10,7 +10,7 @@ import { sendPhoto } from './send-photo.ts';
 /** The shared notes' images and files. They are fetched through the encrypted channel, never by URL. */
 export class VisitFiles implements PictureSource {
   readonly #connection: MemberConnection;
-  readonly #lines: ImagesState;
+  readonly #lines: AttachmentsState;
   readonly #addresses = new SvelteMap<string, string>();
   /** The pictures that the page has asked for. */
   readonly #wanted: string[] = [];
@@ -20,7 +20,7 @@ export class VisitFiles implements PictureSource {
 
   constructor(connection: MemberConnection) {
     this.#connection = connection;
-    this.#lines = new ImagesState(connection);
+    this.#lines = new AttachmentsState(connection);
     connection.onConnected(() => this.#wanted.forEach((name) => this.#queue(name)));
   }
 
@@ -46,7 +46,7 @@ export class VisitFiles implements PictureSource {
     return this.#lines.isUploading;
   }
 
-  /** See `ImagesState.deliveryIn`. */
+  /** See `AttachmentsState.deliveryIn`. */
   deliveryIn(textOf: () => string, members: number): Pick<FileLine, 'holders' | 'waiting'> {
     return this.#lines.deliveryIn(textOf, members);
   }

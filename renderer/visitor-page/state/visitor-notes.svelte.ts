@@ -54,7 +54,7 @@ export class VisitorNotes {
       onLost: ({ note }) => this.#park(note),
       titleOf: (note) => this.#titleOf(note),
       unkeptChanged: () => undefined,
-      onDoubt: (note, unsent) => this.#giveBack(note, unsent),
+      onUnconfirmed: (note, unsent) => this.#giveBack(note, unsent),
       onRefused: (note, texts) => this.#offer(texts.map((lines) => ({ title: this.#titleOf(note), lines }))),
     });
     connection.onConnected(() => {

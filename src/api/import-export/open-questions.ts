@@ -11,12 +11,12 @@ export interface UnsettledNote extends Readonly<Record<(typeof openQuestionKinds
 
 export const isUnsettled = (note: UnsettledNote): boolean => openQuestionKinds.some((kind) => note[kind] > 0);
 
-interface MemberWithDoubts {
+interface MemberWithWarnings {
   call(method: 'doubts.list', params: { note: string; limit: number }): Promise<DoubtResults['doubts.list']>;
 }
 
 /** A member with corrupt files cannot list merge warnings. The export must still succeed. */
-export async function countDoubts(member: MemberWithDoubts, note: string): Promise<number> {
+export async function countWarnings(member: MemberWithWarnings, note: string): Promise<number> {
   const answer = await member.call('doubts.list', { note, limit: 0 }).catch(() => null);
   return answer?.total ?? 0;
 }

@@ -124,7 +124,7 @@ export class BackupFolder {
     const series = new BackupSeries(cluster.parts.self, cluster);
     const source = await backups.source();
     const latest = { cluster: cluster.id, atMs, isEmpty: source.notes.noteCount === 0 };
-    const digest = await contentDigest(source, cluster.parts.attachments, clock);
+    const digest = await contentDigest(source, cluster.parts.attachmentStore, clock);
     if (digest === this.#latest?.digest && !(await this.#isLatestGone(series))) {
       if (failure !== undefined) await this.#update({ failure: undefined });
       return;

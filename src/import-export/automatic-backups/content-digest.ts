@@ -12,15 +12,15 @@ import type { BackupSource } from '../../lifecycle/save-backup.ts';
  */
 export async function contentDigest(
   source: BackupSource,
-  attachments: Pick<AttachmentStore, 'get' | 'load'>,
+  attachmentStore: Pick<AttachmentStore, 'get' | 'load'>,
   clock: Clock,
 ): Promise<string> {
   // Backups have no bin, but an erasure must still start replacing the older ones that have the note.
   const hash = createHash('sha256').update(lastPurgedNote(source.notes));
   for await (const chunk of interruptible(clock, source.capture()?.state.forBackup().chunks() ?? []))
     hash.update(chunk);
-  await attachments.load();
+  await attachmentStore.load();
   for (const name of await collectReferences(clock, referencesInTexts(source.notes)))
-    if (attachments.get(name) === undefined) hash.update(name);
+    if (attachmentStore.get(name) === undefined) hash.update(name);
   return hash.digest('hex');
 }

@@ -21,7 +21,7 @@ export interface ExportedNote {
   /** 0 if unknown. */
   readonly changedAtMs: number;
   readonly text: () => string;
-  readonly doubts: number;
+  readonly warnings: number;
 }
 
 export interface ExportOptions {
@@ -73,9 +73,9 @@ export async function exportNotes(
   }
 }
 
-async function questionsOf({ note, title, doubts }: ExportedNote, text: string): Promise<UnsettledNote> {
+async function questionsOf({ note, title, warnings }: ExportedNote, text: string): Promise<UnsettledNote> {
   const parsed = mayHaveCriticMarks(text) ? await parseInSlices(text) : null;
-  return { note, title, doubts, ...openQuestionsIn(text, parsed) };
+  return { note, title, doubts: warnings, ...openQuestionsIn(text, parsed) };
 }
 
 /** Renames the folder to the first unused name. */

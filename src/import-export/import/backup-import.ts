@@ -44,13 +44,13 @@ export async function importBackup(
   source: NotesState,
   { only, ...options }: BackupImportOptions,
 ): Promise<ImportResult> {
-  const { clock, consensus, attachments } = cluster.parts;
+  const { clock, consensus, attachmentStore } = cluster.parts;
   const chosen = only === undefined ? source.notes() : [...new Set(only)].map((note) => summaryIn(source, note));
   // Check for a majority first, so that a refused import leaves no attachments behind.
   await consensus.read(options.timeoutMs);
   const used = await collectReferences(clock, referencesInHistory(source, chosen));
   for await (const [content, described] of attachmentsOf(file))
-    if (used.has(described.name)) await attachments.add(content, described);
+    if (used.has(described.name)) await attachmentStore.add(content, described);
   return await importNotes(cluster, source, options, chosen);
 }
 
@@ -99,7 +99,7 @@ function carriedNote(source: NotesState, { note, title, pinned, changedAtMs }: N
     },
     history,
     closedThreads: source.closedThreadsOf(note),
-    warnings: source.doubtsOf(note),
+    warnings: source.warningsOf(note),
     pinned,
     changedAtMs,
   };

@@ -58,7 +58,7 @@ export async function importFolder(
         title,
         origin,
         dateMs,
-        text: () => folder.textOf(file, cluster.parts.images),
+        text: () => folder.textOf(file, cluster.parts.attachments),
         forms: (text) => (folderTags ? [withFolderTag(text, tag), text] : [text, withFolderTag(text, tag)]),
         earlier: new LegacyImports(folder, note, options.mark),
         created: (newTitle, isChanged) => {

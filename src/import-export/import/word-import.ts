@@ -56,7 +56,12 @@ export async function importWordNote(cluster: Cluster, path: string, options: Im
   const {
     texts: [text = ''],
     ...stored
-  } = await storePictures(path, { texts: [note.text], pictures: note.pictures }, cluster.parts.images, options.signal);
+  } = await storePictures(
+    path,
+    { texts: [note.text], pictures: note.pictures },
+    cluster.parts.attachments,
+    options.signal,
+  );
   if (text.length > limits.noteLength) throw wordError('word-too-large');
 
   const file = basename(path);
@@ -81,13 +86,13 @@ export async function planWordReview(
   path: string,
   text: string,
   closed: readonly ClosedThreadLine[],
-  images: AttachmentDestination,
+  attachments: AttachmentDestination,
 ): Promise<Results['reviews.plan']> {
   const { splices, simplified, pictures, ...summary } = await runWordJob({ type: 'review', path, text, closed });
   const { texts, remarks } = await storePictures(
     path,
     { texts: splices.map(({ insert }) => insert), pictures },
-    images,
+    attachments,
   );
   if (text.length + texts.join('').length > limits.noteLength) throw wordError('word-too-large');
   return {

@@ -32,7 +32,7 @@ export class MirrorWriter {
   readonly #edited = new Set<NoteId>();
   /** The notes that the current full check has yet to compare with their files. */
   readonly #unchecked = new Set<NoteId>();
-  readonly #waitingForImages = new Set<NoteId>();
+  readonly #waitingForAttachments = new Set<NoteId>();
   readonly #failed = new Set<NoteId>();
   readonly #subscriptions: readonly (() => void)[];
   #timer: NodeJS.Timeout | null = null;
@@ -49,7 +49,7 @@ export class MirrorWriter {
         if (change.type === 'replaced') this.#mustCheckAll = true;
         this.#updateSoon(change.type === 'changed' ? change.notes : []);
       }),
-      cluster.parts.attachments.changed.listen(() => this.#updateSoon(this.#waitingForImages)),
+      cluster.parts.attachmentStore.changed.listen(() => this.#updateSoon(this.#waitingForAttachments)),
     ];
     this.#updateSoon([]);
   }
@@ -157,7 +157,7 @@ export class MirrorWriter {
     const { cluster, settings } = this.#options;
     const line = cluster.parts.noteList.line(note);
     if (line === null) {
-      this.#waitingForImages.delete(note);
+      this.#waitingForAttachments.delete(note);
       // A laptop that is still catching up does not know every note, so only remove files whose notes are known to be
       // deleted.
       const isDeleted = cluster.parts.notes.isDeleted(note) || cluster.parts.documents.local(note)?.isDeleted === true;
@@ -166,8 +166,8 @@ export class MirrorWriter {
     }
     const text = cluster.parts.noteList.textOf(note);
     await this.#files.write(note, noteFileStem(line.title, settings.untitled), text);
-    this.#waitingForImages.add(note); // an image may arrive while we are copying
-    const missing = await this.#files.copyImages(text, cluster.parts.attachments);
-    if (missing.length === 0) this.#waitingForImages.delete(note);
+    this.#waitingForAttachments.add(note); // an image may arrive while we are copying
+    const missing = await this.#files.copyImages(text, cluster.parts.attachmentStore);
+    if (missing.length === 0) this.#waitingForAttachments.delete(note);
   }
 }

@@ -4,18 +4,18 @@ import type { BackupSource } from '../../lifecycle/save-backup.ts';
 
 export interface NotesSources {
   readonly lifecycle: Lifecycle;
-  readonly keptCopies: ArchivedCopies;
+  readonly archivedCopies: ArchivedCopies;
 }
 
 /** Returns the notes of this laptop, or of an archived copy. Throws ApiError. */
-export async function notesSource({ lifecycle, keptCopies }: NotesSources, copy?: string): Promise<BackupSource> {
-  if (copy !== undefined) return (await keptCopies.notes(copy)).source();
+export async function notesSource({ lifecycle, archivedCopies }: NotesSources, copy?: string): Promise<BackupSource> {
+  if (copy !== undefined) return (await archivedCopies.notes(copy)).source();
   if (lifecycle.readOnly !== null) return lifecycle.readOnly.source();
   const cluster = lifecycle.requireCluster();
   const { documents, noteList } = cluster.parts;
   return {
     notes: cluster.parts.notes,
-    attachments: cluster.parts.attachments,
+    attachments: cluster.parts.attachmentStore,
     capture: () => {
       const captured = cluster.capture();
       return captured === null ? null : { index: captured.metadata.index, state: captured.state };

@@ -13,7 +13,7 @@ import type { BackupSource } from '../save-backup.ts';
 import { copyBeingMerged } from '../repair/self-repair.ts';
 import { readArchive, type ArchivePlace } from './archive-contents.ts';
 import { eraseInArchive } from './erase-in-archive.ts';
-import { deleteKeptCopy } from './archived-copy-deletion.ts';
+import { deleteArchivedCopy } from './archived-copy-deletion.ts';
 import { ApiError, messageOf } from '../../replica/errors.ts';
 import { fingerprint } from '../../replica/shared/names.ts';
 import type { MemberEvents } from '../../replica/shared/member-events.ts';
@@ -123,7 +123,7 @@ export class ArchivedCopies {
   async deleteFolder(folder: string): Promise<string | null> {
     const { directory, record, events } = this.#options;
     const remainsIn = await this.#access.run(() =>
-      deleteKeptCopy(directory, record, folder, () => {
+      deleteArchivedCopy(directory, record, folder, () => {
         this.#deleted.add(folder);
         if (this.#open?.copy === folder) this.#open = null;
         events.updateStatus();
@@ -165,8 +165,8 @@ export class ArchivedCopies {
         if (!(await this.#hasNotes(place))) throw new Error('it contains neither a log nor a snapshot');
         return await readArchive(place, this.#erasedFrom(record), { ...directory, clock });
       });
-      const attachments = new AttachmentStore(join(place.keptIn, 'attachments'), directory.files, clock);
-      return new ArchivedCopyNotes({ id: clusterId, name: record.clusterName }, readable, outbox, attachments);
+      const attachmentStore = new AttachmentStore(join(place.keptIn, 'attachments'), directory.files, clock);
+      return new ArchivedCopyNotes({ id: clusterId, name: record.clusterName }, readable, outbox, attachmentStore);
     } catch (error) {
       throw new ApiError('copy-unreadable', `The copy in ${place.notesIn} cannot be read: ${messageOf(error)}`);
     }

@@ -20,7 +20,7 @@ import type { MemberRecord } from '../../replica/shared/member-record.ts';
  * @returns the folder of any files that could not be deleted yet, or null
  * @throws ApiError `copy-in-use` or `copy-not-deleted`, in which case nothing was deleted
  */
-export async function deleteKeptCopy(
+export async function deleteArchivedCopy(
   directory: Pick<DataDirectory, 'leftPath' | 'files'>,
   record: MemberRecord,
   folder: string,

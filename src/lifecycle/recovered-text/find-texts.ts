@@ -101,7 +101,7 @@ function restorableNotes(archived: NotesState, { notes, wasMergeAttempted }: Cur
   return archived
     .deletedNotes()
     .filter(({ note }) => isRestorable(note))
-    .map(({ note, title }) => ({ note, title, changedIndex: newestStamp(archived.clock(note) ?? new Map()).step }));
+    .map(({ note, title }) => ({ note, title, changedIndex: newestStamp(archived.vector(note) ?? new Map()).step }));
 }
 
 type TextOfNote = Pick<RecoveredTextRecord, 'title' | 'text' | 'isWhole'>;
@@ -158,7 +158,7 @@ function textsOfOutboxNote(notes: NotesState, note: NoteId, edits: unknown, pres
  * left.
  */
 function isCommittedElsewhere({ draft }: NoteSession): boolean {
-  return draft !== null && draft.waiting.isEmpty && isLogWriter(newestStamp(draft.version.clock).writer);
+  return draft !== null && draft.waiting.isEmpty && isLogWriter(newestStamp(draft.version.vector).writer);
 }
 
 const nothing: SalvagedLog = { entries: [], hardState: null, reachedIndex: asLogIndex(0), problems: [] };

@@ -17,7 +17,7 @@ import type { TimeLimit } from '../../replica/shared/time-limits.ts';
 export interface RecoveredTextsOptions {
   readonly clock: Clock;
   readonly texts: RecoveredTextStore;
-  readonly directory: Pick<DataDirectory, 'foundPath' | 'files'>;
+  readonly directory: Pick<DataDirectory, 'recoveredTextsPath' | 'files'>;
   readonly events: MemberEvents;
   readonly lifecycle: { requireNotes(): Cluster };
 }
@@ -40,7 +40,7 @@ export class RecoveredTexts {
   }
 
   async read(id: string): Promise<string> {
-    return (await this.#found(id)).text;
+    return (await this.#recovered(id)).text;
   }
 
   /** Creates a note from recovered text. It reuses the text's ID, so retrying after a crash creates no duplicate. */
@@ -51,15 +51,15 @@ export class RecoveredTexts {
   }
 
   async discard(id: string): Promise<void> {
-    await this.#found(id);
+    await this.#recovered(id);
     await this.#remove(id);
   }
 
   async #add(id: string, title: string | null, limit: TimeLimit): Promise<string> {
-    const { text, title: own } = await this.#found(id);
+    const { text, title: own } = await this.#recovered(id);
     const cluster = this.#options.lifecycle.requireNotes();
-    const images = new AttachmentStore(this.#imagesPath, this.#options.directory.files, this.#options.clock);
-    await copyAttachments(text, images, cluster.parts.attachments);
+    const images = new AttachmentStore(this.#attachmentsPath, this.#options.directory.files, this.#options.clock);
+    await copyAttachments(text, images, cluster.parts.attachmentStore);
     const chosen = title ?? own;
     const fitting = chosen.slice(0, surrogateSafeLength(chosen, Math.min(limits.titleLength, chosen.length)));
     const create = { type: 'create-note', note: id, title: fitting, atMs: this.#options.clock.dateMs() } as const;
@@ -76,18 +76,18 @@ export class RecoveredTexts {
 
   async #remove(id: string): Promise<void> {
     await this.#options.texts.remove(id);
-    if (this.size === 0) await this.#options.directory.files.removeTree(this.#imagesPath);
+    if (this.size === 0) await this.#options.directory.files.removeTree(this.#attachmentsPath);
     this.#options.events.updateStatus();
   }
 
-  get #imagesPath(): string {
-    return join(this.#options.directory.foundPath, 'attachments');
+  get #attachmentsPath(): string {
+    return join(this.#options.directory.recoveredTextsPath, 'attachments');
   }
 
-  async #found(id: string): Promise<RecoveredTextRecord> {
-    const found = await this.#options.texts.read(id);
-    if (found === null) throw new ApiError('unknown-note', 'This text has already been added or discarded.');
-    return found;
+  async #recovered(id: string): Promise<RecoveredTextRecord> {
+    const recovered = await this.#options.texts.read(id);
+    if (recovered === null) throw new ApiError('unknown-note', 'This text has already been added or discarded.');
+    return recovered;
   }
 }
 

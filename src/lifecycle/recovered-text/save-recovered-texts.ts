@@ -5,7 +5,7 @@ import type { RecoveredTextRecord } from '../../storage/recovered-text-store.ts'
 import { findTexts } from './find-texts.ts';
 import type { MemberParts } from '../current-cluster.ts';
 
-type FoundParts = Pick<MemberParts, 'directory' | 'recoveredTextStore' | 'events'>;
+type RecoveredTextParts = Pick<MemberParts, 'directory' | 'recoveredTextStore' | 'events'>;
 
 /**
  * Saves the unsent text in the archive `keptIn` as recovered text, for the user to review.
@@ -13,7 +13,7 @@ type FoundParts = Pick<MemberParts, 'directory' | 'recoveredTextStore' | 'events
  * @param appliedIndex the last entry that the archived notes contained, if known
  */
 export async function saveRecoveredTexts(
-  parts: FoundParts,
+  parts: RecoveredTextParts,
   keptIn: string,
   clusterName: string,
   appliedIndex?: number,
@@ -24,7 +24,7 @@ export async function saveRecoveredTexts(
 
 /** Saves texts with their attachments from `keptIn`. Returns the number of saved texts. */
 export async function storeRecoveredTexts(
-  { directory, recoveredTextStore, events }: FoundParts,
+  { directory, recoveredTextStore, events }: RecoveredTextParts,
   keptIn: string,
   texts: readonly RecoveredTextRecord[],
 ): Promise<number> {
@@ -35,7 +35,7 @@ export async function storeRecoveredTexts(
     if (await recoveredTextStore.put(text)) count += 1;
     else logger.error(`too many texts exist only on this laptop. The others are in ${keptIn}.`);
   }
-  await linkAttachments(directory.files, keptIn, directory.foundPath, images);
+  await linkAttachments(directory.files, keptIn, directory.recoveredTextsPath, images);
   events.updateStatus();
   return count;
 }

@@ -25,17 +25,17 @@ export function withLoggedWarnings(
   settled: readonly number[],
 ): StampedNote {
   const known = new Set([...settled, ...deliveredWarnings(note, abandoned)]);
-  const warnings = abandoned.notes.doubtsOf(note).filter(({ id }) => !known.has(id));
+  const warnings = abandoned.notes.warningsOf(note).filter(({ id }) => !known.has(id));
   const logged = warnings.length === 0 ? null : loggedVersion(note, abandoned);
-  if (logged === null || !covers(version.clock, logged.clock)) return version;
-  const stamp = newestStamp(logged.clock);
+  if (logged === null || !covers(version.vector, logged.vector)) return version;
+  const stamp = newestStamp(logged.vector);
   const stamped = transferWarnings(warnings, logged, version).map((warning) => ({ ...warning, stamp }));
-  return { ...version, doubts: joinWarnings(stamped, version.doubts) };
+  return { ...version, warnings: joinWarnings(stamped, version.warnings) };
 }
 
 /** Returns the warnings that the surviving side already has, or has reviewed. */
 function deliveredWarnings(note: NoteId, { base, delivered, received }: AbandonedEpoch): number[] {
-  return [base, delivered.notes, received.notes].flatMap((notes) => notes?.doubtsOf(note).map(({ id }) => id) ?? []);
+  return [base, delivered.notes, received.notes].flatMap((notes) => notes?.warningsOf(note).map(({ id }) => id) ?? []);
 }
 
 /**

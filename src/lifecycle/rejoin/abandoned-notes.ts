@@ -110,7 +110,7 @@ export class AbandonedNotes {
   }
 
   #draftsOf(session: NoteSession, committed: StampedNote | null, unsent: StampedNote | null): StampedNote[] | null {
-    const isCovered = committed !== null && unsent !== null && covers(unsent.clock, committed.clock);
+    const isCovered = committed !== null && unsent !== null && covers(unsent.vector, committed.vector);
     const versions = (isCovered ? [unsent] : [committed, unsent]).filter((version) => version !== null);
     const drafts = versions.map((version) => this.#asDraft(session, version));
     return drafts.every((draft) => draft !== null) ? drafts : null;
@@ -134,18 +134,18 @@ export class AbandonedNotes {
     return draft.version;
   }
 
-  #asDraft({ note, settledDoubts }: NoteSession, version: StampedNote): StampedNote | null {
+  #asDraft({ note, settledWarnings }: NoteSession, version: StampedNote): StampedNote | null {
     const { base } = this.#abandoned;
     const theirs = this.#surviving.notes.stamped(note);
-    const flagged = withLoggedWarnings(note, version, this.#abandoned, settledDoubts);
+    const flagged = withLoggedWarnings(note, version, this.#abandoned, settledWarnings);
     const translated = this.#translated(note, this.#withReceipts(note, flagged));
     const own = this.#withTitlesSinceFork(note, withoutProposals(translated));
-    if (this.#hasLinesOfRemoved(note, own, theirs?.clock ?? base?.clock(note) ?? new Map())) return null;
-    if (theirs === null || covers(theirs.clock, own.clock)) return own;
+    if (this.#hasLinesOfRemoved(note, own, theirs?.vector ?? base?.vector(note) ?? new Map())) return null;
+    if (theirs === null || covers(theirs.vector, own.vector)) return own;
     const mergeBase = this.#mergeBase(note, theirs, own);
     if (mergeBase === null) return null;
     const deleter = this.#deleter(note);
-    const draft = withMergeBase(withoutLinkUpdates(own, mergeBase, theirs.clock), mergeBase, deleter);
+    const draft = withMergeBase(withoutLinkUpdates(own, mergeBase, theirs.vector), mergeBase, deleter);
     return withSharedDraftBases(draft, { base: mergeBase, theirs, drafts: this.#loggedDrafts(note), deleter });
   }
 
@@ -153,7 +153,7 @@ export class AbandonedNotes {
   #withReceipts(note: NoteId, version: StampedNote): StampedNote {
     const { notes } = this.#abandoned;
     const logged = loggedVersion(note, this.#abandoned);
-    const includesLog = logged !== null && covers(version.clock, logged.clock);
+    const includesLog = logged !== null && covers(version.vector, logged.vector);
     if (!includesLog) return version;
     const edits = notes.writersOf(note).map((editor) => lastAcceptedEdit(note, editor, notes));
     return withArrivals(version, edits);
@@ -163,8 +163,8 @@ export class AbandonedNotes {
   #loggedDrafts(note: NoteId): NoteDelta[] {
     const { own, theirs } = this.#abandoned.loggedDrafts;
     const translated = (delta: NoteDelta): NoteDelta => {
-      const { runs, clock } = this.#translated(note, { ...newNote('', null), runs: delta.runs, clock: delta.clock });
-      return { ...delta, runs, clock };
+      const { runs, vector } = this.#translated(note, { ...newNote('', null), runs: delta.runs, vector: delta.vector });
+      return { ...delta, runs, vector };
     };
     // Disputed edits can be backdated to step 0, which in a delta stands for a line without text.
     const isTranslatable = !hasDisputedEdits(note, this.#abandoned, this.#surviving.notes);
@@ -207,7 +207,7 @@ export class AbandonedNotes {
     const { base, delivered, received, afterDisputed } = this.#abandoned;
     const ofOwnLog = (version: StampedNote | null = null) => version && this.#translated(note, version);
     const committed = this.#translated(note, loggedVersion(note, this.#abandoned) ?? newNote('', null));
-    if (covers(theirs.clock, committed.clock)) return committed;
+    if (covers(theirs.vector, committed.vector)) return committed;
     const atFork = hasDisputedEdits(note, this.#abandoned, this.#surviving.notes)
       ? ofOwnLog(afterDisputed?.stamped(note))
       : (base?.stamped(note) ?? null);
@@ -216,7 +216,9 @@ export class AbandonedNotes {
         ? null
         : ofOwnLog(delivered.notes && loggedVersion(note, this.#abandoned, delivered.notes)),
       received.notes === base ? null : (received.notes?.stamped(note) ?? null),
-    ].find((version) => version !== null && covers(theirs.clock, version.clock) && covers(own.clock, version.clock));
+    ].find(
+      (version) => version !== null && covers(theirs.vector, version.vector) && covers(own.vector, version.vector),
+    );
     return exchanged ?? atFork ?? inferredBase(theirs, own);
   }
 

@@ -16,7 +16,7 @@ import { waitUntil } from './wait-until.ts';
 
 type NoteDeliveryParts = Pick<
   ClusterParts,
-  'attachments' | 'clock' | 'commitProgress' | 'consensus' | 'documents' | 'events' | 'notes' | 'self'
+  'attachmentStore' | 'clock' | 'commitProgress' | 'consensus' | 'documents' | 'events' | 'notes' | 'self'
 >;
 
 /** The parts of a note that its drafts contain. */
@@ -37,13 +37,13 @@ export class NoteDelivery {
   isComplete = true;
   readonly #surviving: NoteDeliveryParts;
   readonly #folder: string;
-  readonly #attachments: AttachmentStore;
+  readonly #attachmentStore: AttachmentStore;
 
   /** @param folder the archive of the abandoned epoch */
   constructor(surviving: NoteDeliveryParts, folder: string, files: FileLayer) {
     this.#surviving = surviving;
     this.#folder = folder;
-    this.#attachments = new AttachmentStore(join(folder, 'attachments'), files, surviving.clock);
+    this.#attachmentStore = new AttachmentStore(join(folder, 'attachments'), files, surviving.clock);
   }
 
   /** Returns false if the drafts could not be merged into the note. */
@@ -58,10 +58,10 @@ export class NoteDelivery {
   }
 
   /** Marks merge warnings as reviewed. */
-  async settleDoubts(note: NoteId, doubts: readonly number[]): Promise<void> {
+  async settleWarnings(note: NoteId, warnings: readonly number[]): Promise<void> {
     const { notes, documents, commitProgress } = this.#surviving;
-    for (const { id } of notes.doubtsOf(note).filter((each) => doubts.includes(each.id)))
-      if (await this.exists(note)) await documents.settleDoubt(note, id, commitProgress.stallLimit());
+    for (const { id } of notes.warningsOf(note).filter((each) => warnings.includes(each.id)))
+      if (await this.exists(note)) await documents.settleWarning(note, id, commitProgress.stallLimit());
   }
 
   async restore(note: NoteId): Promise<void> {
@@ -115,7 +115,7 @@ export class NoteDelivery {
 
   /** The surviving side may have purged an attachment that `text` still uses. One that no longer fits stays in the archive. */
   async #copyAttachments(text: string): Promise<void> {
-    await copyAttachments(text, this.#attachments, this.#surviving.attachments).catch((error: unknown) => {
+    await copyAttachments(text, this.#attachmentStore, this.#surviving.attachmentStore).catch((error: unknown) => {
       if (!(error instanceof ApiError)) throw error;
       this.isComplete = false;
       logger.warn(`an attachment stays in ${this.#folder}: ${error.message}`);

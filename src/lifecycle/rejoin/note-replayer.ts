@@ -59,18 +59,18 @@ export class NoteReplayer {
     const isOverruledSince = (): boolean => haveOthersWritten() && this.#hasUnseenChange(own);
     if (this.#wasRestored(own) || this.#hasHiddenWriting(own)) await this.#delivery.restore(note);
     const isMerged = await this.#delivery.deliver(note, { drafts: drafts ?? [], closedThreads, pinned, history });
-    await this.#delivery.settleDoubts(note, this.#settledDoubts(own));
+    await this.#delivery.settleWarnings(note, this.#settledWarnings(own));
     if (deletes)
       await this.#delivery.delete(note, isOverruledSince, session.isMoved || this.#abandoned.notes.isMoved(note));
     if (isOverruled || (deletes && isOverruledSince())) this.#reportReturn(own);
     return isMerged && drafts !== null;
   }
 
-  #settledDoubts({ note, session }: AbandonedNote): number[] {
+  #settledWarnings({ note, session }: AbandonedNote): number[] {
     const { notes, base, delivered } = this.#abandoned;
-    const open = new Set(notes.doubtsOf(note).map(({ id }) => id));
-    const earlier = [base, delivered.notes].flatMap((state) => state?.doubtsOf(note).map(({ id }) => id) ?? []);
-    return [...earlier.filter((id) => !open.has(id)), ...session.settledDoubts];
+    const open = new Set(notes.warningsOf(note).map(({ id }) => id));
+    const earlier = [base, delivered.notes].flatMap((state) => state?.warningsOf(note).map(({ id }) => id) ?? []);
+    return [...earlier.filter((id) => !open.has(id)), ...session.settledWarnings];
   }
 
   /** True if the abandoned side has taken the note out of the bin. */
@@ -101,9 +101,9 @@ export class NoteReplayer {
     const { notes } = this.#surviving;
     const theirs = notes.document(note);
     if (theirs === null || lastUserEditIndex(notes, note) <= this.#abandoned.commonIndex) return false;
-    const clock = notes.clock(note) ?? new Map<string, number>();
+    const vector = notes.vector(note) ?? new Map<string, number>();
     const includesTheirs = (own: StampedNote): boolean =>
-      covers(own.clock, clock) ||
+      covers(own.vector, vector) ||
       hasOnlyMergedFrom(own, note, notes, this.#abandoned.base) ||
       (own.text.eq(theirs.text) && own.title.text === theirs.title);
     return drafts?.some(includesTheirs) !== true;

@@ -113,7 +113,7 @@ export class PermanentDeletions {
     const [own, theirs] = [this.#abandoned.notes.tombstone(note), notes.tombstone(note)];
     return (
       notes.isPurged(note) &&
-      covers(theirs.clock, own.clock) &&
+      covers(theirs.vector, own.vector) &&
       own.lastEdits.every((edit) => tombstoneCoversEdit(theirs, edit))
     );
   }
@@ -126,13 +126,13 @@ export class PermanentDeletions {
     const haveOthersWritten = this.#delivery.watchOthers(successor);
     const drafts = work.drafts.map((each) =>
       successor === derivedNoteId(note)
-        ? withHoldMark(rescuedVersion(each, notes.tombstone(note).clock))
+        ? withHoldMark(rescuedVersion(each, notes.tombstone(note).vector))
         : heldVersion(each, { former: note, held: successor }, notes),
     );
     if (!(await this.#delivery.deliver(successor, { ...work, drafts }))) return false;
     if (isDeleted && !isInUse) await this.#delivery.delete(successor, haveOthersWritten);
     await this.#delivery.committed(successor);
-    return notes.clock(successor) !== null;
+    return notes.vector(successor) !== null;
   }
 
   #reportRescue(former: NoteId): void {
@@ -146,8 +146,8 @@ export class PermanentDeletions {
     const { notes } = this.#surviving;
     const [ordinary, held] = [derivedNoteId(note), this.#heldSuccessorOf(note)];
     // A laptop that was offline may have rescued the note first. If that was in the abandoned epoch, its stamps are untranslated.
-    const isRescued = notes.clock(ordinary) !== null && notes.clock(held) === null;
-    const isCompatible = this.#abandoned.notes.clock(ordinary) === null || !canStampsCollide(this.#abandoned);
+    const isRescued = notes.vector(ordinary) !== null && notes.vector(held) === null;
+    const isCompatible = this.#abandoned.notes.vector(ordinary) === null || !canStampsCollide(this.#abandoned);
     return isRescued && isCompatible && !this.#abandoned.notes.isPurged(ordinary) ? ordinary : held;
   }
 

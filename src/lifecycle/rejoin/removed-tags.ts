@@ -34,9 +34,9 @@ function removedTags(note: NoteId, ownText: string, abandoned: AbandonedEpoch, s
 function tagsInSeenLines(note: NoteId, abandoned: AbandonedEpoch, surviving: NotesState): string[] {
   const [own, theirs] = [loggedVersion(note, abandoned), surviving.stamped(note)];
   if (own === null || theirs === null) return [];
-  const { clock } = translateVersion(note, own, abandoned, surviving);
+  const { vector } = translateVersion(note, own, abandoned, surviving);
   const tagged = taggedLines(theirs.text.toJSON());
-  return linesOf(theirs).flatMap(({ stamp }, i) => (hasSeen(clock, stamp) ? (tagged[i]?.tags ?? []) : []));
+  return linesOf(theirs).flatMap(({ stamp }, i) => (hasSeen(vector, stamp) ? (tagged[i]?.tags ?? []) : []));
 }
 
 function tagsInHistory(note: NoteId, notes: NotesState): string[] {

@@ -88,7 +88,7 @@ function uncarriedRemovals(abandoned: AbandonedEpoch, cluster: Cluster): MemberI
       laptop !== self &&
       !excludedAtFork.includes(laptop) &&
       !alreadyOut.includes(laptop) &&
-      !admissions.rejoins.wasCarried(abandoned.epoch, laptop),
+      !admissions.rejoins.wasRelayed(abandoned.epoch, laptop),
   );
 }
 

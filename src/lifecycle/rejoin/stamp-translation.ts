@@ -49,8 +49,8 @@ export function translateVersion(
   const { fork, commonWriter: writer } = abandoned;
   if (fork === null || writer === null) return version;
   // The log rejects a version vector that claims a step beyond the last one of its note.
-  const upTo = (index: number) => ({ writer, step: Math.min(index, surviving.clock(note)?.get(writer) ?? 0) });
-  const lastStep = version.clock.get(writer) ?? 0;
+  const upTo = (index: number) => ({ writer, step: Math.min(index, surviving.vector(note)?.get(writer) ?? 0) });
+  const lastStep = version.vector.get(writer) ?? 0;
   // A step beyond the end of this branch came from another laptop, which only passes on committed ones.
   const shared = lastStep > fork.own.last ? undisputedIndex(fork.theirs, fork.commonIndex) : lastUnambiguous(fork);
   let result = version;
@@ -66,12 +66,12 @@ export function translateVersion(
   // The recovering laptop may have had some of this log's steps in a draft. See `withUnappliedStepsAliased`.
   const alias = forkedWriter(writer, derivedId(writer, fork.own.from));
   const drafted = Math.min(
-    surviving.clock(note)?.get(alias) ?? 0,
+    surviving.vector(note)?.get(alias) ?? 0,
     lastStep,
     undisputedIndex(fork.own, fork.commonIndex),
   );
-  if (drafted === 0 || result.clock.has(alias)) return result;
-  return { ...result, clock: new Map([[alias, drafted], ...result.clock]) };
+  if (drafted === 0 || result.vector.has(alias)) return result;
+  return { ...result, vector: new Map([[alias, drafted], ...result.vector]) };
 }
 
 /** True if the surviving note has also received the edits that this side's recovery committed, at whatever index. */
@@ -80,29 +80,29 @@ export function hasDisputedEdits(
   { afterDisputed: own, commonWriter }: AbandonedEpoch,
   surviving: NotesState,
 ): boolean {
-  const [ownClock, theirClock] = [own?.clock(note) ?? null, surviving.clock(note)];
-  if (own === null || ownClock === null || theirClock === null) return false;
+  const [ownVector, theirVector] = [own?.vector(note) ?? null, surviving.vector(note)];
+  if (own === null || ownVector === null || theirVector === null) return false;
   return (
     own.writersOf(note).every((editor) => own.lastAccepted(note, editor) <= surviving.lastAccepted(note, editor)) &&
-    [...ownClock].every(([writer, step]) => writer === commonWriter || hasSeen(theirClock, { writer, step }))
+    [...ownVector].every(([writer, step]) => writer === commonWriter || hasSeen(theirVector, { writer, step }))
   );
 }
 
 /** Returns the translated steps of the abandoned log up to `index`, or null if they cannot be told from the surviving ones. */
-export function logClock(abandoned: AbandonedEpoch, index: number): VersionVector | null {
+export function logVector(abandoned: AbandonedEpoch, index: number): VersionVector | null {
   const { notes, fork, commonIndex, commonWriter } = abandoned;
   const own = notes.logWriter;
   if (own === null || !canTranslateStamps(abandoned)) return null;
   const common = commonWriter ?? own;
   const hasAlias = fork !== null && commonWriter !== null && lastUnambiguous(fork) < fork.own.last;
-  const clock = new Map([[common, commonIndex]]);
+  const vector = new Map([[common, commonIndex]]);
   if (hasAlias) {
     const { from, into, committed } = fork.own;
-    clock.set(forkedWriter(common, derivedId(common, from)), Math.min(index, committed));
-    clock.set(forkedWriter(common, derivedId(common, into)), index);
+    vector.set(forkedWriter(common, derivedId(common, from)), Math.min(index, committed));
+    vector.set(forkedWriter(common, derivedId(common, into)), index);
   }
-  if (own !== common || !hasAlias) clock.set(own, index);
-  return clock;
+  if (own !== common || !hasAlias) vector.set(own, index);
+  return vector;
 }
 
 /** Returns the last index whose stamp means the same on both sides, which may be Infinity. */

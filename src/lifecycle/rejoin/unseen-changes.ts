@@ -21,7 +21,7 @@ import type { ClosedThread, NoteId } from '../../notes/types.ts';
 import type { AbandonedEpoch, LogPrefix } from './abandoned-epoch.ts';
 import type { AbandonedNote } from './abandoned-notes.ts';
 import { lastUserEdit, lastUserEditIndex } from './last-user-edit.ts';
-import { logClock } from './stamp-translation.ts';
+import { logVector } from './stamp-translation.ts';
 
 /** Whether the abandoned side made an unseen change to a note that the surviving side permanently deleted. */
 export function hasUnseenAbandonedChange(
@@ -35,13 +35,13 @@ export function hasUnseenAbandonedChange(
   const title = session.title ?? documentIn(abandoned.notes, note)?.title;
   const isAsKnown = readsAs(documentIn(abandoned.delivered.notes, note), { title, text: session.text });
   if (isAsKnown && !session.hasChangesBesideText) return false;
-  const known = logClock(abandoned, knownIndex);
+  const known = logVector(abandoned, knownIndex);
   if (drafts === null || known === null) return true;
-  const tombstone = mergeTombstones(surviving.tombstone(note), { clock: known, lastEdits: [] });
+  const tombstone = mergeTombstones(surviving.tombstone(note), { vector: known, lastEdits: [] });
   // A line that the log has deleted leaves no stamp, so the remaining lines are not proof enough.
   const isLogSeen = isLogKnown || containedLastChange(tombstone, abandoned.notes, note);
   return !drafts.every(
-    (draft) => covers(tombstone.clock, draft.clock) || (isLogSeen && tombstoneCoversVersion(tombstone, draft)),
+    (draft) => covers(tombstone.vector, draft.vector) || (isLogSeen && tombstoneCoversVersion(tombstone, draft)),
   );
 }
 
@@ -56,12 +56,14 @@ export function hasUnseenSurvivingChange(note: NoteId, abandoned: AbandonedEpoch
   if (version === null || !tombstoneCoversVersion(tombstone, version)) return true;
   // A link update restamps a line but keeps its edit name, which then proves nothing.
   if (
-    version.runs.slice().some(({ stamp }) => stamp.writer === surviving.logWriter && !hasSeen(tombstone.clock, stamp))
+    version.runs.slice().some(({ stamp }) => stamp.writer === surviving.logWriter && !hasSeen(tombstone.vector, stamp))
   )
     return true;
   // A deleted line leaves no stamp. It shows as its author's last edit, or as a change although nothing was carried over.
   if (hasEditAfter(tombstone, note, surviving, abandoned.base)) return true;
-  return !containedLastChange(tombstone, surviving, note) && !hasBroughtStep(note, version, abandoned, tombstone.clock);
+  return (
+    !containedLastChange(tombstone, surviving, note) && !hasBroughtStep(note, version, abandoned, tombstone.vector)
+  );
 }
 
 /**
@@ -78,9 +80,9 @@ export function hasOnlyMergedFrom(
   const edits = surviving.history(note, (base?.document(note) ?? base?.deletedDocument(note))?.version ?? 0);
   if (theirs === null || edits === null) return false;
   const hasDirectEdit = edits.some(({ sequence }) => sequence > 0);
-  if (hasDirectEdit || !hasSeen(own.clock, theirs.title.stamp)) return false;
-  return [...theirs.clock].every(
-    ([writer, step]) => writer === surviving.logWriter || hasSeen(own.clock, { writer, step }),
+  if (hasDirectEdit || !hasSeen(own.vector, theirs.title.stamp)) return false;
+  return [...theirs.vector].every(
+    ([writer, step]) => writer === surviving.logWriter || hasSeen(own.vector, { writer, step }),
   );
 }
 
@@ -154,11 +156,11 @@ export function commandsSinceEditing(note: NoteId, notes: NotesState, earlier: N
 
 /** Returns a tombstone of the abandoned log, with the stamps that its changes get in the surviving one. */
 export function translateTombstone(note: NoteId, abandoned: AbandonedEpoch): Tombstone {
-  const ofLog = logClock(abandoned, abandoned.committed);
+  const ofLog = logVector(abandoned, abandoned.committed);
   if (ofLog === null) return blankTombstone;
-  const { clock, lastEdits } = abandoned.notes.tombstone(note);
-  const atFork = { clock: abandoned.base?.clock(note) ?? blankTombstone.clock, lastEdits: [] };
-  return mergeTombstones(atFork, { clock: new Map([...clock, ...ofLog]), lastEdits });
+  const { vector, lastEdits } = abandoned.notes.tombstone(note);
+  const atFork = { vector: abandoned.base?.vector(note) ?? blankTombstone.vector, lastEdits: [] };
+  return mergeTombstones(atFork, { vector: new Map([...vector, ...ofLog]), lastEdits });
 }
 
 /** Whether someone's last edit of the surviving note is newer than all of their edits in the deleted one. */
@@ -200,12 +202,12 @@ function containedLastChange({ lastEdits }: Tombstone, notes: NotesState, note: 
  */
 function hasBroughtStep(
   note: NoteId,
-  { title, runs, clock }: StampedNote,
+  { title, runs, vector }: StampedNote,
   abandoned: AbandonedEpoch,
   seen: VersionVector,
 ): boolean {
   const { base, commonIndex } = abandoned;
   if ([title, ...runs.slice()].some(({ stamp }) => (stamp.logged?.step ?? 0) > commonIndex)) return true;
-  const atFork = base?.clock(note) ?? new Map([...seen, ...(logClock(abandoned, commonIndex) ?? [])]);
-  return [...clock].some(([writer, step]) => hasSeen(seen, { writer, step }) && !hasSeen(atFork, { writer, step }));
+  const atFork = base?.vector(note) ?? new Map([...seen, ...(logVector(abandoned, commonIndex) ?? [])]);
+  return [...vector].some(([writer, step]) => hasSeen(seen, { writer, step }) && !hasSeen(atFork, { writer, step }));
 }

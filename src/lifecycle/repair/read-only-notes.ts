@@ -26,9 +26,9 @@ export class ReadOnlyNotes {
     { cluster, name }: MemberFile,
   ): Promise<ReadOnlyNotes> {
     if (cluster === null) throw new Error('no cluster to read');
-    const attachments = new AttachmentStore(directory.attachmentsPath, directory.files, directory.clock);
+    const attachmentStore = new AttachmentStore(directory.attachmentsPath, directory.files, directory.clock);
     const readable = await readNotes(directory.snapshotsPath, salvaged, Infinity, directory);
-    return new ReadOnlyNotes(cluster, name, damage, readable, attachments);
+    return new ReadOnlyNotes(cluster, name, damage, readable, attachmentStore);
   }
 
   private constructor(

@@ -47,7 +47,7 @@ export class RejoinRecord {
     return this.#options.record.read().signed.find(({ member }) => member === laptop)?.index ?? 0;
   }
 
-  wasCarried(epoch: number, laptop: MemberId): boolean {
+  wasRelayed(epoch: number, laptop: MemberId): boolean {
     return this.#options.record.read().carriedRemovals.some((each) => each.epoch === epoch && each.member === laptop);
   }
 
@@ -56,7 +56,7 @@ export class RejoinRecord {
     const { self, record } = this.#options;
     return record.change((before) => {
       const added = laptops
-        .filter((member) => !this.wasCarried(epoch, member))
+        .filter((member) => !this.wasRelayed(epoch, member))
         .map((member) => ({ epoch, member, ...(proposed.includes(member) && { proposedBy: self }) }));
       const all = [...before.carriedRemovals, ...added];
       const forgotten = all.filter(({ proposedBy }) => proposedBy === undefined).slice(0, -maxRemovals);

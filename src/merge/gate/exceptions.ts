@@ -20,8 +20,8 @@ import { countedWords, WordCounts } from './word-counts.ts';
  */
 export function knownWords(places: readonly LinePlace[], side: Side, plain: PlainMerge): WordCounts {
   const { histories, notes } = plain;
-  const { clock, repeated } = notes[otherSide(side)];
-  const isKnown = (line: StampedLine): boolean => hasSeen(clock, line.stamp) || isRepeated(repeated, line);
+  const { vector, repeated } = notes[otherSide(side)];
+  const isKnown = (line: StampedLine): boolean => hasSeen(vector, line.stamp) || isRepeated(repeated, line);
   const knownIn = (id: LineId, present: StampedLine | null): WordCounts => {
     const earlier = sides
       .flatMap((each) => histories.textsOf(id, each))
@@ -110,7 +110,7 @@ function updatedLinks(place: LinePlace): string[] {
  * failed while the other side was typing on this line.
  */
 function halfTypedWords(place: LinePlace): string[] {
-  const { typedOnBy, unanswered } = place.baseDoubts;
+  const { typedOnBy, unanswered } = place.baseUncertainty;
   const typists = sides.filter((side) => side === typedOnBy || side === unanswered?.side);
   return typists.flatMap((typist) => {
     const words = mapSides((side) => WordCounts.in([textOn(place, side)]));
@@ -128,7 +128,7 @@ function finishedOnBothSides(place: LinePlace, missing: WordCounts): string[] {
   const [base, words] = [WordCounts.in([place.base ?? '']), mapSides((side) => WordCounts.in([textOn(place, side)]))];
   const added = mapSides((side) => [...words[side].without(base).keys()]);
   // One of the copies may be a keystroke in flight, which the base doesn't have.
-  const hasKeyInFlight = place.baseDoubts.unanswered !== null;
+  const hasKeyInFlight = place.baseUncertainty.unanswered !== null;
   const hasFinished = (side: Side, word: string): boolean =>
     (hasKeyInFlight || words[side].of(word) < base.of(word)) &&
     added[side].some((each) => each !== word && each.startsWith(word));

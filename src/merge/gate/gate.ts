@@ -60,7 +60,11 @@ export function mergeChecked(
     ...finding,
     line: newIds.get(finding.line) ?? finding.line,
   }));
-  return { note: completed(note, review.doubts, plain), findings, isCorrected: reordered !== null || repair !== null };
+  return {
+    note: completed(note, review.warnings, plain),
+    findings,
+    isCorrected: reordered !== null || repair !== null,
+  };
 }
 
 /**
@@ -70,22 +74,22 @@ export function mergeChecked(
 export function restampedVersion(
   [theirs, own]: PerSide<StampedNote>,
   lines: readonly ProposedLine[],
-  doubts: readonly DraftWarning[],
+  warnings: readonly DraftWarning[],
   plain: PlainMerge,
 ): StampedNote {
-  return completed(mergedVersion(theirs, own, withStamps(lines, plain), plain.stamp), doubts, plain);
+  return completed(mergedVersion(theirs, own, withStamps(lines, plain), plain.stamp), warnings, plain);
 }
 
 /** Adds this merge's warnings, and the earlier texts that the next merge will need. */
-function completed(note: StampedNote, doubts: readonly DraftWarning[], { histories }: PlainMerge): StampedNote {
+function completed(note: StampedNote, warnings: readonly DraftWarning[], { histories }: PlainMerge): StampedNote {
   const replacedInLog = sides.flatMap((side) => histories.replacedInLog(side));
   const earlier = replacedInLog.length === 0 ? note.earlier : mergeEarlierLines(replacedInLog, note.earlier);
-  return { ...note, earlier, doubts: joinWarnings(note.doubts, doubts) };
+  return { ...note, earlier, warnings: joinWarnings(note.warnings, warnings) };
 }
 
 /** Returns false if one version covers the other, or if the note is too long. */
 export function needsRuleBasedMerge(a: StampedNote, b: StampedNote): boolean {
-  return !covers(a.clock, b.clock) && !covers(b.clock, a.clock) && Math.max(a.text.lines, b.text.lines) <= maxLines;
+  return !covers(a.vector, b.vector) && !covers(b.vector, a.vector) && Math.max(a.text.lines, b.text.lines) <= maxLines;
 }
 
 /**
@@ -94,10 +98,10 @@ export function needsRuleBasedMerge(a: StampedNote, b: StampedNote): boolean {
  * an in-flight keystroke miss its line.
  */
 export function orderSides(a: StampedNote, b: StampedNote): PerSide<StampedNote> {
-  const logSteps = (clock: VersionVector): number =>
-    [...clock].reduce((sum, [writer, step]) => (isLogWriter(writer) ? sum + step : sum), 0);
-  const lead = logSteps(a.clock) - logSteps(b.clock);
-  const isInOrder = lead === 0 ? newestStamp(a.clock).writer < newestStamp(b.clock).writer : lead > 0;
+  const logSteps = (vector: VersionVector): number =>
+    [...vector].reduce((sum, [writer, step]) => (isLogWriter(writer) ? sum + step : sum), 0);
+  const lead = logSteps(a.vector) - logSteps(b.vector);
+  const isInOrder = lead === 0 ? newestStamp(a.vector).writer < newestStamp(b.vector).writer : lead > 0;
   return isInOrder ? [a, b] : [b, a];
 }
 
@@ -133,7 +137,7 @@ function withNewIds(lines: readonly StampedLine[], newIds: ReadonlyMap<LineId, L
 }
 
 function firstOfEachKind(findings: readonly MergeFinding[]): MergeFinding[] {
-  return ['two-versions', 'doubt'].flatMap((kind) =>
+  return ['two-versions', 'warning'].flatMap((kind) =>
     findings.filter((each) => each.kind === kind).slice(0, maxFindingsPerKind),
   );
 }

@@ -66,7 +66,7 @@ function alignRow(row: LinePlace, changers: readonly Side[], layout: Layout, sta
     const line = row.lines[side];
     if (line === null) continue;
     const reshaped = reshape(line.text, layout.ofSides[side], layout, removed[otherSide(side)]);
-    if (reshaped === null || reshaped.hasLeftovers) row.finding = 'doubt';
+    if (reshaped === null || reshaped.hasLeftovers) row.finding = 'warning';
     if (reshaped === null) continue;
     row.lines[side] = { ...line, text: reshaped.text };
     // A row that both sides changed is merged later, cell by cell.
@@ -79,7 +79,7 @@ function alignRow(row: LinePlace, changers: readonly Side[], layout: Layout, sta
 
 /** An empty cell in a new column isn't enough of a change to keep a deleted row. */
 function hasOnlyNewColumns(row: LinePlace, side: Side, { base, ofSides }: Layout): boolean {
-  if (isSame(ofSides[side], base) || row.baseDoubts.isOutdated) return false;
+  if (isSame(ofSides[side], base) || row.baseUncertainty.isOutdated) return false;
   return isSame(cellsOf(textOn(row, side)), cellsOf(row.base ?? ''));
 }
 

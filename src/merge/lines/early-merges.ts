@@ -17,7 +17,7 @@ import { firstAddedId } from '../passages/settle-passage.ts';
 import { groupBy } from '../places/group-by.ts';
 import type { LineHistories } from '../places/line-histories.ts';
 import { isPasted } from '../places/origins.ts';
-import { newLine, noWarnings, textOn, vacate, type AlignedLines, type LinePlace } from '../places/places.ts';
+import { newLine, noUncertainty, textOn, vacate, type AlignedLines, type LinePlace } from '../places/places.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
@@ -138,7 +138,7 @@ function undoMerge(
     textOn(place, side),
     added.map((each) => textOn(each, side)),
   );
-  const host = { ...place, baseDoubts: noWarnings, linkUpdate: null };
+  const host = { ...place, baseUncertainty: noUncertainty, linkUpdate: null };
   const mergeOwnWith = (other: StampedLine, base: string): PerSide<string> => {
     const lines = mapSides((each) => [each === side ? inputs.own : other]);
     return mergePassage({ host, places: [host], base, lines }, false, budget).versions;
@@ -161,7 +161,7 @@ function undoMerge(
   const { id, text, edit } = inputs.own;
   place.lines[side] = { id, text, edit, stamp: inputs.own.stamp };
   place.base = base.text;
-  place.baseDoubts = noWarnings;
+  place.baseUncertainty = noUncertainty;
 }
 
 /** Returns the text of a line, and the second entry or version in the lines that a merge added below it. */

@@ -111,7 +111,7 @@ function carryChange(place: LinePlace, holder: LinePlace, context: Context): voi
   const merged = mergeWords(bodyOf(base), [body, bodyOf(changed.text)], budget);
   if (isCleanMerge(merged) && !isReplaced(base, changed.text)) {
     holder.result = [{ ...target, text: marker.join('') + merged.versions[0], stamp }];
-    holder.finding ??= 'doubt';
+    holder.finding ??= 'warning';
   } else {
     const text = target.text.replace(bodyOf(base), () => bodyOf(changed.text));
     addVersion(holder, { ...changed, text }, context);
@@ -141,7 +141,7 @@ function keepOneCopy(body: string, holders: PerSide<LinePlace>, context: Context
   const rest = text.startsWith(body) ? text.slice(body.length) : text.slice(0, -body.length);
   other.result = hasBodyText(rest) ? [{ ...line, text: marker.join('') + rest.trim(), stamp }] : [];
   kept.result = kept.result.map((each) => ({ ...each, stamp }));
-  kept.finding ??= 'doubt';
+  kept.finding ??= 'warning';
 }
 
 /**
@@ -178,7 +178,7 @@ function keepAsLines(dropped: readonly LinePlace[], holder: Passage, side: Side,
     if (3 * words.shared(takenOut) < 2 * words.size || words.shared(lost) === 0) continue;
     // Attribute the line to a newer edit. Otherwise the next merge would treat it as a duplicate and delete it again.
     place.result = [{ ...line, edit: lines[side][0]?.edit ?? null, stamp }];
-    host.finding ??= 'doubt';
+    host.finding ??= 'warning';
   }
 }
 

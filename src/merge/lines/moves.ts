@@ -27,7 +27,7 @@ interface Move {
   readonly mover: Side;
   readonly base: string;
   /** Whether the line carried over from `from` was edited, and nobody has seen it in its new form or position. */
-  readonly isDoubtful: boolean;
+  readonly needsWarning: boolean;
 }
 
 /** Returns the new places of the moved lines. Afterwards, each of them has the lines of both sides. */
@@ -75,21 +75,21 @@ function moveOfOneSide(
 ): Move | null {
   if (to === undefined) return null;
   const [base, changed] = [from.base ?? '', textOn(from, otherSide(mover))];
-  const move = { old: from, from, to, mover, base, isDoubtful: false };
+  const move = { old: from, from, to, mover, base, needsWarning: false };
   if (!from.isChanged[otherSide(mover)]) return move;
   // If the other side replaced `- milk` with `- beer`, that must not overwrite a newly written `- milk`.
   if (isReplaced(base, changed)) return null;
   const hasSameParent = haveSameParent(mover === 0 ? [to, from] : [from, to], parents);
   const changesTick = boxOf(changed) !== boxOf(base);
   // A new task that is typed in front of an old one can take over its line.
-  if (hasBodyText(textOn(from, mover))) return hasSameParent ? { ...move, isDoubtful: true } : null;
+  if (hasBodyText(textOn(from, mover))) return hasSameParent ? { ...move, needsWarning: true } : null;
   // The same text in a different section is not a move: `Paid: no` in a new section about Okafor is unrelated to the
   // one in a deleted section about Meier.
   if (!hasSameParent && hasReplacedParent(from, to, mover, parents)) return null;
   // A retyped line is not a move: ticking Monday's task must not tick the same task retyped under Thursday.
-  const isTyped = isTypedAgain(to, mover, base) && !wasCarried(from, to, mover, histories);
+  const isTyped = isTypedAgain(to, mover, base) && !wasRelayed(from, to, mover, histories);
   if (isTyped && (changesTick || !hasSameParent)) return null;
-  return { ...move, isDoubtful: changesTick && !hasSameParent };
+  return { ...move, needsWarning: changesTick && !hasSameParent };
 }
 
 /** Returns true if the mover has deleted the old parent of a line, and has written its new parent. */
@@ -111,7 +111,7 @@ function moveOfBothSides(
   const hasSameParent = haveSameParent([first, second], parents);
   const isTyped = isTypedAgain(first, 0, base) || isTypedAgain(second, 1, base);
   if (isTyped && !hasSameParent) return null;
-  return { old, from: second, to: first, mover: 0, base, isDoubtful: isTyped || !hasSameParent };
+  return { old, from: second, to: first, mover: 0, base, needsWarning: isTyped || !hasSameParent };
 }
 
 /**
@@ -122,7 +122,7 @@ function warnAboutPastedLines(base: string, destinations: PerSide<LinePlace | un
   for (const side of sides) {
     const place = destinations[side];
     if (place === undefined || destinations[otherSide(side)] !== undefined) continue;
-    if (textOn(place, side) === base && !isTypedAgain(place, side, base)) place.finding = 'doubt';
+    if (textOn(place, side) === base && !isTypedAgain(place, side, base)) place.finding = 'warning';
   }
 }
 
@@ -139,22 +139,22 @@ function isTypedAgain({ lines }: LinePlace, side: Side, base: string): boolean {
  * Whether the new line is attributed to an edit of the old one, which means that an earlier merge carried that edit
  * over.
  */
-function wasCarried(from: LinePlace, to: LinePlace, side: Side, histories: LineHistories): boolean {
+function wasRelayed(from: LinePlace, to: LinePlace, side: Side, histories: LineHistories): boolean {
   return histories.textsOf(from.id, side).some(({ edit }) => sameEdit(edit, to.lines[side]?.edit ?? null));
 }
 
 /** Carries the non-moving side's line over to the new place, and updates that side's order to match. */
 function applyMoves(moves: readonly Move[], { orders, oldOrder, stamp }: AlignedLines): Set<LinePlace> {
   const newPlaces = mapSides(() => new Map<LinePlace, LinePlace>());
-  for (const { from, to, mover, base, isDoubtful } of moves) {
+  for (const { from, to, mover, base, needsWarning } of moves) {
     const side = otherSide(mover);
     const [carried, leftBehind] = [from.lines[side], from.lines[mover]];
     if (carried === null) continue;
     to.lines[side] = { ...carried, id: to.id };
     to.isChanged[side] = from.isChanged[side];
     to.base = base;
-    to.baseDoubts = from.baseDoubts;
-    if (isDoubtful) to.finding = 'doubt';
+    to.baseUncertainty = from.baseUncertainty;
+    if (needsWarning) to.finding = 'warning';
     vacate(from);
     if (leftBehind !== null) {
       // The line that the mover emptied or overwrote now counts as a new line on that side.

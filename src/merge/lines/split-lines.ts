@@ -90,5 +90,5 @@ function changesOf(place: LinePlace | undefined, run: readonly LinePlace[]): Lin
   const side = run[0]?.owner ?? null;
   if (place === undefined || side === null) return [];
   const text = textOn(place, side).trim();
-  return [place.base ?? '', ...place.baseDoubts.rivals].map((base) => ({ base: base.trim(), text }));
+  return [place.base ?? '', ...place.baseUncertainty.rivals].map((base) => ({ base: base.trim(), text }));
 }

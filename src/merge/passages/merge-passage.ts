@@ -50,7 +50,7 @@ function mergeFromBase(
   if (linkUpdate !== null && places.every((place) => place === host || !place.isChanged[linkUpdate]))
     return cleanMerge(merged.versions[otherSide(linkUpdate)]);
   // With an outdated base, words that both sides have would count as two insertions.
-  if (merged.needsReading && places.some(({ baseDoubts }) => baseDoubts.isOutdated)) return null;
+  if (merged.needsReading && places.some(({ baseUncertainty }) => baseUncertainty.isOutdated)) return null;
   if (!rivalsAgree(passage, texts, merged, budget)) return fromMergedBases(passage, old, texts, budget);
   if (isSameEntryOfTwoPeople(base, passage, texts))
     return { ...merged, needsReading: true, ...(hasNumber(texts[0]) && { areTwoEntries: true }) };
@@ -72,7 +72,7 @@ function dropsTick(base: string, texts: PerSide<string>, { versions }: MergedTex
 
 /** Extends the base with the keystrokes that reached the other side before the connection dropped. */
 function latestBase(base: string, { host, places }: Passage, texts: PerSide<string>, budget: DiffBudget): string {
-  const { unanswered, typedOnBy } = host.baseDoubts;
+  const { unanswered, typedOnBy } = host.baseUncertainty;
   if (unanswered !== null && places.length === 1) {
     const typed = withoutCriticMarks(unanswered.text);
     // A side that accepted a suggestion must have received it.
@@ -90,7 +90,7 @@ function latestBase(base: string, { host, places }: Passage, texts: PerSide<stri
  * after its author removed it.
  */
 function baseOfComments({ base, host, places }: Passage, texts: PerSide<string>): string | null {
-  const { unanswered } = host.baseDoubts;
+  const { unanswered } = host.baseUncertainty;
   if (base === null || unanswered === null || places.length > 1) return base;
   const added = criticMarksIn(unanswered.text).filter(
     ({ type, source }) => type === 'comment' && !base.includes(source),
@@ -110,7 +110,7 @@ function rivalsAgree({ places }: Passage, texts: PerSide<string>, merged: Merged
     const { versions } = mergeLine(withoutCriticMarks(rival), texts, budget);
     return sides.every((side) => versions[side] === merged.versions[side]);
   };
-  return places.every(({ baseDoubts }) => baseDoubts.rivals.every(givesSameResult));
+  return places.every(({ baseUncertainty }) => baseUncertainty.rivals.every(givesSameResult));
 }
 
 /**
@@ -123,7 +123,7 @@ function fromMergedBases(
   texts: PerSide<string>,
   budget: DiffBudget,
 ): MergedText | null {
-  const { ancestor, rivals } = host.baseDoubts;
+  const { ancestor, rivals } = host.baseUncertainty;
   if (ancestor === null || places.length > 1) return null;
   let common = base;
   for (const rival of rivals) {

@@ -52,7 +52,7 @@ export function changedPassages(
     const wide = linked.length > 1 ? passageOfLines(linked, flows) : null;
     if (wide?.places.some((place) => quoted.has(place)) === false && take(wide)) continue;
     // After criss-cross merges, no base of a split line tells which words belong to which part.
-    const base = linked.length > 1 && start.baseDoubts.rivals.length > 0 ? null : start.base;
+    const base = linked.length > 1 && start.baseUncertainty.rivals.length > 0 ? null : start.base;
     if (!take(passageOfParagraphs(paragraphs.withReplacement(start), flows))) take(passageOfLine(start, base));
   }
   return passages;

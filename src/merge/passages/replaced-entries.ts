@@ -19,11 +19,11 @@ export function guardEntries(base: string, texts: PerSide<string>, merged: Merge
   const risks = sides.map((side) => (isRow(base) ? riskInRow : riskInLine)(base, texts, side));
   if (risks.includes('two-entries')) return { versions: texts, needsReading: true, areTwoEntries: true };
   if (risks.includes('two-versions')) return conflictingMerge(texts);
-  return risks.includes('doubt') ? { ...merged, needsReading: true } : merged;
+  return risks.includes('warning') ? { ...merged, needsReading: true } : merged;
 }
 
-/** `two-entries` keeps both lines, `two-versions` creates a conflict, and `doubt` keeps the merged line with a notice. */
-type Risk = 'two-entries' | 'two-versions' | 'doubt' | null;
+/** `two-entries` keeps both lines, `two-versions` creates a conflict, and `warning` keeps the merged line with a notice. */
+type Risk = 'two-entries' | 'two-versions' | 'warning' | null;
 
 /** Assesses the risk of applying the other side's change to a line that `side` has reworded. */
 function riskInLine(base: string, texts: PerSide<string>, side: Side): Risk {
@@ -31,13 +31,13 @@ function riskInLine(base: string, texts: PerSide<string>, side: Side): Risk {
   const words = [wordsIn(base), wordsIn(own)] as const;
   if (words[0].join(' ') === words[1].join(' ')) return null;
   const changesState = isDone(other) !== isDone(base) && isDone(other) !== isDone(own);
-  if (changesState) return isReplaced(base, own) && !isReplaced(base, other) ? 'two-entries' : 'doubt';
+  if (changesState) return isReplaced(base, own) && !isReplaced(base, other) ? 'two-entries' : 'warning';
   // Deleting a line and typing another creates a new line, even if both arrive as one edit. Full sentences, however,
   // count as a rewritten paragraph.
   if (isWrittenAnew(base, own, words) && !isReplaced(base, other) && !hasSameWords(own, other))
     return isProse(base) ? 'two-versions' : 'two-entries';
   const changesBody = splitMarker(other).body !== splitMarker(base).body;
-  return isListItem(base) && changesBody && !hasSameWords(own, other) && isReplaced(base, own) ? 'doubt' : null;
+  return isListItem(base) && changesBody && !hasSameWords(own, other) && isReplaced(base, own) ? 'warning' : null;
 }
 
 /**
@@ -53,7 +53,7 @@ function riskInRow(base: string, texts: PerSide<string>, side: Side): Risk {
   const name = own[nameAt] ?? '';
   const hasOwnValue = other.some((cell, i) => i !== nameAt && cell !== old[i] && cell !== own[i]);
   if (name === old[nameAt] || name === other[nameAt] || !hasOwnValue) return null;
-  return isReplaced(old[nameAt] ?? '', name) && isReplaced(base, texts[side]) ? 'two-versions' : 'doubt';
+  return isReplaced(old[nameAt] ?? '', name) && isReplaced(base, texts[side]) ? 'two-versions' : 'warning';
 }
 
 /** Returns true if a plain line of several words has kept neither its start nor its end, and hardly any word. */

@@ -109,7 +109,7 @@ function settle(passage: Passage, context: Context): void {
   [host.lines[first], host.lines[otherSide(first)]] = [kept, other];
   host.result = result;
   if (isChoice) host.finding = 'two-versions';
-  else if (merged.needsReading) host.finding = 'doubt';
+  else if (merged.needsReading) host.finding = 'warning';
 }
 
 /** Maps the text of each line to its edit, so that a line that survives the merge intact keeps its author. */

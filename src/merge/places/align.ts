@@ -11,11 +11,11 @@ import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import { LineHistories } from './line-histories.ts';
 import { isPasted } from './origins.ts';
-import { noWarnings, type AlignedLines, type DeletionPredicate, type LinePlace } from './places.ts';
+import { noUncertainty, type AlignedLines, type DeletionPredicate, type LinePlace } from './places.ts';
 import { repeatedMerges } from './repeated-merges.ts';
 
 type Lines = LinePlace['lines'];
-type Base = Pick<LinePlace, 'base' | 'baseDoubts' | 'linkUpdate'>;
+type Base = Pick<LinePlace, 'base' | 'baseUncertainty' | 'linkUpdate'>;
 
 /** `wasDeleted` consults the committed note's history. See `commonText` for `arrived`. */
 export function align(
@@ -80,7 +80,7 @@ function placeOfDeleted({ id, text }: EarlierLine): LinePlace {
     lines: [null, null],
     isChanged: [false, false],
     base: text,
-    baseDoubts: noWarnings,
+    baseUncertainty: noUncertainty,
     linkUpdate: null,
     result: [],
     appended: [],
@@ -121,10 +121,11 @@ export function placeOf(id: LineId, aligned: AlignedLine, lines: Lines, historie
  * Whether a change was reverted, as when Bo types a word and deletes it again. A line that a merge chose also has
  * unchanged text, but does not count, because the merge meant to keep it.
  */
-function isUndone(lines: Lines, { base, baseDoubts }: Base, histories: LineHistories): boolean {
+function isUndone(lines: Lines, { base, baseUncertainty }: Base, histories: LineHistories): boolean {
   return sides.some((side) => {
     const line = lines[side];
-    if (line === null || line.text !== base || baseDoubts.isOutdated || baseDoubts.rivals.length > 0) return false;
+    if (line === null || line.text !== base || baseUncertainty.isOutdated || baseUncertainty.rivals.length > 0)
+      return false;
     const changes = histories.textsOf(line.id, side).filter(({ until }) => !histories.isCommon(until));
     return changes.length === 0
       ? isLogWriter(line.stamp.writer)
@@ -156,7 +157,7 @@ function unchangedLine(lines: Lines, isChanged: PerSide<boolean>, histories: Lin
 }
 
 function certainBase({ text }: StampedLine): Base {
-  return { base: text, baseDoubts: noWarnings, linkUpdate: null };
+  return { base: text, baseUncertainty: noUncertainty, linkUpdate: null };
 }
 
 /** Returns the base of a line that is new, or that neither side left unchanged. */
@@ -166,12 +167,12 @@ function earlierBase(id: LineId, lines: Lines, histories: LineHistories): Base {
   if (unanswered?.hasArrived === true) return certainBase(unanswered.line);
   if (base === undefined) {
     const first = firstText(lines);
-    return first === null ? { base: null, baseDoubts: noWarnings, linkUpdate: null } : certainBase(first);
+    return first === null ? { base: null, baseUncertainty: noUncertainty, linkUpdate: null } : certainBase(first);
   }
   const stepAfter = histories.commonStepAfter(base);
   return {
     base: base.text,
-    baseDoubts: {
+    baseUncertainty: {
       isOutdated: stepAfter !== undefined,
       typedOnBy: sides.find((side) => continuesTyping(lines[side], stepAfter)) ?? null,
       unanswered: unanswered && {

@@ -45,7 +45,7 @@ export class LineHistories {
   }
 
   isCommon(stamp: Stamp): boolean {
-    return this.#notes.every(({ clock }) => hasSeen(clock, stamp));
+    return this.#notes.every(({ vector }) => hasSeen(vector, stamp));
   }
 
   /**
@@ -125,21 +125,21 @@ export class LineHistories {
    */
   replacedInLog(side: Side): EarlierLine[] {
     const [note, { earlier }] = [this.#notes[side], this.#notes[otherSide(side)]];
-    const logSteps = [...note.clock].filter(([writer]) => isLogWriter(writer));
+    const logSteps = [...note.vector].filter(([writer]) => isLogWriter(writer));
     if (earlier.length === 0 || logSteps.length === 0) return [];
     const until = newestStamp(new Map(logSteps));
-    const isCommitted = isLogWriter(newestStamp(note.clock).writer);
+    const isCommitted = isLogWriter(newestStamp(note.vector).writer);
     const changed = linesOf(note).filter(({ id }) => this.#earlier[otherSide(side)].has(id));
     const presentStamps = new Map(changed.map(({ id, stamp }) => [id, stamp]));
     const wasReplaced = ({ id, stamp }: EarlierLine): boolean => {
       const present = presentStamps.get(id);
-      const wasInLog = (isCommitted || isLogWriter(stamp.writer)) && hasSeen(note.clock, stamp);
+      const wasInLog = (isCommitted || isLogWriter(stamp.writer)) && hasSeen(note.vector, stamp);
       return wasInLog && present !== undefined && !sameStamp(present, stamp);
     };
     const isRecorded = ({ id, stamp }: EarlierLine): boolean =>
       this.#commonTexts(id)
         .flat()
-        .some((text) => sameStamp(text.stamp, stamp) && hasSeen(note.clock, text.until));
+        .some((text) => sameStamp(text.stamp, stamp) && hasSeen(note.vector, text.until));
     return earlier
       .filter((text) => wasReplaced(text) && !isRecorded(text))
       .map((text) => ({ ...text, until, replacedBy: null }));

@@ -27,21 +27,21 @@ export interface LinePlace {
   readonly isChanged: [boolean, boolean];
   /** The newest text that both sides have seen. Null if the line is new or that text has been forgotten. */
   base: string | null;
-  baseDoubts: BaseWarnings;
+  baseUncertainty: BaseUncertainty;
   /** The side whose only change is an automatic update of link titles, which loses to any change by a user. */
   readonly linkUpdate: Side | null;
   /** The merged lines. Initially what the state machine's merge would produce, or empty if both sides changed the line. */
   result: readonly StampedLine[];
   /** Lines that follow the result, whatever becomes of it. */
   readonly appended: StampedLine[];
-  /** Why the authors should be notified about this line. A `doubt` asks them to review it. */
+  /** Why the authors should be notified about this line. A `warning` asks them to review it. */
   finding: MergeFinding['kind'] | null;
   /** Set if the result may be broken as a footnote, property, tag or code, however harmless the wording looks. */
   breaksStructure?: MergeWarningReason;
 }
 
 /** Reasons why the base may not be the true common ancestor. */
-export interface BaseWarnings {
+export interface BaseUncertainty {
   /** Both sides have seen a later text, which no side has kept. */
   readonly isOutdated: boolean;
   /** The side that was in the middle of typing that later text, and has continued since. */
@@ -57,7 +57,7 @@ export interface BaseWarnings {
   readonly ancestor: string | null;
 }
 
-export const noWarnings: BaseWarnings = {
+export const noUncertainty: BaseUncertainty = {
   isOutdated: false,
   typedOnBy: null,
   unanswered: null,
@@ -118,7 +118,7 @@ export interface ResultLine {
 }
 
 export function flagStructure(place: LinePlace, reason: MergeWarningReason): void {
-  place.finding ??= 'doubt';
+  place.finding ??= 'warning';
   place.breaksStructure = reason;
 }
 

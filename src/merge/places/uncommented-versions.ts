@@ -38,14 +38,14 @@ export function uncommentedVersions(notes: PerSide<StampedNote>): PerSide<Stampe
     const earlier = note.earlier.filter((line) => !undone.has(line));
     return {
       ...note,
-      ...fromLines(present.map(withoutMarks), newestStamp(note.clock)),
+      ...fromLines(present.map(withoutMarks), newestStamp(note.vector)),
       earlier: earlier.map((line) => ({ ...line, text: withOnlyDecidedSuggestions(line.text, presentMarks) })),
       repeated: note.repeated.map((each) => {
         const known = [...lines[0].values(), ...lines[1].values(), ...note.earlier];
         const written = known.filter((line) => isRepeated([each], line)).map(withoutMarks);
         return { ...each, lines: [...each.lines, ...repeatedEdit(each.edit, each.wasProposed, written).lines] };
       }),
-      doubts: [],
+      warnings: [],
     };
   });
 }
@@ -81,7 +81,7 @@ function baseIfOnlyCommented(
   note: StampedNote,
   histories: LineHistories,
 ): StampedLine {
-  if (other !== undefined && hasSeen(note.clock, other.stamp)) return differsOnlyInMarks(line, other) ? other : line;
+  if (other !== undefined && hasSeen(note.vector, other.stamp)) return differsOnlyInMarks(line, other) ? other : line;
   const base = histories.baseOf(line.id);
   if (base === undefined || !differsOnlyInMarks(line, base)) return line;
   return histories.commonStepAfter(base) === undefined && histories.rivalsOf(base).length === 0 ? base : line;

@@ -16,15 +16,15 @@ export function flagAdjacentCodeEdits(places: readonly LinePlace[], parents: Per
   const lines = places.filter((place) => place.lines.some((line) => line !== null));
   const isSameChange = (place: LinePlace): boolean => place.lines[0]?.text === place.lines[1]?.text;
   const isChangedCode = (place: LinePlace): boolean => !isSameChange(place) && isInCode(place, parents);
-  const doubtedBlocks = new Set<LinePlace | undefined>();
+  const flaggedBlocks = new Set<LinePlace | undefined>();
   let isDue = false;
   for (const [i, place] of lines.entries()) {
     if (!isDue && isSameChange(place)) continue;
     const near = lines.slice(i, i + 2).filter(isChangedCode);
     const block = parents[0].get(place) ?? parents[1].get(place);
     const areNeighbours = near.includes(place) && sides.every((side) => near.some((each) => isTouchedBy(each, side)));
-    if (areNeighbours && !doubtedBlocks.has(block)) {
-      doubtedBlocks.add(block);
+    if (areNeighbours && !flaggedBlocks.has(block)) {
+      flaggedBlocks.add(block);
       isDue = true;
     }
     // A deleted line cannot carry a finding, so the next line gets it.

@@ -25,7 +25,7 @@ export function flagDisplacedLines(
   for (const side of sides) findSplitSurvivors(orders[side], side);
   const parentsNow = parentsIn(kept, resultText);
   const takenOver = takenOverHeadings(orders);
-  const doubtedParents = new Set<LinePlace | undefined>();
+  const flaggedParents = new Set<LinePlace | undefined>();
   for (const place of kept) {
     const { owner } = place;
     if (owner === null || settled.has(place) || !place.lines.includes(null) || !hasBodyText(resultText(place)))
@@ -36,8 +36,8 @@ export function flagDisplacedLines(
     if (/^(?:\s*#[^\s#]+)+\s*$/.test(place.base ?? '')) continue;
     if (!wasDeleted && isSameParent(parents[owner].get(place), parent, owner) && !takenOver.has(parent)) continue;
     // One finding is enough for the new lines below one parent.
-    if (wasDeleted || !doubtedParents.has(parent)) place.finding ??= 'doubt';
-    doubtedParents.add(parent);
+    if (wasDeleted || !flaggedParents.has(parent)) place.finding ??= 'warning';
+    flaggedParents.add(parent);
   }
 }
 
@@ -78,7 +78,7 @@ export function flagEqualLines({ places }: AlignedLines, parents: PerSide<Parent
     const repeated = telling(runs[0]).find((place) => texts.has(resultText(place)));
     if (repeated === undefined) continue;
     if (isInCode(repeated, parents)) flagStructure(repeated, 'code');
-    else repeated.finding ??= 'doubt';
+    else repeated.finding ??= 'warning';
   }
 }
 

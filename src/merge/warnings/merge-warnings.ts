@@ -22,21 +22,22 @@ export function collectMergeWarnings(
   merged: StampedNote,
 ): DraftWarning[] {
   const budget = new DiffBudget();
-  const doubted = findWarningLocations(alignment, passages, budget);
+  const flagged = findWarningLocations(alignment, passages, budget);
   const texts = mapSides((side) => alignment.notes[side].text);
   const repetitions = [...repetitionsIn(merged.text, texts), ...linesWithSurplusWords(alignment, merged, budget)];
-  if (doubted.length + repetitions.length === 0) return [];
+  if (flagged.length + repetitions.length === 0) return [];
   const [judge, ranges] = [new MergeWarningFilter(alignment, budget), new MergeWarningRanges(alignment, merged)];
   const chosen: MergeWarningRange[] = [];
   const add = (range: MergeWarningRange | null): void => {
     if (range === null || range.from === range.to || chosen.some((each) => overlap(each, range))) return;
     chosen.push(range);
-    for (const place of range.places) place.finding ??= 'doubt';
+    for (const place of range.places) place.finding ??= 'warning';
   };
-  for (const each of doubted) if (chosen.length < warningLimits.doubts && judge.isReal(each)) add(ranges.ofPlace(each));
+  for (const each of flagged)
+    if (chosen.length < warningLimits.warnings && judge.isReal(each)) add(ranges.ofPlace(each));
   for (const copies of repetitions) {
     const isMarked = copies.some((copy) => chosen.some((each) => overlap(each, copy)));
-    if (chosen.length < warningLimits.doubts && !isMarked) add(ranges.ofRepetition(copies));
+    if (chosen.length < warningLimits.warnings && !isMarked) add(ranges.ofRepetition(copies));
   }
   return chosen.map(({ places, ...range }) => {
     const edits = mapSides((side) => nearestEdit(places[side], side, alignment));

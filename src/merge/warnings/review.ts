@@ -29,7 +29,7 @@ export interface MergeRecord {
 
 export interface Review {
   /** The merge warnings to store with the note. */
-  readonly doubts: readonly DraftWarning[];
+  readonly warnings: readonly DraftWarning[];
   /** The findings to notify the authors about. */
   readonly findings: readonly MergeFinding[];
 }
@@ -42,8 +42,8 @@ export function review(alignment: AlignedLines, record: MergeRecord, merged: Sta
   flagLinesInSplits(alignment);
   flagDuplicateDefinitions(alignment);
   flagCommentsInCode(alignment);
-  const doubts = collectMergeWarnings(alignment, passages, merged);
-  return { doubts, findings: alignment.places.flatMap(findingsAt) };
+  const warnings = collectMergeWarnings(alignment, passages, merged);
+  return { warnings, findings: alignment.places.flatMap(findingsAt) };
 }
 
 /**
@@ -58,17 +58,17 @@ export function reviewRepetitions(
 ): Review {
   const lines = linesOf(merged);
   const editors = edits.flatMap((edit) => edit?.editor ?? []);
-  const [doubts, findings]: [DraftWarning[], MergeFinding[]] = [[], []];
+  const [warnings, findings]: [DraftWarning[], MergeFinding[]] = [[], []];
   const marked: TextSpan[] = [];
-  for (const copies of repetitionsIn(merged.text, [notes[0].text, notes[1].text]).slice(0, warningLimits.doubts)) {
+  for (const copies of repetitionsIn(merged.text, [notes[0].text, notes[1].text]).slice(0, warningLimits.warnings)) {
     const range = repeatedRange(merged.text, copies);
     const line = lines[merged.text.lineAt(range.from).number - 1]?.id;
     if (line === undefined || marked.some((each) => overlap(each, range))) continue;
     marked.push(range);
-    doubts.push(warningOf(range, { line, edits, stamp }, merged));
-    findings.push({ kind: 'doubt', line, editors });
+    warnings.push(warningOf(range, { line, edits, stamp }, merged));
+    findings.push({ kind: 'warning', line, editors });
   }
-  return { doubts, findings };
+  return { warnings, findings };
 }
 
 function findingsAt({ finding: kind, result, lines }: LinePlace): MergeFinding[] {

@@ -5,7 +5,7 @@
  *     side 0    We go at ten. The gate may be kept shut. Bring tea.
  *     side 1    We go at nine. The gate may not be opened. Bring tea.
  *     result    We go at ten. The gate may not be kept shut. Bring tea.
- *     doubted                 The gate may not be kept shut.
+ *     flagged                 The gate may not be kept shut.
  */
 import { mayHaveCriticMarks } from '../../notes/text/critic-marks.ts';
 import { isRow } from '../words/line-syntax.ts';

@@ -21,7 +21,7 @@ export function findWarningLocations(
   const byHost = new Map(passages.map((passage) => [passage.host, passage]));
   const dropped = places.filter(({ result, isChanged }) => result.length === 0 && isChanged.includes(true));
   return places
-    .filter(({ finding, result }) => finding === 'doubt' && result.length > 0)
+    .filter(({ finding, result }) => finding === 'warning' && result.length > 0)
     .map((place) => {
       const passage = byHost.get(place);
       const texts = mapSides((side) => {

@@ -6,7 +6,7 @@ import { networkLimits, type PeerFrame } from '../types.ts';
 type ImagesFrame = Extract<PeerFrame, { type: 'images' }>;
 
 const nameLength = 80;
-export const imagesLimits = { added: networkLimits.imagesPerFrame, removed: networkLimits.imagesPerFrame };
+export const imagesLimits = { added: networkLimits.attachmentsPerFrame, removed: networkLimits.attachmentsPerFrame };
 
 export function imagesToWire({ added, removed }: ImagesFrame): raftpad.HeldImages {
   return {

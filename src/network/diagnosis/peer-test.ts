@@ -108,8 +108,8 @@ class PeerTest {
   async run(): Promise<void> {
     const open = 'peer' in this.#target ? this.#parts.connection(this.#target.peer) : null;
     const places = this.#places(open);
-    const carried = open?.direct === false ? ({ isCarried: true } as const) : {};
-    this.#step({ type: 'addresses', addresses: places.map(textOf), isConnected: open !== null, ...carried });
+    const relayed = open?.direct === false ? ({ isCarried: true } as const) : {};
+    this.#step({ type: 'addresses', addresses: places.map(textOf), isConnected: open !== null, ...relayed });
     const answering = await this.#dialAll(places);
     const tested = await this.#handshakes(answering);
     try {

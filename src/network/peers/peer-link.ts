@@ -145,7 +145,7 @@ export class PeerLink {
   }
 
   /** Called when either side opens a relayed connection, which takes over if the current stream is silent. */
-  onCarried(): void {
+  onRelayed(): void {
     const open = this.#open;
     if (open !== null && performance.now() - Math.max(open.openedAtMs, this.#heardAtMs) >= defaultSilenceMs) drop(open);
     if (this.#opensStream) this.onAddressChange();

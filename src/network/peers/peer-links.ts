@@ -34,7 +34,7 @@ export class PeerLinks implements Reconnector {
     const handler = (stream: Stream, connection: Connection): void => this.#accept(stream, connection);
     await this.#host.libp2p.handle(protocols.raft, handler, { maxInboundStreams: 4, maxOutboundStreams: 4 });
     this.#host.libp2p.addEventListener('connection:open', ({ detail: { direct, remotePeer } }) => {
-      if (!direct) this.#links.get(asMemberId(remotePeer.toString()))?.onCarried();
+      if (!direct) this.#links.get(asMemberId(remotePeer.toString()))?.onRelayed();
     });
     await this.#detours.start();
   }

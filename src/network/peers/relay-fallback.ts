@@ -20,8 +20,8 @@ const askMs = 250;
  * Returns how long to try only direct dials. Handshakes are slow while a whole class is joining, and relayed attempts
  * would double their number, so a laptop with 39 links waits 10 s unless the peer is known to need a relay.
  */
-export function headStartMs(linkCount: number, wasCarried: boolean): number {
-  return usualHeadStartMs + (wasCarried ? 0 : dialStaggerMs(linkCount));
+export function headStartMs(linkCount: number, wasRelayed: boolean): number {
+  return usualHeadStartMs + (wasRelayed ? 0 : dialStaggerMs(linkCount));
 }
 
 /**
@@ -31,10 +31,10 @@ export function headStartMs(linkCount: number, wasCarried: boolean): number {
 export class RelayFallback {
   readonly #host: Host;
   readonly #neighbours: NeighboursProtocol;
-  readonly #carry: RelayProtocol;
+  readonly #relay: RelayProtocol;
   readonly #searches = new Map<MemberId, AbortController>();
   /** The peers whose last raft stream ran through a relay. */
-  readonly #carried = new Set<MemberId>();
+  readonly #relayed = new Set<MemberId>();
 
   constructor(
     host: Host,
@@ -44,20 +44,20 @@ export class RelayFallback {
   ) {
     this.#host = host;
     this.#neighbours = new NeighboursProtocol(host, notices, (peer) => links.onAnnounced(peer));
-    this.#carry = new RelayProtocol(host, directory, this.#neighbours, notices);
+    this.#relay = new RelayProtocol(host, directory, this.#neighbours, notices);
   }
 
   async start(): Promise<void> {
-    await Promise.all([this.#neighbours.start(), this.#carry.start()]);
+    await Promise.all([this.#neighbours.start(), this.#relay.start()]);
   }
 
   /** Called when an attempt to open the raft stream starts. Tries a relay unless it succeeds soon. */
   dialing(peer: MemberId, linkCount: number): void {
     this.#search(peer, async (signal) => {
-      await delay(headStartMs(linkCount, this.#carried.has(peer)), undefined, { signal });
+      await delay(headStartMs(linkCount, this.#relayed.has(peer)), undefined, { signal });
       if (this.#hasPromisingConnection(peer)) return null;
       const relays = await this.#askForRelays(peer, signal);
-      return this.#hasPromisingConnection(peer) ? null : this.#carry.connect(peer, relays, signal, longDialTimeouts);
+      return this.#hasPromisingConnection(peer) ? null : this.#relay.connect(peer, relays, signal, longDialTimeouts);
     });
   }
 
@@ -68,7 +68,7 @@ export class RelayFallback {
   bypass(peer: MemberId, silent: Connection): void {
     this.#search(peer, async (signal) => {
       const others = (await this.#askForRelays(peer, signal)).filter((relay) => relay !== relayOf(silent));
-      return this.#carry.connect(peer, others, signal, shortDialTimeouts);
+      return this.#relay.connect(peer, others, signal, shortDialTimeouts);
     });
   }
 
@@ -77,9 +77,9 @@ export class RelayFallback {
     this.cancel(peer);
     if (connection.direct) {
       this.#neighbours.add(peer, connection);
-      this.#carried.delete(peer);
+      this.#relayed.delete(peer);
     } else {
-      this.#carried.add(peer);
+      this.#relayed.add(peer);
     }
     for (const other of this.#host.libp2p.getConnections(connection.remotePeer)) {
       if (!other.direct && other !== connection) other.abort(new Error('another way works'));
@@ -95,7 +95,7 @@ export class RelayFallback {
   }
 
   membersChanged(): void {
-    this.#carry.membersChanged();
+    this.#relay.membersChanged();
   }
 
   /** Runs at most one search per peer. At both ends, `PeerLinks` learns of the new connection from libp2p. */
@@ -104,8 +104,8 @@ export class RelayFallback {
     const search = new AbortController();
     this.#searches.set(peer, search);
     void connect(search.signal)
-      .then((carried) => {
-        if (search.signal.aborted) carried?.abort(new Error('no longer needed'));
+      .then((relayed) => {
+        if (search.signal.aborted) relayed?.abort(new Error('no longer needed'));
       })
       .catch(() => undefined) // the next attempt searches again
       .finally(() => this.#searches.delete(peer));

@@ -4,17 +4,17 @@ import { guardDecode } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 import { maxMembers, memberId, memberIds } from '../codec/entry-codec.ts';
 
-export type CarryAsk =
+export type RelayRequest =
   /** Asks a relay to pass the stream on to `member`. */
   | { readonly type: 'to'; readonly member: MemberId }
   /** A relay delivers a stream from `member`. */
   | { readonly type: 'from'; readonly member: MemberId };
 
-export function encodeCarryAsk({ type, member }: CarryAsk): Uint8Array {
+export function encodeRelayRequest({ type, member }: RelayRequest): Uint8Array {
   return raftpad.CarryAsk.encode(type === 'to' ? { to: member } : { from: member });
 }
 
-export function decodeCarryAsk(bytes: Uint8Array): CarryAsk {
+export function decodeRelayRequest(bytes: Uint8Array): RelayRequest {
   return guardDecode('carry request', () => {
     const { to, from } = raftpad.CarryAsk.decode(bytes);
     if (to !== undefined) return { type: 'to', member: memberId(to, 'to') };

@@ -11,7 +11,7 @@ import type { Host } from '../transport/host.ts';
 import { ping, reduceWindowUpdates, skipEventsWithoutListeners } from '../transport/libp2p-patches.ts';
 import { networkLimits, protocols, type PeerDirectory } from '../types.ts';
 import { RelayedConnection, onStreamEnd } from './relayed-connection.ts';
-import { decodeCarryAsk, encodeCarryAsk, type CarryAsk } from './relay-codec.ts';
+import { decodeRelayRequest, encodeRelayRequest, type RelayRequest } from './relay-codec.ts';
 import { RelayScheduler } from './relay-scheduler.ts';
 import type { NeighboursProtocol } from './neighbours-protocol.ts';
 
@@ -60,7 +60,7 @@ export class RelayProtocol {
   async start(): Promise<void> {
     const handler = (stream: Stream, connection: Connection): void => void this.#answer(stream, connection);
     const limits = { maxInboundStreams: maxStreams, maxOutboundStreams: maxStreams };
-    await this.#host.libp2p.handle(protocols.carry, handler, limits);
+    await this.#host.libp2p.handle(protocols.relay, handler, limits);
   }
 
   /** Stops relaying for laptops that are no longer members. */
@@ -80,8 +80,8 @@ export class RelayProtocol {
       const { stream, lane } = await this.#ask(relay, { type: 'to', member: peer }, until);
       onReached();
       try {
-        const carried = new RelayedConnection(stream, lane, { relay, peer });
-        return await this.#host.internals.upgrader.upgradeOutbound(carried, { signal: until });
+        const relayed = new RelayedConnection(stream, lane, { relay, peer });
+        return await this.#host.internals.upgrader.upgradeOutbound(relayed, { signal: until });
       } catch (error) {
         stream.abort(new Error(reasonOf(error)));
         throw error;
@@ -91,12 +91,12 @@ export class RelayProtocol {
   }
 
   /** Sends a relay request, and resolves once the neighbour accepts. A neighbour refuses by resetting the stream. */
-  async #ask(neighbour: MemberId, ask: CarryAsk, signal: AbortSignal): Promise<Leg> {
+  async #ask(neighbour: MemberId, ask: RelayRequest, signal: AbortSignal): Promise<Leg> {
     const connection = this.#neighbours.connectionWith(neighbour);
     if (connection === null) throw new UnreachableError('no neighbour');
-    const stream = await connection.newStream(protocols.carry, { signal });
+    const stream = await connection.newStream(protocols.relay, { signal });
     try {
-      await exchangeFrames(stream, encodeCarryAsk(ask), networkLimits.publicFrameBytes, signal);
+      await exchangeFrames(stream, encodeRelayRequest(ask), networkLimits.publicFrameBytes, signal);
     } catch (error) {
       stream.abort(new Error(reasonOf(error)));
       throw new UnreachableError(`the neighbour did not agree: ${reasonOf(error)}`);
@@ -116,7 +116,9 @@ export class RelayProtocol {
       // A peer on a relayed connection isn't a neighbour, so nothing is relayed twice.
       if (this.#neighbours.connectionWith(peer) !== connection) throw new UnreachableError('no neighbour');
       if (!this.#asks.take(peer, performance.now())) throw new UnreachableError('too many requests');
-      const { type, member } = decodeCarryAsk(await readFrame(stream, networkLimits.publicFrameBytes, timed.signal));
+      const { type, member } = decodeRelayRequest(
+        await readFrame(stream, networkLimits.publicFrameBytes, timed.signal),
+      );
       if (member === peer || !this.#isMember(member)) throw new UnreachableError('no other member');
       const leg = this.#legOf(stream, connection);
       await (type === 'to' ? this.#passOn(leg, member, timed.signal) : this.#accept(leg, member, timed.signal));
@@ -132,8 +134,8 @@ export class RelayProtocol {
 
   async #accept({ neighbour, stream, lane }: Leg, peer: MemberId, signal: AbortSignal): Promise<void> {
     writeFrame(stream, agreed);
-    const carried = new RelayedConnection(stream, lane, { relay: neighbour, peer });
-    await this.#host.internals.upgrader.upgradeInbound(carried, { signal });
+    const relayed = new RelayedConnection(stream, lane, { relay: neighbour, peer });
+    await this.#host.internals.upgrader.upgradeInbound(relayed, { signal });
   }
 
   async #passOn(from: Leg, target: MemberId, signal: AbortSignal): Promise<void> {
@@ -164,7 +166,7 @@ export class RelayProtocol {
     skipEventsWithoutListeners(stream);
     // Bound the write buffer, because a neighbour could send acknowledgements without ever extending this stream's
     // window.
-    stream.maxWriteBufferLength = 2 * networkLimits.carriedWindowBytes;
+    stream.maxWriteBufferLength = 2 * networkLimits.relayWindowBytes;
     const lane = this.#lanes.get(connection) ?? new RelayScheduler(() => ping(connection));
     this.#lanes.set(connection, lane);
     return { neighbour: asMemberId(connection.remotePeer.toString()), stream, lane };

@@ -5,7 +5,7 @@ import { networkLimits } from '../types.ts';
 /** A stream sends at most this much before the next one has its turn. */
 export const maxBytesPerTurn = 16 * 1024;
 /** The minimum amount of data that is worth requesting an acknowledgement for. */
-const receiptBytes = networkLimits.carriedWindowBytes / 4;
+const receiptBytes = networkLimits.relayWindowBytes / 4;
 
 type LaneStream = Pick<Stream, 'send' | 'abort'>;
 
@@ -48,7 +48,7 @@ export class RelayScheduler {
   #takeTurns(): void {
     // Streams with data left are moved to the end of the map, so this loop reaches them again.
     for (const [stream, waiting] of this.#waiting) {
-      if (this.#unreadBytes >= networkLimits.carriedWindowBytes) break;
+      if (this.#unreadBytes >= networkLimits.relayWindowBytes) break;
       const piece = waiting.bytes.sublist(0, Math.min(maxBytesPerTurn, waiting.bytes.byteLength));
       waiting.bytes.consume(piece.byteLength);
       this.#waiting.delete(stream);
@@ -93,6 +93,6 @@ export class RelayScheduler {
     if (sizes.reduce((sum, { size }) => sum + size, 0) <= networkLimits.sendQueueBytes) return;
     const { stream } = sizes.reduce((largest, each) => (each.size > largest.size ? each : largest));
     this.#waiting.delete(stream);
-    stream.abort(new Error('too many carried bytes wait'));
+    stream.abort(new Error('too many relayed bytes are waiting'));
   }
 }

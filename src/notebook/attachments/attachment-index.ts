@@ -13,7 +13,7 @@ export interface AttachmentMarks {
   readonly isConfirmed: boolean;
   /** When this laptop found the attachment to be unreferenced, or null if it is in use or has not been checked. */
   readonly unusedSinceMs: number | null;
-  /** The log index at which the last note using the attachment was permanently deleted. See `ImageRelease`. */
+  /** The log index at which the last note using the attachment was permanently deleted. See `AttachmentRelease`. */
   readonly releasedIndex?: number | undefined;
 }
 

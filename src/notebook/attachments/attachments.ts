@@ -20,19 +20,19 @@ import { ApiError, missingAttachmentError } from '../../replica/errors.ts';
 import { Emitter, Throttle } from '../../replica/shared/emitter.ts';
 import type { MemberEvents } from '../../replica/shared/member-events.ts';
 import { fileError } from '../../replica/shared/file-errors.ts';
-import { ImageCleanup, type ImageCleanupOptions } from './image-cleanup.ts';
-import { ImageFetcher, type ImageFetcherOptions } from './image-fetcher.ts';
-import { ImageHolders } from './image-holders.ts';
-import { ImageRelease, type ImageReleaseOptions } from './image-release.ts';
-import { ImageUsage, type ImageUsageOptions } from './image-usage.ts';
+import { AttachmentCleanup, type AttachmentCleanupOptions } from './image-cleanup.ts';
+import { AttachmentFetcher, type AttachmentFetcherOptions } from './image-fetcher.ts';
+import { AttachmentHolders } from './image-holders.ts';
+import { AttachmentRelease, type AttachmentReleaseOptions } from './image-release.ts';
+import { AttachmentUsage, type AttachmentUsageOptions } from './image-usage.ts';
 import { largestFiles } from './largest-files.ts';
-import { MissingImages } from './missing-images.ts';
+import { MissingAttachments } from './missing-images.ts';
 import { scheduleTimeout, ProgressClock } from '../../replica/shared/time-limits.ts';
 
-export type AttachmentsOptions = ImageFetcherOptions &
-  ImageUsageOptions &
-  ImageReleaseOptions &
-  ImageCleanupOptions & {
+export type AttachmentsOptions = AttachmentFetcherOptions &
+  AttachmentUsageOptions &
+  AttachmentReleaseOptions &
+  AttachmentCleanupOptions & {
     readonly self: MemberId;
     readonly network: Pick<Network, 'send'>;
     readonly connected: Pick<ConnectedPeers, 'pace'>;
@@ -50,41 +50,41 @@ const signatureBytes = 12;
  * hold, and each downloads the missing ones that its notes refer to. See docs/reference/attachments.md.
  */
 export class Attachments {
-  readonly holders: ImageHolders;
-  readonly release: ImageRelease;
+  readonly holders: AttachmentHolders;
+  readonly release: AttachmentRelease;
   /** Advances whenever another member fetches a part of an attachment. */
   readonly sending: ProgressClock;
   readonly #options: AttachmentsOptions;
-  readonly #usage: ImageUsage;
-  readonly #missing: MissingImages;
-  readonly #cleanup: ImageCleanup;
+  readonly #usage: AttachmentUsage;
+  readonly #missing: MissingAttachments;
+  readonly #cleanup: AttachmentCleanup;
   readonly #reported = new Emitter<void>();
   readonly #unreported = new Set<string>();
   readonly #reporting: Throttle;
   #configuration = emptyConfiguration;
 
   constructor(options: AttachmentsOptions) {
-    const { clock, attachments, network, connected, noteListChanges } = options;
+    const { clock, attachmentStore, network, connected, noteListChanges } = options;
     this.#options = options;
     this.sending = new ProgressClock(clock);
     this.#reporting = new Throttle(clock, reportIntervalMs, () => this.#report());
-    this.holders = new ImageHolders(clock, attachments, network, (intervalMs) => connected.pace(intervalMs));
-    this.#usage = new ImageUsage(options);
-    this.#missing = new MissingImages(
+    this.holders = new AttachmentHolders(clock, attachmentStore, network, (intervalMs) => connected.pace(intervalMs));
+    this.#usage = new AttachmentUsage(options);
+    this.#missing = new MissingAttachments(
       clock,
-      attachments,
+      attachmentStore,
       this.holders,
       this.#usage,
-      new ImageFetcher(options, this.holders),
+      new AttachmentFetcher(options, this.holders),
     );
-    this.#cleanup = new ImageCleanup(options, this.#usage);
-    this.release = new ImageRelease(options, this.#usage);
+    this.#cleanup = new AttachmentCleanup(options, this.#usage);
+    this.release = new AttachmentRelease(options, this.#usage);
     noteListChanges.reported.listen(() => this.#missing.notesChanged());
-    for (const source of [attachments, this.holders]) source.changed.listen((name) => this.#lineChanged(name));
+    for (const source of [attachmentStore, this.holders]) source.changed.listen((name) => this.#lineChanged(name));
   }
 
   start(): void {
-    void this.#options.attachments.load();
+    void this.#options.attachmentStore.load();
     this.#cleanup.start();
     this.release.reconsider();
   }
@@ -121,39 +121,39 @@ export class Attachments {
   }
 
   async lines(): Promise<{ images: ImageLine[]; files: FileLine[] }> {
-    await this.#options.attachments.load();
+    await this.#options.attachmentStore.load();
     return byKind([...this.#names()].flatMap((name) => this.#line(name) ?? []));
   }
 
   /** See `files.read`. Throws ApiError `file-unreadable`. */
   async readPiece(name: string, offset: number): Promise<FileResults['files.read']> {
-    const { attachments } = this.#options;
-    await attachments.load();
-    const stored = attachments.get(name);
+    const { attachmentStore } = this.#options;
+    await attachmentStore.load();
+    const stored = attachmentStore.get(name);
     if (stored === undefined) throw missingAttachmentError();
     const size = Math.min(attachmentLimits.pieceBytes, Math.max(0, stored.bytes - offset));
-    const piece = size === 0 ? new Uint8Array() : await attachments.readRange(name, offset, size);
+    const piece = size === 0 ? new Uint8Array() : await attachmentStore.readRange(name, offset, size);
     if (piece.length < size) throw missingAttachmentError();
     return { content: Buffer.from(piece).toString('base64'), bytes: stored.bytes };
   }
 
   /** Returns a stored photo without its location, or null if the file has none. Throws like `readPiece`. */
   async strippedCopy(name: string): Promise<Uint8Array | null> {
-    const { attachments } = this.#options;
-    await attachments.load();
-    const stored = attachments.get(name);
+    const { attachmentStore } = this.#options;
+    await attachmentStore.load();
+    const stored = attachmentStore.get(name);
     if (stored === undefined) throw missingAttachmentError();
     if (stored.bytes < signatureBytes) return null;
-    if (!mayHaveLocation(await attachments.readRange(name, 0, signatureBytes))) return null;
-    const original = await attachments.readRange(name, 0, stored.bytes);
+    if (!mayHaveLocation(await attachmentStore.readRange(name, 0, signatureBytes))) return null;
+    const original = await attachmentStore.readRange(name, 0, stored.bytes);
     if (original.length < stored.bytes) throw missingAttachmentError();
     const stripped = withoutLocation(original);
     return stripped === original ? null : stripped;
   }
 
   async space(): Promise<FileResults['files.space']> {
-    await this.#options.attachments.load();
-    const stored = this.#options.attachments.all();
+    await this.#options.attachmentStore.load();
+    const stored = this.#options.attachmentStore.all();
     return {
       count: stored.length,
       bytes: stored.reduce((sum, { bytes }) => sum + bytes, 0),
@@ -170,11 +170,11 @@ export class Attachments {
    * @throws ApiError `images-unsent`
    */
   async handOver(stallMs: number): Promise<void> {
-    const { attachments, connected } = this.#options;
+    const { attachmentStore, connected } = this.#options;
     if (connected.all().length === 0) return;
-    await attachments.load();
+    await attachmentStore.load();
     const isOnlyHere = (name: string): boolean =>
-      this.#line(name)?.holders === 1 && attachments.get(name) !== undefined;
+      this.#line(name)?.holders === 1 && attachmentStore.get(name) !== undefined;
     const unsent = [...(await this.#usage.used([...this.#names()].filter(isOnlyHere)))];
     if (!unsent.some(isOnlyHere)) return;
     await new Promise<void>((resolve) => {
@@ -196,19 +196,19 @@ export class Attachments {
   }
 
   async #add(content: Uint8Array, attachment: Attachment): Promise<ImageLine> {
-    const { attachments } = this.#options;
-    const line = this.#line(await attachments.add(content, attachment));
+    const { attachmentStore } = this.#options;
+    const line = this.#line(await attachmentStore.add(content, attachment));
     if (line === null) throw new Error('a new attachment is gone');
     return line;
   }
 
   #names(): Set<string> {
-    return new Set([...this.#options.attachments.all().map(({ name }) => name), ...this.holders.names()]);
+    return new Set([...this.#options.attachmentStore.all().map(({ name }) => name), ...this.holders.names()]);
   }
 
   #line(name: string): ImageLine | null {
-    const { self, attachments } = this.#options;
-    const stored = attachments.get(name);
+    const { self, attachmentStore } = this.#options;
+    const stored = attachmentStore.get(name);
     const image = stored ?? this.holders.anyOffer(name);
     if (image === undefined) return null;
     const here = stored !== undefined;
@@ -229,7 +229,7 @@ export class Attachments {
   }
 
   #report(): void {
-    const { attachments, memberEvents } = this.#options;
+    const { attachmentStore, memberEvents } = this.#options;
     const lines: ImageLine[] = [];
     const deleted: string[] = [];
     for (const name of this.#unreported) {
@@ -241,7 +241,8 @@ export class Attachments {
     }
     // Persist the confirmation, because a laptop that restarts offline does not know which images the others hold.
     for (const { name, waiting } of lines) {
-      if (!waiting && attachments.get(name)?.isConfirmed === false) attachments.mark(name, { isConfirmed: true });
+      if (!waiting && attachmentStore.get(name)?.isConfirmed === false)
+        attachmentStore.mark(name, { isConfirmed: true });
     }
     if (this.#unreported.size > 0) this.#reporting.ask();
     const { images, files } = byKind(lines);

@@ -7,11 +7,11 @@ import { ApiError, messageOf } from '../../replica/errors.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
 import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
 import type { MajorityRecovery } from '../../membership/recovery/majority-recovery.ts';
-import type { ImageUsage } from './image-usage.ts';
+import type { AttachmentUsage } from './image-usage.ts';
 
-export interface ImageCleanupOptions {
+export interface AttachmentCleanupOptions {
   readonly clock: Clock;
-  readonly attachments: AttachmentStore;
+  readonly attachmentStore: AttachmentStore;
   readonly consensus: Pick<Consensus, 'read'>;
   readonly divergence: Pick<Divergence, 'hasDiverged'>;
   readonly recovery: Pick<MajorityRecovery, 'facts'>;
@@ -24,13 +24,13 @@ const intervalMs = 3_600_000;
 const readTimeoutMs = 30_000;
 
 /** Deletes this laptop's copy of an image a week after the last reference is gone. */
-export class ImageCleanup {
-  readonly #options: ImageCleanupOptions;
-  readonly #usage: Pick<ImageUsage, 'used'>;
+export class AttachmentCleanup {
+  readonly #options: AttachmentCleanupOptions;
+  readonly #usage: Pick<AttachmentUsage, 'used'>;
   readonly #skipped: ClockJumpDetector;
   #timer: Timer | undefined;
 
-  constructor(options: ImageCleanupOptions, usage: Pick<ImageUsage, 'used'>) {
+  constructor(options: AttachmentCleanupOptions, usage: Pick<AttachmentUsage, 'used'>) {
     this.#options = options;
     this.#usage = usage;
     this.#skipped = new ClockJumpDetector(options.clock);
@@ -53,12 +53,12 @@ export class ImageCleanup {
 
   /** Without a majority, this deletes nothing and throws ApiError. */
   async run(nowMs: number): Promise<void> {
-    const { attachments, consensus, divergence, recovery, events } = this.#options;
-    await attachments.load();
+    const { attachmentStore, consensus, divergence, recovery, events } = this.#options;
+    await attachmentStore.load();
     await this.#markUnused(nowMs);
-    const isDue = (name: string): boolean => nowMs - (attachments.get(name)?.unusedSinceMs ?? nowMs) >= keptMs;
-    const due = attachments.all().filter(({ name }) => isDue(name));
-    const partials = await attachments.partials();
+    const isDue = (name: string): boolean => nowMs - (attachmentStore.get(name)?.unusedSinceMs ?? nowMs) >= keptMs;
+    const due = attachmentStore.all().filter(({ name }) => isDue(name));
+    const partials = await attachmentStore.partials();
     if (due.length === 0 && partials.length === 0) return;
     // The other members may have used an image again while this laptop was away.
     await consensus.read(readTimeoutMs);
@@ -66,19 +66,19 @@ export class ImageCleanup {
     if (events.isOver || divergence.hasDiverged) return;
     // A laptop that a recovery left out cannot fetch anything, and may use any file when it returns.
     if ((recovery.facts()?.former.length ?? 0) > 0) return;
-    for (const { name } of due) await attachments.remove(name, () => isDue(name));
-    const needed = await this.#usage.used(partials.filter((name) => attachments.get(name) === undefined));
-    for (const name of partials) if (!needed.has(name)) await attachments.removePartial(name);
+    for (const { name } of due) await attachmentStore.remove(name, () => isDue(name));
+    const needed = await this.#usage.used(partials.filter((name) => attachmentStore.get(name) === undefined));
+    for (const name of partials) if (!needed.has(name)) await attachmentStore.removePartial(name);
   }
 
   async #markUnused(nowMs: number): Promise<void> {
-    const { attachments } = this.#options;
+    const { attachmentStore } = this.#options;
     const skippedMs = this.#skipped.takeMs();
-    const stored = attachments.all();
+    const stored = attachmentStore.all();
     const used = await this.#usage.used(stored.map(({ name }) => name));
     for (const { name, unusedSinceMs: before } of stored) {
       const unusedSinceMs = used.has(name) ? null : Math.min((before ?? nowMs) + skippedMs, nowMs);
-      if (unusedSinceMs !== before) attachments.mark(name, { unusedSinceMs });
+      if (unusedSinceMs !== before) attachmentStore.mark(name, { unusedSinceMs });
     }
   }
 }

@@ -9,13 +9,13 @@ import { messageOf } from '../../replica/errors.ts';
 import type { ConnectedPeers } from '../../membership/peers/connected-peers.ts';
 import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
 import type { Disk } from '../../replica/disk/disk.ts';
-import type { ImageHolders } from './image-holders.ts';
-import { ImageReceiver } from './image-transfer.ts';
+import type { AttachmentHolders } from './image-holders.ts';
+import { AttachmentReceiver } from './image-transfer.ts';
 
-export interface ImageFetcherOptions {
+export interface AttachmentFetcherOptions {
   readonly clock: Clock;
-  readonly attachments: AttachmentStore;
-  readonly network: Pick<Network, 'requestImages'>;
+  readonly attachmentStore: AttachmentStore;
+  readonly network: Pick<Network, 'requestAttachments'>;
   readonly connected: Pick<ConnectedPeers, 'all'>;
   readonly disk: Pick<Disk, 'status' | 'changed'>;
   readonly events: Pick<ClusterEvents, 'isOver' | 'notice'>;
@@ -30,11 +30,11 @@ const reservedBytes = 100 * 1024 * 1024;
  * Downloads missing images, one at a time per member. After a failure, it backs off from that member and uses the
  * others.
  */
-export class ImageFetcher {
+export class AttachmentFetcher {
   /** The download queue of missing images that notes refer to. Call `wake` after adding to it. */
   readonly wanted = new Set<string>();
-  readonly #options: ImageFetcherOptions;
-  readonly #holders: ImageHolders;
+  readonly #options: AttachmentFetcherOptions;
+  readonly #holders: AttachmentHolders;
   readonly #fetching = new Set<string>();
   /** Members that we are downloading or backing off from. */
   readonly #busy = new Set<MemberId>();
@@ -42,7 +42,7 @@ export class ImageFetcher {
   /** The bytes that were stored since the free disk space was last measured. */
   #unmeasuredBytes = 0;
 
-  constructor(options: ImageFetcherOptions, holders: ImageHolders) {
+  constructor(options: AttachmentFetcherOptions, holders: AttachmentHolders) {
     this.#options = options;
     this.#holders = holders;
     options.disk.changed.listen(() => {
@@ -63,21 +63,21 @@ export class ImageFetcher {
   }
 
   #next(peer: MemberId): Attachment | null {
-    const { attachments, disk, events } = this.#options;
+    const { attachmentStore, disk, events } = this.#options;
     const spareBytes = (disk.status().freeBytes ?? Infinity) - this.#unmeasuredBytes - reservedBytes;
     if (events.isOver || spareBytes < 0) return null;
     for (const name of this.wanted) {
       const offer = this.#holders.offerOf(peer, name);
       if (offer === undefined || this.#fetching.has(name)) continue;
       // Twice the size is needed, because the partial download is kept until the complete file is durable.
-      if (2 * offer.bytes <= spareBytes && attachments.hasRoomFor(offer.bytes)) return offer;
+      if (2 * offer.bytes <= spareBytes && attachmentStore.hasRoomFor(offer.bytes)) return offer;
     }
     return null;
   }
 
   async #fetchAllFrom(peer: MemberId): Promise<void> {
-    const stream = await this.#options.network.requestImages(peer);
-    const receiver = new ImageReceiver(this.#options.clock, this.#options.attachments, stream);
+    const stream = await this.#options.network.requestAttachments(peer);
+    const receiver = new AttachmentReceiver(this.#options.clock, this.#options.attachmentStore, stream);
     try {
       for (let offer = this.#next(peer); offer !== null; offer = this.#next(peer)) {
         await this.#fetch(receiver, offer);
@@ -88,7 +88,7 @@ export class ImageFetcher {
     }
   }
 
-  async #fetch(receiver: ImageReceiver, offer: Attachment): Promise<void> {
+  async #fetch(receiver: AttachmentReceiver, offer: Attachment): Promise<void> {
     this.#fetching.add(offer.name);
     try {
       await receiver.fetch(offer);

@@ -12,7 +12,7 @@ const frameIntervalMs = 50;
 const maxPerMember = 2 * attachmentLimits.count;
 
 /** Tells the other members which images this laptop has, and remembers which ones they have. */
-export class ImageHolders {
+export class AttachmentHolders {
   /** Emits the name of an image that another member has gained or lost. */
   readonly changed = new Emitter<string>();
   readonly #store: AttachmentStore;
@@ -100,7 +100,7 @@ export class ImageHolders {
   #send(): void {
     for (const [peer, unsent] of this.#unsent) {
       if (unsent.size === 0) continue;
-      const names = [...unsent].slice(0, networkLimits.imagesPerFrame);
+      const names = [...unsent].slice(0, networkLimits.attachmentsPerFrame);
       const added = names.flatMap((name) => this.#store.get(name) ?? []);
       const removed = names.filter((name) => this.#store.get(name) === undefined);
       if (this.#network.send(peer, { type: 'images', added, removed })) for (const name of names) unsent.delete(name);

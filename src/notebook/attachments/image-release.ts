@@ -19,19 +19,19 @@ import type { MemberDirectory } from '../../membership/peers/member-directory.ts
 import type { TrustedPeers } from '../../membership/peers/trusted-peers.ts';
 import type { MajorityRecovery } from '../../membership/recovery/majority-recovery.ts';
 import type { AttachmentStore } from './attachment-store.ts';
-import type { ImageUsage } from './image-usage.ts';
+import type { AttachmentUsage } from './image-usage.ts';
 import { collectReferences, referencesIn, referencesInVersionHistories } from './references.ts';
 import { sendReleaseRequest, type ReleaseResponse, type ReleaseRequest } from './release-request.ts';
 
-export interface ImageReleaseOptions {
+export interface AttachmentReleaseOptions {
   readonly clock: Clock;
   readonly self: MemberId;
   /** See `ClusterOptions.isRepair`. */
   readonly isRepair: boolean;
   readonly notes: NotesState;
-  readonly attachments: AttachmentStore;
+  readonly attachmentStore: AttachmentStore;
   readonly documents: Pick<Documents, 'hasClient'>;
-  readonly network: Pick<Network, 'requestImages'>;
+  readonly network: Pick<Network, 'requestAttachments'>;
   readonly connected: Pick<ConnectedPeers, 'has'>;
   readonly consensus: Pick<Consensus, 'status'>;
   readonly directory: Pick<MemberDirectory, 'nameOf'>;
@@ -47,11 +47,11 @@ const lastRetryMs = 10_000;
 
 /**
  * Frees the attachments of permanently deleted notes. Each laptop deletes only its own copies, and only once every
- * laptop has confirmed that it no longer needs them. `ImageCleanup` deletes any leftovers after a week.
+ * laptop has confirmed that it no longer needs them. `AttachmentCleanup` deletes any leftovers after a week.
  */
-export class ImageRelease {
-  readonly #options: ImageReleaseOptions;
-  readonly #usage: ImageUsage;
+export class AttachmentRelease {
+  readonly #options: AttachmentReleaseOptions;
+  readonly #usage: AttachmentUsage;
   readonly #work = new SerialQueue();
   /**
    * The attachments of permanently deleted notes that were still open in a window. The user can save that text as a new
@@ -67,7 +67,7 @@ export class ImageRelease {
   #retryMs = firstRetryMs;
   #timer: Timer | undefined;
 
-  constructor(options: ImageReleaseOptions, usage: ImageUsage) {
+  constructor(options: AttachmentReleaseOptions, usage: AttachmentUsage) {
     this.#options = options;
     this.#usage = usage;
     this.#lacksNotes = options.isRepair;
@@ -82,7 +82,7 @@ export class ImageRelease {
    * it permanently deletes.
    */
   during<Result>(candidates: readonly NoteId[], index: number, change: () => Result): Result {
-    const { clock, notes, documents, attachments } = this.#options;
+    const { clock, notes, documents, attachmentStore } = this.#options;
     const before = candidates.map((note) => ({ note, past: notes.past(note) }));
     const result = change();
     const gone = before.filter(({ note }) => notes.isDeleted(note) && notes.deletedDocument(note) === null);
@@ -90,10 +90,10 @@ export class ImageRelease {
       if (past !== null && documents.hasClient(note)) this.#shown.set(note, referencesIn(past.text));
     if (gone.length === 0) return result;
     const addedAgain = new Set<string>();
-    const stopListening = attachments.addedAgain.listen((name) => addedAgain.add(name));
+    const stopListening = attachmentStore.addedAgain.listen((name) => addedAgain.add(name));
     this.#enqueue(async () => {
-      await attachments.load();
-      const stored = new Set(attachments.all().map(({ name }) => name));
+      await attachmentStore.load();
+      const stored = new Set(attachmentStore.all().map(({ name }) => name));
       const names = await collectReferences(
         clock,
         referencesInVersionHistories(gone.flatMap(({ past }) => past ?? [])),
@@ -102,7 +102,7 @@ export class ImageRelease {
       const kept = await this.#usage.committed(names);
       stopListening();
       for (const name of names)
-        if (!kept.has(name) && !addedAgain.has(name)) attachments.mark(name, { releasedIndex: index });
+        if (!kept.has(name) && !addedAgain.has(name)) attachmentStore.mark(name, { releasedIndex: index });
       this.#retryMs = firstRetryMs;
       await this.#round();
     });
@@ -162,8 +162,8 @@ export class ImageRelease {
   }
 
   async #round(): Promise<void> {
-    const { self, attachments, events } = this.#options;
-    await attachments.load();
+    const { self, attachmentStore, events } = this.#options;
+    await attachmentStore.load();
     const isAnyoneAbsent = this.#members().some((member) => this.#absenceOf(member) !== null);
     // Reconnecting starts another round, so there is no need to poll for a laptop that is offline for days.
     const files = this.#released().filter(({ index }) => !isAnyoneAbsent || index <= this.#waivedIndex);
@@ -174,7 +174,7 @@ export class ImageRelease {
     const question = { names: files.map(({ name }) => name), index, waivedIndex: this.#waivedIndex };
     const answers = await this.#askPresent(question);
     for (const name of await this.#usage.committed(question.names))
-      attachments.mark(name, { releasedIndex: undefined });
+      attachmentStore.mark(name, { releasedIndex: undefined });
     const own = await this.answer(self, question);
     answers.set(self, own);
     for (const [member, needed] of answers)
@@ -183,8 +183,8 @@ export class ImageRelease {
     for (const { name, index: releasedIndex } of files) {
       const agrees = (needed: ReleaseResponse): boolean =>
         needed === null ? releasedIndex <= this.#waivedIndex : !needed.has(name);
-      const isStillReleased = (): boolean => attachments.get(name)?.releasedIndex === releasedIndex;
-      if (own !== null && [...answers.values()].every(agrees)) await attachments.remove(name, isStillReleased);
+      const isStillReleased = (): boolean => attachmentStore.get(name)?.releasedIndex === releasedIndex;
+      if (own !== null && [...answers.values()].every(agrees)) await attachmentStore.remove(name, isStillReleased);
     }
     if (this.#objections.size > 0) this.#planRound();
   }
@@ -198,7 +198,7 @@ export class ImageRelease {
   async #ask(peer: MemberId, question: ReleaseRequest): Promise<ReleaseResponse> {
     if (this.#absenceOf(peer) !== null) return null;
     try {
-      const stream = await this.#options.network.requestImages(peer);
+      const stream = await this.#options.network.requestAttachments(peer);
       return await sendReleaseRequest(stream, question).finally(() => stream.close());
     } catch (error) {
       if (error instanceof UnreachableError) return null;
@@ -227,7 +227,7 @@ export class ImageRelease {
   }
 
   #released(): { name: string; bytes: number; index: number }[] {
-    return this.#options.attachments
+    return this.#options.attachmentStore
       .all()
       .flatMap(({ name, bytes, releasedIndex: index }) => (index === undefined ? [] : { name, bytes, index }));
   }

@@ -18,7 +18,7 @@ import type { ProgressClock } from '../../replica/shared/time-limits.ts';
 type NeedsOfLaptop = (question: ReleaseRequest) => Promise<ReleaseResponse>;
 
 /** Answers the requests on one stream. An empty answer means that this laptop does not have the attachment. */
-export class ImageSender implements RequestResponder {
+export class AttachmentSender implements RequestResponder {
   readonly #store: Pick<AttachmentStore, 'check' | 'readRange'>;
   readonly #needs: NeedsOfLaptop;
   readonly #progress: ProgressClock | undefined;
@@ -70,7 +70,7 @@ const minBytesPerMs = 16;
 const patienceMs = 10_000;
 
 /** Fetches images over one stream. */
-export class ImageReceiver {
+export class AttachmentReceiver {
   readonly #clock: Clock;
   readonly #store: AttachmentStore;
   readonly #stream: RequestStream;

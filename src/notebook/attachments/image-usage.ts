@@ -5,7 +5,7 @@ import type { Clock } from '../../system/clock.ts';
 import { collectReferences, referencesIn, referencesInHistory, type ReferenceScan } from './references.ts';
 import { localTexts, type TextSources } from '../catalog/local-texts.ts';
 
-export interface ImageUsageOptions {
+export interface AttachmentUsageOptions {
   readonly clock: Clock;
   readonly notes: NotesState;
   readonly documents: TextSources['documents'];
@@ -13,10 +13,10 @@ export interface ImageUsageOptions {
 }
 
 /** Determines which of the given images are in use. A scan stops as soon as it has found them all. */
-export class ImageUsage {
-  readonly #options: ImageUsageOptions;
+export class AttachmentUsage {
+  readonly #options: AttachmentUsageOptions;
 
-  constructor(options: ImageUsageOptions) {
+  constructor(options: AttachmentUsageOptions) {
     this.#options = options;
   }
 

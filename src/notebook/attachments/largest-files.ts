@@ -4,7 +4,7 @@ import type { LargeFileLine } from '../../api/attachments/files.ts';
 import { runInSlices } from '../../replica/shared/time-slices.ts';
 import { localTexts, sliceMs } from '../catalog/local-texts.ts';
 import type { Attachment } from './identify-image.ts';
-import type { ImageUsageOptions } from './image-usage.ts';
+import type { AttachmentUsageOptions } from './image-usage.ts';
 import { referencesIn } from './references.ts';
 
 const maxFiles = 10;
@@ -12,7 +12,7 @@ const longestLabel = 200;
 
 /** Returns the largest files, each with the most recently changed note that shows it. */
 export async function largestFiles(
-  options: ImageUsageOptions,
+  options: AttachmentUsageOptions,
   files: readonly Pick<Attachment, 'name' | 'bytes'>[],
 ): Promise<LargeFileLine[]> {
   const largest = [...files].sort((a, b) => b.bytes - a.bytes).slice(0, maxFiles);

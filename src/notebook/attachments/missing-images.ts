@@ -2,9 +2,9 @@ import type { Clock } from '../../system/clock.ts';
 import { logger } from '../../system/logger.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import { messageOf } from '../../replica/errors.ts';
-import type { ImageFetcher } from './image-fetcher.ts';
-import type { ImageHolders } from './image-holders.ts';
-import type { ImageUsage } from './image-usage.ts';
+import type { AttachmentFetcher } from './image-fetcher.ts';
+import type { AttachmentHolders } from './image-holders.ts';
+import type { AttachmentUsage } from './image-usage.ts';
 
 const textDelayMs = 20;
 /** A new image is announced just before its edit arrives, so this delay usually avoids scanning all revisions. */
@@ -14,15 +14,21 @@ const historyDelayMs = 3_000;
  * Decides which images to download: those that another member holds and that are in use. Downloading unused ones would
  * bring back every image that this laptop has deleted. No notes are scanned unless an announced image is missing.
  */
-export class MissingImages {
+export class MissingAttachments {
   readonly #store: AttachmentStore;
-  readonly #holders: ImageHolders;
-  readonly #fetcher: ImageFetcher;
+  readonly #holders: AttachmentHolders;
+  readonly #fetcher: AttachmentFetcher;
   /** Missing images without a known reference. */
   readonly #candidates = new Set<string>();
   readonly #scans: readonly DelayedScan[];
 
-  constructor(clock: Clock, store: AttachmentStore, holders: ImageHolders, usage: ImageUsage, fetcher: ImageFetcher) {
+  constructor(
+    clock: Clock,
+    store: AttachmentStore,
+    holders: AttachmentHolders,
+    usage: AttachmentUsage,
+    fetcher: AttachmentFetcher,
+  ) {
     this.#store = store;
     this.#holders = holders;
     this.#fetcher = fetcher;

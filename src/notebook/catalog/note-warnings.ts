@@ -45,41 +45,41 @@ export class NoteWarnings {
       only.note === null
         ? await runInSlices(this.#options.clock, this.#linesOfAllNotes(), sliceMs, {})
         : this.linesOf(only.note);
-    const doubts = (all ?? []).filter(({ mine }) => mine || !only.mine);
-    return { doubts: doubts.slice(0, limit), total: doubts.length };
+    const warnings = (all ?? []).filter(({ mine }) => mine || !only.mine);
+    return { doubts: warnings.slice(0, limit), total: warnings.length };
   }
 
   /** Throws `unknown-note`. */
   linesOf(note: NoteId): DoubtLine[] {
     const source = this.#localText(note);
     if (source === null) throw noEffectError('unknown-note');
-    return this.#shownIn(note).map((doubt) => this.#line(source, doubt));
+    return this.#shownIn(note).map((warning) => this.#line(source, warning));
   }
 
   /** Dismisses a warning, and replaces its passage with side `take`, if given. Resolves like `Documents.pin`. */
   async settle(note: NoteId, id: number, take: 0 | 1 | null, limit: TimeLimit): Promise<number | null> {
     const { documents, duplicateRestores } = this.#options;
     const { text } = documents.use(note);
-    const doubt = this.#shownIn(note).find((each) => each.id === id);
-    if (doubt === undefined) throw unknownWarningError();
-    if (take !== null && doubt.isCut) throw cutWarningError();
-    const { from, sides } = doubt;
-    const splices = take === null ? [] : takeSide(text, from, from + doubt.text.length, sides[take].text);
+    const warning = this.#shownIn(note).find((each) => each.id === id);
+    if (warning === undefined) throw unknownWarningError();
+    if (take !== null && warning.isCut) throw cutWarningError();
+    const { from, sides } = warning;
+    const splices = take === null ? [] : takeSide(text, from, from + warning.text.length, sides[take].text);
     // Treat this like restoring a version, so that the text is not duplicated if two people choose the same side at
     // once.
     const taken =
       splices.length === 0 ? null : duplicateRestores.restoring(note, () => documents.revise(note, splices, limit));
-    const [index] = await Promise.all([documents.settleDoubt(note, id, limit), taken]);
+    const [index] = await Promise.all([documents.settleWarning(note, id, limit), taken]);
     return index;
   }
 
   /** Notes may change or be deleted while this yields, so each note's text and warnings are read in the same step. */
   *#linesOfAllNotes(): Generator<void, DoubtLine[]> {
     const { notes, documents } = this.#options;
-    const mayHaveDoubts = ({ note }: SearchableNote): boolean =>
-      notes.doubtsOf(note).length > 0 || documents.local(note)?.isWaiting === true;
+    const mayHaveWarnings = ({ note }: SearchableNote): boolean =>
+      notes.warningsOf(note).length > 0 || documents.local(note)?.isWaiting === true;
     const lines: DoubtLine[] = [];
-    for (const { note } of localTexts(this.#options).filter(mayHaveDoubts)) {
+    for (const { note } of localTexts(this.#options).filter(mayHaveWarnings)) {
       const hasLines = this.#shownIn(note).length > 0 && this.#localText(note) !== null;
       if (hasLines) lines.push(...this.linesOf(note));
       yield;
@@ -98,9 +98,9 @@ export class NoteWarnings {
   /** Returns the warnings in document order. */
   #shownIn(note: NoteId): ShownWarning[] {
     const local = this.#options.documents.local(note);
-    const doubts = local?.isWaiting === true ? this.#afterWaiting(local) : this.#options.notes.doubtsOf(note);
-    if (doubts.length === 0) return [];
-    return doubts.filter((doubt): doubt is ShownWarning => doubt.from !== null).sort((a, b) => a.from - b.from);
+    const warnings = local?.isWaiting === true ? this.#afterWaiting(local) : this.#options.notes.warningsOf(note);
+    if (warnings.length === 0) return [];
+    return warnings.filter((warning): warning is ShownWarning => warning.from !== null).sort((a, b) => a.from - b.from);
   }
 
   /** Adds the draft's warnings, maps them all through the pending edits, and omits those that were resolved locally. */
@@ -110,23 +110,23 @@ export class NoteWarnings {
     base,
     text: localText,
     waitingEdits,
-    settledDoubts,
+    settledWarnings,
   }: LocalNote): readonly MergeWarning[] {
     const { notes } = this.#options;
-    let doubts = notes.doubtsOf(note);
-    if (doubts.length + (draft?.version.doubts.length ?? 0) === 0) return [];
+    let warnings = notes.warningsOf(note);
+    if (warnings.length + (draft?.version.warnings.length ?? 0) === 0) return [];
     if (draft !== null) {
       const committed = notes.stamped(note) ?? newNote('', null);
-      const own = unseenWarnings(draft.version.doubts, committed.clock);
-      doubts = joinWarnings(transferWarnings(doubts, committed, draft.version), own);
+      const own = unseenWarnings(draft.version.warnings, committed.vector);
+      warnings = joinWarnings(transferWarnings(warnings, committed, draft.version), own);
     }
     let text = draft?.version.text ?? base?.text ?? localText;
-    doubts = locateWarnings(doubts, text);
+    warnings = locateWarnings(warnings, text);
     for (const { changes } of waitingEdits) {
       text = applyChanges(changes, text);
-      doubts = followWarnings(doubts, changes, text);
+      warnings = followWarnings(warnings, changes, text);
     }
-    return doubts.filter(({ id }) => !settledDoubts.includes(id));
+    return warnings.filter(({ id }) => !settledWarnings.includes(id));
   }
 
   #line({ note, title, text: whole }: SearchableNote, { id, from, text, sides, isCut }: ShownWarning): DoubtLine {

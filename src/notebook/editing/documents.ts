@@ -35,7 +35,7 @@ export type LocalNote = Pick<
   | 'title'
   | 'titles'
   | 'pinned'
-  | 'settledDoubts'
+  | 'settledWarnings'
   | 'threadChanges'
   | 'isNew'
   | 'isDeleted'
@@ -255,7 +255,7 @@ export class Documents {
     this.#local.close(note);
   }
 
-  // Commands. `create`, `rename`, `pin`, `settleDoubt`, `delete` and `undelete` resolve once the command is on this
+  // Commands. `create`, `rename`, `pin`, `settleWarning`, `delete` and `undelete` resolve once the command is on this
   // disk and has either been committed or exceeded `limit`. The result is the log index, or null if there is no
   // majority, in which case the command is sent as soon as there is one.
 
@@ -279,10 +279,10 @@ export class Documents {
     return this.#changed(session, limit);
   }
 
-  settleDoubt(note: NoteId, doubt: number, limit: TimeLimit): Promise<number | null> {
+  settleWarning(note: NoteId, warning: number, limit: TimeLimit): Promise<number | null> {
     this.#require();
     const session = this.#take(note);
-    session.settleDoubt(doubt, this.#options.clock.dateMs());
+    session.settleWarning(warning, this.#options.clock.dateMs());
     return this.#changed(session, limit);
   }
 

@@ -66,7 +66,7 @@ export class LocalChangeReporter {
         return this.#reportMerged(event);
       case 'drafted':
         return logger.debug(`edits to note ${note} routed to a draft: ${event.trigger} while ${event.syncState}`);
-      case 'merge-mended':
+      case 'merge-corrected':
         return metrics.mergeCorrected();
       case 'repaired':
         return logger.error(

@@ -12,14 +12,14 @@ import type { MemberDirectory } from '../../membership/peers/member-directory.ts
 import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
 
 /** The `found/` folder and the data directory that contains it. */
-export interface FoundFolder {
+export interface RecoveredTextFolder {
   readonly texts: Pick<RecoveredTextStore, 'put' | 'size' | 'has' | 'remove'>;
-  readonly directory: Pick<DataDirectory, 'path' | 'foundPath' | 'files'>;
+  readonly directory: Pick<DataDirectory, 'path' | 'recoveredTextsPath' | 'files'>;
 }
 
 export interface RejectedTextsOptions {
   readonly clock: Clock;
-  readonly found: FoundFolder;
+  readonly recovered: RecoveredTextFolder;
   readonly directory: Pick<MemberDirectory, 'clusterName'>;
   readonly events: Pick<ClusterEvents, 'isOver' | 'updateStatus'>;
 }
@@ -38,13 +38,13 @@ export class RejectedTexts {
 
   /** Resolves when the text is in `found/`. Waits while the disk is full, as the outbox does. */
   async keep(kept: RecoveredText): Promise<void> {
-    const { found, directory, events } = this.#options;
+    const { recovered, directory, events } = this.#options;
     const { note, text } = kept;
-    const id = foundIdOf(note, text);
+    const id = recoveredTextIdOf(note, text);
     await linkAttachments(
-      found.directory.files,
-      found.directory.path,
-      found.directory.foundPath,
+      recovered.directory.files,
+      recovered.directory.path,
+      recovered.directory.recoveredTextsPath,
       new Set(attachmentsIn(text)),
     );
     const { clusterName } = directory;
@@ -56,7 +56,7 @@ export class RejectedTexts {
   async #put(text: RecoveredTextRecord): Promise<boolean> {
     for (;;) {
       try {
-        return await this.#options.found.texts.put(text);
+        return await this.#options.recovered.texts.put(text);
       } catch (error) {
         const isFull = errorCode(error) === 'ENOSPC' || errorCode(error) === 'EDQUOT';
         if (!isFull || this.#options.events.isOver) throw error;
@@ -67,6 +67,6 @@ export class RejectedTexts {
 }
 
 /** The ID is deterministic, so that no duplicate is stored if the same text is rejected again after a crash. */
-export function foundIdOf(note: NoteId, text: string): string {
+export function recoveredTextIdOf(note: NoteId, text: string): string {
   return createHash('sha256').update(`${note} ${text}`).digest('hex').slice(0, 32);
 }

@@ -8,7 +8,7 @@ import type { MemberId } from '../../raft/types.ts';
 import type { Documents, LocalNote } from './documents.ts';
 
 export interface SelectionMapperOptions {
-  readonly notes: Pick<NotesState, 'document' | 'history' | 'clock'>;
+  readonly notes: Pick<NotesState, 'document' | 'history' | 'vector'>;
   readonly documents: Pick<Documents, 'local'>;
 }
 
@@ -61,8 +61,8 @@ export class SelectionMapper {
   }
 
   #committedId(note: string): string | null {
-    const clock = this.#options.notes.clock(note);
-    return clock === null ? null : versionId(clock);
+    const vector = this.#options.notes.vector(note);
+    return vector === null ? null : versionId(vector);
   }
 
   inLocalText(local: LocalNote, owner: MemberId | null, place: SharedSelection): TextSelection {

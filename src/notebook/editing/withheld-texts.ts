@@ -5,7 +5,7 @@ import type { RecoveredTextStore } from '../../storage/recovered-text-store.ts';
 import { logger } from '../../system/logger.ts';
 import { messageOf } from '../../replica/errors.ts';
 import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
-import { foundIdOf, type RejectedTexts } from './rejected-texts.ts';
+import { recoveredTextIdOf, type RejectedTexts } from './rejected-texts.ts';
 
 export interface WithheldTextsOptions {
   readonly notes: Pick<NotesState, 'document' | 'isDeleted'>;
@@ -33,7 +33,7 @@ export class WithheldTexts {
   /** Called when a `withhold-lines` command is applied. */
   announced({ note, title, names, text }: WithheldLines): void {
     const { notes, texts, rejectedTexts, events } = this.#options;
-    const id = foundIdOf(note, text);
+    const id = recoveredTextIdOf(note, text);
     const wasAdded = notes.document(id) !== null || notes.isDeleted(id);
     if (wasAdded || this.#told.has(id)) return;
     this.#told.add(id);

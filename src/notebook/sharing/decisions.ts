@@ -75,8 +75,8 @@ export class Decisions {
     return [...this.#byLink.values()].flatMap((ofLink) => [...ofLink.values()]);
   }
 
-  keepOnly(isRunning: (visit: string) => boolean): void {
-    for (const visit of this.#byLink.keys()) if (!isRunning(visit)) this.#byLink.delete(visit);
+  keepOnly(isRunning: (linkId: string) => boolean): void {
+    for (const linkId of this.#byLink.keys()) if (!isRunning(linkId)) this.#byLink.delete(linkId);
   }
 }
 

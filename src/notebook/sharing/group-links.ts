@@ -80,8 +80,8 @@ export class GroupLinks {
   }
 
   /** Whether any member reports this link as active, including members that are not in this laptop's log yet. */
-  knows(visit: string): boolean {
-    return this.reports().some(({ links }) => links.some((link) => link.visit === visit && isRunning(link)));
+  knows(linkId: string): boolean {
+    return this.reports().some(({ links }) => links.some((link) => link.visit === linkId && isRunning(link)));
   }
 
   reports(): StoredReport[] {

@@ -12,7 +12,7 @@ import type { TaggedNotes } from './tagged-notes.ts';
 
 export interface HeldNotesOptions {
   readonly self: MemberId;
-  readonly notes: Pick<NotesState, 'deletedNotes' | 'purgedNotes' | 'clock'>;
+  readonly notes: Pick<NotesState, 'deletedNotes' | 'purgedNotes' | 'vector'>;
   readonly documents: Pick<Documents, 'deletedNotes' | 'local'>;
   readonly links: GroupLinks;
   readonly decisions: Decisions;
@@ -65,37 +65,37 @@ export class HeldNotes {
     });
   }
 
-  linkMade(visit: string): void {
+  linkMade(linkId: string): void {
     const { notes, documents, tagged, links, decisions } = this.#options;
     this.#withdrawMarked();
     const inBin = [...notes.deletedNotes().map(({ note }) => note), ...documents.deletedNotes()];
     const rescued = [...inBin, ...notes.purgedNotes()].map(derivedNoteId);
     const absent = [...inBin, ...rescued].filter((note) => tagged.textsOf([note]).length === 0);
-    this.#binned.set(visit, new Set(absent));
+    this.#binned.set(linkId, new Set(absent));
     const rescuedBefore = tagged.textsOf().flatMap(({ note }) => (note.startsWith(heldPrefix) ? note : []));
-    for (const link of links.forAllNotes()) if (link.visit === visit) decisions.share(link, rescuedBefore);
+    for (const link of links.forAllNotes()) if (link.visit === linkId) decisions.share(link, rescuedBefore);
     this.changed.emit();
   }
 
   /** Withdraws notes from a link until someone shares them explicitly. */
-  hold(visit: string, notes: readonly NoteId[]): void {
-    this.#binned.set(visit, new Set([...(this.#binned.get(visit) ?? []), ...notes]));
-    for (const note of notes) this.#options.decisions.close({ visit }, note);
+  hold(linkId: string, notes: readonly NoteId[]): void {
+    this.#binned.set(linkId, new Set([...(this.#binned.get(linkId) ?? []), ...notes]));
+    for (const note of notes) this.#options.decisions.close({ visit: linkId }, note);
     this.changed.emit();
   }
 
   /** Called when someone restores the note from the bin. */
   restored(note: NoteId): void {
-    for (const visit of this.#binned.keys()) this.#release(visit, note);
+    for (const linkId of this.#binned.keys()) this.#release(linkId, note);
   }
 
-  wasInBin(visit: string, note: NoteId): boolean {
-    const binned = this.#binned.get(visit);
+  wasInBin(linkId: string, note: NoteId): boolean {
+    const binned = this.#binned.get(linkId);
     if (binned === undefined) return false;
     return (
       binned.has(note) ||
       this.isNewlyMarked(note) ||
-      (note.startsWith(heldPrefix) && !this.#options.decisions.isShared({ visit }, note))
+      (note.startsWith(heldPrefix) && !this.#options.decisions.isShared({ visit: linkId }, note))
     );
   }
 
@@ -103,7 +103,7 @@ export class HeldNotes {
   isNewlyMarked(note: NoteId): boolean {
     const { notes, documents } = this.#options;
     if (this.#withdrawn.has(note)) return false;
-    return hasHoldMark(notes.clock(note)) || hasHoldMark(documents.local(note)?.draft?.version.clock);
+    return hasHoldMark(notes.vector(note)) || hasHoldMark(documents.local(note)?.draft?.version.vector);
   }
 
   /** A rejoin could not merge these notes, so they may again have a tag that was removed on this side. */
@@ -129,8 +129,8 @@ export class HeldNotes {
 
   toSave(): SavedHolds {
     const { links } = this.#options;
-    for (const visit of this.#binned.keys()) if (!links.knows(visit)) this.#binned.delete(visit);
-    const binned = Array.from(this.#binned, ([visit, notes]) => ({ visit, notes: [...notes] }));
+    for (const linkId of this.#binned.keys()) if (!links.knows(linkId)) this.#binned.delete(linkId);
+    const binned = Array.from(this.#binned, ([linkId, notes]) => ({ visit: linkId, notes: [...notes] }));
     return { binned, withdrawn: [...this.#withdrawn] };
   }
 
@@ -138,9 +138,9 @@ export class HeldNotes {
     const { tagged, decisions } = this.#options;
     for (const { note } of tagged.textsOf().filter((each) => this.isNewlyMarked(each.note))) {
       this.#withdrawn.add(note);
-      for (const [visit, binned] of this.#binned) {
+      for (const [linkId, binned] of this.#binned) {
         binned.add(note);
-        decisions.close({ visit }, note);
+        decisions.close({ visit: linkId }, note);
       }
       this.changed.emit();
     }
@@ -158,7 +158,7 @@ export class HeldNotes {
     return waiting.flatMap((each) => (this.wasInBin(visit, each.note) ? each.note : [])).sort();
   }
 
-  #release(visit: string, note: NoteId): void {
-    if (this.#binned.get(visit)?.delete(note) === true) this.changed.emit();
+  #release(linkId: string, note: NoteId): void {
+    if (this.#binned.get(linkId)?.delete(note) === true) this.changed.emit();
   }
 }

@@ -71,7 +71,7 @@ export class SharingExchange {
   received(from: MemberId, { report, decisions: heard, isCatchUp }: SharingUpdate): void {
     const { links, decisions } = this.#options;
     if (report !== undefined) links.take(report, from, isCatchUp);
-    const running = new Set([...new Set(heard.map(({ visit }) => visit))].filter((visit) => links.knows(visit)));
+    const running = new Set([...new Set(heard.map(({ visit }) => visit))].filter((linkId) => links.knows(linkId)));
     const known = heard.filter(({ visit }) => running.has(visit));
     decisions.take(this.#withLateSharing(known, isCatchUp), isCatchUp ? 'catch-up' : 'live');
   }
@@ -82,7 +82,7 @@ export class SharingExchange {
     return this.#writes.run(async () => {
       if (!this.#isUnsaved) return;
       this.#isUnsaved = false;
-      decisions.keepOnly((visit) => links.knows(visit));
+      decisions.keepOnly((linkId) => links.knows(linkId));
       await save({ ...links.toSave(), decisions: decisions.all(), holds: held.toSave() });
     });
   }

@@ -17,7 +17,7 @@ export interface NoteDelta {
   readonly base: Stamp;
   readonly title: StampedText;
   readonly formerTitles?: StampedNote['formerTitles'];
-  readonly clock: VersionVector;
+  readonly vector: VersionVector;
   readonly repeated: readonly RepeatedEdit[];
   /** All the draft's lines. Those that `base` already includes are sent as just an ID, with step 0 as their stamp. */
   readonly runs: LineRuns;
@@ -28,7 +28,7 @@ export interface NoteDelta {
   /** The findings from the merges that produced the draft. The log only relays them to their authors. */
   readonly findings: readonly MergeFinding[];
   /** The warnings from the same merges. The log stores them from feature level 4 on. */
-  readonly doubts: readonly DraftWarning[];
+  readonly warnings: readonly DraftWarning[];
   readonly closings?: StampedNote['closings'];
 }
 
@@ -38,22 +38,22 @@ export function deltaOf(
   committed: StampedNote | null,
   findings: readonly MergeFinding[],
 ): NoteDelta {
-  const known: VersionVector = committed?.clock ?? new Map();
+  const known: VersionVector = committed?.vector ?? new Map();
   const lines = linesOf(draft);
   const runs = draft.runs.slice().map((run) => (hasSeen(known, run.stamp) ? onlyIds(run) : run));
-  const { title, formerTitles, clock, repeated } = draft;
+  const { title, formerTitles, vector, repeated } = draft;
   const texts = lines.filter(({ stamp }) => !hasSeen(known, stamp)).map(({ text }) => text);
   return {
     base: newestStamp(known),
     title,
     formerTitles,
-    clock,
+    vector,
     repeated,
     runs: LineRuns.of(runs),
     texts,
     versions: draftVersions(draft, committed),
     findings,
-    doubts: unseenWarnings(draft.doubts, known),
+    warnings: unseenWarnings(draft.warnings, known),
     closings: draft.closings && unseenClosings(draft.closings, known),
   };
 }

@@ -50,7 +50,7 @@ interface LineEvent {
 
 export function draftVersions(draft: StampedNote, committed: StampedNote | null): DraftVersion[] {
   const [old, lines] = [committed === null ? [] : linesOf(committed), linesOf(draft)];
-  const known = committed?.clock ?? new Map<string, number>();
+  const known = committed?.vector ?? new Map<string, number>();
   const earlier = draft.earlier.filter(({ until }) => !hasSeen(known, until));
   const unseen = [...earlier, ...lines].filter(({ stamp }) => !hasSeen(known, stamp));
   const rounds = inRounds(eventsOf(old, unseen, lines, earlier));

@@ -9,15 +9,15 @@ import type { DraftWarning, StampedNote } from './stamped-note.ts';
  * Returns the warnings that the log lacks. If the log has seen a warning's merge, the warning is already stored or
  * resolved.
  */
-export function unseenWarnings(doubts: readonly DraftWarning[], committed: VersionVector): DraftWarning[] {
-  return doubts.filter(({ stamp, from }) => from !== null && !hasSeen(committed, stamp));
+export function unseenWarnings(warnings: readonly DraftWarning[], committed: VersionVector): DraftWarning[] {
+  return warnings.filter(({ stamp, from }) => from !== null && !hasSeen(committed, stamp));
 }
 
 /** Maps merge warnings from one version of a note to another. */
 export function transferWarnings<Each extends MergeWarning>(
-  doubts: readonly Each[],
+  warnings: readonly Each[],
   before: StampedNote,
   after: StampedNote,
 ): readonly Each[] {
-  return doubts.length === 0 ? doubts : followWarnings(doubts, changeBetween(before, after), after.text);
+  return warnings.length === 0 ? warnings : followWarnings(warnings, changeBetween(before, after), after.text);
 }

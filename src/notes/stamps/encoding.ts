@@ -9,13 +9,13 @@
  *
  *     draft    = format, stamps, title text, text, count, (id, id above + 1, stamp, edit, stamp and edit that replaced it, text)*, trailer
  *     delta    = format, stamps, title text, base stamp, count, version*, text*, findings (findings.ts), trailer
- *     trailer  = doubts, titles, closings
- *     doubts   = from format 3: count, (stamp, doubt (doubt-encoding.ts))*
+ *     trailer  = warnings, titles, closings
+ *     warnings = from format 3: count, (stamp, warning (warning-encoding.ts))*
  *     titles   = from format 4: count, (stamp, edit, former title)*
  *     closings = from format 5: count, (stamp, editor, length, bytes)*
  *     version  = count, edit*, count, (kept units, replaced units, text)*
- *     stamps   = clock, stamp and edit of the title, runs, repeated
- *     clock    = count, stamp*
+ *     stamps   = vector, stamp and edit of the title, runs, repeated
+ *     vector   = count, stamp*
  *     runs     = count, (lines, stamp, edit, id relative to the first ID of that edit)*
  *     repeated = count, (edit, was proposed, count, fingerprint*)*
  *     stamp    = plain, or in format 2: the length of the list of names + 2, the plain `logged` stamp, plain
@@ -84,7 +84,7 @@ export function decodeDraft(encoding: Uint8Array): StampedNote | null {
     });
     return { ...stamps, title: stampedTitle, text, earlier };
   });
-  return draft && { ...draft, doubts: locateWarnings(draft.doubts, draft.text) };
+  return draft && { ...draft, warnings: locateWarnings(draft.warnings, draft.text) };
 }
 
 export function encodeNoteDelta(delta: NoteDelta): Uint8Array {
@@ -110,14 +110,14 @@ export function encodeNoteDelta(delta: NoteDelta): Uint8Array {
 /** Returns null if the bytes are damaged, exceed a limit, or have a format after `newest`. */
 export function decodeNoteDelta(encoding: Uint8Array, newest: StampFormat = 5): NoteDelta | null {
   return decoded(encoding, newest, (bytes, input) => {
-    const { title, clock, runs, repeated } = input.stamps(draftLimits.textLength + 1);
+    const { title, vector, runs, repeated } = input.stamps(draftLimits.textLength + 1);
     const stampedTitle = { ...title, text: readTitle(bytes) };
     const base = input.stamp();
     const versions = input.list(versionLimits.versions, () => readVersion(bytes, input));
     const texts: string[] = [];
     for (const { stamp, count } of runs.slice())
       for (let i = 0; stamp.step > 0 && i < count; i += 1) texts.push(readLine(bytes));
-    return { base, title: stampedTitle, clock, repeated, runs, texts, versions, findings: readFindings(bytes) };
+    return { base, title: stampedTitle, vector, repeated, runs, texts, versions, findings: readFindings(bytes) };
   });
 }
 
@@ -129,44 +129,44 @@ export function writeStamps(bytes: ByteWriter, note: StampedNote, editors: Itera
 /** Reads the result of `writeStamps`, which must be valid. */
 export function readStamps(encoding: Uint8Array, title: string, text: Text, editors: Iterable<EditorId>): StampedNote {
   const {
-    clock,
+    vector,
     title: stamped,
     runs,
     repeated,
   } = new StampReader(new ByteReader(encoding), editors).stamps(text.lines);
-  return { clock, title: { ...stamped, text: title }, runs, repeated, text, earlier: [], doubts: [] };
+  return { vector, title: { ...stamped, text: title }, runs, repeated, text, earlier: [], warnings: [] };
 }
 
 /** Returns the version vector in the result of `writeStamps`, and ignores the rest. */
-export function readClock(encoding: Uint8Array, editors: Iterable<EditorId>): VersionVector {
-  return new StampReader(new ByteReader(encoding), editors).clock();
+export function readVector(encoding: Uint8Array, editors: Iterable<EditorId>): VersionVector {
+  return new StampReader(new ByteReader(encoding), editors).vector();
 }
 
-/** Like `readClock`, but throws a `SnapshotError` if any part is damaged. */
-export function verifiedClock(encoding: Uint8Array, text: Text, editors: Iterable<EditorId>): VersionVector {
+/** Like `readVector`, but throws a `SnapshotError` if any part is damaged. */
+export function verifiedVector(encoding: Uint8Array, text: Text, editors: Iterable<EditorId>): VersionVector {
   const bytes = new ByteReader(encoding);
-  const { lines, clock } = new StampReader(bytes, editors).listedStamps(text.lines);
+  const { lines, vector } = new StampReader(bytes, editors).listedStamps(text.lines);
   bytes.end();
   if (lines !== text.lines) throw damagedSnapshotError('the stamps do not fit the text');
-  return clock;
+  return vector;
 }
 
 /** The parts that later formats have appended to both drafts and deltas. */
-type Trailer = Pick<StampedNote, 'doubts' | 'formerTitles' | 'closings'>;
+type Trailer = Pick<StampedNote, 'warnings' | 'formerTitles' | 'closings'>;
 
 function encoded(
-  { doubts, formerTitles = [], closings = [] }: Trailer,
+  { warnings, formerTitles = [], closings = [] }: Trailer,
   write: (bytes: ByteWriter, out: StampWriter) => void,
 ): Uint8Array {
   const bytes = new ByteWriter();
   const out = new StampWriter(bytes, []);
   bytes.byte(0);
   write(bytes, out);
-  const format = closings.length > 0 ? 5 : formerTitles.length > 0 ? 4 : doubts.length > 0 ? 3 : out.format;
+  const format = closings.length > 0 ? 5 : formerTitles.length > 0 ? 4 : warnings.length > 0 ? 3 : out.format;
   if (format >= 3)
-    out.list(doubts, (doubt) => {
-      out.stamp(doubt.stamp);
-      writeWarning(bytes, doubt);
+    out.list(warnings, (warning) => {
+      out.stamp(warning.stamp);
+      writeWarning(bytes, warning);
     });
   if (format >= 4)
     out.list(formerTitles, ({ stamp, edit, text }) => {
@@ -197,8 +197,8 @@ function decoded<Value>(
     if (encoding.length > draftLimits.bytes || format < 1 || format > newest) return null;
     const input = new StampReader(bytes, [], format as StampFormat);
     const value = read(bytes, input);
-    const doubts =
-      format < 3 ? [] : input.list(warningLimits.doubts, () => ({ stamp: input.stamp(), ...readWarning(bytes) }));
+    const warnings =
+      format < 3 ? [] : input.list(warningLimits.warnings, () => ({ stamp: input.stamp(), ...readWarning(bytes) }));
     const readFormerTitle = () => ({ stamp: input.stamp(), edit: input.edit(), text: readTitle(bytes) });
     const titles = format < 4 ? {} : { formerTitles: input.list(maxFormerTitles, readFormerTitle) };
     const readClosing = () => ({
@@ -207,7 +207,7 @@ function decoded<Value>(
       changes: Uint8Array.from(bytes.bytes(bytes.number(closingLimits.bytes))),
     });
     const closings = format < 5 ? {} : { closings: input.list(closingLimits.closings, readClosing) };
-    return bytes.atEnd ? { ...value, doubts, ...titles, ...closings } : null;
+    return bytes.atEnd ? { ...value, warnings, ...titles, ...closings } : null;
   } catch (error) {
     if (error instanceof SnapshotError) return null;
     throw error;

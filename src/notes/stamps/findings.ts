@@ -6,7 +6,7 @@ import { linesOf, type StampedNote } from './stamped-note.ts';
 
 /** A merged line that someone should check, because it has a conflict or its meaning may have changed. */
 export interface MergeFinding {
-  readonly kind: 'two-versions' | 'doubt';
+  readonly kind: 'two-versions' | 'warning';
   readonly line: LineId;
   /** The known authors of the merged changes, at most two. */
   readonly editors: readonly EditorId[];
@@ -40,19 +40,19 @@ export function summarize(
   findings: readonly MergeFinding[],
   note: StampedNote,
 ): { readonly hasConflict: boolean; readonly warningAt: number | null } {
-  const doubted = new Set(findings.filter(({ kind }) => kind === 'doubt').map(({ line }) => line));
-  const index = doubted.size === 0 ? -1 : linesOf(note).findIndex(({ id }) => doubted.has(id));
+  const flagged = new Set(findings.filter(({ kind }) => kind === 'warning').map(({ line }) => line));
+  const index = flagged.size === 0 ? -1 : linesOf(note).findIndex(({ id }) => flagged.has(id));
   return {
     hasConflict: findings.some(({ kind }) => kind === 'two-versions'),
     warningAt: index < 0 ? null : note.text.line(index + 1).from,
   };
 }
 
-/** Writes `count, (is a doubt, line, count, editor*)*`. */
+/** Writes `count, (is a warning, line, count, editor*)*`. */
 export function writeFindings(bytes: ByteWriter, findings: readonly MergeFinding[]): void {
   bytes.number(findings.length);
   for (const { kind, line, editors } of findings) {
-    for (const each of [Number(kind === 'doubt'), line, editors.length]) bytes.number(each);
+    for (const each of [Number(kind === 'warning'), line, editors.length]) bytes.number(each);
     for (const editor of editors) bytes.text(editor);
   }
 }
@@ -61,7 +61,7 @@ export function writeFindings(bytes: ByteWriter, findings: readonly MergeFinding
 export function readFindings(bytes: ByteReader): MergeFinding[] {
   const list = <Item>(limit: number, read: () => Item): Item[] => Array.from({ length: bytes.number(limit) }, read);
   return list<MergeFinding>(2 * maxFindingsPerKind, () => ({
-    kind: bytes.number(1) === 1 ? 'doubt' : 'two-versions',
+    kind: bytes.number(1) === 1 ? 'warning' : 'two-versions',
     line: bytes.number(),
     editors: list(2, () => bytes.text()),
   }));

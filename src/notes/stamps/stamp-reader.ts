@@ -15,7 +15,7 @@ import type { StampedNote } from './stamped-note.ts';
 /** Leaves headroom for incrementing within the safe integer range. */
 const largestNumber = 2 ** 50;
 
-interface ReadStamps<Runs = LineRuns> extends Pick<StampedNote, 'clock' | 'repeated'> {
+interface ReadStamps<Runs = LineRuns> extends Pick<StampedNote, 'vector' | 'repeated'> {
   readonly runs: Runs;
   readonly title: Stamped;
   readonly lines: number;
@@ -43,18 +43,19 @@ export class StampReader {
 
   /** Like `stamps`, but skips building `LineRuns`, which validation doesn't need. */
   listedStamps(maxLines: number): ReadStamps<readonly LineRun[]> {
-    const clock = this.clock();
+    const vector = this.vector();
     const title = { stamp: this.stamp(), edit: this.edit() };
     const runs = this.#runs(maxLines);
     const repeated = this.list(repeatLimits.edits, () => this.#repeated());
-    return { clock, title, runs, repeated, lines: runs.reduce((sum, { count }) => sum + count, 0) };
+    return { vector, title, runs, repeated, lines: runs.reduce((sum, { count }) => sum + count, 0) };
   }
 
-  clock(): VersionVector {
+  vector(): VersionVector {
     const stamps = this.list(maxWriters, () => this.stamp());
-    const clock = new Map(stamps.map(({ writer, step }) => [writer, step]));
-    if (clock.size < stamps.length || stamps.includes(firstStamp)) throw damagedSnapshotError('a clock is invalid');
-    return clock;
+    const vector = new Map(stamps.map(({ writer, step }) => [writer, step]));
+    if (vector.size < stamps.length || stamps.includes(firstStamp))
+      throw damagedSnapshotError('a version vector is invalid');
+    return vector;
   }
 
   #runs(maxLines: number): LineRun[] {

@@ -35,8 +35,8 @@ export class StampWriter {
     return this.#format;
   }
 
-  stamps({ clock, title, runs, repeated }: Pick<StampedNote, 'clock' | 'title' | 'runs' | 'repeated'>): void {
-    this.#clock(clock);
+  stamps({ vector, title, runs, repeated }: Pick<StampedNote, 'vector' | 'title' | 'runs' | 'repeated'>): void {
+    this.#vector(vector);
     this.stamp(title.stamp);
     this.edit(title.edit);
     this.#runs(runs.slice());
@@ -47,8 +47,8 @@ export class StampWriter {
     });
   }
 
-  #clock(clock: VersionVector): void {
-    this.list([...clock], ([writer, step]) => this.stamp({ writer, step }));
+  #vector(vector: VersionVector): void {
+    this.list([...vector], ([writer, step]) => this.stamp({ writer, step }));
   }
 
   #runs(runs: readonly LineRun[]): void {

@@ -13,7 +13,7 @@ import type { RepeatedEdit } from './repeated-edits.ts';
  * A version of a note, either committed or a draft. Versions are immutable, so a draft starts out as the committed
  * object itself.
  *
- * Each line has an ID and the stamp of the step that last changed it, and `clock` records which steps the version has
+ * Each line has an ID and the stamp of the step that last changed it, and `vector` records which steps the version has
  * seen. Together they let a merge tell a new line from one that the other side deleted, in whatever order laptops
  * reconnect. See docs/development/merging.md.
  */
@@ -24,12 +24,12 @@ export interface StampedNote {
   readonly text: Text;
   /** The ID and stamp of every line in `text`. */
   readonly runs: LineRuns;
-  readonly clock: VersionVector;
+  readonly vector: VersionVector;
   readonly repeated: readonly RepeatedEdit[];
   /** The earlier texts of changed and deleted lines, oldest first. Empty in a committed note. */
   readonly earlier: readonly EarlierLine[];
   /** The merge warnings, oldest first. Empty in a committed note, where the state machine keeps them. */
-  readonly doubts: readonly DraftWarning[];
+  readonly warnings: readonly DraftWarning[];
   /** The threads that a draft has closed, oldest first. The state machine keeps those of a committed note. */
   readonly closings?: readonly DraftClosing[] | undefined;
 }
@@ -48,10 +48,10 @@ export function newNote(title: string, edit: EditRef | null): StampedNote {
     title: stamped,
     text: Text.empty,
     runs: oneEmptyLine,
-    clock: new Map(),
+    vector: new Map(),
     repeated: [],
     earlier: [],
-    doubts: [],
+    warnings: [],
   };
 }
 
@@ -61,10 +61,10 @@ export function stampWhole(title: string, text: Text, stamp: Stamp): StampedNote
     title: { text: title, stamp, edit: null },
     text,
     runs: LineRuns.of([{ id: derivedId(stamp.writer, stamp.step), count: text.lines, stamp, edit: null }]),
-    clock: new Map([[stamp.writer, stamp.step]]),
+    vector: new Map([[stamp.writer, stamp.step]]),
     repeated: [],
     earlier: [],
-    doubts: [],
+    warnings: [],
   };
 }
 

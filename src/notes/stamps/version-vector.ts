@@ -56,21 +56,21 @@ export function isWriter(writer: string): boolean {
   return /^[\w-]{1,32}$/.test(writer);
 }
 
-export function hasSeen(clock: VersionVector, { writer, step, logged }: Stamp): boolean {
-  return (clock.get(writer) ?? 0) >= step || (logged !== undefined && hasSeen(clock, logged));
+export function hasSeen(vector: VersionVector, { writer, step, logged }: Stamp): boolean {
+  return (vector.get(writer) ?? 0) >= step || (logged !== undefined && hasSeen(vector, logged));
 }
 
-/** Returns true if `clock` has seen all steps of `other`. */
-export function covers(clock: VersionVector, other: VersionVector): boolean {
+/** Returns true if `vector` has seen all steps of `other`. */
+export function covers(vector: VersionVector, other: VersionVector): boolean {
   for (const [writer, step] of other) {
-    // `clock` may have pruned this writer. Having seen the newest step implies all earlier ones (rule 1).
-    if (!hasSeen(clock, { writer, step })) return hasSeen(clock, newestStamp(other)) && hasVouchingLog(clock);
+    // `vector` may have pruned this writer. Having seen the newest step implies all earlier ones (rule 1).
+    if (!hasSeen(vector, { writer, step })) return hasSeen(vector, newestStamp(other)) && hasVouchingLog(vector);
   }
   return true;
 }
 
-function hasVouchingLog(clock: VersionVector): boolean {
-  for (const writer of clock.keys()) if (isVouchingLog(writer)) return true;
+function hasVouchingLog(vector: VersionVector): boolean {
+  for (const writer of vector.keys()) if (isVouchingLog(writer)) return true;
   return false;
 }
 
@@ -84,16 +84,16 @@ export function stampKey({ writer, step }: Stamp): string {
   return `${writer} ${step}`;
 }
 
-/** Returns a writer's next step, provided that `clock` includes all its earlier steps. */
-export function nextStamp(clock: VersionVector, writer: Writer): Stamp {
-  return { writer, step: (clock.get(writer) ?? 0) + 1 };
+/** Returns a writer's next step, provided that `vector` includes all its earlier steps. */
+export function nextStamp(vector: VersionVector, writer: Writer): Stamp {
+  return { writer, step: (vector.get(writer) ?? 0) + 1 };
 }
 
 /** Returns the step that made a version. A version vector that has seen this step has seen the whole version. */
-export function newestStamp(clock: VersionVector): Stamp {
+export function newestStamp(vector: VersionVector): Stamp {
   let writer: Writer | undefined;
-  for (writer of clock.keys());
-  return writer === undefined ? firstStamp : { writer, step: clock.get(writer) ?? 0 };
+  for (writer of vector.keys());
+  return writer === undefined ? firstStamp : { writer, step: vector.get(writer) ?? 0 };
 }
 
 /**
@@ -102,26 +102,26 @@ export function newestStamp(clock: VersionVector): Stamp {
  * Pruning a writer can resurrect a deleted line, but never loses one: pruning only happens in a new step, which no
  * other version has seen.
  */
-export function clockAfter(clock: VersionVector, stamp: Stamp, merged?: VersionVector): VersionVector {
-  const result = new Map(clock);
+export function vectorAfter(vector: VersionVector, stamp: Stamp, merged?: VersionVector): VersionVector {
+  const result = new Map(vector);
   const setLast = (writer: Writer, step: number): void => {
     result.delete(writer);
     result.set(writer, step);
   };
-  for (const [writer, step] of merged ?? []) if (!hasSeen(clock, { writer, step })) setLast(writer, step);
+  for (const [writer, step] of merged ?? []) if (!hasSeen(vector, { writer, step })) setLast(writer, step);
   setLast(stamp.writer, Math.max(stamp.step, result.get(stamp.writer) ?? 0));
   if (result.size > usualWriters) forgetOldest(result, stamp.writer, merged);
   return result;
 }
 
-function forgetOldest(clock: Map<Writer, number>, newest: Writer, merged: VersionVector | undefined): void {
+function forgetOldest(vector: Map<Writer, number>, newest: Writer, merged: VersionVector | undefined): void {
   const forget = (limit: number, isKept: (writer: Writer) => boolean): void => {
-    for (const writer of clock.keys()) {
-      if (clock.size <= limit) return;
-      if (writer !== newest && !isKept(writer)) clock.delete(writer);
+    for (const writer of vector.keys()) {
+      if (vector.size <= limit) return;
+      if (writer !== newest && !isKept(writer)) vector.delete(writer);
     }
   };
-  if (hasVouchingLog(clock)) {
+  if (hasVouchingLog(vector)) {
     // The log remembers twice as many writers as a draft, so a draft does not reintroduce those that the log has just forgotten.
     forget(isLogWriter(newest) ? maxWriters : usualWriters, isLogWriter);
   } else {

@@ -1,7 +1,7 @@
 /**
  * The encoding of a merge warning in drafts, deltas and snapshots.
  *
- *     doubt = id, from + 1 or 0, text, is cut, side, side
+ *     warning = id, from + 1 or 0, text, is cut, side, side
  *     side  = editor or an empty string, time, has text, text if so
  */
 import type { ByteReader } from '../encoding/byte-reader.ts';
@@ -27,20 +27,20 @@ export function writeWarning(bytes: ByteWriter, { id, from, text, isCut, sides }
 /** Throws a `SnapshotError` if the bytes are damaged or exceed a limit. */
 export function readWarning(bytes: ByteReader): MergeWarning {
   const [id, position, text] = [bytes.number(), bytes.number(), readText(bytes)];
-  if (text === '') throw damagedSnapshotError('a doubt has no place');
+  if (text === '') throw damagedSnapshotError('a warning has no place');
   const isCut = bytes.number(1) === 1;
   return { id, from: position === 0 ? null : position - 1, text, isCut, sides: [readSide(bytes), readSide(bytes)] };
 }
 
 function readSide(bytes: ByteReader): MergeWarningSide {
   const [editor, atMs] = [bytes.text(), bytes.number()];
-  if (editor.length > limits.idLength) throw damagedSnapshotError('the author of a doubt has no valid ID');
+  if (editor.length > limits.idLength) throw damagedSnapshotError('the author of a warning has no valid ID');
   return { editor: editor === '' ? null : editor, atMs, text: bytes.number(1) === 1 ? readText(bytes) : null };
 }
 
 function readText(bytes: ByteReader): string {
   const text = bytes.text();
   if (text.length > warningLimits.textLength || text.includes('\r'))
-    throw damagedSnapshotError('the text of a doubt is invalid');
+    throw damagedSnapshotError('the text of a warning is invalid');
   return text;
 }

@@ -1,7 +1,7 @@
 /**
  * The content of an `add-history` command: the parts of a note from a backup or another epoch that edits cannot bring.
  *
- *     history = fingerprint, note version, versions, version*, names, (member, name)*, titles, title*, warnings, doubt*
+ *     history = fingerprint, note version, versions, version*, names, (member, name)*, titles, title*, warnings, warning*
  *     version = precedes, atMs, durationMs, is restore, authors, (ID, startMs)*, splices, (from, to, text)*
  */
 import { ByteReader } from '../encoding/byte-reader.ts';
@@ -59,7 +59,7 @@ function encodeHistory(history: CarriedHistory): Uint8Array {
     bytes.text(name);
   });
   list(history.formerTitles, (title) => bytes.text(title));
-  list(history.warnings, (doubt) => writeWarning(bytes, doubt));
+  list(history.warnings, (warning) => writeWarning(bytes, warning));
   return bytes.view();
 }
 
@@ -81,7 +81,7 @@ export function decodeHistory(data: Uint8Array): CarriedHistory | null {
       })),
       names: list(limits.rosterEntries, () => ({ member: bytes.text(), name: bytes.text() })),
       formerTitles: list(limits.titles, () => bytes.text()),
-      warnings: list(warningLimits.doubts, () => readWarning(bytes)),
+      warnings: list(warningLimits.warnings, () => readWarning(bytes)),
     };
     bytes.end();
     return history.formerTitles.every(isValidTitle) ? history : null;

@@ -7,7 +7,7 @@ import { ChangeSet } from '@codemirror/state';
 import type { Text } from '@codemirror/state';
 import type { EditOrigin } from '../recent-edits/edit-record.ts';
 import type { NoteHistory } from '../recent-edits/note-history.ts';
-import { clockAfter } from '../stamps/version-vector.ts';
+import { vectorAfter } from '../stamps/version-vector.ts';
 import type { Stamp } from '../stamps/version-vector.ts';
 import type { LineRun } from '../stamps/lines.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
@@ -66,7 +66,7 @@ export function linkStep(note: StampedNote, changes: ChangeSet, stamp: Stamp): S
   changes.desc.iterChangedRanges((from) => lines.add(note.text.lineAt(from).number - 1));
   const restamped = (line: number): LineRun[] => note.runs.slice(line, line + 1).map((run) => ({ ...run, stamp }));
   const runs = note.runs.replace(Array.from(lines, (line) => ({ from: line, to: line + 1, runs: restamped(line) })));
-  return { ...note, text: applyChanges(changes, note.text), runs, clock: clockAfter(note.clock, stamp) };
+  return { ...note, text: applyChanges(changes, note.text), runs, vector: vectorAfter(note.vector, stamp) };
 }
 
 /** Maps the starts of equal-length ranges through a change, dropping any that it overlaps. */

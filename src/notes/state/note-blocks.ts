@@ -19,7 +19,7 @@ export function* noteBlocks(block: ByteWriter, note: NoteCapture): Generator<Uin
   const stamps = stampBytes(note.stamps, note.editors);
   for (let from = 0; from <= stamps.length; from += stampBlockBytes)
     yield stamps.subarray(from, from + stampBlockBytes);
-  if (note.doubts.length > 0) yield warningBytes(note.doubts);
+  if (note.warnings.length > 0) yield warningBytes(note.warnings);
   if (note.closedThreads.length > 0) yield encodeClosedThreads(note.closedThreads);
 }
 
@@ -39,7 +39,7 @@ function head(block: ByteWriter, note: NoteCapture): Uint8Array {
   const flags = [
     note.pinned,
     note.isDated,
-    note.doubts.length > 0,
+    note.warnings.length > 0,
     note.beforeRetag !== null,
     hasOtherEdits,
     note.closedThreads.length > 0,

@@ -55,7 +55,7 @@ export interface NoteCapture extends LastChangeInfo {
   /** The note's titles, oldest first and ending with the current one. Empty at feature level 1. */
   readonly titles: readonly TitleRecord[];
   /** The merge warnings, oldest first. Empty below feature level 4. */
-  readonly doubts: readonly MergeWarning[];
+  readonly warnings: readonly MergeWarning[];
   /** Oldest first. Empty below feature level 6. */
   readonly closedThreads: readonly ClosedThread[];
 }

@@ -27,7 +27,7 @@ export function* hashOfNote(capture: NoteCapture, history: Hash128): Generator<v
     .bytes(capture.revisions.encode());
   if (capture.stamps !== null) hasher.bytes(stampBytes(capture.stamps, editors));
   for (const held of capture.titles) hasher.text(held.title).number(held.index);
-  if (capture.doubts.length > 0) hasher.bytes(warningBytes(capture.doubts));
+  if (capture.warnings.length > 0) hasher.bytes(warningBytes(capture.warnings));
   if (capture.closedThreads.length > 0) hasher.bytes(encodeClosedThreads(capture.closedThreads));
   if (beforeRetag !== null)
     hasher.number(beforeRetag.changedIndex).text(beforeRetag.changedBy).number(beforeRetag.changedAtMs);

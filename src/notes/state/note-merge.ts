@@ -53,7 +53,7 @@ export interface AcceptedMerge {
   /** Edits already contained in the draft, which must be ignored if they arrive later. */
   readonly usedUp: readonly EditRef[];
   /** The new merge warnings, located in the merged text. */
-  readonly doubts: readonly MergeWarning[];
+  readonly warnings: readonly MergeWarning[];
   /** The threads that the draft's new steps have closed. */
   readonly threadChanges: readonly ThreadChanges[];
   /** False if the draft only renamed or removed tags. Ignored below feature level 4. */
@@ -90,22 +90,22 @@ export function evaluateDraft(
   const { command, delta, isKnown } = draft;
   const committed = note.stamped();
   if (committed === null) return 'bad-command';
-  if (stampsOf(delta).some((stamp) => stamp.writer === writer && !hasSeen(committed.clock, stamp)))
+  if (stampsOf(delta).some((stamp) => stamp.writer === writer && !hasSeen(committed.vector, stamp)))
     return 'false-clock';
-  if (!hasSeen(committed.clock, delta.base)) return 'bad-base';
-  if (!isNew && covers(committed.clock, delta.clock)) return 'duplicate-edit';
-  const isAhead = covers(delta.clock, committed.clock);
+  if (!hasSeen(committed.vector, delta.base)) return 'bad-base';
+  if (!isNew && covers(committed.vector, delta.vector)) return 'duplicate-edit';
+  const isAhead = covers(delta.vector, committed.vector);
   if (command.onlyIfCovers && !isAhead) return 'note-changed';
   if (!note.hasRoomFor(context.member)) return 'too-many';
 
   const stamp = logStamp(committed, writer, context);
   const lines = linesOfDelta(delta, linesOf(committed));
-  const own = { ...delta, ...fromLines(lines, firstStamp), earlier: [], doubts: [] };
+  const own = { ...delta, ...fromLines(lines, firstStamp), earlier: [], warnings: [] };
   const joined = mergedVersion(committed, own, isAhead ? lines : keepBoth(committed, own, stamp), stamp);
   const version = rules.keepsReceipts
     ? { ...joined, repeated: mergeWithReceipts(committed.repeated, own.repeated) }
     : joined;
-  const merged = isVouchingLog(writer) ? vouchedFor(version, committed.clock, stamp) : version;
+  const merged = isVouchingLog(writer) ? vouchedFor(version, committed.vector, stamp) : version;
   if (merged.text.length > limits.noteLength) return 'too-large';
 
   const byLine = changeBetween(committed, merged);
@@ -132,12 +132,12 @@ export function evaluateDraft(
     last === undefined
       ? null
       : { index: context.index, member: last.editor, visitor: last.visitor ?? null, atMs: last.atMs };
-  const doubts = locateWarnings(unseenWarnings(delta.doubts, committed.clock), merged.text)
+  const warnings = locateWarnings(unseenWarnings(delta.warnings, committed.vector), merged.text)
     .filter(({ from }) => from !== null)
-    .map((doubt) => storedWarning(doubt, note.changedBy));
+    .map((warning) => storedWarning(warning, note.changedBy));
   const named = delta.versions.flatMap((each) => each.edits);
   const isWriting = isNew || isRenamed || named.length === 0 || !named.every(isMechanical);
-  const written = delta.runs.slice().filter((run) => !hasSeen(committed.clock, run.stamp));
+  const written = delta.runs.slice().filter((run) => !hasSeen(committed.vector, run.stamp));
   const newEdits = [...written.map(({ edit }) => edit), ...named, last].flatMap((edit) => edit ?? []);
   return {
     merged,
@@ -146,8 +146,8 @@ export function evaluateDraft(
     versions,
     newEdits,
     usedUp,
-    doubts,
-    threadChanges: unseenClosings(delta.closings, committed.clock).flatMap(
+    warnings,
+    threadChanges: unseenClosings(delta.closings, committed.vector).flatMap(
       ({ changes }) => decodeThreadChanges(changes) ?? [],
     ),
     isWriting,
@@ -180,10 +180,10 @@ function vouchedFor(version: StampedNote, committed: VersionVector, logged: Stam
   return { ...version, title: vouch(version.title), runs: LineRuns.of(version.runs.slice().map(vouch)) };
 }
 
-function stampsOf({ clock, title, runs }: NoteDelta): Stamp[] {
+function stampsOf({ vector, title, runs }: NoteDelta): Stamp[] {
   return [
     title.stamp,
-    ...Array.from(clock, ([writer, step]) => ({ writer, step })),
+    ...Array.from(vector, ([writer, step]) => ({ writer, step })),
     ...runs.slice().map(({ stamp }) => stamp),
   ];
 }

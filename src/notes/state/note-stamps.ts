@@ -2,7 +2,7 @@
 import type { Text } from '@codemirror/state';
 import { ByteWriter } from '../encoding/byte-writer.ts';
 import type { VersionVector, Stamp, Writer } from '../stamps/version-vector.ts';
-import { readClock, readStamps, verifiedClock, writeStamps } from '../stamps/encoding.ts';
+import { readVector, readStamps, verifiedVector, writeStamps } from '../stamps/encoding.ts';
 import type { EditRef } from '../stamps/lines.ts';
 import { storableTime } from '../stamps/stamp-writer.ts';
 import type { StampedNote } from '../stamps/stamped-note.ts';
@@ -10,7 +10,7 @@ import type { ApplyContext, EditorId } from '../types.ts';
 
 /** After a restart, stamps stay in their snapshot encoding until needed, because objects take ten times the memory. */
 interface PackedStamps {
-  readonly clock: VersionVector;
+  readonly vector: VersionVector;
   readonly bytes: Uint8Array;
 }
 
@@ -26,11 +26,13 @@ export type SnapshotOrigin = 'own' | 'outside';
 /** Wraps encoded stamps without copying `bytes`. Throws a `SnapshotError` if they are invalid. */
 export function packedStamps(bytes: Uint8Array, text: Text, editors: Editors, origin: SnapshotOrigin): NoteStamps {
   const names = editors.keys();
-  return { clock: origin === 'own' ? readClock(bytes, names) : verifiedClock(bytes, text, names), bytes };
+  return { vector: origin === 'own' ? readVector(bytes, names) : verifiedVector(bytes, text, names), bytes };
 }
 
 export function unpackStamps(stamps: NoteStamps, title: string, text: Text, editors: Editors): StampedNote {
-  return 'bytes' in stamps ? { ...readStamps(stamps.bytes, title, text, editors.keys()), clock: stamps.clock } : stamps;
+  return 'bytes' in stamps
+    ? { ...readStamps(stamps.bytes, title, text, editors.keys()), vector: stamps.vector }
+    : stamps;
 }
 
 export function stampBytes(stamps: NoteStamps, editors: Editors): Uint8Array {
@@ -41,8 +43,8 @@ export function stampBytes(stamps: NoteStamps, editors: Editors): Uint8Array {
 }
 
 /** A log step is numbered by its entry's index. */
-export function logStamp({ clock }: StampedNote, writer: Writer, { index }: ApplyContext): Stamp {
-  return { writer, step: Math.max(index, (clock.get(writer) ?? 0) + 1) };
+export function logStamp({ vector }: StampedNote, writer: Writer, { index }: ApplyContext): Stamp {
+  return { writer, step: Math.max(index, (vector.get(writer) ?? 0) + 1) };
 }
 
 export function editRef(

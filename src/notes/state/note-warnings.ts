@@ -6,9 +6,9 @@ import { damagedSnapshotError } from '../encoding/snapshot-error.ts';
 import { readWarning, writeWarning } from '../stamps/warning-encoding.ts';
 import { warningLimits, fitsText, type MergeWarning } from '../text/merge-warnings.ts';
 
-export function warningBytes(doubts: readonly MergeWarning[]): Uint8Array {
+export function warningBytes(warnings: readonly MergeWarning[]): Uint8Array {
   const bytes = new ByteWriter();
-  for (const doubt of doubts) writeWarning(bytes, doubt);
+  for (const warning of warnings) writeWarning(bytes, warning);
   return bytes.view();
 }
 
@@ -18,9 +18,10 @@ export function warningBytes(doubts: readonly MergeWarning[]): Uint8Array {
  */
 export function parseWarnings(block: Uint8Array, text: Text): MergeWarning[] {
   const bytes = new ByteReader(block);
-  const doubts = [readWarning(bytes)];
-  while (!bytes.atEnd && doubts.length < warningLimits.doubts) doubts.push(readWarning(bytes));
+  const warnings = [readWarning(bytes)];
+  while (!bytes.atEnd && warnings.length < warningLimits.warnings) warnings.push(readWarning(bytes));
   bytes.end();
-  if (!doubts.every((doubt) => fitsText(doubt, text))) throw damagedSnapshotError('a doubt does not fit its note');
-  return doubts;
+  if (!warnings.every((warning) => fitsText(warning, text)))
+    throw damagedSnapshotError('a warning does not fit its note');
+  return warnings;
 }

@@ -125,11 +125,11 @@ export class Notebook {
     return refusal === null ? applied({ type: 'note-pinned', note: command.note }) : noEffect(refusal);
   }
 
-  settleDoubt(command: MergeWarningCommand, context: ApplyContext, rules: LevelRules): ApplyResult {
-    if (!rules.storesDoubts) return noEffect('bad-command');
+  settleWarning(command: MergeWarningCommand, context: ApplyContext, rules: LevelRules): ApplyResult {
+    if (!rules.storesWarnings) return noEffect('bad-command');
     const note = this.#require(command.note);
-    const refusal = typeof note === 'string' ? note : note.settleDoubt(command, context);
-    return refusal === null ? applied({ type: 'doubt-settled', note: command.note }) : noEffect(refusal);
+    const refusal = typeof note === 'string' ? note : note.settleWarning(command, context);
+    return refusal === null ? applied({ type: 'warning-settled', note: command.note }) : noEffect(refusal);
   }
 
   recordThreads(command: ThreadsCommand, context: ApplyContext, rules: LevelRules): ApplyResult {
@@ -335,8 +335,8 @@ export class Notebook {
     return this.#find(id)?.titles ?? [];
   }
 
-  doubtsOf(id: NoteId): readonly MergeWarning[] {
-    return this.#find(id)?.doubts ?? [];
+  warningsOf(id: NoteId): readonly MergeWarning[] {
+    return this.#find(id)?.warnings ?? [];
   }
 
   closedThreadsOf(id: NoteId): readonly ClosedThread[] {
@@ -396,8 +396,8 @@ export class Notebook {
     return this.#find(id)?.stamped() ?? null;
   }
 
-  clock(id: NoteId): VersionVector | null {
-    return this.#find(id)?.clock ?? null;
+  vector(id: NoteId): VersionVector | null {
+    return this.#find(id)?.vector ?? null;
   }
 
   captureOf(id: NoteId): NoteCapture | null {
@@ -553,7 +553,7 @@ function hashOfAll(tombstones: ReadonlyMap<NoteId, Tombstone>): Hash128 {
   for (const [id, tombstone] of tombstones) {
     hasher.text(id);
     // Skip blank tombstones, so that digests at the released feature levels stay the same.
-    if (tombstone.clock.size > 0 || tombstone.erasure !== undefined) writeTombstone(hasher, tombstone);
+    if (tombstone.vector.size > 0 || tombstone.erasure !== undefined) writeTombstone(hasher, tombstone);
   }
   return hasher.finish();
 }

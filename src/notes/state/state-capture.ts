@@ -198,7 +198,7 @@ function withoutContent({
     pinned,
     pinnedIndex,
     closedThreads: closedThreads.map(redactThread),
-    stamps: stamps && { ...newNote('', null), clock: stamps.clock },
+    stamps: stamps && { ...newNote('', null), vector: stamps.vector },
     editors: new Map(senders.map(([editor, progress], number) => [editor, { ...progress, number, version: 0 }])),
   };
 }

@@ -14,14 +14,14 @@
  *                  in format 2: former titles, (former title, log index)*, log index of the title,
  *                  (editor, sequence, last accepted sequence, version, atMs, if the flags say so: other edit)*
  *       other edit = 0, or sequence and atMs
- *       flags    = the sum of 1 (pinned), in format 2: 2 (dated), in format 4: 4 (doubts) and 8 (retagged last), in format 6: 16 (other edits) and 32 (threads),
+ *       flags    = the sum of 1 (pinned), in format 2: 2 (dated), in format 4: 4 (warnings) and 8 (retagged last), in format 6: 16 (other edits) and 32 (threads),
  *                  in format 7: 64 (restored) and 128 (pinned or unpinned)
  *       change   = changedIndex, changedBy, changedAtMs
  *       text*    = up to `textBlockLength` UTF-16 code units of the text, as UTF-8 to the end of the block
  *       edits*   = record* (edit-record.ts): the latest edits of the note, oldest first
  *       past     = record* (revision-record.ts): the revisions of the note, oldest first
  *       stamps*  = in format 2: see stamps/encoding.ts
- *       doubts   = if the flags say so: doubt* (stamps/doubt-encoding.ts), oldest first
+ *       warnings = if the flags say so: warning* (stamps/warning-encoding.ts), oldest first
  *       threads  = if the flags say so: thread* (closed-threads.ts), oldest first
  *     then for each note in the bin: index, member, time and size of its deletion, and in format 4 a 1 for a moved note; then its blocks, as above
  *     deleted* = id*, up to `deletedPerBlock` in a block; in format 6, a tombstone block for each of these IDs follows
@@ -35,7 +35,7 @@
  *
  * The feature level decides the format version (feature-levels.ts). In format 2, `past` may be larger, and has two more kinds of
  * records. A merge is an edit with the sequence 0, which may insert a whole note. An update of links also has the sequence 0, and `continues`.
- * Format 3 is format 2 with the stamps of feature level 3. Format 4 adds the doubts, and visitors: in the stamps, and as
+ * Format 3 is format 2 with the stamps of feature level 3. Format 4 adds the warnings, and visitors: in the stamps, and as
  * an `editor` or as `changedBy` (text/author-ids.ts). In format 5, a record of `past` may have typed ranges.
  * Format 7 adds the revision kind `finished`.
  *

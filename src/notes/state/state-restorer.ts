@@ -265,7 +265,7 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
   while (!history.complete) history.read(yield);
   const revisions = Revisions.decode(yield, text.length, rules);
   const stamps = rules.hasStamps ? packedStamps(yield* parseStamps(), text, editors, origin) : null;
-  const doubts = hasFlag(4) ? parseWarnings(yield, text) : [];
+  const warnings = hasFlag(4) ? parseWarnings(yield, text) : [];
   const closedThreads = hasFlag(32) ? decodeClosedThreads(yield) : noClosedThreads;
   return {
     id,
@@ -282,15 +282,15 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
     revisions,
     stamps,
     titles,
-    doubts,
+    warnings,
     closedThreads,
   };
 }
 
-function allNoteFlags({ recordsPins, keepsTombstones, storesDoubts }: LevelRules): number {
+function allNoteFlags({ recordsPins, keepsTombstones, storesWarnings }: LevelRules): number {
   if (recordsPins) return 255;
   if (keepsTombstones) return 63;
-  return storesDoubts ? 15 : 3;
+  return storesWarnings ? 15 : 3;
 }
 
 function readChange(reader: ByteReader): LastChangeInfo {

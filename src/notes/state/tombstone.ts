@@ -13,7 +13,7 @@ import { isValidId } from './valid-values.ts';
 
 /** Records which changes a permanently deleted note contained, without any of their content. */
 export interface Tombstone {
-  readonly clock: VersionVector;
+  readonly vector: VersionVector;
   /** The last accepted edit and the `otherEdit` of each member. A member has only one change in flight, so no earlier one can be unconfirmed. */
   readonly lastEdits: readonly EditRef[];
   /** Absent for a note that was erased below feature level 8. */
@@ -31,25 +31,25 @@ export interface Erasure {
 const maxEdits = 2 * limits.editors;
 
 /** A tombstone that proves nothing, used for notes deleted below feature level 6. */
-export const blankTombstone: Tombstone = { clock: new Map(), lastEdits: [] };
+export const blankTombstone: Tombstone = { vector: new Map(), lastEdits: [] };
 
 export function tombstoneOf({ stamps, editors }: NoteCapture): Tombstone {
   const lastEdits = [...editors].flatMap(([editor, { accepted, atMs, otherEdit }]) => [
     { editor, sequence: accepted, atMs },
     ...(otherEdit ? [{ editor, ...otherEdit }] : []),
   ]);
-  return { clock: stamps?.clock ?? new Map(), lastEdits: lastEdits.filter(({ sequence }) => sequence > 0) };
+  return { vector: stamps?.vector ?? new Map(), lastEdits: lastEdits.filter(({ sequence }) => sequence > 0) };
 }
 
 /** Returns the union of two tombstones, truncated to the snapshot format's limits. If both name an eraser, `a` wins. */
 export function mergeTombstones(a: Tombstone, b: Tombstone): Tombstone {
-  const clock = new Map(a.clock);
-  for (const [writer, step] of b.clock) clock.set(writer, Math.max(step, clock.get(writer) ?? 0));
+  const vector = new Map(a.vector);
+  for (const [writer, step] of b.vector) vector.set(writer, Math.max(step, vector.get(writer) ?? 0));
   const lastEdits = [...a.lastEdits, ...b.lastEdits.filter((edit) => !tombstoneCoversEdit(a, edit))];
   const authors = [...new Set([a, b].flatMap(({ erasure }) => erasure?.authors ?? []))].slice(0, limits.editors);
   const erasure = a.erasure ?? b.erasure;
   return {
-    clock: new Map([...clock].slice(-maxWriters)),
+    vector: new Map([...vector].slice(-maxWriters)),
     lastEdits: lastEdits.slice(-maxEdits),
     ...(erasure && { erasure: { ...erasure, authors } }),
   };
@@ -65,7 +65,7 @@ export function tombstoneCoversEdit({ lastEdits }: Tombstone, edit: EditRef | nu
 
 /** True if the deleted note provably contained every change that `version` records. */
 export function tombstoneCoversVersion(tombstone: Tombstone, version: StampedNote): boolean {
-  const { clock } = tombstone;
+  const { vector } = tombstone;
   const arrived = version.repeated.filter(({ edit }) => tombstoneCoversEdit(tombstone, edit));
   const lines = linesOf(version);
   // A long edit has fingerprints of its last lines only, but all its lines are from the same step.
@@ -78,9 +78,9 @@ export function tombstoneCoversVersion(tombstone: Tombstone, version: StampedNot
   const ids = new Set(lines.map(({ id }) => id));
   const replaced = version.earlier.filter(({ id, replacedBy }) => replacedBy !== null || !ids.has(id));
   return (
-    (hasSeen(clock, version.title.stamp) || tombstoneCoversEdit(tombstone, version.title.edit)) &&
-    lines.every((line) => hasSeen(clock, line.stamp) || isRepeated(arrived, line) || isFromContainedEdit(line)) &&
-    replaced.every(({ until, replacedBy }) => hasSeen(clock, until) || tombstoneCoversEdit(tombstone, replacedBy))
+    (hasSeen(vector, version.title.stamp) || tombstoneCoversEdit(tombstone, version.title.edit)) &&
+    lines.every((line) => hasSeen(vector, line.stamp) || isRepeated(arrived, line) || isFromContainedEdit(line)) &&
+    replaced.every(({ until, replacedBy }) => hasSeen(vector, until) || tombstoneCoversEdit(tombstone, replacedBy))
   );
 }
 
@@ -100,9 +100,9 @@ export function decodeTombstone(bytes: Uint8Array, rules: LevelRules): Tombstone
   }
 }
 
-export function writeTombstone(out: ByteWriter | Hasher, { clock, lastEdits, erasure }: Tombstone): void {
-  out.number(clock.size);
-  for (const [writer, step] of clock) {
+export function writeTombstone(out: ByteWriter | Hasher, { vector, lastEdits, erasure }: Tombstone): void {
+  out.number(vector.size);
+  for (const [writer, step] of vector) {
     out.text(writer);
     out.number(step);
   }
@@ -122,8 +122,8 @@ export function writeTombstone(out: ByteWriter | Hasher, { clock, lastEdits, era
 /** Reads a whole block. Throws a `SnapshotError`. */
 export function readTombstone(reader: ByteReader, rules: LevelRules): Tombstone {
   const writers = reader.number(maxWriters);
-  const clock = new Map(Array.from({ length: writers }, () => [reader.text(), reader.number()]));
-  if (clock.size < writers) throw damagedSnapshotError('a deleted note lists a writer twice');
+  const vector = new Map(Array.from({ length: writers }, () => [reader.text(), reader.number()]));
+  if (vector.size < writers) throw damagedSnapshotError('a deleted note lists a writer twice');
   const lastEdits = Array.from({ length: reader.number(maxEdits) }, () => ({
     editor: reader.text(),
     sequence: reader.number(),
@@ -131,7 +131,7 @@ export function readTombstone(reader: ByteReader, rules: LevelRules): Tombstone 
   }));
   const erasure = rules.recordsErasures && !reader.atEnd ? readErasure(reader) : undefined;
   reader.end();
-  return { clock, lastEdits, ...(erasure && { erasure }) };
+  return { vector, lastEdits, ...(erasure && { erasure }) };
 }
 
 function readErasure(reader: ByteReader): Erasure {

@@ -1,5 +1,5 @@
 /**
- * A *doubt* is a merge warning: a range where a merge had to guess. It is stored alongside the text until someone
+ * A *merge warning* is a range where a merge had to guess. It is stored alongside the text until someone
  * reviews it (docs/reference/merge-rules.md). The state machine depends on these rules, so changing them requires a new
  * feature level.
  */
@@ -36,25 +36,25 @@ export interface MergeWarningSide {
  * Limits on the number of warnings per note and the length of each of their texts. The total is smaller than the
  * longest note.
  */
-export const warningLimits = { doubts: 100, textLength: 2_000 } as const;
+export const warningLimits = { warnings: 100, textLength: 2_000 } as const;
 
 const sentenceEnd = /[.!?。！？] ?$/;
 
 /** Maps warnings through an edit that produces the text `after`. */
 export function mapWarnings<Each extends MergeWarning>(
-  doubts: readonly Each[],
+  warnings: readonly Each[],
   changes: ChangeSet,
   after: Text,
 ): readonly Each[] {
-  if (doubts.length === 0) return doubts;
+  if (warnings.length === 0) return warnings;
   const insertions: Insertion[] = [];
   changes.iterChanges((_fromA, _toA, from, _to, text) => insertions.push({ from, text: text.toString() }));
-  return doubts.flatMap((doubt) => {
-    const place = placeAfter(doubt, changes, insertions);
+  return warnings.flatMap((warning) => {
+    const place = placeAfter(warning, changes, insertions);
     if (place !== null)
-      return truncateWarning({ ...doubt, from: place.from, text: after.sliceString(place.from, place.to) });
+      return truncateWarning({ ...warning, from: place.from, text: after.sliceString(place.from, place.to) });
     // Drop a warning that was backspaced away character by character, or any keystroke could seem to restore it.
-    return doubt.text.length < 2 ? [] : { ...doubt, from: startIn(insertions, doubt.text) };
+    return warning.text.length < 2 ? [] : { ...warning, from: startIn(insertions, warning.text) };
   });
 }
 
@@ -62,12 +62,12 @@ export function mapWarnings<Each extends MergeWarning>(
  * Re-anchors warnings in a text that may have changed. If a warning's text has moved, searches for it, and hides the
  * warning if it is gone.
  */
-export function locateWarnings<Each extends MergeWarning>(doubts: readonly Each[], text: Text): readonly Each[] {
+export function locateWarnings<Each extends MergeWarning>(warnings: readonly Each[], text: Text): readonly Each[] {
   let whole: string | undefined;
-  return doubts.map((doubt) => {
-    if (fitsText(doubt, text)) return doubt;
+  return warnings.map((warning) => {
+    if (fitsText(warning, text)) return warning;
     whole ??= text.toString();
-    return { ...doubt, from: startIn([{ from: 0, text: whole }], doubt.text) };
+    return { ...warning, from: startIn([{ from: 0, text: whole }], warning.text) };
   });
 }
 
@@ -84,21 +84,22 @@ export function joinWarnings<Each extends MergeWarning>(
   newer: readonly Each[],
 ): readonly Each[] {
   const all = [...older, ...newer].filter(
-    (doubt, i, list) => !list.some((later, j) => j > i && (later.id === doubt.id || isAboutSameChanges(doubt, later))),
+    (warning, i, list) =>
+      !list.some((later, j) => j > i && (later.id === warning.id || isAboutSameChanges(warning, later))),
   );
   const byWorth = [...all.filter(({ from }) => from === null), ...all.filter(({ from }) => from !== null)];
-  const kept = new Set(byWorth.slice(-warningLimits.doubts));
-  return all.filter((doubt) => kept.has(doubt));
+  const kept = new Set(byWorth.slice(-warningLimits.warnings));
+  return all.filter((warning) => kept.has(warning));
 }
 
 /** Truncates any text that exceeds the limit. */
-export function truncateWarning<Each extends MergeWarning>(doubt: Each): Each {
-  const [first, second] = doubt.sides;
-  if ([doubt, first, second].every(({ text }) => (text?.length ?? 0) <= warningLimits.textLength)) return doubt;
+export function truncateWarning<Each extends MergeWarning>(warning: Each): Each {
+  const [first, second] = warning.sides;
+  if ([warning, first, second].every(({ text }) => (text?.length ?? 0) <= warningLimits.textLength)) return warning;
   const cut = (text: string): string => text.slice(0, surrogateSafeLength(text, warningLimits.textLength));
   const cutSide = (side: MergeWarningSide): MergeWarningSide =>
     side.text === null ? side : { ...side, text: cut(side.text) };
-  return { ...doubt, text: cut(doubt.text), sides: [cutSide(first), cutSide(second)], isCut: true };
+  return { ...warning, text: cut(warning.text), sides: [cutSide(first), cutSide(second)], isCut: true };
 }
 
 interface Insertion {

@@ -25,23 +25,23 @@ const maxSearchedLength = 200_000;
 
 /** Like `mapWarnings`, but a warning that loses most of its words moves to the most similar sentences that the change wrote. */
 export function followWarnings<Each extends MergeWarning>(
-  doubts: readonly Each[],
+  warnings: readonly Each[],
   changes: ChangeSet,
   after: Text,
 ): readonly Each[] {
-  if (doubts.length === 0) return doubts;
-  const originals = new Map(doubts.filter(({ from }) => from !== null).map(({ id, text }) => [id, text]));
+  if (warnings.length === 0) return warnings;
+  const originals = new Map(warnings.filter(({ from }) => from !== null).map(({ id, text }) => [id, text]));
   let written: Sentence[][] | undefined;
-  return mapWarnings(doubts, changes, after).map((doubt) => {
-    const original = originals.get(doubt.id);
-    const remaining = doubt.from === null ? '' : doubt.text;
-    if (original === undefined || remaining.includes(original)) return doubt;
+  return mapWarnings(warnings, changes, after).map((warning) => {
+    const original = originals.get(warning.id);
+    const remaining = warning.from === null ? '' : warning.text;
+    if (original === undefined || remaining.includes(original)) return warning;
     const sought = original.split('\n').flatMap((line) => sentencesIn(line, 0));
     const inPlace = { from: 0, to: 0, words: remaining.match(word) ?? [] };
-    if (bestMatch(sought, [[inPlace]]) !== null) return doubt;
+    if (bestMatch(sought, [[inPlace]]) !== null) return warning;
     const match = bestMatch(sought, (written ??= writtenSentences(changes, after)));
-    if (match === null) return doubt;
-    return truncateWarning({ ...doubt, from: match.from, text: after.sliceString(match.from, match.to) });
+    if (match === null) return warning;
+    return truncateWarning({ ...warning, from: match.from, text: after.sliceString(match.from, match.to) });
   });
 }
 

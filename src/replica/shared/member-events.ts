@@ -32,7 +32,7 @@ export class MemberEvents {
    * Lists the notes that visitors may have gained or lost access to.
    */
   readonly sharingChanged = new Emitter<readonly NoteId[]>();
-  readonly visitsChanged = new Emitter<Events['visits']>();
+  readonly shareLinksChanged = new Emitter<Events['visits']>();
   /** Emitted if this member cannot continue. The process must then exit. */
   readonly halted = new Emitter<ApiError>();
 

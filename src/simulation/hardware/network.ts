@@ -95,13 +95,13 @@ export class VirtualNetwork {
     return !this.isCut(a, b) && !this.isCut(b, a);
   }
 
-  /** Blocks one direction until every `cut` has been matched by a `mend`. */
+  /** Blocks one direction until every `cut` has been matched by a `heal`. */
   cut(from: number, to: number): void {
     const link = linkOf(from, to);
     this.cuts[link] = (this.cuts[link] ?? 0) + 1;
   }
 
-  mend(from: number, to: number): void {
+  heal(from: number, to: number): void {
     const link = linkOf(from, to);
     this.cuts[link] = Math.max(0, (this.cuts[link] ?? 0) - 1);
   }

@@ -26,9 +26,9 @@ import { withoutLinks } from './changed-by.ts';
 export function withMergeBase(version: StampedNote, base: StampedNote, deleter: EditRef): StampedNote {
   const lines = linesOf(version);
   const edits = new Map(lines.map(({ id, edit }) => [id, edit]));
-  const recorded = new Set(version.earlier.filter(({ stamp }) => hasSeen(base.clock, stamp)).map(({ id }) => id));
-  const replaced = replacedLines([base], lines, newestStamp(version.clock))
-    .filter(({ id, stamp }) => !recorded.has(id) && hasSeen(version.clock, stamp))
+  const recorded = new Set(version.earlier.filter(({ stamp }) => hasSeen(base.vector, stamp)).map(({ id }) => id));
+  const replaced = replacedLines([base], lines, newestStamp(version.vector))
+    .filter(({ id, stamp }) => !recorded.has(id) && hasSeen(version.vector, stamp))
     .map((line) => ({ ...line, replacedBy: edits.get(line.id) ?? deleter }));
   return { ...version, earlier: mergeEarlierLines(replaced, version.earlier) };
 }
@@ -45,7 +45,7 @@ export function withoutLinkUpdates(version: StampedNote, base: StampedNote, know
     const isUpdate = sameEdit(original.edit, line.edit) && withoutLinks(original.text) === withoutLinks(line.text);
     return isUpdate ? original : line;
   });
-  return { ...version, ...fromLines(lines, newestStamp(version.clock)) };
+  return { ...version, ...fromLines(lines, newestStamp(version.vector)) };
 }
 
 /**
@@ -54,8 +54,8 @@ export function withoutLinkUpdates(version: StampedNote, base: StampedNote, know
  * that may be an edited line which the other side has moved or deleted.
  */
 export function inferredBase(theirs: StampedNote, own: StampedNote): StampedNote | null {
-  if (covers(own.clock, theirs.clock)) return theirs;
-  const stamp = newestStamp(own.clock);
+  if (covers(own.vector, theirs.vector)) return theirs;
+  const stamp = newestStamp(own.vector);
   let previous: 'theirs' | 'own' | null = null;
   for (const each of alignLines(theirs, own, stamp)) {
     if (each.type === 'conflict' || each.type === 'unseen') return null;
@@ -63,7 +63,7 @@ export function inferredBase(theirs: StampedNote, own: StampedNote): StampedNote
     if (changer !== null && previous === opposite[changer]) return null;
     previous = changer;
   }
-  const originals = linesOf(theirs).filter((line) => hasSeen(own.clock, line.stamp));
+  const originals = linesOf(theirs).filter((line) => hasSeen(own.vector, line.stamp));
   return { ...theirs, ...fromLines(originals, stamp) };
 }
 
@@ -78,13 +78,13 @@ export function withForkedWriter(version: StampedNote, shared: Stamp, id: number
   const alias = forkedWriter(shared.writer, id);
   const isForked = ({ writer, step }: Stamp): boolean => writer === shared.writer && step > shared.step;
   const renamed = (stamp: Stamp): Writer => (isForked(stamp) ? alias : stamp.writer);
-  const clock = new Map<Writer, number>();
-  for (const [writer, step] of version.clock) {
-    if (isForked({ writer, step }) && shared.step > 0) clock.set(writer, shared.step);
+  const vector = new Map<Writer, number>();
+  for (const [writer, step] of version.vector) {
+    if (isForked({ writer, step }) && shared.step > 0) vector.set(writer, shared.step);
     const name = renamed({ writer, step });
-    clock.set(name, Math.max(step, clock.get(name) ?? 0));
+    vector.set(name, Math.max(step, vector.get(name) ?? 0));
   }
-  return { ...withWriters(version, renamed), clock };
+  return { ...withWriters(version, renamed), vector };
 }
 
 /**
@@ -93,12 +93,12 @@ export function withForkedWriter(version: StampedNote, shared: Stamp, id: number
  */
 export function withUnappliedStepsAliased(version: StampedNote, applied: VersionVector, epoch: number): StampedNote {
   // An earlier attempt at the recovery may have left aliases.
-  const aliases = Array.from(version.clock.keys(), (writer) => forkedWriter(writer, derivedId(writer, epoch)));
+  const aliases = Array.from(version.vector.keys(), (writer) => forkedWriter(writer, derivedId(writer, epoch)));
   let result = version;
-  for (const [writer, step] of version.clock) {
+  for (const [writer, step] of version.vector) {
     if (!isLogWriter(writer) || aliases.includes(writer) || hasSeen(applied, { writer, step })) continue;
     const forked = withForkedWriter(result, { writer, step: applied.get(writer) ?? 0 }, derivedId(writer, epoch));
-    result = { ...forked, clock: new Map([...forked.clock, [writer, step]]) };
+    result = { ...forked, vector: new Map([...forked.vector, [writer, step]]) };
   }
   return result;
 }
@@ -106,13 +106,13 @@ export function withUnappliedStepsAliased(version: StampedNote, applied: Version
 /** Undoes `withForkedWriter` for the steps up to `last`. */
 export function withRestoredWriter(version: StampedNote, last: Stamp, id: number): StampedNote {
   const alias = forkedWriter(last.writer, id);
-  const restored = Math.min(version.clock.get(alias) ?? 0, last.step);
+  const restored = Math.min(version.vector.get(alias) ?? 0, last.step);
   if (restored === 0) return version;
   // Keep the newest step's writer last in the version vector.
-  const clock = new Map(version.clock.has(last.writer) ? version.clock : [[last.writer, 0], ...version.clock]);
-  clock.set(last.writer, Math.max(restored, version.clock.get(last.writer) ?? 0));
+  const vector = new Map(version.vector.has(last.writer) ? version.vector : [[last.writer, 0], ...version.vector]);
+  vector.set(last.writer, Math.max(restored, version.vector.get(last.writer) ?? 0));
   const renamed = ({ writer, step }: Stamp): Writer => (writer === alias && step <= last.step ? last.writer : writer);
-  return { ...withWriters(version, renamed), clock };
+  return { ...withWriters(version, renamed), vector };
 }
 
 /** Stamps the lines that `shared.writer` wrote after `shared.step` with that step, so that the other log counts them as seen. */
@@ -142,7 +142,7 @@ function withWriters(version: StampedNote, writerOf: (stamp: Stamp) => Writer): 
     title: restamped(version.title),
     runs: LineRuns.of(version.runs.slice().map(restamped)),
     earlier: version.earlier.map((line) => ({ ...restamped(line), until: renamed(line.until) })),
-    doubts: version.doubts.map(restamped),
+    warnings: version.warnings.map(restamped),
   };
 }
 

@@ -55,10 +55,10 @@ export function hasOnlyMechanicalEdits({ title, runs, earlier }: StampedNote): b
  * only names the last edit of each line, so the line looks like a mere tag change.
  */
 export function hasRetaggedWriting(version: StampedNote, theirs: StampedNote): boolean {
-  const retagged = linesOf(version).filter(({ edit, stamp }) => isMechanical(edit) && !hasSeen(theirs.clock, stamp));
+  const retagged = linesOf(version).filter(({ edit, stamp }) => isMechanical(edit) && !hasSeen(theirs.vector, stamp));
   if (retagged.length === 0) return false;
   const [tags, theirTags] = [taggedById(version), taggedById(theirs)];
-  const seen = version.earlier.filter(({ stamp }) => hasSeen(theirs.clock, stamp));
+  const seen = version.earlier.filter(({ stamp }) => hasSeen(theirs.vector, stamp));
   return retagged.some(({ id }) => {
     const earlier = seen.filter((line) => line.id === id).flatMap(({ text }) => taggedLines([text]));
     return ![...earlier, theirTags.get(id)].some((old) => old && differOnlyInTags(old, tags.get(id) ?? noLine));

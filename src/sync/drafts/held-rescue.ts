@@ -19,24 +19,24 @@ const holdMark = 'held';
 
 export function withHoldMark(version: StampedNote): StampedNote {
   // The newest step must remain the last one.
-  return { ...version, clock: new Map([[holdMark, 1], ...version.clock]) };
+  return { ...version, vector: new Map([[holdMark, 1], ...version.vector]) };
 }
 
-export function hasHoldMark(clock: VersionVector | null | undefined): boolean {
-  return clock?.has(holdMark) === true;
+export function hasHoldMark(vector: VersionVector | null | undefined): boolean {
+  return vector?.has(holdMark) === true;
 }
 
 /** Returns a version of `former` as a draft of `held`, in which the log never made the same steps. */
 export function heldVersion(
   version: StampedNote,
   { former, held }: { readonly former: NoteId; readonly held: NoteId },
-  notes: Pick<NotesState, 'logWriter' | 'tombstone' | 'clock'>,
+  notes: Pick<NotesState, 'logWriter' | 'tombstone' | 'vector'>,
 ): StampedNote {
   const writer = notes.logWriter ?? '';
   const renamed = (each: StampedNote) => withForkedWriter(each, { writer, step: 0 }, derivedId(writer, former));
   const draft = renamed(version);
-  const purged = renamed({ ...version, clock: notes.tombstone(former).clock }).clock;
+  const purged = renamed({ ...version, vector: notes.tombstone(former).vector }).vector;
   // A replaced line that the held note has not seen would become part of its history.
-  const wouldReturn = (stamp: Stamp) => hasSeen(purged, stamp) && !hasSeen(notes.clock(held) ?? new Map(), stamp);
+  const wouldReturn = (stamp: Stamp) => hasSeen(purged, stamp) && !hasSeen(notes.vector(held) ?? new Map(), stamp);
   return { ...draft, earlier: draft.earlier.filter(({ stamp }) => !wouldReturn(stamp)) };
 }

@@ -53,7 +53,7 @@ export class DraftLink {
     const base = this.#sent.get(note);
     const whole = encodings.get(version) ?? encodeDraft(version);
     encodings.set(version, whole);
-    this.#sent.set(note, { id: versionId(version.clock), bytes: whole });
+    this.#sent.set(note, { id: versionId(version.vector), bytes: whole });
     const bytes = new ByteWriter();
     writeFindings(bytes, findings);
     bytes.bytes(base === undefined ? whole : encodeDelta(whole, base.bytes));
@@ -68,7 +68,7 @@ export class DraftLink {
     const bytes = base === undefined ? start.rest : applyDelta(base.bytes, start.rest, draftLimits.bytes);
     const version = bytes === null ? null : decodeDraft(bytes);
     if (bytes === null || version === null) return null;
-    this.#received.set(note, { id: versionId(version.clock), bytes });
+    this.#received.set(note, { id: versionId(version.vector), bytes });
     return { note: version, findings: start.findings };
   }
 }

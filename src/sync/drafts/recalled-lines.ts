@@ -15,7 +15,7 @@ export function withRecalledLines(
   recent: readonly StampedNote[],
   theirs: VersionVector,
 ): StampedNote {
-  const partedAt = recent.map(({ clock }) => covers(theirs, clock)).lastIndexOf(true);
+  const partedAt = recent.map(({ vector }) => covers(theirs, vector)).lastIndexOf(true);
   const parted = recent[partedAt];
   if (parted === undefined) return draft;
   const isKept = new Set([...linesOf(draft), ...draft.earlier].map(keyOf));
@@ -34,7 +34,7 @@ export function withRecalledLines(
     return [];
   });
   if (recalled.length === 0) return draft;
-  const isOlder = ({ until }: EarlierLine): boolean => hasSeen(parted.clock, until);
+  const isOlder = ({ until }: EarlierLine): boolean => hasSeen(parted.vector, until);
   return {
     ...draft,
     earlier: [...draft.earlier.filter(isOlder), ...recalled, ...draft.earlier.filter((line) => !isOlder(line))],

@@ -15,20 +15,20 @@ const rescuedPrefix = 'was-';
  * `withoutPurgedLines`)
  */
 export function rescuedVersion(version: StampedNote, purged: VersionVector): StampedNote {
-  const { title, formerTitles, runs, clock, repeated, earlier, doubts, closings } = version;
+  const { title, formerTitles, runs, vector, repeated, earlier, warnings, closings } = version;
   return {
     ...version,
     title: restamped(title),
     formerTitles: formerTitles?.map(restamped),
     runs: LineRuns.of(runs.slice().map(restamped)),
-    clock: new Map(Array.from(clock, ([writer, step]) => [renamed(writer), step])),
+    vector: new Map(Array.from(vector, ([writer, step]) => [renamed(writer), step])),
     repeated: repeated.map((each) => ({ ...each, wasProposed: false })),
     earlier: earlier.map((line) => ({
       ...restamped(line),
       edit: hasSeen(purged, line.stamp) ? null : line.edit,
       until: renamedStamp(line.until),
     })),
-    doubts: doubts.map((doubt) => ({ ...doubt, stamp: renamedStamp(doubt.stamp) })),
+    warnings: warnings.map((warning) => ({ ...warning, stamp: renamedStamp(warning.stamp) })),
     closings:
       closings && unseenClosings(closings, purged).map((each) => ({ ...each, stamp: renamedStamp(each.stamp) })),
   };

@@ -28,9 +28,9 @@ type ContestedLine = readonly [own: StampedLine | undefined, theirs: StampedLine
  */
 export function withSharedDraftBases(own: StampedNote, { base, theirs, drafts, deleter }: ForkedNote): StampedNote {
   const isShared = (stamp: Stamp): boolean =>
-    !hasSeen(base.clock, stamp) && hasSeen(own.clock, stamp) && hasSeen(theirs.clock, stamp);
-  const sharedSteps = [...own.clock]
-    .map(([writer, step]) => ({ writer, step: Math.min(step, theirs.clock.get(writer) ?? 0) }))
+    !hasSeen(base.vector, stamp) && hasSeen(own.vector, stamp) && hasSeen(theirs.vector, stamp);
+  const sharedSteps = [...own.vector]
+    .map(([writer, step]) => ({ writer, step: Math.min(step, theirs.vector.get(writer) ?? 0) }))
     .filter(isShared);
   const sharedStep = sharedSteps.at(-1);
   if (sharedStep === undefined) return own;
@@ -44,13 +44,13 @@ export function withSharedDraftBases(own: StampedNote, { base, theirs, drafts, d
   let current: StampedLine[] = [];
   for (const draft of drafts) {
     const lines = linesOfDelta(draft, baseLines);
-    if (hasSeen(base.clock, draft.base) && sharedSteps.every((step) => hasSeen(draft.clock, step)))
+    if (hasSeen(base.vector, draft.base) && sharedSteps.every((step) => hasSeen(draft.vector, step)))
       current = current.concat(lines);
     for (const [i, line] of lines.entries()) {
       const sides = contested.get(line.id);
       if (sides === undefined || !isShared(line.stamp)) continue;
       const replacedBy = sides[0] === undefined ? deleter : sides[0].edit;
-      drafted.push({ ...line, above: lines[i - 1]?.id ?? null, until: newestStamp(own.clock), replacedBy });
+      drafted.push({ ...line, above: lines[i - 1]?.id ?? null, until: newestStamp(own.vector), replacedBy });
     }
   }
 
@@ -59,7 +59,7 @@ export function withSharedDraftBases(own: StampedNote, { base, theirs, drafts, d
     sameStamp(stamp, sharedStep) || current.some((line) => line.id === id && sameStamp(line.stamp, stamp));
   const corrected = (line: EarlierLine): EarlierLine => {
     const [sides, next] = [contested.get(line.id), successors.get(line.id)];
-    if (sides === undefined || !hasSeen(theirs.clock, line.stamp)) return line;
+    if (sides === undefined || !hasSeen(theirs.vector, line.stamp)) return line;
     if (next !== undefined && !isShared(line.stamp)) return { ...line, until: next.stamp, replacedBy: next.edit };
     return looksUndone(line, sides) && !isCurrent(line) ? { ...line, until: sharedStep } : line;
   };
@@ -67,15 +67,15 @@ export function withSharedDraftBases(own: StampedNote, { base, theirs, drafts, d
   // An older base would repeat the draft's words, or restore one that a side has deleted since. With none, the line conflicts.
   const hasBase = new Set(earlier.filter(isCurrent).map(({ id }) => id));
   const isMisleading = ({ id, stamp }: EarlierLine): boolean =>
-    contested.get(id)?.includes(undefined) === false && !hasBase.has(id) && hasSeen(theirs.clock, stamp);
+    contested.get(id)?.includes(undefined) === false && !hasBase.has(id) && hasSeen(theirs.vector, stamp);
   return { ...own, earlier: earlier.filter((line) => !isMisleading(line)).map(corrected) };
 }
 
 function contestedLines(own: StampedNote, theirs: StampedNote): Map<LineId, ContestedLine> {
   const byId = (side: StampedNote) => new Map(linesOf(side).map((line) => [line.id, line]));
   const [ownLines, theirLines] = [byId(own), byId(theirs)];
-  const isNewsTo = ({ clock }: StampedNote, line: StampedLine | undefined): boolean =>
-    line === undefined || !hasSeen(clock, line.stamp);
+  const isNewsTo = ({ vector }: StampedNote, line: StampedLine | undefined): boolean =>
+    line === undefined || !hasSeen(vector, line.stamp);
   const contested = new Map<LineId, ContestedLine>();
   for (const id of new Set([...ownLines.keys(), ...theirLines.keys()])) {
     const sides = [ownLines.get(id), theirLines.get(id)] as const;

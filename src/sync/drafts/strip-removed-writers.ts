@@ -1,6 +1,6 @@
 /** Strips the changes made by removed laptops from a draft. See docs/development/merging.md for the rules. */
 import {
-  clockAfter,
+  vectorAfter,
   hasSeen,
   isLogWriter,
   sameStamp,
@@ -87,8 +87,8 @@ class Screening {
     this.#committed = committed;
     this.#suspicion = suspicion;
     this.#lines = byId(linesOf(draft));
-    this.#committedLines = byId(committed.clock.size === 0 ? [] : linesOf(committed));
-    const earlier = draft.earlier.filter(({ until }) => !hasSeen(committed.clock, until));
+    this.#committedLines = byId(committed.vector.size === 0 ? [] : linesOf(committed));
+    const earlier = draft.earlier.filter(({ until }) => !hasSeen(committed.vector, until));
     for (const line of [...earlier, ...this.#lines.values()]) {
       const texts = this.#texts.get(line.id) ?? [];
       texts.push(line);
@@ -98,7 +98,7 @@ class Screening {
     for (const line of earlier)
       if (!this.#isAcceptedByLog(line.id) && this.#blame(line.replacedBy, line.until)) this.#replaced.add(line);
     const { title } = draft;
-    const isNewTitle = title.text !== committed.title.text && !hasSeen(committed.clock, title.stamp);
+    const isNewTitle = title.text !== committed.title.text && !hasSeen(committed.vector, title.stamp);
     if (isNewTitle && this.#blame(title.edit, title.stamp)) this.#foreign.add(title);
   }
 
@@ -117,18 +117,18 @@ class Screening {
     const text = [...(isRetitled ? [draft.title] : []), ...keptOut, ...overwritten].map((part) => part.text).join('\n');
     const content = fromLines(lines, stamp);
     // A merge warning would show a removed laptop's text to everyone.
-    const doubts = draft.doubts.filter(({ sides }) => !sides.some(({ editor }) => this.editors.has(editor ?? '')));
+    const warnings = draft.warnings.filter(({ sides }) => !sides.some(({ editor }) => this.editors.has(editor ?? '')));
     return {
       version: {
         ...draft,
         ...content,
-        doubts: locateWarnings(doubts, content.text),
+        warnings: locateWarnings(warnings, content.text),
         title,
         formerTitles: draft.formerTitles?.filter((former) => former !== title),
         closings: draft.closings?.filter(
           (each) => !this.editors.has(each.editor) || this.#suspicion.isEarlier(each.stamp),
         ),
-        clock: clockAfter(draft.clock, stamp),
+        vector: vectorAfter(draft.vector, stamp),
         // Keep that text out of the note's history too. Committed lines remain, as the base for word-level merges.
         earlier: draft.earlier.filter((line) => !restored.has(line.id) || this.#isCommitted(line)),
       },
@@ -158,7 +158,7 @@ class Screening {
     if (committed?.text === line.text || isFromLog(line.stamp)) return false;
     // Another laptop has already excluded this line, but a member has edited it here, which would bring it back.
     if (committed === undefined && 'until' in line) return true;
-    return !hasSeen(this.#committed.clock, line.stamp);
+    return !hasSeen(this.#committed.vector, line.stamp);
   }
 
   /** Whether the line has no withheld text, and its latest text is from a log, which only accepts members' edits. */
@@ -169,7 +169,7 @@ class Screening {
   }
 
   #isCommitted(line: StampedLine): boolean {
-    return !this.#foreign.has(line) && hasSeen(this.#committed.clock, line.stamp);
+    return !this.#foreign.has(line) && hasSeen(this.#committed.vector, line.stamp);
   }
 
   /**
@@ -180,7 +180,7 @@ class Screening {
     const pieces = [...this.#texts.values()].flatMap((texts) => this.#piecesLeaving(texts)).slice(0, maxPieces);
     for (const [id, texts] of this.#texts) {
       const committed = this.#committedLines.get(id)?.text ?? '';
-      const unseen = texts.filter(({ stamp }) => !hasSeen(this.#committed.clock, stamp));
+      const unseen = texts.filter(({ stamp }) => !hasSeen(this.#committed.vector, stamp));
       for (const piece of pieces) {
         const containing = unseen.filter(({ text }) => text.includes(piece.text));
         if (containing.length === 0 || committed.includes(piece.text)) continue;
@@ -211,7 +211,7 @@ class Screening {
     // After very many deletions, a draft forgets who made the oldest ones.
     const recorded = byId(this.#draft.earlier);
     for (const [id, line] of this.#committedLines) {
-      if (!this.#lines.has(id) && !recorded.has(id) && hasSeen(this.#draft.clock, line.stamp)) restored.set(id, line);
+      if (!this.#lines.has(id) && !recorded.has(id) && hasSeen(this.#draft.vector, line.stamp)) restored.set(id, line);
     }
     return restored;
   }
@@ -225,20 +225,20 @@ class Screening {
     const replacedAt = texts.map((line) => this.#replaced.has(line)).lastIndexOf(true);
     const before = texts.slice(0, replacedAt + 1);
     const last = before.filter(({ edit }) => edit !== null && !this.#suspicion.isRemoved(edit.editor)).at(-1);
-    if (last === undefined || hasSeen(this.#committed.clock, last.stamp)) return undefined;
+    if (last === undefined || hasSeen(this.#committed.vector, last.stamp)) return undefined;
     const isKept = [restored, this.#lines.get(id)].some((line) => line?.text.includes(last.text) === true);
     return isKept ? undefined : last;
   }
 
   /** Returns the last title that a member set, falling back to the committed one. */
   #lastCleanTitle(): StampedText {
-    const { clock, title } = this.#committed;
+    const { vector, title } = this.#committed;
     const { formerTitles = [] } = this.#draft;
     const clean = formerTitles.filter(
-      ({ edit, stamp }) => edit !== null && !this.#suspicion.isRemoved(edit.editor) && !hasSeen(clock, stamp),
+      ({ edit, stamp }) => edit !== null && !this.#suspicion.isRemoved(edit.editor) && !hasSeen(vector, stamp),
     );
     // A note from another epoch may have no committed title, and its log does not say who set the former ones.
-    const original = clock.size === 0 ? formerTitles.find(({ edit }) => edit === null) : undefined;
+    const original = vector.size === 0 ? formerTitles.find(({ edit }) => edit === null) : undefined;
     return clean.sort((a, b) => (a.edit?.atMs ?? 0) - (b.edit?.atMs ?? 0)).at(-1) ?? original ?? title;
   }
 
@@ -247,14 +247,14 @@ class Screening {
     const touchedAt = texts.findIndex((line) => this.#foreign.has(line) || this.#replaced.has(line));
     const clean = texts.slice(0, touchedAt + 1).filter((line) => !this.#foreign.has(line));
     const [last, committed] = [clean.at(-1), this.#committedLines.get(id)];
-    if (last === undefined || hasSeen(this.#committed.clock, last.stamp)) return committed;
-    return committed !== undefined && wouldOverwrite(clean, committed, this.#draft.clock) ? committed : last;
+    if (last === undefined || hasSeen(this.#committed.vector, last.stamp)) return committed;
+    return committed !== undefined && wouldOverwrite(clean, committed, this.#draft.vector) ? committed : last;
   }
 }
 
 /** True if the draft has merged a committed change that the `clean` texts lack. No later merge would bring that change back. */
-function wouldOverwrite(clean: LineTexts, committed: StampedLine, draftClock: VersionVector): boolean {
-  return hasSeen(draftClock, committed.stamp) && !clean.some(({ stamp }) => sameStamp(stamp, committed.stamp));
+function wouldOverwrite(clean: LineTexts, committed: StampedLine, draftVector: VersionVector): boolean {
+  return hasSeen(draftVector, committed.stamp) && !clean.some(({ stamp }) => sameStamp(stamp, committed.stamp));
 }
 
 /** Whether a step is known to be no later than the one in which a removed laptop first wrote in the piece's line. */

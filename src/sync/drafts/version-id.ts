@@ -10,12 +10,12 @@ const known = new WeakMap<VersionVector, VersionId>();
  * Returns a version's ID, a hash of its version vector. That suffices because equal vectors imply the same lines and
  * title.
  */
-export function versionId(clock: VersionVector): VersionId {
-  let id = known.get(clock);
+export function versionId(vector: VersionVector): VersionId {
+  let id = known.get(vector);
   if (id !== undefined) return id;
-  for (const writer of [...clock.keys()].sort()) hasher.text(writer).number(clock.get(writer) ?? 0);
+  for (const writer of [...vector.keys()].sort()) hasher.text(writer).number(vector.get(writer) ?? 0);
   id = hashToHex(hasher.finish()).slice(0, 16);
-  known.set(clock, id);
+  known.set(vector, id);
   return id;
 }
 

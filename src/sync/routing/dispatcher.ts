@@ -175,7 +175,7 @@ export class Dispatcher {
 
   bring(note: NoteId, version: StampedNote, done: (isBrought: boolean) => void): void {
     const present = this.#drafts.newest(note);
-    if (present !== null && covers(present.clock, version.clock)) return done(true);
+    if (present !== null && covers(present.vector, version.vector)) return done(true);
     this.#drafts.include(note, version, (openDraft) => {
       if (openDraft !== null) this.#advanceAll([openDraft.open]);
       done(openDraft !== null);

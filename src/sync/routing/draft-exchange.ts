@@ -100,7 +100,7 @@ export class DraftExchange {
 
   /** Turns a note's pending edits and title changes into local steps, and shares the result. */
   writeAlone(open: NoteInUse): void {
-    const before = open.session.draftId ?? (open.committed === null ? null : versionId(open.committed.clock));
+    const before = open.session.draftId ?? (open.committed === null ? null : versionId(open.committed.vector));
     const openDraft = this.#drafts.begin(open);
     if (openDraft === null) return;
     if (!openDraft.draft.waiting.isEmpty) this.#drafts.takeWaiting(openDraft);
@@ -141,12 +141,12 @@ export class DraftExchange {
     const isChild = neighbours.isChild(from);
     // A former parent may still reply, now with a committed note. Merging it here would duplicate the merge in the log.
     if (from !== parent && from !== forwarder && !isChild) return;
-    this.#drafts.distrust(note, version.clock);
+    this.#drafts.distrust(note, version.vector);
     const own = this.#drafts.newest(note);
     if (from === parent) this.#follow(note, version, options);
-    else if (own === null || !covers(own.clock, version.clock)) this.#include(note, version, (options.hops ?? 0) + 1);
+    else if (own === null || !covers(own.vector, version.vector)) this.#include(note, version, (options.hops ?? 0) + 1);
     else if (isChild) this.#neighbourhood.sendVersion(from, note, own);
-    else if (!covers(version.clock, own.clock)) this.#toForward.add(note);
+    else if (!covers(version.vector, own.vector)) this.#toForward.add(note);
   }
 
   tick(nowMs: number): void {
@@ -192,7 +192,7 @@ export class DraftExchange {
       draft.offeredToSequencer();
     }
     const [{ parent }, version] = [this.#neighbourhood, this.#drafts.newest(note)];
-    if (parent !== null && version !== null && this.#mayAsk(note, versionId(version.clock)))
+    if (parent !== null && version !== null && this.#mayAsk(note, versionId(version.vector)))
       this.#neighbourhood.sendVersion(parent, note, version);
   }
 
@@ -208,9 +208,9 @@ export class DraftExchange {
     const { parent } = this.#neighbourhood;
     if (parent !== null) return this.#neighbourhood.sendVersion(parent, note, version, { hops });
     const held = this.#held.get(note) ?? new Map<Writer, StampedNote>();
-    const { writer } = newestStamp(version.clock);
+    const { writer } = newestStamp(version.vector);
     const previous = held.get(writer);
-    if (previous === undefined ? held.size >= maxHeld : covers(previous.clock, version.clock)) return;
+    if (previous === undefined ? held.size >= maxHeld : covers(previous.vector, version.vector)) return;
     this.#held.set(note, held.set(writer, version));
     this.#mergeHeld(note);
   }
@@ -237,7 +237,7 @@ export class DraftExchange {
   /** Merges a version into the shared draft. Runs only on the sequencer. */
   #merge(note: NoteId, version: StampedNote): void {
     const own = this.#drafts.newest(note);
-    if (own !== null && covers(own.clock, version.clock)) return this.#sendVersionDown(note, own, {});
+    if (own !== null && covers(own.vector, version.vector)) return this.#sendVersionDown(note, own, {});
     const openDraft = this.#drafts.beginFor(note, version);
     if (openDraft === null) return;
     const before = own === null ? null : openDraft.draft.id;
@@ -267,9 +267,9 @@ export class DraftExchange {
   #follow(note: NoteId, version: StampedNote, options: VersionOptions): void {
     const own = this.#drafts.newest(note);
     this.#inUse.open.get(note)?.session.draft?.findings.add(findingsAbout(options.findings ?? [], this.#parts.self));
-    if (own !== null && !covers(version.clock, own.clock)) return this.#offer(note);
+    if (own !== null && !covers(version.vector, own.vector)) return this.#offer(note);
     this.#asked.delete(note);
-    if (own !== null && covers(own.clock, version.clock)) this.#followSame(note, version, options);
+    if (own !== null && covers(own.vector, version.vector)) this.#followSame(note, version, options);
     else if (!this.#drafts.rejected.has(note, version)) this.#followLater(note, version, options);
   }
 
@@ -327,7 +327,7 @@ export class DraftExchange {
     if (openDraft?.draft.needsMergeWith(step) === true) return this.writeAlone(openDraft.open);
     if (openDraft !== null && this.#apply(openDraft, step)) return this.advance(openDraft.open);
     const [{ parent }, own] = [this.#neighbourhood, this.#drafts.newest(note)];
-    if (own !== null && hasSeen(own.clock, step)) return;
+    if (own !== null && hasSeen(own.vector, step)) return;
     if (openDraft?.draft.awaitsSequencer === true) this.#offer(note);
     else if (parent !== null && this.#mayAsk(note, null))
       this.#neighbourhood.send(parent, { type: 'want', note, isWhole: false });
@@ -335,9 +335,9 @@ export class DraftExchange {
 
   /** Returns the note's draft, starting one only if the committed note is at version `base`. */
   #draftAt(note: NoteId, base: VersionId): OpenDraft | null {
-    const clock = this.#parts.notes.clock(note);
+    const vector = this.#parts.notes.vector(note);
     const hasDraft = this.#inUse.open.get(note)?.session.hasDraft === true;
-    return hasDraft || (clock !== null && versionId(clock) === base) ? this.#drafts.beginFor(note) : null;
+    return hasDraft || (vector !== null && versionId(vector) === base) ? this.#drafts.beginFor(note) : null;
   }
 
   #apply({ open, draft }: OpenDraft, step: DraftStep): boolean {

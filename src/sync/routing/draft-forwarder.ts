@@ -36,9 +36,9 @@ export class DraftForwarder {
   receivedVersion(from: EditorId, note: NoteId, forwarded: VersionWithFindings): void {
     const { notes } = this.#parts;
     const version = forwarded.note;
-    const clock = notes.clock(note);
-    if (clock !== null && !covers(version.clock, clock)) this.#send(from, note);
-    else if (clock === null ? !notes.isDeleted(note) : !covers(clock, version.clock))
+    const vector = notes.vector(note);
+    if (vector !== null && !covers(version.vector, vector)) this.#send(from, note);
+    else if (vector === null ? !notes.isDeleted(note) : !covers(vector, version.vector))
       this.#proposer.forward(note, forwarded);
   }
 
@@ -56,6 +56,6 @@ export class DraftForwarder {
     const version = notes.document(note) === null ? null : notes.stamped(note);
     if (version === null) return;
     this.#neighbourhood.sendVersion(peer, note, version);
-    this.#neighbourhood.send(peer, { type: 'saved', note, id: versionId(version.clock), members: [self] });
+    this.#neighbourhood.send(peer, { type: 'saved', note, id: versionId(version.vector), members: [self] });
   }
 }

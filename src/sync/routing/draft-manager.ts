@@ -84,8 +84,8 @@ export class DraftManager {
       this.#parts.host.withdraw(proposal);
       open.proposal = null;
     }
-    this.writer.avoid(committed.clock);
-    const firstLogStep = committed.clock.get(this.#parts.notes.logWriter ?? '') ?? 0;
+    this.writer.avoid(committed.vector);
+    const firstLogStep = committed.vector.get(this.#parts.notes.logWriter ?? '') ?? 0;
     const draft = session.drafting.begin(committed, this.writer, firstLogStep, isPrivate);
     if (draft.version !== committed) draft.carry(session.threadChanges);
     this.#changedSteps(open);
@@ -189,8 +189,8 @@ export class DraftManager {
     const { open, draft } = openDraft;
     const committed = this.#parts.notes.stamped(open.session.note);
     if (committed === null || this.isMerging(open.session.note)) return;
-    this.distrust(open.session.note, committed.clock);
-    if (!covers(committed.clock, draft.version.clock)) return;
+    this.distrust(open.session.note, committed.vector);
+    if (!covers(committed.vector, draft.version.vector)) return;
     if (draft.waiting.sentEdit !== null) this.takeWaiting(openDraft);
     else if (this.adopt(openDraft, committed)) this.#end(open, index);
   }
@@ -249,13 +249,13 @@ export class DraftManager {
   }
 
   /** Protects local steps from a version vector that claims to include steps this laptop never made. */
-  distrust(note: NoteId, clock: VersionVector): void {
-    this.writer.avoid(clock);
+  distrust(note: NoteId, vector: VersionVector): void {
+    this.writer.avoid(vector);
     const open = this.#inUse.open.get(note);
     const draft = open?.session.draft ?? null;
     if (open === undefined || draft === null) return;
-    for (const [writer, last] of draft.version.clock) {
-      const step = clock.get(writer) ?? last;
+    for (const [writer, last] of draft.version.vector) {
+      const step = vector.get(writer) ?? last;
       if (step === last || !this.writer.isForged({ writer, step })) continue;
       if (draft.distrust(writer)) this.#restamp({ open, draft }, (stamp) => stamp.writer === writer);
     }
@@ -270,7 +270,7 @@ export class DraftManager {
    */
   prepareRecovery(epoch: number): void {
     for (const { open, draft } of this.#all()) {
-      const committed: VersionVector = this.#parts.notes.clock(open.session.note) ?? new Map();
+      const committed: VersionVector = this.#parts.notes.vector(open.session.note) ?? new Map();
       const version = withUnappliedStepsAliased(draft.version, committed, epoch);
       if (version === draft.version) continue;
       // The result is a new version, so it needs a step of its own.
@@ -280,18 +280,18 @@ export class DraftManager {
   }
 
   /** Repairs a draft whose version vector claims log steps that don't exist. */
-  repairClock({ open, draft }: OpenDraft): void {
+  repairVector({ open, draft }: OpenDraft): void {
     const { notes } = this.#parts;
     const logWriter = notes.logWriter ?? '';
-    const last = notes.clock(open.session.note)?.get(logWriter) ?? 0;
+    const last = notes.vector(open.session.note)?.get(logWriter) ?? 0;
     const isFalse = ({ writer, step }: Stamp): boolean => writer === logWriter && step > last;
     // The next step won't cover the previous one, so it needs a new writer ID.
     this.writer.renew();
     const version = restamp(draft.version, isFalse, this.writer.nextStamp());
     // A merge that trusted the bad version vector may have dropped any line committed since the draft began.
     const seen = Math.min(draft.firstLogStep, last);
-    const others = [...version.clock].filter(([writer]) => writer !== logWriter);
-    draft.restamp({ ...version, clock: new Map(seen === 0 ? others : [[logWriter, seen], ...others]) });
+    const others = [...version.vector].filter(([writer]) => writer !== logWriter);
+    draft.restamp({ ...version, vector: new Map(seen === 0 ? others : [[logWriter, seen], ...others]) });
     this.#inUse.changed(open);
   }
 
@@ -301,7 +301,7 @@ export class DraftManager {
    */
   #wasCommitted({ open, draft }: OpenDraft): boolean {
     const tombstone = this.#parts.notes.tombstone(open.session.note);
-    this.distrust(open.session.note, tombstone.clock);
+    this.distrust(open.session.note, tombstone.vector);
     return draft.isOwn && draft.waiting.isEmpty && tombstoneCoversVersion(tombstone, draft.version);
   }
 
@@ -315,7 +315,7 @@ export class DraftManager {
     this.takeWaiting(former);
     const rescued = former.draft.version;
     let [note, version] = [session.note, rescued];
-    if (!session.hasChangesBesideText && cancelsOutAfter(notes.tombstone(note).clock, version)) return done(true);
+    if (!session.hasChangesBesideText && cancelsOutAfter(notes.tombstone(note).vector, version)) return done(true);
     do {
       [note, version] = this.#successorOf(note, version);
       // A neighbour has already rescued these changes, and someone has permanently deleted that note too.
@@ -334,9 +334,9 @@ export class DraftManager {
     const { host, notes } = this.#parts;
     const successor = host.derivedId(note);
     const held = asHeldId(successor);
-    if (notes.clock(held) !== null) return [held, heldVersion(version, { former: note, held }, notes)];
-    const rescued = rescuedVersion(version, notes.tombstone(note).clock);
-    const wasHeld = note.startsWith(heldPrefix) || hasHoldMark(version.clock);
+    if (notes.vector(held) !== null) return [held, heldVersion(version, { former: note, held }, notes)];
+    const rescued = rescuedVersion(version, notes.tombstone(note).vector);
+    const wasHeld = note.startsWith(heldPrefix) || hasHoldMark(version.vector);
     return [successor, wasHeld ? withHoldMark(rescued) : rescued];
   }
 

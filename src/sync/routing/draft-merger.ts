@@ -41,7 +41,11 @@ export class DraftMerger {
     const { host, notes } = this.#parts;
     const { note, theirs, own } = planned;
     const sides = { theirs: this.#withUnproposedArrivals(planned), own: this.#recalled(planned) };
-    const later = covers(theirs.clock, own.clock) ? sides.theirs : covers(own.clock, theirs.clock) ? sides.own : null;
+    const later = covers(theirs.vector, own.vector)
+      ? sides.theirs
+      : covers(own.vector, theirs.vector)
+        ? sides.own
+        : null;
     if (later !== null) return done({ note: withFormerTitles(later, []), findings: [], isCorrected: false });
     const job = {
       type: 'merge',
@@ -52,7 +56,7 @@ export class DraftMerger {
       deletedLines: () => recentlyDeletedLines(notes, note),
     } as const;
     this.#jobs.run(note, job, (merged) => {
-      if (merged.isCorrected) host.report({ type: 'merge-mended', note });
+      if (merged.isCorrected) host.report({ type: 'merge-corrected', note });
       const closings = joinClosings(theirs.closings, own.closings);
       const closed = closings.length === 0 ? merged.note : { ...merged.note, closings };
       done({ ...merged, note: withFormerTitles(closed, [theirs, own].flatMap(allTitlesOf)) });

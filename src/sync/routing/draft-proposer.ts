@@ -96,7 +96,7 @@ export class DraftProposer {
     if ((this.#preparing.get(note)?.draft ?? null) !== null) return;
     // The pending edits were made without seeing the latest commits, so they must be part of the merge.
     const hasUnseenCommits =
-      open.committed !== null && !draft.waiting.isEmpty && !covers(draft.version.clock, open.committed.clock);
+      open.committed !== null && !draft.waiting.isEmpty && !covers(draft.version.vector, open.committed.vector);
     if (hasUnseenCommits) this.#drafts.takeWaiting({ open, draft });
   }
 
@@ -190,7 +190,7 @@ export class DraftProposer {
     const draft = forwarded === null ? (this.#inUse.open.get(note)?.session.draft ?? null) : null;
     const candidate = forwarded?.note ?? draft?.version;
     if (candidate === undefined) return;
-    const isAhead = committed === null || covers(candidate.clock, committed.clock);
+    const isAhead = committed === null || covers(candidate.vector, committed.vector);
     if (!isAhead && forwarded !== null) return;
     const cleaned = this.#removed.clean(note, candidate, draft);
     if (cleaned !== null && committed === null && isBlank(cleaned.version))
@@ -288,7 +288,7 @@ export class DraftProposer {
     if (reason === 'note-deleted') this.#drafts.purged(openDraft.open.session.note, index);
     else if (reason === 'too-large' || reason === 'too-many' || failures >= maxFailures)
       this.#drafts.reject(openDraft, reason);
-    else if (reason === 'false-clock') this.#drafts.repairClock(openDraft);
+    else if (reason === 'false-clock') this.#drafts.repairVector(openDraft);
   }
 }
 
@@ -296,8 +296,8 @@ export class DraftProposer {
  * True if the merge rewrote a line. The state machine only merges whole lines, so it would silently duplicate that line
  * if someone edited it concurrently.
  */
-function hasRewrittenLine({ clock, runs }: StampedNote): boolean {
-  const ofMerge = newestStamp(clock);
+function hasRewrittenLine({ vector, runs }: StampedNote): boolean {
+  const ofMerge = newestStamp(vector);
   return runs.slice().some(({ stamp }) => sameStamp(stamp, ofMerge));
 }
 

@@ -79,7 +79,7 @@ export type LocalEvent = { readonly note: NoteId } & (
   /** The routing table sent the note's pending edits to a draft instead of the log. */
   | { readonly type: 'drafted'; readonly syncState: SyncState; readonly trigger: RouteEvent }
   /** The merge gate corrected a result that would have lost or invented a word, or swapped two lines. */
-  | { readonly type: 'merge-mended' }
+  | { readonly type: 'merge-corrected' }
   /** The local text had diverged from the log, which indicates a bug in Raftpad. */
   | { readonly type: 'repaired' }
 );

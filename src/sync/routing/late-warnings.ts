@@ -2,7 +2,7 @@ import { ChangeSet } from '@codemirror/state';
 import type { Review } from '../../merge/warnings/review.ts';
 import { transferWarnings } from '../../notes/stamps/draft-warnings.ts';
 import type { LateEdits } from '../session/late-edits.ts';
-import { clockAfter, type Stamp } from '../../notes/stamps/version-vector.ts';
+import { vectorAfter, type Stamp } from '../../notes/stamps/version-vector.ts';
 import { maxFindingsPerKind, type VersionWithFindings } from '../../notes/stamps/findings.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { mergeCommands } from '../../notes/state/merge-commands.ts';
@@ -97,7 +97,7 @@ export class LateWarnings {
     if (proposed === undefined || part < parts - 1) return;
     this.#proposed.delete(delta);
     const { late, version, ids, attempt } = proposed;
-    const stored = new Set(notes.doubtsOf(note).map(({ id }) => id));
+    const stored = new Set(notes.warningsOf(note).map(({ id }) => id));
     const since = notes.history(note, version);
     if (since === null || attempt >= maxAttempts || ids.every((id) => stored.has(id))) return;
     for (const { editor, changes } of since)
@@ -127,7 +127,7 @@ export class LateWarnings {
     const [reviewed, version] = [notes.stamped(note), notes.document(note)?.version];
     if (reviewed === null || version === undefined) return;
     this.#findWarnings(note, reviewed, late, (review) => {
-      const ids = review.doubts.map(({ id }) => id);
+      const ids = review.warnings.map(({ id }) => id);
       for (const { delta } of this.#propose(note, reviewed, review))
         this.#proposed.set(delta, { late, version, ids, attempt });
     });
@@ -150,8 +150,8 @@ export class LateWarnings {
     const { self, notes, host } = this.#parts;
     const edits = late.sidesOf(present.text, self);
     if (edits === null) return;
-    const doubts = locateWarnings([...notes.doubtsOf(note), ...present.doubts], present.text);
-    this.#jobs.run(note, { type: 'review-rebase', edits, present, doubts, atMs: host.now() }, (review) => {
+    const warnings = locateWarnings([...notes.warningsOf(note), ...present.warnings], present.text);
+    this.#jobs.run(note, { type: 'review-rebase', edits, present, warnings, atMs: host.now() }, (review) => {
       if (review !== null) found(review);
     });
   }
@@ -159,13 +159,13 @@ export class LateWarnings {
 
 /** Adds the warnings about `reviewed` to that version or a later one, as the step `stamp`. */
 function withWarnings(present: StampedNote, reviewed: StampedNote, review: Review, stamp: Stamp): VersionWithFindings {
-  const stamped = review.doubts.map((doubt) => ({ ...doubt, stamp }));
-  const doubts = joinWarnings(
-    present.doubts,
+  const stamped = review.warnings.map((warning) => ({ ...warning, stamp }));
+  const warnings = joinWarnings(
+    present.warnings,
     present === reviewed ? stamped : transferWarnings(stamped, reviewed, present),
   );
   return {
-    note: { ...present, clock: clockAfter(present.clock, stamp), doubts },
+    note: { ...present, vector: vectorAfter(present.vector, stamp), warnings },
     findings: review.findings.slice(0, maxFindingsPerKind),
   };
 }

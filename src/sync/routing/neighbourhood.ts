@@ -1,15 +1,18 @@
 import { DraftLink } from '../drafts/link.ts';
 import { maxHops } from '../drafts/messages.ts';
 import type { DraftMessage, ListedNote, NoteMessage, VersionId } from '../drafts/messages.ts';
-import { Neighbours, type Announcement, type ParentPredicate } from '../drafts/neighbours.ts';
+import {
+  Neighbours,
+  type Announcement,
+  type LeaderlessAnnouncement,
+  type ParentPredicate,
+} from '../drafts/neighbours.ts';
 import { groupOf, summaryOf, versionId } from '../drafts/version-id.ts';
 import type { MergeFinding } from '../../notes/stamps/findings.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { editTiming } from '../timing.ts';
 import type { EditorId, NoteId } from '../../notes/types.ts';
 import type { LaptopParts, NotesInUse } from './notes-in-use.ts';
-
-type LeaderlessAnnouncement = Extract<Announcement, { type: 'apart' }>;
 
 /**
  * | from               | event                                                       | to          |
@@ -200,8 +203,8 @@ export class Neighbourhood {
 
   #idOf(note: NoteId): VersionId | null {
     const draft = this.hasNoLeader ? this.#inUse.open.get(note)?.session.draft : null;
-    const clock = draft?.version.clock ?? this.#parts.notes.clock(note);
-    return clock === null ? null : versionId(clock);
+    const vector = draft?.version.vector ?? this.#parts.notes.vector(note);
+    return vector === null ? null : versionId(vector);
   }
 }
 

@@ -343,7 +343,7 @@ export class NotesInUse {
     const text = savedText(saved) ?? unsentText(saved);
     const tombstone = this.#parts.notes.tombstone(note);
     const hasNews =
-      !tombstoneCoversEdit(tombstone, soleSentEdit(saved)) && !savedEditsCancelOut(saved, tombstone.clock);
+      !tombstoneCoversEdit(tombstone, soleSentEdit(saved)) && !savedEditsCancelOut(saved, tombstone.vector);
     if (text !== null && hasNews) this.#rescue(note, savedTitle(saved) ?? '', text, saved);
     this.#parts.outbox.forget(note);
   }

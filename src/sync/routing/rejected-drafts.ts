@@ -14,29 +14,29 @@ const maxRememberedNotes = 200;
 export class RejectedDrafts {
   readonly #outbox: Pick<OutboxWriter, 'put'>;
   /** The version vector of each rejected draft, oldest first. */
-  readonly #clocks = new Map<NoteId, VersionVector>();
+  readonly #vectors = new Map<NoteId, VersionVector>();
 
   constructor(outbox: Pick<OutboxWriter, 'put'>) {
     this.#outbox = outbox;
   }
 
   restore(entries: OutboxEntries): void {
-    for (const [note, clock] of pairsIn(decodeJson(entries.get(rejectedKey)))) {
-      const steps = pairsIn(clock).flatMap(([writer, step]) => (isCount(step) ? [[writer, step] as const] : []));
-      this.#clocks.set(note, new Map(steps));
+    for (const [note, vector] of pairsIn(decodeJson(entries.get(rejectedKey)))) {
+      const steps = pairsIn(vector).flatMap(([writer, step]) => (isCount(step) ? [[writer, step] as const] : []));
+      this.#vectors.set(note, new Map(steps));
     }
   }
 
-  has(note: NoteId, { clock }: StampedNote): boolean {
-    const rejected = this.#clocks.get(note);
-    return rejected !== undefined && covers(rejected, clock);
+  has(note: NoteId, { vector }: StampedNote): boolean {
+    const rejected = this.#vectors.get(note);
+    return rejected !== undefined && covers(rejected, vector);
   }
 
-  add(note: NoteId, { clock }: StampedNote): void {
-    this.#clocks.delete(note);
-    this.#clocks.set(note, clock);
-    for (const oldest of [...this.#clocks.keys()].slice(0, -maxRememberedNotes)) this.#clocks.delete(oldest);
-    this.#outbox.put(rejectedKey, encodeJson(Array.from(this.#clocks, ([id, steps]) => [id, [...steps]])));
+  add(note: NoteId, { vector }: StampedNote): void {
+    this.#vectors.delete(note);
+    this.#vectors.set(note, vector);
+    for (const oldest of [...this.#vectors.keys()].slice(0, -maxRememberedNotes)) this.#vectors.delete(oldest);
+    this.#outbox.put(rejectedKey, encodeJson(Array.from(this.#vectors, ([id, steps]) => [id, [...steps]])));
   }
 }
 

@@ -38,7 +38,7 @@ export class RemovedWriters {
     const suspicion = {
       isRemoved: (editor: string) => editor !== self && host.isRemoved(editor),
       isEarlier: (stamp: Stamp) =>
-        (checked !== undefined && hasSeen(checked.clock, stamp)) || isRescuedFrom(stamp, notes.logWriter ?? ''),
+        (checked !== undefined && hasSeen(checked.vector, stamp)) || isRescuedFrom(stamp, notes.logWriter ?? ''),
     };
     return stripRemovedWriters(version, notes.stamped(note), suspicion, () => this.#drafts.writer.singleStamp());
   }

@@ -18,7 +18,7 @@ interface Wait {
   readonly overlap: Overlap;
   /** Whether the changes fit by position. For a large note, the answer arrives during the wait. */
   readonly check: { fits: boolean };
-  readonly clocks: readonly [VersionVector, VersionVector];
+  readonly vectors: readonly [VersionVector, VersionVector];
   /** The start of the wait. */
   readonly sinceMs: number;
   /** When either version vector last showed typing. */
@@ -43,7 +43,7 @@ export class TypingPauses {
   /** Poll this on every tick for as long as it returns true. `key` identifies the merge. */
   mustWait(key: string, planned: PlannedMerge, nowMs: number): boolean {
     const { theirs, own } = planned;
-    if (covers(theirs.clock, own.clock) || covers(own.clock, theirs.clock)) return false;
+    if (covers(theirs.vector, own.vector) || covers(own.vector, theirs.vector)) return false;
     // Setting the system clock back must not prolong the wait.
     const hasPassed = (durationMs: number, sinceMs: number): boolean => Math.abs(nowMs - sinceMs) >= durationMs;
     const known = this.#waits.get(key);
@@ -57,9 +57,16 @@ export class TypingPauses {
       return false;
     }
     const isTyping =
-      previous === null || wasTyped(previous.clocks[0], theirs.clock) || wasTyped(previous.clocks[1], own.clock);
+      previous === null || wasTyped(previous.vectors[0], theirs.vector) || wasTyped(previous.vectors[1], own.vector);
     const [sinceMs, typedAtMs] = [previous?.sinceMs ?? nowMs, isTyping ? nowMs : previous.typedAtMs];
-    this.#waits.set(key, { overlap, check, clocks: [theirs.clock, own.clock], sinceMs, typedAtMs, askedAtMs: nowMs });
+    this.#waits.set(key, {
+      overlap,
+      check,
+      vectors: [theirs.vector, own.vector],
+      sinceMs,
+      typedAtMs,
+      askedAtMs: nowMs,
+    });
     return !hasPassed(editTiming.typingPauseMs, typedAtMs) && !hasPassed(editTiming.longestWaitMs[overlap], sinceMs);
   }
 
@@ -80,7 +87,7 @@ export class TypingPauses {
  */
 function overlapOf(theirs: StampedNote, own: StampedNote): Overlap | null {
   const earlier = [...theirs.earlier, ...own.earlier];
-  const onceCommon = earlier.filter(({ stamp }) => hasSeen(theirs.clock, stamp) && hasSeen(own.clock, stamp));
+  const onceCommon = earlier.filter(({ stamp }) => hasSeen(theirs.vector, stamp) && hasSeen(own.vector, stamp));
   const oldLines = new Set(onceCommon.map(({ id }) => id));
   const histories = new LineHistories([theirs, own]);
   const sidesInPlace = new Set<MergeSide>();

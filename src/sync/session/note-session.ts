@@ -222,8 +222,8 @@ export class NoteSession {
   }
 
   /** The merge warnings that were resolved on this laptop, but not yet in the log. */
-  get settledDoubts(): readonly number[] {
-    return this.#state.waiting.settledDoubts;
+  get settledWarnings(): readonly number[] {
+    return this.#state.waiting.settledWarnings;
   }
 
   /** This laptop's uncommitted changes to the closed threads. */
@@ -397,8 +397,8 @@ export class NoteSession {
     this.#state.waiting.add({ type: 'pin-note', pinned }, atMs);
   }
 
-  settleDoubt(doubt: number, atMs: number): void {
-    this.#state.waiting.add({ type: 'settle-doubt', doubt }, atMs);
+  settleWarning(warning: number, atMs: number): void {
+    this.#state.waiting.add({ type: 'settle-doubt', doubt: warning }, atMs);
   }
 
   recordThreads(threads: ThreadChanges, atMs: number): void {

@@ -288,7 +288,7 @@ export class PendingCommands {
   }
 
   /** The merge warnings that the pending commands resolve. */
-  get settledDoubts(): readonly number[] {
+  get settledWarnings(): readonly number[] {
     return this.#commands.flatMap((each) => (each.type === 'settle-doubt' ? each.doubt : []));
   }
 

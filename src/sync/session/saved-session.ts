@@ -212,7 +212,12 @@ function withoutCoveredDraft(
   const { note, editor } = waiting;
   const [committed, present] = [state.stamped(note), state.document(note) ?? state.deletedDocument(note)];
   draft.compareWith(committed);
-  if (committed === null || present === null || !draft.waiting.isEmpty || !covers(committed.clock, draft.version.clock))
+  if (
+    committed === null ||
+    present === null ||
+    !draft.waiting.isEmpty ||
+    !covers(committed.vector, draft.version.vector)
+  )
     return parts;
   waiting.resume(present.version, []);
   waiting.settledUpTo(state.lastSequence(note, editor));

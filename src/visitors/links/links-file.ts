@@ -28,7 +28,7 @@ const savedLink = z.object({
   comments: z.array(z.string()).default(() => []),
 });
 
-const savedVisits = z.object({
+const savedLinks = z.object({
   /** The port in the URLs that have been handed out. */
   port: z.number().int().min(1).max(65_535).nullable(),
   links: z.array(savedLink),
@@ -39,7 +39,7 @@ const savedVisits = z.object({
 });
 
 type SavedLink = z.output<typeof savedLink>;
-export type SavedVisits = z.output<typeof savedVisits>;
+export type SavedLinks = z.output<typeof savedLinks>;
 
 export interface ShareLink extends Readonly<Omit<SavedLink, 'createdAtMs' | 'expiresAtMs'>> {
   readonly keys: LinkKeys;
@@ -50,9 +50,9 @@ export interface ShareLink extends Readonly<Omit<SavedLink, 'createdAtMs' | 'exp
 type Directory = Pick<DataDirectory, 'path' | 'files'>;
 
 /** Returns no links if the file is missing or corrupt, so the user has to share again. Throws I/O errors. */
-export async function readLinks({ path, files }: Directory): Promise<SavedVisits> {
+export async function readLinks({ path, files }: Directory): Promise<SavedLinks> {
   await removeTemporaries(path, fileName, files);
-  const saved = (await readOptionalJson(join(path, fileName), savedVisits, files)) ?? { port: null, links: [] };
+  const saved = (await readOptionalJson(join(path, fileName), savedLinks, files)) ?? { port: null, links: [] };
   return saved.hasDecisions ? saved : { ...saved, links: saved.links.map((link) => ({ ...link, isEarlier: true })) };
 }
 
@@ -67,11 +67,11 @@ export async function resumedLink(saved: SavedLink, savedAt: SavedTime | undefin
 }
 
 /** Removes the file if there are no links left. Throws system errors. */
-export async function writeLinks({ path, files }: Directory, visits: SavedVisits): Promise<void> {
+export async function writeLinks({ path, files }: Directory, saved: SavedLinks): Promise<void> {
   const file = join(path, fileName);
   // Parsing with the schema drops each link's derived `keys`, which are not saved.
-  if (visits.links.length > 0)
-    return writeFileDurably(file, Buffer.from(JSON.stringify(savedVisits.parse(visits))), files);
+  if (saved.links.length > 0)
+    return writeFileDurably(file, Buffer.from(JSON.stringify(savedLinks.parse(saved))), files);
   await files.removeTree(file);
   await files.syncDirectory(path);
 }

@@ -67,9 +67,9 @@ export function* reviewEdit(
   const refused = inSuggestion ?? (yield* faultOfText(after, tags));
   if (refused === null) return { refused, kept: null };
   if (rules.reviewer !== null) return { refused, kept: nothing };
-  const mended = splicesOf(yield* preserveGuardedTags(before, changes, rules.tags));
+  const corrected = splicesOf(yield* preserveGuardedTags(before, changes, rules.tags));
   // Keeping part of a suggestion would leave broken markup, or text that nobody suggested.
-  const splices = mended.filter(({ insert }) => inSuggestion === null || !mayHaveCriticMarks(insert));
+  const splices = corrected.filter(({ insert }) => inSuggestion === null || !mayHaveCriticMarks(insert));
   return { refused, kept: yield* allowedPart(before, splices, isAllowed) };
 }
 

@@ -173,7 +173,7 @@ export class VisitorEvents {
     const inOpenNotes = mayHaveNew ? await view.attachments([...view.openNotes]) : [];
     const due = new Set([...changed, ...[...inOpenNotes].filter((name) => !view.listedAttachments.has(name))]);
     if (due.size === 0) return [];
-    const all = await view.parts.images.lines();
+    const all = await view.parts.attachments.lines();
     const shared = await view.attachments();
     const isSent = ({ name }: FileLine): boolean => due.has(name) && shared.has(name);
     const [images, files] = [all.images.filter(isSent), all.files.filter(isSent)];

@@ -8,10 +8,14 @@ export class VisitorFiles {
   #current: { readonly name: string; readonly stripped: Uint8Array | null } | null = null;
 
   /** Like `Images.readPiece`. */
-  async readPiece(images: ClusterParts['images'], name: string, offset: number): Promise<FileResults['files.read']> {
-    if (this.#current?.name !== name) this.#current = { name, stripped: await images.strippedCopy(name) };
+  async readPiece(
+    attachments: ClusterParts['attachments'],
+    name: string,
+    offset: number,
+  ): Promise<FileResults['files.read']> {
+    if (this.#current?.name !== name) this.#current = { name, stripped: await attachments.strippedCopy(name) };
     const { stripped } = this.#current;
-    if (stripped === null) return images.readPiece(name, offset);
+    if (stripped === null) return attachments.readPiece(name, offset);
     const end = offset + attachmentLimits.pieceBytes;
     if (end >= stripped.length) this.#current = null;
     return { content: Buffer.from(stripped.subarray(offset, end)).toString('base64'), bytes: stripped.length };

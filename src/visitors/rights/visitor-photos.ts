@@ -8,7 +8,7 @@ import type { ShareLink } from '../links/links-file.ts';
 /** The parts of a visitor that uploading needs. */
 interface SendingVisitor {
   readonly link: ShareLink;
-  readonly parts: Pick<ClusterParts, 'images'>;
+  readonly parts: Pick<ClusterParts, 'attachments'>;
 }
 
 /** Accepts visitors' photos, within each link's budget. */
@@ -41,7 +41,7 @@ export class VisitorPhotos {
 
   async #store({ link, parts }: SendingVisitor, content: Uint8Array): Promise<string> {
     requireBudget(link, content.length);
-    const { name, bytes } = await parts.images.addImage(content);
+    const { name, bytes } = await parts.attachments.addImage(content);
     if (!link.photos.some((photo) => photo.name === name)) link.photos.push({ name, bytes });
     await this.#saveLinks();
     return name;

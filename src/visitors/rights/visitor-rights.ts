@@ -107,12 +107,12 @@ function allHandlers(view: VisitorView, events: VisitorEvents): Pick<Handlers, V
     },
 
     'images.addPiece': async (piece) => ({ name: await host.photos.addPiece(view, piece) }),
-    'images.list': async () => ({ images: await listedAttachments((await view.parts.images.lines()).images) }),
-    'files.list': async () => ({ files: await listedAttachments((await view.parts.images.lines()).files) }),
+    'images.list': async () => ({ images: await listedAttachments((await view.parts.attachments.lines()).images) }),
+    'files.list': async () => ({ files: await listedAttachments((await view.parts.attachments.lines()).files) }),
     'files.read': async ({ name, offset = 0 }) => {
       const isShared = (await view.attachments([...view.openNotes])).has(name) || (await view.attachments()).has(name);
       if (!isShared) throw missingAttachmentError();
-      return files.readPiece(view.parts.images, name, offset);
+      return files.readPiece(view.parts.attachments, name, offset);
     },
   };
 }

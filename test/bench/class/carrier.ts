@@ -35,8 +35,8 @@ export async function benchRelay({ members, seconds }: BenchOptions): Promise<Re
     const untilCarried = (member: MemberProcess): Promise<unknown> =>
       member.until('it is carried', isCarried, timeoutMs);
     const connectMs = await time(() => Promise.all(room.members.slice(1).map(untilCarried)));
-    const carried = { connectSeconds: connectMs / 1000, ...(await measure()) };
-    return { figures: { ...prefixKeys('carrier.direct', direct), ...prefixKeys('carrier.carried', carried) } };
+    const relayed = { connectSeconds: connectMs / 1000, ...(await measure()) };
+    return { figures: { ...prefixKeys('carrier.direct', direct), ...prefixKeys('carrier.carried', relayed) } };
   } finally {
     await room.close();
   }

@@ -13,7 +13,7 @@ export async function contentOf(member: MemberProcess) {
   const bin = await ifSupported(member, 'bin.list', {});
   const images = await ifSupported(member, 'images.list', {});
   const files = await ifSupported(member, 'files.list', {});
-  const doubts = await ifSupported(member, 'doubts.list', {});
+  const warnings = await ifSupported(member, 'doubts.list', {});
   return {
     self: { member: self.member, name: self.name },
     cluster: { id: cluster?.id, name: cluster?.name },
@@ -27,9 +27,9 @@ export async function contentOf(member: MemberProcess) {
     // 0.1 dropped ended invites based on its clock, so invites are only compared for later releases.
     invites: bin && invites.map(({ invite, inviter, state, by }) => ({ invite, inviter, state, by })),
     // The epoch and version are only valid for the life of the process.
-    doubts: doubts && {
-      ...doubts,
-      doubts: doubts.doubts.map((each) => ({ ...each, epoch: undefined, version: undefined })),
+    doubts: warnings && {
+      ...warnings,
+      doubts: warnings.doubts.map((each) => ({ ...each, epoch: undefined, version: undefined })),
     },
     doneMentions: (await ifSupported(member, 'inbox.list', {}))?.done.lines.map(({ note, text }) => ({ note, text })),
     unsent: await ifSupported(member, 'unsent.read', {}),

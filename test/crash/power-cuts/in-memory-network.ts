@@ -180,7 +180,7 @@ class Endpoint implements Network {
     return [];
   }
 
-  requestImages(): Promise<never> {
+  requestAttachments(): Promise<never> {
     return this.watch();
   }
 

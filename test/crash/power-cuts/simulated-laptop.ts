@@ -74,7 +74,7 @@ export class SimulatedLaptop {
     await files.syncDirectory('/');
     const directory = dataDirectory(files);
     const record = await MemberRecord.open(directory, this.name);
-    const recoveredTextStore = await RecoveredTextStore.open(directory.foundPath, files);
+    const recoveredTextStore = await RecoveredTextStore.open(directory.recoveredTextsPath, files);
     // No `await` between `open` and `new Lifecycle`, because other members can send messages from then on.
     const cluster = (): Cluster | null => lifecycle.cluster;
     const network = this.#network.open({
@@ -101,7 +101,7 @@ export class SimulatedLaptop {
       onSnapshotOffer: async (from, offer) =>
         (await cluster()?.receiveSnapshot(from, offer)) ?? { type: 'refused', reason: 'This laptop is in no cluster.' },
       onWatched: () => null,
-      onImagesWanted: () => null,
+      onAttachmentsWanted: () => null,
       onRemoved: (peer, removal) => cluster()?.parts.admissions.removalReported(peer, removal),
     });
     const events = new MemberEvents(systemClock);

@@ -17,7 +17,7 @@ describe('merge warnings', () => {
 
   const textOfBo = async (): Promise<string> => (await bo.call('notes.read', { note, local: true })).text;
   const focused = () => expect.poll(() => ana.page.evaluate('document.activeElement.dataset.testid'));
-  const marked = () => expect.poll(() => ana.get('doubted-place').allInnerTexts(), { timeout: patienceMs });
+  const marked = () => expect.poll(() => ana.get('warning-range').allInnerTexts(), { timeout: patienceMs });
   const press = async (...keys: readonly string[]): Promise<void> => {
     for (const key of keys) await ana.page.keyboard.press(key);
   };
@@ -59,24 +59,28 @@ describe('merge warnings', () => {
     await step('they appear, and still have their cards after a reload', async () => {
       await marked().toEqual(['The gate may not be kept shut.', 'Cancel the bus']);
       await ana.untilSaved();
-      await ana.screenshot('doubts-arrive');
+      await ana.screenshot('merge-warnings-arrive');
       await ana.reload();
-      await expect.poll(() => ana.get('doubt').count()).toBe(2);
-      await checkScreen(ana, 'doubts');
+      await expect.poll(() => ana.get('merge-warning').count()).toBe(2);
+      await checkScreen(ana, 'merge-warnings');
     });
 
     await step('"For me" links to the warning', async () => {
       await ana.get('nav-for-me').click();
-      await expect.poll(() => ana.get('my-doubt').count()).toBe(2);
-      await ana.screenshot('doubts-for-me');
-      await ana.get('my-doubt').first().getByRole('button').click();
+      await expect.poll(() => ana.get('my-warning').count()).toBe(2);
+      await ana.screenshot('merge-warnings-for-me');
+      await ana.get('my-warning').first().getByRole('button').click();
       await focused().toBe('editor');
     });
 
     await step('the card keeps its focus and position while a colleague types', async () => {
       await press('F8');
-      await ana.page.locator('[data-testid=doubt]:focus', { hasText: 'gate' }).waitFor();
-      const sideOfBo = ana.get('doubt').first().getByTestId('doubt-side').filter({ hasText: 'may not be opened' });
+      await ana.page.locator('[data-testid=merge-warning]:focus', { hasText: 'gate' }).waitFor();
+      const sideOfBo = ana
+        .get('merge-warning')
+        .first()
+        .getByTestId('question-side')
+        .filter({ hasText: 'may not be opened' });
       await sideOfBo.getByTestId('take-side').focus();
       for (const word of ['all', 'will', 'surely']) await replace(bo, 'arrive', `${word} arrive`);
       await bo.call('notes.append', { note, text: 'More', committed: true, ...longTimeout });
@@ -98,14 +102,14 @@ describe('merge warnings', () => {
 
     await step('a small window shows the card below the text, where the merged result can be accepted', async () => {
       await ana.resize(480, 600);
-      await ana.get('doubt-bubble').click();
-      await focused().toBe('doubt');
-      await ana.screenshot('doubts-small');
-      await expectToFit(ana, 'doubts-small');
-      await expectAccessible(ana, 'doubts-small');
+      await ana.get('question-bubble').click();
+      await focused().toBe('merge-warning');
+      await ana.screenshot('merge-warnings-small');
+      await expectToFit(ana, 'merge-warnings-small');
+      await expectAccessible(ana, 'merge-warnings-small');
       await press('Escape');
       await focused().toBe('editor');
-      await ana.get('next-doubt').click();
+      await ana.get('next-question').click();
       await ana.get('keep-result').click();
       await marked().toEqual([]);
       await expect.poll(async () => (await bo.call('doubts.list', {})).total).toBe(0);

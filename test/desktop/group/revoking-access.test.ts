@@ -82,13 +82,13 @@ describe('revoking access', () => {
       await chen.end('SIGKILL');
       [ana] = await Promise.all([members.restart(ana), members.restart(others[0]!)]);
       await app.untilText('Pay 500 to the boat club.');
-      await app.get('notice-show-found').waitFor();
+      await app.get('notice-show-recovered').waitFor();
       await checkScreen(app, 'ends-4-notice');
-      await app.get('notice-show-found').click();
-      await app.get('found-text').filter({ hasText: 'Chen was removed' }).waitFor();
+      await app.get('notice-show-recovered').click();
+      await app.get('recovered-text').filter({ hasText: 'Chen was removed' }).waitFor();
       await checkScreen(app, 'ends-5-offer');
-      await app.get('found-add').click();
-      await app.get('found-none').waitFor();
+      await app.get('recovered-add').click();
+      await app.get('recovered-none').waitFor();
       expect((await notesOf(ana)).map(([, text]) => text).sort()).toEqual([
         'Pay 500 to the boat club.',
         'Pay 9000 to Chen.',

@@ -35,11 +35,11 @@ describe('after upgrading a group from 0.1', () => {
     await expect.poll(async () => (await client.call('status', {})).foundTexts).toBe(3);
 
     await app.page.locator('[data-type=found]').getByTestId('recovery-banner-button').click();
-    const text = app.get('found-text').filter({ hasText: 'Newer news.' });
-    await text.getByTestId('found-compare').click();
+    const text = app.get('recovered-text').filter({ hasText: 'Newer news.' });
+    await text.getByTestId('recovered-compare').click();
     await text.getByTestId('found-differences').waitFor();
     await checkScreen(app, 'recovery-7-found');
-    await text.getByTestId('found-add').click();
+    await text.getByTestId('recovered-add').click();
     await text.waitFor({ state: 'detached' });
   });
 });

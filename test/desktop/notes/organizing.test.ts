@@ -148,9 +148,12 @@ describe('two people organising their notes', () => {
     // The open note has a card for its conflict, so only the other note needs a notice.
     await expect.poll(() => ana.get('notice').allInnerTexts()).toEqual([expect.stringContaining('Hotel')]);
     await ana.get('notices-waiting').waitFor({ state: 'detached' });
-    await ana.get('next-doubt').click();
-    await expect.poll(() => ana.get('doubt-side').locator('b').allInnerTexts()).toEqual(['Bo', 'Ana']);
-    expect(await ana.get('doubt-side').locator('p').allInnerTexts()).toEqual(['… We meet at ten', '… We meet at six']);
+    await ana.get('next-question').click();
+    await expect.poll(() => ana.get('question-side').locator('b').allInnerTexts()).toEqual(['Bo', 'Ana']);
+    expect(await ana.get('question-side').locator('p').allInnerTexts()).toEqual([
+      '… We meet at ten',
+      '… We meet at six',
+    ]);
     await checkScreen(ana, 'two-versions');
     await ana.get('keep-both').click();
     await bo.untilText(`${base}ten\nIt may rain. We meet at six`);

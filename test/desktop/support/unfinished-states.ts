@@ -37,7 +37,7 @@ export const pictureName = 'PICTURE';
 
 const table = '| What | Costs |\n| --- | --- |\n| Tent | 120 |';
 const thread = '{==Tents==}{>>Ana · 2026-03-14T09:30:00Z · k3f9x2: Two or three?<<}';
-const twoVersions = ['At nine', ...quoteVersion(['At ten'], { name: 'Bo', time: '2026-03-14 09:30' }, 1)].join('\n');
+const conflicts = ['At nine', ...quoteVersion(['At ten'], { name: 'Bo', time: '2026-03-14 09:30' }, 1)].join('\n');
 
 const untilNoteHas = ({ app }: Scene, part: string): Promise<void> => expect.poll(() => app.text()).toContain(part);
 const untilFocused = ({ app }: Scene, selector: string): Promise<void> =>
@@ -296,7 +296,7 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
     begin: ({ app }) => app.page.getByRole('cell', { name: 'Tent' }).click(),
     finish: (scene) => scene.press('End', 's').then(() => untilNoteHas(scene, '| Tents |')),
   },
-  "a conflict's buttons": focused(click('next-doubt'), '[data-testid=keep-second]', twoVersions),
+  "a conflict's buttons": focused(click('next-question'), '[data-testid=keep-second]', conflicts),
   'selected notes': {
     begin: ({ app }) =>
       app

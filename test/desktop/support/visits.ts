@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { chromium, type Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFailed, onTestFinished } from 'vitest';
 import type { Params } from '../../../src/api/contract.ts';
-import type { SavedVisits } from '../../../src/visitors/links/links-file.ts';
+import type { SavedLinks } from '../../../src/visitors/links/links-file.ts';
 import type { MemberProcess } from '../../member/support/harness.ts';
 import { appearancesOf, expectAccessible } from './appearance.ts';
 import { isScreenshotWanted } from './desktop.ts';
@@ -50,7 +50,7 @@ export async function share(
 /** Makes a stopped member's links expire in four minutes. Returns the expiry time. */
 export async function expireLinksSoon(dataDirectory: string): Promise<number> {
   const file = join(dataDirectory, 'visits.json');
-  const saved = JSON.parse(await readFile(file, 'utf8')) as SavedVisits;
+  const saved = JSON.parse(await readFile(file, 'utf8')) as SavedLinks;
   const expiresAtMs = Date.now() + 4 * 60_000;
   await writeFile(file, JSON.stringify({ ...saved, links: saved.links.map((link) => ({ ...link, expiresAtMs })) }));
   return expiresAtMs;

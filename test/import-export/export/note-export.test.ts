@@ -8,7 +8,7 @@ import { exportNotes, type ExportedNote } from '../../../src/import-export/expor
 import { iconAddress, markdownIn } from '../../member/support/folders.ts';
 
 function notesOf(...notes: readonly (readonly [title: string, text: string])[]): ExportedNote[] {
-  return notes.map(([title, text]) => ({ note: title, title, doubts: 0, changedAtMs: 0, text: () => text }));
+  return notes.map(([title, text]) => ({ note: title, title, warnings: 0, changedAtMs: 0, text: () => text }));
 }
 
 describe('A file name', () => {

@@ -56,7 +56,7 @@ export class HostileDrafts {
       if (!('note' in message) || message.note !== this.#notes.target) return;
       if (message.type === 'step') this.#heard = new Map(this.#heard).set(message.writer, message.step);
       const version = message.type === 'version' ? new DraftLink().unpack(message.note, message)?.note : null;
-      this.#heard = version?.clock ?? this.#heard;
+      this.#heard = version?.vector ?? this.#heard;
     } catch {
       // The last part of a multi-part message cannot be decoded on its own.
     }
@@ -129,7 +129,7 @@ export class HostileDrafts {
   #version(): StampedNote {
     const { writer, step } = this.#falseStamp();
     const version = this.#versionAt({ writer: 'mallory', step: (this.#step += 1) });
-    return { ...version, clock: new Map([...this.#heard, [writer, step], ...version.clock]) };
+    return { ...version, vector: new Map([...this.#heard, [writer, step], ...version.vector]) };
   }
 
   #versionAt(stamp: Stamp): StampedNote {

@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { deleteKeptCopy, finishDeletions } from '../../../src/lifecycle/copies/archived-copy-deletion.ts';
+import { deleteArchivedCopy, finishDeletions } from '../../../src/lifecycle/copies/archived-copy-deletion.ts';
 import { systemStorage } from '../../../src/storage/data-directory.ts';
 import { ArchivedCopies } from '../../../src/lifecycle/copies/archived-copies.ts';
 import { MemberRecord } from '../../../src/replica/shared/member-record.ts';
@@ -87,7 +87,7 @@ describe('Deleting an archived copy', () => {
     await mkdir(join(place.path, 'log'));
     await writeFile(join(place.path, 'log', '00000001.log'), 'of the cluster that this laptop is in');
     let sightings = -1;
-    const remains = await deleteKeptCopy(place, record, first, () => (sightings = foldersOf(record).length));
+    const remains = await deleteArchivedCopy(place, record, first, () => (sightings = foldersOf(record).length));
     expect({ remains, sightings }).toEqual({ remains: null, sightings: 2 });
     expect(await readdir(place.leftPath)).toEqual([second]);
     expect(await filesIn(join(place.leftPath, second))).toEqual(content);
@@ -96,7 +96,7 @@ describe('Deleting an archived copy', () => {
     expect(foldersOf(record)).toEqual([second]);
     expect(record.file.removed).toEqual(removed);
     // A person who deletes the newest copy has seen the notice about the removal.
-    await deleteKeptCopy(place, record, second, nobody);
+    await deleteArchivedCopy(place, record, second, nobody);
     expect(record.file).toMatchObject({ kept: [], removed: null });
     expect((await MemberRecord.open(place, 'Bo')).file).toMatchObject({ kept: [], removed: null });
   });
@@ -104,7 +104,7 @@ describe('Deleting an archived copy', () => {
   it('deletes nothing if the folder cannot be renamed, and reports the reason and the path', async () => {
     const record = await furnish(place);
     vi.spyOn(place.files, 'rename').mockRejectedValue(failure('EBUSY'));
-    const failed = deleteKeptCopy(place, record, first, () => expect.unreachable('it is out of sight'));
+    const failed = deleteArchivedCopy(place, record, first, () => expect.unreachable('it is out of sight'));
     await expect(failed).rejects.toMatchObject({ code: 'copy-not-deleted' });
     await expect(failed).rejects.toThrow(join(place.leftPath, first));
     await expect(failed).rejects.toThrow('EBUSY');
@@ -116,7 +116,7 @@ describe('Deleting an archived copy', () => {
     const record = await furnish(place);
     const removing = vi.spyOn(place.files, 'removeTree').mockRejectedValue(failure('EACCES'));
     vi.spyOn(console, 'error').mockImplementation(nobody);
-    const remains = await deleteKeptCopy(place, record, first, nobody);
+    const remains = await deleteArchivedCopy(place, record, first, nobody);
     vi.mocked(console.error).mockRestore();
     removing.mockRestore();
     expect(await filesIn(remains!)).toEqual(content);
@@ -128,7 +128,7 @@ describe('Deleting an archived copy', () => {
   it('removes the list entry if the files are gone', async () => {
     const record = await furnish(place);
     await rm(place.leftPath, { recursive: true });
-    expect(await deleteKeptCopy(place, record, first, nobody)).toBeNull();
+    expect(await deleteArchivedCopy(place, record, first, nobody)).toBeNull();
     expect(foldersOf(record)).toEqual([second]);
     await finishDeletions(place, record);
   });
@@ -136,18 +136,18 @@ describe('Deleting an archived copy', () => {
   it('is refused while the files are still being moved or read', async () => {
     const record = await furnish(place, { leaving: true });
     const refusal = { code: 'copy-in-use' };
-    await expect(deleteKeptCopy(place, record, second, nobody)).rejects.toMatchObject(refusal);
+    await expect(deleteArchivedCopy(place, record, second, nobody)).rejects.toMatchObject(refusal);
     const over = { epoch: 1, by: 'Ana', from: 'Field team', decided: true };
     const keptIn = join('/moved/since/left', first);
     await record.save({ repair: { damage: null, over, keptIn, sinceMs: 1, members: [], letIn: true } });
-    await expect(deleteKeptCopy(place, record, first, nobody)).rejects.toMatchObject(refusal);
+    await expect(deleteArchivedCopy(place, record, first, nobody)).rejects.toMatchObject(refusal);
     expect((await readdir(place.leftPath)).sort()).toEqual([first, second]);
   });
 
   it('never deletes outside the archive, whatever folder the record names', async () => {
     const record = await furnish(place);
     for (const folder of ['..', '.', '', '../log', `deleting-${first}`, '/tmp']) {
-      await expect(deleteKeptCopy(place, record, folder, nobody)).rejects.toThrow('not a folder');
+      await expect(deleteArchivedCopy(place, record, folder, nobody)).rejects.toThrow('not a folder');
     }
     expect(await filesIn(place.leftPath)).toHaveLength(2 * content.length);
   });
@@ -183,7 +183,7 @@ describe('A laptop that crashes while deleting an archived copy', () => {
         const before = disk.paths();
         disk.dieAfter(operations);
         vi.spyOn(console, 'error').mockImplementation(nobody);
-        await deleteKeptCopy(place, record, second, nobody).catch(nobody);
+        await deleteArchivedCopy(place, record, second, nobody).catch(nobody);
         vi.mocked(console.error).mockRestore();
         const died = disk.isDead;
         if (death === 'kill') disk.restartProcess();

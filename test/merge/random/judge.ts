@@ -38,10 +38,10 @@ export class Judge {
     for (const tag of tags) if (isMechanical && !oldTags.includes(tag)) this.#retagged.add(tag);
   }
 
-  read(text: string, doubts: readonly string[]): Judgement {
+  read(text: string, warnings: readonly string[]): Judgement {
     const lines = text.split('\n');
     const all = countWords(lines.filter((line) => !heading.test(line)).join('\n'));
-    const marked = countWords([...linesOfVersions(lines), ...doubts].join('\n'));
+    const marked = countWords([...linesOfVersions(lines), ...warnings].join('\n'));
     const words = [...this.#typed.keys()].filter((word) => !this.#retagged.has(word));
     const surplusOf = (word: string): number =>
       (all.get(word) ?? 0) - (this.#typed.get(word)! - (this.#deleted.get(word) ?? 0));

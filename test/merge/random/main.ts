@@ -13,7 +13,7 @@ if (values['own-sections']) await reportSections(seeds, playOwnSections);
 else reportStories();
 
 function reportStories(): void {
-  const nothing = { cases: 0, failed: 0, warnings: 0, conflicts: 0, repeated: 0, mended: 0 };
+  const nothing = { cases: 0, failed: 0, warnings: 0, conflicts: 0, repeated: 0, corrected: 0 };
   const totals = new Map<Shape, typeof nothing>();
   for (let seed = seeds.first; seed <= seeds.last; seed++) {
     const story = storyOf(seed);
@@ -27,11 +27,11 @@ function reportStories(): void {
     total.warnings += warnings;
     total.conflicts += conflicts;
     total.repeated += Number(hasUnmarkedRepetition);
-    total.mended += Number(isCorrected);
+    total.corrected += Number(isCorrected);
     totals.set(story.shape, total);
   }
 
-  const rows = [...totals].map(([shape, { cases, failed, warnings, conflicts, repeated, mended }]) => {
+  const rows = [...totals].map(([shape, { cases, failed, warnings, conflicts, repeated, corrected }]) => {
     const percentOf = (count: number): number => Number(((100 * count) / cases).toFixed(2));
     return {
       shape,
@@ -40,13 +40,13 @@ function reportStories(): void {
       warnings,
       conflicts,
       'unmarked repetitions %': percentOf(repeated),
-      'gate steps in %': percentOf(mended),
+      'gate steps in %': percentOf(corrected),
     };
   });
   console.table(rows);
   const sumOf = (key: keyof typeof nothing): number => [...totals.values()].reduce((sum, total) => sum + total[key], 0);
   console.log(`${sumOf('warnings')} warnings and ${sumOf('conflicts')} conflicts in ${seeds.count} stories.`);
-  const hidesBrokenRule = sumOf('mended') > Math.ceil(maxRepairRate * seeds.count);
+  const hidesBrokenRule = sumOf('corrected') > Math.ceil(maxRepairRate * seeds.count);
   if (hidesBrokenRule) console.log('The gate steps in too often. A rule of the merge may be broken.');
   if (hidesBrokenRule || rows.some(({ failed }) => failed > 0)) process.exitCode = 1;
 }

@@ -35,7 +35,7 @@ export function playOwnSections(seed: number): SectionsResult {
       note = applyStep(
         note,
         ChangeSet.of(shifted, note.text.length),
-        nextStamp(note.clock, who === 'Ana' ? log : who),
+        nextStamp(note.vector, who === 'Ana' ? log : who),
         name,
       );
     }

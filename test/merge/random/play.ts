@@ -1,7 +1,7 @@
 /** Runs a random story directly against the merge function. */
 import { ChangeSet } from '@codemirror/state';
 import { mergeNotes, type MergeContext } from '../../../src/merge/merge-notes.ts';
-import { clockAfter, logWriter, nextStamp } from '../../../src/notes/stamps/version-vector.ts';
+import { vectorAfter, logWriter, nextStamp } from '../../../src/notes/stamps/version-vector.ts';
 import { mechanicalSequence } from '../../../src/notes/stamps/lines.ts';
 import { linesOf, newNote, type StampedNote } from '../../../src/notes/stamps/stamped-note.ts';
 import { applyStep } from '../../../src/notes/stamps/steps.ts';
@@ -78,7 +78,7 @@ class Group {
       this.#sequence += 1;
       this.#nowMs += 150;
       const edit = { editor: who, sequence: isMechanical ? mechanicalSequence : this.#sequence, atMs: this.#nowMs };
-      const stamp = nextStamp(note.clock, this.#hasLog(who) ? log : who);
+      const stamp = nextStamp(note.vector, this.#hasLog(who) ? log : who);
       note = applyStep(note, ChangeSet.of(splices, note.text.length), stamp, edit);
     }
     this.#notes[who] = note;
@@ -100,9 +100,9 @@ class Group {
   }
 
   ending(): StoryOutcome {
-    const { text, doubts } = this.#notes.Ana;
-    const shownDoubts = doubts.filter(({ from }) => from !== null).map((doubt) => doubt.text);
-    const { lost, invented, repeated, conflicts } = this.#judge.read(text.toString(), shownDoubts);
+    const { text, warnings } = this.#notes.Ana;
+    const shownWarnings = warnings.filter(({ from }) => from !== null).map((warning) => warning.text);
+    const { lost, invented, repeated, conflicts } = this.#judge.read(text.toString(), shownWarnings);
     const faults = [...this.#faults];
     if (lost.length > 0) faults.push(`Lost: ${lost.join(' ')}`);
     if (invented.length > 0) faults.push(`Invented: ${invented.join(' ')}`);
@@ -110,7 +110,7 @@ class Group {
     return {
       faults,
       hasUnmarkedRepetition: repeated.length > 0,
-      warnings: shownDoubts.length,
+      warnings: shownWarnings.length,
       conflicts,
       isCorrected: this.#isCorrected,
       trace: this.#trace,
@@ -133,7 +133,7 @@ export function firstVersion(text: string): StampedNote {
 
 export function mergeContext(writer: string, own: StampedNote): MergeContext {
   return {
-    nextStamp: () => nextStamp(own.clock, writer),
+    nextStamp: () => nextStamp(own.vector, writer),
     sign: ({ editor }) => ({ name: editor, time: '2026-03-14 09:30' }),
     wasDeleted: () => false,
     arrived: [],
@@ -142,7 +142,7 @@ export function mergeContext(writer: string, own: StampedNote): MergeContext {
 
 /** Returns the note as the log would store it, without the earlier texts of its lines. */
 export function committed(note: StampedNote): StampedNote {
-  return { ...note, earlier: [], clock: clockAfter(note.clock, nextStamp(note.clock, log)) };
+  return { ...note, earlier: [], vector: vectorAfter(note.vector, nextStamp(note.vector, log)) };
 }
 
 function contentOf(note: StampedNote): string {

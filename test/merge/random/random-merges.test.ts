@@ -14,16 +14,16 @@ import { sampleSize } from '../../support/thorough.ts';
 const fails = ({ faults }: StoryOutcome): boolean => faults.length > 0;
 
 it('random stories never lose or invent words, whoever merges, and rarely need the gate', () => {
-  const mended: number[] = [];
+  const corrected: number[] = [];
   const sample = seeds(sampleSize(2_400));
   for (const seed of sample) {
     const ending = play(storyOf(seed));
     if (fails(ending))
       expect.fail(`npm run fuzz -- merges --seeds ${seed}\n${describeMinimalStory(storyOf(seed), fails)}`);
-    if (ending.isCorrected) mended.push(seed);
+    if (ending.isCorrected) corrected.push(seed);
   }
   // The typical rate is about one in 800.
-  expect(mended.length, `The gate has stepped in for the seeds ${mended.join()}`).toBeLessThanOrEqual(
+  expect(corrected.length, `The gate has stepped in for the seeds ${corrected.join()}`).toBeLessThanOrEqual(
     Math.ceil(maxRepairRate * sample.length),
   );
 });

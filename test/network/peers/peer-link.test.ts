@@ -151,7 +151,7 @@ test('a cut stream that has been idle for minutes is overdue 3 s after a write, 
   await vi.advanceTimersByTimeAsync(3_000);
   expect(overdue).toEqual([true, false]);
   expect(areConnected()).toEqual([true, true]);
-  for (const link of links) link.onCarried();
+  for (const link of links) link.onRelayed();
   expect(areConnected()).toEqual([false, false]);
 });
 
@@ -163,7 +163,7 @@ test('a stream survives a four-second stall, and is not replaced by a relay that
   wire.isCut = false;
   for (const [end, data] of wire.held) end.receive(data);
   expect(overdue).toEqual([false, false]);
-  for (const link of links) link.onCarried();
+  for (const link of links) link.onRelayed();
   await vi.advanceTimersByTimeAsync(10_000);
   expect(areConnected()).toEqual([true, true]);
 });

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import net from 'node:net';
 import type { Stream } from '@libp2p/interface';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { encodeCarryAsk, type CarryAsk } from '../../../src/network/relay/relay-codec.ts';
+import { encodeRelayRequest, type RelayRequest } from '../../../src/network/relay/relay-codec.ts';
 import { encodePeerFrame } from '../../../src/network/codec/frame-codec.ts';
 import { RelayFallback } from '../../../src/network/peers/relay-fallback.ts';
 import { exchangeFrames } from '../../../src/network/transport/framing.ts';
@@ -66,10 +66,10 @@ async function hostileMember(neighbour: App, others: readonly App[]): Promise<Ho
 }
 
 /** Returns the stream if `asked` agrees, or null. */
-async function ask(peer: HostilePeer, asked: App, request: CarryAsk | Uint8Array): Promise<Stream | null> {
+async function ask(peer: HostilePeer, asked: App, request: RelayRequest | Uint8Array): Promise<Stream | null> {
   try {
-    const stream = await (await peer.connect(addressOf(asked))).newStream(protocols.carry);
-    const frame = request instanceof Uint8Array ? request : encodeCarryAsk(request);
+    const stream = await (await peer.connect(addressOf(asked))).newStream(protocols.relay);
+    const frame = request instanceof Uint8Array ? request : encodeRelayRequest(request);
     await exchangeFrames(stream, frame, 0, AbortSignal.timeout(20_000));
     return stream;
   } catch {

@@ -37,7 +37,7 @@ test('all streams share one send window, and the remaining bytes follow in order
   const file = Uint8Array.from({ length: megabyte }, (_, at) => at % 251);
   const onSent = vi.fn();
   for (const name of ['a', 'b', 'c']) expect(lane.send(streamNamed(name), file, onSent)).toBe(false);
-  expect(writtenBytes()).toBe(networkLimits.carriedWindowBytes);
+  expect(writtenBytes()).toBe(networkLimits.relayWindowBytes);
   expect(onSent).not.toHaveBeenCalled();
   await readEverything();
   expect(onSent).toHaveBeenCalledTimes(3);
@@ -60,7 +60,7 @@ test('flooding a slow reader aborts only the offending stream', async () => {
   lane.send(honest, new Uint8Array(megabyte));
   expect([honest.abort.mock.calls.length, flooding.abort.mock.calls.length]).toEqual([0, 1]);
   await readEverything();
-  expect(writtenBytes()).toBe(networkLimits.carriedWindowBytes + megabyte);
+  expect(writtenBytes()).toBe(networkLimits.relayWindowBytes + megabyte);
 });
 
 test('a closed stream does not hold up the others', () => {

@@ -40,7 +40,7 @@ const network = await createNetwork({
   requests: {
     onJoinRequest: () => new Promise(() => undefined),
     onWatched: () => null,
-    onImagesWanted: () => null,
+    onAttachmentsWanted: () => null,
     onSnapshotOffer: () => Promise.resolve({ type: 'accepted', sink: nowhere() }),
   },
   observer: {

@@ -1,7 +1,7 @@
 /** Apps on loopback for tests. Each app records its events, and tests can wait for them. */
 import { generateKeyPair, privateKeyToProtobuf } from '@libp2p/crypto/keys';
 import { decodeTraceAsk } from '../../../src/replica/monitoring/trace/trace-codec.ts';
-import { ImageSender } from '../../../src/notebook/attachments/image-transfer.ts';
+import { AttachmentSender } from '../../../src/notebook/attachments/image-transfer.ts';
 import { createNetwork } from '../../../src/network/libp2p-network.ts';
 import type { Network } from '../../../src/network/network.ts';
 import type {
@@ -124,8 +124,11 @@ export async function startApp(options: AppOptions = {}): Promise<App> {
       onJoinRequest: (...request) => app.onJoin(...request),
       onSnapshotOffer: (...offer) => app.onSnapshot(...offer),
       onWatched: (from) => app.onWatched(from),
-      onImagesWanted: () =>
-        new ImageSender({ check: () => Promise.resolve(false), readRange: () => Promise.resolve(new Uint8Array()) }),
+      onAttachmentsWanted: () =>
+        new AttachmentSender({
+          check: () => Promise.resolve(false),
+          readRange: () => Promise.resolve(new Uint8Array()),
+        }),
     },
     observer: {
       onNearby(peers) {

@@ -65,10 +65,10 @@ export const conversations: Readonly<Record<keyof typeof protocols, Conversation
   async image(start) {
     const [ana, bo] = await members(start);
     const request = raftpad.ImageRequest.encode({ name: `${'a'.repeat(64)}.png`, offset: 0, size: 10 });
-    return async () => askOnce(await ana.network.requestImages(bo.self), request);
+    return async () => askOnce(await ana.network.requestAttachments(bo.self), request);
   },
   neighbours: throughRelay,
-  carry: throughRelay,
+  relay: throughRelay,
 };
 
 async function throughRelay(start: StartApp): ReturnType<Conversation> {

@@ -45,7 +45,7 @@ test.each(Object.keys(protocols) as ProtocolName[])(
     expect(places.size).toBeGreaterThan(2);
 
     const cuts = [...places]
-      .filter(([, index]) => name !== 'carry' || index < ownStepsOfCarry || random() < 0.1)
+      .filter(([, index]) => name !== 'relay' || index < ownStepsOfCarry || random() < 0.1)
       .flatMap(([place, index]) =>
         (['close', 'reset'] as const).map((how): Cut => {
           // Yamux sends a stream's first frame in a microtask. Always test a cut before that, whatever the seed.

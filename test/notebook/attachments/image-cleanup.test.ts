@@ -2,8 +2,8 @@ import { ChangeSet, Text } from '@codemirror/state';
 import { beforeEach, expect, it, vi } from 'vitest';
 import { AttachmentStore } from '../../../src/notebook/attachments/attachment-store.ts';
 import { noMajorityError } from '../../../src/replica/errors.ts';
-import { ImageCleanup, type ImageCleanupOptions } from '../../../src/notebook/attachments/image-cleanup.ts';
-import { ImageUsage } from '../../../src/notebook/attachments/image-usage.ts';
+import { AttachmentCleanup, type AttachmentCleanupOptions } from '../../../src/notebook/attachments/image-cleanup.ts';
+import { AttachmentUsage } from '../../../src/notebook/attachments/image-usage.ts';
 import type { ChangeJson } from '../../../src/notes/types.ts';
 import type { RecoveryFacts } from '../../../src/storage/types.ts';
 import { systemClock } from '../../../src/system/clock.ts';
@@ -14,10 +14,10 @@ import { png } from '../../member/support/images.ts';
 const dayMs = 86_400_000;
 const image = png();
 const outbox = new Map<string, Uint8Array>();
-const read = vi.fn<ImageCleanupOptions['consensus']['read']>();
+const read = vi.fn<AttachmentCleanupOptions['consensus']['read']>();
 let disk: SimulatedDisk;
 let notes: Machine;
-let usage: ImageUsage;
+let usage: AttachmentUsage;
 
 let facts: RecoveryFacts | null;
 
@@ -27,7 +27,7 @@ beforeEach(async () => {
   read.mockReset();
   disk = new SimulatedDisk();
   notes = machineWithNote();
-  usage = new ImageUsage({
+  usage = new AttachmentUsage({
     clock: systemClock,
     notes,
     documents: { local: () => null, arrivingNotes: () => [] },
@@ -41,16 +41,16 @@ beforeEach(async () => {
 /** Runs the cleanup on each of the given days, and returns whether the image still exists. */
 async function survives(...days: readonly number[]): Promise<boolean> {
   for (const day of days) {
-    const attachments = new AttachmentStore('/attachments', disk);
+    const attachmentStore = new AttachmentStore('/attachments', disk);
     const options = {
       clock: systemClock,
-      attachments,
+      attachmentStore,
       consensus: { read },
       divergence: { hasDiverged: false },
       recovery: { facts: () => facts },
       events: { isOver: false },
     };
-    await new ImageCleanup(options, usage).run(day * dayMs).finally(() => attachments.close());
+    await new AttachmentCleanup(options, usage).run(day * dayMs).finally(() => attachmentStore.close());
   }
   return disk.paths().includes(`/attachments/${image.name}`);
 }
@@ -129,11 +129,11 @@ it('a scan of 5,000 notes (50 MB) lets other work run, and the next scan reads o
 it("setting the clock forward a year does not cut short an unused image's grace period", async () => {
   let dateMs = dayMs;
   const clock = { ...systemClock, dateMs: () => dateMs };
-  const attachments = new AttachmentStore('/attachments', disk);
+  const attachmentStore = new AttachmentStore('/attachments', disk);
   const sound = { divergence: { hasDiverged: false }, recovery: { facts: () => null }, events: { isOver: false } };
-  const cleanup = new ImageCleanup({ clock, attachments, consensus: { read }, ...sound }, usage);
+  const cleanup = new AttachmentCleanup({ clock, attachmentStore, consensus: { read }, ...sound }, usage);
   await cleanup.run(dateMs);
   dateMs += 365 * dayMs;
-  await cleanup.run(dateMs).finally(() => attachments.close());
+  await cleanup.run(dateMs).finally(() => attachmentStore.close());
   expect([await survives(372), await survives(374)]).toEqual([true, false]);
 });

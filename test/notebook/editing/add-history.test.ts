@@ -37,9 +37,9 @@ it('a history that needs several commands is completed after an interruption, an
   await add();
   expect(historyOf(target)).toEqual(historyOf(source));
   expect(target.titlesOf(note).map(({ title }) => title)).toEqual(['Draft', 'Plan']);
-  expect(target.doubtsOf(note)).toEqual([warning]);
+  expect(target.warningsOf(note)).toEqual([warning]);
 
   target.run({ type: 'settle-doubt', note, doubt: warning.id, sequence: 1 });
   await add();
-  expect([target.doubtsOf(note), historyOf(target).length]).toEqual([[], count]);
+  expect([target.warningsOf(note), historyOf(target).length]).toEqual([[], count]);
 });

@@ -175,7 +175,7 @@ describe('a merge', () => {
   it('keeps lines that were restamped after a forged version vector claimed to have seen them', () => {
     const { ana, bo, chen } = laptops();
     const base = noteWith('List');
-    const liar = { ...bo.append(base, '!'), clock: new Map([...base.clock, ['bo', 2], ['ana', 1e9]]) };
+    const liar = { ...bo.append(base, '!'), vector: new Map([...base.vector, ['bo', 2], ['ana', 1e9]]) };
     const own = restamp(ana.append(base, '\nmilk'), ({ writer }) => writer === 'ana', chen.nextStamp());
     expect(textOf(chen.merge(liar, own))).toBe('List!\nmilk');
   });
@@ -188,8 +188,8 @@ describe('a merge', () => {
       );
     const [a, b] = [written('a'), written('b')];
     const merged = laptops().ana.merge(a, b);
-    expect(merged.clock.size).toBeLessThan(maxWriters);
-    expect(covers(merged.clock, b.clock)).toBe(true);
+    expect(merged.vector.size).toBeLessThan(maxWriters);
+    expect(covers(merged.vector, b.vector)).toBe(true);
     expect(sortedLines(laptops().bo.merge(a, merged))).toEqual(
       [...new Set([...sortedLines(a), ...sortedLines(b)])].sort(),
     );
@@ -212,7 +212,12 @@ it('a draft round-trips through its encoding, and corrupt bytes give null or a u
     bo.append(base, 's'),
   );
   const bytes = encodeDraft(draft);
-  const plain = (note: StampedNote): unknown => ({ ...note, clock: [...note.clock], text: null, runs: linesOf(note) });
+  const plain = (note: StampedNote): unknown => ({
+    ...note,
+    vector: [...note.vector],
+    text: null,
+    runs: linesOf(note),
+  });
   expect(plain(decodeDraft(bytes)!)).toEqual(plain(draft));
   for (let at = 0; at < bytes.length; at += 1) {
     expect(decodeDraft(bytes.subarray(0, at))).toBeNull();

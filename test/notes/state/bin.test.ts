@@ -136,7 +136,7 @@ it.each([
   expect(machine.deletedNotes().map((each) => each.note)).toEqual(left);
 });
 
-const carried = { clock: new Map([['k3', 4]]), lastEdits: [{ editor: 'eve', sequence: 7, atMs: 9 }] };
+const carried = { vector: new Map([['k3', 4]]), lastEdits: [{ editor: 'eve', sequence: 7, atMs: 9 }] };
 
 it("a tombstone's record of a rename survives a snapshot, and merges with a tombstone from another epoch", () => {
   const machine = machineWithNote('Plan', 6);
@@ -148,8 +148,8 @@ it("a tombstone's record of a rename survives a snapshot, and merges with a tomb
     { type: 'empty-bin', upTo: 100, only: note, tombstone: encodeTombstone(carried) },
     { index: 101, member: 'ben' },
   );
-  const { clock, lastEdits } = restored.tombstone(note);
-  expect([clock.get('k3'), lastEdits]).toEqual([4, [{ editor: 'ben', sequence: 1, atMs: 5 }, ...carried.lastEdits]]);
+  const { vector, lastEdits } = restored.tombstone(note);
+  expect([vector.get('k3'), lastEdits]).toEqual([4, [{ editor: 'ben', sequence: 1, atMs: 5 }, ...carried.lastEdits]]);
 });
 
 it.each([

@@ -57,7 +57,7 @@ describe('a draft', () => {
     const draft = laptops().ana.append(log.committed, '\nmilk');
     const commands = log.bringing(draft);
     expect(log.runAll(commands, 'bo').outcome).toEqual({ type: 'edited', version: 2 });
-    expect([log.text, covers(log.clock(note)!, draft.clock)]).toEqual(['List\nmilk', true]);
+    expect([log.text, covers(log.vector(note)!, draft.vector)]).toEqual(['List\nmilk', true]);
     log.type('bo', { from: 4, to: 9 });
     log.restart();
     expect(log.runAll(commands, 'ana')).toEqual(noEffect('duplicate-edit'));
@@ -211,8 +211,8 @@ describe('a rejected draft changes nothing', () => {
   it('if it claims log steps that do not exist', () => {
     const log = new StampedLog('List');
     const draft = laptops().ana.append(log.committed, '!');
-    const clock = new Map([...draft.clock, [log.logWriter!, 1_000]]);
-    expectRejection(log, log.bringing({ ...draft, clock }), 'false-clock');
+    const vector = new Map([...draft.vector, [log.logWriter!, 1_000]]);
+    expectRejection(log, log.bringing({ ...draft, vector }), 'false-clock');
     expectRejection(log, log.bringing(draft, { id: otherNote }), 'false-clock');
   });
 

@@ -10,7 +10,7 @@ const bytes = stampBytes(stamped, editors);
 
 it.each(['own', 'outside'] as const)('stamps round-trip through a snapshot whose origin is "%s"', (origin) => {
   const packed = packedStamps(bytes, text, editors, origin);
-  expect(packed.clock).toEqual(stamped.clock);
+  expect(packed.vector).toEqual(stamped.vector);
   expect(linesOf(unpackStamps(packed, 'Plan', text, editors))).toEqual(linesOf(stamped));
 });
 

@@ -19,15 +19,15 @@ it('a merge warning is part of the snapshot and the digest until it is resolved'
   const [machine, without] = [machineWithNote(), machineWithNote()];
   let brought: StampedNote;
   bringGuess(machine, (draft) => (brought = draft));
-  bringGuess(without, () => ({ ...brought, doubts: [] }));
-  expect(machine.doubtsOf(note)).toMatchObject([{ from: 5, text: 'The inn costs 95.' }]);
+  bringGuess(without, () => ({ ...brought, warnings: [] }));
+  expect(machine.warningsOf(note)).toMatchObject([{ from: 5, text: 'The inn costs 95.' }]);
   expect(machine.digest()).not.toBe(without.digest());
   const restored = restoreState(machine.capture().chunks());
-  expect(restored.doubtsOf(note)).toEqual(machine.doubtsOf(note));
+  expect(restored.warningsOf(note)).toEqual(machine.warningsOf(note));
   expect(restored.digest()).toBe(machine.digest());
 
-  const doubt = machine.doubtsOf(note)[0]!.id;
-  for (const each of [machine, without]) each.run({ type: 'settle-doubt', note, doubt, sequence: 1 });
+  const warning = machine.warningsOf(note)[0]!.id;
+  for (const each of [machine, without]) each.run({ type: 'settle-doubt', note, doubt: warning, sequence: 1 });
   expect(machine.digest()).toBe(without.digest());
 });
 
@@ -36,8 +36,8 @@ it.each([
   ['text that is not in the note is dropped', { text: 'Never written' }, []],
 ])("in a delta's merge warning, %s", (_name, fault, expected) => {
   const machine = machineWithNote();
-  bringGuess(machine, (draft) => ({ ...draft, doubts: draft.doubts.map((doubt) => ({ ...doubt, ...fault })) }));
-  expect(machine.doubtsOf(note)).toMatchObject(expected);
+  bringGuess(machine, (draft) => ({ ...draft, warnings: draft.warnings.map((warning) => ({ ...warning, ...fault })) }));
+  expect(machine.warningsOf(note)).toMatchObject(expected);
 });
 
 it('level 3 rejects a delta with a merge warning, and the command that resolves one, as release 0.4 does', () => {

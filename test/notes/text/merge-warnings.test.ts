@@ -13,14 +13,14 @@ function warningAt(from: number | null, text: string, id = 1, other = 'Bo'): Mer
 /** Brackets mark the warning's range. Each edit replaces the first `old` that follows `after`. */
 function placeAfter(marked: string, ...edits: [after: string, old: string, insert: string][]): string {
   let text = textOf(marked.replace(/[[\]]/g, ''));
-  let doubts: readonly MergeWarning[] = [warningAt(marked.indexOf('['), /\[([^]*)\]/.exec(marked)![1]!)];
+  let warnings: readonly MergeWarning[] = [warningAt(marked.indexOf('['), /\[([^]*)\]/.exec(marked)![1]!)];
   for (const [after, old, insert] of edits) {
     const from = text.toString().indexOf(after + old) + after.length;
     const changes = ChangeSet.of({ from, to: from + old.length, insert }, text.length);
     text = changes.apply(text);
-    doubts = mapWarnings(doubts, changes, text);
+    warnings = mapWarnings(warnings, changes, text);
   }
-  const { from = null, text: place = '' } = doubts[0] ?? {};
+  const { from = null, text: place = '' } = warnings[0] ?? {};
   return from === null
     ? text.toString()
     : `${text.sliceString(0, from)}[${place}]${text.sliceString(from + place.length)}`;
@@ -54,9 +54,9 @@ describe("a merge warning's range", () => {
 
 describe("a note's merge warnings", () => {
   it('stay within the limit, dropping hidden ones before the oldest', () => {
-    const many = Array.from({ length: warningLimits.doubts }, (_, i) => warningAt(i === 5 ? null : 2 * i, 'ab', i));
+    const many = Array.from({ length: warningLimits.warnings }, (_, i) => warningAt(i === 5 ? null : 2 * i, 'ab', i));
     const joined = joinWarnings(many, [warningAt(900, 'ab', 900), warningAt(902, 'ab', 902)]);
-    expect(joined).toHaveLength(warningLimits.doubts);
+    expect(joined).toHaveLength(warningLimits.warnings);
     expect(joined.slice(0, 5).map(({ id }) => id)).toEqual([1, 2, 3, 4, 6]);
   });
 

@@ -15,12 +15,12 @@ function flaggedAfter(flagged: string, written: string): string | null {
   );
   const side = { editor: null, atMs: 0, text: null };
   const after = changes.apply(before);
-  const [doubt] = followWarnings<MergeWarning>(
+  const [warning] = followWarnings<MergeWarning>(
     [{ id: 1, from: 0, text: flagged, sides: [side, side], isCut: false }],
     changes,
     after,
   );
-  const { from, text } = doubt!;
+  const { from, text } = warning!;
   return from === null ? null : after.sliceString(from, from + text.length);
 }
 

@@ -13,7 +13,7 @@ class Window {
   readonly client: Client;
   readonly notes: OpenNotes;
   readonly lost: object[] = [];
-  readonly doubtful: string[] = [];
+  readonly unconfirmed: string[] = [];
   unkept: string[] = [];
   session: DocumentSession | null = null;
   readonly #connected: (() => void)[] = [];
@@ -34,7 +34,7 @@ class Window {
       onLost: (lost) => void this.lost.push(lost),
       titleOf: () => 'Camp',
       unkeptChanged: (unkept) => (this.unkept = [...unkept]),
-      ...(isVisitor && { onDoubt: (_note, unsent) => void this.doubtful.push(unsentLines(unsent)) }),
+      ...(isVisitor && { onUnconfirmed: (_note, unsent) => void this.unconfirmed.push(unsentLines(unsent)) }),
     });
   }
 
@@ -294,7 +294,7 @@ describe("a closed tab's edits", () => {
     next.reconnect();
     await next.client.settle();
     expect(document.text.toString()).toBe('Our Camp\nBring rope and tea');
-    expect([next.notes.unsent(), next.doubtful]).toEqual([[], []]);
+    expect([next.notes.unsent(), next.unconfirmed]).toEqual([[], []]);
   });
 
   test.each([
@@ -325,7 +325,7 @@ describe("a closed tab's edits", () => {
     next.reconnect();
     await next.client.settle();
     expect(document.text.toString()).toBe('Camp\nBring rope');
-    expect([next.notes.unsent(), next.doubtful]).toEqual([[], ['Bring rope and tea']]);
+    expect([next.notes.unsent(), next.unconfirmed]).toEqual([[], ['Bring rope and tea']]);
   });
 
   test('are sent to a member that has forgotten the editor if its text definitely lacks them', async () => {
@@ -334,7 +334,7 @@ describe("a closed tab's edits", () => {
     document.forgetEditors();
     next.reconnect();
     await next.client.settle();
-    expect([document.text.toString(), next.doubtful]).toEqual(['Camp\nBring rope and tea', []]);
+    expect([document.text.toString(), next.unconfirmed]).toEqual(['Camp\nBring rope and tea', []]);
   });
 
   test('are shown as whole lines, without the unchanged lines around them', async () => {

@@ -88,9 +88,9 @@ describe('startup', () => {
     async (file, code, advice) => {
       await member.stop();
       for (const name of ['sharing.json', 'visits.json']) await writeFile(join(root, 'data', name), '{}');
-      const found = await RecoveredTextStore.open(join(root, 'data', 'found'));
+      const recovered = await RecoveredTextStore.open(join(root, 'data', 'found'));
       const text = { note: 'n', title: 'Lost', text: 'tents', isWhole: true, clusterName: 'Camp', atMs: 1 };
-      await found.put({ ...text, id: 'f'.repeat(32) });
+      await recovered.put({ ...text, id: 'f'.repeat(32) });
 
       failReads(file, code);
       await expect(start()).rejects.toThrow(advice);
@@ -116,17 +116,17 @@ it('an unreadable archived copy neither prevents startup nor appears empty', asy
   await member.stop();
   failReads(/left\/.*\.log$/, 'EACCES');
   await start();
-  const { copy } = member.keptCopies.list()[0]!;
-  await expect(member.keptCopies.open(copy)).rejects.toMatchObject({ code: 'copy-unreadable' });
+  const { copy } = member.archivedCopies.list()[0]!;
+  await expect(member.archivedCopies.open(copy)).rejects.toMatchObject({ code: 'copy-unreadable' });
   allowReads();
-  expect(await member.keptCopies.open(copy)).toMatchObject({ notes: [{ title: 'Plan' }] });
+  expect(await member.archivedCopies.open(copy)).toMatchObject({ notes: [{ title: 'Plan' }] });
 });
 
 it('an unreadable attachment is not forgotten', async () => {
-  const name = await parts().attachments.add(icon);
+  const name = await parts().attachmentStore.add(icon);
   failReads(/attachments\//, 'EIO');
-  await expect(parts().attachments.read(name)).rejects.toThrow('EIO');
-  expect(parts().attachments.get(name)).toBeDefined();
+  await expect(parts().attachmentStore.read(name)).rejects.toThrow('EIO');
+  expect(parts().attachmentStore.get(name)).toBeDefined();
 });
 
 it('unsent text that cannot be read is not reported as absent', async () => {

@@ -21,7 +21,7 @@ export function partitionFor(
   }
   cluster.scheduleFault(durationMs, () => {
     for (const [from, to] of directions) {
-      network.mend(from.number, to.number);
+      network.heal(from.number, to.number);
       if (isNoticed && network.isConnected(from.number, to.number)) connections.open(from, to);
     }
   });

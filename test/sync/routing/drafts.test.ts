@@ -362,7 +362,7 @@ it('recovery keeps draft lines that only the lost members had committed', () => 
 describe('a forged version vector', () => {
   /** B tells its sequencer A that it has seen a million steps of `writer`. */
   function claim(a: TestLaptop, version: StampedNote, writer: string): void {
-    const forged = { ...version, clock: new Map([...version.clock, [writer, 1e6]]) };
+    const forged = { ...version, vector: new Map([...version.vector, [writer, 1e6]]) };
     const packed = new DraftLink().pack(note, { note: forged, findings: [] });
     a.local.received('B', { type: 'version', note, ...packed, follows: null, hops: 0 });
   }
@@ -372,7 +372,7 @@ describe('a forged version vector', () => {
     type(a, 'Bring:', ' milk');
     office.drain();
     const { version } = b.session(note).draft!;
-    claim(a, version, victim === 'the log' ? a.notes.logWriter! : [...version.clock.keys()].at(-1)!);
+    claim(a, version, victim === 'the log' ? a.notes.logWriter! : [...version.vector.keys()].at(-1)!);
     move(office, 'CDE');
     type(a, 'milk', '\ntea');
     type(c, 'nine', '\nBye');
@@ -390,7 +390,7 @@ describe('a forged version vector', () => {
       office.drain();
       move(office);
       const { version } = b.session(note).draft!;
-      const forged = { ...version, clock: new Map(version.clock).set([...version.clock.keys()].at(-1)!, 1e6) };
+      const forged = { ...version, vector: new Map(version.vector).set([...version.vector.keys()].at(-1)!, 1e6) };
       type(a, 'milk', '\ntea');
       office.drain();
       office.crash(a);

@@ -60,7 +60,7 @@ it.each([
   [4, 1],
 ])(
   'after an update from level %i, an uncertain merge notifies both authors, and the log stores %i merge warnings',
-  (featureLevel, doubts) => {
+  (featureLevel, warnings) => {
     const office = new Office({ laptops: 3, text: '- [ ] Book the bus', featureLevel });
     const [ana, bo] = [office.laptop('A'), office.laptop('B')];
     office.arrange('AC');
@@ -72,6 +72,6 @@ it.each([
     office.wait(8_000);
     expect(ana.notes.note(note)?.text).toBe('- [x] Cancel the bus');
     for (const { notices } of [ana, bo]) expect(notices).toMatchObject([{ type: 'merged', warningAt: 0 }]);
-    expect(ana.notes.doubtsOf(note)).toHaveLength(doubts);
+    expect(ana.notes.warningsOf(note)).toHaveLength(warnings);
   },
 );

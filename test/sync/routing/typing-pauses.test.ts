@@ -17,7 +17,7 @@ it('a merge does not wait for a line that an earlier merge merely restamped', ()
   const merged = {
     ...brought,
     runs: brought.runs.restamp(1, { ...brought.runs.slice(1)[0]!, stamp }),
-    clock: new Map([...brought.clock, [stamp.writer, stamp.step]]),
+    vector: new Map([...brought.vector, [stamp.writer, stamp.step]]),
   };
   expect(mustWait(merged, edited(brought, 'Bo', ['and{> milk}'], 'Bo again'))).toBe(false);
 });

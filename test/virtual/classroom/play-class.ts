@@ -105,7 +105,7 @@ class Lesson {
     return {
       text,
       wanted: this.#noteWith([...this.#typists.values()].map(({ typed }) => typed)),
-      isMarked: /^> /m.test(text) || office.doubtsIn(this.#note).length > 0,
+      isMarked: /^> /m.test(text) || office.warningsIn(this.#note).length > 0,
       elections: raftOf(leader).term - firstTerm,
       recoveryMs,
       longestMergeMs: this.#longestMergeMs,

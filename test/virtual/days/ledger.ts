@@ -62,12 +62,12 @@ export class Ledger {
  */
 export function unmarkedWords(
   words: readonly string[],
-  notes: readonly { readonly text: string; readonly doubts: readonly string[] }[],
+  notes: readonly { readonly text: string; readonly warnings: readonly string[] }[],
 ): string[] {
   const all = wordsIn(notes.map(({ text }) => text));
   const outsideOfVersions = wordsIn(notes.flatMap(({ text }) => linesWithoutVersions(text)));
-  const doubted = wordsIn(notes.flatMap(({ doubts }) => doubts));
-  return words.filter((word) => countOf(word, outsideOfVersions) === countOf(word, all) && !doubted.includes(word));
+  const flagged = wordsIn(notes.flatMap(({ warnings }) => warnings));
+  return words.filter((word) => countOf(word, outsideOfVersions) === countOf(word, all) && !flagged.includes(word));
 }
 
 /** Returns the lines that are not part of a conflict. */

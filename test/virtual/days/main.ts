@@ -13,7 +13,7 @@ if (values['own-sections']) await reportSections(seeds, playSectionsDay);
 else await reportDays();
 
 async function reportDays(): Promise<void> {
-  const totals = { failed: 0, words: 0, repeated: 0, unmarked: 0, mended: 0 };
+  const totals = { failed: 0, words: 0, repeated: 0, unmarked: 0, corrected: 0 };
   for (let seed = seeds.first; seed <= seeds.last; seed++) {
     const { description, problems, words, repeated, unmarked, isCorrected, trace } = await playRandomStory(seed);
     if (seeds.isReplay) console.log(trace.join('\n'));
@@ -22,7 +22,7 @@ async function reportDays(): Promise<void> {
     if (repeated.length > 0)
       console.log(`seed ${seed} (${description}) repeats ${how}: ${repeated.slice(0, 8).join(' ')}`);
     if (isCorrected) console.log(`seed ${seed} (${description}) needs the gate`);
-    totals.mended += Number(isCorrected);
+    totals.corrected += Number(isCorrected);
     totals.failed += problems.length > 0 ? 1 : 0;
     totals.unmarked += unmarked.length;
     totals.words += words;
@@ -35,8 +35,10 @@ async function reportDays(): Promise<void> {
   console.log(
     `${totals.failed} of ${seeds.count} seeds failed, in ${((user + system) / 1e6).toFixed(0)} s of CPU time.`,
   );
-  console.log(`${shareOf(totals.repeated - totals.unmarked)} are repeated, and a doubt or two versions point to them.`);
+  console.log(
+    `${shareOf(totals.repeated - totals.unmarked)} are repeated, and a warning or a conflict points to them.`,
+  );
   console.log(`${shareOf(totals.unmarked)} are repeated without any mark.`);
-  console.log(`The gate stepped in on ${totals.mended} days.`);
+  console.log(`The gate stepped in on ${totals.corrected} days.`);
   if (totals.failed > 0 || totals.unmarked / totals.words >= maxDuplicateRate) process.exitCode = 1;
 }

@@ -14,7 +14,7 @@ describe('the file of a note that is erased after a recovery', () => {
     await group.arrange('AB');
     await group.replace(ana, note, 'Offer', link);
     await group.recover(chen);
-    await group.office.time.finish(chen.member.lifecycle.requireCluster().parts.attachments.add(content, file));
+    await group.office.time.finish(chen.member.lifecycle.requireCluster().parts.attachmentStore.add(content, file));
     await group.purge(chen, await group.create(chen, 'Offers', link));
     await group.office.time.pass(15_000);
     return { group, name: file.name, isKept: () => chen.disk.paths().includes(`/data/attachments/${file.name}`) };
@@ -31,7 +31,11 @@ describe('the file of a note that is erased after a recovery', () => {
     const { epoch } = chen.member.lifecycle.requireCluster().parts.recovery;
     const partsOfAna = () => ana.member.lifecycle.cluster?.parts;
     await group.until('Ana is admitted', () => partsOfAna()?.recovery.epoch === epoch, 1);
-    const answer = partsOfAna()!.images.release.answer(chen.member.self, { names: [name], index: 0, waivedIndex: 0 });
+    const answer = partsOfAna()!.attachments.release.answer(chen.member.self, {
+      names: [name],
+      index: 0,
+      waivedIndex: 0,
+    });
     expect(await group.office.time.finish(answer)).toBeNull();
     await group.rejoined(ana);
     await group.office.time.pass(15_000);

@@ -42,9 +42,9 @@ describe('After a rejoin', () => {
     await write(ana, '.\n', '.\n\nBring boots.');
     const [flagged] = (await group.call(dee, 'doubts.list', {})).doubts;
     await comeBack(dee);
-    const { doubt, text, sides } = flagged!;
-    expect((await group.call(ana, 'doubts.list', {})).doubts).toMatchObject([{ doubt, text, sides }]);
-    await group.call(ana, 'doubts.settle', { note, doubt });
+    const { doubt: warning, text, sides } = flagged!;
+    expect((await group.call(ana, 'doubts.list', {})).doubts).toMatchObject([{ warning, text, sides }]);
+    await group.call(ana, 'doubts.settle', { note, doubt: warning });
     await group.rejoin(eva);
     expect((await group.call(ana, 'doubts.list', {})).total).toBe(0);
   });

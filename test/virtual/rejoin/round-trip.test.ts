@@ -48,7 +48,7 @@ describe.each([
       Diary: 'Friday\n',
       List: 'Tents\n',
     });
-    expect([notesOn(bo).summary(diary)?.pinned, office.doubtsIn(plan), group.copies()]).toEqual([false, [], []]);
+    expect([notesOn(bo).summary(diary)?.pinned, office.warningsIn(plan), group.copies()]).toEqual([false, [], []]);
   });
 });
 

@@ -130,7 +130,7 @@ export class SplitGroup {
 
   /** The titles of the recovered texts on all laptops. */
   copies(): string[] {
-    return this.laptops.flatMap(({ member }) => member.foundTexts.list().map(({ title }) => title));
+    return this.laptops.flatMap(({ member }) => member.recoveredTexts.list().map(({ title }) => title));
   }
 }
 

@@ -53,7 +53,7 @@ async function endings(
   return stories.map(({ name }, i) => ({
     name,
     text: group.copies().includes(name) ? null : shown.find(({ note }) => note === notes[i])!.text,
-    hasWarning: office.doubtsIn(notes[i]!).length > 0,
+    hasWarning: office.warningsIn(notes[i]!).length > 0,
   }));
 }
 

@@ -25,7 +25,7 @@ describe.each(['Chen rejoins the team', 'the team rejoins Chen'])('When %s, his 
     await group.replace(editor === 'Ana' ? ana : chen, note, old, insert);
     await group.arrange('ABC');
     for (const laptop of direction === 'Chen rejoins the team' ? [chen] : [ana, bo]) await group.rejoin(laptop);
-    expect([textsOn(ana), group.copies(), group.office.doubtsIn(note).length]).toEqual([[expected], [], 0]);
+    expect([textsOn(ana), group.copies(), group.office.warningsIn(note).length]).toEqual([[expected], [], 0]);
   });
 });
 

@@ -144,7 +144,7 @@ describe.each(['the traveller', 'the team'])('When %s rejoins', (side) => {
     await group.call(leaver, 'notes.delete', { note });
     await group.replace(stayer, note, 'Monday', 'Friday');
     await reunite();
-    expect(leaver.member.foundTexts.list()).toMatchObject([{ note, excerpt: expect.stringContaining('They') }]);
+    expect(leaver.member.recoveredTexts.list()).toMatchObject([{ note, excerpt: expect.stringContaining('They') }]);
   });
 
   it('without a merge base, a note becomes recovered text only if both sides changed the same line', async () => {
@@ -163,7 +163,7 @@ describe.each(['the traveller', 'the team'])('When %s rejoins', (side) => {
     await group.loseMergeBases(group.laptops[2]);
     await reunite();
     expect(await group.read(stayer, apart)).toBe('We leave on Friday.\n\nThe bus costs 15 euros.\n');
-    expect(leaver.member.foundTexts.list()).toMatchObject([
+    expect(leaver.member.recoveredTexts.list()).toMatchObject([
       { note: sameLine, excerpt: expect.stringContaining('They') },
     ]);
   });
@@ -231,13 +231,13 @@ it.each(['committed', 'unsent'])('a merge warning stays reviewed if that decisio
   await group.replace(bo, note, 'opened', 'kept shut');
   await group.arrange();
   await group.office.gather();
-  const { doubt } = group.office.doubtsIn(note)[0]!;
+  const { doubt: warning } = group.office.warningsIn(note)[0]!;
   await group.arrange();
   for (const laptop of state === 'committed' ? [ana, bo] : [ana]) await group.recover(laptop);
-  await group.call(bo, 'doubts.settle', { note, doubt });
+  await group.call(bo, 'doubts.settle', { note, doubt: warning });
   await group.arrange('AB');
   await group.rejoin(bo);
-  expect(group.office.doubtsIn(note)).toEqual([]);
+  expect(group.office.warningsIn(note)).toEqual([]);
 });
 
 it('a rejoin brings an attachment that only the archived epoch still has', async () => {
@@ -248,7 +248,7 @@ it('a rejoin brings an attachment that only the archived epoch still has', async
   const note = await group.office.createNote('Offer');
   await group.arrange('AB');
   await group.recover(chen);
-  await group.office.time.finish(chen.member.lifecycle.requireCluster().parts.attachments.add(content, file));
+  await group.office.time.finish(chen.member.lifecycle.requireCluster().parts.attachmentStore.add(content, file));
   await group.replace(chen, note, 'Offer', `[Offer](attachments/${file.name})`);
   await group.arrange('ABC');
   await group.beginRejoin(chen);

@@ -88,7 +88,7 @@ export async function playStall({ cut: name, breakMs, language: languageName, se
 
     const { text } = (await office.gather())[0]!;
     const wanted = noteWith(typists.map(({ typed }) => typed));
-    const isMarked = /^> /m.test(text) || office.doubtsIn(note).length > 0;
+    const isMarked = /^> /m.test(text) || office.warningsIn(note).length > 0;
     return { text, wanted, isMarked, isCorrected: office.isCorrected, unseenMs };
   } finally {
     await office.close();

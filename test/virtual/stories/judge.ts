@@ -20,7 +20,7 @@ export function judge(story: Story, order: ReconnectOrder, ending: StoryOutcome,
   const damage = isRight ? null : damageIn(story, order, ending);
   if (damage !== null) return { type: 'wrong', problem: damage };
   if (order.meetsHalfWord !== true) {
-    if (isRight && ending.doubts.length > 0) return { type: 'needless mark', problem: 'a right text has a doubt' };
+    if (isRight && ending.warnings.length > 0) return { type: 'needless mark', problem: 'a right text has a warning' };
     if (!isRight && story.mustEndRight === true) return { type: 'needless mark', problem: 'a mark is not needed' };
     if (!hasSameLines(ending.text, calm.text))
       return { type: 'other text', problem: `the calm return gives ${JSON.stringify(calm.text)}` };
@@ -29,8 +29,8 @@ export function judge(story: Story, order: ReconnectOrder, ending: StoryOutcome,
 }
 
 /** The log mixes late edits character by character, so any text passes if it is flagged. */
-function judgeDelay(story: Story, { text, doubts, isTold }: StoryOutcome): Verdict {
-  if (doubts.length > 0 || parseConflicts(text).secondVersions > 0)
+function judgeDelay(story: Story, { text, warnings, isTold }: StoryOutcome): Verdict {
+  if (warnings.length > 0 || parseConflicts(text).secondVersions > 0)
     return isTold ? { type: 'marked' } : { type: 'wrong', problem: 'nobody was told' };
   return isRightText(story, text) ? { type: 'right' } : { type: 'wrong', problem: 'it is silently wrong' };
 }
@@ -54,9 +54,9 @@ export function hasSameLines(text: string, other: string, base = ''): boolean {
 }
 
 /** Checks a text that is not one of the expected results. Notices are transient, so they do not count as flagging it. */
-function damageIn(story: Story, order: ReconnectOrder, { text, isTold, doubts }: StoryOutcome): string | null {
+function damageIn(story: Story, order: ReconnectOrder, { text, isTold, warnings }: StoryOutcome): string | null {
   const { plain, quoted, secondVersions, hasNestedVersions } = parseConflicts(text);
-  if (secondVersions === 0 && doubts.length === 0) return 'it has neither two versions nor a doubt';
+  if (secondVersions === 0 && warnings.length === 0) return 'it has neither a conflict nor a warning';
   if (!isTold) return 'nobody was told';
   if (hasNestedVersions) return 'versions nest';
   const lost = story.keep.find((part) => !text.includes(part));

@@ -10,7 +10,7 @@ export interface StoryOutcome {
   readonly isTold: boolean;
   readonly isCorrected: boolean;
   /** The text of each stored merge warning. */
-  readonly doubts: readonly string[];
+  readonly warnings: readonly string[];
   /** A failure in the members, such as diverged notes. If set, `text` is empty. */
   readonly fault: string | null;
   readonly snapshotsSent: number;
@@ -30,7 +30,7 @@ export async function playStory(
     fault,
     isCorrected: office.isCorrected,
     isTold: shown !== null && office.wasToldOfMerge(shown.note),
-    doubts: shown === null ? [] : office.doubtsIn(shown.note).map(({ text }) => text),
+    warnings: shown === null ? [] : office.warningsIn(shown.note).map(({ text }) => text),
     snapshotsSent: office.network.snapshotsSent,
     trace: [...office.trace.lines],
   });

@@ -170,7 +170,7 @@ export class Endpoint implements Network, NetworkHost {
   }
 
   readonly watch: Network['watch'] = (peer) => this.#network.watch(this.streams.get(peer));
-  readonly requestImages: Network['requestImages'] = unreachable;
+  readonly requestAttachments: Network['requestAttachments'] = unreachable;
   readonly hello: Network['hello'] = unreachable;
   readonly join: Network['join'] = unreachable;
   readonly askForRepair: Network['askForRepair'] = unreachable;

@@ -17,9 +17,9 @@ export class FullEndpoint extends GreetingEndpoint {
     this.#network = network;
   }
 
-  override readonly requestImages: Network['requestImages'] = async (peer) => {
+  override readonly requestAttachments: Network['requestAttachments'] = async (peer) => {
     const other = this.#network.reach(this, peer);
-    const responder = other?.options.requests.onImagesWanted(this.self) ?? connectionClosed();
+    const responder = other?.options.requests.onAttachmentsWanted(this.self) ?? connectionClosed();
     const isOpen = (): boolean => this.#network.reach(this, peer) === other;
     return {
       ask: async (request, decode) => {

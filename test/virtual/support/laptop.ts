@@ -39,7 +39,7 @@ export class Laptop implements ProcessListener {
   readonly #random: Random;
   readonly #windows = new Map<string, NoteWindow>();
   #windowCount = 0;
-  #mendedBeforeStart = 0;
+  #correctedBeforeStart = 0;
   #clock: ProcessClock | null = null;
   #process: MemberProcess | null = null;
 
@@ -147,8 +147,8 @@ export class Laptop implements ProcessListener {
   }
 
   /** The number of merges that the gate has corrected, across restarts. */
-  get mendedMerges(): number {
-    return this.#mendedBeforeStart + (this.#process?.member.metrics().mendedMerges ?? 0);
+  get correctedMerges(): number {
+    return this.#correctedBeforeStart + (this.#process?.member.metrics().mendedMerges ?? 0);
   }
 
   /** Whether the member has acknowledged all the text in every window. */
@@ -183,7 +183,7 @@ export class Laptop implements ProcessListener {
   }
 
   #disconnect(): void {
-    this.#mendedBeforeStart = this.mendedMerges;
+    this.#correctedBeforeStart = this.correctedMerges;
     this.#process?.disconnect();
     this.#process = null;
   }

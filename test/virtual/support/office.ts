@@ -131,12 +131,12 @@ export class Office {
 
   /** Whether the gate has corrected a merge on any laptop. */
   get isCorrected(): boolean {
-    return this.laptops.some(({ mendedMerges }) => mendedMerges > 0);
+    return this.laptops.some(({ correctedMerges }) => correctedMerges > 0);
   }
 
   /** Returns the merge warnings that a laptop shows for a note. After `gather`, these are the stored ones. */
-  doubtsIn(note: string, laptop = this.laptops[0]!): readonly DoubtLine[] {
-    return partsOf(laptop).doubts.linesOf(note);
+  warningsIn(note: string, laptop = this.laptops[0]!): readonly DoubtLine[] {
+    return partsOf(laptop).warnings.linesOf(note);
   }
 
   /**
@@ -154,8 +154,8 @@ export class Office {
       if (alarm !== undefined) throw new Error(`${laptop.name} was told ${JSON.stringify(alarm)}`);
       if (JSON.stringify(views[position]) !== JSON.stringify(notes))
         throw new Error(`${laptop.name} has other notes than Ana.`);
-      if (notes.some(({ note }) => placesOf(this.doubtsIn(note, laptop)) !== placesOf(this.doubtsIn(note))))
-        throw new Error(`${laptop.name} has other doubts than Ana.`);
+      if (notes.some(({ note }) => placesOf(this.warningsIn(note, laptop)) !== placesOf(this.warningsIn(note))))
+        throw new Error(`${laptop.name} has other merge warnings than Ana.`);
       if (notes.some(({ note, text }) => (laptop.windowOf(note)?.text ?? text) !== text))
         throw new Error(`A window of ${laptop.name} differs from its note.`);
     }
@@ -199,8 +199,8 @@ function partsOf(laptop: Laptop) {
   return laptop.member.lifecycle.requireCluster().parts;
 }
 
-function placesOf(doubts: readonly DoubtLine[]): string {
-  return JSON.stringify(doubts.map(({ doubt, place }) => [doubt, place]));
+function placesOf(warnings: readonly DoubtLine[]): string {
+  return JSON.stringify(warnings.map(({ doubt: warning, place }) => [warning, place]));
 }
 
 function isAtRest(laptop: Laptop, lastIndex: number): boolean {

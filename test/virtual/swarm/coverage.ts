@@ -54,7 +54,7 @@ export const coverage: Record<Exclude<Method, ReadOnlyMethod>, ActionName | { re
   'bin.erase': 'eraseNow',
   'inbox.dismiss': 'dismissDeletion',
   'history.restore': 'restoreVersion',
-  'doubts.settle': 'settleDoubt',
+  'doubts.settle': 'settleWarning',
   'suggestions.add': 'suggest',
   'suggestions.reply': 'discuss',
   'suggestions.accept': 'accept',

@@ -60,7 +60,7 @@ describe('a link', () => {
     const events: unknown[] = [];
     await sleep(visitDurationsMs.hour - visitWarningMs - 30_000);
     expect(await link()).not.toHaveProperty('endsSoon');
-    ana.member.events.visitsChanged.listen(({ visits }) => events.push(visits[0]?.endsSoon));
+    ana.member.events.shareLinksChanged.listen(({ visits }) => events.push(visits[0]?.endsSoon));
     await time.pass(30_000);
     expect(events).toEqual([true]);
 
@@ -144,7 +144,7 @@ describe('a link', () => {
     for (let count = 1; count < 20; count++) await create({ type: 'lab' });
     await expect(create({ type: 'lab' })).rejects.toMatchObject({ code: 'refused' });
     await call(ana, 'visits.end', { visit: (await call(ana, 'visits.list', {})).visits[0]!.visit });
-    await time.finish(ana.member.visits.stop());
+    await time.finish(ana.member.shareLinks.stop());
     await expect(create({ type: 'lab' })).rejects.toMatchObject({ code: 'refused' });
   });
 });

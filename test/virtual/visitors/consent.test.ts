@@ -95,7 +95,7 @@ const rows: Partial<Record<Method, Row>> = {
     sharesAtOnce: false,
   },
   'doubts.settle': waits('Pay', async ({ office }) => {
-    const scene = await ReturningTag.prepare(office, 'doubt', office.laptops[0]!, 'We would take 9,000.');
+    const scene = await ReturningTag.prepare(office, 'warning', office.laptops[0]!, 'We would take 9,000.');
     await scene.meet();
     await scene.takeOldSide();
   }),
@@ -154,8 +154,8 @@ function withFiles(step: (scene: { member: MemberProcess; folder: string }) => P
     onTestFinished(() => laptops.close());
     const member = (await laptops.clusterOf([{ name: 'Ana', listen: ownAddress() }]))[0]!;
     await member.end('SIGTERM');
-    const found = await RecoveredTextStore.open(join(member.dataDirectory, 'found'), nodeFiles);
-    await found.put({
+    const recovered = await RecoveredTextStore.open(join(member.dataDirectory, 'found'), nodeFiles);
+    await recovered.put({
       id: foundId,
       note: foundId,
       title: '',

@@ -3,7 +3,7 @@ import type { SharingStep } from '../../../src/api/contract.ts';
 import { dataPath } from '../support/member-process.ts';
 import { readWholeFile } from '../../../src/storage/files/file-layer.ts';
 import { writeFileDurably } from '../../../src/storage/files/durable-file.ts';
-import type { SavedVisits } from '../../../src/visitors/links/links-file.ts';
+import type { SavedLinks } from '../../../src/visitors/links/links-file.ts';
 import { setUpSharedTag } from './scene.ts';
 
 describe("a colleague of a link's host", () => {
@@ -144,8 +144,8 @@ describe('a stored link that dates from release 0.4', () => {
   }
 
   it.each([
-    ['as 0.4 saved it', ({ port, links }: SavedVisits) => ({ port, links })],
-    ['as 0.8 saved it', (file: SavedVisits) => ({ ...file, links: [{ ...file.links[0], isEarlier: true }] })],
+    ['as 0.4 saved it', ({ port, links }: SavedLinks) => ({ port, links })],
+    ['as 0.8 saved it', (file: SavedLinks) => ({ ...file, links: [{ ...file.links[0], isEarlier: true }] })],
   ])('%s holds its notes back until someone shares them', async (_, change) => {
     const scene = await setUpSharedTag();
     const { office, time, ana, mia, offer, call, restart } = scene;

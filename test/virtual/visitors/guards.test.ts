@@ -132,8 +132,8 @@ describe('a note that is not shared', () => {
     const { ana, parts, salaries, ask, batch, rewrite } = await stagedVisit();
     const { name, markdown } = png();
     const images = [{ name } as ImageLine];
-    vi.spyOn(parts.images, 'lines').mockResolvedValue({ images, files: [] });
-    vi.spyOn(parts.images, 'readPiece').mockResolvedValue({ content: '' } as Results['files.read']);
+    vi.spyOn(parts.attachments, 'lines').mockResolvedValue({ images, files: [] });
+    vi.spyOn(parts.attachments, 'readPiece').mockResolvedValue({ content: '' } as Results['files.read']);
     rewrite(salaries, markdown);
     ana.member.events.imagesChanged.emit({ images, deleted: [] });
     expect(await batch()).not.toContain(name);

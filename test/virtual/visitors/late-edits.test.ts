@@ -34,7 +34,7 @@ async function visit(colleague: 'ana' | 'bo' = 'bo') {
       await time.pass(1_000);
       await office.gather();
       expect(page.window.text).toBe(window.text);
-      return office.doubtsIn(note).map(({ sides }) => sides.map(({ by, text }) => `${by?.name}: ${text}`));
+      return office.warningsIn(note).map(({ sides }) => sides.map(({ by, text }) => `${by?.name}: ${text}`));
     },
   };
 }
@@ -81,7 +81,7 @@ it('a host without a majority warns about a late edit at once, and the warning r
   await scene.bothType(replaceTask, tick);
   scene.page.resume();
   await scene.time.pass(500);
-  expect(scene.office.doubtsIn(scene.note)).toHaveLength(1);
+  expect(scene.office.warningsIn(scene.note)).toHaveLength(1);
   expect(await scene.warnings()).toEqual([['Ana: - [ ] Pay the rent', 'Ana: - [x] Buy bread']]);
 });
 
@@ -126,7 +126,7 @@ describe("a visitor's account of what they typed", () => {
     const original: Original = { version, back: [6, [9, task], rest], changes: [3, [1, 'x'], 2 + task.length + rest] };
     await time.finish(mia.call('notes.push', { note, epoch, version, updates: [ticking], original }));
     await scene.warnings();
-    expect(scene.office.doubtsIn(note).map(({ sides }) => sides[1].text)).toEqual(shown);
+    expect(scene.office.warningsIn(note).map(({ sides }) => sides[1].text)).toEqual(shown);
   });
 
   it('cannot bring a protected tag into a conflict', async () => {

@@ -2,7 +2,7 @@ import { isConflictHeading, keepVersion, conflictAt } from '../../../src/text/se
 import type { Laptop } from '../support/laptop.ts';
 import type { Office } from '../support/office.ts';
 
-export const tagRestoreMethods = ['doubt', 'two versions', 'history', 'bin'] as const;
+export const tagRestoreMethods = ['warning', 'two versions', 'history', 'bin'] as const;
 type WayBack = (typeof tagRestoreMethods)[number];
 
 /** After a shorter outage, edits would merge by position. */
@@ -33,7 +33,7 @@ export class ReturningTag {
       await scene.#replace(colleague, '12,000', '13,000');
     }
     if (way === 'history') await owner.call('tags.remove', { tag: 'work', notes: [note] });
-    if (way === 'doubt') await scene.#replace(owner, 'tents #work', 'boats #staff');
+    if (way === 'warning') await scene.#replace(owner, 'tents #work', 'boats #staff');
     if (way === 'two versions') await scene.#replace(owner, offer, 'We offer 11,000 for the tents');
     await owner.call('notes.append', { note, text: secret, committed: true });
     if (way === 'bin') await owner.call('notes.delete', { note });
@@ -60,15 +60,17 @@ export class ReturningTag {
     if (this.#way === 'history') return this.#restoreAndUndo();
     await this.meet();
     if (this.#way === 'bin') return;
-    await (this.#way === 'doubt' ? this.takeOldSide() : this.#keepOldVersion());
+    await (this.#way === 'warning' ? this.takeOldSide() : this.#keepOldVersion());
     await this.#office.time.delay(noticeMs);
     await this.#owner.call('tags.remove', { tag: 'work', notes: [this.note] });
   }
 
   async takeOldSide(): Promise<void> {
     const { note } = this;
-    const { doubt, sides } = await this.#until(async () => (await this.#owner.call('doubts.list', { note })).doubts[0]);
-    await this.#owner.call('doubts.settle', { note, doubt, take: sides[0].text?.includes('#work') ? 0 : 1 });
+    const { doubt: warning, sides } = await this.#until(
+      async () => (await this.#owner.call('doubts.list', { note })).doubts[0],
+    );
+    await this.#owner.call('doubts.settle', { note, doubt: warning, take: sides[0].text?.includes('#work') ? 0 : 1 });
   }
 
   async #keepOldVersion(): Promise<void> {

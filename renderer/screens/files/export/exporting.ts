@@ -1,5 +1,5 @@
 /** Exports and prints the chosen notes, or all notes if `chosen` is null. */
-import { countDoubts, isUnsettled, type UnsettledNote } from '../../../../src/api/import-export/open-questions.ts';
+import { countWarnings, isUnsettled, type UnsettledNote } from '../../../../src/api/import-export/open-questions.ts';
 import { openQuestionsIn } from '../../../../src/markdown/open-questions.ts';
 import type { WordLoss } from '../../../../src/word/types.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
@@ -79,8 +79,8 @@ export async function findUnresolved(
 ): Promise<UnsettledNote[]> {
   const check = async (note: string): Promise<UnsettledNote> => {
     const { title, text } = await app.connection.call('notes.read', { note, local: true });
-    const doubts = await countDoubts(app.connection, note);
-    return { note, title: title || i18n.messages.notes.untitled, doubts, ...openQuestionsIn(text) };
+    const warnings = await countWarnings(app.connection, note);
+    return { note, title: title || i18n.messages.notes.untitled, doubts: warnings, ...openQuestionsIn(text) };
   };
   const waiting = [...(chosen ?? allNotes(app))];
   const unsettled: UnsettledNote[] = [];

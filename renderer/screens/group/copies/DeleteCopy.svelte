@@ -49,7 +49,7 @@
   >
     <p>{opened === null ? words.deleteUnread : words.deleteNotes(opened.notes.length)}</p>
     {#if waiting > 0}<p class="lost" data-testid="delete-waiting">{words.deleteWaiting(waiting)}</p>{/if}
-    {#if waiting > 0 && (app.member.status?.foundTexts ?? 0) > 0}<p>{words.deleteFound}</p>{/if}
+    {#if waiting > 0 && (app.member.status?.foundTexts ?? 0) > 0}<p>{words.deleteKeepsRecovered}</p>{/if}
     <p>{words.deleteElsewhere}</p>
     {#if line.alsoIn !== null}<p class="path">{words.deleteAlsoIn(line.alsoIn)}</p>{/if}
     {#if isSlow.holds}<Spinner label={words.deleting} />{/if}

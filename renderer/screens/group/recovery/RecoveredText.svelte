@@ -17,7 +17,7 @@
   const time = $derived(i18n.shortTime(text.atMs));
   const origin = $derived.by(() => {
     if (text.removed !== undefined) return t.access.withheld.origin(text.removed, time);
-    return text.isWhole ? words.foundWhole(text.clusterName, time) : words.foundPart(text.clusterName, time);
+    return text.isWhole ? words.recoveredWhole(text.clusterName, time) : words.recoveredPart(text.clusterName, time);
   });
   const isCut = $derived(text.length > text.excerpt.length);
   const adding = new Action();
@@ -47,7 +47,7 @@
 
   function add(): void {
     const author = text.removed === undefined ? laptop : i18n.list(text.removed);
-    const noteTitle = words.foundNoteTitle(title, author, i18n.time(text.atMs)).slice(0, longestTitle);
+    const noteTitle = words.recoveredNoteTitle(title, author, i18n.time(text.atMs)).slice(0, longestTitle);
     void adding.run(async () => {
       const notes = [{ title: noteTitle, text: (await app.connection.call('found.read', { id: text.id })).text }];
       if (await app.shares.allows({ type: 'new-notes', notes }))
@@ -62,7 +62,7 @@
   const longestTitle = 200;
 </script>
 
-<li data-testid="found-text">
+<li data-testid="recovered-text">
   <h2>{title}</h2>
   <p class="hint">{origin}</p>
   <!-- Keyboard users must be able to scroll the text. -->
@@ -81,21 +81,21 @@
         type="button"
         class="button soft"
         disabled={adding.busy}
-        aria-label={words.foundAddNamed(title)}
-        data-testid="found-add"
+        aria-label={words.recoveredAddNamed(title)}
+        data-testid="recovered-add"
         onclick={add}
       >
-        {adding.busy ? words.foundAdding : words.foundAdd}
+        {adding.busy ? words.recoveredAdding : words.recoveredAdd}
       </button>
     {/if}
     {#if isComparable}
-      <button type="button" class="button" data-testid="found-compare" onclick={toggleDifferences}>
-        {present === null ? words.foundCompare : words.foundHideChanges}
+      <button type="button" class="button" data-testid="recovered-compare" onclick={toggleDifferences}>
+        {present === null ? words.recoveredCompare : words.recoveredHideChanges}
       </button>
     {/if}
     {#if isCut && whole === null}
-      <button type="button" class="button" disabled={reading.busy} data-testid="found-read" onclick={readAll}>
-        {words.foundAll}
+      <button type="button" class="button" disabled={reading.busy} data-testid="recovered-read" onclick={readAll}>
+        {words.recoveredAll}
       </button>
     {:else}
       <CopyButton text={shown} label={t.notices.copyText} />
@@ -103,24 +103,24 @@
     <button
       type="button"
       class="button quiet"
-      aria-label={words.foundDiscardNamed(title)}
-      data-testid="found-discard"
+      aria-label={words.recoveredDiscardNamed(title)}
+      data-testid="recovered-discard"
       onclick={() => (isAsked = true)}
     >
-      {words.foundDiscard}
+      {words.recoveredDiscard}
     </button>
   </div>
 </li>
 
 {#if isAsked}
   <ConfirmDialog
-    title={words.foundDiscardTitle(title)}
-    confirmLabel={words.foundDiscard}
+    title={words.recoveredDiscardTitle(title)}
+    confirmLabel={words.recoveredDiscard}
     action={discarding}
     onconfirm={() => void discard()}
     onclose={() => (isAsked = false)}
   >
-    <p>{text.removed === undefined ? words.foundDiscardText : t.access.withheld.discardText}</p>
+    <p>{text.removed === undefined ? words.recoveredDiscardText : t.access.withheld.discardText}</p>
   </ConfirmDialog>
 {/if}
 

@@ -13,29 +13,29 @@
   const t = $derived(i18n.messages);
   const words = $derived(t.recovery);
   const count = $derived(status.foundTexts);
-  const found = new Query(() => app.connection.call('found.list', {}));
-  const texts = $derived(found.answer?.texts ?? null);
-  const failed = $derived(found.failure !== null && found.failure !== 'disconnected');
+  const recovered = new Query(() => app.connection.call('found.list', {}));
+  const texts = $derived(recovered.answer?.texts ?? null);
+  const failed = $derived(recovered.failure !== null && recovered.failure !== 'disconnected');
 
   $effect(() => {
-    if (count >= 0) void found.load(); // reload whenever the count changes
+    if (count >= 0) void recovered.load(); // reload whenever the count changes
   });
 </script>
 
 <SoloScreen top={texts?.length === 0 ? undefined : '24px'} onback={() => app.show('notes')}>
-  <section data-testid="found-texts">
+  <section data-testid="recovered-texts">
     {#if texts?.length === 0}
-      <h1 class="title">{words.foundNone}</h1>
-      <p class="lead" role="status" data-testid="found-none">{words.foundNoneText}</p>
+      <h1 class="title">{words.recoveredNone}</h1>
+      <p class="lead" role="status" data-testid="recovered-none">{words.recoveredNoneText}</p>
       <button type="button" class="button primary large" data-testid="to-notes" onclick={() => app.show('notes')}>
         {words.back}
       </button>
     {:else}
-      <h1 class="title">{words.foundTitle}</h1>
-      <p class="lead">{words.foundLead}</p>
+      <h1 class="title">{words.recoveredTitle}</h1>
+      <p class="lead">{words.recoveredLead}</p>
       {#if failed}
-        <p class="error" role="alert">{words.foundFailed}</p>
-        <button type="button" class="button" onclick={() => void found.load()}>{t.app.tryAgain}</button>
+        <p class="error" role="alert">{words.recoveredFailed}</p>
+        <button type="button" class="button" onclick={() => void recovered.load()}>{t.app.tryAgain}</button>
       {:else if texts === null}
         <Spinner label={t.app.loadingShort} />
       {:else}

@@ -41,13 +41,13 @@
     isOpening: boolean;
     host: CommentHost;
     /** Renders a merge warning's card. The visitor page has none. */
-    doubtCard?: Snippet<[card: WarningCard, isActive: boolean]>;
+    warningCard?: Snippet<[card: WarningCard, isActive: boolean]>;
     /** Whether merge warnings are about to be added to the editor. */
-    awaitsDoubts?: boolean;
+    awaitsWarnings?: boolean;
     /** Reports the number of conflicts and merge warnings that have a card. */
     onquestions?: (count: number) => void;
   }
-  let { view, isReadOnly, isOpening, host, doubtCard, awaitsDoubts = false, onquestions }: Props = $props();
+  let { view, isReadOnly, isOpening, host, warningCard, awaitsWarnings = false, onquestions }: Props = $props();
   provideCommentHost(untrack(() => host));
 
   /** The width in pixels at which cards fit if the text moves aside. The default window size is wide enough. */
@@ -87,7 +87,7 @@
 
   $effect.pre(() => {
     void isOpening;
-    untrack(() => (mayMoveText ||= awaitsDoubts || mayHaveCards(view.state)));
+    untrack(() => (mayMoveText ||= awaitsWarnings || mayHaveCards(view.state)));
   });
 
   onMount(() => {
@@ -197,8 +197,8 @@
 </script>
 
 {#snippet wholeCard(card: MarginCard, isActive: boolean)}
-  {#if 'doubt' in card}
-    {@render doubtCard?.(card, isActive)}
+  {#if 'warning' in card}
+    {@render warningCard?.(card, isActive)}
   {:else if 'versions' in card}
     <VersionSides {view} {card} {isActive} mayChoose={mayEdit} />
   {:else}
@@ -207,13 +207,13 @@
 {/snippet}
 
 {#if questionCount > 0}
-  {@const label = i18n.messages.doubts.count(questionCount)}
+  {@const label = i18n.messages.warnings.count(questionCount)}
   <button
     type="button"
-    class="button quiet next doubts"
+    class="button quiet next warnings"
     aria-label={label}
     title={label}
-    data-testid="next-doubt"
+    data-testid="next-question"
     onclick={() => nextCard(view, questionsOf(view.state))}
     ><Icon name="warning" />{width >= leastWidthForMargin ? label : i18n.number(questionCount)}</button
   >
@@ -238,8 +238,9 @@
           {@const isOpen = card.key === opened}
           {@const onclick = () => (isOpen ? closeSheet() : turnTo(card.key, true))}
           {#if isQuestion(card)}
-            {@const title = 'doubt' in card ? i18n.messages.doubts.title : i18n.messages.versions.choice}
-            <Bubble label={title} words={title} {isOpen} testId="doubt-bubble" {onclick}><Icon name="warning" /></Bubble
+            {@const title = 'warning' in card ? i18n.messages.warnings.title : i18n.messages.versions.choice}
+            <Bubble label={title} words={title} {isOpen} testId="question-bubble" {onclick}
+              ><Icon name="warning" /></Bubble
             >
           {:else}
             <ThreadBubble {card} {isOpen} {onclick} />
@@ -267,7 +268,7 @@
   .next {
     padding-inline: 8px;
   }
-  .next.doubts {
+  .next.warnings {
     color: var(--candidate);
   }
   .cards,

@@ -36,7 +36,7 @@
     testId: string;
   }
   let { view, key, isActive, title, hints, sides, absence = '', neither, testId }: Props = $props();
-  const t = $derived(i18n.messages.doubts);
+  const t = $derived(i18n.messages.warnings);
 
   /** Clicking a button does not activate the card, because it would then move out from under the pointer. */
   function turnTo({ target }: Event): void {
@@ -67,7 +67,7 @@
   {#each hints as hint (hint)}<p class="hint">{hint}</p>{/each}
   {#each sides as { name, atMs, text, answer }, side (side)}
     {@const other = sides[1 - side]?.text ?? null}
-    <div class="side" data-testid="doubt-side">
+    <div class="side" data-testid="question-side">
       <header>
         <CommentAuthor {name} />
         <b class="one-line" dir="auto">{name}</b>

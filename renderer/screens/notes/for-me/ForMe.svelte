@@ -35,7 +35,9 @@
   const expanded = $state<Record<string, boolean>>({});
   let isAiming = $state(false);
   const lists = $derived(isAiming ? untrack(() => page.lists) : page.lists);
-  const isEmpty = $derived(lists.deletions.total + lists.doubts.total + lists.mentions.total + lists.mine.total === 0);
+  const isEmpty = $derived(
+    lists.deletions.total + lists.warnings.total + lists.mentions.total + lists.mine.total === 0,
+  );
   onDestroy(() => page.stop());
 
   $effect(() => {
@@ -63,7 +65,7 @@
   }
 
   const taskKey = ({ folder, note, task }: InGroup<TaskLine>): string => `${folder} ${note} ${task}`;
-  const doubtKey = (line: InGroup<DoubtLine | TwoVersionsLine>): string =>
+  const warningKey = (line: InGroup<DoubtLine | TwoVersionsLine>): string =>
     `${line.folder} ${line.note} ${'doubt' in line ? line.doubt : line.line}`;
   const deletionKey = (line: InGroup<InboxDeletion>): string =>
     `${line.folder} ${'notes' in line ? line.notes[0] : line.note}`;
@@ -102,16 +104,16 @@
   <DeletionRow {line} {attributes} ondismiss={() => void dismiss(line)} />
 {/snippet}
 
-{#snippet doubtRow(line: InGroup<DoubtLine | TwoVersionsLine>, attributes: HTMLLiAttributes)}
-  {@const names = line.sides.map((side) => ('by' in side ? side.by?.name : side.name) ?? t.doubts.unknown)}
+{#snippet warningRow(line: InGroup<DoubtLine | TwoVersionsLine>, attributes: HTMLLiAttributes)}
+  {@const names = line.sides.map((side) => ('by' in side ? side.by?.name : side.name) ?? t.warnings.unknown)}
   {@const text = 'doubt' in line ? line.text : line.sides[0].text || line.sides[1].text}
-  {@const authors = t.doubts.mergedFrom(names)}
+  {@const authors = t.warnings.mergedFrom(names)}
   <AgendaRow
     {line}
     text={plainPreview(text) || text}
     author={'doubt' in line ? authors : `${t.versions.choice} · ${authors}`}
     {attributes}
-    testId="my-doubt"
+    testId="my-warning"
   >
     <span><Icon name="warning" /></span>
   </AgendaRow>
@@ -189,13 +191,13 @@
         {/if}
       </AgendaList>
       <AgendaList
-        title={t.doubts.forMe}
-        list={lists.doubts}
-        items={lists.doubts.lines}
-        keyOf={doubtKey}
-        row={doubtRow}
-        testId="my-doubts"
-        onmore={() => page.showMore('doubts')}
+        title={t.warnings.forMe}
+        list={lists.warnings}
+        items={lists.warnings.lines}
+        keyOf={warningKey}
+        row={warningRow}
+        testId="my-warnings"
+        onmore={() => page.showMore('warnings')}
       />
       <AgendaList
         title={t.forMe.mentions}

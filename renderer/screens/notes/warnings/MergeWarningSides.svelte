@@ -18,14 +18,14 @@
   let { view, card, isActive }: Props = $props();
 
   const app = useApp();
-  const t = $derived(i18n.messages.doubts);
-  const doubt = $derived(card.doubt);
-  const result = $derived(withoutCriticMarks(doubt.text));
-  const explanation = $derived(explanationOf(doubt, result, t));
+  const t = $derived(i18n.messages.warnings);
+  const warning = $derived(card.warning);
+  const result = $derived(withoutCriticMarks(warning.text));
+  const explanation = $derived(explanationOf(warning, result, t));
   const sides = $derived(
     ([0, 1] as const).map((side) => {
-      const { by, atMs, text } = doubt.sides[side];
-      const answer = doubt.isCut || text === result ? null : { testId: 'take-side', choose: () => void settle(side) };
+      const { by, atMs, text } = warning.sides[side];
+      const answer = warning.isCut || text === result ? null : { testId: 'take-side', choose: () => void settle(side) };
       return { name: by?.name ?? t.unknown, atMs, text, answer };
     }),
   );
@@ -36,7 +36,7 @@
     if (isSettling) return;
     isSettling = true;
     // Capture these, because the card is unmounted before the call returns.
-    const [words, { note, doubt: id }] = [t, doubt];
+    const [words, { note, doubt: id }] = [t, warning];
     const call = (): Promise<unknown> => app.connection.call('doubts.settle', { note, doubt: id, take });
     view.focus();
     await app.toasting(async () => {
@@ -53,9 +53,9 @@
   key={card.key}
   {isActive}
   title={t.title}
-  hints={[explanation.summary, ...(doubt.isCut ? [t.isCut] : [])]}
+  hints={[explanation.summary, ...(warning.isCut ? [t.isCut] : [])]}
   {sides}
   absence={explanation.absence}
   neither={{ label: t.keep, testId: 'keep-result', choose: () => void settle() }}
-  testId="doubt"
+  testId="merge-warning"
 />

@@ -49,15 +49,15 @@ export class OpenWarnings {
     const { view, session } = this.#editor;
     if (!this.hasAny && view.state.field(warningsField).length === 0) return;
     session.catchUp();
-    const cards = answer.doubts.flatMap((doubt) => cardOf(doubt, session) ?? []);
+    const cards = answer.doubts.flatMap((warning) => cardOf(warning, session) ?? []);
     if (cards.length < answer.doubts.length) this.#retry = setTimeout(() => void this.#load(), retryMs);
     else view.dispatch({ effects: showWarnings.of(cards) });
   }
 }
 
 /** Returns null if the editor is at a different version. */
-function cardOf(doubt: DoubtLine, session: DocumentSession): WarningCard | null {
-  const { epoch, version, place } = doubt;
+function cardOf(warning: DoubtLine, session: DocumentSession): WarningCard | null {
+  const { epoch, version, place } = warning;
   const shown = session.toEditor({ epoch, version, anchor: place[0], head: place[1] });
-  return shown && { key: `doubt ${doubt.doubt}`, from: shown.anchor, to: shown.head, doubt };
+  return shown && { key: `warning ${warning.doubt}`, from: shown.anchor, to: shown.head, warning };
 }

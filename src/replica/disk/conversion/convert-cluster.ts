@@ -92,7 +92,7 @@ function withoutVoters({ configuration, last }: LegacyCluster, index: number): C
 }
 
 async function writeEdits(
-  { files, foundPath, path }: DataDirectory,
+  { files, recoveredTextsPath, path }: DataDirectory,
   from: string,
   to: string,
   { state }: LegacyCluster,
@@ -105,14 +105,14 @@ async function writeEdits(
   } finally {
     await outbox.close();
   }
-  const found = await RecoveredTextStore.open(foundPath, files);
+  const recovered = await RecoveredTextStore.open(recoveredTextsPath, files);
   for (const [note, text] of unplaced) {
     if (text.trim() === '') continue;
     // The ID is deterministic, so retrying after a crash creates no duplicate.
     const source = from === path ? '' : basename(from);
     const id = createHash('sha256').update(`converted ${source} ${note}`).digest('hex').slice(0, 32);
     const title = state.notes.get(note)?.title ?? '';
-    const isStored = await found.put({
+    const isStored = await recovered.put({
       id,
       note,
       title,

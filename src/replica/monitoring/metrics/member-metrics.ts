@@ -13,7 +13,7 @@ export class MemberMetrics {
   readonly #elections = { started: 0, won: 0, leaders: 0 };
   readonly #snapshots = { taken: 0, sent: 0, installed: 0 };
   #commands = 0;
-  #mendedMerges = 0;
+  #correctedMerges = 0;
   /** The last known leader and its term. */
   #leadership = '';
   /** Entries that this leader has appended but not yet committed. */
@@ -25,7 +25,7 @@ export class MemberMetrics {
   }
 
   mergeCorrected(): void {
-    this.#mendedMerges += 1;
+    this.#correctedMerges += 1;
   }
 
   observe(event: TraceEvent): void {
@@ -46,7 +46,7 @@ export class MemberMetrics {
       processorMs: (user + system) / 1_000,
       memory: { residentBytes: rss, heapBytes: heapUsed },
       commands: this.#commands,
-      mendedMerges: this.#mendedMerges,
+      mendedMerges: this.#correctedMerges,
       timeToMajority: this.#timeToMajority.report(),
       diskWrites: this.diskWrites.report(),
       elections: { ...this.#elections },

@@ -11,7 +11,7 @@ export function prometheusText(report: MetricsReport): string {
     metric('process_resident_memory_bytes', 'gauge', 'Memory of the process', [['', memory.residentBytes]]),
     metric('raftpad_heap_bytes', 'gauge', 'Memory of JavaScript objects', [['', memory.heapBytes]]),
     metric('raftpad_commands_total', 'counter', 'Applied commands', [['', report.commands]]),
-    metric('raftpad_mended_merges_total', 'counter', 'Merges that the gate mended', [['', report.mendedMerges]]),
+    metric('raftpad_mended_merges_total', 'counter', 'Merges that the gate corrected', [['', report.mendedMerges]]),
     metric('raftpad_elections_total', 'counter', 'Elections of this laptop, and new leaders that it followed or was', [
       ['{event="started"}', elections.started],
       ['{event="won"}', elections.won],

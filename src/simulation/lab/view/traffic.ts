@@ -144,7 +144,7 @@ export class Traffic {
     const isThis = (link: LinkView): boolean => link.from === from && link.to === to;
     const previous = links.find(isThis)?.fault ?? null;
     if (previous === fault) return false;
-    if (previous === 'cut') network.mend(from, to);
+    if (previous === 'cut') network.heal(from, to);
     if (fault === 'cut') network.cut(from, to);
     network.setPoorLink(from, to, fault === null || fault === 'cut' ? null : poorLinks[fault]);
     const others = links.filter((link) => !isThis(link));

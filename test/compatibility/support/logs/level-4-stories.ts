@@ -10,7 +10,7 @@ import { Random } from '../../../notes/support/random.ts';
 import { members, noteId, type LogAuthor } from './log-author.ts';
 
 export const level4Stories: Readonly<Record<string, (log: LogAuthor) => void>> = {
-  doubts,
+  warnings,
   'doubt-limits': limitsOfWarnings,
   'added-lines': addedLines,
   breaks,
@@ -23,7 +23,7 @@ export const level4Stories: Readonly<Record<string, (log: LogAuthor) => void>> =
 const note = noteId(1);
 
 /** Merge warnings arrive and overlap. People edit, cut and paste the flagged text, and resolve them. */
-function doubts(log: LogAuthor): void {
+function warnings(log: LogAuthor): void {
   const random = new Random(1);
   log.raiseLevel();
   log.create(note, 'The hut costs 80. We go north\n我们六点出发。 Bring a rope!\n'.repeat(4));
@@ -39,15 +39,15 @@ function doubts(log: LogAuthor): void {
       const insert = random.pick([' and more', '. ', 'up\nNext']);
       log.edit('dee', note, { from: random.pick([from, from + 1, to]), insert });
     }
-    const doubt = random.pick([0, ...log.state.doubtsOf(note).map(({ id }) => id)]);
-    if (random.chance(0.3)) log.run('bo', { type: 'settle-doubt', ...log.numbered('bo', note), doubt });
+    const warning = random.pick([0, ...log.state.warningsOf(note).map(({ id }) => id)]);
+    if (random.chance(0.3)) log.run('bo', { type: 'settle-doubt', ...log.numbered('bo', note), doubt: warning });
     if (round % 5 === 0) log.check();
   }
 }
 
 /** A warning's range grows past its limit. Then a note gets too many warnings, one of which is hidden. */
 function limitsOfWarnings(log: LogAuthor): void {
-  const { textLength, doubts: most } = warningLimits;
+  const { textLength, warnings: most } = warningLimits;
   log.raiseLevel();
   log.create(note, 'x'.repeat(2 * textLength));
   bringWarning(log, { from: 0, to: textLength - 1 }, 'ana');
@@ -174,7 +174,7 @@ function formerNames(log: LogAuthor): void {
 function draftWith(log: LogAuthor, change: ChangeSpec, edit: Partial<EditRef> = {}): StampedNote {
   const committed = log.committed(note);
   const changes = ChangeSet.of(change, committed.text.length);
-  return applyStep(committed, changes, nextStamp(committed.clock, 'bo'), { ...log.nextDraftEdit('bo'), ...edit });
+  return applyStep(committed, changes, nextStamp(committed.vector, 'bo'), { ...log.nextDraftEdit('bo'), ...edit });
 }
 
 /** Commits a draft with a merge warning between Bo and `editor`. */
@@ -183,12 +183,12 @@ function bringWarning(
   { from, to, claimedFrom = from }: { from: number; to: number; claimedFrom?: number },
   editor: string | null,
 ): void {
-  const { text, clock } = log.committed(note);
+  const { text, vector } = log.committed(note);
   const sides = [
     { editor: 'bo', atMs: log.nowMs, text: 'The inn' },
     { editor, atMs: 0, text: null },
   ] as const;
-  const doubt = { id: log.index, from: claimedFrom, text: text.sliceString(from, to), sides, isCut: false };
+  const warning = { id: log.index, from: claimedFrom, text: text.sliceString(from, to), sides, isCut: false };
   const draft = draftWith(log, { from: text.length, insert: '\nok' });
-  log.bring(note, { ...draft, doubts: [{ ...doubt, stamp: nextStamp(clock, 'bo') }] });
+  log.bring(note, { ...draft, warnings: [{ ...warning, stamp: nextStamp(vector, 'bo') }] });
 }

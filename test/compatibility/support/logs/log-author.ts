@@ -99,7 +99,7 @@ export class LogAuthor {
   /** Returns a draft after one more step. The log does not change. */
   drafted(draft: StampedNote, change: ChangeSpec, writer: string, editor = 'bo'): StampedNote {
     const changes = ChangeSet.of(change, draft.text.length);
-    return applyStep(draft, changes, nextStamp(draft.clock, writer), this.nextDraftEdit(editor));
+    return applyStep(draft, changes, nextStamp(draft.vector, writer), this.nextDraftEdit(editor));
   }
 
   /** Returns the commands that commit a draft, to be run now or later. */

@@ -115,7 +115,7 @@ class RandomDays {
     const [log, random, note, member] = [this.#log, this.#random, this.#note, this.#member];
     const key = `${member} ${note}`;
     const draft = this.#drafts.get(key) ?? log.committed(note);
-    const stamp = nextStamp(draft.clock, member);
+    const stamp = nextStamp(draft.vector, member);
     const deed = random.pick(['type', 'type', 'type', 'type', 'meet', 'follow', 'other', 'bring', 'bring', 'bring']);
     if (deed === 'bring') return this.#bring(draft);
 
@@ -137,7 +137,7 @@ class RandomDays {
   /** Sends an edit to the log, and replays it in the draft. */
   #withUnansweredEdit(draft: StampedNote): StampedNote {
     const [log, note, editor] = [this.#log, this.#note, this.#member];
-    const stamp = nextStamp(draft.clock, editor);
+    const stamp = nextStamp(draft.vector, editor);
     const committed = log.committed(note);
     const change = this.#change(committed.text);
     const command = log.editing(editor, note, change);
@@ -149,7 +149,7 @@ class RandomDays {
 
   #bring(draft: StampedNote): void {
     const random = this.#random;
-    const finding = { kind: random.pick(['doubt', 'two-versions'] as const), line: 1, editors: ['ana', 'bo'] };
+    const finding = { kind: random.pick(['warning', 'two-versions'] as const), line: 1, editors: ['ana', 'bo'] };
     const options = { onlyIfCovers: random.chance(0.25), findings: random.chance(0.1) ? [finding] : [] };
     const commands = this.#log.bringing(this.#note, draft, options);
     if (random.chance(0.9)) return this.#send(...commands);

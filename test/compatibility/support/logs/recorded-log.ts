@@ -44,7 +44,7 @@ export class Replay {
       case 'command': {
         const command = decodeCommand(new Uint8Array(Buffer.from(step.bytes, 'latin1'))) as Command; // a story compares no digests
         const { index, member } = step;
-        this.#results.update(JSON.stringify(this.state.apply(command, { index, member })));
+        this.#results.update(inRecordedWords(JSON.stringify(this.state.apply(command, { index, member }))));
       }
     }
   }
@@ -61,6 +61,11 @@ export class Replay {
     this.state = restoreState([snapshotOf(this.state)]);
     this.state.configured(this.#members, this.#observers);
   }
+}
+
+/** The recorded fingerprints hash the results with the API's word for a merge warning. */
+function inRecordedWords(result: string): string {
+  return result.replaceAll('"kind":"warning"', '"kind":"doubt"').replaceAll('"warning-settled"', '"doubt-settled"');
 }
 
 export const logExtension = '.json.br';

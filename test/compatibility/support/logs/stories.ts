@@ -121,8 +121,8 @@ function manyWriters(log: LogAuthor): void {
 
   for (const size of [255, 256, 257, 510, 511, 512, 513]) {
     const draft = withWriters(first, `crowd${size}-`, 3);
-    const silent = times(size - draft.clock.size, (i) => [`silent${size}-${i}`, 1] as const);
-    log.bring(note, { ...draft, clock: new Map([...silent, ...draft.clock]) });
+    const silent = times(size - draft.vector.size, (i) => [`silent${size}-${i}`, 1] as const);
+    log.bring(note, { ...draft, vector: new Map([...silent, ...draft.vector]) });
     log.check();
     log.edit('ana', note, { from: 0, insert: 'x' });
     log.check();

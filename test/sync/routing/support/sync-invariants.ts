@@ -33,7 +33,7 @@ export class SyncInvariants {
     const lines = linesOf(version);
     if (new Set(lines.map(({ id }) => id)).size !== version.text.lines) return 'every line has an ID of its own';
     for (const { id, stamp, text } of lines) {
-      if (!hasSeen(version.clock, stamp)) return 'a version vector includes the stamps of all its lines';
+      if (!hasSeen(version.vector, stamp)) return 'a version vector includes the stamps of all its lines';
       // After a recovery, two logs can use the same stamp.
       if (isLogWriter(stamp.writer)) continue;
       const key = `${note} ${id} ${stampKey(stamp)}`;

@@ -26,7 +26,7 @@ export async function outcomeOf(group: SplitGroup, ana: Laptop, chen: Laptop) {
       text: withCurrentTitles(withoutTimesAndIds(await group.read(ana, note))),
       pinned,
       closedThreads: threads.map(({ by, passage, outcome }) => [by, passage, outcome]),
-      warnings: group.office.doubtsIn(note).length,
+      warnings: group.office.warningsIn(note).length,
     };
   }
   const rescued = chen.notices.flatMap((notice) => (notice.type === 'note-rescued' ? notice.title : []));

@@ -67,7 +67,7 @@ export const backups = {
 
 export const leftovers = {
   async decideRecoveredText(turn) {
-    turn.laptop = turn.chooseLaptop((laptop) => laptop.isAwake && laptop.member.foundTexts.size > 0);
+    turn.laptop = turn.chooseLaptop((laptop) => laptop.isAwake && laptop.member.recoveredTexts.size > 0);
     const { id, note, removed } = turn.choose((await turn.call('found.list', {})).texts, (line) => line.note);
     const { text } = await turn.call('found.read', { id });
     const method = turn.random.pick(['found.add', 'found.discard'] as const);
@@ -79,7 +79,7 @@ export const leftovers = {
     await turn.call(method, { id });
   },
   async deleteArchivedCopy(turn) {
-    turn.laptop = turn.chooseLaptop((laptop) => laptop.isAwake && laptop.member.keptCopies.size > 0);
+    turn.laptop = turn.chooseLaptop((laptop) => laptop.isAwake && laptop.member.archivedCopies.size > 0);
     const { copy } = turn.choose((await turn.call('copies.list', {})).copies, (line) => line.copy);
     turn.say();
     await turn.call('copies.open', { copy });

@@ -93,19 +93,19 @@ export const conflicts = {
     turn.ledger.revisits(text.sliceString(conflict.from, conflict.to));
     seen.edit(keepVersion(conflict, turn.random.pick(['first', 'second', 'both'])));
   },
-  async settleDoubt(turn) {
-    const { doubts } = await turn.call('doubts.list', {});
-    const { note, doubt, place, sides, text } = turn.choose(doubts, (each) => each.text);
+  async settleWarning(turn) {
+    const { doubts: warnings } = await turn.call('doubts.list', {});
+    const { note, doubt: warning, place, sides, text } = turn.choose(warnings, (each) => each.text);
     const seen = await SeenNote.read(turn, note);
     const take = seen.text.slice(...place) === text ? turn.random.pick([null, 0, 1] as const) : null;
     const splices = take === null ? [] : takeSide(Text.of(seen.text.split('\n')), ...place, sides[take].text);
     seen.say(splices.map((splice) => seen.describe(splice)).join());
     turn.ledger.record(note, 'merge reviewed');
     turn.ledger.revisits(text, ...sides.flatMap((side) => side.text ?? []));
-    const settled = turn.call('doubts.settle', { note, doubt, ...(take !== null && { take }) });
+    const settled = turn.call('doubts.settle', { note, doubt: warning, ...(take !== null && { take }) });
     const attempt =
       splices.length === 0 ? turn.attempt(settled, note) : seen.changesTo(seen.after(...splices), settled);
-    turn.ledger.settledDoubts.push({ attempt, doubt });
+    turn.ledger.settledWarnings.push({ attempt, warning });
   },
 } satisfies Actions;
 

@@ -47,10 +47,10 @@ async function checkSuggestions(world: World, { note, text }: NoteView, reader: 
   }
 }
 
-function checkSettledWarnings(world: World, { note, doubts }: NoteView): void {
+function checkSettledWarnings(world: World, { note, warnings }: NoteView): void {
   const { ledger } = world;
-  for (const { attempt, doubt } of ledger.settledDoubts)
-    if (attempt.note === note && ledger.isBinding(attempt) && doubts.some((line) => line.doubt === doubt))
+  for (const { attempt, warning } of ledger.settledWarnings)
+    if (attempt.note === note && ledger.isBinding(attempt) && warnings.some((line) => line.doubt === warning))
       world.fail('settled warning returns', shortNoteId(note));
 }
 

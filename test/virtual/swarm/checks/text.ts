@@ -17,7 +17,7 @@ import type { NoteView } from './views.ts';
 export function checkText(world: World, outcome: Outcome): void {
   checkNothingLost(world, outcome);
   for (const view of outcome.notes) {
-    const isFlagged = parseConflicts(view.text).secondVersions > 0 || view.doubts.length > 0;
+    const isFlagged = parseConflicts(view.text).secondVersions > 0 || view.warnings.length > 0;
     checkNothingInvented(world, view, isFlagged);
     if (parseConflicts(view.text).hasNestedVersions) world.fail('conflicts nest', shortNoteId(view.note));
     checkFillerIsWhole(world, view);

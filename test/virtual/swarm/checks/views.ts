@@ -18,7 +18,7 @@ export async function viewsOn(laptop: Laptop) {
     versions: (await call('history.list', { note })).versions,
     authors: (await call('history.authors', { note })).ranges,
     closedThreads: (await call('threads.closed', { note })).threads,
-    doubts: (await call('doubts.list', { note })).doubts,
+    warnings: (await call('doubts.list', { note })).doubts,
   });
   const { hits } = await call('search', { text: 'z', all: true });
   return {

@@ -84,7 +84,7 @@ export class Ledger {
   /** The deletions that people removed from their inbox, as a laptop's name and a note. */
   readonly dismissals = new Set<string>();
   readonly attachments = new Map<string, Attempt>();
-  readonly settledDoubts: { attempt: Attempt; doubt: number }[] = [];
+  readonly settledWarnings: { attempt: Attempt; warning: number }[] = [];
   readonly doneMentions: { attempt: Attempt; mention: string }[] = [];
   readonly increments: Attempt[] = [];
   readonly revokedInvites = new Map<string, Attempt>();
