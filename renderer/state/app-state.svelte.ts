@@ -14,7 +14,7 @@ import { removeEmptyNotes } from './notes/empty-notes.ts';
 import type { NavigationDirection, NavigationEntry } from './notes/navigation-history.svelte.ts';
 import { rememberedNotes, type EditedNote, type Pane, type Panes } from './notes/panes.svelte.ts';
 import { FilesState } from './files/files-state.svelte.ts';
-import { AttachmentsState } from './files/images-state.ts';
+import { AttachmentsState } from './files/attachments-state.ts';
 import { OpenNotes } from '../session/open-notes.ts';
 import { ListFilter } from './notes/list-filter.svelte.ts';
 import { changeEach } from './organizing/note-actions.ts';

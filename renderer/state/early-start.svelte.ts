@@ -1,6 +1,6 @@
 import type { LastAnswers } from '../../src/api/shell/last-answers.ts';
 import type { MemberConnection } from '../client/rpc.ts';
-import type { AttachmentsState } from './files/images-state.ts';
+import type { AttachmentsState } from './files/attachments-state.ts';
 import type { MemberState } from './group/member-state.svelte.ts';
 import type { NoteListState } from './notes/note-list-state.svelte.ts';
 import type { SeenTexts } from './notes/seen-texts.ts';

@@ -3,7 +3,7 @@ import { appendFile, cp, mkdtemp, readdir, readFile, rm, stat, writeFile } from 
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { LastAnswers } from '../../src/api/shell/last-answers.ts';
-import { binHandlers } from '../../src/member/bin-handlers.ts';
+import { binHandlers } from '../../src/member/handlers/bin-handlers.ts';
 import { defaultDigestPolicy } from '../../src/membership/divergence/divergence.ts';
 import { defaultSnapshotPolicy } from '../../src/replica/disk/snapshots.ts';
 import { Member } from '../../src/member/member.ts';

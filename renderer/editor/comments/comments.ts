@@ -3,7 +3,7 @@ import { commentsOnClipboard } from './clipboard.ts';
 import { warningsField } from './merge-warnings.ts';
 import { keepComments } from './keep-comments.ts';
 import { activeField, draftsField, threadsField } from './threads.ts';
-import { conflictsField } from './two-versions.ts';
+import { conflictsField } from './conflicts.ts';
 
 /**
  * Comment state and behaviour. The decorations are in `decorations.ts`.

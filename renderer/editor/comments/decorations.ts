@@ -15,7 +15,7 @@ import { questionsOf } from './questions.ts';
 import { SuggestedNumbers } from './suggested-numbers.ts';
 import { decorateHeldChanges, spansLines, decorateSuggestion } from './suggestion-look.ts';
 import { setActiveThread, activeField, draftsField, isSuggestion, threadsField, threadsIn } from './threads.ts';
-import { conflictsField } from './two-versions.ts';
+import { conflictsField } from './conflicts.ts';
 
 const highlight = Decoration.mark({ class: 'cm-highlight' });
 const [passage, suggested] = [looksOf('passage'), looksOf('suggested')];

@@ -2,7 +2,7 @@
 import type { EditorState } from '@codemirror/state';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { warningsField, type WarningCard } from './merge-warnings.ts';
-import { conflictsField, type ConflictCard } from './two-versions.ts';
+import { conflictsField, type ConflictCard } from './conflicts.ts';
 
 export type QuestionCard = WarningCard | ConflictCard;
 

@@ -2,7 +2,7 @@ import { SvelteMap } from 'svelte/reactivity';
 import { attachmentTypes, savedFileName, typeOfAttachment } from '../../../src/api/attachments/attachments.ts';
 import type { FileLine, ImageLine } from '../../../src/api/attachments/images.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
-import { AttachmentsState, type PictureSource } from '../../state/files/images-state.ts';
+import { AttachmentsState, type PictureSource } from '../../state/files/attachments-state.ts';
 import { download } from './download.ts';
 import { fromBase64 } from './link-storage.ts';
 import { sendPhoto } from './send-photo.ts';

@@ -20,13 +20,13 @@ import { ApiError, missingAttachmentError } from '../../replica/errors.ts';
 import { Emitter, Throttle } from '../../replica/shared/emitter.ts';
 import type { MemberEvents } from '../../replica/shared/member-events.ts';
 import { fileError } from '../../replica/shared/file-errors.ts';
-import { AttachmentCleanup, type AttachmentCleanupOptions } from './image-cleanup.ts';
-import { AttachmentFetcher, type AttachmentFetcherOptions } from './image-fetcher.ts';
-import { AttachmentHolders } from './image-holders.ts';
-import { AttachmentRelease, type AttachmentReleaseOptions } from './image-release.ts';
-import { AttachmentUsage, type AttachmentUsageOptions } from './image-usage.ts';
+import { AttachmentCleanup, type AttachmentCleanupOptions } from './attachment-cleanup.ts';
+import { AttachmentFetcher, type AttachmentFetcherOptions } from './attachment-fetcher.ts';
+import { AttachmentHolders } from './attachment-holders.ts';
+import { AttachmentRelease, type AttachmentReleaseOptions } from './attachment-release.ts';
+import { AttachmentUsage, type AttachmentUsageOptions } from './attachment-usage.ts';
 import { largestFiles } from './largest-files.ts';
-import { MissingAttachments } from './missing-images.ts';
+import { MissingAttachments } from './missing-attachments.ts';
 import { scheduleTimeout, ProgressClock } from '../../replica/shared/time-limits.ts';
 
 export type AttachmentsOptions = AttachmentFetcherOptions &

@@ -4,7 +4,7 @@ import type { LargeFileLine } from '../../api/attachments/files.ts';
 import { runInSlices } from '../../replica/shared/time-slices.ts';
 import { localTexts, sliceMs } from '../catalog/local-texts.ts';
 import type { Attachment } from './identify-image.ts';
-import type { AttachmentUsageOptions } from './image-usage.ts';
+import type { AttachmentUsageOptions } from './attachment-usage.ts';
 import { referencesIn } from './references.ts';
 
 const maxFiles = 10;

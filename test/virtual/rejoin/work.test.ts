@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { identifyFile } from '../../../src/notebook/attachments/identify-image.ts';
-import { handlersFor } from '../../../src/member/handlers.ts';
+import { handlersFor } from '../../../src/member/handlers/handlers.ts';
 import type { Client } from '../../../src/lifecycle/server/rpc.ts';
 import { Reader } from '../visitors/reader.ts';
 import { clusterOf, notesOn, SplitGroup, textsOn } from './split-group.ts';

@@ -4,7 +4,7 @@
   import { untrack } from 'svelte';
   import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
   import { versionAuthorOf, type VersionChoice } from '../../../../src/text/second-version.ts';
-  import { resolveConflictAt, conflictsField, type ConflictCard } from '../../../editor/comments/two-versions.ts';
+  import { resolveConflictAt, conflictsField, type ConflictCard } from '../../../editor/comments/conflicts.ts';
   import { refuseIfSuggesting } from '../../../editor/suggesting/mode-commands.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useCommentHost } from './comment-host.ts';

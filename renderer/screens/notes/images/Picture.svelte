@@ -1,6 +1,6 @@
 <!-- An image in a note. The frame has its final size before the file has arrived. -->
 <script lang="ts">
-  import type { PictureSource } from '../../../state/files/images-state.ts';
+  import type { PictureSource } from '../../../state/files/attachments-state.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
 
   let { images, name, tooltip }: { images: PictureSource; name: string; tooltip?: () => string | undefined } = $props();

@@ -11,7 +11,7 @@ import { runTableCommand } from '../../../../renderer/editor/tables/table-comman
 import { formattingEn } from '../../../../renderer/i18n/en/formatting.ts';
 import type { VersionChoice } from '../../../../src/text/second-version.ts';
 import { openCommentField, edit, remove, resolve, postComment } from './commenting.ts';
-import { resolveConflictAt } from '../../../../renderer/editor/comments/two-versions.ts';
+import { resolveConflictAt } from '../../../../renderer/editor/comments/conflicts.ts';
 import {
   beginTag,
   formatCompletion,

@@ -1,6 +1,6 @@
-import type { Events, EventTopic } from '../api/contract.ts';
-import type { Client } from '../lifecycle/server/rpc.ts';
-import type { Member } from './member.ts';
+import type { Events, EventTopic } from '../../api/contract.ts';
+import type { Client } from '../../lifecycle/server/rpc.ts';
+import type { Member } from '../member.ts';
 
 export const logLinesInEvents = 50;
 

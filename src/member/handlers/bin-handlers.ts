@@ -1,9 +1,9 @@
-import type { BinResults } from '../api/contract.ts';
-import { binLines, readBinned } from '../notebook/catalog/bin-list.ts';
-import { Eraser } from '../cluster/eraser.ts';
-import type { Lifecycle } from '../lifecycle/lifecycle.ts';
-import type { Handlers } from '../lifecycle/server/rpc.ts';
-import type { TimeLimit } from '../replica/shared/time-limits.ts';
+import type { BinResults } from '../../api/contract.ts';
+import { binLines, readBinned } from '../../notebook/catalog/bin-list.ts';
+import { Eraser } from '../../cluster/eraser.ts';
+import type { Lifecycle } from '../../lifecycle/lifecycle.ts';
+import type { Handlers } from '../../lifecycle/server/rpc.ts';
+import type { TimeLimit } from '../../replica/shared/time-limits.ts';
 
 /** Implements the methods of `src/api/notes/bin.ts`. */
 export function binHandlers(

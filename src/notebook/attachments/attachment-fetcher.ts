@@ -9,8 +9,8 @@ import { messageOf } from '../../replica/errors.ts';
 import type { ConnectedPeers } from '../../membership/peers/connected-peers.ts';
 import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
 import type { Disk } from '../../replica/disk/disk.ts';
-import type { AttachmentHolders } from './image-holders.ts';
-import { AttachmentReceiver } from './image-transfer.ts';
+import type { AttachmentHolders } from './attachment-holders.ts';
+import { AttachmentReceiver } from './attachment-transfer.ts';
 
 export interface AttachmentFetcherOptions {
   readonly clock: Clock;

@@ -1,10 +1,10 @@
-import type { TagProgress, TagResults } from '../api/contract.ts';
-import type { ColourTagPredicate } from '../notebook/catalog/note-index.ts';
-import type { ClusterParts } from '../cluster/cluster-parts.ts';
-import { ApiError } from '../replica/errors.ts';
-import type { Client, Handlers } from '../lifecycle/server/rpc.ts';
-import { previewStep, type SharingPreviewParts } from '../visitors/links/sharing-preview.ts';
-import type { ShareLinks } from '../visitors/share-links.ts';
+import type { TagProgress, TagResults } from '../../api/contract.ts';
+import type { ColourTagPredicate } from '../../notebook/catalog/note-index.ts';
+import type { ClusterParts } from '../../cluster/cluster-parts.ts';
+import { ApiError } from '../../replica/errors.ts';
+import type { Client, Handlers } from '../../lifecycle/server/rpc.ts';
+import { previewStep, type SharingPreviewParts } from '../../visitors/links/sharing-preview.ts';
+import type { ShareLinks } from '../../visitors/share-links.ts';
 
 /** Implements the methods of `src/api/notes/tags.ts`. */
 export function tagHandlers(

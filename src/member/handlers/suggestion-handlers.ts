@@ -1,28 +1,28 @@
-import type { ReviewResults, SuggestionLine, SuggestionResults } from '../api/contract.ts';
-import { Hasher, hashToHex } from '../notes/encoding/hash128.ts';
-import { commentedNote, differsOnlyInComments } from '../markdown/only-comments.ts';
-import { acceptIncrementally, commentFreeNoteOf } from '../markdown/review/acceptance.ts';
-import { replySplices, threadSplices } from '../text/comment-threads.ts';
-import { withoutCriticMarks, writeComment, type NoteComment } from '../notes/text/critic-marks.ts';
-import type { Splice } from '../notes/text/splices.ts';
-import { rangeToQuote } from '../text/suggestion-places.ts';
-import { compatibleSuggestions, linkedSuggestions, withOtherHalves } from '../text/suggestion-sets.ts';
+import type { ReviewResults, SuggestionLine, SuggestionResults } from '../../api/contract.ts';
+import { Hasher, hashToHex } from '../../notes/encoding/hash128.ts';
+import { commentedNote, differsOnlyInComments } from '../../markdown/only-comments.ts';
+import { acceptIncrementally, commentFreeNoteOf } from '../../markdown/review/acceptance.ts';
+import { replySplices, threadSplices } from '../../text/comment-threads.ts';
+import { withoutCriticMarks, writeComment, type NoteComment } from '../../notes/text/critic-marks.ts';
+import type { Splice } from '../../notes/text/splices.ts';
+import { rangeToQuote } from '../../text/suggestion-places.ts';
+import { compatibleSuggestions, linkedSuggestions, withOtherHalves } from '../../text/suggestion-sets.ts';
 import {
   readRewording,
   rejectSuggestions,
   findSuggestionsIncrementally,
   writeRewording,
   type Suggestion,
-} from '../text/suggestions.ts';
-import type { NoteId } from '../notes/types.ts';
-import { rebaseReview } from '../word/review/review-edit.ts';
-import { sliceMs } from '../notebook/catalog/local-texts.ts';
-import type { ClusterParts } from '../cluster/cluster-parts.ts';
-import { requireTextHash } from '../notebook/editing/script-edits.ts';
-import { ApiError } from '../replica/errors.ts';
-import type { Member } from './member.ts';
-import type { Handlers, ValidatedParams } from '../lifecycle/server/rpc.ts';
-import { runInSlices } from '../replica/shared/time-slices.ts';
+} from '../../text/suggestions.ts';
+import type { NoteId } from '../../notes/types.ts';
+import { rebaseReview } from '../../word/review/review-edit.ts';
+import { sliceMs } from '../../notebook/catalog/local-texts.ts';
+import type { ClusterParts } from '../../cluster/cluster-parts.ts';
+import { requireTextHash } from '../../notebook/editing/script-edits.ts';
+import { ApiError } from '../../replica/errors.ts';
+import type { Member } from '../member.ts';
+import type { Handlers, ValidatedParams } from '../../lifecycle/server/rpc.ts';
+import { runInSlices } from '../../replica/shared/time-slices.ts';
 
 /** Parsing a long note takes several event loop turns, and is retried if someone types in the meantime. */
 const attempts = 5;

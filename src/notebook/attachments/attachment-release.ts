@@ -19,7 +19,7 @@ import type { MemberDirectory } from '../../membership/peers/member-directory.ts
 import type { TrustedPeers } from '../../membership/peers/trusted-peers.ts';
 import type { MajorityRecovery } from '../../membership/recovery/majority-recovery.ts';
 import type { AttachmentStore } from './attachment-store.ts';
-import type { AttachmentUsage } from './image-usage.ts';
+import type { AttachmentUsage } from './attachment-usage.ts';
 import { collectReferences, referencesIn, referencesInVersionHistories } from './references.ts';
 import { sendReleaseRequest, type ReleaseResponse, type ReleaseRequest } from './release-request.ts';
 

@@ -7,7 +7,7 @@ import { ApiError, messageOf } from '../../replica/errors.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
 import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
 import type { MajorityRecovery } from '../../membership/recovery/majority-recovery.ts';
-import type { AttachmentUsage } from './image-usage.ts';
+import type { AttachmentUsage } from './attachment-usage.ts';
 
 export interface AttachmentCleanupOptions {
   readonly clock: Clock;

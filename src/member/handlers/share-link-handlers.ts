@@ -1,8 +1,8 @@
-import type { VisitResults } from '../api/contract.ts';
-import type { ClusterParts } from '../cluster/cluster-parts.ts';
-import type { Handlers } from '../lifecycle/server/rpc.ts';
-import { previewStep, type SharingPreviewParts } from './links/sharing-preview.ts';
-import type { ShareLinks } from './share-links.ts';
+import type { VisitResults } from '../../api/contract.ts';
+import type { ClusterParts } from '../../cluster/cluster-parts.ts';
+import type { Handlers } from '../../lifecycle/server/rpc.ts';
+import { previewStep, type SharingPreviewParts } from '../../visitors/links/sharing-preview.ts';
+import type { ShareLinks } from '../../visitors/share-links.ts';
 
 /** Implements the methods of `src/api/visits/visits.ts`. */
 export function shareLinkHandlers(

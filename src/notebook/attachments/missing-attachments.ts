@@ -2,9 +2,9 @@ import type { Clock } from '../../system/clock.ts';
 import { logger } from '../../system/logger.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import { messageOf } from '../../replica/errors.ts';
-import type { AttachmentFetcher } from './image-fetcher.ts';
-import type { AttachmentHolders } from './image-holders.ts';
-import type { AttachmentUsage } from './image-usage.ts';
+import type { AttachmentFetcher } from './attachment-fetcher.ts';
+import type { AttachmentHolders } from './attachment-holders.ts';
+import type { AttachmentUsage } from './attachment-usage.ts';
 
 const textDelayMs = 20;
 /** A new image is announced just before its edit arrives, so this delay usually avoids scanning all revisions. */
