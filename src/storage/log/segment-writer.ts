@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import { randomBytes } from 'node:crypto';
-import { writeTemporary } from '../files/durable-file.ts';
+import { replaceFile } from '../files/durable-file.ts';
 import { DiskFullError, isDiskFull } from '../errors.ts';
 import type { FileLayer, OpenFile } from '../files/file-layer.ts';
 import { encodeSegmentHeader, finishFrame, padOf, segmentHeaderBytes } from './segment-format.ts';
@@ -183,12 +183,9 @@ export class SegmentWriter {
 }
 
 async function createDurably(path: string, content: Uint8Array, files: FileLayer): Promise<void> {
-  let temporary: string | null = null;
   try {
-    temporary = await writeTemporary(path, content, files);
-    await files.rename(temporary, path);
+    await replaceFile(path, content, files);
   } catch (error) {
-    if (temporary !== null) await files.remove(temporary).catch(() => undefined);
     throw isDiskFull(error) ? new DiskFullError(path, error) : error;
   }
   // Outside of the try block: the new name may already be on the disk.
