@@ -66,7 +66,7 @@ export type HelpPage = 'guide' | 'shortcuts';
  */
 export class AppState {
   readonly connection = new MemberConnection();
-  readonly images = new AttachmentsState(this.connection);
+  readonly attachments = new AttachmentsState(this.connection);
   readonly settings: SettingsState;
   readonly groups: GroupsState;
   readonly member: MemberState;

@@ -15,6 +15,8 @@ import { Divergence, type DigestPolicy, type DigestMismatch } from '../membershi
 import { Quarantine } from '../membership/divergence/quarantine.ts';
 import { DraftLinks } from '../notebook/drafts/draft-links.ts';
 import { Documents } from '../notebook/editing/documents.ts';
+import { NoteSync } from '../notebook/editing/note-sync.ts';
+import { NotesDriver } from '../notebook/editing/notes-driver.ts';
 import { DuplicateRestoreWatcher } from '../notebook/editing/duplicate-restore-watcher.ts';
 import { NoteListChanges } from '../notebook/editing/note-list-changes.ts';
 import { Agenda } from '../notebook/catalog/agenda.ts';
@@ -171,13 +173,12 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
   const noteListChanges = new NoteListChanges(clock, memberEvents);
   const draftLinks = new DraftLinks({ clock, network, disk });
   const rejectedTexts = new RejectedTexts({ clock, recovered: options.recovered, directory, events });
-  const documents = new Documents({
+  const driver = new NotesDriver({
     ...shared,
     editor: self,
     jobs: options.jobs,
     outbox,
     appliedFile,
-    unsent,
     rejectedTexts,
     disk,
     recovery,
@@ -185,6 +186,8 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
     metrics,
     noteList: noteListChanges,
   });
+  const noteSync = new NoteSync({ driver, notes, outbox, unsent, draftLinks, events });
+  const documents = new Documents({ ...shared, driver, disk, recovery, noteList: noteListChanges });
   const agenda = new Agenda({ clock, notes, documents, directory });
   const duplicateRestores = new DuplicateRestoreWatcher({ clock, self, documents, memberEvents });
   const noteIndex = new NoteIndex({ clock, notes, documents });
@@ -194,7 +197,13 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
   const arrivals = new InboxArrivals({ ...shared, marks, noteList, versions });
   const mentionWatch = new MentionWatcher({ ...shared, documents, agenda, marks, arrivals });
   const seenDeletions = new SeenDeletions(clock, options.deletionsFile, events);
-  const deletionWatch = new DeletionWatcher({ ...shared, documents, seenDeletions, guests: admissions.guests });
+  const deletionWatch = new DeletionWatcher({
+    ...shared,
+    documents,
+    noteSync,
+    seenDeletions,
+    guests: admissions.guests,
+  });
   const presence = new Presence({ ...shared, documents });
   const forSharing = { ...shared, documents, presence, disk, noteIndex, noteList, noteListChanges, versions };
   const sharing = new Sharing(forSharing, options.sharingFile);
@@ -222,12 +231,13 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
       mergeBases,
       snapshots,
       snapshotStore: state.snapshots,
-      documents,
+      noteSync,
       record: state.purgeRecord,
       disk,
     }),
     quarantine: new Quarantine({ clock, consensus, divergence, snapshots, connected, network }),
     documents,
+    noteSync,
     draftLinks,
     agenda,
     formerNames,
@@ -278,7 +288,7 @@ export function createParts(options: ClusterOptions, state: OpenedCluster) {
 
 /** Subscribes the parts to each other's events. */
 export function connectParts(parts: ClusterParts): void {
-  const { events, disk, diskQuorum, documents, snapshots, divergence, quarantine, consensus } = parts;
+  const { events, disk, diskQuorum, documents, noteSync, snapshots, divergence, quarantine, consensus } = parts;
   events.halted.listen((error) => {
     quarantine.stop();
     consensus.stop(error);
@@ -286,7 +296,7 @@ export function connectParts(parts: ClusterParts): void {
   disk.changed.listen(() => {
     if (events.isOver) return;
     diskQuorum.diskChanged();
-    if (!disk.hasRoom) documents.diskFull(new SavingPausedError(disk.obstacle, { isApplied: true }));
+    if (!disk.hasRoom) noteSync.diskFull(new SavingPausedError(disk.obstacle, { isApplied: true }));
     events.updateStatus();
   });
   snapshots.transfersChanged.listen(() => events.updateStatus());
@@ -299,7 +309,7 @@ export function connectParts(parts: ClusterParts): void {
     events.notice({ type: 'own-notes-differ' });
   });
   quarantine.began.listen(() => {
-    documents.stop(divergedError());
+    noteSync.stop(divergedError());
     consensus.proposals.stop(unknownResultError());
   });
   quarantine.failed.listen((error) => events.halt(new ApiError('storage-failed', messageOf(error))));
@@ -352,20 +362,20 @@ export function checkLeader({
   self,
   consensus,
   connected,
-  documents,
-}: Pick<ClusterParts, 'self' | 'consensus' | 'connected' | 'documents'>): void {
+  noteSync,
+}: Pick<ClusterParts, 'self' | 'consensus' | 'connected' | 'noteSync'>): void {
   const { leader, configuration } = consensus.status();
   const reachesMajority = quorumOf(configuration).outcome((voter) => voter === self || connected.has(voter)) === 'won';
   const reachesLeader = leader === self ? reachesMajority : leader !== null && connected.has(leader);
-  if (reachesLeader) documents.reachChanged('leader');
-  else documents.reachChanged(reachesMajority ? 'majority' : 'minority');
+  if (reachesLeader) noteSync.reachChanged('leader');
+  else noteSync.reachChanged(reachesMajority ? 'majority' : 'minority');
 }
 
 /** Resolves when all files are closed. */
 export async function stopParts(parts: ClusterParts): Promise<void> {
   const { consensus, invitations, shutdown, progress, disk, divergence, quarantine, admissions, streams } = parts;
-  const { documents, presence, attachments, snapshots, noteListChanges, search, logChanges } = parts;
-  documents.saveDeferred();
+  const { noteSync, presence, attachments, snapshots, noteListChanges, search, logChanges } = parts;
+  noteSync.saveDeferred();
   // This lets a restart show the same notes and inbox, even offline. A hung disk must not delay shutdown.
   const persisted = Promise.all([consensus.persistCommitIndex(), parts.mentionWatch.lookNow()]);
   await Promise.race([persisted, backgroundDelay(parts.clock, persistTimeoutMs)]);
@@ -373,14 +383,14 @@ export async function stopParts(parts: ClusterParts): Promise<void> {
     new ApiError('not-a-member', 'This member stopped or left its cluster before the call was completed.'),
   );
   for (const part of [invitations, shutdown, progress, disk, divergence, quarantine, admissions, streams]) part.stop();
-  for (const part of [parts.duplicateRestores, parts.mentionWatch, documents, presence, attachments]) part.stop();
+  for (const part of [parts.duplicateRestores, parts.mentionWatch, noteSync, presence, attachments]) part.stop();
   parts.mergeBaseTransfers.stop();
   await Promise.all([parts.sharing.stop(), snapshots.stop(), parts.mergeBases.stop()]);
   for (const part of [noteListChanges, search, logChanges]) part.stop();
   await parts.inviteAges.stop();
   await parts.seenDeletions.stop();
   await parts.attachmentStore.close();
-  await documents.stopped();
+  await noteSync.stopped();
   await parts.appliedFile.close();
   await parts.outbox.close();
   await parts.store.close();

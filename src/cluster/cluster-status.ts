@@ -20,7 +20,7 @@ type StatusParts = Pick<
   | 'disk'
   | 'diskQuorum'
   | 'divergence'
-  | 'documents'
+  | 'noteSync'
   | 'identity'
   | 'network'
   | 'newcomers'
@@ -72,7 +72,7 @@ export function clusterStatus(parts: StatusParts): ClusterStatus {
     },
     votes: raft.configuration.votes ?? null,
     writable: isLeaderReachable && diskQuorum.refusal() === null,
-    ...(parts.documents.isGroupSlow && { slow: true }),
+    ...(parts.noteSync.isGroupSlow && { slow: true }),
   };
 }
 

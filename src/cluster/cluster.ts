@@ -73,7 +73,7 @@ export class Cluster {
    * restored later by `restoreEdits`, because they depend on notes that have not arrived yet.
    */
   start(): void {
-    const { consensus, admissions, absences, quarantine, documents } = this.parts;
+    const { consensus, admissions, absences, quarantine, noteSync } = this.parts;
     const { diverged, isRepair } = this.#options;
     // If no other member can vote, this laptop's notes are authoritative.
     if (diverged !== null && !this.isOnlyFullMember()) quarantine.resume(diverged);
@@ -84,13 +84,13 @@ export class Cluster {
     }
     consensus.start(this.#applier);
     this.#applier.replayed();
-    if (!isRepair) documents.restore();
+    if (!isRepair) noteSync.restore();
     startParts(this.parts);
   }
 
   /** Restores the outbox if necessary, and tells clients to reload the notes. */
   restoreEdits(): void {
-    if (!this.parts.documents.isRestored) this.parts.documents.restore();
+    if (!this.parts.noteSync.isRestored) this.parts.noteSync.restore();
     this.parts.noteListChanges.replaced();
     this.parts.logChanges.ask();
   }

@@ -36,7 +36,7 @@ type LogApplierParts = Pick<
   | 'directory'
   | 'disk'
   | 'divergence'
-  | 'documents'
+  | 'noteSync'
   | 'events'
   | 'identity'
   | 'attachments'
@@ -151,15 +151,15 @@ export class LogApplier implements Replica {
   }
 
   #migrateIfDue(entry: CommandEntry): void {
-    const { notes, documents, events } = this.#parts;
+    const { notes, noteSync, events } = this.#parts;
     const migrated = migrateNotes(notes, entry);
     if (migrated === null) return;
-    documents.applied({ type: 'raise-feature-level', level: notes.featureLevel }, entry, migrated);
+    noteSync.applied({ type: 'raise-feature-level', level: notes.featureLevel }, entry, migrated);
     events.updateStatus();
   }
 
   #outcomeOf({ index, member, payload }: CommandEntry): Outcome {
-    const { self, notes, documents, divergence, noteLinks, noteListChanges } = this.#parts;
+    const { self, notes, noteSync, divergence, noteLinks, noteListChanges } = this.#parts;
     const command = readCommand(payload, notes.featureLevel);
     if (command === null) return { type: 'no-effect', reason: 'bad-command' };
     if (command.type === 'digest-mark' || command.type === 'digest-report') {
@@ -177,14 +177,14 @@ export class LogApplier implements Replica {
     // The note list shows each note's last author by name.
     const renamed = isRenamed ? notes.lastChangedBy(command.member) : [];
     const context = { index, member };
-    documents.beforeApplying(command);
+    noteSync.beforeApplying(command);
     const applied =
       command.type === 'erase-notes' && isFresh
         ? this.#parts.attachments.release.during(command.notes, index, () => notes.apply(command, context))
         : notes.apply(command, context);
     // Open notes and drafts do not depend on registers.
     if (command.type !== 'set-register')
-      documents.applied(command, context, isFresh ? applied : { ...applied, findings: [] });
+      noteSync.applied(command, context, isFresh ? applied : { ...applied, findings: [] });
     if (member === self && isFresh) noteLinks.applied(command, applied);
     for (const note of renamed) noteListChanges.changed(note);
     for (const event of applied.events) this.#report(event, member, isFresh);
@@ -285,7 +285,7 @@ export class LogApplier implements Replica {
 
   /** Replaces the notes with the snapshot, and updates everything that depends on them. */
   #install(snapshot: SnapshotMetadata): void {
-    const { self, notes, snapshots, divergence, consensus, documents, admissions, network } = this.#parts;
+    const { self, notes, snapshots, divergence, consensus, noteSync, admissions, network } = this.#parts;
     const before = [...notes.texts(), ...notes.deletedNotes()].map(({ note }) => note);
     this.#parts.attachments.release.during(before, snapshot.index, () =>
       notes.replaceWith(snapshots.takeReceived(snapshot)),
@@ -294,7 +294,7 @@ export class LogApplier implements Replica {
     divergence.snapshotInstalled(snapshot.configuration);
     const own = snapshot.sessions.find(([member]) => member === self);
     if (own !== undefined) consensus.proposals.coveredBySnapshot(own[1]);
-    documents.snapshotInstalled(snapshot.index);
+    noteSync.snapshotInstalled(snapshot.index);
     this.#parts.purge.startIfDue();
     this.#parts.presence.snapshotInstalled();
     this.#parts.attachments.configured(snapshot.configuration);

@@ -13,7 +13,7 @@ type PeerProtocolParts = Pick<
   | 'consensus'
   | 'disk'
   | 'diskQuorum'
-  | 'documents'
+  | 'noteSync'
   | 'draftLinks'
   | 'events'
   | 'attachments'

@@ -12,7 +12,7 @@ import { messageOf } from '../replica/errors.ts';
 import { readCommand, type LogCommand } from '../replica/raft/command-codec.ts';
 import type { Consensus } from '../replica/raft/consensus.ts';
 import type { ClusterEvents } from '../replica/shared/cluster-events.ts';
-import type { Documents } from '../notebook/editing/documents.ts';
+import type { NoteSync } from '../notebook/editing/note-sync.ts';
 import type { MergeBases } from '../membership/merge-bases/merge-bases.ts';
 
 export interface PurgeOptions {
@@ -21,7 +21,7 @@ export interface PurgeOptions {
   readonly consensus: Pick<Consensus, 'status' | 'entries' | 'input' | 'persistCommitIndex' | 'purgeLog'>;
   readonly snapshots: Pick<Snapshots, 'cover' | 'lacksSpace'>;
   readonly snapshotStore: Pick<SnapshotStore, 'keepTwice' | 'removeBefore'>;
-  readonly documents: Pick<Documents, 'isRestored' | 'syncOutbox' | 'purgeOutbox'>;
+  readonly noteSync: Pick<NoteSync, 'isRestored' | 'syncOutbox' | 'purgeOutbox'>;
   readonly mergeBases: Pick<MergeBases, 'update'>;
   readonly record: PurgeRecord;
   readonly disk: Pick<Disk, 'hasRoom'>;
@@ -113,30 +113,30 @@ export class Purge {
   }
 
   async #takeSnapshot(): Promise<void> {
-    const { consensus, snapshots, documents, record } = this.#options;
+    const { consensus, snapshots, noteSync, record } = this.#options;
     // No snapshot can be taken before the current term is durable.
     await consensus.persistCommitIndex();
     // Sync the outbox first. Otherwise a restart from the clean snapshot could mistake a committed edit in it for
     // unsent work, and rescue it.
-    await documents.syncOutbox();
+    await noteSync.syncOutbox();
     const target = this.#target;
     if (target === null) return;
     // Once the snapshot exists, only the record can make a repeated purge start over after a crash.
     if (record.note !== '' && record.note === target.note) await record.save('');
     // During a repair, the outbox is only read once the notes have arrived.
-    const isReady = (await snapshots.cover(target.index)) && documents.isRestored;
+    const isReady = (await snapshots.cover(target.index)) && noteSync.isRestored;
     if (isReady) this.#schedule(catchUpMs, () => this.#removeOldFiles(target));
     else this.#schedule(retryMs, () => this.#takeSnapshot());
   }
 
   async #removeOldFiles(target: PurgeTarget): Promise<void> {
-    const { consensus, snapshotStore, documents, mergeBases, record } = this.#options;
+    const { consensus, snapshotStore, noteSync, mergeBases, record } = this.#options;
     await mergeBases.update();
     // The old files are the fallback for a damaged snapshot, so a second copy must replace them first.
     const { snapshotIndex } = consensus.status();
     await snapshotStore.keepTwice(snapshotIndex);
     await consensus.purgeLog(this.#firstEntryToKeep(snapshotIndex));
-    await documents.purgeOutbox();
+    await noteSync.purgeOutbox();
     await snapshotStore.removeBefore(snapshotIndex);
     await record.save(target.note);
     logger.info(`purged deleted notes from the log and snapshots through index ${snapshotIndex}`);

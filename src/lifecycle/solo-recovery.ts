@@ -43,7 +43,7 @@ export class SoloRecovery {
       const plan = cluster.planRecovery(clusterName);
       await requireDiskSpace(directory);
       const { epoch } = cluster.parts.recovery;
-      await cluster.parts.documents.prepareRecovery(epoch);
+      await cluster.parts.noteSync.prepareRecovery(epoch);
       let failure: unknown;
       const beginEpoch = (): Promise<void> =>
         recoverOnDisk(directory, record, plan, this.#parts.random.fraction).catch((error: unknown) => {

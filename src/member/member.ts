@@ -75,7 +75,7 @@ const stillAwakeMs = 30_000;
  * app runs it in a separate process, and `raftpad member` runs the same code headless.
  *
  * This class owns what exists with or without a cluster, such as the data directory, the network and archived copies.
- * `Lifecycle` opens and closes the current `Cluster`, which holds everything replicated, and `handlers.ts` implements
+ * `Lifecycle` opens and closes the current `Cluster`, which holds everything replicated, and `handlers/` implements
  * the API on top of both. The clock, randomness, storage and network come from `MemberPorts`, so that tests can run
  * real members in virtual time.
  */

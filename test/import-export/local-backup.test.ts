@@ -11,8 +11,14 @@ it('at feature level 1, a local backup includes pending edits and new notes, wit
   const notes = new NotesState();
   notes.apply({ type: 'create-note', note: plan, title: 'Plan' }, { index: 1, member: self });
   const ignore = (): void => undefined;
-  const documents = testDocuments({ editor: self, notes, outbox: new Map(), propose: ignore, notice: ignore });
-  documents.restore();
+  const { documents, noteSync } = testDocuments({
+    editor: self,
+    notes,
+    outbox: new Map(),
+    propose: ignore,
+    notice: ignore,
+  });
+  noteSync.restore();
   const long = 'A line that is longer than one edit, when it is repeated.\n'.repeat(5_000);
   await documents.edit(plan, [{ from: 0, to: 0, insert: 'Monday\n' }], null);
   await documents.create(book, 'Book', 1);
@@ -29,7 +35,7 @@ it('at feature level 1, a local backup includes pending edits and new notes, wit
     },
     { clock: systemClock, self, notes, documents, noteList: { lines: () => [] }, newcomers: { all: () => [] } },
   );
-  documents.stop();
+  noteSync.stop();
   expect(source.waiting).toBe(0);
   expect(source.notes.note(plan)?.text).toBe('Monday\n');
   expect(source.notes.note(book)).toMatchObject({ title: 'Book', text: long });

@@ -3,7 +3,7 @@ import { appendFile, cp, mkdtemp, readdir, readFile, rm, stat, writeFile } from 
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { LastAnswers } from '../../src/api/shell/last-answers.ts';
-import { binHandlers } from '../../src/member/handlers/bin-handlers.ts';
+import { handlersFor } from '../../src/member/handlers/handlers.ts';
 import { defaultDigestPolicy } from '../../src/membership/divergence/divergence.ts';
 import { defaultSnapshotPolicy } from '../../src/replica/disk/snapshots.ts';
 import { Member } from '../../src/member/member.ts';
@@ -73,7 +73,7 @@ it('nothing is recorded of an open note that is erased during the shutdown', asy
   const stop = lifecycle.stop.bind(lifecycle);
   vi.spyOn(lifecycle, 'stop').mockImplementation(async () => {
     await lifecycle.requireNotes().parts.documents.delete(bank, timeoutMs);
-    await binHandlers(lifecycle, () => timeoutMs)['bin.erase']({ notes: [bank] }, {} as never);
+    await handlersFor(member)['bin.erase']({ notes: [bank], timeoutMs }, {} as never);
     await stop();
   });
   await member.stop(new Set([plan, bank]));

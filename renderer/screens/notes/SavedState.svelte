@@ -31,7 +31,7 @@
   const draft = $derived(line?.draftHolders ?? null);
   const files = $derived.by(() => {
     const note = line?.note ?? '';
-    return app.images.deliveryIn(() => app.openNotes.sessionOf(note)?.text ?? '', cluster?.members.length ?? 1);
+    return app.attachments.deliveryIn(() => app.openNotes.sessionOf(note)?.text ?? '', cluster?.members.length ?? 1);
   });
   const isHeldUp = $derived(
     draft !== null || files.waiting || (app.member.delivery.isHeldUp && line?.waiting !== false),
@@ -71,7 +71,7 @@
   });
 
   const saving = new LingeringFlag(() => {
-    if (hasUnconfirmed || app.images.isUploading) return true;
+    if (hasUnconfirmed || app.attachments.isUploading) return true;
     if (cluster === null || line === null || isEarly) return false;
     if (draft !== null) return line.changedByMember === app.member.self && draftHolders > draft.length;
     return isInFlight(cluster.members, line, app.member.delivery);

@@ -18,9 +18,8 @@ export const historyMethods = {
    * history. Open threads stay open unless their passage disappears, and a restored passage regains the threads that
    * were deleted with it.
    *
-   * Changes nothing if the replaced text has
-   * uncommitted changes (`no-majority`). With `local`, uncommitted changes are replaced too, and are only kept in the
-   * history if the restore is a large deletion or follows a pause.
+   * Fails with `no-majority`, and changes nothing, if the replaced text has changes that cannot be committed. With
+   * `local`, those changes are replaced too, and are kept in the history.
    */
   'history.restore': z.object({ note, index, local, ...wait }).strict(),
   /** Returns who last changed the lines of the local text, including drafts. `from` and `to` select the lines that touch this range. */

@@ -16,7 +16,7 @@ import { waitUntil } from './wait-until.ts';
 
 type NoteDeliveryParts = Pick<
   ClusterParts,
-  'attachmentStore' | 'clock' | 'commitProgress' | 'consensus' | 'documents' | 'events' | 'notes' | 'self'
+  'attachmentStore' | 'clock' | 'commitProgress' | 'consensus' | 'documents' | 'events' | 'notes' | 'noteSync' | 'self'
 >;
 
 /** The parts of a note that its drafts contain. */
@@ -97,10 +97,10 @@ export class NoteDelivery {
   }
 
   async #bring(note: NoteId, drafts: readonly StampedNote[]): Promise<boolean> {
-    const { documents } = this.#surviving;
+    const { noteSync } = this.#surviving;
     for (const draft of drafts) {
       await this.#copyAttachments(draft.text.toString());
-      if (!(await documents.bring(note, draft))) return false;
+      if (!(await noteSync.bring(note, draft))) return false;
     }
     return true;
   }

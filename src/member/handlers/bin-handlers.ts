@@ -1,15 +1,11 @@
-import type { BinResults } from '../../api/contract.ts';
+import type { BinResults } from '../../api/notes/bin.ts';
 import { binLines, readBinned } from '../../notebook/catalog/bin-list.ts';
 import { Eraser } from '../../cluster/eraser.ts';
-import type { Lifecycle } from '../../lifecycle/lifecycle.ts';
 import type { Handlers } from '../../lifecycle/server/rpc.ts';
-import type { TimeLimit } from '../../replica/shared/time-limits.ts';
+import type { HandlerContext } from './handler-context.ts';
 
 /** Implements the methods of `src/api/notes/bin.ts`. */
-export function binHandlers(
-  lifecycle: Pick<Lifecycle, 'requireNotes' | 'requireFullMember'>,
-  limitOf: (timeoutMs: number | undefined) => TimeLimit,
-): Pick<Handlers, keyof BinResults> {
+export function binHandlers({ lifecycle, limitOf }: HandlerContext): Pick<Handlers, keyof BinResults> {
   const eraser = (): Eraser => {
     lifecycle.requireFullMember();
     return new Eraser(lifecycle.requireNotes());

@@ -1,14 +1,13 @@
-import type { VisitResults } from '../../api/contract.ts';
-import type { ClusterParts } from '../../cluster/cluster-parts.ts';
+import type { VisitResults } from '../../api/visits/visits.ts';
 import type { Handlers } from '../../lifecycle/server/rpc.ts';
-import { previewStep, type SharingPreviewParts } from '../../visitors/links/sharing-preview.ts';
-import type { ShareLinks } from '../../visitors/share-links.ts';
+import { previewStep } from '../../visitors/links/sharing-preview.ts';
+import type { HandlerContext } from './handler-context.ts';
 
 /** Implements the methods of `src/api/visits/visits.ts`. */
-export function shareLinkHandlers(
-  parts: () => Pick<ClusterParts, 'sharing'> & SharingPreviewParts,
-  shareLinks: ShareLinks,
-): Pick<Handlers, keyof VisitResults> {
+export function shareLinkHandlers({
+  member: { shareLinks },
+  soundParts,
+}: HandlerContext): Pick<Handlers, keyof VisitResults> {
   return {
     'visits.create': ({ scope, access = 'read', duration = 'hour' }) => shareLinks.create(scope, access, duration),
     'visits.list': () => shareLinks.list(),
@@ -17,9 +16,9 @@ export function shareLinkHandlers(
       return {};
     },
     'visits.extend': ({ visit, duration = 'hour' }) => shareLinks.extend(visit, duration),
-    'visits.shareNow': async ({ notes }) => ({ shared: await parts().sharing.ownEdits.shareNow(notes) }),
+    'visits.shareNow': async ({ notes }) => ({ shared: await soundParts().sharing.ownEdits.shareNow(notes) }),
     'visits.preview': ({ step }, client) =>
-      previewStep(parts(), 'path' in step ? { ...step, path: client.pathOf(step.path, 'read') } : step),
+      previewStep(soundParts(), 'path' in step ? { ...step, path: client.pathOf(step.path, 'read') } : step),
     'visits.previewRename': ({ tag, to }) => shareLinks.previewRename(tag, to),
   };
 }

@@ -17,21 +17,21 @@ import {
 import type { NoteId } from '../../notes/types.ts';
 import { rebaseReview } from '../../word/review/review-edit.ts';
 import { sliceMs } from '../../notebook/catalog/local-texts.ts';
-import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import { requireTextHash } from '../../notebook/editing/script-edits.ts';
 import { ApiError } from '../../replica/errors.ts';
-import type { Member } from '../member.ts';
 import type { Handlers, ValidatedParams } from '../../lifecycle/server/rpc.ts';
 import { runInSlices } from '../../replica/shared/time-slices.ts';
+import type { HandlerContext } from './handler-context.ts';
 
 /** Parsing a long note takes several event loop turns, and is retried if someone types in the meantime. */
 const attempts = 5;
 
 /** Implements the methods of `src/api/notes/suggestions.ts`, and the import of reviews. */
-export function suggestionHandlers(
-  soundParts: () => Pick<ClusterParts, 'agenda' | 'clock' | 'commitProgress' | 'documents'>,
-  member: Pick<Member, 'newNoteId' | 'folders'>,
-): Pick<Handlers, keyof SuggestionResults | keyof ReviewResults> {
+export function suggestionHandlers({
+  member,
+  soundParts,
+  limitOf,
+}: HandlerContext): Pick<Handlers, keyof SuggestionResults | keyof ReviewResults> {
   const sourceOf = (note: NoteId): string => soundParts().documents.use(note).text.toString();
   const newThread = (): string => member.newNoteId().slice(-6);
   const ownName = (): string => soundParts().agenda.reader().name;
@@ -49,8 +49,8 @@ export function suggestionHandlers(
       const source = sourceOf(note);
       const planned = await runInSlices(soundParts().clock, plan(source), sliceMs, {});
       if (planned === null || sourceOf(note) !== source) continue;
-      const { documents, commitProgress } = soundParts();
-      const limit = committed ? (timeoutMs ?? commitProgress.stallLimit()) : null;
+      const { documents } = soundParts();
+      const limit = committed ? limitOf(timeoutMs) : null;
       return { ...planned.result, index: await documents.edit(note, planned.splices, limit, { intent: 'decide' }) };
     }
     throw new ApiError('busy', 'The note is changing faster than it can be read. Nothing was changed. Try again.');

@@ -1,20 +1,16 @@
 import type { TagProgress, TagResults } from '../../api/contract.ts';
 import type { ColourTagPredicate } from '../../notebook/catalog/note-index.ts';
-import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import { ApiError } from '../../replica/errors.ts';
 import type { Client, Handlers } from '../../lifecycle/server/rpc.ts';
-import { previewStep, type SharingPreviewParts } from '../../visitors/links/sharing-preview.ts';
-import type { ShareLinks } from '../../visitors/share-links.ts';
+import { previewStep } from '../../visitors/links/sharing-preview.ts';
+import type { HandlerContext } from './handler-context.ts';
 
 /** Implements the methods of `src/api/notes/tags.ts`. */
-export function tagHandlers(
-  parts: () => Pick<ClusterParts, 'noteIndex' | 'sharing' | 'tagEditor'> & SharingPreviewParts,
-  shareLinks: Pick<ShareLinks, 'previewRename'>,
-): Pick<Handlers, keyof TagResults> {
+export function tagHandlers({ member: { shareLinks }, soundParts }: HandlerContext): Pick<Handlers, keyof TagResults> {
   /** A colour that a link shares always counts as a tag, so that users can see what visitors get. */
   const colourTest = (colours = true): ColourTagPredicate => {
     const shared = new Set(
-      parts()
+      soundParts()
         .sharing.links.forTags()
         .map(({ tag }) => tag),
     );
@@ -22,35 +18,35 @@ export function tagHandlers(
   };
   return {
     'tags.list': async ({ colours, notes }) => ({
-      tags: await parts().noteIndex.tags(colourTest(colours), notes && new Set(notes)),
+      tags: await soundParts().noteIndex.tags(colourTest(colours), notes && new Set(notes)),
     }),
-    'tags.tree': ({ withinMs = Infinity, colours }) => parts().noteIndex.tree(withinMs, colourTest(colours)),
+    'tags.tree': ({ withinMs = Infinity, colours }) => soundParts().noteIndex.tree(withinMs, colourTest(colours)),
     'tags.notes': async ({ tag, colours }) => {
-      const { noteIndex } = parts();
+      const { noteIndex } = soundParts();
       return { notes: await (tag === null ? noteIndex.untagged(colourTest(colours)) : noteIndex.tagged(tag)) };
     },
     'tags.add': async ({ tag, notes }, client) => {
-      const { tagEditor, sharing } = parts();
+      const { tagEditor, sharing } = soundParts();
       const result = await tagEditor.edit({ type: 'add', tag }, notes, progressTo(client));
       // Some notes may already have had the tag, but been held back as possibly unfinished.
       await sharing.ownEdits.shareNow(notes, tag);
       return result;
     },
     'tags.move': async ({ tag, to, notes, shareMore = false }, client) => {
-      const { tagEditor, sharing } = parts();
+      const { tagEditor, sharing } = soundParts();
       const step = { type: 'move-tag', tag, to, notes } as const;
-      if (!shareMore && (await previewStep(parts(), step)).notes.length > 0) throw sharesMoreError();
+      if (!shareMore && (await previewStep(soundParts(), step)).notes.length > 0) throw sharesMoreError();
       const result = await tagEditor.edit({ type: 'move', tag, to }, notes, progressTo(client));
       await sharing.ownEdits.shareNow(notes, to);
       return result;
     },
     'tags.rename': async ({ tag, to, shareMore = false }, client) => {
       if (!shareMore && (await shareLinks.previewRename(tag, to)).notes.length > 0) throw sharesMoreError();
-      return parts().tagEditor.edit({ type: 'rename', tag, to }, null, progressTo(client));
+      return soundParts().tagEditor.edit({ type: 'rename', tag, to }, null, progressTo(client));
     },
     'tags.remove': ({ tag, notes = null }, client) =>
-      parts().tagEditor.edit({ type: 'remove', tag }, notes, progressTo(client)),
-    'tags.undo': ({ change }, client) => parts().tagEditor.undo(change, progressTo(client)),
+      soundParts().tagEditor.edit({ type: 'remove', tag }, notes, progressTo(client)),
+    'tags.undo': ({ change }, client) => soundParts().tagEditor.undo(change, progressTo(client)),
   };
 }
 

@@ -10,6 +10,7 @@ import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
 import { SerialQueue } from '../../replica/shared/serial-queue.ts';
 import { runInSlices } from '../../replica/shared/time-slices.ts';
 import type { Documents } from '../editing/documents.ts';
+import type { NoteSync } from '../editing/note-sync.ts';
 import type { Guests } from '../../membership/joining/guests.ts';
 import type { ClusterIdentity, MemberDirectory } from '../../membership/peers/member-directory.ts';
 import type { TrustedPeers } from '../../membership/peers/trusted-peers.ts';
@@ -35,7 +36,8 @@ export interface DeletionWatcherOptions {
     | 'summary'
     | 'tombstone'
   >;
-  readonly documents: Pick<Documents, 'isRestored' | 'isArriving'>;
+  readonly documents: Pick<Documents, 'isArriving'>;
+  readonly noteSync: Pick<NoteSync, 'isRestored'>;
   readonly seenDeletions: SeenDeletions;
   readonly guests: Pick<Guests, 'find'>;
   readonly trusted: Pick<TrustedPeers, 'isNamed' | 'isFullMember'>;
@@ -64,10 +66,10 @@ export class DeletionWatcher {
 
   /** Resolves when `SeenDeletions` is up to date. */
   look(): Promise<void> {
-    const { clock, documents, seenDeletions, events } = this.#options;
+    const { clock, noteSync, seenDeletions, events } = this.#options;
     return this.#looks.run(async () => {
       // During a repair or rejoin, the notes are incomplete.
-      await runInSlices(clock, this.#recordChanges(), sliceMs, { until: () => events.isOver || !documents.isRestored });
+      await runInSlices(clock, this.#recordChanges(), sliceMs, { until: () => events.isOver || !noteSync.isRestored });
       void seenDeletions.save();
     });
   }

@@ -1,7 +1,6 @@
 /** The `notebook` module: edits, lists and shares a cluster's notes. Every edit enters here. */
 import { Text, type ChangeSet } from '@codemirror/state';
 import type { DocumentState } from '../../api/contract.ts';
-import type { GroupConnectivity } from '../../sync/routing/host.ts';
 import type { LocalNotes } from '../../sync/routing/local-notes.ts';
 import type { EditCaller } from '../../sync/routing/route.ts';
 import type { DocumentChange, LocalEditResult, LocalRefusal } from '../../sync/session/document-change.ts';
@@ -12,16 +11,14 @@ import { mergeLines } from '../../text/merge-lines.ts';
 import { isValidTitle } from '../../notes/text/names.ts';
 import type { EditIntent } from '../../text/removed-threads.ts';
 import type { Splice } from '../../notes/text/splices.ts';
-import { limits, type ClosedThread, type Command, type NoteId } from '../../notes/types.ts';
+import { limits, type ClosedThread, type NoteId } from '../../notes/types.ts';
 import type { Disk } from '../../replica/disk/disk.ts';
-import { ApiError, noClusterError, NoteLimitError, SavingPausedError } from '../../replica/errors.ts';
+import { ApiError, NoteLimitError, SavingPausedError } from '../../replica/errors.ts';
 import { timeoutError, type TimeLimit } from '../../replica/shared/time-limits.ts';
 import { noEffectError } from '../../replica/raft/proposals.ts';
 import { Emitter } from '../../replica/shared/emitter.ts';
-import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
-import type { DraftLinks } from '../drafts/draft-links.ts';
 import type { MajorityRecovery } from '../../membership/recovery/majority-recovery.ts';
-import { NotesDriver, type NotesDriverOptions } from './notes-driver.ts';
+import type { NotesDriver, NotesDriverOptions } from './notes-driver.ts';
 import { queueClosedThreads, recordClosedThreads, type Commenter } from './thread-records.ts';
 
 export type LocalNote = Pick<
@@ -92,15 +89,11 @@ interface EditContext {
   readonly intent?: EditIntent | undefined;
 }
 
-export type DocumentsOptions = NotesDriverOptions & {
-  /**
-   * Records salvaged from a damaged outbox. Some may be missing, so their text is shown to the user rather than sent.
-   */
-  readonly unsent: ReadonlyMap<string, Uint8Array>;
+export interface DocumentsOptions extends Pick<NotesDriverOptions, 'clock' | 'notes' | 'events' | 'noteList'> {
+  readonly driver: NotesDriver;
   readonly disk: Pick<Disk, 'hasRoom' | 'obstacle'>;
   readonly recovery: Pick<MajorityRecovery, 'lostMajority'>;
-  readonly draftLinks: Pick<DraftLinks, 'open' | 'stop'>;
-};
+}
 
 /**
  * Creates, renames, deletes and edits notes on this laptop. Each command is shown at once, persisted in the outbox, and then sent
@@ -115,115 +108,16 @@ export class Documents {
   readonly editedHere = new Emitter<LocalEdit>();
 
   readonly #options: DocumentsOptions;
-  readonly #stopping = new Emitter<void>();
   readonly #driver: NotesDriver;
   readonly #local: LocalNotes;
   /** The clients showing each note. Unlike a session, an entry outlives the note. */
   readonly #clients = new Map<NoteId, Set<object>>();
-  #isRestored = false;
 
   constructor(options: DocumentsOptions) {
     this.#options = options;
-    this.#driver = new NotesDriver(options);
+    this.#driver = options.driver;
     this.#local = this.#driver.local;
     this.noteChanged = this.#driver.reports.noteChanged;
-  }
-
-  /** Restores commands and drafts from the outbox. */
-  restore(): void {
-    const { outbox, unsent, events } = this.#options;
-    this.#local.restore(outbox.entries(), unsent);
-    this.#isRestored = true;
-    this.#shareDrafts();
-    events.updateCounters();
-  }
-
-  /** Call this before the state applies each command. */
-  beforeApplying(command: Command): void {
-    if (!this.#isRestored) this.#local.beforeReplaying(command, () => this.#options.outbox.entries());
-  }
-
-  /** Call this for each command of the log, in order. */
-  applied(...entry: Parameters<LocalNotes['applied']>): void {
-    if (this.#driver.isStopped) return;
-    this.#local.applied(...entry);
-    if (entry[0].type === 'raise-feature-level') this.#shareDrafts();
-  }
-
-  /** A snapshot replaced the state: everything up to `index` was applied at once. */
-  snapshotInstalled(index: number): void {
-    if (this.#driver.isStopped) return;
-    this.#local.snapshotInstalled(index);
-    this.#shareDrafts();
-  }
-
-  get isGroupSlow(): boolean {
-    return this.#local.isGroupSlow;
-  }
-
-  reachChanged(reach: GroupConnectivity): void {
-    if (!this.#driver.isStopped) this.#local.reachChanged(reach);
-  }
-
-  /** See `LocalNotes.prepareRecovery`. Resolves when the result is on this disk. */
-  prepareRecovery(epoch: number): Promise<void> {
-    this.#local.prepareRecovery(epoch);
-    return this.#driver.writer.persistUnlessFull();
-  }
-
-  get isRestored(): boolean {
-    return this.#isRestored;
-  }
-
-  /** Resolves when the outbox on disk reflects all applied entries. */
-  syncOutbox(): Promise<void> {
-    this.saveDeferred();
-    return this.#driver.writer.persistUnlessFull();
-  }
-
-  /** Compacts the outbox, so that its file contains only uncommitted changes. */
-  async purgeOutbox(): Promise<void> {
-    await this.syncOutbox();
-    await this.#options.outbox.rewrite();
-  }
-
-  /** See `LocalNotes.bring`. Resolves when the draft is on this disk. */
-  async bring(note: NoteId, version: StampedNote): Promise<boolean> {
-    if (this.#driver.isStopped) throw noClusterError();
-    const isBrought = await new Promise<boolean>((resolve, reject) => {
-      const unlisten = this.#stopping.listen(() => reject(noClusterError()));
-      this.#local.bring(note, version, (result) => {
-        unlisten();
-        resolve(result);
-      });
-    });
-    if (!isBrought) return false;
-    await this.#driver.writer.persist();
-    return true;
-  }
-
-  /** See `LocalNotes.saveDeferred`. */
-  saveDeferred(): void {
-    this.#local.saveDeferred();
-  }
-
-  /** Stops sending, and rejects callers that are waiting for a commit with `reason`. */
-  stop(
-    reason = new ApiError(
-      'not-a-member',
-      'This member stopped before a majority had the change. The change is saved on this disk.',
-    ),
-  ): void {
-    this.saveDeferred();
-    this.#driver.stop();
-    this.#stopping.emit();
-    this.#options.draftLinks.stop();
-    this.#driver.reports.waiters.rejectAll(reason);
-  }
-
-  /** Resolves after `stop`, when the outbox can be closed. */
-  stopped(): Promise<void> {
-    return this.#driver.writer.rejectedKept();
   }
 
   /** Opens the local text for a client, which must call `close` once, however often it opens the note. */
@@ -372,7 +266,7 @@ export class Documents {
     if (index !== null) await this.#driver.writer.markApplied();
     if (index !== null || limit === null || !session.isWaiting) return index;
     // The edit remains pending after the timeout, so it must be durable before the caller is told.
-    this.saveDeferred();
+    this.#local.saveDeferred();
     await this.#driver.writer.persistUnlessFull();
     throw timeoutError('The edit', limit);
   }
@@ -429,13 +323,6 @@ export class Documents {
     return session.changedAtMs === null || (await this.#changed(session, limit)) !== null;
   }
 
-  /**
-   * Rejects the calls that are waiting for a write. The app doesn't block on writes, and displays the problem instead.
-   */
-  diskFull(reason: ApiError): void {
-    this.#driver.writer.diskFull(reason);
-  }
-
   /** Returns the note including this laptop's draft and pending commands, or null if it has neither and isn't in use. */
   local(note: NoteId): LocalNote | null {
     return this.#local.session(note) ?? null;
@@ -478,11 +365,6 @@ export class Documents {
   /** The number of uncommitted local commands and steps. After a restart, they count as one per note. */
   waitingCount(): number {
     return this.#local.waitingCount();
-  }
-
-  #shareDrafts(): void {
-    const { notes, draftLinks } = this.#options;
-    if (this.#isRestored && notes.hasStamps) draftLinks.open(this.#local);
   }
 
   #require(title = ''): void {

@@ -50,7 +50,7 @@ export async function replay(trace: Trace, seed: number): Promise<Replay> {
   const seconds = (performance.now() - startedAtMs) / 1000;
   for (const { window, member } of authors) {
     window.session.close();
-    member.documents.stop();
+    member.noteSync.stop();
   }
   const [first] = authors;
   if (first === undefined) throw new Error('the trace has no author');

@@ -1,5 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Documents } from '../../../src/notebook/editing/documents.ts';
+import type { NoteSync } from '../../../src/notebook/editing/note-sync.ts';
 import { ApiError } from '../../../src/replica/errors.ts';
 import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
@@ -67,13 +68,14 @@ class Laptop {
   #committed = 0;
   readonly #reads: (() => void)[] = [];
   state = newState();
-  documents: Documents;
+  documents!: Documents;
+  noteSync!: NoteSync;
 
   constructor(log: Log, random: Random, name: string) {
     this.#log = log;
     this.#random = random;
     this.#name = name;
-    this.documents = this.#start(log.entries.length);
+    this.#start(log.entries.length);
   }
 
   /** Returns false if all entries are applied. */
@@ -86,7 +88,7 @@ class Laptop {
     }
     const { command, member } = logged;
     const context = { index: ++this.#applied, member };
-    this.documents.applied(command, context, this.state.apply(command, context));
+    this.noteSync.applied(command, context, this.state.apply(command, context));
     return true;
   }
 
@@ -104,19 +106,19 @@ class Laptop {
   installSnapshot(): void {
     this.state.replaceWith(restoreState(this.#log.replay().capture().chunks()));
     this.#applied = this.#log.entries.length;
-    this.documents.snapshotInstalled(this.#applied);
+    this.noteSync.snapshotInstalled(this.#applied);
   }
 
   restart(): void {
-    this.documents.stop();
+    this.noteSync.stop();
     const known = this.#committed + this.#random.below(this.#applied - this.#committed + 1);
     this.state = newState();
     this.#applied = 0;
-    this.documents = this.#start(known);
+    this.#start(known);
   }
 
-  #start(known: number): Documents {
-    this.documents = testDocuments({
+  #start(known: number): void {
+    const { documents, noteSync } = testDocuments({
       editor: this.#name,
       notes: this.state,
       outbox: this.#outbox,
@@ -128,9 +130,10 @@ class Laptop {
           throw new Error(JSON.stringify(notice));
       },
     });
+    this.documents = documents;
+    this.noteSync = noteSync;
     while (this.#applied < known) this.applyNext();
-    this.documents.restore();
-    return this.documents;
+    this.noteSync.restore();
   }
 
   #propose(command: Command): void {
@@ -185,7 +188,7 @@ async function run(seed: number): Promise<void> {
     expect(laptop.documents.waitingCount()).toBe(0);
     expect(laptop.state.digest()).toBe(state.digest());
     for (const { note } of state.notes()) expect(laptop.documents.open(note, {}).text).toBe(state.note(note)?.text);
-    laptop.documents.stop();
+    laptop.noteSync.stop();
   }
 }
 

@@ -10,17 +10,18 @@ function documentsOf(notes: Machine, propose: (command: Command) => void, keepRe
   const notices: unknown[] = [];
   const outbox = new Map<string, Uint8Array>();
   const notice = (each: unknown): void => void notices.push(each);
-  const documents = testDocuments({ editor: 'me', notes, outbox, propose, keepRejected, notice });
-  onTestFinished(() => documents.stop());
-  documents.restore();
+  const { documents, noteSync } = testDocuments({ editor: 'me', notes, outbox, propose, keepRejected, notice });
+  onTestFinished(() => noteSync.stop());
+  noteSync.restore();
   const context = { index: 1, member: 'me' };
   return {
     documents,
+    noteSync,
     notices,
     saved: (): string => Buffer.concat([...outbox.values()]).toString(),
-    apply: (command: Command): void => documents.applied(command, context, notes.run(command, 'me')),
+    apply: (command: Command): void => noteSync.applied(command, context, notes.run(command, 'me')),
     rejectAsTooMany: (command: Command): void =>
-      documents.applied(command, context, { outcome: { type: 'no-effect', reason: 'too-many' }, events: [] }),
+      noteSync.applied(command, context, { outcome: { type: 'no-effect', reason: 'too-many' }, events: [] }),
   };
 }
 
@@ -29,14 +30,14 @@ it.each(['edit', 'rename'] as const)(
   async (next) => {
     const machine = machineWithNote();
     let hasRoom = false;
-    const { documents, notices, apply } = documentsOf(machine, (command) => {
+    const { documents, noteSync, notices, apply } = documentsOf(machine, (command) => {
       if (!hasRoom) throw new ApiError('too-many-waiting', '');
       queueMicrotask(() => apply(command));
     });
     await documents.edit(note, [{ from: 0, to: 0, insert: 'kept' }], null);
     for (let n = 0; n <= limits.historyLength; n += 1)
       machine.edit('other', n + 1, n, [[0, 'x'], ...(n > 0 ? [n] : [])]);
-    documents.snapshotInstalled(1);
+    noteSync.snapshotInstalled(1);
 
     hasRoom = true;
     if (next === 'edit') await documents.edit(note, [{ from: 0, to: 0, insert: 'new ' }], null);
@@ -88,15 +89,22 @@ it('after a restart, no sequence number is used while an edit from the previous 
   let introduced = (): void => undefined;
   const introduction = new Promise<void>((resolve) => (introduced = resolve));
   const propose = (command: Command): void => void sent.push(command);
-  const documents = testDocuments({ editor: 'me', notes, outbox: new Map(), introduction, propose, notice() {} });
-  onTestFinished(() => documents.stop());
-  documents.restore();
+  const { documents, noteSync } = testDocuments({
+    editor: 'me',
+    notes,
+    outbox: new Map(),
+    introduction,
+    propose,
+    notice() {},
+  });
+  onTestFinished(() => noteSync.stop());
+  noteSync.restore();
   await documents.rename(note, 'Camp', 1_000);
   await setImmediate();
   expect(sent).toEqual([]);
 
   const forgotten: Command = { type: 'edit-note', note, base: 0, sequence: 1, changes: [[0, 'Tents']] };
-  documents.applied(forgotten, { index: 1, member: 'me' }, notes.run(forgotten, 'me'));
+  noteSync.applied(forgotten, { index: 1, member: 'me' }, notes.run(forgotten, 'me'));
   introduced();
   await expect.poll(() => sent).toMatchObject([{ type: 'rename-note', sequence: 2 }]);
 });

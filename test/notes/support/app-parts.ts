@@ -7,6 +7,7 @@ import { DocumentSession } from '../../../renderer/session/document-session.ts';
 import type { Editor } from '../../../renderer/session/session-view.ts';
 import type { Method, Params, Results } from '../../../src/api/contract.ts';
 import type { Documents } from '../../../src/notebook/editing/documents.ts';
+import type { NoteSync } from '../../../src/notebook/editing/note-sync.ts';
 import { ApiError } from '../../../src/replica/errors.ts';
 import { MemberEvents } from '../../../src/replica/shared/member-events.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
@@ -67,7 +68,8 @@ export class TestMember {
   #savedAppliedIndex: number;
   readonly events = new MemberEvents(systemClock);
   notes = new NotesState();
-  documents: Documents;
+  documents!: Documents;
+  noteSync!: NoteSync;
 
   /** Starts with the current log applied. */
   constructor(world: World, name: string) {
@@ -77,7 +79,7 @@ export class TestMember {
     this.events.documentChanged.listen((event) => {
       for (const window of this.windows) window.toWindow.add(() => window.session.receive(event));
     });
-    this.documents = this.#start(world.log.length);
+    this.#start(world.log.length);
   }
 
   /** While false, this member hears from no leader and receives no entries. */
@@ -87,7 +89,7 @@ export class TestMember {
 
   set isConnected(isConnected: boolean) {
     this.#isConnected = isConnected;
-    this.documents.reachChanged(isConnected ? 'leader' : 'minority');
+    this.noteSync.reachChanged(isConnected ? 'leader' : 'minority');
   }
 
   /** The number of applied log entries. */
@@ -100,7 +102,7 @@ export class TestMember {
     if (logged === undefined || !this.isConnected) return false;
     const { command, member } = logged;
     const context = { index: ++this.#applied, member };
-    this.documents.applied(command, context, this.notes.apply(command, context));
+    this.noteSync.applied(command, context, this.notes.apply(command, context));
     return true;
   }
 
@@ -108,7 +110,7 @@ export class TestMember {
   installSnapshot(): void {
     this.#skipTo(this.#world.log.length);
     this.#savedAppliedIndex = this.#applied;
-    this.documents.snapshotInstalled(this.#applied);
+    this.noteSync.snapshotInstalled(this.#applied);
   }
 
   takeSome(): boolean {
@@ -117,13 +119,13 @@ export class TestMember {
 
   /** Crashes the process and starts a new one. The windows stay open. */
   restart(): void {
-    this.documents.stop();
+    this.noteSync.stop();
     // Unacknowledged writes may or may not be on the disk.
     while (this.#world.random.chance(0.5) && this.disk.takeOne());
     const known = this.#savedAppliedIndex + this.#world.random.below(this.#applied - this.#savedAppliedIndex + 1);
     this.notes = new NotesState();
     this.#applied = 0;
-    this.documents = this.#start(known);
+    this.#start(known);
     for (const window of this.windows) window.reconnect();
   }
 
@@ -139,7 +141,7 @@ export class TestMember {
       this.notes.apply(command, { index: ++this.#applied, member });
   }
 
-  #start(known: number): Documents {
+  #start(known: number): void {
     this.disk = new Queue();
     this.#reads = [];
     const { disk } = this;
@@ -150,7 +152,7 @@ export class TestMember {
           resolve();
         });
       });
-    const documents = testDocuments({
+    const { documents, noteSync } = testDocuments({
       editor: this.name,
       notes: this.notes,
       outbox: this.outbox,
@@ -169,11 +171,11 @@ export class TestMember {
       },
     });
     this.documents = documents;
-    documents.reachChanged(this.isConnected ? 'leader' : 'minority');
+    this.noteSync = noteSync;
+    noteSync.reachChanged(this.isConnected ? 'leader' : 'minority');
     this.notes.configured(this.#world.configuration ?? []);
     this.#skipTo(known);
-    documents.restore();
-    return documents;
+    noteSync.restore();
   }
 }
 

@@ -63,7 +63,7 @@ export class AppSimulation implements World {
       await flushPromises();
     }
     for (const person of this.people) person.session.close();
-    for (const member of this.members) member.documents.stop();
+    for (const member of this.members) member.noteSync.stop();
   }
 
   #step(): void {

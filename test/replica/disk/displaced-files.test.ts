@@ -27,9 +27,9 @@ for (const [name, accident] of Object.entries(accidents))
       ...{ snapshots: defaultSnapshotPolicy, digests: defaultDigestPolicy, awayMs: 60_000, logSizes: {} },
     });
     await member.lifecycle.create('Camp', undefined);
-    const { documents } = member.lifecycle.requireNotes().parts;
+    const { documents, noteSync } = member.lifecycle.requireNotes().parts;
     await documents.create(member.newNoteId(), 'Before', 45_000);
-    await documents.purgeOutbox();
+    await noteSync.purgeOutbox();
     expect(await nodeFiles.displacedFiles?.(dataDirectory)).toEqual([]);
 
     const halted = new Promise<Error>((resolve) => member.events.halted.listen(resolve));

@@ -74,7 +74,7 @@ describe.each(['Bo', 'Dee'])('Bo recovers with committed lines that he has only 
       await group.arrange('BD', 'ACE');
       expect(await group.read(bo, note)).toContain('Bring a tent.');
       // A first attempt fails after this step.
-      await group.office.time.finish(bo.member.lifecycle.requireCluster().parts.documents.prepareRecovery(0));
+      await group.office.time.finish(bo.member.lifecycle.requireCluster().parts.noteSync.prepareRecovery(0));
       await group.recover(bo);
       await group.arrange('ACDE');
       await group.replace(ana, note, '\nBring a tent.', '');

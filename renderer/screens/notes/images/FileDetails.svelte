@@ -15,7 +15,7 @@
 
   let { app, name, label }: { app: AppState; name: string; label: string } = $props();
   const t = $derived(i18n.messages.chips);
-  const line = $derived(app.images.stateOf(name));
+  const line = $derived(app.attachments.stateOf(name));
   const fileName = $derived(savedFileName(name, label));
   /** The label could be misleading, so show the type that the saved file will have. */
   const type = $derived(shownTypeOf(fileName));

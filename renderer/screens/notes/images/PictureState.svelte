@@ -5,7 +5,7 @@
   import { DelayedFlag } from '../../../ui/delayed-flag.svelte.ts';
 
   let { app, name }: { app: AppState; name: string } = $props();
-  const isWaiting = $derived(app.images.stateOf(name)?.waiting ?? true);
+  const isWaiting = $derived(app.attachments.stateOf(name)?.waiting ?? true);
   const late = new DelayedFlag(() => isWaiting, 2_000);
 </script>
 

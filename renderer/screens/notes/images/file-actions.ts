@@ -7,7 +7,7 @@ import type { AppState } from '../../../state/app-state.svelte.ts';
 export async function actOnFile(app: AppState, action: FileAction, name: string, label: string): Promise<void> {
   const t = i18n.messages;
   try {
-    if (app.images.stateOf(name)?.here !== true) return app.toast.show(t.chips.notHere);
+    if (app.attachments.stateOf(name)?.here !== true) return app.toast.show(t.chips.notHere);
     const { intact } = await app.connection.call('files.check', { name });
     if (!intact) return app.toast.show(t.chips.damaged);
     if (action === 'show') return await app.shell.showAttachment({ name, label });

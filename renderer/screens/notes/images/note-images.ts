@@ -17,7 +17,7 @@ import { attachmentTooltip } from './attachment-tooltip.ts';
 /** Connects an editor to the images and files of the group. */
 export function noteImages(app: AppState): Extension {
   const host = attachments({
-    add: (content, fileName) => app.images.add(content, fileName),
+    add: (content, fileName) => app.attachments.add(content, fileName),
     act: (action, name, label) => void actOnFile(app, action, name, label),
     draw(part, target) {
       const component = mountPart(app, part, target);
@@ -25,7 +25,7 @@ export function noteImages(app: AppState): Extension {
     },
   });
   const sizes = pictureSizes((name, label) => {
-    if (!enlarge(app.images, name, label)) app.toast.show(i18n.messages.images.missing);
+    if (!enlarge(app.attachments, name, label)) app.toast.show(i18n.messages.images.missing);
   });
   return [host, pictureStyle, sizes, fileChips];
 }
@@ -38,6 +38,9 @@ function mountPart(
   if (part === 'icon') return mount(Icon, { target, props: { name: 'attachment', size: 16 } });
   if (part === 'file') return mount(FileDetails, { target, props: { app, name, label } });
   if (part === 'picture')
-    return mount(Picture, { target, props: { images: app.images, name, tooltip: () => attachmentTooltip(app, name) } });
+    return mount(Picture, {
+      target,
+      props: { images: app.attachments, name, tooltip: () => attachmentTooltip(app, name) },
+    });
   return mount(PictureState, { target, props: { app, name } });
 }

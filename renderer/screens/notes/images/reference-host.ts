@@ -15,7 +15,7 @@ async function fetchAttachments(app: AppState, names: readonly string[], group: 
   let failures = 0;
   for (const name of names) {
     const isAvailable =
-      app.images.stateOf(name) !== null || (await copyAttachment(app, name, group).catch(() => false));
+      app.attachments.stateOf(name) !== null || (await copyAttachment(app, name, group).catch(() => false));
     if (!isAvailable) failures += 1;
   }
   if (failures > 0) app.toast.show(i18n.messages.editor.paste.missingAttachments(failures));

@@ -141,8 +141,8 @@ export class World {
     const parts = laptop.member.lifecycle.readyCluster?.parts;
     if (parts === undefined) return;
     this.epochs.set(laptop, parts.recovery.epoch);
-    const { notes, documents, events } = parts;
-    if (events.isOver || !documents.isRestored || !notes.hasStamps) return;
+    const { notes, documents, noteSync, events } = parts;
+    if (events.isOver || !noteSync.isRestored || !notes.hasStamps) return;
     const inUse = [...documents.waitingNotes(), ...documents.openNotes()];
     this.#sync.check(
       laptop.name,

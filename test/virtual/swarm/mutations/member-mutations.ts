@@ -119,7 +119,7 @@ const purge: readonly MemberMutation[] = [
   {
     name: 'A purge keeps the old outbox',
     file: 'cluster/purge.ts',
-    snippet: 'await documents.purgeOutbox();',
+    snippet: 'await noteSync.purgeOutbox();',
     replacement: '',
     foundBy: { swarmWith: ['purging'] },
   },
@@ -136,7 +136,7 @@ const rejoin: readonly MemberMutation[] = [
   {
     name: 'A rejoin drops text',
     file: 'lifecycle/rejoin/note-delivery.ts',
-    snippet: 'await documents.bring(note, draft)',
+    snippet: 'await noteSync.bring(note, draft)',
     replacement: 'true',
     foundBy: { swarmWith: ['recovery', 'writing'] },
   },

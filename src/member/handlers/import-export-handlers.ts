@@ -1,0 +1,47 @@
+import type { BackupResults } from '../../api/import-export/backups.ts';
+import type { FolderResults } from '../../api/import-export/folders.ts';
+import type { Handlers } from '../../lifecycle/server/rpc.ts';
+import { defaultTimeoutMs } from '../../replica/shared/time-limits.ts';
+import type { HandlerContext } from './handler-context.ts';
+
+/** Implements the methods for importing, exporting, the mirror and backups. */
+export function importExportHandlers({
+  member,
+}: HandlerContext): Pick<Handlers, keyof FolderResults | keyof BackupResults> {
+  return {
+    'notes.export': ({ path, ...options }, client) => member.folders.export(client.pathOf(path, 'write'), options),
+    'notes.previewImport': ({ path }, client) => member.folders.preview(client.pathOf(path, 'read')),
+    'notes.import': ({ path, mark = '', folderTags = false, timeoutMs = defaultTimeoutMs }, client) =>
+      member.folders.import(client.pathOf(path, 'read'), { mark, folderTags }, timeoutMs),
+    'notes.cancelImport': () => {
+      member.folders.cancelImports();
+      return {};
+    },
+    'mirror.start': async ({ path, untitled = '' }, client) => {
+      await member.mirror.start(client.pathOf(path, 'write'), untitled);
+      return {};
+    },
+    'mirror.stop': async () => {
+      await member.mirror.stop();
+      return {};
+    },
+    'mirror.check': async () => ({ mirror: await member.mirror.check() }),
+    'backup.save': ({ path, copy, setAside }, client) =>
+      member.backups.save(client.pathOf(path, 'write'), copy, setAside),
+    'backup.inspect': ({ path }, client) => member.backups.inspect(client.pathOf(path, 'read')),
+    'backup.restore': async ({ path, clusterName, name, leave, share }, client) => {
+      const departure = leave && { force: leave.force ?? false, timeoutMs: defaultTimeoutMs };
+      await member.backups.restore(client.pathOf(path, 'read'), { clusterName, name, departure, share });
+      return {};
+    },
+    'backup.startAnew': async ({ clusterName }) => ({ keptIn: await member.backups.startAnew(clusterName) }),
+    'backup.restoreCopied': async ({ clusterName }) => {
+      await member.backups.restoreCopied(clusterName);
+      return {};
+    },
+    'backup.compare': ({ path, mark = '' }, client) => member.backups.compare(client.pathOf(path, 'read'), mark),
+    'backup.read': ({ path, note }, client) => member.backups.read(client.pathOf(path, 'read'), note),
+    'backup.import': ({ path, mark = '', notes, share = false, timeoutMs = defaultTimeoutMs }, client) =>
+      member.backups.import(client.pathOf(path, 'read'), { mark, only: notes, share, stallMs: timeoutMs }),
+  };
+}

@@ -1,0 +1,132 @@
+import type { MembershipResults } from '../../api/cluster/membership.ts';
+import type { InviteKind } from '../../network/types.ts';
+import { asMemberId } from '../../raft/types.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import type { ClusterParts } from '../../cluster/cluster-parts.ts';
+import { ApiError } from '../../replica/errors.ts';
+import { emptyBootstrap } from '../../lifecycle/cluster-bootstrap.ts';
+import { setVotes } from '../../lifecycle/vote-choice.ts';
+import type { Handlers } from '../../lifecycle/server/rpc.ts';
+import { defaultTimeoutMs } from '../../replica/shared/time-limits.ts';
+import type { HandlerContext } from './handler-context.ts';
+
+const defaultInviteMs = 3_600_000;
+
+/** Implements the methods of `src/api/cluster/membership.ts`. */
+export function membershipHandlers({
+  member,
+  lifecycle,
+  soundParts,
+  limitOf,
+}: HandlerContext): Pick<Handlers, keyof MembershipResults> {
+  const invitations = (): ClusterParts['invitations'] => {
+    lifecycle.requireFullMember();
+    return soundParts().invitations;
+  };
+  return {
+    create: async ({ clusterName, name, votes = 'keep' }) => {
+      await lifecycle.create(clusterName, name, emptyBootstrap(votes));
+      return {};
+    },
+    setVotes: async ({ votes, timeoutMs = defaultTimeoutMs }) => {
+      await setVotes(lifecycle.requireFullMember().parts, votes, timeoutMs);
+      return {};
+    },
+    requestJoin: async (params) => {
+      await lifecycle.joining.request(params, params.name);
+      return {};
+    },
+    cancelJoin: () => {
+      lifecycle.cancelJoin();
+      return {};
+    },
+    createInvite: ({ expiresInMs = defaultInviteMs, room = false, guestsVote = !room, timeoutMs = defaultTimeoutMs }) =>
+      invitations().create(expiresInMs, timeoutMs, inviteKind(room, guestsVote)),
+    revokeInvite: async ({ invite, timeoutMs = defaultTimeoutMs }) => {
+      await invitations().revoke(invite, timeoutMs);
+      return {};
+    },
+    removeGuests: async ({ invite, timeoutMs = defaultTimeoutMs }) => {
+      const result = await invitations().removeGuests(invite, timeoutMs);
+      const cluster = lifecycle.requireCluster();
+      await cluster.expel(cluster.parts.admissions.former.guestsOf(invite), timeoutMs);
+      return result;
+    },
+    readInvite: ({ link }) => lifecycle.readInvite(link),
+    joinByInvite: async ({ link, name }) => {
+      await lifecycle.joinByInvite(link, name);
+      return {};
+    },
+    approve: async ({ members, codes = {}, timeoutMs = defaultTimeoutMs }) => ({
+      approved: [
+        ...(await lifecycle
+          .requireFullMember()
+          .parts.admissions.approvals.approve(members.map(asMemberId), timeoutMs, codes)),
+      ],
+    }),
+    refuse: async ({ member: peer, timeoutMs = defaultTimeoutMs }) => {
+      await lifecycle.requireFullMember().parts.admissions.approvals.refuse(asMemberId(peer), timeoutMs);
+      return {};
+    },
+    leave: async ({ force = false, timeoutMs = defaultTimeoutMs }) => ({
+      keptIn: await lifecycle.leaving.leave({ force, timeoutMs }),
+    }),
+    remove: async ({ members, timeoutMs = defaultTimeoutMs }) => {
+      const cluster = lifecycle.requireFullMember();
+      const { former } = cluster.parts.admissions;
+      const peers = [...new Set(members.map(asMemberId))];
+      for (const peer of peers) if (!former.has(peer)) requireMember(cluster, peer);
+      if (members.includes(member.self)) {
+        throw new ApiError('refused', 'This laptop cannot remove itself. Leave the cluster instead.');
+      }
+      await cluster.expel(peers, timeoutMs);
+      return {};
+    },
+    declineRemoval: async ({ member: kept }) => {
+      const cluster = lifecycle.requireFullMember();
+      requireMember(cluster, kept);
+      if (kept === member.self) throw new ApiError('refused', 'Another laptop must decide whether to remove this one.');
+      await cluster.parts.admissions.rejoins.decided([asMemberId(kept)]);
+      return {};
+    },
+    handOver: async ({ to, timeoutMs = defaultTimeoutMs }) => {
+      const cluster = lifecycle.requireFullMember();
+      if (to !== undefined) requireMember(cluster, to);
+      return {
+        leader: await cluster.parts.consensus.transferLeadership(to === undefined ? null : asMemberId(to), timeoutMs),
+      };
+    },
+    recover: async ({ clusterName }) => {
+      await lifecycle.recovery.recover(clusterName);
+      return {};
+    },
+    rejoin: async ({ epoch }) => {
+      await lifecycle.repair.rejoin(epoch);
+      return {};
+    },
+    cancelRejoin: async () => {
+      await lifecycle.repair.cancelRejoin();
+      return {};
+    },
+    'found.list': () => ({ texts: member.recoveredTexts.list() }),
+    'found.read': async ({ id }) => ({ text: await member.recoveredTexts.read(id) }),
+    'found.add': async ({ id, title, timeoutMs }) => ({
+      note: await member.recoveredTexts.add(id, title ?? null, limitOf(timeoutMs)),
+    }),
+    'found.discard': async ({ id }) => {
+      await member.recoveredTexts.discard(id);
+      return {};
+    },
+  };
+}
+
+function inviteKind(room: boolean, guestsVote: boolean): InviteKind {
+  if (guestsVote) return room ? { isForRoom: true } : {};
+  if (!room) throw new ApiError('invalid-request', 'Only a room invite has guests. Set `room` to true.');
+  return { isForRoom: true, isForObservers: true };
+}
+
+function requireMember(cluster: Cluster, peer: string): void {
+  if (cluster.status().members.some((line) => line.member === peer)) return;
+  throw new ApiError('unknown-member', 'No member of this cluster has that id.');
+}
