@@ -38,6 +38,8 @@ const letters = /^\p{L}+$/u;
 const longestSlip = 2;
 /** Bounds the changes on each side of a new line that `interruptsSplit` compares. */
 const nearSpots = 4;
+/** The number of words that a diff may match by chance. More unchanged words than this show that no text moved past them. */
+const maxChanceWords = 4;
 
 /** Like `canApplyBoth`, but also requires that the result needs no merge warning. */
 export function canMergeByPosition(base: Text, theirs: ChangeSet, own: Edit, closeness: Closeness): boolean {
@@ -79,8 +81,16 @@ export function interruptsSplit(base: Text, theirs: ChangeSet, own: ChangeSet): 
       .slice(Math.max(0, i - nearSpots), i + nearSpots + 1)
       .filter((spot) => spot.isOwn !== isOwn && Math.abs(base.lineAt(spot.from).number - number) <= 1);
     const [before, after] = [near.filter((spot) => spot.from <= from), near.filter((spot) => spot.to >= from)];
-    return before.some((a) => after.some((b) => hands(a, b) || hands(b, a)));
+    const areClose = (a: Splice, b: Splice): boolean => keptWordsBetween(base, near, a, b) <= maxChanceWords;
+    return before.some((a) => after.some((b) => (hands(a, b) || hands(b, a)) && areClose(a, b)));
   });
+}
+
+/** Counts the unchanged words between two of one side's changes, which are in document order. */
+function keptWordsBetween(base: Text, changes: readonly Splice[], first: Splice, last: Splice): number {
+  const span = changes.slice(changes.indexOf(first), changes.indexOf(last) + 1);
+  const gaps = span.map(({ to }, i) => base.sliceString(to, span[i + 1]?.from ?? to));
+  return WordBag.of(gaps.join(' ')).size;
 }
 
 /** Returns true if two people have added nearly the same sentence to one paragraph. */

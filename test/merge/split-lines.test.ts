@@ -1,4 +1,6 @@
+import { ChangeSet, Text } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
+import { interruptsSplit } from '../../src/merge/can-merge-by-position.ts';
 import { mergeNotes } from '../../src/merge/merge-notes.ts';
 import { linesOf, type StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { committed, edited, log, merge, mergedBy, sign } from './apart.ts';
@@ -46,6 +48,18 @@ describe('a new line next to a split', () => {
     ['stays between them if a diff mistakes the splits for a move', '- rice beans\n- salt pepper', ['rice{ >\n- }', 'beans{> dried}', 'salt{ >\n- }'], ['beans{>\n- tea}'], '- rice\n- beans dried\n- tea\n- salt\n- pepper'],
   ])('%s', (_name, base, ofAna, ofBo, expected) => {
     for (const { text } of results(base, ofAna, ofBo)) expect(text.toString()).toBe(expected);
+  });
+
+  it('is merged by position if the same word is only deleted and typed several words apart', () => {
+    const base = Text.of(['The bus goes at six.', 'The camp is at the lake. Early we go.']);
+    const newLine = ChangeSet.of({ from: base.line(2).from, insert: 'Bring tea.\n' }, base.length);
+    const moving = (word: string): ChangeSet => {
+      const from = base.line(2).from + base.line(2).text.indexOf(word);
+      const typing = { from: base.line(1).to, insert: ` ${word}` };
+      return ChangeSet.of([typing, { from, to: from + word.length }], base.length);
+    };
+    expect(interruptsSplit(base, newLine, moving('The camp'))).toBe(true);
+    expect(interruptsSplit(base, newLine, moving('Early we'))).toBe(false);
   });
 
   it('is flagged if a new heading keeps it between the parts', () => {
