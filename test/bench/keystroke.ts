@@ -4,10 +4,10 @@ import { writeComment } from '../../src/notes/text/critic-marks.ts';
 import { writeRewording } from '../../src/text/suggestions.ts';
 import type { Command } from '../../src/notes/types.ts';
 import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
-import { fill } from '../member/support/filled-log.ts';
 import { everyoneVotes, type ControlClient } from '../member/support/harness.ts';
 import { catchUpMs } from './catch-up.ts';
 import { withComparison, median, quantile, type BenchResults } from './bench-results.ts';
+import { fillAnyVersion } from './compatible-log.ts';
 import { measureFollowers } from './followers.ts';
 import { measureInterleaved } from './measure-interleaved.ts';
 import { memberOf } from './member-of.ts';
@@ -276,7 +276,7 @@ async function createGroup(app: DesktopApp, notes: Iterable<Command> | undefined
   await member.call('create', { clusterName: 'Field team', name: 'Ana' }).finally(() => member.close());
   if (notes === undefined) return;
   await app.close();
-  await fill({ dataDirectory: join(app.dataFolder, 'member') }, notes);
+  await fillAnyVersion(join(app.dataFolder, 'member'), notes);
   await app.start();
   await app.get('editor').waitFor();
 }

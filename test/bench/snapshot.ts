@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Command } from '../../src/notes/types.ts';
-import { fill } from '../member/support/filled-log.ts';
 import { Laptops } from '../member/support/harness.ts';
 import { Random } from '../notes/support/random.ts';
 import { withComparison, type BenchResults } from './bench-results.ts';
+import { fillAnyVersion } from './compatible-log.ts';
 import type { BenchOptions, Report } from './types.ts';
 
 const linesPerNote = 40;
@@ -33,7 +33,7 @@ async function sizes(version: { readonly bundle?: string }): Promise<BenchResult
       await ana.call('create', { clusterName: 'Field team' });
       await ana.end('SIGTERM');
       const commands = [...writing(notebook)];
-      await fill(ana, commands);
+      await fillAnyVersion(ana.dataDirectory, commands);
       const member = await laptops.startIn(ana.dataDirectory, ana.options);
       await member.until(
         'the snapshot is written',

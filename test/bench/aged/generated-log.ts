@@ -2,7 +2,8 @@ import { open, rm } from 'node:fs/promises';
 import { writeSync } from 'node:fs';
 import { encodeSnapshotMetadata } from '../../../src/replica/disk/restore-state.ts';
 import { defaultDigestPolicy } from '../../../src/membership/divergence/divergence.ts';
-import { decodeCommand, encodeCommand, type DigestCommand } from '../../../src/replica/raft/command-codec.ts';
+import { decodeCommand, type DigestCommand } from '../../../src/replica/raft/command-codec.ts';
+import { migrateNotes } from '../../../src/replica/raft/migrate-notes.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
 import type { Command } from '../../../src/notes/types.ts';
 import { membersOf } from '../../../src/raft/configuration.ts';
@@ -13,6 +14,7 @@ import { nodeFiles, type FileLayer } from '../../../src/storage/files/file-layer
 import { openLogStore } from '../../../src/storage/log/log-store.ts';
 import { openSnapshotStore } from '../../../src/storage/snapshot/snapshot-store.ts';
 import type { LogContents } from '../../../src/storage/types.ts';
+import { encodeAtLevel } from '../compatible-log.ts';
 
 /** Continues the log of a real group in memory, which is much faster than committing a million entries. */
 export class GeneratedLog {
@@ -76,6 +78,7 @@ export class GeneratedLog {
       this.state.configured(membersOf(entry.configuration));
     }
     if (entry.kind !== 'command' || this.#sessions.admit(entry.member, entry.sequence) !== 'apply') return;
+    migrateNotes(this.state, entry);
     const command = decodeCommand(entry.payload);
     if (command.type !== 'digest-mark' && command.type !== 'digest-report' && command.type !== 'withhold-lines')
       this.state.apply(command, entry);
@@ -86,7 +89,7 @@ export class GeneratedLog {
     this.#sessions.admit(member, sequence);
     this.#index = asLogIndex(this.#index + 1);
     if (this.#snapshotIndex === null) return;
-    const payload = encodeCommand(command);
+    const payload = encodeAtLevel(command, this.state.featureLevel);
     this.tail.push({ kind: 'command', index: this.#index, term: this.#term, member, sequence, payload });
   }
 }
