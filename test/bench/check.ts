@@ -4,14 +4,17 @@ import { join } from 'node:path';
 import { buildIfNeeded } from '../../build/build.ts';
 import { outputDirectory } from '../../build/project.ts';
 import { quantile, roundResult } from './bench-results.ts';
-import type { BenchOptions, Report } from './types.ts';
+import { countOption, type Values } from './command-line/options.ts';
+import type { Report } from './types.ts';
 
 const reference = join(import.meta.dirname, '..', 'check', 'support', 'reference.py');
 
+export const checkOptions = { rounds: countOption('the number of seeds, starting at 1', 3) };
+
 /** Measures `raftpad check` on a Python implementation of Raft, with and without the Figure 8 bug. */
-export async function check({ rounds }: BenchOptions): Promise<Report> {
+export async function check({ rounds }: Values<typeof checkOptions>): Promise<Report> {
   await buildIfNeeded(['command']);
-  const seeds = Array.from({ length: rounds ?? 3 }, (_, round) => round + 1);
+  const seeds = Array.from({ length: rounds }, (_, round) => round + 1);
   const passes = seeds.map((seed) => timedCheck(seed, []));
   const failures = seeds.map((seed) => timedCheck(seed, ['figure-8']));
   if (passes.some(({ failure }) => failure !== null)) throw new Error('The correct program did not pass.');

@@ -4,12 +4,15 @@ import { commandBundle } from '../cli/support/shell.ts';
 import { fill } from '../member/support/filled-log.ts';
 import { Laptops } from '../member/support/harness.ts';
 import { median, roundResult } from './bench-results.ts';
-import type { BenchOptions, Report } from './types.ts';
+import { countOption, type Values } from './command-line/options.ts';
+import type { Report } from './types.ts';
 
 const noteCount = 5_000;
 
+export const cliOptions = { rounds: countOption('the number of calls', 30) };
+
 /** Measures the overhead of `raftpad cat TITLE` over Node's startup time, in a group with 5,000 notes. */
-export async function benchCli({ rounds }: BenchOptions): Promise<Report> {
+export async function benchCli({ rounds }: Values<typeof cliOptions>): Promise<Report> {
   const laptops = new Laptops();
   try {
     const prepared = await laptops.start({ name: 'Shelf' });
@@ -21,7 +24,7 @@ export async function benchCli({ rounds }: BenchOptions): Promise<Report> {
 
     const nodeMs: number[] = [];
     const catMs: number[] = [];
-    for (let round = 0; round < (rounds ?? 30); round += 1) {
+    for (let round = 0; round < rounds; round += 1) {
       nodeMs.push(timeOf('--eval', ''));
       catMs.push(timeOf(commandBundle, 'cat', `Note ${round % noteCount}`, '--data-dir', member.dataDirectory));
     }

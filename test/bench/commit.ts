@@ -1,17 +1,25 @@
 import { execFileSync } from 'node:child_process';
 import { resolve } from 'node:path';
+import { ScriptError } from '../../build/project.ts';
 import { ControlClient, Laptops, memberNode, type MemberProcess } from '../member/support/harness.ts';
 import { ClientProcess } from './client-process.ts';
 import { expensiveClients } from './client-share.ts';
 import { EtcdCluster, etcdVersion } from './etcd.ts';
 import { median, roundResult } from './bench-results.ts';
+import {
+  countOption,
+  countsOption,
+  partsOption,
+  secondsOption,
+  versionOption,
+  type Values,
+} from './command-line/options.ts';
 import { maxInFlight, type Load, type LoadResult } from './load.ts';
 import { measureSync, RoundTripProbe } from './machine.ts';
-import type { BenchOptions, Report } from './types.ts';
+import type { Report } from './types.ts';
 import { cpuSeconds, pidOf } from './usage.ts';
 
-export const commitParts = ['edits', 'registers'] as const;
-type Writes = (typeof commitParts)[number];
+type Writes = 'edits' | 'registers';
 
 /** The loads for each part. `name` is used in the names of the results. */
 const loads: Record<Writes, readonly { readonly name: string; readonly inFlight: number }[]> = {
@@ -19,6 +27,7 @@ const loads: Record<Writes, readonly { readonly name: string; readonly inFlight:
   registers: [{ name: 'registers', inFlight: maxInFlight }],
 };
 const laptopNames = ['Ana', 'Bo', 'Chen', 'Dana', 'Eli'];
+const etcdSize = 3;
 
 /** A system to compare with. */
 interface Rival {
@@ -41,11 +50,38 @@ interface System {
   readonly stop: () => Promise<void>;
 }
 
+export const commitOptions = {
+  parts: partsOption<Writes>({
+    edits: `note edits, with 1, 64 and ${maxInFlight} in flight`,
+    registers: `100-byte register writes, with ${maxInFlight} in flight`,
+  }),
+  members: countsOption(`the cluster sizes, up to ${laptopNames.length}`, [3, 5], { max: laptopNames.length }),
+  rounds: countOption('the number of rounds', 5),
+  seconds: secondsOption('the duration of each load in a round', 2),
+  against: {
+    ...versionOption,
+    placeholder: 'etcd,VERSION',
+    help: 'also measure etcd, other versions (releases, commits or built checkouts), or both',
+    parse: (_: string, text: string): string | null => text,
+  },
+};
+
+export function checkEtcdSize({ against, members }: Values<typeof commitOptions>): void {
+  if (rivalsOf(against).some(({ checkout }) => checkout === null) && !members.includes(etcdSize))
+    throw new ScriptError(`etcd runs with ${etcdSize} servers, so --members must include ${etcdSize}.`);
+}
+
 /**
  * Measures commit performance for keystrokes, then for registers. Each figure is the median over all rounds. Every
  * round measures the systems in turn, so that background load affects them equally.
  */
-export async function benchCommit({ against, rounds, seconds, members, parts }: BenchOptions): Promise<Report> {
+export async function benchCommit({
+  against,
+  rounds,
+  seconds,
+  members,
+  parts,
+}: Values<typeof commitOptions>): Promise<Report> {
   const rivals = rivalsOf(against);
   const laptops = new Laptops();
   const results = new Map<string, number[]>();
@@ -56,22 +92,22 @@ export async function benchCommit({ against, rounds, seconds, members, parts }: 
   try {
     const folder = await laptops.folder();
     await probe.measure(2_000); // warms up the JavaScript engine
-    for (const size of members ?? [3, 5]) {
+    for (const size of members) {
       const systems: System[] = [];
       try {
         systems.push(await raftpad('commit', size, laptops, null));
         for (const { name, checkout } of rivals) {
           if (checkout !== null) systems.push(await raftpad(name, size, laptops, checkout));
-          else if (size === 3) systems.push(await etcd(size, folder));
+          else if (size === etcdSize) systems.push(await etcd(size, folder));
         }
-        for (const writes of commitParts.filter((part) => parts?.includes(part) ?? true)) {
-          const warmUp = { inFlight: maxInFlight, seconds: 2 * (seconds ?? 2) };
+        for (const writes of parts) {
+          const warmUp = { inFlight: maxInFlight, seconds: 2 * seconds };
           for (const { client } of systems) await (await client(writes)).apply(warmUp);
-          for (let round = 0; round < (rounds ?? 5); round += 1) {
+          for (let round = 0; round < rounds; round += 1) {
             record('fdatasync.p50Ms', measureSync(folder, 300));
             record('roundTrip.p50Ms', await probe.measure(1_000));
             const inTurn = round % 2 === 0 ? systems : [...systems].reverse();
-            for (const [figure, value] of await measureRound(inTurn, writes, seconds ?? 2)) record(figure, value);
+            for (const [figure, value] of await measureRound(inTurn, writes, seconds)) record(figure, value);
           }
         }
       } finally {

@@ -1,18 +1,21 @@
 import { Laptops, leaderOf, type MemberOptions, type MemberProcess } from '../member/support/harness.ts';
 import { VirtualNetwork, type Machine } from '../lan/support/virtual-network.ts';
 import { quantile, roundResult } from './bench-results.ts';
+import { countOption, partsOption, type Values } from './command-line/options.ts';
 import { registerName, registerValue } from './load.ts';
-import type { BenchOptions, Report } from './types.ts';
+import type { Report } from './types.ts';
 
 const names = ['Ana', 'Bo', 'Chen'];
-const allFaults = ['kill', 'cut'] as const;
 /** The target time for replacing a killed leader. */
 const goalMs = 250;
 
+export const failoverOptions = {
+  parts: partsOption({ kill: 'kill the leader', cut: 'unplug the leader without closing its connections' }),
+  rounds: countOption('how often each fault happens', 30),
+};
+
 /** Measures how long a cluster of three cannot commit after its leader was killed or disconnected. */
-export async function benchFailover({ rounds, parts }: BenchOptions): Promise<Report> {
-  const faults = allFaults.filter((fault) => parts?.includes(fault) ?? true);
-  if (faults.length < (parts?.length ?? 0)) throw new Error(`The parts of failover are ${allFaults.join(' and ')}.`);
+export async function benchFailover({ rounds, parts: faults }: Values<typeof failoverOptions>): Promise<Report> {
   const network = await VirtualNetwork.open();
   const machines: Machine[] = [];
   const laptops = new Laptops();
@@ -25,7 +28,7 @@ export async function benchFailover({ rounds, parts }: BenchOptions): Promise<Re
       options.push({ name, listen: `${machine.address()}:47101`, within: machine.within });
     }
     const members = await laptops.clusterOf(options);
-    for (let round = 0; round < (rounds ?? 30); round += 1) {
+    for (let round = 0; round < rounds; round += 1) {
       for (const fault of faults) {
         const leader = await leaderOf(members);
         const index = members.indexOf(leader);

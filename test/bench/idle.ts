@@ -1,7 +1,8 @@
 import { Desktop } from '../desktop/support/desktop.ts';
 import { roundResult } from './bench-results.ts';
+import { secondsOption, type Values } from './command-line/options.ts';
 import { startIdleApps, type IdleApp } from './idle-apps.ts';
-import type { BenchOptions, Report } from './types.ts';
+import type { Report } from './types.ts';
 import { cpuSeconds, pidOf, memoryMb, rssMb, sleep } from './usage.ts';
 
 /**
@@ -10,8 +11,10 @@ import { cpuSeconds, pidOf, memoryMb, rssMb, sleep } from './usage.ts';
  */
 const settlingSeconds = 100;
 
+export const idleOptions = { seconds: secondsOption('the duration of the measurement', 60) };
+
 /** Measures the CPU time and memory of three idle members, and of whole apps with an open and a closed window. */
-export async function benchIdle({ seconds }: BenchOptions): Promise<Report> {
+export async function benchIdle({ seconds }: Values<typeof idleOptions>): Promise<Report> {
   const desktop = new Desktop();
   try {
     const apps = await startIdleApps(desktop);
@@ -21,8 +24,8 @@ export async function benchIdle({ seconds }: BenchOptions): Promise<Report> {
     await sleep(10);
     const early = await cpuPercents(pids, settlingSeconds - 10);
     const [percents, ...appFigures] = await Promise.all([
-      cpuPercents(pids, seconds ?? 60),
-      ...apps.map((app) => measureApp(app, seconds ?? 60)),
+      cpuPercents(pids, seconds),
+      ...apps.map((app) => measureApp(app, seconds)),
     ]);
     const megabytes = pids.map(rssMb);
     return {

@@ -3,8 +3,9 @@ import { joinAt, Laptops, type MemberProcess } from '../member/support/harness.t
 import { seededRandom } from '../support/seeded-random.ts';
 import { fill } from '../member/support/filled-log.ts';
 import { roundResult } from './bench-results.ts';
+import { countOption, type Values } from './command-line/options.ts';
 import { registerName, registerValue } from './load.ts';
-import type { BenchOptions, Report } from './types.ts';
+import type { Report } from './types.ts';
 
 const commandsPerSecond = 200;
 /** Notes full of random letters, whose snapshot compresses to 100 MB. */
@@ -13,8 +14,10 @@ const noteLength = 16_400;
 /** Long enough for a snapshot of this size on a busy machine. */
 const timeoutMs = 120_000;
 
+export const installOptions = { rounds: countOption('how often a new member joins', 3) };
+
 /** Measures how long a new member needs to install a large snapshot, and how much that delays the other members. */
-export async function benchInstall({ rounds }: BenchOptions): Promise<Report> {
+export async function benchInstall({ rounds }: Values<typeof installOptions>): Promise<Report> {
   const laptops = new Laptops();
   const results: Installation[] = [];
   try {
@@ -26,7 +29,7 @@ export async function benchInstall({ rounds }: BenchOptions): Promise<Report> {
     await first.until('the snapshot is written', ({ cluster }) => (cluster?.snapshotIndex ?? 0) > notes, timeoutMs);
     // With three voters, a leader that is delayed too long is replaced.
     for (const name of ['Bo', 'Chen']) await addMember(laptops, first, name);
-    for (let round = 0; round < (rounds ?? 3); round += 1) {
+    for (let round = 0; round < rounds; round += 1) {
       const result = await measure(laptops, first);
       console.error(
         `${round + 1}: ${Object.values(result)

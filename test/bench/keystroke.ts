@@ -7,6 +7,7 @@ import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
 import { everyoneVotes, type ControlClient } from '../member/support/harness.ts';
 import { catchUpMs } from './catch-up.ts';
 import { withComparison, median, quantile, type BenchResults } from './bench-results.ts';
+import { countOption, partsOption, versionOption, type Values } from './command-line/options.ts';
 import { fillAnyVersion } from './compatible-log.ts';
 import { measureFollowers } from './followers.ts';
 import { measureInterleaved } from './measure-interleaved.ts';
@@ -15,19 +16,8 @@ import { environmentFor } from './with-virtual-display.ts';
 import { withYjsApps } from './rivals/rivals.ts';
 import { recordSpans, type Span } from './spans.ts';
 import { startupFigures, waitForFrameWith } from './startup.ts';
-import type { BenchOptions, Report } from './types.ts';
+import type { Report } from './types.ts';
 import { memoryMb, idleWindow } from './usage.ts';
-
-export const keystrokeParts = [
-  'followers',
-  'drafts',
-  'yjs',
-  'other-window',
-  'start',
-  'long-note',
-  'suggestions',
-  'raft-panel',
-] as const;
 
 const lettersPerRound = 20;
 /** V8 decides when an idle member frees its garbage. After 20 s, that can still be half of its memory. */
@@ -48,32 +38,48 @@ export interface AppPair extends Windows {
   readonly note: string;
 }
 
+const keystrokeParts = partsOption({
+  followers: 'latency between two headless followers',
+  'other-window': 'latency until another app has painted the character',
+  yjs: 'that latency, compared with CodeMirror and Yjs',
+  drafts: 'that latency without a majority, and the time to catch up',
+  start: 'startup, until the first keystroke appears and until it is saved',
+  suggestions: 'CPU time per keystroke among suggestions, compared with comments',
+  'raft-panel': 'latency with the Raft panel open, compared with closed',
+  'long-note': 'CPU time per keystroke and memory with a 0.9 MB note',
+});
+
+export const keystrokeOptions = {
+  parts: keystrokeParts,
+  rounds: countOption('the number of launches, or of bursts of typing', 10),
+  against: keystrokeParts.only(['followers', 'other-window', 'start', 'long-note'], versionOption),
+};
+
 /**
  * Measures typing in real apps. The cluster and notes are created through the API, and windows open the only note
  * automatically, so the benchmark also works on versions with a different interface.
  */
-export async function benchKeystroke({ against, rounds, parts }: BenchOptions): Promise<Report> {
+export async function benchKeystroke({ against, rounds, parts }: Values<typeof keystrokeOptions>): Promise<Report> {
   const desktops = [new Desktop()];
   if (against !== null) desktops.push(new Desktop(await environmentFor(resolve(against))));
   const pairs: AppPair[] = [];
-  const turns = rounds ?? 10;
-  const has = (part: (typeof keystrokeParts)[number]): boolean => parts?.includes(part) ?? true;
+  const has = (part: (typeof parts)[number]): boolean => parts.includes(part);
   try {
     const figures = {
-      ...(has('followers') && (await measureFollowers(against, turns))),
-      ...(has('drafts') && (await measureWithoutMajority(turns))),
-      ...(has('yjs') && (await measureBesideYjs(turns))),
-      ...(has('raft-panel') && (await measureWithRaftPanel(turns))),
-      ...(has('suggestions') && (await measureAmongSuggestions(turns))),
+      ...(has('followers') && (await measureFollowers(against, rounds))),
+      ...(has('drafts') && (await measureWithoutMajority(rounds))),
+      ...(has('yjs') && (await measureBesideYjs(rounds))),
+      ...(has('raft-panel') && (await measureWithRaftPanel(rounds))),
+      ...(has('suggestions') && (await measureAmongSuggestions(rounds))),
     };
     if (!has('other-window') && !has('start') && !has('long-note')) return { figures };
     for (const desktop of desktops) pairs.push(await startPair(desktop));
     const add = ([ours = {}, theirs = {}]: BenchResults[]): void =>
       void Object.assign(figures, withComparison(ours, theirs));
-    if (has('other-window')) add(await otherWindowFigures(pairs, turns));
+    if (has('other-window')) add(await otherWindowFigures(pairs, rounds));
     const anas = pairs.map(({ ana }) => ana);
-    if (has('start')) add(await startupFigures('keystroke', anas, turns));
-    if (has('long-note')) add(await longNoteFigures(pairs, turns));
+    if (has('start')) add(await startupFigures('keystroke', anas, rounds));
+    if (has('long-note')) add(await longNoteFigures(pairs, rounds));
     return { figures };
   } finally {
     for (const { bosMember } of pairs) bosMember.close();

@@ -1,17 +1,23 @@
 import { resolve } from 'node:path';
 import { Desktop } from '../desktop/support/desktop.ts';
 import { withComparison, median, quantile, type BenchResults } from './bench-results.ts';
+import { countOption, versionOption, type Values } from './command-line/options.ts';
 import { measureInterleaved } from './measure-interleaved.ts';
 import { measureOtherWindow, startPair, type AppPair } from './keystroke.ts';
 import { noteCount } from './notes.ts';
 import { environmentFor } from './with-virtual-display.ts';
 import { teamNotes } from './organize.ts';
-import type { BenchOptions, Report } from './types.ts';
+import type { Report } from './types.ts';
+
+export const notebookOptions = {
+  notes: countOption('the number of notes in the large notebook', noteCount),
+  rounds: countOption('the number of bursts of typing', 10),
+  against: versionOption,
+};
 
 /** Compares keystroke latency in a large notebook with that in a notebook of one note. */
-export async function benchNotebook({ against, rounds, notes }: BenchOptions): Promise<Report> {
-  const measure = (environment: NodeJS.ProcessEnv): Promise<BenchResults> =>
-    measureVersion(environment, notes ?? noteCount, rounds ?? 10);
+export async function benchNotebook({ against, rounds, notes }: Values<typeof notebookOptions>): Promise<Report> {
+  const measure = (environment: NodeJS.ProcessEnv): Promise<BenchResults> => measureVersion(environment, notes, rounds);
   const ours = await measure(process.env);
   return {
     figures: withComparison(ours, against === null ? {} : await measure(await environmentFor(resolve(against)))),

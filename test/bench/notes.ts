@@ -3,7 +3,8 @@ import { fill } from '../member/support/filled-log.ts';
 import { Laptops, type MemberProcess } from '../member/support/harness.ts';
 import { Random } from '../notes/support/random.ts';
 import { medians, roundResult, type BenchResults } from './bench-results.ts';
-import type { BenchOptions, Report } from './types.ts';
+import { countOption, type Values } from './command-line/options.ts';
+import type { Report } from './types.ts';
 import { cpuSeconds, pidOf, rssMb, sleep, time } from './usage.ts';
 
 export const noteCount = 5_000;
@@ -17,8 +18,10 @@ const yearMs = 365 * 24 * 3_600_000;
 const snapshotEntries = 100;
 const timeoutMs = 120_000;
 
+export const notesOptions = { rounds: countOption('the number of startups', 3) };
+
 /** Measures a member with 50 MB of notes and a year of history. */
-export async function notes({ rounds }: BenchOptions): Promise<Report> {
+export async function notes({ rounds }: Values<typeof notesOptions>): Promise<Report> {
   const laptops = new Laptops();
   const results: BenchResults[] = [];
   try {
@@ -31,7 +34,7 @@ export async function notes({ rounds }: BenchOptions): Promise<Report> {
     // The log is not compacted until a second snapshot exists.
     await longestDelayOfSnapshot(first);
     await first.end('SIGTERM');
-    for (let round = 0; round < (rounds ?? 3); round += 1) results.push(await measure(laptops, ana));
+    for (let round = 0; round < rounds; round += 1) results.push(await measure(laptops, ana));
   } finally {
     await laptops.close();
   }

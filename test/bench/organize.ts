@@ -5,35 +5,55 @@ import type { Command } from '../../src/notes/types.ts';
 import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
 import type { ControlClient } from '../member/support/harness.ts';
 import { withComparison, median, medians, quantile, type BenchResults } from './bench-results.ts';
+import { countOption, partsOption, versionOption, type Values } from './command-line/options.ts';
 import { measureInterleaved } from './measure-interleaved.ts';
 import { measureOtherWindow, startPair, type AppPair } from './keystroke.ts';
 import { memberOf } from './member-of.ts';
 import { idOf, noteCount } from './notes.ts';
 import { startupFigures, waitForFrameWith } from './startup.ts';
 import { environmentFor } from './with-virtual-display.ts';
-import type { BenchOptions, Report } from './types.ts';
+import type { Report } from './types.ts';
 import { sleep, time } from './usage.ts';
 
 /** Every tenth note has this tag. */
 const renamedTag = 'projects';
 
+export const organizeOptions = {
+  parts: partsOption({
+    'other-window': 'latency until another app has painted the character',
+    start: 'startup, until the first keystroke appears and until it is saved',
+    tags: 'the tag tree, the “For me” page, a search and a tag rename',
+  }),
+  notes: countOption('the number of notes', noteCount),
+  rounds: countOption('the number of rounds in each part', 5),
+  against: versionOption,
+};
+
 /** Measures the tag tree, "For me" and a rename in real apps with 5,000 notes, and their impact on typing and startup. */
-export async function benchOrganize({ against, rounds, notes, parts }: BenchOptions): Promise<Report> {
+export async function benchOrganize({
+  against,
+  rounds,
+  notes,
+  parts,
+}: Values<typeof organizeOptions>): Promise<Report> {
   const desktops = [new Desktop()];
   if (against !== null) desktops.push(new Desktop(await environmentFor(resolve(against))));
   const pairs: AppPair[] = [];
-  const turns = rounds ?? 5;
-  const onlyStarts = parts?.includes('start') === true;
   try {
-    for (const desktop of desktops) pairs.push(await startPair(desktop, teamNotes(notes ?? noteCount)));
+    for (const desktop of desktops) pairs.push(await startPair(desktop, teamNotes(notes)));
     const anas = pairs.map(({ ana }) => ana);
-    const shownAfterMs = onlyStarts ? [] : await measureInterleaved(pairs, turns, measureOtherWindow);
-    const starts = await startupFigures('organize', anas, turns);
-    if (onlyStarts) return { figures: withComparison(starts[0] ?? {}, starts[1] ?? {}) };
-    const steps = await measureInterleaved(pairs, turns, async ({ ana }) => [await measureSteps(ana)]);
+    const shownAfterMs = parts.includes('other-window')
+      ? await measureInterleaved(pairs, rounds, measureOtherWindow)
+      : [];
+    const starts = parts.includes('start') ? await startupFigures('organize', anas, rounds) : [];
+    const steps = parts.includes('tags')
+      ? await measureInterleaved(anas, rounds, async (ana) => [await measureSteps(ana)])
+      : [];
     const [ours = {}, theirs = {}] = pairs.map((_, side) => ({
-      'organize.keystroke.p50Ms': median(shownAfterMs[side] ?? []),
-      'organize.keystroke.p95Ms': quantile(shownAfterMs[side] ?? [], 0.95),
+      ...(shownAfterMs[side] && {
+        'organize.keystroke.p50Ms': median(shownAfterMs[side]),
+        'organize.keystroke.p95Ms': quantile(shownAfterMs[side], 0.95),
+      }),
       ...starts[side],
       ...medians(steps[side] ?? []),
     }));

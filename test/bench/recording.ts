@@ -4,14 +4,17 @@ import { Recording } from '../../renderer/screens/live/replay/recording.ts';
 import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
 import { exampleTrace, laptops } from '../renderer/screens/live/example-trace.ts';
 import { quantile, roundResult } from './bench-results.ts';
-import type { BenchOptions, Report } from './types.ts';
+import { countOption, type Values } from './command-line/options.ts';
+import type { Report } from './types.ts';
 import { cpuSeconds, rssMb } from './usage.ts';
 
 const members = 9;
 const events = 200_000;
 
+export const recordingOptions = { rounds: countOption('the number of slider moves', 100) };
+
 /** Opens a ten-minute recording in a real app, and scrubs through it. */
-export async function benchRecording({ rounds }: BenchOptions): Promise<Report> {
+export async function benchRecording({ rounds }: Values<typeof recordingOptions>): Promise<Report> {
   const desktop = new Desktop();
   try {
     const example = new Recording(laptops(members), exampleTrace(members, events));
@@ -32,7 +35,7 @@ export async function benchRecording({ rounds }: BenchOptions): Promise<Report> 
     const cpuBefore = cpuSeconds(pid);
     const times: number[] = [];
     // The golden ratio spreads the jumps evenly, in both directions.
-    for (let jump = 1; jump <= (rounds ?? 100); jump += 1) times.push(await timeToShow(app, (jump * 0.618) % 1));
+    for (let jump = 1; jump <= rounds; jump += 1) times.push(await timeToShow(app, (jump * 0.618) % 1));
     const cpuMs = (1_000 * (cpuSeconds(pid) - cpuBefore)) / times.length;
     const after = await memoryOf(app, pid);
     await app.screenshot('long-recording');

@@ -4,8 +4,9 @@ import type { Command } from '../../src/notes/types.ts';
 import { Laptops } from '../member/support/harness.ts';
 import { fill } from '../member/support/filled-log.ts';
 import { median, roundResult } from './bench-results.ts';
+import { countOption, type Values } from './command-line/options.ts';
 import { registerName, registerValue } from './load.ts';
-import type { BenchOptions, Report } from './types.ts';
+import type { Report } from './types.ts';
 import { pidOf, rssMb } from './usage.ts';
 
 /** What the log contains before startup. */
@@ -14,8 +15,10 @@ const histories: Readonly<Record<string, () => Generator<Command>>> = {
   notes: notesOf(5_000, 10_000),
 };
 
+export const reopenOptions = { rounds: countOption('the number of startups from each log', 3) };
+
 /** Measures how long a single-member cluster takes from launch to its first response, and its memory at that point. */
-export async function benchReopen({ rounds }: BenchOptions): Promise<Report> {
+export async function benchReopen({ rounds }: Values<typeof reopenOptions>): Promise<Report> {
   const figures: Record<string, number> = {};
   const laptops = new Laptops();
   try {
@@ -29,7 +32,7 @@ export async function benchReopen({ rounds }: BenchOptions): Promise<Report> {
       await cp(log, filledLog, { recursive: true });
       const seconds: number[] = [];
       const megabytes: number[] = [];
-      for (let round = 0; round < (rounds ?? 3); round += 1) {
+      for (let round = 0; round < rounds; round += 1) {
         // The previous round has written a snapshot and shortened the log.
         for (const name of ['log', 'snapshots'])
           await rm(join(member.dataDirectory, name), { recursive: true, force: true });

@@ -3,7 +3,8 @@ import { fill } from '../member/support/filled-log.ts';
 import { Laptops, type MemberProcess } from '../member/support/harness.ts';
 import { seededRandom } from '../support/seeded-random.ts';
 import { median, roundResult } from './bench-results.ts';
-import type { BenchOptions, Report } from './types.ts';
+import { countOption, type Values } from './command-line/options.ts';
+import type { Report } from './types.ts';
 import { cpuSeconds, pidOf, time } from './usage.ts';
 
 const noteCount = 5_000;
@@ -12,8 +13,10 @@ const noteLength = 10_000;
 const rareWord = 'umbrella';
 const queries = ['t', 'tents', 'boats harbour', rareWord, 'umbrellas', '雨伞'];
 
+export const searchOptions = { rounds: countOption('how often each first search is timed', 3) };
+
 /** Measures searching 5,000 notes of 10,000 characters each, and the worst latency of a concurrent call. */
-export async function benchSearch({ rounds }: BenchOptions): Promise<Report> {
+export async function benchSearch({ rounds }: Values<typeof searchOptions>): Promise<Report> {
   const laptops = new Laptops();
   try {
     const prepared = await laptops.start({ name: 'Ana' });
@@ -22,7 +25,7 @@ export async function benchSearch({ rounds }: BenchOptions): Promise<Report> {
     await fill(prepared, notes());
     const firstCommon: number[] = [];
     const firstRare: number[] = [];
-    for (let round = 0; round < (rounds ?? 3); round += 1) {
+    for (let round = 0; round < rounds; round += 1) {
       firstCommon.push(await afterStart(laptops, prepared, (member) => timeOf(member, 'tents')));
       firstRare.push(await afterStart(laptops, prepared, (member) => timeOf(member, rareWord)));
     }

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { withComparison, medians, type BenchResults } from './bench-results.ts';
-import type { BenchOptions, Report } from './types.ts';
+import type { Report } from './types.ts';
 
 const thisCheckout = join(import.meta.dirname, '../..');
 
@@ -18,16 +18,16 @@ export const checkoutKey = 'RAFTPAD_BENCH_CHECKOUT';
 export async function sideBySide(
   bench: string,
   otherCheckout: string,
-  { rounds, seconds, file }: Omit<BenchOptions, 'against'>,
+  runs: { readonly count: number; readonly args: readonly string[] },
 ): Promise<Report> {
   const checkouts = [thisCheckout, resolve(otherCheckout)];
   const results = checkouts.map((): BenchResults[] => []);
   const run = async (side: number): Promise<void> => {
     const checkout = checkouts[side] ?? thisCheckout;
     const program = bench === 'idle' ? thisCheckout : checkout;
-    results[side]?.push(await runOnce(program, checkout, file === null ? [bench] : [bench, file], seconds));
+    results[side]?.push(await runOnce(program, checkout, [bench, ...runs.args]));
   };
-  for (let round = 0; round < (rounds ?? (bench === 'idle' ? 1 : 3)); round += 1) {
+  for (let round = 0; round < runs.count; round += 1) {
     if (bench === 'idle') await Promise.all([run(0), run(1)]);
     // Alternate the order, since whichever version runs second gets a warmer machine.
     else for (const side of round % 2 === 0 ? [0, 1] : [1, 0]) await run(side);
@@ -40,13 +40,11 @@ export async function sideBySide(
 async function runOnce(
   programCheckout: string,
   memberCheckout: string,
-  bench: readonly string[],
-  seconds: number | null,
+  args: readonly string[],
 ): Promise<BenchResults> {
-  const options = ['--json', '--rounds', '1', ...(seconds === null ? [] : ['--seconds', String(seconds)])];
   const program = join(programCheckout, 'test/bench/main.ts');
   const env = { ...process.env, [checkoutKey]: memberCheckout, RAFTPAD_MEMBER: join(memberCheckout, 'out/member.cjs') };
-  const child = spawn(process.execPath, [program, ...bench, ...options], { env, stdio: ['ignore', 'pipe', 'inherit'] });
+  const child = spawn(process.execPath, [program, ...args, '--json'], { env, stdio: ['ignore', 'pipe', 'inherit'] });
   const [output, [status]] = await Promise.all([text(child.stdout), once(child, 'close')]);
   if (status !== 0) throw new Error(`the benchmark of ${memberCheckout} ended with ${String(status)}`);
   return (JSON.parse(output) as { figures: BenchResults }).figures;

@@ -4,8 +4,9 @@ import type { Command } from '../../src/notes/types.ts';
 import { Laptops } from '../member/support/harness.ts';
 import { Random } from '../notes/support/random.ts';
 import { withComparison, type BenchResults } from './bench-results.ts';
+import { versionOption, type Values } from './command-line/options.ts';
 import { fillAnyVersion } from './compatible-log.ts';
-import type { BenchOptions, Report } from './types.ts';
+import type { Report } from './types.ts';
 
 const linesPerNote = 40;
 const timeoutMs = 120_000;
@@ -17,8 +18,10 @@ const notebooks = {
   pasted: { notes: 5_000, edits: (text: string) => [text] },
 };
 
+export const snapshotOptions = { against: versionOption };
+
 /** Measures the snapshot files of the same prose, written in three ways. */
-export async function benchSnapshot({ against }: BenchOptions): Promise<Report> {
+export async function benchSnapshot({ against }: Values<typeof snapshotOptions>): Promise<Report> {
   const here = await sizes({});
   if (against === null) return { figures: here };
   return { figures: withComparison(here, await sizes({ bundle: resolve(against, 'out/member.cjs') })) };

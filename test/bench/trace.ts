@@ -2,13 +2,15 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { fixedSeed } from '../support/seeded-random.ts';
 import { roundResult } from './bench-results.ts';
+import { pathOption, required, type Values } from './command-line/options.ts';
 import { readTrace } from './trace/format.ts';
 import { replay } from './trace/replay.ts';
-import type { BenchOptions, Report } from './types.ts';
+import type { Report } from './types.ts';
+
+export const traceOptions = { file: required(pathOption('FILE', 'the editing trace')) };
 
 /** Replays a published editing trace. Throws unless every laptop ends up with the published text. */
-export async function trace({ file }: BenchOptions): Promise<Report> {
-  if (file === null) throw new Error('Name the file of a trace: npm run bench -- trace FILE');
+export async function trace({ file }: Values<typeof traceOptions>): Promise<Report> {
   const published = readTrace(file);
   const seed = fixedSeed(Math.floor(Math.random() * 2 ** 32));
   console.error(`RAFTPAD_SEED=${seed} repeats this run.`);

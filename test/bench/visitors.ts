@@ -6,7 +6,8 @@ import { addLanAddress, editorView, lanAddress, Phone } from '../desktop/support
 import { everyoneVotes, type MemberProcess } from '../member/support/harness.ts';
 import { VisitorClient, type VisitorEditor } from '../member/support/visitor-client.ts';
 import { quantile, roundResult } from './bench-results.ts';
-import type { BenchOptions, Report } from './types.ts';
+import { countOption, secondsOption, type Values } from './command-line/options.ts';
+import type { Report } from './types.ts';
 
 /** About 36 words a minute, which is usual on a phone. */
 const lettersPerSecond = 3;
@@ -14,13 +15,17 @@ const lettersPerSecond = 3;
 const phoneLetter = 'X';
 const settlingMs = 60_000;
 
+export const visitorsOptions = {
+  members: countOption('the number of visitors', 30),
+  seconds: secondsOption('how long they type', 40),
+};
+
 /**
  * Measures a phone and many scripted visitors typing in one note. Ana serves the link, Bo has a window, and Chen is the
  * third voter.
  */
-export async function benchVisitors({ members, seconds }: BenchOptions): Promise<Report> {
-  const [count = 30] = members ?? [];
-  const letters = Math.ceil((seconds ?? 40) * lettersPerSecond);
+export async function benchVisitors({ members: count, seconds }: Values<typeof visitorsOptions>): Promise<Report> {
+  const letters = Math.ceil(seconds * lettersPerSecond);
   const executablePath = await findBrowser();
   if (executablePath === null) throw new Error('This benchmark needs Chromium or Chrome.');
   addLanAddress();

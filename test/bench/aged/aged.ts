@@ -3,21 +3,42 @@ import { join } from 'node:path';
 import { projectDirectory } from '../../../build/project.ts';
 import { Laptops } from '../../member/support/harness.ts';
 import { withComparison, medians, prefixKeys, type BenchResults } from '../bench-results.ts';
+import {
+  countOption,
+  countsOption,
+  partsOption,
+  pathOption,
+  versionOption,
+  type Values,
+} from '../command-line/options.ts';
 import { measureInterleaved } from '../measure-interleaved.ts';
-import type { BenchOptions, Report } from '../types.ts';
+import type { Report } from '../types.ts';
 import { AgedGroup, bundleIn } from './aged-group.ts';
 import { buildNotebook } from './build-notebook.ts';
 
-export const agedParts = ['start', 'sidebar', 'away', 'window'];
+const parts = partsOption({
+  start: 'a member’s startup and idle memory',
+  sidebar: 'startup, followed by the first note list, tag tree, inbox and mention',
+  away: 'catching up on one working day',
+  window: 'opening recent and old notes in a real app',
+});
 
-/** Measures a team's notebook after two years of use. `file` is a folder in which the notebooks are kept for later runs. */
-export async function benchAged(options: BenchOptions): Promise<Report> {
+export const agedOptions = {
+  file: pathOption('FOLDER', 'keeps the aged notebooks for later runs against the same version'),
+  parts,
+  notes: countsOption('the notebook sizes', [500, 5_000]),
+  rounds: parts.only(['start', 'sidebar', 'window'], countOption('the number of startups, or of notes opened', 3)),
+  against: versionOption,
+};
+
+/** Measures a team's notebook after two years of use. */
+export async function benchAged(options: Values<typeof agedOptions>): Promise<Report> {
   const { against, notes, file } = options;
   const checkouts = against === null ? [projectDirectory] : [projectDirectory, against];
   const laptops = new Laptops();
   const figures: Record<string, number> = {};
   try {
-    for (const size of notes === null ? [500, 5_000] : [notes]) {
+    for (const size of notes) {
       const notebook = join(file ?? (await laptops.folder()), String(size));
       // The older version creates the group, so that both can open it.
       if (!existsSync(notebook)) await buildNotebook(notebook, size, bundleIn(against ?? projectDirectory));
@@ -31,9 +52,9 @@ export async function benchAged(options: BenchOptions): Promise<Report> {
   return { figures };
 }
 
-async function measure(groups: readonly AgedGroup[], options: BenchOptions): Promise<BenchResults[]> {
-  const rounds = options.rounds ?? 3;
-  const has = (part: string): boolean => (options.parts ?? agedParts).includes(part);
+async function measure(groups: readonly AgedGroup[], options: Values<typeof agedOptions>): Promise<BenchResults[]> {
+  const { rounds } = options;
+  const has = (part: (typeof options.parts)[number]): boolean => options.parts.includes(part);
   const launch = async (group: AgedGroup) => [await group.measureLaunch({ withSidebar: has('sidebar') })];
   // No warm-up round is needed, because preparing the groups has already warmed them up.
   const launches =

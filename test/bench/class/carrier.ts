@@ -1,7 +1,8 @@
 import type { MemberStatus } from '../../../src/api/contract.ts';
 import { idOf, leaderOf, type MemberProcess } from '../../member/support/harness.ts';
 import { median, prefixKeys, type BenchResults } from '../bench-results.ts';
-import type { BenchOptions, Report } from '../types.ts';
+import { countOption, secondsOption, type Values } from '../command-line/options.ts';
+import type { Report } from '../types.ts';
 import { memoryMb, pidOf, sleep, time } from '../usage.ts';
 import { Classroom, timeoutMs } from './classroom.ts';
 import { Typists } from './typists.ts';
@@ -9,13 +10,16 @@ import { Typists } from './typists.ts';
 /** In a large group, streams go idle after 3 s. */
 const settlingSeconds = 5;
 
+export const relayOptions = {
+  members: countOption('the number of members behind the relay, from 2 to 39', 20, { min: 2, max: 39 }),
+  seconds: secondsOption('how long they idle, and how long they type', 30),
+};
+
 /**
  * Measures a group before and after its Wi-Fi turns on client isolation. One extra member is wired, and becomes the
  * relay for all connections. It is not the leader, so every commit passes through it.
  */
-export async function benchRelay({ members, seconds }: BenchOptions): Promise<Report> {
-  const [size = 20] = members ?? [];
-  if (!Number.isInteger(size) || size < 2 || size > 39) throw new Error('A carrier has 2 to 39 members behind it.');
+export async function benchRelay({ members: size, seconds }: Values<typeof relayOptions>): Promise<Report> {
   const room = await Classroom.open(null);
   try {
     const machines = await room.addMachines(size + 1);
@@ -25,7 +29,7 @@ export async function benchRelay({ members, seconds }: BenchOptions): Promise<Re
     if (wired === undefined || wireless === undefined) throw new Error('the members have not started');
     const measure = async (): Promise<BenchResults> => {
       await letLead(wireless, room.members);
-      return await idleAndTyping(room, wired, seconds ?? 30);
+      return await idleAndTyping(room, wired, seconds);
     };
     const direct = await measure();
 

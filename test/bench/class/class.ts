@@ -3,37 +3,65 @@ import { resolve } from 'node:path';
 import { UdpCounter } from '../../lan/support/udp-counter.ts';
 import { requireWireFilter } from '../../lan/support/wire-filter.ts';
 import { withComparison, median, prefixKeys, type BenchResults } from '../bench-results.ts';
-import type { BenchOptions, Report } from '../types.ts';
+import {
+  countOption,
+  countsOption,
+  partsOption,
+  secondsOption,
+  versionOption,
+  withDefaultPer,
+  type Values,
+} from '../command-line/options.ts';
+import type { Report } from '../types.ts';
 import { sleep } from '../usage.ts';
 import { Classroom } from './classroom.ts';
 import { freezeLeader } from './frozen-leader.ts';
 import { probeLink } from './link-probe.ts';
 import { Typists } from './typists.ts';
 
-export const classParts = ['idle', 'typing', 'watching', 'mdns', 'freeze', 'failover', 'wifi'];
-
 const wifi = { delayMs: 20, jitterMs: 10, lossPercent: 2 };
 /** How long to wait for the work that follows the last join, such as raising the feature level. */
 const settlingSeconds = 5;
 
+const classParts = partsOption({
+  idle: 'CPU time and packets while nobody types',
+  typing: 'ten people typing in one note',
+  watching: 'idle and typing again, with the live view open on every member',
+  mdns: 'mDNS packets during the first minute and afterwards',
+  freeze: 'commit latency while the leader is frozen',
+  failover: 'the time to replace a killed leader',
+  wifi: 'typing in a smaller group with delay and packet loss',
+});
+const groupSize = { min: 3, max: 40 };
+
+export const classOptions = {
+  parts: classParts,
+  members: classParts.only(
+    ['idle', 'typing', 'watching', 'mdns', 'freeze', 'failover'],
+    countsOption(`the group sizes, from ${groupSize.min} to ${groupSize.max}`, [10, 20, 40], groupSize),
+  ),
+  'wifi-members': classParts.only(['wifi'], countOption('the group size', 5, groupSize)),
+  seconds: classParts.only(
+    ['idle', 'typing', 'watching', 'mdns', 'wifi'],
+    withDefaultPer(secondsOption, 'the duration', { idle: 30, typing: 30, watching: 30, mdns: 60, wifi: 600 }),
+  ),
+  rounds: classParts.only(['failover'], countOption('the number of leaders to kill', 5)),
+  against: versionOption,
+};
+
 /** Measures class-sized groups on a wired network, and a smaller group under latency and packet loss. */
-export async function benchClass(options: BenchOptions): Promise<Report> {
-  const parts = options.parts ?? classParts;
-  const sizes = parts.every((part) => part === 'wifi') ? [] : (options.members ?? [10, 20, 40]);
-  const wifiSize = options.wifiMembers ?? 5;
-  if (!parts.every((part) => classParts.includes(part))) throw new Error(`The parts are: ${classParts.join(', ')}.`);
-  if (![...sizes, wifiSize].every((size) => Number.isInteger(size) && size >= 3 && size <= 40)) {
-    throw new Error('A group has 3 to 40 members.');
-  }
+export async function benchClass(options: Values<typeof classOptions>): Promise<Report> {
+  const { parts, 'wifi-members': wifiSize } = options;
+  const sizes = parts.every((part) => part === 'wifi') ? [] : options.members;
   if (parts.includes('wifi')) requireWireFilter();
   const bundles = [null, ...(options.against === null ? [] : [bundleOf(options.against)])];
 
   const groups = sizes.map((size) => ({
     name: `class.${size}`,
-    measure: (room: Classroom) => onCable(room, size, parts, options),
+    measure: (room: Classroom) => onCable(room, size, options),
   }));
   if (parts.includes('wifi')) {
-    groups.push({ name: 'class.wifi', measure: (room) => onWifi(room, wifiSize, options.seconds ?? 600) });
+    groups.push({ name: 'class.wifi', measure: (room) => onWifi(room, wifiSize, options.seconds.wifi) });
   }
   const results = new Map<string | null, BenchResults>();
   for (const { name, measure } of groups) {
@@ -60,8 +88,7 @@ function bundleOf(checkout: string): string {
 async function onCable(
   room: Classroom,
   size: number,
-  parts: readonly string[],
-  { seconds, rounds }: BenchOptions,
+  { parts, seconds, rounds }: Values<typeof classOptions>,
 ): Promise<BenchResults> {
   const counter = parts.includes('mdns') ? await UdpCounter.start(room.network) : null;
   await room.start(await room.addMachines(size));
@@ -71,14 +98,14 @@ async function onCable(
     await sleep(settlingSeconds);
     return {
       joinSeconds,
-      ...(parts.includes('idle') ? prefixKeys('idle', await idle(room, seconds ?? 30)) : {}),
-      ...(parts.includes('typing') ? prefixKeys('typing', await typing(room, typists, seconds ?? 30)) : {}),
-      ...(parts.includes('watching') ? prefixKeys('watching', await watching(room, seconds ?? 30)) : {}),
+      ...(parts.includes('idle') ? prefixKeys('idle', await idle(room, seconds.idle)) : {}),
+      ...(parts.includes('typing') ? prefixKeys('typing', await typing(room, typists, seconds.typing)) : {}),
+      ...(parts.includes('watching') ? prefixKeys('watching', await watching(room, seconds.watching)) : {}),
       ...(parts.includes('freeze') ? prefixKeys('freeze', await freeze(room)) : {}),
     };
   };
-  const [worked, counted] = await Promise.all([work(), counter === null ? {} : mdns(counter, seconds ?? 60)]);
-  const failed = parts.includes('failover') ? await failover(room, rounds ?? 5) : {};
+  const [worked, counted] = await Promise.all([work(), counter === null ? {} : mdns(counter, seconds.mdns)]);
+  const failed = parts.includes('failover') ? await failover(room, rounds) : {};
   return { ...worked, ...prefixKeys('mdns', counted), ...prefixKeys('failover', failed) };
 }
 

@@ -1,8 +1,18 @@
-import { benchAged } from '../aged/aged.ts';
+import { agedOptions, benchAged } from '../aged/aged.ts';
+import {
+  countOption,
+  defaultsOf,
+  required,
+  secondsOption,
+  versionOption,
+  withDefaultPer,
+  type Values,
+} from '../command-line/options.ts';
 import { benchCommit } from '../commit.ts';
 import { benchKeystroke } from '../keystroke.ts';
 import { soakMember } from '../soak/member.ts';
-import type { BenchOptions, Report } from '../types.ts';
+import { soakOptions } from '../soak/options.ts';
+import type { Report } from '../types.ts';
 import { headlineMetrics, regressionsIn } from './headline-metrics.ts';
 
 /**
@@ -10,18 +20,36 @@ import { headlineMetrics, regressionsIn } from './headline-metrics.ts';
  * tolerance.
  */
 const roundsFactors = { commit: 4, otherWindow: 3 };
+const soakDefaults = defaultsOf(soakOptions);
 
-/** Compares the headline figures with those of another version. The sizes keep the run below twenty minutes. */
-export async function compare(given: BenchOptions): Promise<Report> {
-  const options = { ...given, rounds: given.rounds ?? 10 };
-  const commitSize = { rounds: roundsFactors.commit * options.rounds, seconds: given.seconds ?? 0.5 };
-  const otherWindowRounds = roundsFactors.otherWindow * options.rounds;
+/** The defaults keep the run below twenty minutes. */
+export const compareOptions = {
+  file: agedOptions.file,
+  against: required(versionOption),
+  rounds: withDefaultPer(
+    countOption,
+    `the number of rounds, times ${roundsFactors.commit} for commit and ${roundsFactors.otherWindow} for window-to-window latency`,
+    { commit: 10, keystroke: 10, soak: 10, aged: 5 },
+  ),
+  seconds: withDefaultPer(secondsOption, 'the duration of each load in commit, and the idle time in soak', {
+    commit: 0.5,
+    soak: soakDefaults.seconds,
+  }),
+  edits: countOption('the number of edits in soak', 60_000),
+  notes: countOption('the number of notes in soak', soakDefaults.notes),
+};
+
+/** Compares the headline figures with those of another version. */
+export async function compare(options: Values<typeof compareOptions>): Promise<Report> {
+  const { file, against, rounds, seconds, edits, notes } = options;
+  const commitSize = { rounds: roundsFactors.commit * rounds.commit, seconds: seconds.commit };
+  const otherWindowRounds = roundsFactors.otherWindow * rounds.keystroke;
   const measured = {
-    ...(await benchCommit({ ...options, ...commitSize, members: [3], parts: ['edits'] })).figures,
-    ...(await benchKeystroke({ ...options, parts: ['other-window'], rounds: otherWindowRounds })).figures,
-    ...(await benchKeystroke({ ...options, parts: ['start', 'long-note'] })).figures,
-    ...(await soakMember({ ...options, edits: given.edits ?? 60_000 })),
-    ...(await benchAged({ ...options, notes: 5_000, parts: ['start', 'sidebar'], rounds: given.rounds ?? 5 })).figures,
+    ...(await benchCommit({ against, ...commitSize, members: [3], parts: ['edits'] })).figures,
+    ...(await benchKeystroke({ against, parts: ['other-window'], rounds: otherWindowRounds })).figures,
+    ...(await benchKeystroke({ against, parts: ['start', 'long-note'], rounds: rounds.keystroke })).figures,
+    ...(await soakMember({ ...soakDefaults, against, edits, notes, rounds: rounds.soak, seconds: seconds.soak })),
+    ...(await benchAged({ against, file, notes: [5_000], parts: ['start', 'sidebar'], rounds: rounds.aged })).figures,
   };
   const names = Object.keys(headlineMetrics).flatMap((name) => [name, `${name}.ratio`]);
   const losses = regressionsIn(measured);

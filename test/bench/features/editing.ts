@@ -13,7 +13,7 @@ import {
   type Trial,
 } from './trial.ts';
 
-export const editingFeatures: Readonly<Record<string, Feature>> = {
+export const editingFeatures = {
   async 'accept-all'(laptops, inputs) {
     const text = inputs.reviewed('"old" → "new"');
     const member = await startWithNote(laptops, text);
@@ -74,7 +74,7 @@ export const editingFeatures: Readonly<Record<string, Feature>> = {
     };
     return { members: [member], run };
   },
-};
+} satisfies Record<string, Feature>;
 
 /** Restores the version of a long note from before a change. */
 async function restoreAfter(laptops: Laptops, text: string, change: (text: string) => Splice[]): Promise<Trial> {

@@ -1,10 +1,10 @@
 import { randomInt } from 'node:crypto';
-import { ScriptError } from '../../../build/project.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
 import { Laptops } from '../../member/support/harness.ts';
 import { longestBlockMs, waitUntilIdle } from '../aged/meters.ts';
 import { medians, prefixKeys, type BenchResults } from '../bench-results.ts';
-import type { BenchOptions, Report } from '../types.ts';
+import { countOption, partsOption, type Values } from '../command-line/options.ts';
+import type { Report } from '../types.ts';
 import { childrenCpuSeconds, cpuSeconds, pidOf } from '../usage.ts';
 import { editingFeatures } from './editing.ts';
 import { fileFeatures } from './files.ts';
@@ -13,23 +13,55 @@ import { reunionFeatures } from './reunions.ts';
 import { settle, type Feature, type Trial } from './trial.ts';
 
 const features = { ...editingFeatures, ...reunionFeatures, ...fileFeatures };
-export const featureParts = Object.keys(features);
 
 const largeScale = 10;
 const targets = { growth: 13, longestBlockMs: 300 };
 
+export const featuresOptions = {
+  parts: {
+    ...partsOption<keyof typeof features>({
+      'accept-all': 'accepting a suggestion in every paragraph',
+      'restore-scattered': 'restoring the version before scattered edits',
+      'restore-paragraphs': 'restoring the version before a change to all paragraphs',
+      'restore-rewritten': 'restoring the version before the text was rewritten',
+      'restore-commented': 'restoring the version before a change to commented paragraphs',
+      'tag-rename-notebook': 'renaming a tag in every note of a notebook',
+      'tag-rename-log': 'renaming a tag on every line of a long note',
+      'tasks-notebook': 'listing the tasks of a notebook, ticking one, and listing them again',
+      'tasks-checklist': 'the same in one long checklist',
+      search: 'the first six searches after startup, with all their results',
+      'merge-scattered': 'two members merging scattered words with scattered edits',
+      'merge-paragraphs': 'two members merging scattered words with changed paragraphs',
+      'merge-sorted': 'two members merging scattered words with a sorted list',
+      'merge-column': 'two members merging scattered words with a new column',
+      rejoin: 'rejoining after both members have recovered and changed a tenth of the notes',
+      'import-markdown': 'importing a Markdown folder',
+      'import-word': 'importing a Word file',
+      'export-markdown': 'exporting the notebook as Markdown',
+      'export-word': 'exporting the long note as a Word file',
+      'backup-save': 'saving a backup',
+      'backup-restore': 'restoring a backup',
+      'backup-import': 'importing a backup',
+      mirror: 'writing every file of a new mirror',
+    }),
+    help: 'the parts to run; a shared prefix, such as merge, selects all that have it',
+  },
+  rounds: countOption('how often each feature is measured', 1),
+  seed: countOption('repeat the inputs of the run that printed this seed, instead of generating new ones', null, {
+    min: 0,
+  }),
+};
+
 /** Runs each feature at its usual size and at ten times that, and reports how its cost grows. */
-export async function benchFeatures(options: BenchOptions): Promise<Report> {
-  const chosen = selectFeatures(options.parts ?? featureParts);
+export async function benchFeatures(options: Values<typeof featuresOptions>): Promise<Report> {
   const seed = options.seed ?? randomInt(1_000_000);
-  if (!Number.isSafeInteger(seed)) throw new ScriptError('--seed must be a whole number.');
   console.error(`Seed ${seed}`);
   const figures: Record<string, number> = {};
   const [misses, failures] = [new Array<string>(), new Array<string>()];
-  for (const [name, feature] of chosen) {
+  for (const name of options.parts) {
     try {
       const rounds: BenchResults[] = [];
-      while (rounds.length < (options.rounds ?? 1)) rounds.push(await measureBothSizes(feature, seed));
+      while (rounds.length < options.rounds) rounds.push(await measureBothSizes(features[name], seed));
       const result = medians(rounds);
       console.error(name, JSON.stringify(result));
       Object.assign(figures, prefixKeys(`features.${name}`, result));
@@ -42,14 +74,6 @@ export async function benchFeatures(options: BenchOptions): Promise<Report> {
   }
   const remarks = [...misses, ...failures, `Repeat these inputs with --seed ${seed}.`];
   return { figures, remarks, hasFailed: failures.length > 0 };
-}
-
-/** A part selects the feature of that name, or all whose names start with it, as `merge` does. */
-function selectFeatures(parts: readonly string[]): [string, Feature][] {
-  const selects = (part: string, name: string): boolean => `${name}-`.startsWith(`${part}-`);
-  const unknown = parts.find((part) => !featureParts.some((name) => selects(part, name)));
-  if (unknown !== undefined) throw new ScriptError(`There is no feature “${unknown}”. Use ${featureParts.join(', ')}.`);
-  return Object.entries(features).filter(([name]) => parts.some((part) => selects(part, name)));
 }
 
 async function measureBothSizes(feature: Feature, seed: number): Promise<BenchResults> {

@@ -7,7 +7,7 @@ import type { Laptops, MemberProcess } from '../../member/support/harness.ts';
 import type { Inputs } from './inputs.ts';
 import { probed, startWithNote, startWithNotebook, timeoutMs, type Feature, type Trial } from './trial.ts';
 
-export const fileFeatures: Readonly<Record<string, Feature>> = {
+export const fileFeatures = {
   async 'import-markdown'(laptops, inputs) {
     const path = await laptops.folder();
     const notes = [...inputs.shortNotes(), { title: 'Manuscript', text: inputs.manuscript() }];
@@ -75,7 +75,7 @@ export const fileFeatures: Readonly<Record<string, Feature>> = {
     };
     return { members: [member], run };
   },
-};
+} satisfies Record<string, Feature>;
 
 async function startEmpty(laptops: Laptops): Promise<MemberProcess> {
   return (await laptops.clusterOf([probed('Bo')]))[0]!;

@@ -20,7 +20,7 @@ import {
 /** The words that Ana and Bo add, which the generated texts never contain. */
 const [anasWord, bosWord] = ['aardvark', 'bobolink'];
 
-export const reunionFeatures: Readonly<Record<string, Feature>> = {
+export const reunionFeatures = {
   'merge-scattered'(laptops, inputs) {
     const text = inputs.manuscript();
     return merge(laptops, inputs, text, scattering(text, anasWord, 20 * inputs.scale, inputs.random));
@@ -79,7 +79,7 @@ export const reunionFeatures: Readonly<Record<string, Feature>> = {
     };
     return { members: [ana, bo], run };
   },
-};
+} satisfies Record<string, Feature>;
 
 /** Offline, Ana makes the given change to a long note while Bo adds scattered words. Then they meet. */
 async function merge(laptops: Laptops, inputs: Inputs, text: string, anasChange: Splice[]): Promise<Trial> {

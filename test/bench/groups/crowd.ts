@@ -2,7 +2,7 @@ import { Lan } from '../../lan/support/lan.ts';
 import { everyoneVotes, type MemberProcess } from '../../member/support/harness.ts';
 import { timeoutMs } from '../class/classroom.ts';
 import { median, roundResult } from '../bench-results.ts';
-import type { BenchOptions, Report } from '../types.ts';
+import type { Report } from '../types.ts';
 import { cpuSeconds, pidOf, rssMb, sleep } from '../usage.ts';
 
 const teamSize = 4;
@@ -11,8 +11,7 @@ const teamSize = 4;
  * Measures a classroom in which each laptop belongs to two groups: the class and a team. Every other group sees its
  * members as unknown peers.
  */
-export async function benchCrowd({ members, seconds }: BenchOptions): Promise<Report> {
-  const [laptops = 40] = members ?? [];
+export async function benchCrowd(laptops: number, seconds: number): Promise<Report> {
   const lan = await Lan.open();
   try {
     const [inClass, inTeams]: [MemberProcess[], MemberProcess[]] = [[], []];
@@ -24,11 +23,11 @@ export async function benchCrowd({ members, seconds }: BenchOptions): Promise<Re
     const clusters = [inClass];
     for (let first = 0; first < laptops; first += teamSize) clusters.push(inTeams.slice(first, first + teamSize));
     for (const [number, cluster] of clusters.entries()) await form(`Group ${number}`, cluster);
-    await sleep(seconds ?? 60);
+    await sleep(seconds);
 
     const all = clusters.flat();
     const [termsBefore, cpuBefore] = [await sumOfTerms(clusters), all.map((member) => cpuSeconds(pidOf(member)))];
-    await sleep(seconds ?? 60);
+    await sleep(seconds);
     const used = all.map((member, index) => cpuSeconds(pidOf(member)) - (cpuBefore[index] ?? NaN));
     const seen = await Promise.all(all.map(async (member) => (await member.call('nearby', {})).clusters));
     return {
@@ -36,7 +35,7 @@ export async function benchCrowd({ members, seconds }: BenchOptions): Promise<Re
         'groups.crowd.members': all.length,
         'groups.crowd.fewestSeen': Math.min(...seen.map((nearby) => nearby.flatMap((each) => each.laptops).length)),
         'groups.crowd.elections': (await sumOfTerms(clusters)) - termsBefore,
-        'groups.crowd.member.cpuPercent': roundResult((100 * median(used)) / (seconds ?? 60)),
+        'groups.crowd.member.cpuPercent': roundResult((100 * median(used)) / seconds),
         'groups.crowd.member.rssMb': roundResult(median(all.map((member) => rssMb(pidOf(member))))),
       },
     };

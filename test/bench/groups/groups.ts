@@ -5,7 +5,8 @@ import { descendantsOf } from '../../support/processes.ts';
 import { everyoneVotes, type MemberProcess } from '../../member/support/harness.ts';
 import { writeNote } from '../../member/support/notes.ts';
 import { median, roundResult, type BenchResults } from '../bench-results.ts';
-import type { BenchOptions, Report } from '../types.ts';
+import { countOption, partsOption, secondsOption, type Values } from '../command-line/options.ts';
+import type { Report } from '../types.ts';
 import { cpuSeconds, memoryMb, pidOf, sleep, time } from '../usage.ts';
 import { benchCrowd } from './crowd.ts';
 
@@ -19,12 +20,36 @@ const settlingSeconds = 100;
 const comparisonSeconds = defaultDigestPolicy.everyMs / 1000;
 const fullSeconds = 60;
 
+const parts = partsOption(
+  {
+    app: 'an app with three groups and private notes, compared with one group',
+    crowd: 'a classroom in which each laptop belongs to the class and to a team',
+  },
+  ['app'],
+);
+
+export const groupsOptions = {
+  parts,
+  seconds: secondsOption(
+    'the duration of the idle measurement; less than the default also shortens the waits before it',
+    fullSeconds,
+  ),
+  rounds: parts.only(['app'], countOption('the number of launches', 10)),
+  members: parts.only(['crowd'], countOption('the number of laptops', 40)),
+};
+
+/** Measures the cost of belonging to several groups. */
+export async function benchGroups(options: Values<typeof groupsOptions>): Promise<Report> {
+  const app = options.parts.includes('app') ? await benchApp(options.rounds, options.seconds) : null;
+  const crowd = options.parts.includes('crowd') ? await benchCrowd(options.members, options.seconds) : null;
+  return { figures: { ...app?.figures, ...crowd?.figures } };
+}
+
 /**
  * Compares a single-group app against one that has three groups and private notes. Each group contains one other
  * laptop.
  */
-export async function benchGroups(options: BenchOptions): Promise<Report> {
-  if (options.parts?.includes('crowd') === true) return await benchCrowd(options);
+async function benchApp(rounds: number, seconds: number): Promise<Report> {
   const [small, large] = [new Desktop(), new Desktop()];
   try {
     const one = await appWith(small, 'One', ['Alone']);
@@ -35,8 +60,7 @@ export async function benchGroups(options: BenchOptions): Promise<Report> {
     await several.get('nav-people').filter({ hasText: 'Private' }).waitFor();
     await several.type('Dear diary');
     await switchTo(several, 'member');
-    const times = await measureTimes(one, several, options.rounds ?? 10);
-    const seconds = options.seconds ?? fullSeconds;
+    const times = await measureTimes(one, several, rounds);
     await Promise.all([one, several].map(closeWindow));
     const settle = (forSeconds: number): Promise<void> => sleep(seconds < fullSeconds ? seconds : forSeconds);
     await settle(settlingSeconds);

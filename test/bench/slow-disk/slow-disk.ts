@@ -4,7 +4,6 @@ import { output, projectDirectory, ScriptError } from '../../../build/project.ts
 
 /** Wraps `command` to simulate a laptop's disk, adding `syncMs` to every fsync in its processes. */
 export async function withSlowSyncs(command: readonly string[], syncMs: number): Promise<string[]> {
-  if (!(syncMs >= 0 && syncMs < 1_000)) throw new ScriptError('--sync-ms takes a number from 0 to 999.');
   const program = join(projectDirectory, 'test-results', 'slow-syncs');
   await mkdir(dirname(program), { recursive: true });
   const built = await output('cc', ['-O2', '-pthread', '-o', program, join(import.meta.dirname, 'slow-syncs.c')]);

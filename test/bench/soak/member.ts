@@ -2,8 +2,8 @@ import { resolve } from 'node:path';
 import { Laptops, type MemberProcess } from '../../member/support/harness.ts';
 import { withComparison, median, prefixKeys, roundResult, type BenchResults } from '../bench-results.ts';
 import { measureInterleaved } from '../measure-interleaved.ts';
-import type { BenchOptions } from '../types.ts';
 import { cpuSeconds, pidOf, rssMb, sleep, time } from '../usage.ts';
+import type { SoakOptions } from './options.ts';
 
 const timeoutMs = 600_000;
 /** Ten edits make a line. */
@@ -23,17 +23,17 @@ interface Round {
 }
 
 /** Compares a member after many small edits with the same member after a restart. */
-export async function soakMember({ against, rounds, seconds, edits, notes }: BenchOptions): Promise<BenchResults> {
+export async function soakMember(options: SoakOptions): Promise<BenchResults> {
+  const { against, rounds: roundCount, seconds, edits, notes: noteCount } = options;
   const laptops = new Laptops();
-  const [roundCount, noteCount] = [rounds ?? 10, notes ?? 200];
-  const editsPerNote = Math.ceil((edits ?? 500_000) / roundCount / noteCount);
+  const editsPerNote = Math.ceil(edits / roundCount / noteCount);
   try {
     const writers = [await startWriter(laptops, null, noteCount)];
     if (against !== null) writers.push(await startWriter(laptops, against, noteCount));
     const measured = await writeInTurns(writers, roundCount, editsPerNote);
     const ageing: BenchResults[] = [];
     for (const writer of writers) ageing.push(await compareWithNewMember(laptops, writer, roundCount, editsPerNote));
-    await sleep(seconds ?? 5);
+    await sleep(seconds);
     const running = writers.map(({ member }) => rssMb(pidOf(member)));
     const restarts = await measureInterleaved(
       writers.map(({ member }) => ({ member })),

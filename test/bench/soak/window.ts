@@ -2,8 +2,8 @@ import type { CDPSession } from 'playwright-core';
 import { Desktop, patienceMs, type DesktopApp } from '../../desktop/support/desktop.ts';
 import { withComparison, prefixKeys, roundResult, type BenchResults } from '../bench-results.ts';
 import { memberOf } from '../member-of.ts';
-import type { BenchOptions } from '../types.ts';
 import { cpuSeconds, memoryMb, idleWindow } from '../usage.ts';
+import type { SoakOptions } from './options.ts';
 
 /**
  * `\b` is Backspace, and `<` and `>` are arrow keys. The editor groups rapid keystrokes into one undo step unless the
@@ -21,13 +21,12 @@ const namedKeys: Readonly<Record<string, { key: string; windowsVirtualKeyCode: n
 const earlyShare = 0.05;
 
 /** Compares a window's memory early on with its memory after many keystrokes and note switches. */
-export async function soakWindow({ keys, changes, notes, seconds }: BenchOptions): Promise<BenchResults> {
-  const changeCount = changes ?? 1_000;
-  const keysPerVisit = Math.ceil((keys ?? 100_000) / changeCount);
+export async function soakWindow({ keys, changes: changeCount, notes, seconds }: SoakOptions): Promise<BenchResults> {
+  const keysPerVisit = Math.ceil(keys / changeCount);
   const desktop = new Desktop();
   try {
     const app = await desktop.start('Ana', '--no-mdns');
-    const titles = await createNotes(app, notes ?? 200);
+    const titles = await createNotes(app, notes);
     const page = await app.page.context().newCDPSession(app.page);
     const work = async (from: number, to: number): Promise<Usage> => {
       const pid = await windowPid(app);
@@ -38,7 +37,7 @@ export async function soakWindow({ keys, changes, notes, seconds }: BenchOptions
       }
       await app.untilSaved();
       const keyMicros = ((cpuSeconds(pid) - before) * 1e6) / ((to - from) * keysPerVisit);
-      const usage = { keyMicros, ...(await memoryAtRest(page, pid, seconds ?? 5)) };
+      const usage = { keyMicros, ...(await memoryAtRest(page, pid, seconds)) };
       console.error(`${to} changes: ${JSON.stringify(withComparison(usage, {}))}`);
       return usage;
     };
