@@ -10,7 +10,8 @@ import { storeRecoveredTexts } from '../recovered-text/save-recovered-texts.ts';
 import { readAbandonedEpoch, type AbandonedEpoch } from './abandoned-epoch.ts';
 import { AbandonedNotes } from './abandoned-notes.ts';
 import { branchesOf } from './fork-point.ts';
-import { hasChangedRegisters } from './changed-registers.ts';
+import { ownRegisterPrefix } from '../../notes/state/registers.ts';
+import type { NotesState } from '../../notes/state/state-machine.ts';
 import { NoteReplayer } from './note-replayer.ts';
 import { awaitRevocations, replayRevocations } from './replay-revocations.ts';
 import { NoteDelivery } from './note-delivery.ts';
@@ -101,4 +102,15 @@ function epochsMergedFrom(abandoned: AbandonedEpoch): MergedEpoch[] {
         ? { epoch, index, lastTerm: 0, lastIndex: 0 }
         : { epoch, index, lastTerm: terms.at(-1)?.[0] ?? 0, lastIndex: last },
     );
+}
+
+/** Whether the abandoned side has changed a script's register, which no rejoin carries over. */
+function hasChangedRegisters({ notes, base }: AbandonedEpoch, surviving: NotesState): boolean {
+  const known = base === null ? [surviving] : [surviving, base];
+  const isKnown = (name: string, value: Uint8Array): boolean =>
+    known.some((state) => {
+      const other = state.register(name);
+      return other !== null && Buffer.compare(other, value) === 0;
+    });
+  return notes.registers().some(([name, value]) => !name.startsWith(ownRegisterPrefix) && !isKnown(name, value));
 }
