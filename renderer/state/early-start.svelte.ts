@@ -12,7 +12,7 @@ interface EarlyWindow {
   readonly member: Pick<MemberState, 'takeRecorded' | 'whenDown'>;
   readonly notes: Pick<NoteListState, 'takeRecorded' | 'whenLoaded' | 'find' | 'panes'>;
   readonly openNotes: Pick<OpenNotes, 'prepare' | 'whenReopened' | 'sessionOf'>;
-  readonly images: Pick<AttachmentsState, 'takeRecorded'>;
+  readonly attachments: Pick<AttachmentsState, 'takeRecorded'>;
   readonly seenTexts: Pick<SeenTexts, 'takeRecorded'>;
   readonly unsent: Pick<UnsentInput, 'takeRecorded'>;
 }
@@ -41,7 +41,7 @@ export class EarlyStart {
   }
 
   begin(answers: LastAnswers): void {
-    const { connection, member, notes, openNotes, images, seenTexts, unsent } = this.#window;
+    const { connection, member, notes, openNotes, attachments, seenTexts, unsent } = this.#window;
     this.#isWaiting = true;
     this.#ended = Promise.race([openNotes.whenReopened, member.whenDown]).then(() => {
       this.#isWaiting = false;
@@ -49,7 +49,7 @@ export class EarlyStart {
     // The typing goes first, because a later action may copy, export or delete its note.
     connection.holdCallsUntil(this.#ended);
     for (const { note, text } of answers.open) openNotes.prepare(note, text);
-    images.takeRecorded(answers.attachments);
+    attachments.takeRecorded(answers.attachments);
     seenTexts.takeRecorded(answers.viewed);
     unsent.takeRecorded(answers.unsent);
     notes.takeRecorded(answers.notes);

@@ -9,15 +9,8 @@ import type { AppliedCommand } from '../replica/raft/proposals.ts';
 import type { RecoveryPlan } from '../membership/recovery/recovery-facts.ts';
 import type { CapturedState } from '../replica/disk/snapshots.ts';
 import type { OpenedCluster, SetAsideFiles } from '../replica/disk/open-cluster.ts';
-import {
-  captureState,
-  connectParts,
-  createParts,
-  startParts,
-  stopParts,
-  type ClusterOptions,
-  type ClusterParts,
-} from './cluster-parts.ts';
+import { connectParts, startParts, stopParts } from './run-parts.ts';
+import { captureState, createParts, type ClusterOptions, type ClusterParts } from './cluster-parts.ts';
 import { clusterStatus } from './cluster-status.ts';
 import { LogApplier } from './log-applier.ts';
 import { logLines } from './log-lines.ts';

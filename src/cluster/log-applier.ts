@@ -22,7 +22,8 @@ import { notifyOfRecovery } from '../replica/raft/notify-of-recovery.ts';
 import type { Replica, SnapshotEffect } from '../replica/raft/raft-driver.ts';
 import { newerClusterError } from '../replica/shared/update-needed.ts';
 import { diskAdvice } from '../replica/disk/disk.ts';
-import { checkLeader, type ClusterParts } from './cluster-parts.ts';
+import { checkLeader } from './run-parts.ts';
+import type { ClusterParts } from './cluster-parts.ts';
 import { refersToPurgedNote } from './purge.ts';
 import { heldNoteId } from '../notebook/sharing/held-notes.ts';
 

@@ -2,7 +2,8 @@ import type { PeerFrame } from '../network/types.ts';
 import { quorumOf, votersOf } from '../raft/configuration.ts';
 import type { MemberId, Message } from '../raft/types.ts';
 import { Emitter } from '../replica/shared/emitter.ts';
-import { checkLeader, conditionFrame, type ClusterParts } from './cluster-parts.ts';
+import { checkLeader, conditionFrame } from './run-parts.ts';
+import type { ClusterParts } from './cluster-parts.ts';
 
 type PeerProtocolParts = Pick<
   ClusterParts,

@@ -21,7 +21,7 @@ import type {
   StartupId,
 } from '../types.ts';
 import { presenceFromWire, presenceLimits, presenceToWire } from './presence-codec.ts';
-import { networkLimits } from '../types.ts';
+import { networkLimits } from '../protocols.ts';
 
 /** The size of a nonce, and of a commitment to one. */
 export const nonceBytes = 32;

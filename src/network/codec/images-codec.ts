@@ -1,7 +1,8 @@
 /** Encodes and decodes the frame in which a member announces its attachments. */
 import { text, checkStrings, wholeNumber } from '../../wire/checks.ts';
 import type { raftpad } from '../../wire/generated/raftpad.js';
-import { networkLimits, type PeerFrame } from '../types.ts';
+import { networkLimits } from '../protocols.ts';
+import type { PeerFrame } from '../types.ts';
 
 type ImagesFrame = Extract<PeerFrame, { type: 'images' }>;
 

@@ -5,7 +5,7 @@ import { RateLimit } from '../shared/rate-limit.ts';
 import { timeout } from '../shared/timeout.ts';
 import { exchangeLastFrames, readFrame, writeFrame } from '../transport/framing.ts';
 import type { Host } from '../transport/host.ts';
-import { networkLimits, protocols } from '../types.ts';
+import { networkLimits, protocols } from '../protocols.ts';
 
 /** `untested` means that the peer refused. */
 export type EchoOutcome = 'passed' | 'lost' | 'untested';

@@ -15,7 +15,7 @@ import { RateLimit } from '../shared/rate-limit.ts';
 import { decodeReachAnswer, decodeReachAsk, encodeReachAnswer, encodeReachAsk, lowestPort } from './reach-codec.ts';
 import type { ReachAnswer } from './reach-codec.ts';
 import { timeout } from '../shared/timeout.ts';
-import { networkLimits, protocols } from '../types.ts';
+import { networkLimits, protocols } from '../protocols.ts';
 import type { PeerDirectory } from '../types.ts';
 
 export type Reachability =

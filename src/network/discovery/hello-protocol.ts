@@ -12,7 +12,8 @@ import { timeout } from '../shared/timeout.ts';
 import { parseAddress } from '../transport/addresses.ts';
 import { exchangeLastFrames, readFrame, writeFrame } from '../transport/framing.ts';
 import type { Host } from '../transport/host.ts';
-import { blankHello, networkLimits, protocols } from '../types.ts';
+import { networkLimits, protocols } from '../protocols.ts';
+import { blankHello } from '../types.ts';
 import type { LocalMember, MembershipStatus, NearbyPeer, PeerListener } from '../types.ts';
 
 export interface HelloListener {

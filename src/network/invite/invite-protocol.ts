@@ -23,7 +23,7 @@ import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
 import { detectNewerVersion, isUnsupported } from '../shared/protocol-versions.ts';
 import { OpenRequestLimit, RateLimit, remoteHost } from '../shared/rate-limit.ts';
 import { timeout } from '../shared/timeout.ts';
-import { networkLimits, protocols } from '../types.ts';
+import { networkLimits, protocols } from '../protocols.ts';
 import type { Invitation, InviteAnswer, InviteRegistry, LocalMember } from '../types.ts';
 
 /**

@@ -20,7 +20,7 @@ import { commitmentTo, isCommittedTo, joinCode } from './verification-code.ts';
 import { maxApprovalBytes } from '../shared/approval-size.ts';
 import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
 import { timeout } from '../shared/timeout.ts';
-import { networkLimits, protocols } from '../types.ts';
+import { networkLimits, protocols } from '../protocols.ts';
 import type { JoinAnswer, LocalMember, RequestHandler } from '../types.ts';
 
 /** The member that receives the request. */

@@ -5,7 +5,7 @@ import { decodePeerFrame, encodePeerFrame } from '../codec/frame-codec.ts';
 import { FramedStream } from '../transport/framed-stream.ts';
 import { lastReadMs } from '../transport/stream-activity.ts';
 import { timeout } from '../shared/timeout.ts';
-import { networkLimits, protocols } from '../types.ts';
+import { networkLimits, protocols } from '../protocols.ts';
 import type { NearbyPeer, PeerFrame } from '../types.ts';
 import { smallClusterMaxLinks, KeepAlive, keepAliveFrame, defaultSilenceMs } from './keep-alive.ts';
 

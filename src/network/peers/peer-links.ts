@@ -6,7 +6,7 @@ import type { PeerDiscovery, Reconnector } from '../discovery/peer-discovery.ts'
 import { ProtocolError } from '../errors.ts';
 import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
 import type { Host } from '../transport/host.ts';
-import { protocols } from '../types.ts';
+import { protocols } from '../protocols.ts';
 import type { PeerFrame, PeerListener } from '../types.ts';
 import { RelayFallback } from './relay-fallback.ts';
 import { PeerLink, type PeerDialer } from './peer-link.ts';

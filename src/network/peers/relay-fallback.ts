@@ -8,7 +8,8 @@ import type { Reconnector } from '../discovery/peer-discovery.ts';
 import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
 import { longDialTimeouts, shortDialTimeouts } from '../transport/dialing.ts';
 import type { Host } from '../transport/host.ts';
-import { networkLimits, type PeerDirectory } from '../types.ts';
+import { networkLimits } from '../protocols.ts';
+import type { PeerDirectory } from '../types.ts';
 import { dialStaggerMs } from './peer-link.ts';
 
 /** The head start that direct dials get before a relay is tried, so that a fully connected network never uses relays. */

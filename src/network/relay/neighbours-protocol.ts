@@ -4,7 +4,7 @@ import { ProtocolError } from '../errors.ts';
 import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
 import { FramedStream } from '../transport/framed-stream.ts';
 import type { Host } from '../transport/host.ts';
-import { networkLimits, protocols } from '../types.ts';
+import { networkLimits, protocols } from '../protocols.ts';
 import { decodeNeighbours, encodeNeighbours } from './relay-codec.ts';
 
 interface DirectNeighbour {

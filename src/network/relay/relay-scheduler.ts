@@ -1,6 +1,6 @@
 import type { Stream } from '@libp2p/interface';
 import { Uint8ArrayList } from 'uint8arraylist';
-import { networkLimits } from '../types.ts';
+import { networkLimits } from '../protocols.ts';
 
 /** A stream sends at most this much before the next one has its turn. */
 export const maxBytesPerTurn = 16 * 1024;

@@ -8,7 +8,7 @@ import { RateLimit } from '../shared/rate-limit.ts';
 import { timeout } from '../shared/timeout.ts';
 import { FrameConversation } from '../transport/frame-conversation.ts';
 import type { Host } from '../transport/host.ts';
-import { networkLimits, protocols } from '../types.ts';
+import { networkLimits, protocols } from '../protocols.ts';
 import type { PeerDirectory, RequestResponder, RequestStream } from '../types.ts';
 
 const openTimeoutMs = 5_000;

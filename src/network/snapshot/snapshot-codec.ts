@@ -2,7 +2,7 @@
 import { DecodeError, guardDecode, text, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 import { logIndex, termNumber } from '../codec/entry-codec.ts';
-import { networkLimits } from '../types.ts';
+import { networkLimits } from '../protocols.ts';
 import type { SnapshotOffer } from '../types.ts';
 
 export type SnapshotAnswer =

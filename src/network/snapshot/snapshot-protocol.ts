@@ -8,7 +8,7 @@ import { RateLimit } from '../shared/rate-limit.ts';
 import { SnapshotReceiver } from './snapshot-receiver.ts';
 import { sendSnapshot } from './snapshot-sender.ts';
 import { timeout } from '../shared/timeout.ts';
-import { networkLimits, protocols } from '../types.ts';
+import { networkLimits, protocols } from '../protocols.ts';
 import type { PeerDirectory, RequestHandler, SnapshotOffer, SnapshotReader, SnapshotSendOptions } from '../types.ts';
 
 const connectTimeoutMs = 10_000;

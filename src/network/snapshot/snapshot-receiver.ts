@@ -3,7 +3,7 @@ import { ProtocolError, reasonOf } from '../errors.ts';
 import { FramedStream } from '../transport/framed-stream.ts';
 import { decodeSnapshotOffer, encodeSnapshotAnswer } from './snapshot-codec.ts';
 import type { SnapshotAnswer } from './snapshot-codec.ts';
-import { networkLimits } from '../types.ts';
+import { networkLimits } from '../protocols.ts';
 import type { SnapshotOffer, SnapshotReception, SnapshotWriter } from '../types.ts';
 
 export interface SnapshotReceiverListener {

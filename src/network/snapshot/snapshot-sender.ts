@@ -10,7 +10,7 @@ import { FramedStream } from '../transport/framed-stream.ts';
 import { SendWindow } from './send-window.ts';
 import { decodeSnapshotAnswer, encodeSnapshotOffer } from './snapshot-codec.ts';
 import type { SnapshotAnswer } from './snapshot-codec.ts';
-import { networkLimits } from '../types.ts';
+import { networkLimits } from '../protocols.ts';
 import type { SnapshotOffer, SnapshotProgress, SnapshotReader } from '../types.ts';
 
 export interface OutgoingSnapshot {

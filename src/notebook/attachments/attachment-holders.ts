@@ -1,6 +1,7 @@
 import { attachmentLimits, isAttachmentName } from '../../api/attachments/attachments.ts';
 import type { Network } from '../../network/network.ts';
-import { networkLimits, type PeerFrame } from '../../network/types.ts';
+import { networkLimits } from '../../network/protocols.ts';
+import type { PeerFrame } from '../../network/types.ts';
 import type { MemberId } from '../../raft/types.ts';
 import type { Clock } from '../../system/clock.ts';
 import type { AttachmentStore } from './attachment-store.ts';

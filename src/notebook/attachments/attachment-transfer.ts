@@ -1,7 +1,8 @@
 /** Both sides of `/raftpad/image/1`. Each request specifies a byte range of a file, and the response is those bytes. */
 import { typeOfAttachment } from '../../api/attachments/attachments.ts';
 import { ProtocolError, UnreachableError } from '../../network/errors.ts';
-import { networkLimits, type RequestResponder, type RequestStream } from '../../network/types.ts';
+import { networkLimits } from '../../network/protocols.ts';
+import type { RequestResponder, RequestStream } from '../../network/types.ts';
 import { DecodeError, guardDecode, required, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 import { delay, type Clock } from '../../system/clock.ts';

@@ -1,4 +1,5 @@
-import { networkLimits, type PeerFrame } from '../../network/types.ts';
+import { networkLimits } from '../../network/protocols.ts';
+import type { PeerFrame } from '../../network/types.ts';
 import { DecodeError } from '../../wire/checks.ts';
 import type { Clock, Timer } from '../../system/clock.ts';
 

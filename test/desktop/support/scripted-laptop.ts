@@ -11,7 +11,8 @@ import {
 import { commitmentTo } from '../../../src/network/join/verification-code.ts';
 import { FrameConversation } from '../../../src/network/transport/frame-conversation.ts';
 import { readFrame, writeFrame } from '../../../src/network/transport/framing.ts';
-import { networkLimits, protocols, type HelloInfo, type JoinAnswer } from '../../../src/network/types.ts';
+import { networkLimits, protocols } from '../../../src/network/protocols.ts';
+import type { HelloInfo, JoinAnswer } from '../../../src/network/types.ts';
 import { asMemberId } from '../../../src/raft/types.ts';
 import { HostilePeer } from '../../network/support/hostile-peer.ts';
 

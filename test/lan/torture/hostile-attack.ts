@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { joinFrames } from '../../../src/network/transport/framing.ts';
-import { protocols } from '../../../src/network/types.ts';
+import { protocols } from '../../../src/network/protocols.ts';
 import { asLogIndex, asMemberId } from '../../../src/raft/types.ts';
 import {
   addressOf,

@@ -11,7 +11,8 @@ import { decodePeerFrame, encodeHello, encodePeerFrame } from '../../../src/netw
 import { FramedStream } from '../../../src/network/transport/framed-stream.ts';
 import { joinFrames } from '../../../src/network/transport/framing.ts';
 import { SnapshotReceiver } from '../../../src/network/snapshot/snapshot-receiver.ts';
-import { networkLimits, protocols, type PeerFrame, type MembershipStatus } from '../../../src/network/types.ts';
+import { networkLimits, protocols } from '../../../src/network/protocols.ts';
+import type { PeerFrame, MembershipStatus } from '../../../src/network/types.ts';
 import { asEventId, asTerm, type MemberId, type Message } from '../../../src/raft/types.ts';
 import { HostilePeer } from '../../network/support/hostile-peer.ts';
 import { addressOf, idOf, type MemberProcess } from './harness.ts';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { encodeHello } from '../../../src/network/codec/frame-codec.ts';
 import { readFrame, writeFrame } from '../../../src/network/transport/framing.ts';
-import { networkLimits, protocols } from '../../../src/network/types.ts';
+import { networkLimits, protocols } from '../../../src/network/protocols.ts';
 import { IncompatibleVersionError } from '../../../src/network/errors.ts';
 import type { PeerTestStep } from '../../../src/network/diagnosis/peer-test.ts';
 import { levelMismatch } from '../../../src/network/shared/protocol-versions.ts';

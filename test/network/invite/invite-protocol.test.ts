@@ -16,7 +16,7 @@ import {
 } from '../../../src/network/invite/invite-frame-codec.ts';
 import type { Invitation } from '../../../src/network/types.ts';
 import { inviteIdOf, inviteKey, isMemberProof, newcomerProof } from '../../../src/network/invite/invite-proof.ts';
-import { networkLimits, protocols } from '../../../src/network/types.ts';
+import { networkLimits, protocols } from '../../../src/network/protocols.ts';
 import type { InviteAnswer, InviteRegistry, JoinAnswer } from '../../../src/network/types.ts';
 import { asLogIndex, asMemberId, asTerm } from '../../../src/raft/types.ts';
 import type { App } from '../support/apps.ts';

@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import { UnreachableError } from '../../../src/network/errors.ts';
-import { networkLimits } from '../../../src/network/types.ts';
+import { networkLimits } from '../../../src/network/protocols.ts';
 import type { JoinAnswer, NearbyPeer } from '../../../src/network/types.ts';
 import { asLogIndex, asMemberId, asTerm } from '../../../src/raft/types.ts';
 import type { App } from '../support/apps.ts';

@@ -23,7 +23,8 @@ import {
 import { FrameConversation } from '../../../src/network/transport/frame-conversation.ts';
 import { commitmentTo, joinCode } from '../../../src/network/join/verification-code.ts';
 import { nonceBytes } from '../../../src/network/codec/frame-codec.ts';
-import { networkLimits, protocols, type NearbyPeer } from '../../../src/network/types.ts';
+import { networkLimits, protocols } from '../../../src/network/protocols.ts';
+import type { NearbyPeer } from '../../../src/network/types.ts';
 import { asMemberId, type MemberId } from '../../../src/raft/types.ts';
 import { newKey, startApp, stopAllApps, type App } from '../support/apps.ts';
 

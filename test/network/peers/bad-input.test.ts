@@ -9,7 +9,7 @@ import { createLibp2p } from 'libp2p';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { encodeHello, encodePeerFrame } from '../../../src/network/codec/frame-codec.ts';
 import { joinFrames } from '../../../src/network/transport/framing.ts';
-import { networkLimits, protocols } from '../../../src/network/types.ts';
+import { networkLimits, protocols } from '../../../src/network/protocols.ts';
 import { asMemberId } from '../../../src/raft/types.ts';
 import type { App } from '../support/apps.ts';
 import { newKey, makeMembers, sampleFrame, startApp, stopAllApps, waitUntilConnected } from '../support/apps.ts';

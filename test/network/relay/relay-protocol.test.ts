@@ -6,7 +6,7 @@ import { encodeRelayRequest, type RelayRequest } from '../../../src/network/rela
 import { encodePeerFrame } from '../../../src/network/codec/frame-codec.ts';
 import { RelayFallback } from '../../../src/network/peers/relay-fallback.ts';
 import { exchangeFrames } from '../../../src/network/transport/framing.ts';
-import { protocols } from '../../../src/network/types.ts';
+import { protocols } from '../../../src/network/protocols.ts';
 import { asLogIndex } from '../../../src/raft/types.ts';
 import {
   makeMembers,

@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { RelayScheduler, maxBytesPerTurn } from '../../../src/network/relay/relay-scheduler.ts';
-import { networkLimits } from '../../../src/network/types.ts';
+import { networkLimits } from '../../../src/network/protocols.ts';
 
 const megabyte = 1024 * 1024;
 

@@ -15,7 +15,7 @@ import {
   encodeSnapshotOffer,
 } from '../../../src/network/snapshot/snapshot-codec.ts';
 import type { SnapshotAnswer } from '../../../src/network/snapshot/snapshot-codec.ts';
-import { networkLimits, protocols } from '../../../src/network/types.ts';
+import { networkLimits, protocols } from '../../../src/network/protocols.ts';
 import type { SnapshotWriter } from '../../../src/network/types.ts';
 import { asLogIndex, asMemberId, asTerm } from '../../../src/raft/types.ts';
 import type { App } from '../support/apps.ts';

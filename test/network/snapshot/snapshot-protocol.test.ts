@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { afterEach, describe, expect, test } from 'vitest';
 import { SnapshotBrokenOffError, SnapshotRefusedError, UnreachableError } from '../../../src/network/errors.ts';
-import { networkLimits } from '../../../src/network/types.ts';
+import { networkLimits } from '../../../src/network/protocols.ts';
 import type {
   SnapshotOffer,
   SnapshotProgress,

@@ -1,6 +1,7 @@
 /** A typical exchange for each protocol. */
 import { inviteKey } from '../../../src/network/invite/invite-proof.ts';
-import type { protocols, RequestStream } from '../../../src/network/types.ts';
+import type { protocols } from '../../../src/network/protocols.ts';
+import type { RequestStream } from '../../../src/network/types.ts';
 import { asLogIndex, asTerm } from '../../../src/raft/types.ts';
 import { raftpad } from '../../../src/wire/generated/raftpad.js';
 import { makeMembers, sampleFrame, waitUntilConnected, type App, type AppOptions } from './apps.ts';

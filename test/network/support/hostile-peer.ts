@@ -21,13 +21,8 @@ import { FrameConversation } from '../../../src/network/transport/frame-conversa
 import { joinFrames } from '../../../src/network/transport/framing.ts';
 import { commitmentTo } from '../../../src/network/join/verification-code.ts';
 import { nonceBytes } from '../../../src/network/codec/frame-codec.ts';
-import {
-  networkLimits,
-  protocols,
-  type JoinAnswer,
-  type PeerFrame,
-  type MembershipStatus,
-} from '../../../src/network/types.ts';
+import { networkLimits, protocols } from '../../../src/network/protocols.ts';
+import type { JoinAnswer, PeerFrame, MembershipStatus } from '../../../src/network/types.ts';
 import { asMemberId, type MemberId } from '../../../src/raft/types.ts';
 import { newKey } from './apps.ts';
 

@@ -2,7 +2,7 @@ import type { Connection, Stream } from '@libp2p/interface';
 import { multiaddr } from '@multiformats/multiaddr';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { ConnectionLimiter, connectionLimits } from '../../../src/network/transport/connection-limiter.ts';
-import { protocols } from '../../../src/network/types.ts';
+import { protocols } from '../../../src/network/protocols.ts';
 import { asLogIndex } from '../../../src/raft/types.ts';
 import { startApp, stopAllApps, type App } from '../support/apps.ts';
 import { HostilePeer } from '../support/hostile-peer.ts';

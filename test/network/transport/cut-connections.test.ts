@@ -1,6 +1,6 @@
 import net from 'node:net';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { protocols } from '../../../src/network/types.ts';
+import { protocols } from '../../../src/network/protocols.ts';
 import { oneSeed, seededRandom } from '../../support/seeded-random.ts';
 import { startApp, stopAllApps, stopApp, type App } from '../support/apps.ts';
 import { conversations } from '../support/conversations.ts';

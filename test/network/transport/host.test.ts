@@ -5,7 +5,7 @@ import { peerIdFromPrivateKey } from '@libp2p/peer-id';
 import { afterEach, expect, test, vi } from 'vitest';
 import { ListenError } from '../../../src/network/errors.ts';
 import { maxStoredPeers, startHost } from '../../../src/network/transport/host.ts';
-import { protocols } from '../../../src/network/types.ts';
+import { protocols } from '../../../src/network/protocols.ts';
 import { replaceBuiltIn } from '../../support/replace-built-in.ts';
 import { newKey, startApp, stopAllApps } from '../support/apps.ts';
 import { HostilePeer } from '../support/hostile-peer.ts';

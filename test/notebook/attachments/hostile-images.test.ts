@@ -2,7 +2,7 @@ import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { FrameConversation } from '../../../src/network/transport/frame-conversation.ts';
-import { networkLimits, protocols } from '../../../src/network/types.ts';
+import { networkLimits, protocols } from '../../../src/network/protocols.ts';
 import { raftpad } from '../../../src/wire/generated/raftpad.js';
 import { HostilePeer } from '../../network/support/hostile-peer.ts';
 import { addressOf, Laptops, type MemberProcess } from '../../member/support/harness.ts';

@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { decodeDraftMessage, encodeDraftMessage } from '../../../src/notebook/drafts/draft-codec.ts';
 import { DraftLinks } from '../../../src/notebook/drafts/draft-links.ts';
-import { networkLimits, type PeerFrame } from '../../../src/network/types.ts';
+import { networkLimits } from '../../../src/network/protocols.ts';
+import type { PeerFrame } from '../../../src/network/types.ts';
 import type { DraftMessage } from '../../../src/sync/drafts/messages.ts';
 import { asMemberId } from '../../../src/raft/types.ts';
 import { DecodeError } from '../../../src/wire/checks.ts';

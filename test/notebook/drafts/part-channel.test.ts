@@ -1,7 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { PartChannel, type PartFrame } from '../../../src/notebook/drafts/part-channel.ts';
-import { networkLimits } from '../../../src/network/types.ts';
+import { networkLimits } from '../../../src/network/protocols.ts';
 import { DecodeError } from '../../../src/wire/checks.ts';
 import { systemClock } from '../../../src/system/clock.ts';
 

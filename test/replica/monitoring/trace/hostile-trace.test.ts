@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { encodeTraceAnswer, encodeTraceAsk } from '../../../../src/replica/monitoring/trace/trace-codec.ts';
 import { FrameConversation } from '../../../../src/network/transport/frame-conversation.ts';
 import { joinFrames } from '../../../../src/network/transport/framing.ts';
-import { networkLimits, protocols } from '../../../../src/network/types.ts';
+import { networkLimits, protocols } from '../../../../src/network/protocols.ts';
 import { HostilePeer } from '../../../network/support/hostile-peer.ts';
 import { addressOf, Laptops, leaderOf, type MemberProcess } from '../../../member/support/harness.ts';
 import { HostileMember } from '../../../member/support/hostile-member.ts';
