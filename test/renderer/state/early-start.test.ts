@@ -16,7 +16,7 @@ function begin(sessions: Record<string, { isSettled: boolean; wasEdited: boolean
     member: { takeRecorded, whenDown: down.promise },
     notes: { takeRecorded, whenLoaded: loaded.promise, find, panes: { close } },
     openNotes: { prepare: vi.fn(), whenReopened: reopened.promise, sessionOf: (note: string) => sessions[note] },
-    ...{ images: { takeRecorded }, seenTexts: { takeRecorded }, unsent: { takeRecorded } },
+    ...{ attachments: { takeRecorded }, seenTexts: { takeRecorded }, unsent: { takeRecorded } },
   } as never);
   start.begin({ open: Object.keys(sessions).map((note) => ({ note, text: '' })) } as unknown as LastAnswers);
   return { start, connection, close, down, loaded };
