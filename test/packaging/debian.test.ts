@@ -125,8 +125,11 @@ describe.each(formats.filter(({ name }) => name in packages))('Raftpad installed
       await bo.call('backup.save', { path: file });
       execFileSync('chmod', ['a+r', file]);
       await open('/tmp/my camp.raftpad');
-      await app.get('backup-facts').filter({ hasText: 'Field team' }).waitFor();
-      await app.get('cancel-button').click();
+      const dialog = app.page.getByRole('dialog').or(app.page.getByRole('alertdialog'));
+      await dialog.filter({ hasText: 'Field team' }).getByTestId('backup-facts').waitFor();
+      await app.get('backup-facts').filter({ hasText: '1 note' }).waitFor();
+      await app.get('nothing-to-import').waitFor();
+      await app.get('confirm-button').click();
     });
 
     await step('lists its licences, and can start at login', async () => {
