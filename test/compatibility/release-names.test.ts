@@ -1,4 +1,5 @@
 import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { fixturesDirectory } from './support/fixtures.ts';
 import { releaseNames } from './support/release-names.ts';
@@ -7,5 +8,9 @@ it('the compatibility tests replay every release', () => {
   const recorded = readdirSync(fixturesDirectory).filter((name) => !name.startsWith('.'));
 
   expect(releaseNames).toEqual(['0.1', '0.2', '0.3', '0.4', '0.5', '0.6', '0.7', '0.8']);
-  expect(recorded.sort()).toEqual(releaseNames);
+  // A release's logs are recorded before it is tagged, and its other files afterwards.
+  const complete = recorded.filter((name) =>
+    readdirSync(join(fixturesDirectory, name)).some((file) => file !== 'logs'),
+  );
+  expect(complete.sort()).toEqual(releaseNames);
 });

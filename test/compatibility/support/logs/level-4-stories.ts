@@ -11,7 +11,7 @@ import { members, noteId, type LogAuthor } from './log-author.ts';
 
 export const level4Stories: Readonly<Record<string, (log: LogAuthor) => void>> = {
   warnings,
-  'doubt-limits': limitsOfWarnings,
+  'warning-limits': limitsOfWarnings,
   'added-lines': addedLines,
   breaks,
   visitors,

@@ -60,6 +60,10 @@ export class LogAuthor {
     this.run('ana', { type: 'raise-feature-level', level: featureLevel });
   }
 
+  setMembers(all: readonly string[]): void {
+    this.#add({ type: 'members', members: all });
+  }
+
   setObservers(observers: readonly string[]): void {
     this.#add({ type: 'members', members, observers });
   }
