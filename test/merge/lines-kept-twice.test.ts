@@ -46,6 +46,15 @@ it('a joined item that the other side moves into a second join is flagged', () =
     expect(flagged(note)).toContain('Rope');
 });
 
+it('a repeated word is flagged even if another warning lies between its copies', () => {
+  const ofAna = ['Tent{ >\n- }', 'Tent{\n- Rope>}', 'Pack{>\n- Rope}'];
+  const ofBo = ['Rope{>\n- and the big red bag}', 'Rope{\n- > }'];
+  // Line IDs decide whether Ana's `- Tent` goes above or below Bo's line, and differ in every run.
+  for (let run = 0; run < 10; run++)
+    for (const note of results('- Tent Rope\n- [ ] Pack\n- Maps', ofAna, ofBo))
+      expect(flagged(note).split('\n')).toEqual(expect.arrayContaining(['- Tent', '- Rope']));
+});
+
 it('a word that each side has written in a different line is not flagged', () => {
   for (const note of results('Eat the soup.\nPay.', ['Eat{> all}'], ['Pay{> all the bills}']))
     expect(flagged(note)).toBe('');

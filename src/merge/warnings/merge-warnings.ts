@@ -37,7 +37,7 @@ export function collectMergeWarnings(
     if (chosen.length < warningLimits.warnings && judge.isReal(each)) add(ranges.ofPlace(each));
   for (const copies of repetitions) {
     const isMarked = copies.some((copy) => chosen.some((each) => overlap(each, copy)));
-    if (chosen.length < warningLimits.warnings && !isMarked) add(ranges.ofRepetition(copies));
+    if (chosen.length < warningLimits.warnings && !isMarked) add(ranges.ofRepetition(copies, chosen));
   }
   return chosen.map(({ places, ...range }) => {
     const edits = mapSides((side) => nearestEdit(places[side], side, alignment));

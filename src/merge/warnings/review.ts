@@ -61,7 +61,7 @@ export function reviewRepetitions(
   const [warnings, findings]: [DraftWarning[], MergeFinding[]] = [[], []];
   const marked: TextSpan[] = [];
   for (const copies of repetitionsIn(merged.text, [notes[0].text, notes[1].text]).slice(0, warningLimits.warnings)) {
-    const range = repeatedRange(merged.text, copies);
+    const range = repeatedRange(merged.text, copies, marked);
     const line = lines[merged.text.lineAt(range.from).number - 1]?.id;
     if (line === undefined || marked.some((each) => overlap(each, range))) continue;
     marked.push(range);

@@ -8,6 +8,7 @@ import { isBlank, isHeading, hasBodyText } from '../words/line-syntax.ts';
 import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
 import type { MergeWarningLocation } from './warning-locations.ts';
 import { findSuspectSentences } from './suspect-sentences.ts';
+import { overlap } from './repetitions.ts';
 import type { TextSpan } from './statements.ts';
 
 export interface MergeWarningRange extends TextSpan {
@@ -52,10 +53,10 @@ export class MergeWarningRanges {
     return { reason: reason ?? 'merged', from, to: from + text.length, places: [place, place], texts: versions };
   }
 
-  ofRepetition(copies: PerSide<TextSpan>): MergeWarningRange | null {
+  ofRepetition(copies: PerSide<TextSpan>, flagged: readonly TextSpan[]): MergeWarningRange | null {
     const [first, second] = copies.map(({ from }) => this.#places[this.#text.lineAt(from).number - 1]);
     if (first === undefined || second === undefined) return null;
-    return { ...repeatedRange(this.#text, copies), places: [first, second] };
+    return { ...repeatedRange(this.#text, copies, flagged), places: [first, second] };
   }
 
   /**
@@ -96,10 +97,14 @@ export class MergeWarningRanges {
 }
 
 /**
- * Covers both copies, giving each side the text without the other's copy. If they are far apart, covers only the later
- * one.
+ * Covers both copies, giving each side the text without the other's copy. If they are far apart, or `flagged` text
+ * lies between them, covers only the later one.
  */
-export function repeatedRange(merged: Text, copies: PerSide<TextSpan>): Omit<MergeWarningRange, 'places'> {
+export function repeatedRange(
+  merged: Text,
+  copies: PerSide<TextSpan>,
+  flagged: readonly TextSpan[],
+): Omit<MergeWarningRange, 'places'> {
   const upperSide = copies[0].from < copies[1].from ? 0 : 1;
   const [upper, lower] = [copies[upperSide], copies[otherSide(upperSide)]];
   const slice = (from: number, to: number): string => merged.sliceString(from, to);
@@ -107,7 +112,8 @@ export function repeatedRange(merged: Text, copies: PerSide<TextSpan>): Omit<Mer
   const between = slice(upper.to, lower.from);
   // Picking a side must not join two lines, or remove the marker from the rest of an item.
   const areSeparable = !between.includes('\n') || copies.every((copy) => fillsLines(merged, copy));
-  if (between.length > maxBetweenCopies || !areSeparable) {
+  const enclosesWarning = flagged.some((each) => overlap(each, { from: upper.to, to: lower.from }));
+  if (between.length > maxBetweenCopies || !areSeparable || enclosesWarning) {
     const texts = mapSides((side) => (side === upperSide ? null : slice(lower.from, lower.to)));
     return { ...common, from: lower.from, texts };
   }
