@@ -149,13 +149,20 @@ export class AbandonedNotes {
     return withSharedDraftBases(draft, { base: mergeBase, theirs, drafts: this.#loggedDrafts(note), deleter });
   }
 
-  /** Adds a receipt for each author's last edit in the abandoned log. If its acknowledgement was lost, the author has replayed it. */
+  /**
+   * Adds a receipt for each author's last edit in the abandoned log. If its acknowledgement was lost, the author has replayed it.
+   * The receipt also makes them an author in the surviving log, so someone who wrote only in drafts needs one too.
+   */
   #withReceipts(note: NoteId, version: StampedNote): StampedNote {
     const { notes } = this.#abandoned;
     const logged = loggedVersion(note, this.#abandoned);
     const includesLog = logged !== null && covers(version.vector, logged.vector);
     if (!includesLog) return version;
-    const edits = notes.writersOf(note).map((editor) => lastAcceptedEdit(note, editor, notes));
+    const editors = notes.captureOf(note)?.editors;
+    const edits = notes.writersOf(note).map((editor) => {
+      const { accepted, otherEdit } = editors?.get(editor) ?? {};
+      return accepted === 0 && otherEdit ? { editor, ...otherEdit } : lastAcceptedEdit(note, editor, notes);
+    });
     return withArrivals(version, edits);
   }
 

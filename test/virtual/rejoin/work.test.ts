@@ -386,3 +386,23 @@ it.each([
     expect(textsOn(ana)).toEqual(expected);
   },
 );
+
+it('someone whose offline words share a line with a later edit is still an author after a rejoin', async () => {
+  const group = await SplitGroup.open({ laptops: 5 });
+  const [ana, bo] = group.laptops;
+  const note = await group.office.createNote('Bring tea.');
+  await group.arrange('CDE');
+  await group.recover(ana);
+  await group.replace(bo, note, 'tea', 'green tea');
+  await group.arrange('AB', 'CDE');
+  await group.rejoin(bo);
+  await group.replace(ana, note, 'Bring', 'Buy');
+  await group.call(ana, 'notes.delete', { note });
+  await group.arrange('ABCDE');
+  for (const laptop of [ana, bo]) await group.rejoin(laptop);
+
+  const { deletions } = await group.call(bo, 'inbox.list', {});
+  expect.soft(deletions.lines).toMatchObject([{ type: 'deleted', note }]);
+  await group.call(ana, 'bin.empty', {});
+  expect(notesOn(ana).deletedNotes()).toMatchObject([{ preview: 'Buy green tea.' }]);
+});
