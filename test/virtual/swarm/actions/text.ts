@@ -6,6 +6,7 @@ import { keepVersion, conflictAt } from '../../../../src/text/second-version.ts'
 import type { Splice } from '../../../../src/notes/text/splices.ts';
 import { takeSide } from '../../../../src/text/take-side.ts';
 import type { NoteWindow } from '../../support/note-window.ts';
+import { countOf } from '../../support/versions.ts';
 import { filler } from '../model/filler.ts';
 import { onlyIn } from '../model/ledger.ts';
 import { wordsIn } from '../model/words.ts';
@@ -133,13 +134,14 @@ export const largeEdits = {
   }),
 } satisfies Actions;
 
-/** Returns the lines that only one of the texts has, or that are in a different order. */
+/** Returns the lines that only one of the texts has, that are in a different order, or that `b` has more often. */
 function differingLines(a: string, b: string): string[] {
   const linesOf = (text: string): string[] => text.split('\n');
   const unshared = [...onlyIn(a, b, linesOf), ...onlyIn(b, a, linesOf)];
   const sharedIn = (text: string): string[] => linesOf(text).filter((line) => line !== '' && !unshared.includes(line));
-  const ofB = sharedIn(b);
-  return [...unshared, ...sharedIn(a).filter((line, i) => line !== ofB[i])];
+  const [ofA, ofB] = [sharedIn(a), sharedIn(b)];
+  const copies = ofB.filter((line) => countOf(line, ofB) > countOf(line, ofA));
+  return [...unshared, ...copies, ...ofA.filter((line, i) => line !== ofB[i])];
 }
 
 /** Makes the edit `start`, and then types a new word one keystroke at a time. */
