@@ -148,3 +148,48 @@ knownIssue(
   },
   (text) => expect(text).not.toContain('Why?'),
 );
+
+describe('a known issue of the history', () => {
+  let texts: string[];
+  beforeAll(async () => {
+    const office = await Office.open({ laptops: 3 });
+    const { time } = office;
+    const [ana, bo] = office.laptops as [Laptop, Laptop];
+    const base = '- red rope\n- maps';
+    const note = await office.createNote(base);
+    office.arrange('AC');
+    await time.pass(15_000);
+    const move = [
+      ...replacing(base, '- red rope\n', ''),
+      { from: base.length, to: base.length, insert: '\n- red rope' },
+    ];
+    await atOnce(move, replacing(base, ' rope', '\n- rope'))({ office, note, ana, bo });
+    expect(await office.gather()).toMatchObject([{ text: '- maps\n- red\n- rope' }]);
+    const { versions } = await time.finish(ana.call('history.list', { note }));
+    const read = await time.finish(Promise.all(versions.map(({ index }) => ana.call('history.read', { note, index }))));
+    texts = read.map(({ text }) => text);
+    await office.close();
+  });
+  it.fails('no version repeats a line that one person moved while another changed it offline', () =>
+    expect(texts.filter((text) => /rope.*rope/s.test(text))).toEqual([]),
+  );
+});
+
+describe('a known issue of restores', () => {
+  let author: string | undefined;
+  beforeAll(async () => {
+    const office = await Office.open({ laptops: 3 });
+    const { time } = office;
+    const [ana, bo] = office.laptops as [Laptop, Laptop];
+    const base = '- tent\n- maps\n- oil\n';
+    const note = await office.createNote(base);
+    const { index } = (await time.finish(bo.call('history.list', { note }))).versions[0]!;
+    const splices = [{ from: 6, to: 6, insert: '\n- rope and pegs' }, ...replacing(base, '\n- oil\n', '')];
+    await time.finish(bo.call('notes.edit', { note, splices }));
+    await time.finish(bo.call('history.restore', { note, index }));
+    const from = base.indexOf('maps');
+    author = (await time.finish(ana.call('history.authors', { note, from, to: from }))).ranges[0]!.by?.name;
+    await office.close();
+  });
+  it.fails('a restore keeps the author of a line that it does not change', () => expect(author).toBe('Ana'));
+});

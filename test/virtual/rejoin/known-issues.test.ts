@@ -57,3 +57,25 @@ describe('a known issue of interrupted rescues', () => {
     expect(texts).toEqual(['Friday\n\nTrain\n']),
   );
 });
+
+describe('a known issue of rescues from two recoveries', () => {
+  let texts: string[];
+  beforeEach(async () => {
+    const group = await SplitGroup.open({ laptops: 5 });
+    const [ana, bo, chen] = group.laptops;
+    const note = await group.office.createNote('- Pack the big bag\n- tent rope');
+    await group.arrange('CDE');
+    for (const laptop of [ana, bo]) await group.recover(laptop);
+    await group.replace(ana, note, '\n- ', ' ');
+    await group.replace(bo, note, ' rope', '\n- rope');
+    await group.purge(chen, note);
+    await group.arrange('ACDE');
+    await group.rejoin(ana);
+    await group.arrange('ABCDE');
+    await group.rejoin(bo);
+    texts = textsOn(chen);
+  });
+  it.fails('a line that one side joins and the other splits appears once', () =>
+    expect(texts).toEqual(['- Pack the big bag tent\n- rope']),
+  );
+});
