@@ -68,6 +68,10 @@ type ChangedPlace = Readonly<Record<'fromA' | 'toA' | 'fromB' | 'toB', number>>;
 export function longDifferences(before: string, after: string): ChangedPlace[] | null {
   const { start, end } = commonTextEnds(before, after);
   if (Math.min(before.length, after.length) - start - end <= longestShortDifference) return null;
+  return lineDifferences(before, after);
+}
+
+export function lineDifferences(before: string, after: string): ChangedPlace[] {
   const places: ChangedPlace[] = [];
   const changes = diffText(Text.of(before.split('\n')), Text.of(after.split('\n')));
   changes.iterChangedRanges((fromA, toA, fromB, toB) => places.push({ fromA, toA, fromB, toB }));

@@ -174,22 +174,3 @@ describe('a known issue of the history', () => {
     expect(texts.filter((text) => /rope.*rope/s.test(text))).toEqual([]),
   );
 });
-
-describe('a known issue of restores', () => {
-  let author: string | undefined;
-  beforeAll(async () => {
-    const office = await Office.open({ laptops: 3 });
-    const { time } = office;
-    const [ana, bo] = office.laptops as [Laptop, Laptop];
-    const base = '- tent\n- maps\n- oil\n';
-    const note = await office.createNote(base);
-    const { index } = (await time.finish(bo.call('history.list', { note }))).versions[0]!;
-    const splices = [{ from: 6, to: 6, insert: '\n- rope and pegs' }, ...replacing(base, '\n- oil\n', '')];
-    await time.finish(bo.call('notes.edit', { note, splices }));
-    await time.finish(bo.call('history.restore', { note, index }));
-    const from = base.indexOf('maps');
-    author = (await time.finish(ana.call('history.authors', { note, from, to: from }))).ranges[0]!.by?.name;
-    await office.close();
-  });
-  it.fails('a restore keeps the author of a line that it does not change', () => expect(author).toBe('Ana'));
-});

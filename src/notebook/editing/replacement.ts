@@ -1,8 +1,8 @@
 /** Turns the replacement of a whole text into an edit of the parts that differ. */
-import { presentableDiff } from '@codemirror/merge';
+import { Change, presentableDiff } from '@codemirror/merge';
 import { criticMarksIn } from '../../notes/text/critic-marks.ts';
 import type { Splice } from '../../notes/text/splices.ts';
-import { longDifferences } from '../../text/text-diff.ts';
+import { lineDifferences, longDifferences, matchLines } from '../../text/text-diff.ts';
 import type { Difference } from '../../text/word-diff.ts';
 
 /** After this long, the diff falls back to a coarser result. */
@@ -16,7 +16,7 @@ const fewWords = 20;
  */
 export function splicesBetween(current: string, wanted: string): Splice[] {
   const splices: Splice[] = [];
-  const changes = longDifferences(current, wanted) ?? presentableDiff(current, wanted, { timeout: diffMs });
+  const changes = longDifferences(current, wanted) ?? wholeWordDifferences(current, wanted);
   for (const { fromA: from, toA: to, fromB, toB } of withWholeComments(changes, current, wanted)) {
     const insert = wanted.slice(fromB, toB);
     const last = splices.at(-1);
@@ -25,6 +25,31 @@ export function splicesBetween(current: string, wanted: string): Splice[] {
     else splices.push({ from, to, insert });
   }
   return splices.map((splice, i) => withTrailingSpace(splice, current, splices[i + 1]));
+}
+
+/** A diff by character can match the markers of different list items, and rewrite a line that has not changed. It is then redone by line. */
+function wholeWordDifferences(current: string, wanted: string): readonly Difference[] {
+  const byCharacter = presentableDiff(current, wanted, { timeout: diffMs });
+  const isUnchanged = positionsInUnchangedLines(current, wanted);
+  const rewritesLine = ({ fromA, toA, fromB, toB }: Difference): boolean =>
+    fromB < toB && isUnchanged.subarray(fromA, toA).includes(1);
+  if (!byCharacter.some(rewritesLine)) return byCharacter;
+  const byLine = lineDifferences(current, wanted).map(
+    ({ fromA, toA, fromB, toB }) => new Change(fromA, toA, fromB, toB),
+  );
+  return presentableDiff(current, wanted, { override: () => byLine });
+}
+
+function positionsInUnchangedLines(current: string, wanted: string): Uint8Array {
+  const [before, after] = [current.split('\n'), wanted.split('\n')];
+  const unchanged = new Set(matchLines(before, after).flatMap(([i, j]) => (before[i] === after[j] ? i : [])));
+  const isUnchanged = new Uint8Array(current.length);
+  let from = 0;
+  for (const [i, { length }] of before.entries()) {
+    if (unchanged.has(i)) isUnchanged.fill(1, from, from + length);
+    from += length + 1;
+  }
+  return isUnchanged;
 }
 
 /**

@@ -18,8 +18,8 @@ export interface EditorProgress {
   /** The time of the last accepted edit on the editor's clock, or 0. */
   readonly atMs: number;
   /**
-   * The editor's last rename, or last edit in a merged draft (from feature level 6). Only used for the note's
-   * tombstone.
+   * The editor's last rename, or last edit in a merged draft (from feature level 6). Used for the note's
+   * tombstone, and for a rejoin's receipts.
    */
   readonly otherEdit?: { readonly sequence: number; readonly atMs: number };
 }

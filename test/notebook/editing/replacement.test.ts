@@ -38,3 +38,11 @@ it('two concurrent replacements that delete the same word leave one space, whate
     expect(deletionIn(base + tail)).toEqual({ from: base.indexOf('long'), to: base.indexOf('pegs'), insert: '' });
   }
 });
+
+it('a replacement leaves an unchanged line between two changes alone, so a concurrent tick stays on its task', () => {
+  const before = Text.of(['- [ ] tent', '- [ ] rope and pegs', '- [ ] maps']);
+  const restore = replacement(before, Text.of(['- [ ] tent', '- [ ] maps', '- [ ] oil', '']));
+  const from = before.line(3).from + '- ['.length;
+  const tick = ChangeSet.of({ from, to: from + 1, insert: 'x' }, before.length);
+  expect(restore.compose(tick.map(restore)).apply(before).toString()).toBe('- [ ] tent\n- [x] maps\n- [ ] oil\n');
+});
