@@ -48,6 +48,23 @@ describe('an unacknowledged edit by Bo', () => {
     expect(result).toContain('is not');
   });
 
+  it('causes no conflict if he and Ana each finish the same half-typed word on their own lines', () => {
+    const base = committed('Ana: t\n\nBo: ');
+    const [changes, edit] = [changesOf(base, 'Bo: {>t}'), editBy('Bo')];
+    const inLog = applyStep(base, changes, nextStamp(base.vector, log), edit);
+    const bo = typed(repeatEdit(base, changes, nextStamp(base.vector, 'Bo'), edit, true), 'Bo', ['Bo: t{>arp}']);
+    const ana = typed(inLog, 'Ana', ['Ana: t{>ent}'], log);
+
+    const { note, isCorrected } = mergeChecked(
+      ana,
+      bo,
+      stampOfMerge,
+      sign,
+      positionMerger(ana, bo, [edit]) ?? ruleBasedMerger(sign, () => false, [edit]),
+    );
+    expect([formatConflicts(note), isCorrected]).toEqual(['Ana: tent\n\nBo: tarp', false]);
+  });
+
   it('is merged by position, without waiting for a typing pause, if it was committed and is his only edit', () => {
     const base = committed('Bring tea.');
     const [changes, edit] = [changesOf(base, 'tea{> and milk}'), editBy('Bo')];

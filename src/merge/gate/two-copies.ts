@@ -4,10 +4,11 @@
  */
 import { isLogWriter, stampKey } from '../../notes/stamps/version-vector.ts';
 import type { StampedLine } from '../../notes/stamps/lines.ts';
+import { isRepeated } from '../../notes/stamps/repeated-edits.ts';
 import { groupBy } from '../places/group-by.ts';
 import { isTouchedBy, textOn, type LinePlace } from '../places/places.ts';
 import { isProse, parentsOf } from '../words/line-syntax.ts';
-import { mapSides, otherSide, type Side } from '../words/sides.ts';
+import { mapSides, otherSide, sides, type Side } from '../words/sides.ts';
 import { sentencesOf } from '../words/word-bag.ts';
 import type { PlainMerge } from './plain-merge.ts';
 import type { TouchedLines } from './touched-lines.ts';
@@ -16,7 +17,23 @@ import { WordCounts } from './word-counts.ts';
 /** Of the words that occur more often on both sides than in the result, returns those that must be kept. */
 export function lostCopies(missing: WordCounts, touched: TouchedLines, plain: PlainMerge): WordCounts {
   if (missing.size === 0) return missing;
-  return missing.without(deletedByPeople(plain)).raiseTo(lastCopies(missing, touched, plain));
+  const deleted = deletedByPeople(plain).raiseTo(deletedAfterReplay(touched.places, plain));
+  return missing.without(deleted).raiseTo(lastCopies(missing, touched, plain));
+}
+
+/**
+ * Counts the words that an author deleted after replaying an unacknowledged edit, if that edit also reached the other
+ * side. In the draft alone, they look typed and deleted again.
+ */
+function deletedAfterReplay(places: readonly LinePlace[], { notes }: PlainMerge): WordCounts {
+  const deleted = new WordCounts();
+  for (const place of places)
+    for (const author of sides) {
+      const copy = place.lines[otherSide(author)];
+      if (copy !== null && isRepeated(notes[author].repeated, copy))
+        deleted.add(WordCounts.in([copy.text]).without(WordCounts.in([textOn(place, author)])));
+    }
+  return deleted;
 }
 
 /**
