@@ -53,7 +53,7 @@ describe('raftpad export', () => {
     expect(JSON.parse((await toWord(folder, '--json', '--comments')).stdout)).toEqual({
       path: path.join(folder, 'Camp.docx'),
       notes: 3,
-      unsettled: [{ note: expect.any(String), title: 'Private', versions: 1, warnings: 0, suggestions: 1 }],
+      unsettled: [{ note: expect.any(String), title: 'Private', versions: 1, doubts: 0, suggestions: 1 }],
       losses: [
         { kind: 'missing-pictures', count: 1, notes: ['Plan: day 1'] },
         { kind: 'diagrams', count: 1, notes: ['Budget'] },

@@ -386,10 +386,10 @@ async function settleWarning(examples: ExampleRunner): Promise<void> {
   fay = await laptops.restart(fay);
   await expect.poll(async () => (await fay.call('doubts.list', {})).total, { timeout: 60_000 }).toBe(1);
   const exported = await fay.call('notes.export', { path: await laptops.folder() });
-  expect(exported.unsettled).toEqual([{ note, title: 'Trip', versions: 0, warnings: 1, suggestions: 0 }]);
+  expect(exported.unsettled).toEqual([{ note, title: 'Trip', versions: 0, doubts: 1, suggestions: 0 }]);
   const { doubts: warnings } = await examples.run(fay, 'doubts.list');
   await examples.run(fay, 'doubts.versions');
-  await examples.run(fay, 'doubts.settle', { note, warning: warnings[0]!.doubt });
+  await examples.run(fay, 'doubts.settle', { note, doubt: warnings[0]!.doubt });
 }
 
 /** Dee recovers the group alone. Eli cancels his first attempt to rejoin, and later leaves with two unsent texts. */

@@ -16,6 +16,6 @@ it('an export lists the notes that have merge warnings', async () => {
   await office.time.pass(8_000);
   await office.gather();
 
-  const unsettled = [{ note, versions: 0, warnings: 1, suggestions: 0 }];
+  const unsettled = [{ note, versions: 0, doubts: 1, suggestions: 0 }];
   expect(await office.time.finish(readNotes(ana, [note, settled], ''))).toMatchObject({ unsettled });
 });

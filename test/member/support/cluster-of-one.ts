@@ -40,7 +40,7 @@ export function clusterOfOne(notes: NotesState, refuse: (command: Command) => Ap
       notes,
       // Histories need a real member: see backup-import.test.ts.
       consensus: { read: () => Promise.resolve(), run: () => Promise.resolve({ outcome: { type: 'applied' } }) },
-      images: { addFile: identifyFile },
+      attachments: { addFile: identifyFile },
       documents: {
         isWaiting: () => false,
         use: (note: string) => notes.document(note),

@@ -48,7 +48,7 @@ const other = fc.oneof(
     target: id,
     titledIndex: number,
   }),
-  fc.record({ type: fc.constant('settle-doubt'), note: id, warning: number, sequence: number }),
+  fc.record({ type: fc.constant('settle-doubt'), note: id, doubt: number, sequence: number }),
   fc.record({ type: fc.constant('empty-bin'), upTo: number }),
   fc.record({ type: fc.constant('erase-notes'), notes: fc.array(id, { maxLength: 2 }), upTo: number, atMs: number }),
   fc.record({ type: fc.constant('set-register'), name: text, value: fc.oneof(bytes, anything) }),

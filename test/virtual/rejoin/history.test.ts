@@ -43,7 +43,7 @@ describe('After a rejoin', () => {
     const [flagged] = (await group.call(dee, 'doubts.list', {})).doubts;
     await comeBack(dee);
     const { doubt: warning, text, sides } = flagged!;
-    expect((await group.call(ana, 'doubts.list', {})).doubts).toMatchObject([{ warning, text, sides }]);
+    expect((await group.call(ana, 'doubts.list', {})).doubts).toMatchObject([{ doubt: warning, text, sides }]);
     await group.call(ana, 'doubts.settle', { note, doubt: warning });
     await group.rejoin(eva);
     expect((await group.call(ana, 'doubts.list', {})).total).toBe(0);

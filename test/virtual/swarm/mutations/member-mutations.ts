@@ -14,7 +14,7 @@ const sync: readonly MemberMutation[] = [
   {
     name: 'A draft ends before the log contains it',
     file: 'sync/routing/draft-manager.ts',
-    snippet: 'if (!covers(committed.clock, draft.version.clock)) return;',
+    snippet: 'if (!covers(committed.vector, draft.version.vector)) return;',
     replacement: '',
     foundBy: { swarmWith: ['writing'] },
   },
