@@ -34,10 +34,10 @@ describe('after upgrading a group from 0.1', () => {
     await app.get('rejoin-button').click();
     await expect.poll(async () => (await client.call('status', {})).foundTexts).toBe(3);
 
-    await app.page.locator('[data-type=found]').getByTestId('recovery-banner-button').click();
+    await app.page.locator('[data-type=recovered-text]').getByTestId('recovery-banner-button').click();
     const text = app.get('recovered-text').filter({ hasText: 'Newer news.' });
     await text.getByTestId('recovered-compare').click();
-    await text.getByTestId('found-differences').waitFor();
+    await text.getByTestId('recovered-differences').waitFor();
     await checkScreen(app, 'recovery-7-found');
     await text.getByTestId('recovered-add').click();
     await text.waitFor({ state: 'detached' });

@@ -24,7 +24,7 @@
   });
 </script>
 
-<div bind:this={parent} data-testid="found-differences"></div>
+<div bind:this={parent} data-testid="recovered-differences"></div>
 
 <style>
   div :global(.cm-editor .cm-scroller) {
