@@ -67,23 +67,28 @@ export function splitsLine(base: Text, theirs: ChangeSet, own: ChangeSet): boole
 }
 
 /**
- * Returns true if one side adds a line between two changes of the other that delete and insert the same word. A diff can
- * describe a split that way, and the line would then end up between its parts.
+ * Returns true if one side adds a line between the parts of a line that the other side has split. A diff can describe a split
+ * as two changes that move a word: for `rice beans` → `rice⏎beans dried`, it deletes `beans` and inserts it further on.
  */
 export function interruptsSplit(base: Text, theirs: ChangeSet, own: ChangeSet): boolean {
   const spots = spotsOf(theirs, own);
-  const hands = (giver: Splice, taker: Splice): boolean =>
-    WordBag.of(base.sliceString(giver.from, giver.to)).shared(WordBag.of(taker.insert)) > 0;
   return spots.some(({ from, insert, isOwn }, i) => {
     if (!insert.includes('\n')) return false;
     const { number } = base.lineAt(from);
     const near = spots
       .slice(Math.max(0, i - nearSpots), i + nearSpots + 1)
       .filter((spot) => spot.isOwn !== isOwn && Math.abs(base.lineAt(spot.from).number - number) <= 1);
+    const describeSplit = (first: Splice, last: Splice): boolean =>
+      (movesWord(base, first, last) || movesWord(base, last, first)) &&
+      keptWordsBetween(base, near, first, last) <= maxChanceWords;
     const [before, after] = [near.filter((spot) => spot.from <= from), near.filter((spot) => spot.to >= from)];
-    const areClose = (a: Splice, b: Splice): boolean => keptWordsBetween(base, near, a, b) <= maxChanceWords;
-    return before.some((a) => after.some((b) => (hands(a, b) || hands(b, a)) && areClose(a, b)));
+    return before.some((first) => after.some((last) => describeSplit(first, last)));
   });
+}
+
+/** Returns true if `target` inserts a word that `source` deletes. */
+function movesWord(base: Text, source: Splice, target: Splice): boolean {
+  return WordBag.of(base.sliceString(source.from, source.to)).shared(WordBag.of(target.insert)) > 0;
 }
 
 /** Counts the unchanged words between two of one side's changes, which are in document order. */

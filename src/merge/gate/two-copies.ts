@@ -23,7 +23,7 @@ export function lostCopies(missing: WordCounts, touched: TouchedLines, plain: Pl
 
 /**
  * Counts the words that an author deleted after replaying an unacknowledged edit, if that edit also reached the other
- * side. In the draft alone, they look typed and deleted again.
+ * side. For example, Bo's `t` reaches the log and his draft continues it to `tarp`. The draft alone shows no deleted `t`.
  */
 function deletedAfterReplay(places: readonly LinePlace[], { notes }: PlainMerge): WordCounts {
   const deleted = new WordCounts();

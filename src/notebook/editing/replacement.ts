@@ -27,7 +27,10 @@ export function splicesBetween(current: string, wanted: string): Splice[] {
   return splices.map((splice, i) => withTrailingSpace(splice, current, splices[i + 1]));
 }
 
-/** A diff by character can match the markers of different list items, and rewrite a line that has not changed. It is then redone by line. */
+/**
+ * Diffs by character, unless that rewrites an unchanged line, as it can by matching the `- [ ] ` of two different tasks.
+ * The diff is then redone by line.
+ */
 function wholeWordDifferences(current: string, wanted: string): readonly Difference[] {
   const byCharacter = presentableDiff(current, wanted, { timeout: diffMs });
   const isUnchanged = positionsInUnchangedLines(current, wanted);
