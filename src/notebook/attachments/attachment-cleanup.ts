@@ -23,7 +23,7 @@ const firstDelayMs = 5_000;
 const intervalMs = 3_600_000;
 const readTimeoutMs = 30_000;
 
-/** Deletes this laptop's copy of an image a week after the last reference is gone. */
+/** Deletes this laptop's copy of an attachment a week after the last reference is gone. */
 export class AttachmentCleanup {
   readonly #options: AttachmentCleanupOptions;
   readonly #usage: Pick<AttachmentUsage, 'used'>;
@@ -41,7 +41,7 @@ export class AttachmentCleanup {
       .after(delayMs, () => {
         this.start(intervalMs);
         this.run(this.#options.clock.dateMs()).catch((error: unknown) => {
-          if (!(error instanceof ApiError)) logger.warn(`unused images were kept: ${messageOf(error)}`);
+          if (!(error instanceof ApiError)) logger.warn(`unused attachments were kept: ${messageOf(error)}`);
         });
       })
       .unref();
@@ -60,7 +60,7 @@ export class AttachmentCleanup {
     const due = attachmentStore.all().filter(({ name }) => isDue(name));
     const partials = await attachmentStore.partials();
     if (due.length === 0 && partials.length === 0) return;
-    // The other members may have used an image again while this laptop was away.
+    // The other members may have used an attachment again while this laptop was away.
     await consensus.read(readTimeoutMs);
     await this.#markUnused(nowMs);
     if (events.isOver || divergence.hasDiverged) return;

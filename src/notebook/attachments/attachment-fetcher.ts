@@ -27,11 +27,11 @@ const lastRetryMs = 30_000;
 const reservedBytes = 100 * 1024 * 1024;
 
 /**
- * Downloads missing images, one at a time per member. After a failure, it backs off from that member and uses the
+ * Downloads missing attachments, one at a time per member. After a failure, it backs off from that member and uses the
  * others.
  */
 export class AttachmentFetcher {
-  /** The download queue of missing images that notes refer to. Call `wake` after adding to it. */
+  /** The download queue of missing attachments that notes refer to. Call `wake` after adding to it. */
   readonly wanted = new Set<string>();
   readonly #options: AttachmentFetcherOptions;
   readonly #holders: AttachmentHolders;
@@ -95,7 +95,7 @@ export class AttachmentFetcher {
       this.#unmeasuredBytes += offer.bytes;
     } finally {
       this.#fetching.delete(offer.name);
-      // An image that always fails must not block the ones behind it.
+      // An attachment that always fails must not block the ones behind it.
       if (this.wanted.delete(offer.name)) this.wanted.add(offer.name);
     }
   }
@@ -112,7 +112,7 @@ export class AttachmentFetcher {
     const { events } = this.#options;
     if (events.isOver || error instanceof UnreachableError) return;
     if (error instanceof ProtocolError) events.notice({ type: 'peer-misbehaves', peer, detail: error.message });
-    else logger.warn(`an image will be fetched again: ${messageOf(error)}`);
+    else logger.warn(`an attachment will be fetched again: ${messageOf(error)}`);
   }
 
   #release(peer: MemberId): void {

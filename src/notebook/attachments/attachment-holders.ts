@@ -12,9 +12,9 @@ import { Emitter, Throttle } from '../../replica/shared/emitter.ts';
 const frameIntervalMs = 50;
 const maxPerMember = 2 * attachmentLimits.count;
 
-/** Tells the other members which images this laptop has, and remembers which ones they have. */
+/** Tells the other members which attachments this laptop has, and remembers which ones they have. */
 export class AttachmentHolders {
-  /** Emits the name of an image that another member has gained or lost. */
+  /** Emits the name of an attachment that another member has gained or lost. */
   readonly changed = new Emitter<string>();
   readonly #store: AttachmentStore;
   readonly #network: Pick<Network, 'send'>;
@@ -53,7 +53,7 @@ export class AttachmentHolders {
     this.#sending.stop();
   }
 
-  /** Returns the metadata that a member announced for an image, if it has that image. */
+  /** Returns the metadata that a member announced for an attachment, if it has that attachment. */
   offerOf(member: MemberId, name: string): Attachment | undefined {
     return this.#held.get(member)?.get(name);
   }

@@ -70,7 +70,7 @@ const unsavedBytes = 1024 * 1024;
 const minBytesPerMs = 16;
 const patienceMs = 10_000;
 
-/** Fetches images over one stream. */
+/** Fetches attachments over one stream. */
 export class AttachmentReceiver {
   readonly #clock: Clock;
   readonly #store: AttachmentStore;
@@ -86,7 +86,7 @@ export class AttachmentReceiver {
   }
 
   /**
-   * Resolves when the image is verified and durable. Resumes an interrupted download, even if it was from another
+   * Resolves when the attachment is verified and durable. Resumes an interrupted download, even if it was from another
    * member.
    *
    * @throws UnreachableError, ProtocolError if the content is wrong, or any error from the store
@@ -104,7 +104,7 @@ export class AttachmentReceiver {
       await this.#store.removePartial(name);
       if (isRight) return;
     }
-    throw new ProtocolError('it sent an image whose content does not match its name');
+    throw new ProtocolError('it sent an attachment whose content does not match its name');
   }
 
   async #fill(name: string, content: Uint8Array, start: number): Promise<void> {
@@ -133,8 +133,8 @@ export class AttachmentReceiver {
   async #chunk(name: string, offset: number, size: number): Promise<Uint8Array> {
     const askedMs = this.#clock.awakeMs();
     const chunk = await this.#stream.ask(raftpad.ImageRequest.encode({ name, offset, size }), (answer) => answer);
-    if (chunk.length === 0) throw new UnreachableError('The member no longer has the image.');
-    if (chunk.length !== size) throw new ProtocolError('it sent a part of an image with the wrong length');
+    if (chunk.length === 0) throw new UnreachableError('The member no longer has the attachment.');
+    if (chunk.length !== size) throw new ProtocolError('it sent a part of an attachment with the wrong length');
     const tookMs = this.#clock.awakeMs() - askedMs;
     this.#shortestTripMs = Math.min(this.#shortestTripMs, tookMs);
     const delayMs = tookMs - this.#shortestTripMs;

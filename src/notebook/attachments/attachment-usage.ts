@@ -12,7 +12,7 @@ export interface AttachmentUsageOptions {
   readonly outbox: Pick<EditOutbox, 'entries'>;
 }
 
-/** Determines which of the given images are in use. A scan stops as soon as it has found them all. */
+/** Determines which of the given attachments are in use. A scan stops as soon as it has found them all. */
 export class AttachmentUsage {
   readonly #options: AttachmentUsageOptions;
 

@@ -7,18 +7,18 @@ import type { AttachmentHolders } from './attachment-holders.ts';
 import type { AttachmentUsage } from './attachment-usage.ts';
 
 const textDelayMs = 20;
-/** A new image is announced just before its edit arrives, so this delay usually avoids scanning all revisions. */
+/** A new attachment is announced just before its edit arrives, so this delay usually avoids scanning all revisions. */
 const historyDelayMs = 3_000;
 
 /**
- * Decides which images to download: those that another member holds and that are in use. Downloading unused ones would
- * bring back every image that this laptop has deleted. No notes are scanned unless an announced image is missing.
+ * Decides which attachments to download: those that another member holds and that are in use. Downloading unused ones would
+ * bring back every attachment that this laptop has deleted. No notes are scanned unless an announced attachment is missing.
  */
 export class MissingAttachments {
   readonly #store: AttachmentStore;
   readonly #holders: AttachmentHolders;
   readonly #fetcher: AttachmentFetcher;
-  /** Missing images without a known reference. */
+  /** Missing attachments without a known reference. */
   readonly #candidates = new Set<string>();
   readonly #scans: readonly DelayedScan[];
 
@@ -91,7 +91,7 @@ class DelayedScan {
   #run(): void {
     this.#state = 'running';
     void this.#scan()
-      .catch((error: unknown) => logger.error(`a search for images failed: ${messageOf(error)}`))
+      .catch((error: unknown) => logger.error(`a search for attachments failed: ${messageOf(error)}`))
       .finally(() => {
         if (this.#state === 'outdated') this.#plan();
         else this.#state = 'idle';
