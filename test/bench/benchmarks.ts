@@ -1,6 +1,6 @@
 import { agedOptions, benchAged } from './aged/aged.ts';
 import { check, checkOptions } from './check.ts';
-import { benchRelay, relayOptions } from './class/carrier.ts';
+import { benchRelay, relayOptions } from './class/relay.ts';
 import { benchClass, classOptions } from './class/class.ts';
 import type { Options } from './command-line/options.ts';
 import { benchCli, cliOptions } from './command.ts';
@@ -56,7 +56,7 @@ export const benchmarks: ReadonlyMap<string, Benchmark> = new Map([
     options: classOptions,
     run: benchClass,
   }),
-  entry('carrier', {
+  entry('relay', {
     summary: 'the cost of relaying every connection through one member',
     options: relayOptions,
     run: benchRelay,

@@ -34,13 +34,13 @@ export async function benchRelay({ members: size, seconds }: Values<typeof relay
     const direct = await measure();
 
     for (const machine of machines.slice(1)) await machine.isolate();
-    const isCarried = ({ cluster }: MemberStatus): boolean =>
+    const isRelayed = ({ cluster }: MemberStatus): boolean =>
       cluster?.members.filter(({ through }) => through === idOf(wired)).length === size - 1;
-    const untilCarried = (member: MemberProcess): Promise<unknown> =>
-      member.until('it is carried', isCarried, timeoutMs);
-    const connectMs = await time(() => Promise.all(room.members.slice(1).map(untilCarried)));
+    const untilRelayed = (member: MemberProcess): Promise<unknown> =>
+      member.until('it is relayed', isRelayed, timeoutMs);
+    const connectMs = await time(() => Promise.all(room.members.slice(1).map(untilRelayed)));
     const relayed = { connectSeconds: connectMs / 1000, ...(await measure()) };
-    return { figures: { ...prefixKeys('carrier.direct', direct), ...prefixKeys('carrier.carried', relayed) } };
+    return { figures: { ...prefixKeys('relay.direct', direct), ...prefixKeys('relay.relayed', relayed) } };
   } finally {
     await room.close();
   }
