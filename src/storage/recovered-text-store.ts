@@ -24,6 +24,8 @@ export interface RecoveredTextRecord {
   readonly atMs: number;
   /** The names of the removed laptops that wrote the text. If set, other members have a copy too. */
   readonly removed?: readonly string[] | undefined;
+  /** The name of whoever has erased the note. It is stored, so that the text stays hidden outside that cluster too. */
+  readonly erasedBy?: string | undefined;
 }
 
 export type RecoveredTextSummary = Omit<RecoveredTextRecord, 'text'> & {
@@ -120,10 +122,9 @@ export class RecoveredTextStore {
     return fileSchema.parse(JSON.parse(body));
   }
 
-  #addSummary({ id, note, title, isWhole, clusterName, atMs, text, removed }: RecoveredTextRecord): void {
-    const authors = removed === undefined ? {} : { removed };
+  #addSummary({ text, ...record }: RecoveredTextRecord): void {
     const excerpt = text.slice(0, recoveredTextLimits.excerpt);
-    this.#summaries.set(id, { id, note, title, isWhole, clusterName, atMs, length: text.length, excerpt, ...authors });
+    this.#summaries.set(record.id, { ...record, length: text.length, excerpt });
   }
 
   #pathOf(id: string): string {
@@ -140,4 +141,5 @@ const fileSchema = z.strictObject({
   clusterName: z.string(),
   atMs: z.int(),
   removed: z.array(z.string()).readonly().optional(),
+  erasedBy: z.string().optional(),
 });
