@@ -25,6 +25,7 @@ type StatusParts = Pick<
   | 'network'
   | 'newcomers'
   | 'notes'
+  | 'own'
   | 'progress'
   | 'purge'
   | 'recovery'
@@ -40,6 +41,7 @@ export function clusterStatus(parts: StatusParts): ClusterStatus {
   const members = membersOf(raft.configuration).map((member) => memberLine(parts, raft, versionOf, member));
   const isLeaderReachable = raft.leader !== null && (raft.leader === raft.self || connected.has(raft.leader));
   const proposedRemovals = parts.admissions.rejoins.proposals();
+  const namesakes = parts.own.namesakes();
   const returning = recovery.nearbyOfEarlierEpochs().filter((peer) => recovery.facts()?.former.includes(peer));
   return {
     id: identity.id,
@@ -52,6 +54,7 @@ export function clusterStatus(parts: StatusParts): ClusterStatus {
     lastIndex: raft.lastIndex,
     members,
     newcomers: newcomerLines(parts),
+    ...(namesakes.length > 0 && { namesakes }),
     full: members.length >= limits.members,
     reachable: members.filter((member) => member.connected).length,
     ...(parts.identity.introduction && { admittedIndex: parts.identity.introduction.configurationIndex }),
@@ -76,7 +79,7 @@ export function clusterStatus(parts: StatusParts): ClusterStatus {
   };
 }
 
-function newcomerLines({ self, newcomers, connected }: StatusParts): ClusterStatus['newcomers'] {
+function newcomerLines({ self, newcomers, directory, connected }: StatusParts): ClusterStatus['newcomers'] {
   return newcomers
     .all()
     .filter(({ member }) => member !== self)
@@ -84,7 +87,7 @@ function newcomerLines({ self, newcomers, connected }: StatusParts): ClusterStat
       member,
       fingerprint: fingerprint(member),
       name,
-      color: newcomers.colorOf(member),
+      color: directory.colorOf(member),
       connected: connected.has(member),
     }));
 }
@@ -113,16 +116,18 @@ function memberLine(
   const vote = isVoter(raft.configuration, member);
   const isConnected = isSelf || connected.has(member);
   const formerNames = directory.formerNamesOf(member);
+  const person = directory.personOf(member);
   const through = network.relayOf(member);
   return {
     member,
     fingerprint: fingerprint(member),
     name: directory.nameOf(member),
     ...(formerNames.length > 0 && { formerNames }),
-    color: notes.colorOf(member),
+    ...(person !== member && { person }),
+    color: notes.colorOf(person),
     self: isSelf,
     vote,
-    guest: parts.admissions.guests.find(member) !== undefined,
+    guest: directory.isGuest(member),
     observer: isObserver(raft.configuration, member),
     role: memberRole(raft, member, vote, isConnected),
     connected: isConnected,

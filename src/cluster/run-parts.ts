@@ -51,6 +51,11 @@ export function connectParts(parts: ClusterParts): void {
     if (change.type === 'changed') parts.deletionWatch.notesChanged(change.notes);
   });
   parts.streams.changed.listen(() => parts.sharing.changed());
+  parts.streams.changed.listen(() => parts.own.update());
+  parts.own.changed.listen(() => {
+    parts.versions.forgetOwnPassages();
+    parts.deletionWatch.ownLaptopsChanged();
+  });
   documents.opened.listen((note) => parts.duplicateRestores.watch(note));
   documents.noteChanged.listen((note) => parts.presence.draftChanged(note));
   parts.noteListChanges.reported.listen((change) => parts.memberEvents.noteListChanged.emit(change));

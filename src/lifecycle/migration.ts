@@ -11,7 +11,7 @@ import { waitUntil } from './rejoin/wait-until.ts';
 
 /**
  * Completes the move to a new laptop. A copied data directory joins its cluster as a new member, with the usual approval. It then
- * merges the work that the previous laptop had not sent, and offers to remove that laptop.
+ * counts the previous laptop as the user's own, merges the work that it had not sent, and offers to remove it.
  */
 export class Migration {
   readonly #parts: MemberParts;
@@ -54,6 +54,8 @@ export class Migration {
     const copy = record.file.kept?.findLast(({ folder }) => isCopiedFrom(folder, cluster));
     const saved = copy && (await this.#file.read(cluster.id));
     if (!copy || !saved) return;
+    const { own } = cluster.parts;
+    if (!own.isAnswered(saved.previousLaptop)) await own.answer(saved.previousLaptop, true);
     if (!saved.isMerged) {
       await waitUntil(cluster.parts, () => record.file.repair === undefined && cluster.hasFinalRole());
       const folder = join(directory.leftPath, copy.folder);

@@ -50,6 +50,7 @@ function statusAtRest({ self, phase, keptCopies }: MemberStatus, cluster: Cluste
       leader: null,
       members: cluster.members.map(memberAtRest),
       newcomers: cluster.newcomers.map((line) => ({ ...line, connected: false })),
+      ...(cluster.namesakes && { namesakes: cluster.namesakes }),
       reachable: 1,
       writable: false,
       snapshotTransfers: [],
@@ -72,9 +73,10 @@ function statusAtRest({ self, phase, keptCopies }: MemberStatus, cluster: Cluste
 }
 
 function memberAtRest(line: MemberLine): MemberLine {
-  const { member, fingerprint, name, formerNames = [], color, self, vote, guest, observer } = line;
+  const { member, fingerprint, name, formerNames = [], person, color, self, vote, guest, observer } = line;
   return {
     ...{ member, fingerprint, name, formerNames, color, self, vote, guest, observer },
+    ...(person !== undefined && { person }),
     role: self ? 'follower' : 'away',
     connected: self,
     demotedFor: null,

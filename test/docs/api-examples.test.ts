@@ -419,6 +419,7 @@ async function recoverGroup(examples: ExampleRunner): Promise<void> {
   await eli.until('it has rejoined', ({ phase }) => phase.type === 'member');
   await everyoneVotes([dee, eli]);
   await examples.run(dee, 'declineRemoval', { member: eli.status.self.member });
+  await examples.run(dee, 'setOwnLaptop', { member: eli.status.self.member });
 
   await dee.end('SIGKILL');
   for (const note of notes)

@@ -20,6 +20,7 @@ it('a data directory copied to a new laptop shows its notes, merges unsent edits
   await joinAt(ana, moved);
   await moved.until('it names the old laptop', ({ previousLaptop }) => previousLaptop === idOf(old));
   expect([await textsOn(ana), moved.status.foundTexts]).toEqual([merged, 0]);
+  expect(moved.status.cluster?.namesakes).toMatchObject([{ member: idOf(old), state: 'own' }]);
   await moved.call('remove', { members: [idOf(old)] });
   expect(await moved.call('status', {})).not.toHaveProperty('previousLaptop');
 });

@@ -10,9 +10,9 @@ export function compareTasks(a: OrderedTask, b: OrderedTask): number {
   return newFirst(a, b) || Number(first > second) - Number(first < second);
 }
 
-/** New mentions or deletions come first, and then the latest. */
+/** New mentions or deletions come first, and then the latest. The user's own deletions come last. */
 export function compareMentions(a: InboxMention | InboxDeletion, b: InboxMention | InboxDeletion): number {
-  return newFirst(a, b) || (b.origin.atMs ?? 0) - (a.origin.atMs ?? 0);
+  return newFirst(a, b) || Number('isOwn' in a) - Number('isOwn' in b) || (b.origin.atMs ?? 0) - (a.origin.atMs ?? 0);
 }
 
 /** Groups the comments, suggestions and replies of each note at the position of the first. An @-mention keeps its own row. */

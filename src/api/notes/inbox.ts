@@ -95,8 +95,10 @@ export interface InboxMention extends AddressedLine, InboxLine {
 }
 
 /** What someone else did to notes that the user has written in or erased. `origin` says who and when. */
-export type InboxDeletion = InboxLine &
-  (
+export type InboxDeletion = InboxLine & {
+  /** Set if the user did it on another of their laptops. Such a line is never new. */
+  readonly isOwn?: true;
+} & (
     | /** The note is in the bin. A `moved` one continues in another group. */
       { readonly type: 'deleted' | 'moved'; readonly note: string; readonly title: string }
       /** All notes that one member has erased. Their titles are gone too. */

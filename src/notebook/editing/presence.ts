@@ -9,6 +9,7 @@ import type { MemberId } from '../../raft/types.ts';
 import type { Clock } from '../../system/clock.ts';
 import { ApiError } from '../../replica/errors.ts';
 import type { ConnectedPeers } from '../../membership/peers/connected-peers.ts';
+import type { OwnLaptops } from '../../membership/peers/own-laptops.ts';
 import { Emitter, Throttle } from '../../replica/shared/emitter.ts';
 import type { MemberEvents } from '../../replica/shared/member-events.ts';
 import { SelectionMapper, type SelectionMapperOptions } from './selection-mapper.ts';
@@ -16,6 +17,7 @@ import { SelectionMapper, type SelectionMapperOptions } from './selection-mapper
 export interface PresenceOptions extends SelectionMapperOptions {
   readonly clock: Clock;
   readonly self: MemberId;
+  readonly own: Pick<OwnLaptops, 'has'>;
   readonly connected: Pick<ConnectedPeers, 'broadcast' | 'areMany' | 'pace'>;
   readonly network: Pick<Network, 'send'>;
   readonly memberEvents: Pick<MemberEvents, 'presenceChanged' | 'ownCursorMoved'>;
@@ -173,10 +175,11 @@ export class Presence {
 
   /** The text of an open note that others have inserted since a committed version. Throws ApiError `stale-document`. */
   insertedSince(note: string, version: number): InsertedText {
-    const { self, notes, documents } = this.#options;
+    const { self, own, notes, documents } = this.#options;
     const session = documents.local(note);
     if (session === null) throw new ApiError('stale-document', 'This note is not open. Open it first.');
-    const ranges = insertedRanges(notes.history(note, version) ?? [], self).map(({ from, to, by }) => {
+    const inserted = insertedRanges(notes.history(note, version) ?? [], self).filter(({ by }) => !own.has(by));
+    const ranges = inserted.map(({ from, to, by }) => {
       const { anchor, head } = this.#places.inLocalText(session, null, { note, version, anchor: from, head: to });
       return { from: anchor, to: head, by };
     });

@@ -76,6 +76,7 @@ function shownCluster(cluster: ClusterStatus): ClusterStatus {
 function shownMember({
   member,
   name,
+  person,
   color,
   self,
   vote,
@@ -87,6 +88,7 @@ function shownMember({
   return {
     member,
     name,
+    ...(person !== undefined && { person }),
     color,
     self,
     vote,

@@ -37,6 +37,7 @@ describe("other people's cursors", () => {
     const presence = new Presence({
       clock: systemClock,
       self: asMemberId('me'),
+      own: { has: (author) => author === 'me' },
       notes: machine,
       documents: { local: (): LocalNote => session },
       connected,

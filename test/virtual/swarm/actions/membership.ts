@@ -21,6 +21,7 @@ export const joining = {
     turn.say(`${newcomer.name} ${JSON.stringify(kind)}`);
     const { link } = await turn.call('createInvite', kind);
     turn.ledger.removals.delete(newcomer);
+    if ('room' in kind) turn.ledger.guests.add(newcomer);
     await turn.call('joinByInvite', { link, merge: true }, newcomer);
   },
   async askToJoin(turn) {
@@ -57,6 +58,20 @@ export const administration = {
     turn.say(setting);
     if (setting === 'name') await turn.call('setName', { name: `${turn.laptop.name}${turn.step.id}` });
     else await turn.call('setVotes', { votes: setting });
+  },
+  /** Takes another laptop's name, and then answers whether it is one's own, or leaves the question open. */
+  async claimLaptop(turn) {
+    turn.passTo(isMember);
+    const { world, ledger, laptop } = turn;
+    const others = clusterOf(laptop).members.filter(({ self }) => !self);
+    const { member, name } = turn.choose(others, (line) => line.name);
+    const answer = turn.random.pick(['yes', 'yes', 'no', 'none'] as const);
+    turn.say(`${name}, ${answer}`);
+    await turn.call('setName', { name });
+    if (answer === 'none') return;
+    for (const [other, id] of world.ids)
+      if (id === member && answer === 'yes') ledger.claims.push({ by: laptop, laptop: other });
+    await turn.call('setOwnLaptop', { member, isMine: answer === 'yes' });
   },
 } satisfies Actions;
 

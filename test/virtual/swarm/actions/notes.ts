@@ -100,15 +100,13 @@ export const purging = {
   async emptyBin(turn) {
     turn.passTo(canManage);
     const { ledger, laptop, world } = turn;
-    const { notes: state, trusted } = partsOf(laptop);
+    const { notes: state } = partsOf(laptop);
     const { notes, index } = await turn.call('bin.list', {});
     if (notes.length === 0) throw new Skip();
     const doomed = notes.map((line) => aboutToErase(turn, line, { isForced: false }));
-    const colleagues = world.laptops.filter((each) => each !== laptop && !ledger.departures.has(each));
-    const members = colleagues.filter((each) => trusted.named().some((id) => id === world.ids.get(each)));
     // No run lasts 30 days, so a colleague's word must keep its note in the bin.
     const guarded = doomed.filter(({ note, text }) =>
-      ledger.itemsOf(text).some(({ written }) => written.note === note && members.includes(written.by)),
+      ledger.itemsOf(text).some(({ written }) => written.note === note && ledger.isProtectedFrom(laptop, written.by)),
     );
     const isOnlyOwn = (note: string): boolean => {
       const changes = ledger.assignments.filter(({ attempt }) => attempt.note === note);

@@ -93,6 +93,10 @@ export class Ledger {
   readonly departures = new Map<Laptop, number>();
   /** The acknowledged removals of laptops that nobody has invited since. */
   readonly removals = new Map<Laptop, Attempt>();
+  /** The laptops that have tried to join with a room invite. */
+  readonly guests = new Set<Laptop>();
+  /** The attempts to call another laptop one's own. */
+  readonly claims: { by: Laptop; laptop: Laptop }[] = [];
   readonly recoveries: Attempt[] = [];
   /** The rejoins of guests and newcomers that someone had to approve. */
   readonly approvedRejoins: Pick<Attempt, 'by' | 'round'>[] = [];
@@ -128,6 +132,13 @@ export class Ledger {
         ({ by, note, atMs }) => by === attempt.by && note === attempt.note && attempt.atMs <= atMs,
       )
     );
+  }
+
+  /** Whether emptying the bin on `laptop` must spare what `writer` wrote, be it still in the group or not. */
+  isProtectedFrom(laptop: Laptop, writer: Laptop): boolean {
+    const mayBeFormerGuest = this.guests.has(writer) && (this.departures.has(writer) || this.recoveries.length > 0);
+    const mayBeOwn = writer === laptop || this.claims.some((claim) => claim.by === laptop && claim.laptop === writer);
+    return !mayBeFormerGuest && !mayBeOwn;
   }
 
   departs(laptop: Laptop): void {
