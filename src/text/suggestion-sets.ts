@@ -23,8 +23,13 @@ export function withOtherHalves(chosen: readonly Suggestion[], all: readonly Sug
 /**
  * Returns the suggestions that can all be accepted together. The insertions come last, because they fit beside whatever
  * the others leave. Half of a move or footnote is left out if its other half is.
+ *
+ * @param candidates limits the choice to some of the suggestions
  */
-export function compatibleSuggestions(suggestions: readonly Suggestion[]): Suggestion[] {
+export function compatibleSuggestions(
+  suggestions: readonly Suggestion[],
+  candidates: ReadonlySet<Suggestion> = new Set(suggestions),
+): Suggestion[] {
   const linked = linkedSuggestions(suggestions);
   const amongWhole = (some: readonly Suggestion[]): Suggestion[] => {
     const included = new Set(some);
@@ -33,7 +38,7 @@ export function compatibleSuggestions(suggestions: readonly Suggestion[]): Sugge
     );
     return some.filter((each) => whole.has(each));
   };
-  const current = amongWhole(suggestions.filter(({ changes }) => changes.length > 0));
+  const current = amongWhole(suggestions.filter((each) => each.changes.length > 0 && candidates.has(each)));
   const replacements = disjointSuggestions(current.filter((each) => !isInsertion(each)));
   const insertions = new Map<string, Suggestion>();
   for (const each of current.filter(isInsertion)) {

@@ -30,7 +30,10 @@ export const suggestionMethods = {
   'suggestions.reply': z.strictObject({ note, suggestion, text: text.trim().min(1), ...waiting }),
   /** Fails with `text-changed` if the passage has changed. */
   'suggestions.accept': z.strictObject({ note, suggestion, ...waiting }),
-  /** Skips outdated suggestions, including those invalidated by an earlier one in this call. */
+  /**
+   * Skips outdated suggestions, including those invalidated by an earlier one in this call, and their authors' other
+   * suggestions in the same sentence.
+   */
   'suggestions.acceptAll': z.strictObject({ note, ...waiting }),
   'suggestions.reject': z.strictObject({ note, suggestion, ...waiting }),
 } as const;

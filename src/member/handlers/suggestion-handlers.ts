@@ -14,6 +14,7 @@ import {
   writeRewording,
   type Suggestion,
 } from '../../text/suggestions.ts';
+import { wholeSentences } from '../../text/whole-sentences.ts';
 import type { NoteId } from '../../notes/types.ts';
 import { rebaseReview } from '../../word/review/review-edit.ts';
 import { sliceMs } from '../../notebook/catalog/local-texts.ts';
@@ -114,11 +115,9 @@ export function suggestionHandlers({
         const all = yield* findSuggestionsIncrementally(threads, source);
         const names = (seen ??= new Set(all.map(nameOf)));
         const later = all.filter((suggestion) => !names.has(nameOf(suggestion)));
-        const waiting = new Set(withOtherHalves(later, all));
-        const chosen = all.filter((suggestion) => !waiting.has(suggestion));
-        const accepted = compatibleSuggestions(chosen).length;
-        const splices = yield* acceptIncrementally(chosen, yield* commentFreeNoteOf(parsed));
-        return { splices, result: { accepted, remaining: all.length - accepted } };
+        const { accepted } = wholeSentences(all, source, new Set(later));
+        const splices = yield* acceptIncrementally(accepted, yield* commentFreeNoteOf(parsed));
+        return { splices, result: { accepted: accepted.length, remaining: all.length - accepted.length } };
       });
     },
     'suggestions.reject': (params) =>

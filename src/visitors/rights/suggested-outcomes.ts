@@ -17,6 +17,7 @@ import {
   findSuggestionsIncrementally,
   type Suggestion,
 } from '../../text/suggestions.ts';
+import { wholeSentences } from '../../text/whole-sentences.ts';
 
 interface SuggestedOutcome {
   readonly rejected: Text;
@@ -67,10 +68,11 @@ function* outcomesOf(
     else outcomes.push(outcomeOf(before, after), outcomeOf('', after.slice(differingWords(suggestion).from)));
   }
   // Two harmless suggestions can form a tag together.
-  yield* compare(
-    all.filter((each) => !suspects.includes(each)),
-    all,
-  );
+  const unsuspected = (some: readonly Suggestion[]): Suggestion[] => some.filter((each) => !suspects.includes(each));
+  yield* compare(unsuspected(all), all);
+  // Accept all may skip the one that keeps them apart.
+  const { accepted, leftAlone } = wholeSentences(all, note.toString());
+  if (leftAlone > 0) yield* compare(unsuspected(accepted), accepted);
   return outcomes;
 }
 

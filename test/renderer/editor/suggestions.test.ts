@@ -78,7 +78,7 @@ it.each(seeds(30))('the parts of a reworded report, accepted in any order, give 
 });
 
 it('shortcuts step through the suggestions, and Accept all is a single step that skips outdated ones', () => {
-  const keys = new Keyboard('one two three');
+  const keys = new Keyboard('- one\n- two\n- three');
   const all = ['one', 'two', 'three'].map((word) => suggest(keys, word, word.toUpperCase()));
   const visited = ([1, 1, -1, -1] as const).map(
     (step) => nextSuggestion(keys.view, step) && keys.state.field(activeField),
@@ -87,9 +87,21 @@ it('shortcuts step through the suggestions, and Accept all is a single step that
   keys.dispatch({ selection: { anchor: textOf(keys).indexOf('two') + 1 } });
   const before = textOf(keys.press('"-"'));
   expect(decideSuggestionByKey(keys.view, all[1]!, 'accepted')).toBe(false);
-  expect(acceptAll(keys.view)).toEqual({ accepted: 2, remaining: 1 });
-  expect(textOf(keys)).toMatch(/^ONE \{==t-wo==\}.+ THREE$/);
+  expect(acceptAll(keys.view)).toEqual({ accepted: 2, remaining: 1, leftAlone: 0 });
+  expect(textOf(keys)).toMatch(/^- ONE\n- \{==t-wo==\}.+\n- THREE$/);
   expect(textOf(keys.press('Mod-z'))).toBe(before);
+});
+
+it('Accept all applies none of a pasted rewrite after one of its words has changed', () => {
+  const rest = 'open the sluice when the gauge is';
+  const keys = reworded(
+    `Do not ${rest} above the mark. Call teh office.`,
+    `Only ${rest} below the mark. Call the office.`,
+  );
+  const from = textOf(keys).indexOf('above');
+  keys.dispatch({ changes: { from, to: from + 5, insert: 'over' }, filter: false });
+  expect(acceptAll(keys.view)).toEqual({ accepted: 1, remaining: 2, leftAlone: 1 });
+  expect(withoutCriticMarks(textOf(keys))).toBe(`Do not ${rest} over the mark. Call the office.`);
 });
 
 it.each([
@@ -144,6 +156,6 @@ it('a reviewer can suggest, but not accept or reject', () => {
   const { key } = cardsOf(keys.state)[0]!;
   expect([decideSuggestionByKey(keys.view, key, 'accepted'), acceptAll(keys.view)]).toEqual([
     false,
-    { accepted: 0, remaining: 1 },
+    { accepted: 0, remaining: 1, leftAlone: 0 },
   ]);
 });

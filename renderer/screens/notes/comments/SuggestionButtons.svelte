@@ -30,8 +30,8 @@
 
   function chooseAll(): void {
     sendPendingReplies(view, acceptableKeys(view.state), host);
-    const { accepted, remaining } = acceptAll(view);
-    if (accepted > 0) host.announceStep(t.acceptedAll(accepted, remaining));
+    const { accepted, remaining, leftAlone } = acceptAll(view);
+    if (accepted > 0) host.announceStep(t.acceptedAll(accepted, remaining - leftAlone, leftAlone));
     view.focus();
   }
 </script>

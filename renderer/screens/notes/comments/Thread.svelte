@@ -156,6 +156,7 @@
         <SuggestedWords {rewording} />
         {#if hasOtherHalf}<p class="hint" data-testid="linked-suggestion">{t.suggestions.linked}</p>{/if}
         {#if isOutdated}<p class="hint" data-testid="outdated-suggestion">{t.suggestions.outdated}</p>{/if}
+        {#if decision?.isUnsent}<p class="hint" data-testid="unsent-suggestion">{t.mode.unsent}</p>{/if}
         {#if hasButtons && host.mayDecide}
           <SuggestionButtons {view} key={card.key} {isOutdated} offersAll={isActive && suggestions > 1} />
         {/if}
