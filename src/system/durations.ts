@@ -12,6 +12,12 @@ const uptimeStepMs = 1_000;
 /** If the wall clock shifts by less than this relative to uptime, we treat it as drift correction rather than a jump. */
 const adjustmentMs = 5_000;
 
+/**
+ * A long absence cannot be told from a wrong date. So anything that is deleted at a certain age grows older by at most
+ * this much between two runs.
+ */
+export const maxAgeingWhileOffMs = 3 * 24 * 3_600_000;
+
 export class Stopwatch {
   readonly #clock: Clock;
   readonly #awakeMs: number;

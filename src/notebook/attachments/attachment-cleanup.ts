@@ -1,5 +1,5 @@
 import type { Clock, Timer } from '../../system/clock.ts';
-import { ClockJumpDetector } from '../../system/durations.ts';
+import { ClockJumpDetector, maxAgeingWhileOffMs } from '../../system/durations.ts';
 import { logger } from '../../system/logger.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import type { Divergence } from '../../membership/divergence/divergence.ts';
@@ -29,6 +29,7 @@ export class AttachmentCleanup {
   readonly #usage: Pick<AttachmentUsage, 'used'>;
   readonly #skipped: ClockJumpDetector;
   #timer: Timer | undefined;
+  #isFirstCheck = true;
 
   constructor(options: AttachmentCleanupOptions, usage: Pick<AttachmentUsage, 'used'>) {
     this.#options = options;
@@ -76,9 +77,15 @@ export class AttachmentCleanup {
     const skippedMs = this.#skipped.takeMs();
     const stored = attachmentStore.all();
     const used = await this.#usage.used(stored.map(({ name }) => name));
-    for (const { name, unusedSinceMs: before } of stored) {
-      const unusedSinceMs = used.has(name) ? null : Math.min((before ?? nowMs) + skippedMs, nowMs);
-      if (unusedSinceMs !== before) attachmentStore.mark(name, { unusedSinceMs });
+    for (const { name, unusedSinceMs: before, checkedAtMs = before ?? nowMs } of stored) {
+      if (used.has(name)) {
+        if (before !== null) attachmentStore.mark(name, { unusedSinceMs: null, checkedAtMs: undefined });
+        continue;
+      }
+      const untrustedMs = this.#isFirstCheck ? Math.max(0, nowMs - checkedAtMs - maxAgeingWhileOffMs) : skippedMs;
+      const unusedSinceMs = Math.min((before ?? nowMs) + untrustedMs, nowMs);
+      attachmentStore.mark(name, { unusedSinceMs, checkedAtMs: nowMs });
     }
+    this.#isFirstCheck = false;
   }
 }

@@ -13,6 +13,8 @@ export interface AttachmentMarks {
   readonly isConfirmed: boolean;
   /** When this laptop found the attachment to be unreferenced, or null if it is in use or has not been checked. */
   readonly unusedSinceMs: number | null;
+  /** When it was last found to be unreferenced. Absent up to release 0.9. */
+  readonly checkedAtMs?: number | undefined;
   /** The log index at which the last note using the attachment was permanently deleted. See `AttachmentRelease`. */
   readonly releasedIndex?: number | undefined;
 }
@@ -28,6 +30,7 @@ export async function readIndex(folder: string, files: FileLayer): Promise<Map<s
     height: size,
     isConfirmed: z.boolean(),
     unusedSinceMs: z.int().nullable(),
+    checkedAtMs: z.int().optional(),
     releasedIndex: size.optional(),
   });
   try {

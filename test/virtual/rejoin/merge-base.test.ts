@@ -96,7 +96,7 @@ describe('The merge base', () => {
     await expectMerged();
   });
 
-  it('is deleted once everyone is back and 30 days have passed', async () => {
+  it('is deleted once everyone is back and 30 days have passed, but not after one wrong date', async () => {
     const { group, ana, bo, chen } = await split();
     const countAfter = async (days: number) => {
       chen.setDate(days * 24 * 60 * 60_000);
@@ -106,7 +106,13 @@ describe('The merge base', () => {
     expect([await countAfter(400), await countAfter(0)]).toEqual([1, 1]);
     await group.arrange('ABC');
     for (const laptop of [ana, bo]) await group.rejoin(laptop);
-    expect([await countAfter(29), await countAfter(31)]).toEqual([1, 0]);
+    expect([await countAfter(29), await countAfter(400), await countAfter(31)]).toEqual([1, 1, 1]);
+    for (const laptop of [ana, bo, chen]) laptop.closeLid();
+    await group.office.time.pass(24 * 60 * 60_000);
+    for (const laptop of [ana, bo, chen]) laptop.openLid();
+    await group.office.gather();
+    await group.compact(chen);
+    expect(mergeBasesOn(chen)).toEqual([]);
   });
 });
 
