@@ -247,3 +247,27 @@ describe("a visitor who takes someone else's name", () => {
     expect([await closedFor(mia), await closedFor(tom)]).toEqual([[['removed by Mia (visitor)', 'Which ones?']], []]);
   });
 });
+
+it.each([
+  ['at once', [1_000]],
+  ['in several rounds', [600, 300, 300]],
+])('a discussion outlives a thousand corrections that are accepted %s', async (_case, rounds) => {
+  const { time, note, ana, bo, call, replace, closedFor } = await report(onChairs(question, answer));
+  await replace(ana, onChairs(question, answer), 'chairs');
+  for (const [round, length] of rounds.entries()) {
+    const corrections = Array.from({ length }, (_, i) => {
+      const signature = {
+        name: 'Chen',
+        time: '2026-03-14T09:30:00Z',
+        thread: `c${round}${String(i).padStart(4, '0')}`,
+      };
+      return `Fix {==teh==}${writeComment(signature, '"teh" → "the"')} typo.\n\n`;
+    });
+    await call(ana, 'notes.edit', { note, splices: [{ from: 0, to: 0, insert: corrections.join('') }] });
+    expect(await call(ana, 'suggestions.acceptAll', { note })).toMatchObject({ accepted: length });
+    await time.pass(3_000);
+  }
+  const closed = await closedFor(bo);
+  expect(closed.at(-1)).toEqual(['resolved by Ana', 'How many?', 'Order twenty.']);
+  expect(closed[0]).toEqual(['accepted by Ana', '"teh" → "the"']);
+});

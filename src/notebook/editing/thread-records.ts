@@ -11,7 +11,8 @@ import { onlyInserts } from '../../notes/text/change-json.ts';
 import type { NoteComment } from '../../notes/text/critic-marks.ts';
 import { threadRemovals, type EditIntent, type ThreadRemoval } from '../../text/removed-threads.ts';
 import { surrogateSafeLength } from '../../notes/text/unicode.ts';
-import { limits, type ClosedThread, type NoteId } from '../../notes/types.ts';
+import type { ClosedThread, NoteId } from '../../notes/types.ts';
+import { sparingDiscussions } from './spare-discussions.ts';
 
 /** The person who makes an edit. */
 export interface Commenter {
@@ -69,27 +70,40 @@ export function recordClosedThreads(notes: NotesState, session: NoteSession, edi
   const obsolete = [...returned, ...removals.filter(isRetraction)]
     .flatMap(({ removed }) => removed.map(storedSource))
     .filter((source) => recorded.has(source));
-  for (const retracted of inBatches(obsolete, ({ length }) => length))
-    session.recordThreads({ closed: [], retracted }, atMs);
+  queueRetractions(session, obsolete, atMs);
 
   const bare = new CommentFreeText(before.toString());
   const closed = removals
     .filter((removal) => !isRetraction(removal) && !isTakenBack(removal))
-    .slice(-limits.closedThreads)
     .map((removal) => ({ ...describeThread(removal, before, bare), by: by.name, atMs }));
   // Clone the threads, because their substrings would keep the whole note in memory.
-  queueClosedThreads(session, structuredClone(closed), atMs);
+  queueClosedThreads(notes, session, structuredClone(closed), atMs);
 }
 
 /** Splits the threads into commands that are small enough for a slow network. The state machine rejoins the parts of a thread. */
-export function queueClosedThreads(session: NoteSession, threads: readonly ClosedThread[], atMs: number): void {
-  const parts = threads.flatMap((thread) =>
+export function queueClosedThreads(
+  notes: Pick<NotesState, 'closedThreadsOf'>,
+  session: NoteSession,
+  threads: readonly ClosedThread[],
+  atMs: number,
+): void {
+  const { closed: fitting, retracted: evicted } = sparingDiscussions(
+    localClosedThreads(notes, session.note, session),
+    threads,
+  );
+  queueRetractions(session, evicted, atMs);
+  const parts = fitting.flatMap((thread) =>
     lengthOfThreads([thread]) <= maxCommandLength
       ? thread
       : thread.comments.map((source) => ({ ...thread, comments: [source] })),
   );
   for (const closed of inBatches(parts, (part) => lengthOfThreads([part])))
     session.recordThreads({ closed, retracted: [] }, atMs);
+}
+
+function queueRetractions(session: NoteSession, sources: readonly string[], atMs: number): void {
+  for (const retracted of inBatches(sources, ({ length }) => length))
+    session.recordThreads({ closed: [], retracted }, atMs);
 }
 
 function* inBatches<Item>(items: readonly Item[], lengthOf: (item: Item) => number): Generator<Item[]> {

@@ -222,7 +222,12 @@ it('the second laptop from an epoch does not undo what people did after the firs
   expect([textsOn(chen), group.copies()]).toEqual([['kept'], []]);
 });
 
-it.each(['committed', 'unsent'])('a merge warning stays reviewed if that decision was %s', async (state) => {
+it.each([
+  ['committed', 'listed'],
+  ['unsent', 'listed'],
+  ['committed', 'in the bin'],
+  ['unsent', 'in the bin'],
+])('a merge warning stays reviewed if that decision was %s, and the note is %s', async (state, place) => {
   const group = await SplitGroup.open({ laptops: 2 });
   const [ana, bo] = group.laptops;
   const note = await group.office.createNote('The door may be opened.\n');
@@ -235,8 +240,10 @@ it.each(['committed', 'unsent'])('a merge warning stays reviewed if that decisio
   await group.arrange();
   for (const laptop of state === 'committed' ? [ana, bo] : [ana]) await group.recover(laptop);
   await group.call(bo, 'doubts.settle', { note, doubt: warning });
+  if (place === 'in the bin') await group.call(ana, 'notes.delete', { note });
   await group.arrange('AB');
   await group.rejoin(bo);
+  if (place === 'in the bin') await group.call(ana, 'bin.restore', { note });
   expect(group.office.warningsIn(note)).toEqual([]);
 });
 
