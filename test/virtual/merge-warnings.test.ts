@@ -1,4 +1,6 @@
+import { ChangeSet } from '@codemirror/state';
 import { afterEach, describe, expect, it } from 'vitest';
+import type { Change } from '../../src/api/contract.ts';
 import type { Laptop } from './support/laptop.ts';
 import { Office, type OfficeOptions } from './support/office.ts';
 
@@ -60,6 +62,49 @@ describe('a merge warning', () => {
     expect(office.warningsIn(note)).toMatchObject([{ text: '- stove', sides }]);
     await settle(chen, 0);
     expect(await textOn(chen)).toBe('# Food\n- rice\n');
+  });
+
+  it('names the colleague when a window sends what it typed on an older text', async () => {
+    await begin({ laptops: 3 });
+    await replace(bo, 'may ', 'may not ');
+    await stay('ABC');
+    await replace(chen, 'Rules', 'Our rules');
+    await stay('ABC');
+    const { epoch, version, text } = await office.time.finish(ana.call('notes.open', { note }));
+    const change = (of: string, old: string, insert: string): Change =>
+      ChangeSet.of({ from: of.indexOf(old), to: of.indexOf(old) + old.length, insert }, of.length).toJSON() as Change;
+    const updates = [{ clientId: 'editor', changes: change(text, 'opened', 'kept shut'), continues: false }];
+    const changes = change(text.replace('not ', ''), 'opened', 'kept shut');
+    const original = { version, changes, back: change(text, 'not ', '') };
+    const typedAtMs = (await office.time.finish(ana.call('notes.list', {}))).notes[0]!.changedAtMs;
+    await office.time.finish(ana.call('notes.push', { note, epoch, version, updates, original, typedAtMs }));
+    await stay('ABC');
+    expect(namesOnCards()).toEqual([['Bo', 'Ana']]);
+  });
+
+  it('names the colleague on both cards if a line is merged twice while its writer keeps typing', async () => {
+    await begin({ laptops: 5 }, 'We start on Monday at 06:30');
+    await stay('BCE', 'AD');
+    await replace(bo, 'Monday at 06:30', 'Tuesday at 07:00');
+    await type(' sharp, so');
+    office.arrange('ABCDE');
+    await type(' bring a flask of tea and two head torches');
+    await stay('ABCDE');
+    expect(namesOnCards()).toEqual([
+      ['Bo', 'Ana'],
+      ['Bo', 'Ana'],
+    ]);
+  });
+
+  it('keeps what was typed since the merge when a side is chosen', async () => {
+    await begin({ laptops: 3 }, 'We start on Monday at 06:30');
+    await stay('BC');
+    await type(' sharp, so bring a flas');
+    await replace(bo, 'Monday at 06:30', 'Tuesday at 07:00');
+    await office.gather();
+    await type('k of tea');
+    await settle(ana, office.warningsIn(note)[0]!.sides[0].by?.name === 'Ana' ? 0 : 1);
+    expect(await textOn(ana)).toBe('We start on Monday at 06:30 sharp, so bring a flask of tea');
   });
 
   it('covers a whole deleted block, so that a single choice removes it', async () => {
@@ -219,6 +264,17 @@ async function replace(laptop: Laptop, old: string, insert: string): Promise<voi
   const from = (await textOn(laptop)).indexOf(old);
   await office.time.finish(laptop.call('notes.edit', { note, splices: [{ from, to: from + old.length, insert }] }));
 }
+
+/** Ana types at the end of the note. */
+async function type(text: string): Promise<void> {
+  for (const insert of text) {
+    const { length } = await textOn(ana);
+    await office.time.finish(ana.call('notes.edit', { note, splices: [{ from: length, to: length, insert }] }));
+    await office.time.pass(60);
+  }
+}
+
+const namesOnCards = () => office.warningsIn(note).map(({ sides }) => sides.map(({ by }) => by?.name));
 
 function settleSoon(laptop: Laptop, take?: 0 | 1): Promise<unknown> {
   const { doubt: warning } = office.warningsIn(note, laptop)[0]!;

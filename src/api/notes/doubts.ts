@@ -20,8 +20,8 @@ export const doubtMethods = {
   /** Like `doubts.list`, for a note's conflicts. These are in its text. */
   'doubts.versions': listed,
   /**
-   * Clears a merge warning for everyone. `take` replaces the merged text with that side's, keeping the replaced text in
-   * the history. Without it, the text is unchanged. Resolves like `notes.pin`. Fails with `unknown-doubt`, or with
+   * Clears a merge warning for everyone. `take` replaces the merged text with that side's, keeping what was typed there
+   * since. The replaced text stays in the history. Without it, the text is unchanged. Resolves like `notes.pin`. Fails with `unknown-doubt`, or with
    * `too-large` if the side was truncated.
    */
   'doubts.settle': z

@@ -12,6 +12,7 @@ import type { NoteId } from '../../notes/types.ts';
 import type { DraftExchange } from './draft-exchange.ts';
 import type { DraftManager } from './draft-manager.ts';
 import type { JobRunner } from './job-runner.ts';
+import { withColleagueNamed } from './name-colleagues.ts';
 import type { LaptopParts, NoteInUse, NotesInUse } from './notes-in-use.ts';
 
 interface ProposedWarnings {
@@ -152,7 +153,8 @@ export class LateWarnings {
     if (edits === null) return;
     const warnings = locateWarnings([...notes.warningsOf(note), ...present.warnings], present.text);
     this.#jobs.run(note, { type: 'review-rebase', edits, present, warnings, atMs: host.now() }, (review) => {
-      if (review !== null) found(review);
+      const named = review?.warnings.map((warning) => withColleagueNamed(this.#parts, note, present, warning)) ?? [];
+      if (review !== null) found({ ...review, warnings: named });
     });
   }
 }

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { EditorView } from '@codemirror/view';
   import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
+  import { sideWithLaterEdits } from '../../../../src/text/side-with-later-edits.ts';
   import type { WarningCard } from '../../../editor/comments/merge-warnings.ts';
   import { editorKeys } from '../../../editor/marks/editor-keys.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
@@ -24,7 +25,8 @@
   const explanation = $derived(explanationOf(warning, result, t));
   const sides = $derived(
     ([0, 1] as const).map((side) => {
-      const { by, atMs, text } = warning.sides[side];
+      const { by, atMs } = warning.sides[side];
+      const text = warning.isCut ? warning.sides[side].text : sideWithLaterEdits(warning, side);
       const answer = warning.isCut || text === result ? null : { testId: 'take-side', choose: () => void settle(side) };
       return { name: by?.name ?? t.unknown, atMs, text, answer };
     }),

@@ -4,6 +4,7 @@ import { threadsOf } from '../../../../src/text/comment-threads.ts';
 import { criticMarksIn } from '../../../../src/notes/text/critic-marks.ts';
 import { keepVersion, conflictAt } from '../../../../src/text/second-version.ts';
 import type { Splice } from '../../../../src/notes/text/splices.ts';
+import { sideWithLaterEdits } from '../../../../src/text/side-with-later-edits.ts';
 import { takeSide } from '../../../../src/text/take-side.ts';
 import type { NoteWindow } from '../../support/note-window.ts';
 import { countOf } from '../../support/versions.ts';
@@ -99,7 +100,10 @@ export const conflicts = {
     const { note, doubt: warning, place, sides, text } = turn.choose(warnings, (each) => each.text);
     const seen = await SeenNote.read(turn, note);
     const take = seen.text.slice(...place) === text ? turn.random.pick([null, 0, 1] as const) : null;
-    const splices = take === null ? [] : takeSide(Text.of(seen.text.split('\n')), ...place, sides[take].text);
+    const splices =
+      take === null
+        ? []
+        : takeSide(Text.of(seen.text.split('\n')), ...place, sideWithLaterEdits({ text, sides }, take));
     seen.say(splices.map((splice) => seen.describe(splice)).join());
     turn.ledger.record(note, 'merge reviewed');
     turn.ledger.revisits(text, ...sides.flatMap((side) => side.text ?? []));

@@ -1,0 +1,43 @@
+/** A colleague's change that arrives as a whole version, in a draft or a snapshot, carries no name. Its lines still tell. */
+import { ChangeSet } from '@codemirror/state';
+import { linesOf, type DraftWarning, type StampedNote } from '../../notes/stamps/stamped-note.ts';
+import type { EditorId, NoteId } from '../../notes/types.ts';
+import type { LaptopParts } from './notes-in-use.ts';
+
+/** The review of a late edit follows within seconds, so the colleague's edit is among the last few. */
+const maxSearchedEdits = 500;
+
+/** Names the unknown side of a late edit's warning about `present` after the last other person who changed its line. */
+export function withColleagueNamed(
+  parts: Pick<LaptopParts, 'self' | 'notes'>,
+  note: NoteId,
+  present: StampedNote,
+  warning: DraftWarning,
+): DraftWarning {
+  const [theirs, own] = warning.sides;
+  if (theirs.editor !== null || warning.from === null) return warning;
+  const { number } = present.text.lineAt(warning.from);
+  const [line] = linesOf(present, number - 1, number);
+  if (line === undefined) return warning;
+  const edits = [...present.earlier.filter(({ id }) => id === line.id), line].flatMap(({ edit }) => edit ?? []);
+  const stamped = edits.findLast(({ editor }) => editor !== parts.self)?.editor;
+  const editor = stamped ?? lastLoggedEditor(parts, note, line.id) ?? null;
+  return { ...warning, sides: [{ ...theirs, editor, atMs: own.atMs }, own] };
+}
+
+function lastLoggedEditor(
+  { self, notes }: Pick<LaptopParts, 'self' | 'notes'>,
+  note: NoteId,
+  lineId: number,
+): EditorId | undefined {
+  const [committed, version = 0] = [notes.stamped(note), notes.document(note)?.version];
+  const index = committed === null ? -1 : linesOf(committed).findIndex(({ id }) => id === lineId);
+  if (committed === null || index < 0) return undefined;
+  let { from, to }: { from: number; to: number } = committed.text.line(index + 1);
+  for (const { editor, changes } of notes.history(note, Math.max(0, version - maxSearchedEdits))?.toReversed() ?? []) {
+    const back = ChangeSet.fromJSON(changes).invertedDesc;
+    if (editor !== self && back.touchesRange(from, to) !== false) return editor;
+    [from, to] = [back.mapPos(from, -1), back.mapPos(to, 1)];
+  }
+  return undefined;
+}
