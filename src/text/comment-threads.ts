@@ -35,8 +35,12 @@ export interface CommentThreads {
   readonly highlights: readonly { readonly from: number; readonly to: number }[];
 }
 
-/** `marks` must be in document order. */
-export function threadsOf(marks: readonly CriticMark[]): CommentThreads {
+/**
+ * @param marks in document order
+ * @param earlier the threads of an earlier version, whose comments are reused instead of being read again
+ */
+export function threadsOf(marks: readonly CriticMark[], earlier: readonly CommentThread[] = []): CommentThreads {
+  const read = new Map(earlier.flatMap(({ comments }) => comments.map((comment) => [comment.source, comment])));
   const found = new Map<
     string,
     { comments: Map<string, NoteComment>; places: [ThreadOccurrence, ...ThreadOccurrence[]] }
@@ -45,7 +49,7 @@ export function threadsOf(marks: readonly CriticMark[]): CommentThreads {
   const unlabelled: CriticMark[] = [];
   const labelled = new Map<string, CriticMark>();
   const numbered = createUniqueNamer();
-  for (const { first, tail, comments } of tailsOf(marks)) {
+  for (const { first, tail, comments } of tailsOf(marks, read)) {
     if (first.type === 'start') {
       const label = labelOf(first);
       if (label === null) unlabelled.push(first);
@@ -123,10 +127,10 @@ interface ThreadTail {
  * Groups each comment with the marks directly before it, unless they name different threads. A start mark is always its
  * own group.
  */
-function tailsOf(marks: readonly CriticMark[]): ThreadTail[] {
+function tailsOf(marks: readonly CriticMark[], read: ReadonlyMap<string, NoteComment>): ThreadTail[] {
   const tails: ThreadTail[] = [];
   for (const mark of marks) {
-    const comments = mark.type === 'comment' ? [readComment(mark.source)] : [];
+    const comments = mark.type === 'comment' ? [read.get(mark.source) ?? readComment(mark.source)] : [];
     const last = tails.at(-1);
     const [before, own] = [last?.comments[0]?.signature?.thread, comments[0]?.signature?.thread];
     const isAdjacent = mark.type === 'comment' && last?.first.type !== 'start' && last?.tail.at(-1)?.to === mark.from;

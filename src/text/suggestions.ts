@@ -49,8 +49,15 @@ export function writeRewording({ before, after }: SuggestedWording): string {
  * comment.
  */
 export function readRewording(comment: Pick<NoteComment, 'text'> | undefined): SuggestedWording | null {
-  const text = comment?.text ?? '';
-  if (!text.startsWith('"') || !text.endsWith('"')) return null;
+  if (comment === undefined || !comment.text.startsWith('"') || !comment.text.endsWith('"')) return null;
+  if (!rewordings.has(comment)) rewordings.set(comment, parseRewording(comment.text));
+  return rewordings.get(comment) ?? null;
+}
+
+/** An editor keeps its comments from one keystroke to the next, and asks about each of them every time. */
+const rewordings = new WeakMap<object, SuggestedWording | null>();
+
+function parseRewording(text: string): SuggestedWording | null {
   const quoted = text.slice(1, -1).split(separator);
   const [before = '', after = ''] = quoted.map((words) => words.replaceAll('→→', '→'));
   const isValid = quoted.length === 2 && before !== after && !mayHaveCriticMarks(after);
@@ -89,7 +96,7 @@ export function* findSuggestionsIncrementally(
   return suggestions;
 }
 
-const inOrder = (threads: readonly CommentThread[]): CommentThread[] =>
+export const inOrder = (threads: readonly CommentThread[]): CommentThread[] =>
   [...threads].sort((a, b) => a.places[0].from - b.places[0].from);
 
 /** Returns suggestions that do not touch each other's passages. If two overlap, the first invalidates the second. */

@@ -2,7 +2,7 @@ import type { Extension } from '@codemirror/state';
 import { commentsOnClipboard } from './clipboard.ts';
 import { warningsField } from './merge-warnings.ts';
 import { keepComments } from './keep-comments.ts';
-import { activeField, draftsField, threadsField } from './threads.ts';
+import { activeField, draftsField, readingsField, threadsField } from './threads.ts';
 import { conflictsField } from './conflicts.ts';
 
 /**
@@ -13,6 +13,7 @@ import { conflictsField } from './conflicts.ts';
  */
 export const comments: Extension = [
   threadsField,
+  readingsField,
   draftsField,
   warningsField,
   conflictsField,

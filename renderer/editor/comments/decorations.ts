@@ -3,18 +3,25 @@ import { Prec, StateField, type EditorState, type Extension, type Range } from '
 import { Decoration, EditorView, type DecorationSet, type ViewUpdate } from '@codemirror/view';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import type { CommentThread } from '../../../src/text/comment-threads.ts';
-import { suggestionOf } from '../../../src/text/suggestions.ts';
+import { readRewording } from '../../../src/text/suggestions.ts';
 import { inlineTexts } from '../../../src/markdown/typing/inline-text.ts';
 import { linesBetween } from '../../../src/markdown/typing/line-marks.ts';
 import { intersectRanges } from '../../../src/markdown/typing/nodes.ts';
-import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { shiftedNumbers } from '../suggesting/shifted-numbers.ts';
 import { heldTextOf } from '../suggesting/mode-state.ts';
 import { warningsField } from './merge-warnings.ts';
 import { questionsOf } from './questions.ts';
 import { SuggestedNumbers } from './suggested-numbers.ts';
 import { decorateHeldChanges, spansLines, decorateSuggestion } from './suggestion-look.ts';
-import { setActiveThread, activeField, draftsField, isSuggestion, threadsField, threadsIn } from './threads.ts';
+import {
+  setActiveThread,
+  activeField,
+  draftsField,
+  isSuggestion,
+  readingsField,
+  threadsField,
+  threadsIn,
+} from './threads.ts';
 import { conflictsField } from './conflicts.ts';
 
 const highlight = Decoration.mark({ class: 'cm-highlight' });
@@ -74,10 +81,10 @@ const suggestions = EditorView.decorations.of((view) => {
   const { state } = view;
   const marks = visibleThreads(view).flatMap((thread) => {
     if (isHeld(state, thread)) return markAll(heldPassage, visibleTexts(view, thread.places));
-    const suggestion = suggestionOf(thread, parsedNoteOf(state));
-    if (suggestion === null) return [];
+    const reading = state.field(readingsField).of(thread);
+    if (reading === null) return [];
     const underlines = markAll(suggested[activityOf(state, thread.key)], visibleTexts(view, thread.places));
-    return spansLines(suggestion) ? underlines : [...underlines, ...decorateSuggestion(state, suggestion)];
+    return spansLines(reading.suggestion) ? underlines : [...underlines, ...decorateSuggestion(state, reading)];
   });
   return Decoration.set(marks, true);
 });
@@ -101,9 +108,10 @@ interface SuggestedLines {
 function suggestedLinesOf(state: EditorState): SuggestedLines {
   const numbers = new SuggestedNumbers(state);
   const marks = threadsIn(state).flatMap((thread) => {
-    if (thread.comments[0]?.text.includes('\n') !== true || isHeld(state, thread)) return [];
-    const suggestion = suggestionOf(thread, parsedNoteOf(state));
-    return suggestion !== null && spansLines(suggestion) ? decorateSuggestion(state, suggestion, numbers) : [];
+    const wording = readRewording(thread.comments[0]);
+    if (wording === null || !spansLines(wording) || isHeld(state, thread)) return [];
+    const reading = state.field(readingsField).of(thread);
+    return reading === null ? [] : decorateSuggestion(state, reading, numbers);
   });
   const held = heldTextOf(state);
   const decorations = Decoration.set(held === null ? marks : [...marks, ...decorateHeldChanges(state, held)], true);

@@ -6,6 +6,7 @@ import { criticMarksOf } from '../../../src/markdown/note-comments.ts';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { threadsOf, type CommentThread, type CommentThreads } from '../../../src/text/comment-threads.ts';
 import { mayHaveCriticMarks, type NoteComment } from '../../../src/notes/text/critic-marks.ts';
+import { SuggestionReadings } from '../../../src/text/suggestion-readings.ts';
 import { readRewording } from '../../../src/text/suggestions.ts';
 import { isParsed } from '../../../src/markdown/typing/nodes.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
@@ -22,11 +23,18 @@ export const threadsField = StateField.define<CommentThreads | null>({
     const isOutdated = docChanged || syntaxTree(startState) !== syntaxTree(state) || held !== heldTextOf(startState);
     if (held !== null) return isOutdated ? heldThreads(held) : threads;
     if (threads === null) return addsMarks(transaction) ? read(state) : null;
-    return isOutdated ? read(state) : threads;
+    return isOutdated ? read(state, threads) : threads;
   },
 });
 
-const read = (state: EditorState): CommentThreads => threadsOf(criticMarksOf(parsedNoteOf(state)));
+const read = (state: EditorState, earlier?: CommentThreads): CommentThreads =>
+  threadsOf(criticMarksOf(parsedNoteOf(state)), earlier?.threads);
+
+/** How the suggestions among the threads read against the editor's text. */
+export const readingsField = StateField.define<SuggestionReadings>({
+  create: ({ doc }) => new SuggestionReadings(doc),
+  update: (readings, { docChanged, changes, newDoc }) => (docChanged ? readings.after(changes, newDoc) : readings),
+});
 
 function hasMarks(doc: Text): boolean {
   for (const line of doc.iterLines()) if (mayHaveCriticMarks(line)) return true;
