@@ -80,7 +80,11 @@ describe.each([
     if (where === 'gone for ever') await call(ana, 'bin.empty', {});
     await replace(bo, note, 'A', 'My');
     await retag(bo);
-    expect(await texts()).toEqual([`My plan${tag}\n`]);
+    const shared = await texts();
+    const [line] = (await call(bo, 'found.list', {})).texts;
+    const recovered = line === undefined ? [] : [(await call(bo, 'found.read', { id: line.id })).text];
+    const kept = [`My plan${tag}\n`];
+    expect([shared, recovered]).toEqual(where === 'in the bin' ? [kept, []] : [[], kept]);
   });
 });
 

@@ -55,14 +55,17 @@ export const binEn = {
     'Copies can also remain in exports, the app’s cache, recovered text, damaged files and files set aside by an update, on removed laptops, and in a colleague’s unsent edits.',
   privateCopies:
     'Copies can also remain in exports, the app’s cache, recovered text, damaged files and files set aside by an update.',
+  recovered: {
+    origin: (name: string): string =>
+      `${name} erased this note. Your version is only on this laptop. Adding it shares all of it again, and ${name} will be told.`,
+  },
   forMe: {
     title: 'Deleted notes',
     deleted: (name: string, title: string): string => `${name} deleted “${title}”`,
     moved: (name: string, title: string): string => `${name} moved “${title}” out of the group`,
     erased: (name: string, erased: number): string =>
       `${name} permanently erased ${erased === 1 ? 'a note' : notes(erased)} that you wrote in`,
-    rescued: (title: string): string =>
-      `You erased “${title}”, but it is back as a new note because someone had changed it`,
+    rescued: (title: string): string => `You erased “${title}”, but someone’s version of it is back as a new note`,
     dismiss: 'Dismiss',
     dismissAll: 'Dismiss all',
   },

@@ -50,12 +50,15 @@ export const binZhCN: typeof binEn = {
   copies:
     '以下位置也可能留有副本：导出的文件、应用缓存、找回的文字、损坏的文件、更新时留存的文件、已移除的电脑，以及同事尚未发送的修改。',
   privateCopies: '导出的文件、应用缓存、找回的文字、损坏的文件，以及更新时留存的文件中也可能留有副本。',
+  recovered: {
+    origin: (name) => `${name} 清除了这篇笔记。你的版本只在这台电脑上。添加后会重新共享全文，${name} 也会收到通知。`,
+  },
   forMe: {
     title: '被删除的笔记',
     deleted: (name, title) => `${name} 删除了“${title}”`,
     moved: (name, title) => `${name} 把“${title}”移出了小组`,
     erased: (name, erased) => `${name} 永久清除了你参与撰写的 ${notes(erased)}`,
-    rescued: (title) => `你清除了“${title}”，但有人修改过它，所以它已另存为新笔记`,
+    rescued: (title) => `你清除了“${title}”，但别人保留的版本已成为一篇新笔记`,
     dismiss: '忽略',
     dismissAll: '全部忽略',
   },

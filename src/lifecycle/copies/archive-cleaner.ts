@@ -65,7 +65,7 @@ export class ArchiveCleaner {
       await this.#orRetry(async () => {
         const folder = basename(path);
         if ((await this.#clusterIdOf(path)) !== cluster.id) return;
-        // A merge rescues the changes that the eraser had not seen, so it needs the whole note.
+        // A merge keeps the changes that the eraser had not seen, so it needs the whole note.
         if (isInUse(record.file, folder) || (await migration.awaitsMerge(folder, cluster))) return;
         await this.#copies.erase(folder, purged);
       });

@@ -7,7 +7,10 @@ import { derivedNoteId } from '../editing/notes-driver.ts';
 /** Each costs one hash per member. */
 const maxWatchedErasures = 1_000;
 
-/** Finds the notes in which this user's erased notes continue, because someone had changes that the user never saw. */
+/**
+ * Finds the notes in which this user's erased notes continue. Either someone has added their recovered text, or a laptop
+ * that runs 0.9 has rescued its changes by itself.
+ */
 export class RescuedNotes {
   readonly #self: MemberId;
   readonly #notes: Pick<NotesState, 'document' | 'members' | 'purgedNotes' | 'tombstone'>;
@@ -26,7 +29,7 @@ export class RescuedNotes {
     for (const former of own.slice(-maxWatchedErasures)) {
       if (this.#watched.has(former)) continue;
       this.#watched.add(former);
-      // Text without stamps is rescued into a separate note for each laptop.
+      // Each laptop adds its recovered text as a separate note.
       const seeds = [former, ...this.#notes.members.map((member) => `${former} ${member}`)];
       for (const note of [asHeldId(derivedNoteId(former)), ...seeds.map(derivedNoteId)])
         this.#formerOf.set(note, former);

@@ -114,8 +114,6 @@ export class OutboxWriter {
 
   forget(note: NoteId): void {
     this.#deferred.delete(note);
-    // Move it to the end of the batch: rescued text must be on disk before its original note is removed.
-    this.#changed.delete(note);
     this.#changed.set(note, null);
     this.#host.wantsWrite();
   }

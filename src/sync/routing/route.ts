@@ -36,7 +36,7 @@ interface Routes {
   readonly news: 'draft-if-line-is-harmed' | 'draft-if-word-is-touched' | 'draft' | 'hold';
   /** A snapshot replaces the log entries that the pending edits have missed. */
   readonly snapshot: 'draft-if-line-is-harmed' | 'draft-if-note-changed';
-  /** The pending edits were read from the outbox, or rescued from a deleted note. */
+  /** The pending edits were read from the outbox. */
   readonly restart: 'draft-if-late' | 'draft';
 }
 

@@ -4,7 +4,7 @@ import { cancelsOutAfter } from '../../notes/stamps/cancelled-edits.ts';
 import { covers, type VersionVector } from '../../notes/stamps/version-vector.ts';
 import type { EditRef } from '../../notes/stamps/lines.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
-import type { AcceptedEdit, EditorId, NoEffectReason, NoteId } from '../../notes/types.ts';
+import type { AcceptedEdit, EditorId, NoEffectReason, NoteId, ThreadChanges } from '../../notes/types.ts';
 import { isRecord, parsePendingCommands } from './listed-commands.ts';
 import { remoteClientId } from './local-document.ts';
 import { recordReceivedUpdate, parseReceivedUpdates, type ReceivedUpdates } from './received-updates.ts';
@@ -142,6 +142,10 @@ export function savedText(saved: unknown): string | null {
 export function savedTitle(saved: unknown): string | null {
   const draft = savedDraft(saved);
   return draft?.waiting.title ?? draft?.version.title.text ?? PendingCommands.restore(saved)?.title ?? null;
+}
+
+export function savedThreadChanges(saved: unknown): readonly ThreadChanges[] {
+  return PendingCommands.restore(saved)?.threadChanges ?? [];
 }
 
 /** Whether the saved edits leave the note as it was after the steps in `seen`. */

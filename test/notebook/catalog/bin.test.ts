@@ -12,7 +12,7 @@ const noticesOf = ({ notices }: MemberProcess) => notices.filter(({ type }) => t
 const binOf = async (member: MemberProcess): Promise<string[]> =>
   (await member.call('bin.list', {})).notes.map(({ title }) => title);
 
-it('text typed offline restores a deleted note, or becomes a new note if the bin was emptied', async () => {
+it('text typed offline restores a deleted note, or becomes recovered text if the bin was emptied', async () => {
   const members = await laptops.cluster('Ana', 'Bo', 'Chen');
   const [ana, bo, chen] = members as [MemberProcess, MemberProcess, MemberProcess];
   const { note: plan } = await ana.call('notes.create', { title: 'Plan' });
@@ -38,16 +38,17 @@ it('text typed offline restores a deleted note, or becomes a new note if the bin
 
   const chenBack = await laptops.restart(chen);
   await chenBack.until('nothing waits', ({ waitingEdits, cluster }) => waitingEdits === 0 && cluster?.leader !== null);
-  expect(await titles(anaBack)).toEqual(['List', 'Plan']);
+  expect(await titles(anaBack)).toEqual(['Plan']);
   expect(await binOf(anaBack)).toEqual([]);
   expect(await readText(anaBack, plan)).toBe('Together. Alone.');
   const returned = { type: 'note-returned', note: plan, title: 'Plan', changedBy: 'Chen', deletedBy: 'Ana' };
   expect(noticesOf(anaBack)).toMatchObject([returned]);
   expect(chenBack.notices).toHaveLength(2);
   expect(chenBack.notices).toContainEqual(expect.objectContaining(returned));
-  const rescued = chenBack.notices.find((notice) => notice.type === 'note-rescued');
-  expect(rescued).toMatchObject({ title: 'List', former: list });
-  expect(await readText(anaBack, rescued?.note ?? '')).toBe('Together. Alone.');
+  expect(chenBack.notices).toContainEqual({ type: 'erased-text-kept', note: list, erasedBy: 'Ana' });
+  await chenBack.until('the text is kept', ({ foundTexts }) => foundTexts === 1);
+  const { id } = (await chenBack.call('found.list', {})).texts[0]!;
+  expect(await chenBack.call('found.read', { id })).toEqual({ text: 'Together. Alone.' });
 });
 
 it('an edit sent before the window learns of the deletion restores the note', async () => {

@@ -317,16 +317,14 @@ it('startup removes records of a finished draft that a crash left behind', () =>
   expect([...a.outbox.keys()]).toEqual([note]);
 });
 
-it('a draft of a permanently deleted note becomes a new note', () => {
+it('a draft of a permanently deleted note becomes recovered text', () => {
   const { office, a, c } = officeIn(['CDE']);
   type(a, 'Bring:', ' milk');
   c.change(note, (session, atMs) => session.delete(atMs));
   office.drain();
   office.log.push({ command: { type: 'empty-bin', upTo: Infinity }, member: 'C' });
   move(office, 'ACDE');
-  expect(c.notes.texts().map(({ title, text }) => [title, text.toString()])).toEqual([
-    ['Plan', 'Bring: milk\nWe meet at nine'],
-  ]);
+  expect([c.notes.texts(), a.found]).toEqual([[], ['Bring: milk\nWe meet at nine']]);
 });
 
 it("an offline deletion is committed only after the note's draft", () => {

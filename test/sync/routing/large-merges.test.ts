@@ -79,3 +79,18 @@ it('a large version from a rejoin is merged in the background', () => {
   expect(done.mock.calls).toEqual([[true]]);
   expect(office.laptop('E').text(note)).toBe(`First ${withBoth}`);
 });
+
+it("a neighbour's large draft is not proposed if its note is erased while the commands are prepared", () => {
+  const office = new Office({ laptops: 5, text });
+  const forwarder = office.laptop('E');
+  move(office, 'ACDE');
+  append(office.laptop('B'), `\n${text.replaceAll('camp', 'password')}`.repeat(7));
+  const held = vi.spyOn(forwarder, 'stepJob').mockReturnValue(false);
+  move(office, 'ACDE', 'BE');
+  expect(forwarder.jobs.map(({ type }) => type)).toContain('merge-commands');
+  const erased = office.log.push({ command: { type: 'erase-notes', notes: [note] }, member: 'C' });
+  office.wait(1_000);
+  held.mockRestore();
+  office.wait(10_000);
+  expect(office.log.slice(erased).map(({ command }) => command.type)).not.toContain('merge-note');
+});

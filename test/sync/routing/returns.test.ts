@@ -338,7 +338,7 @@ describe('a deletion', () => {
     expect(ana.notes.note(note)?.title).toBe('Final plan');
   });
 
-  it.each([false, true])('that was withdrawn does not rescue the note from an erasure (crash: %s)', (crashes) => {
+  it.each([false, true])('that was withdrawn leaves no recovered text after an erasure (crash: %s)', (crashes) => {
     const { office, ana, bo } = officeIn(['ABCDE']);
     ana.change(note, (session, atMs) => session.rename('Final plan', atMs));
     drainWithout(office, bo);
@@ -363,7 +363,7 @@ describe('a deletion', () => {
   });
 });
 
-it('offline edits by two laptops to a permanently deleted note are saved in a single new note', () => {
+it('offline edits by two laptops to a permanently deleted note become recovered text on each', () => {
   const { office, ana, bo, chen } = officeIn(['CDE', 'AB']);
   change(ana, 'Catering 800', '', '\nFlowers 50');
   move(office, 'CDE');
@@ -374,8 +374,10 @@ it('offline edits by two laptops to a permanently deleted note are saved in a si
   office.log.push({ command: { type: 'empty-bin', upTo: office.log.length }, member: 'C' });
   move(office, 'ACDE');
   move(office, 'ABCDE');
-  expect(chen.notes.texts().map(({ title, text }) => [title, text.toString()])).toEqual([
-    ['Plan', 'Chen writes the text on Friday\nCatering 950\nFlowers 50\n'],
+  expect([chen.notes.texts(), ana.found, bo.found]).toEqual([
+    [],
+    ['Chen writes the text on Friday\nCatering 800\nFlowers 50\n'],
+    ['Chen writes the text on Monday\nCatering 950\n'],
   ]);
 });
 

@@ -128,6 +128,12 @@ export class SplitGroup {
     await this.call(laptop, 'remove', { members: [removed.member.self] });
   }
 
+  /** The recovered texts on one laptop. */
+  async recovered({ member: { recoveredTexts } }: Laptop): Promise<string[]> {
+    const texts = recoveredTexts.list().map(({ id }) => recoveredTexts.read(id));
+    return (await this.office.time.finish(Promise.all(texts))).sort();
+  }
+
   /** The titles of the recovered texts on all laptops. */
   copies(): string[] {
     return this.laptops.flatMap(({ member }) => member.recoveredTexts.list().map(({ title }) => title));
@@ -142,6 +148,11 @@ export const textsOn = (laptop: Laptop) =>
   notesOn(laptop)
     .texts()
     .map(({ text }) => text.toString())
+    .sort();
+export const binOn = (laptop: Laptop) =>
+  notesOn(laptop)
+    .deletedNotes()
+    .map(({ note }) => notesOn(laptop).deletedDocument(note)!.text.toString())
     .sort();
 export const membersOn = (laptop: Laptop) =>
   clusterOf(laptop)

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { changeKinds, commitUnconfirmed, type ChangeKind } from '../support/unconfirmed-change.ts';
-import { clusterOf, notesOn, SplitGroup, textsOn } from './split-group.ts';
+import { binOn, clusterOf, notesOn, SplitGroup, textsOn } from './split-group.ts';
 
 const plan = 'We leave on Monday.\n\nThe bus costs 10 euros.\n';
 
@@ -23,15 +23,23 @@ describe.each(['Ana', 'Bo'])('When Ana and Bo bring different logs from one epoc
     }
     await group.arrange('ABDEFG');
     await group.recover(chen);
-    const reunite = async () => {
+    const rejoinBoth = async () => {
       await group.arrange(`${first.charAt(0)}C`);
       await group.rejoin(first === 'Ana' ? ana : bo);
       await group.arrange('ABC');
       await group.rejoin(first === 'Ana' ? bo : ana);
-      expect(group.copies()).toEqual([]);
+    };
+    const reunite = async () => {
+      await rejoinBoth();
+      expect([group.copies(), binOn(chen)]).toEqual([[], []]);
       return textsOn(chen);
     };
-    return { group, note, reunite };
+    /** `aside` has the texts in the bin, and Ana's recovered text. */
+    const keptAfterReunion = async () => {
+      await rejoinBoth();
+      return { notes: textsOn(chen), aside: [...binOn(chen), ...(await group.recovered(ana))] };
+    };
+    return { group, note, reunite, keptAfterReunion };
   }
 
   it.each([
@@ -86,13 +94,16 @@ describe.each(['Ana', 'Bo'])('When Ana and Bo bring different logs from one epoc
   });
 
   it('a change that Bo had not seen survives his permanent deletion', async () => {
-    const { group, note, reunite } = await split();
+    const { group, note, keptAfterReunion } = await split();
     const [ana, bo] = group.laptops;
     await group.replace(ana, note, '10', '15');
     await group.arrange('BDE');
     await group.replace(ana, note, 'Monday', 'Friday');
     await group.purge(bo, note);
-    expect(await reunite()).toEqual(['We leave on Friday.\n\nThe bus costs 15 euros.\n']);
+    expect(await keptAfterReunion()).toEqual({
+      notes: [],
+      aside: ['We leave on Friday.\n\nThe bus costs 15 euros.\n'],
+    });
   });
 
   it('a note that was created and permanently deleted after the fork does not return', async () => {
@@ -118,14 +129,16 @@ describe.each(['Ana', 'Bo'])('When Ana and Bo bring different logs from one epoc
     expect(await reunite()).toEqual([]);
   });
 
-  it.each(['Ana', 'Chen'])('a line that %s deletes without Bo’s knowledge rescues the note', async (writer) => {
-    const { group, note, reunite } = await split();
+  it.each(['Ana', 'Chen'])('a line that %s deletes without Bo’s knowledge keeps the note', async (writer) => {
+    const { group, note, keptAfterReunion } = await split();
     const [ana, bo, chen] = group.laptops;
     await group.replace(ana, note, '10', '15');
     await group.arrange('BDE');
     await group.purge(bo, note);
     await group.replace(writer === 'Ana' ? ana : chen, note, 'We leave on Monday.\n', '');
-    expect(await reunite()).toEqual([`\nThe bus costs ${writer === 'Ana' || first === 'Ana' ? 15 : 10} euros.\n`]);
+    const hasAnasEdit = writer === 'Ana' || first === 'Ana';
+    const kept = `\nThe bus costs ${hasAnasEdit ? 15 : 10} euros.\n`;
+    expect(await keptAfterReunion()).toEqual({ notes: [], aside: [kept] });
   });
 
   it('a line that Bo deleted before the whole note does not bring it back', async () => {
@@ -140,7 +153,8 @@ describe.each(['Ana', 'Bo'])('When Ana and Bo bring different logs from one epoc
 
   describe('and Bo has permanently deleted a note with a change whose confirmation Ana missed,', () => {
     async function purgeUnconfirmed(kind: ChangeKind, hasRivalEntry = false) {
-      const { group, note, reunite } = await split(5, hasRivalEntry);
+      const story = await split(5, hasRivalEntry);
+      const { group, note } = story;
       const [ana, bo] = group.laptops;
       await group.replace(bo, note, '10', '15');
       await commitUnconfirmed(group.office, 'BDE', { author: ana, witness: bo, note, text: 'Bring a tent.', kind });
@@ -150,7 +164,7 @@ describe.each(['Ana', 'Bo'])('When Ana and Bo bring different logs from one epoc
         true,
       ]);
       await group.purge(bo, note);
-      return { group, note, reunite };
+      return story;
     }
 
     it.each(changeKinds)('her %s does not bring it back', async (kind) => {
@@ -169,17 +183,19 @@ describe.each(['Ana', 'Bo'])('When Ana and Bo bring different logs from one epoc
       ['Chen', 'edit', true],
       ['Chen', 'draft', false],
     ] as const)('a change by %s after her %s survives (colliding stamps: %s)', async (writer, kind, hasRivalEntry) => {
-      const { group, note, reunite } = await purgeUnconfirmed(kind, hasRivalEntry);
+      const { group, note, keptAfterReunion } = await purgeUnconfirmed(kind, hasRivalEntry);
       const [ana, , chen] = group.laptops;
       await group.replace(writer === 'Ana' ? ana : chen, note, 'Monday', 'Friday');
-      const rest = writer === 'Ana' || first === 'Ana' ? '15 euros.\nBring a tent.' : '10 euros.';
-      expect(await reunite()).toEqual([`We leave on Friday.\n\nThe bus costs ${rest}\n`]);
+      const kept = ['We leave on Friday.\n\nThe bus costs 15 euros.\nBring a tent.\n'];
+      // Nothing proves to Ana that Bo had seen her unconfirmed change, so it takes the note out of the bin again.
+      const isBack = writer === 'Chen' && first === 'Bo';
+      expect(await keptAfterReunion()).toEqual(isBack ? { notes: kept, aside: [] } : { notes: [], aside: kept });
     });
   });
 });
 
 it.each(['online', 'offline'])(
-  'a line deleted %s between two rejoins rescues a note that the second purges',
+  'a line deleted %s between two rejoins keeps a note that the second erases in the bin',
   async (state) => {
     const group = await SplitGroup.open({ laptops: 5 });
     const [ana, bo, chen] = group.laptops;
@@ -194,7 +210,7 @@ it.each(['online', 'offline'])(
     await group.replace(chen, note, 'We leave on Monday.\n', '');
     await group.arrange('ABC');
     await group.rejoin(bo);
-    expect(textsOn(bo)).toEqual(['\nThe bus costs 15 euros.\n']);
+    expect([textsOn(bo), binOn(bo)]).toEqual([[], ['\nThe bus costs 15 euros.\n']]);
   },
 );
 

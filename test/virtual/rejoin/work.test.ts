@@ -3,7 +3,7 @@ import { identifyFile } from '../../../src/notebook/attachments/identify-image.t
 import { handlersFor } from '../../../src/member/handlers/handlers.ts';
 import type { Client } from '../../../src/lifecycle/server/rpc.ts';
 import { Reader } from '../visitors/reader.ts';
-import { clusterOf, notesOn, SplitGroup, textsOn } from './split-group.ts';
+import { binOn, clusterOf, notesOn, SplitGroup, textsOn } from './split-group.ts';
 
 const plan = 'We leave on Monday.\n\nThe bus costs 10 euros.\n';
 
@@ -107,7 +107,7 @@ describe.each(['the traveller', 'the team'])('When %s rejoins', (side) => {
     expect(group.copies()).toEqual([]);
   });
 
-  it('a change to a permanently deleted note survives as a new note, which is not shared with visitors', async () => {
+  it('a change to a permanently deleted note survives in the bin or as recovered text, where visitors do not see it', async () => {
     const {
       group,
       notes: [first, second],
@@ -121,8 +121,9 @@ describe.each(['the traveller', 'the team'])('When %s rejoins', (side) => {
     await group.purge(stayer, second);
     await group.replace(leaver, second, 'two', 'salary two');
     await reunite();
-    expect(textsOn(stayer)).toEqual(['public', 'salary one', 'salary two']);
-    expect(notesOn(stayer).purgedNotes()).toEqual([second, first]);
+    expect([textsOn(stayer), binOn(stayer)]).toEqual([['public'], ['salary one']]);
+    expect([await group.recovered(leaver), await group.recovered(stayer)]).toEqual([['salary two'], []]);
+    expect(notesOn(stayer).purgedNotes()).toEqual([second]);
     const mia = new Reader(stayer, visit);
     await group.office.time.finish(mia.connect());
     await group.office.time.pass(15_000);

@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
+import { derivedNoteId } from '../../../src/notebook/editing/notes-driver.ts';
 import { Reader } from './reader.ts';
 import { ReturningTag } from './returning-tag.ts';
 import { setUpSharedTag } from './scene.ts';
@@ -25,18 +26,21 @@ describe.each([{ type: 'tag', tag: 'work' }, { type: 'all' }] as const)('a link 
   });
 
   it.each(['before', 'after'])(
-    'withholds a rescued note if the bin is emptied %s the link is created',
+    'withholds a note that 0.9 rescues if the bin is emptied %s the link is created',
     async (when) => {
-      const { office, time, ana, bo, mia, call, restart } = await setUpSharedTag();
-      await time.finish(ReturningTag.prepare(office, 'bin', ana, ''));
+      const { time, ana, bo, mia, offer, call, restart } = await setUpSharedTag();
+      await call(ana, 'notes.delete', { note: offer });
       const invite = async () => new Reader(ana, (await call(ana, 'visits.create', { scope })).visit, 'Noor');
-      if (when === 'before') await call(ana, 'bin.empty', {});
+      if (when === 'before') await call(ana, 'bin.erase', { notes: [offer] });
       const noor = await invite();
-      if (when === 'after') await call(ana, 'bin.empty', {});
+      if (when === 'after') await call(ana, 'bin.erase', { notes: [offer] });
       await time.pass(1_000);
       for (const laptop of [ana, bo]) await restart(laptop);
       await time.finish(noor.connect());
-      const { note } = (await office.gather()).find(({ title }) => title === 'Tender')!;
+      const note = derivedNoteId(offer);
+      const { documents } = bo.member.lifecycle.requireNotes().parts;
+      await time.finish(documents.create(note, 'Tender', 5_000));
+      await time.finish(documents.edit(note, [{ from: 0, to: 0, insert: 'We offer 13,000 #work' }], 5_000));
       await time.pass(30_000);
       const latecomer = await invite();
       await time.finish(latecomer.connect());

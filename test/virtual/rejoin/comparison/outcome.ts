@@ -4,9 +4,8 @@
  *
  * - A note's last author and the name of its deleter can differ, and its edits can be grouped into other versions.
  * - A link may use a former title on one side and the current one on the other. It opens the same note.
- * - A note that was changed and then deleted on one side, and purged on the other, is kept in the bin (see `rescues.test.ts`).
+ * - If one side has erased a note that the other has changed, the result depends on who rejoins. `test/virtual/erasure/rejoins.test.ts` has those stories.
  * - When a change overrules a deletion, the author of the change may not be told, because on their side the note never left.
- * - Other laptops may also be told about a rescued note, and no existing visitor link shares it until someone decides so.
  */
 import type { Laptop } from '../../support/laptop.ts';
 import { Reader } from '../../visitors/reader.ts';
@@ -29,7 +28,6 @@ export async function outcomeOf(group: SplitGroup, ana: Laptop, chen: Laptop) {
       warnings: group.office.warningsIn(note).length,
     };
   }
-  const rescued = chen.notices.flatMap((notice) => (notice.type === 'note-rescued' ? notice.title : []));
   return {
     titles: notes.map(({ title }) => title).sort(),
     contents,
@@ -37,20 +35,20 @@ export async function outcomeOf(group: SplitGroup, ana: Laptop, chen: Laptop) {
     bin: (await group.call(ana, 'bin.list', {})).notes.map(({ title }) => title).sort(),
     copies: group.copies(),
     travellerName: membersOn(ana).at(-1),
-    rescued,
-    ana: await viewOf(group, ana, rescued),
-    chen: await viewOf(group, chen, rescued),
+    isToldOfErasure: chen.notices.some(({ type }) => type === 'erased-text-kept'),
+    ana: await viewOf(group, ana),
+    chen: await viewOf(group, chen),
   };
 }
 
-async function viewOf(group: SplitGroup, laptop: Laptop, rescued: readonly string[]) {
+async function viewOf(group: SplitGroup, laptop: Laptop) {
   const { tasks, mentions, done } = await group.call(laptop, 'inbox.list', {});
   const { self } = laptop.member;
   const visitorsSee: string[][] = [];
   for (const { visit } of (await group.call(laptop, 'visits.list', {})).visits) {
     const visitor = new Reader(laptop, visit);
     await group.office.time.finish(visitor.connect());
-    visitorsSee.push(visitor.titles.filter((title) => !rescued.includes(title)));
+    visitorsSee.push(visitor.titles);
   }
   return {
     inbox: [tasks, mentions, done].map(({ lines }) => lines.map(({ isNew, origin }) => [isNew, origin.by])),

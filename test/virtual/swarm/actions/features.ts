@@ -1,6 +1,6 @@
 import { inbox, registers, tags, tasks } from './catalogue.ts';
 import { faults } from './faults.ts';
-import { attachments, backups } from './files.ts';
+import { attachments, backups, leftovers } from './files.ts';
 import { administration, joining, leaving, recovery } from './membership.ts';
 import { bin, creating, pins, purging, titles } from './notes.ts';
 import { comments, suggestions } from './review.ts';
@@ -20,7 +20,7 @@ export const features = {
   titles,
   pins,
   bin,
-  purging,
+  purging: { ...purging, decideRecoveredText: leftovers.decideRecoveredText },
   comments,
   suggestions,
   tasks,

@@ -5,6 +5,7 @@ import { canManage } from '../model/member-state.ts';
 import type { World } from '../model/world.ts';
 import { checkAccess } from './access.ts';
 import { checkDeletions } from './deletions.ts';
+import { checkErasures } from './erasures.ts';
 import { checkNotes } from './notes.ts';
 import { readOutcome } from './outcome.ts';
 import { checkReviews } from './review.ts';
@@ -43,6 +44,7 @@ async function checkGroup(world: World): Promise<void> {
   checkText(world, outcome);
   await checkReviews(world, outcome);
   await checkAccess(world, outcome);
+  await checkErasures(world, outcome);
   await checkNotes(world, outcome);
 }
 

@@ -106,6 +106,8 @@ export class Ledger {
   readonly fullDisks: Laptop[] = [];
   /** The recovered text that its owner discarded, or added as a separate note. */
   readonly unmergedTexts: Pick<Attempt, 'by' | 'note' | 'atMs'>[] = [];
+  /** The items in recovered text that someone has chosen to add as a note. */
+  readonly addedItems = new Set<string>();
   /** The items and half-typed words that a person may have chosen to bring back or keep twice. */
   readonly revisited = new Set<string>();
   readonly #originals = new Map<string, string>();
@@ -145,7 +147,7 @@ export class Ledger {
     if (!this.departures.has(laptop)) this.departures.set(laptop, this.round);
   }
 
-  /** Recognises a rescued, imported or copied note by its words. */
+  /** Recognises an imported or copied note by its words. */
   identify(note: string, text: string): void {
     const [item] = this.itemsOf(text);
     if (item !== undefined && !this.#originals.has(note)) this.#originals.set(note, this.originalOf(item.written.note));

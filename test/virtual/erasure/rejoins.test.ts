@@ -1,0 +1,229 @@
+/**
+ * An offline laptop cannot empty the bin, so these stories spell out their results instead of comparing with offline
+ * editing.
+ */
+import { describe, expect, it } from 'vitest';
+import type { Notice } from '../../../src/api/contract.ts';
+import { foldersWith } from '../support/decoded-files.ts';
+import type { Laptop } from '../support/laptop.ts';
+import { binOn, mergeBasesOn, notesOn, SplitGroup, textsOn } from '../rejoin/split-group.ts';
+
+describe.each([
+  { deleter: 'Chen', rejoining: 'Chen', base: 'kept' },
+  { deleter: 'Chen', rejoining: 'the team', base: 'kept' },
+  { deleter: 'Ana', rejoining: 'Chen', base: 'kept' },
+  { deleter: 'Ana', rejoining: 'the team', base: 'kept' },
+  { deleter: 'Chen', rejoining: 'Chen', base: 'lost' },
+  { deleter: 'Ana', rejoining: 'Chen', base: 'lost' },
+])('When $deleter empties the bin, $rejoining rejoins and the merge base is $base', (story) => {
+  it('exactly the notes that the other side restored or changed survive', async () => {
+    const group = await SplitGroup.open({ laptops: 3 });
+    const [ana, bo, chen] = group.laptops;
+    const [deleter, keeper] = story.deleter === 'Chen' ? [chen, ana] : [ana, chen];
+    const create = (title: string) => group.office.createNote(`${title} text`, title);
+    const restored = await create('Restored');
+    const undone = await create('Deletion undone');
+    const changed = await create('Changed and deleted');
+    const [pinned, untouched] = [await create('Pinned'), await create('Untouched')];
+    await group.call(ana, 'notes.delete', { note: restored });
+    await group.office.gather();
+    await group.arrange('AB');
+    await group.recover(chen);
+
+    await group.call(keeper, 'notes.delete', { note: undone });
+    for (const note of [restored, undone]) await group.call(keeper, 'bin.restore', { note });
+    for (const note of [restored, pinned]) await group.call(keeper, 'notes.pin', { note, pinned: true });
+    await group.compact(keeper);
+    await group.replace(keeper, changed, 'text', 'words');
+    await group.call(keeper, 'notes.delete', { note: changed });
+    for (const note of [undone, changed, pinned, untouched]) await group.call(deleter, 'notes.delete', { note });
+    await group.compact(deleter);
+    if (story.base === 'lost') await group.loseMergeBases(chen);
+    await group.arrange('ABC');
+    for (const laptop of story.rejoining === 'Chen' ? [chen] : [ana, bo]) await group.rejoin(laptop);
+
+    const [restoredTexts, changedText] = [['Deletion undone text', 'Restored text'], 'Changed and deleted words'];
+    const hasDeleterRejoined = (story.deleter === 'Chen') === (story.rejoining === 'Chen');
+    expect({ notes: textsOn(chen), bin: binOn(chen), recovered: await group.recovered(keeper) }).toEqual(
+      hasDeleterRejoined
+        ? { notes: restoredTexts, bin: [changedText], recovered: [] }
+        : { notes: [], bin: [], recovered: [changedText, ...restoredTexts] },
+    );
+    expect(await group.recovered(deleter)).toEqual([]);
+    expect([timesTold(deleter, 'not-erased'), timesTold(keeper, 'erased-text-kept')]).toEqual(
+      hasDeleterRejoined ? [3, 0] : [0, 3],
+    );
+  });
+});
+
+describe('When Ana continues alone, and Chen’s side writes in the note that she erases,', () => {
+  const report = '# Report\n\nThe pump costs 450.\n';
+
+  async function apart() {
+    const group = await SplitGroup.open({ laptops: 3 });
+    const [ana, bo, chen] = group.laptops;
+    const note = await group.office.createNote(report.replace('450', '300'), 'Report');
+    await group.arrange('BC');
+    await group.recover(ana);
+    await group.replace(chen, note, '300', '450');
+    await group.arrange('ABC');
+    const erase = () => group.call(ana, 'bin.erase', { notes: [note] });
+    return { group, ana, bo, chen, note, erase };
+  }
+
+  it('each laptop that rejoins her keeps the whole note', async () => {
+    const { group, ana, bo, chen, erase } = await apart();
+    await erase();
+    for (const laptop of [bo, chen]) {
+      await group.rejoin(laptop);
+      expect(await group.recovered(laptop)).toEqual([report]);
+    }
+    await group.office.time.pass(10_000);
+    expect(await foldersWith('pump', ana.disk)).toEqual([]);
+  });
+
+  it('nothing remains if an earlier rejoin has shown her everything', async () => {
+    const { group, bo, chen, erase } = await apart();
+    await group.rejoin(bo);
+    await erase();
+    await group.rejoin(chen);
+    await group.office.time.pass(120_000);
+    expect(await foldersWith('pump', chen.disk)).toEqual([]);
+  });
+
+  it('her own rejoin only moves it to the bin, from which Chen can restore it with its history', async () => {
+    const { group, ana, chen, note, erase } = await apart();
+    await erase();
+    await group.rejoin(ana);
+    expect([textsOn(chen), binOn(chen)]).toEqual([[], [report]]);
+    expect((await group.call(chen, 'inbox.list', {})).deletions.lines).toMatchObject([{ type: 'deleted', note }]);
+    await group.call(ana, 'bin.empty', {});
+    await group.call(chen, 'bin.restore', { note });
+    expect((await group.call(chen, 'history.list', { note })).versions.length).toBeGreaterThan(1);
+  });
+});
+
+describe('the version that survives has the threads that were closed since the fork', () => {
+  /** Recovered text leaves out the history that the eraser knew. A note in the bin has all of it. */
+  const commentsKeptIfRejoining: Record<string, string[]> = {
+    writer: ['{>>Which?<<}'],
+    deleter: ['{>>When?<<}', '{>>Which?<<}'],
+  };
+
+  /** Creates a note with two threads, and closes the first. */
+  async function withClosedThread() {
+    const group = await SplitGroup.open({ laptops: 3 });
+    const [ana, bo, chen] = group.laptops;
+    const note = await group.office.createNote('{==Monday==}{>>When?<<}\n\n{==Bus==}{>>Which?<<}');
+    await group.replace(ana, note, '{==Monday==}{>>When?<<}', 'Monday');
+    const closeSecondThread = () => group.replace(ana, note, '{==Bus==}{>>Which?<<}', 'Bus');
+    return { group, ana, bo, chen, note, closeSecondThread };
+  }
+
+  it.each([
+    { who: 'writer', log: 'complete' },
+    { who: 'deleter', log: 'complete' },
+    { who: 'deleter', log: 'compacted' },
+  ])('when the $who rejoins a $log log', async ({ who, log }) => {
+    const { group, ana, chen, note, closeSecondThread } = await withClosedThread();
+    await group.office.gather();
+    await group.arrange('AB');
+    await group.call(ana, 'notes.pin', { note, pinned: true });
+    await group.arrange('A', 'B', 'C');
+    await group.recover(ana);
+    await group.recover(chen);
+    await group.purge(chen, note);
+    await closeSecondThread();
+    if (log === 'compacted') await group.compact(ana);
+    await group.arrange('AC');
+    await group.rejoin(who === 'deleter' ? chen : ana);
+    expect(await commentsKeptOn(group, ana)).toEqual(commentsKeptIfRejoining[who]);
+  });
+
+  it.each(['writer', 'deleter'])('if only the deleter has a merge base, and the %s rejoins', async (who) => {
+    const { group, ana, bo, chen, note, closeSecondThread } = await withClosedThread();
+    await group.office.gather();
+    await group.arrange('AB');
+    await group.recover(chen);
+    await group.purge(chen, note);
+    await closeSecondThread();
+    for (const laptop of [ana, bo]) await group.compact(laptop);
+    await group.arrange(who === 'deleter' ? 'ABC' : 'AC');
+    await group.rejoin(who === 'deleter' ? chen : ana);
+    expect(await commentsKeptOn(group, ana)).toEqual(commentsKeptIfRejoining[who]);
+  });
+
+  it.each(['writer', 'deleter'])('if neither side has a merge base, and the %s rejoins', async (who) => {
+    const { group, ana, chen, note, closeSecondThread } = await withClosedThread();
+    await group.call(ana, 'setName', { name: 'Anna' });
+    await group.office.gather();
+    await group.arrange('AB');
+    await group.recover(chen);
+    await group.purge(chen, note);
+    await closeSecondThread();
+    for (const laptop of group.laptops) await group.compact(laptop);
+    await group.loseMergeBases(chen);
+    expect(group.laptops.flatMap(mergeBasesOn)).toEqual([]);
+    await group.arrange(who === 'deleter' ? 'ABC' : 'AC');
+    await group.rejoin(who === 'deleter' ? chen : ana);
+    expect(await commentsKeptOn(group, ana)).toEqual(commentsKeptIfRejoining[who]);
+  });
+});
+
+it.each(['writer', 'deleter'])(
+  'a comment that was written and resolved offline survives when the %s rejoins',
+  async (who) => {
+    const group = await SplitGroup.open({ laptops: 4 });
+    const [ana, bo, , dee] = group.laptops;
+    const note = await group.office.createNote('Monday');
+    await group.arrange('BCD');
+    await group.call(bo, 'notes.delete', { note });
+    await group.office.time.pass(1_000);
+    await group.arrange();
+    await group.recover(dee);
+    await group.call(dee, 'bin.empty', {});
+    await group.replace(ana, note, 'Monday', '{==Monday==}{>>When?<<}');
+    await group.replace(ana, note, '{==Monday==}{>>When?<<}', 'Monday');
+    await group.arrange('ABC');
+    await group.arrange(who === 'deleter' ? 'ABCD' : 'AD');
+    await group.rejoin(who === 'deleter' ? dee : ana);
+    expect(await commentsKeptOn(group, ana)).toEqual(['{>>When?<<}']);
+  },
+);
+
+it('no keystroke is lost, whenever Bo types in an unchanged note while its eraser rejoins', async () => {
+  for (let delayMs = 0, isEditable = true; isEditable; delayMs += 5) {
+    const group = await SplitGroup.open({ laptops: 3 });
+    const { time } = group.office;
+    const [ana, bo, chen] = group.laptops;
+    const note = await group.office.createNote('Tent');
+    await group.arrange('AB');
+    await group.recover(chen);
+    await group.purge(chen, note);
+    await group.create(chen, 'Sign', 'Back');
+    await group.arrange('ABC');
+    await group.lead(ana);
+    const window = await time.finish(bo.open(note));
+    await group.beginRejoin(chen);
+    await group.until('the merge has begun', () => textsOn(ana).includes('Back'), 1);
+    await time.pass(delayMs);
+    isEditable = window.session.state.type === 'open';
+    if (isEditable) window.replace({ from: 4, to: 4, insert: 's' });
+    await group.rejoined(chen);
+    const stranded = window.session.isSettled ? [] : [window.text];
+    const kept = [...textsOn(ana), ...binOn(ana), ...(await group.recovered(bo)), ...stranded];
+    expect([delayMs, kept]).toEqual([delayMs, isEditable ? ['Back', 'Tents'] : ['Back']]);
+  }
+}, 60_000);
+
+function timesTold({ notices }: Laptop, type: Notice['type']): number {
+  return notices.filter((notice) => notice.type === type).length;
+}
+
+/** Returns the comments in recovered text, and those of the closed threads in the bin. */
+async function commentsKeptOn(group: SplitGroup, laptop: Laptop): Promise<string[]> {
+  const notes = notesOn(laptop);
+  const threads = [...notes.notes(), ...notes.deletedNotes()].flatMap(({ note }) => notes.closedThreadsOf(note));
+  const recovered = (await group.recovered(laptop)).flatMap((text) => text.match(/\{>>.*?<<\}/g) ?? []);
+  return [...threads.flatMap(({ comments }) => comments), ...recovered];
+}
