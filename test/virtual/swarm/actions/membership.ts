@@ -55,6 +55,7 @@ export const administration = {
   },
   async changeSetting(turn) {
     const setting = turn.random.pick(['keep', 'shrink', 'name'] as const);
+    if (setting === 'name' && hasTakenName(turn.laptop)) throw new Skip();
     turn.say(setting);
     if (setting === 'name') await turn.call('setName', { name: `${turn.laptop.name}${turn.step.id}` });
     else await turn.call('setVotes', { votes: setting });
@@ -67,13 +68,16 @@ export const administration = {
     const { member, name } = turn.choose(others, (line) => line.name);
     const answer = turn.random.pick(['yes', 'yes', 'no', 'none'] as const);
     turn.say(`${name}, ${answer}`);
-    await turn.call('setName', { name });
+    if (!hasTakenName(laptop)) await turn.call('setName', { name });
     if (answer === 'none') return;
     for (const [other, id] of world.ids)
       if (id === member && answer === 'yes') ledger.claims.push({ by: laptop, laptop: other });
     await turn.call('setOwnLaptop', { member, isMine: answer === 'yes' });
   },
 } satisfies Actions;
+
+/** A laptop keeps a name that it has taken, because a mention of a name that two laptops have given up means both. */
+const hasTakenName = ({ member, name }: Laptop): boolean => !member.status().self.name.startsWith(name);
 
 export const leaving = {
   async leaveOrRemove(turn) {
