@@ -77,6 +77,11 @@ export const subcommands: readonly ListedSubcommand[] = [
     load: async () => (await import('./group/remove.ts')).remove,
   },
   {
+    name: 'mine',
+    summary: 'lists the laptops with your name, or says which are yours',
+    load: async () => (await import('./group/mine.ts')).mine,
+  },
+  {
     name: 'recover',
     summary: 'continues without the other laptops',
     load: async () => (await import('./group/going-on.ts')).recover,

@@ -93,6 +93,20 @@ describe('a headless member', () => {
     expect((await shelf.now()).invites.map(({ state }) => state)).toEqual(['revoked', 'revoked']);
   });
 
+  it('lists the laptops with its name, and answers whether they are its own', async () => {
+    const [desk, travel] = (await laptops.cluster('Ana', 'Travel')) as [MemberProcess, MemberProcess];
+    const shell = Shell.of(desk);
+    expect(await shell.run('mine', 'Travel')).toMatchObject(failure(66, 'No other laptop is called “Ana”'));
+    await travel.call('setName', { name: 'Ana' });
+    await desk.until('it is asked', ({ cluster }) => cluster?.namesakes !== undefined);
+    const label = `Ana (${travel.status.self.fingerprint})`;
+    expect(await shell.output('status')).toContain('raftpad mine');
+    expect(await shell.output('mine')).toBe(`${label}: not answered\n`);
+    expect(await shell.output('mine', 'Ana')).toBe(`${label}: yours\n`);
+    expect(await shell.output('mine', idOf(travel), '--no')).toBe(`${label}: not yours\n`);
+    expect(await shell.run('mine', '--no')).toMatchObject(failure(64, 'needs a LAPTOP'));
+  });
+
   it("overwrites only its own group's backups, even if another group has the same name", async () => {
     const [[ana], [bo]] = (await Promise.all([laptops.cluster('Ana'), laptops.cluster('Bo')])) as [
       [MemberProcess],

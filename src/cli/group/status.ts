@@ -62,6 +62,9 @@ function linesOf(current: MemberStatus): string[] {
     ...members.map((line) => `  ${line.name} (${line.fingerprint}): ${stateOf(line, members)}`),
     ...problems.map(({ text }) => text),
     ...warningsOf(current),
+    ...(cluster?.namesakes?.some(({ state }) => state === 'unanswered') === true
+      ? ['Another laptop has your name. To say whether it is yours, see “raftpad mine”.']
+      : []),
     ...(cluster === null ? [] : [`Raft term ${cluster.term}, commit index ${cluster.commitIndex}.`]),
   ];
 }
