@@ -87,6 +87,7 @@ function newcomerLines({ self, newcomers, directory, connected }: StatusParts): 
       member,
       fingerprint: fingerprint(member),
       name,
+      ...(directory.personOf(member) !== member && { person: directory.personOf(member) }),
       color: directory.colorOf(member),
       connected: connected.has(member),
     }));

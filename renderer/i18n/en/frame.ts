@@ -18,8 +18,8 @@ export const frameEn = {
   window: {
     here: (reachable: number, members: number): string => {
       if (members === 1) return 'Only you';
-      if (reachable < members) return `${reachable} of ${members} here`;
-      return members === 2 ? 'Both here' : `All ${members} here`;
+      if (reachable < members) return `${reachable} of ${members} laptops here`;
+      return members === 2 ? 'Both laptops here' : `All ${members} laptops here`;
     },
     leads: (name: string | null, term: number): string =>
       name === null ? `No leader, term ${term}` : `${name} leads, term ${term}`,

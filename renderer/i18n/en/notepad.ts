@@ -14,6 +14,7 @@ import { networkEn } from './network.ts';
 import { notesEn } from './notes.ts';
 import { observersEn } from './observers.ts';
 import { organizingEn } from './organizing.ts';
+import { ownLaptopsEn } from './own-laptops.ts';
 import { settingsEn } from './settings.ts';
 import { sharingEn } from './sharing.ts';
 import { visitorPageEn } from './visitor-page.ts';
@@ -40,6 +41,7 @@ export const notepadEn = {
   groups: groupsEn,
   network: networkEn,
   observers: observersEn,
+  ownLaptops: ownLaptopsEn,
   visitorPage: visitorPageEn,
   sharing: sharingEn,
   failures: failuresEn,

@@ -15,6 +15,7 @@ import { networkZhCN } from './network.ts';
 import { notesZhCN } from './notes.ts';
 import { observersZhCN } from './observers.ts';
 import { organizingZhCN } from './organizing.ts';
+import { ownLaptopsZhCN } from './own-laptops.ts';
 import { settingsZhCN } from './settings.ts';
 import { sharingZhCN } from './sharing.ts';
 import { visitorPageZhCN } from './visitor-page.ts';
@@ -40,6 +41,7 @@ export const notepadZhCN: typeof notepadEn = {
   groups: groupsZhCN,
   network: networkZhCN,
   observers: observersZhCN,
+  ownLaptops: ownLaptopsZhCN,
   visitorPage: visitorPageZhCN,
   sharing: sharingZhCN,
   failures: failuresZhCN,

@@ -15,6 +15,7 @@
   let saved = $state(false);
   const name = $derived(draft ?? self.name);
   const isChanged = $derived(name.trim() !== '' && name.trim() !== self.name);
+  const paused = $derived(app.member.namesakes.find(({ state, isFormer }) => state === 'paused' && !isFormer));
 
   async function save(event: SubmitEvent): Promise<void> {
     event.preventDefault();
@@ -48,6 +49,9 @@
       <span class="hint" role="status">{saved ? t.settings.saved : ''}</span>
     </form>
     {#if saving.failure !== null}<p class="error" role="alert">{t.failures[saving.failure]}</p>{/if}
+    {#if paused !== undefined}
+      <p class="hint" data-testid="rename-other-laptop">{t.ownLaptops.renameOther(paused.name, self.name)}</p>
+    {/if}
     {#if !app.groups.isPrivate}
       <button type="button" class="way" data-testid="check-network" onclick={() => app.show('network')}>
         <Icon name="network" />
@@ -75,7 +79,7 @@
     max-width: 240px;
     font-weight: 600;
   }
-  .error {
+  p {
     padding: 0 16px 10px;
   }
   .way {

@@ -29,6 +29,9 @@ interface ForMeLines {
 /** Items from one note that are shown and marked as done together. */
 export type ForMeRow<Line = TaskLine | InboxMention> = readonly [InGroup<Line>, ...InGroup<Line>[]];
 
+/** Who deleted a note: the user on another laptop, or someone else. */
+export type DeletionKind = 'own' | 'others';
+
 type ForMeList = keyof ForMeLines;
 type GroupLists = { readonly [List in ForMeList]: PartialList<ForMeLines[List]> };
 type MergedLists = { readonly [List in ForMeList]: PartialList<InGroup<ForMeLines[List]>> };
@@ -137,10 +140,16 @@ export class ForMeState {
     }
   }
 
-  async dismiss(line: InGroup<InboxDeletion> | 'all'): Promise<void> {
-    const chosen = line === 'all' ? {} : { notes: 'notes' in line ? [...line.notes] : [line.note] };
-    const hasAny = (folder: GroupFolder): boolean => (lastAnswers.get(folder)?.lists.deletions.total ?? 0) > 0;
-    for (const folder of line === 'all' ? this.#folders.filter(hasAny) : [line.folder]) {
+  /** Dismisses the given lines, or all deletions. */
+  async dismiss(lines: readonly InGroup<InboxDeletion>[] | 'all'): Promise<void> {
+    for (const folder of this.#folders) {
+      const listed =
+        (lines === 'all'
+          ? lastAnswers.get(folder)?.lists.deletions.lines
+          : lines.filter((line) => line.folder === folder)) ?? [];
+      if (listed.length === 0) continue;
+      const chosen =
+        lines === 'all' ? {} : { notes: listed.flatMap((line) => ('notes' in line ? line.notes : line.note)) };
       await this.#memberOf(folder).call('inbox.dismiss', chosen);
       await this.#load(folder);
     }
@@ -215,6 +224,17 @@ export class ForMeState {
     const lists = { ...own, others: { lines: rest.tasks, total: rest.total } };
     return { lists: folder === privateFolder ? withAllTasksMine(lists) : lists, isComplete };
   }
+}
+
+/** The user's own deletions are sorted last, so any lines that have yet to load follow the last one that has. */
+export function splitDeletions({
+  lines,
+  total,
+}: MergedLists['deletions']): Record<DeletionKind, MergedLists['deletions']> {
+  const own = lines.filter(({ isOwn }) => isOwn === true);
+  const others = lines.filter(({ isOwn }) => isOwn !== true);
+  const ownTotal = own.length === 0 ? 0 : total - others.length;
+  return { own: { lines: own, total: ownTotal }, others: { lines: others, total: total - ownTotal } };
 }
 
 /** In private notes, every task is the user's own. */

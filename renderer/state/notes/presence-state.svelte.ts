@@ -1,13 +1,13 @@
 import type { Events, NoteSelection, PersonLine } from '../../../src/api/contract.ts';
 import type { MemberState } from '../group/member-state.svelte.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
-import { colorOfVisitor, type Person } from '../../ui/people/person.ts';
+import { colorOfVisitor, groupByPerson, type Person } from '../../ui/people/person.ts';
 import type { NoteListState } from './note-list-state.svelte.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 
 export interface PresenceOptions {
   readonly connection: Pick<MemberConnection, 'call' | 'on' | 'onDisconnected'>;
-  readonly member: Pick<MemberState, 'people' | 'nameOf' | 'colorOf' | 'initialsOf'>;
+  readonly member: Pick<MemberState, 'laptops' | 'nameOf' | 'colorOf' | 'initialsOf'>;
   readonly notes: Pick<NoteListState, 'select' | 'selected'>;
 }
 
@@ -38,7 +38,8 @@ export class PresenceState {
   /** Returns the other people currently viewing a note. */
   peopleIn(note: string): readonly Person[] {
     if (!this.#places.some((place) => place.note === note)) return [];
-    const members = this.#options.member.people.filter(({ member }) => this.noteOf(member) === note);
+    const laptops = this.#options.member.laptops.filter(({ member }) => this.noteOf(member) === note);
+    const members = groupByPerson(laptops).map(([first]) => first);
     const visitors = this.#places.filter((place) => place.visitor !== undefined && place.note === note);
     return [...members, ...visitors].map(({ member }) => this.person(member));
   }

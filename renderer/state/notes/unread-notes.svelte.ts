@@ -1,13 +1,12 @@
 import { SvelteMap } from 'svelte/reactivity';
 import type { ClusterStatus, NoteLine } from '../../../src/api/contract.ts';
 import { groupKey, remember, remembered } from '../../ui/window-memory.ts';
-import { isOwnChange } from './own-change.ts';
+import { isOwnChange, type LocalUser } from './own-change.ts';
 
 /** A change's log index and time. A draft updates the time at once, and only gets an index later. */
 type ChangeMark = readonly [index: number, atMs: number];
 
-interface UnreadSource {
-  readonly self: string | null;
+interface UnreadSource extends LocalUser {
   readonly cluster: Pick<ClusterStatus, 'id' | 'appliedIndex' | 'admittedIndex'> | null;
 }
 
@@ -47,7 +46,7 @@ export class UnreadNotes {
     const seen = this.#seen.get(line.note);
     const [index, atMs] = seen ?? [0, null];
     if (index === unseen[0]) return true;
-    if (this.#key === null || line.dated === true || isOwnChange(line, this.#place.self)) return false;
+    if (this.#key === null || line.dated === true || isOwnChange(line, this.#place)) return false;
     if (line.changedAtMs === atMs) return false;
     const hasNewDraft = line.draftHolders !== null && line.beforeRetag === undefined;
     return hasNewDraft || line.changedIndex > Math.max(index, this.#readIndex);
@@ -59,7 +58,7 @@ export class UnreadNotes {
 
   /** Call this before a line replaces its earlier version. */
   changing(before: NoteLine, after: NoteLine): void {
-    if (isOwnChange(after, this.#place.self) && this.has(before)) this.#set(after.note, unseen);
+    if (isOwnChange(after, this.#place) && this.has(before)) this.#set(after.note, unseen);
   }
 
   seeAll(lines: readonly NoteLine[]): void {

@@ -17,10 +17,18 @@
     most?: number;
     /** The number of people, if `people` does not contain all of them. */
     total?: number;
+    /** The available width. Avatars that do not fit are counted instead. */
+    roomPx?: number;
   }
-  let { people, size = 24, most = 5, total = people.length }: Props = $props();
+  let { people, size = 24, most = 5, total = people.length, roomPx = Infinity }: Props = $props();
   const hasInitials = $derived(people.some(({ initials }) => initials !== undefined));
-  const shown = $derived(total > most ? people.slice(0, most - (hasInitials ? 2 : 1)) : people);
+  const countPx = 30;
+  const fitting = (px: number): number => Math.max(0, 1 + Math.floor((px - size) / (hasInitials ? size : 0.75 * size)));
+  const shown = $derived(
+    total > Math.min(most, fitting(roomPx))
+      ? people.slice(0, Math.min(most - (hasInitials ? 2 : 1), fitting(roomPx - countPx)))
+      : people,
+  );
 </script>
 
 <span class="faces" class:apart={hasInitials}>
@@ -31,7 +39,9 @@
       {size}
       {offline}
     />{/each}
-  {#if shown.length < total}<span class="more">+{total - shown.length}</span>{/if}
+  {#if shown.length < total && (shown.length > 0 || people.length === 0)}<span class="more"
+      >+{total - shown.length}</span
+    >{/if}
 </span>
 
 <style>

@@ -9,6 +9,21 @@ export interface Person {
   readonly initials?: string | undefined;
 }
 
+/** The same for all laptops of one person. */
+export const personKeyOf = ({ member, person }: Pick<MemberLine, 'member' | 'person'>): string => person ?? member;
+
+/** Groups laptops by person, in order of first appearance. */
+export function groupByPerson<Laptop extends Pick<MemberLine, 'member' | 'person'>>(
+  laptops: readonly Laptop[],
+): [Laptop, ...Laptop[]][] {
+  const groups = new Map<string, [Laptop, ...Laptop[]]>();
+  for (const laptop of laptops) {
+    const key = personKeyOf(laptop);
+    groups.set(key, [...(groups.get(key) ?? []), laptop]);
+  }
+  return [...groups.values()];
+}
+
 const colors = [0, 1, 2, 3, 4, 5, 6, 7, 8];
 
 /** Predicts a new member's colour: the first of the least used. `before` is the number of members joining ahead of it. */
@@ -42,9 +57,12 @@ function byColor(a: { readonly color: number | null }, b: { readonly color: numb
   return (a.color ?? colors.length) - (b.color ?? colors.length);
 }
 
-/** Returns up to five people from a nearby group. */
-export function peopleOf({ people }: NearbyStatus['clusters'][number]): Person[] {
-  return people
+/** Returns up to five people from a nearby group, and their total. Laptops that look alike belong to one person. */
+export function peopleOf({ people: laptops, memberCount }: NearbyStatus['clusters'][number]): {
+  people: Person[];
+  total: number;
+} {
+  const people = [...new Map(laptops.map((each) => [`${each.color} ${each.name}`, each])).values()]
     .map(({ name, color }, index) => ({
       member: `${index} ${name}`,
       name,
@@ -52,4 +70,5 @@ export function peopleOf({ people }: NearbyStatus['clusters'][number]): Person[]
       offline: false,
     }))
     .sort(byColor);
+  return { people, total: memberCount - (laptops.length - people.length) };
 }

@@ -56,13 +56,15 @@
       ? null
       : JSON.stringify([openLine.note, openLine.pinned, filter?.scope, shown.order, app.sidebar.isWide]),
   );
+  /** The list only follows changes that are made here. */
+  const thisLaptop = { isOwn: (member: string): boolean => member === app.member.self };
   /** When the list is sorted by title, renaming a note moves it. */
   const ownTitle = $derived.by((): string | null => {
     const line = shown.order === 'title' ? app.notes.find(app.notes.selected ?? '') : null;
-    return line !== null && isOwnChange(line, app.member.self) ? line.title : null;
+    return line !== null && isOwnChange(line, thisLaptop) ? line.title : null;
   });
   const isNewest = $derived(
-    openLine !== undefined && openLine.note === notes?.[0]?.note && isOwnChange(openLine, app.member.self),
+    openLine !== undefined && openLine.note === notes?.[0]?.note && isOwnChange(openLine, thisLaptop),
   );
 
   $effect(() => {

@@ -34,6 +34,7 @@
       if (isChoice && !shiftKey && !ctrlKey && !metaKey) app.sidebar.uncoverPage();
     });
   }
+  let peoplePx = $state(0);
 </script>
 
 <nav
@@ -60,7 +61,7 @@
         <strong>{t.groups.private}</strong>
       {:else}
         <strong>{cluster?.name}</strong>
-        <Faces people={app.member.people} />
+        <span class="people" bind:clientWidth={peoplePx}><Faces people={app.member.people} roomPx={peoplePx} /></span>
       {/if}
     </button>
     {#if cluster !== null}<GroupMenu />{/if}
@@ -205,8 +206,14 @@
   .group:is(:hover, [aria-current]) {
     background: var(--hover);
   }
+  /* The avatars only get the space that the name leaves. */
+  .people {
+    flex: 1 1 0;
+    display: flex;
+    justify-content: end;
+    min-width: 0;
+  }
   strong {
-    flex: 1;
     overflow: hidden;
     font-size: 14.5px;
     font-weight: 650;

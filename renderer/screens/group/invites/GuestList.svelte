@@ -10,7 +10,7 @@
   let { invites }: { invites: readonly InviteLine[] } = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
-  const people = $derived(new Map(app.member.people.map((person) => [person.member, person])));
+  const people = $derived(new Map(app.member.laptops.map((laptop) => [laptop.member, app.member.faceOf(laptop)])));
   /** The latest first, so that the host sees each arrival without scrolling. */
   const guests = $derived([...guestsOf(invites)].reverse());
   const names = $derived(distinctNames([...app.member.laptops, ...guests]));

@@ -1,17 +1,20 @@
 <!-- A laptop on the Laptops page: where its user is, what needs attention, and a button to remove it. -->
 <script lang="ts">
+  import type { Snippet } from 'svelte';
   import type { ClusterStatus, MemberLine, NewcomerLine } from '../../../../src/api/contract.ts';
-  import Face from '../../../ui/people/Face.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { isLocalObserver } from '../../../client/quorum.ts';
+  import OwnLaptopSwitch from './OwnLaptopSwitch.svelte';
 
   interface Props {
     cluster: ClusterStatus;
     laptop: NewcomerLine;
+    /** The user's avatar. Omitted if the row is below a heading that shows the person. */
+    face?: Snippet;
     onremove: (member: MemberLine) => void;
   }
-  let { cluster, laptop, onremove }: Props = $props();
+  let { cluster, laptop, face, onremove }: Props = $props();
 
   const app = useApp();
   const t = $derived(i18n.messages);
@@ -19,6 +22,11 @@
   const member = $derived(cluster.members.find((each) => each.member === laptop.member));
   const isSelf = $derived(member?.self === true);
   const name = $derived(app.member.distinctNameOf(laptop.member));
+  const namesake = $derived(app.member.namesakes.find((each) => each.member === laptop.member));
+  const label = $derived.by(() => {
+    if (isSelf) return t.ownLaptops.thisLaptop;
+    return app.member.isOwn(laptop.member) ? t.ownLaptops.otherLaptop : t.ownLaptops.laptop;
+  });
   const ownVersion = $derived(app.member.status?.self.appVersion ?? '');
   const whereabouts = $derived.by(() => {
     if (isSelf) return t.people.you;
@@ -29,20 +37,20 @@
 </script>
 
 <li data-testid="member-card" data-member={laptop.member} data-self={isSelf}>
-  <Face
-    name={laptop.name}
-    color={laptop.color ?? 0}
-    initials={app.member.initialsOf(laptop.member)}
-    size={34}
-    offline={!isSelf && !laptop.connected}
-  />
+  {@render face?.()}
   <div class="who">
-    <b dir="auto">{name}</b>
+    {#if face === undefined}
+      {label} <code class="fingerprint">{laptop.fingerprint}</code>
+    {:else}
+      <b dir="auto">{name}</b>
+    {/if}
     <p>
       <span class="one-line" data-testid="member-whereabouts">{whereabouts}</span>
       {#if member !== undefined}{@render details(member)}{/if}
+      {#if namesake?.state === 'paused'}<span>{t.ownLaptops.paused}</span>{/if}
     </p>
   </div>
+  {#if namesake !== undefined}<OwnLaptopSwitch laptop={namesake} />{/if}
   {#if member !== undefined && !isSelf && !isLocalObserver(cluster)}
     <button
       type="button"

@@ -121,13 +121,13 @@
         >
           <Face
             name={line.deletedBy}
-            color={app.member.colorOf(line.deletedByMember)}
-            initials={app.member.initialsOf(line.deletedByMember)}
+            color={app.member.colorOf(line.deletedByMember, line.deletedBy)}
+            initials={app.member.initialsOf(line.deletedByMember, line.deletedBy)}
             size={30}
           />
           <span class="words">
             <strong dir="auto">{title}</strong>
-            <small>{deletionSentence(line, app.member.self)}</small>
+            <small>{deletionSentence(line, app.member)}</small>
             <span class="start">{previewBelowTitle(line) || t.notes.noText}</span>
           </span>
         </button>

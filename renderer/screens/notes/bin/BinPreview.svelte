@@ -40,7 +40,7 @@
 </script>
 
 <Dialog {title} hidesTitle class="bin-preview" data-testid="bin-preview" onclose={close}>
-  {#if line !== undefined}<p class="hint">{deletionSentence(line, app.member.self)}</p>{/if}
+  {#if line !== undefined}<p class="hint">{deletionSentence(line, app.member)}</p>{/if}
   <div class="text">
     {#if content.answer !== null}
       {@const { text } = content.answer}

@@ -18,9 +18,12 @@
   const t = $derived(i18n.messages.bin);
   const { by, atMs } = $derived(line.origin);
   const text = $derived.by(() => {
-    if (line.type === 'erased') return t.forMe.erased(by ?? '?', line.notes.length);
+    const own = line.isOwn === true ? i18n.messages.ownLaptops.deletions : null;
+    if (line.type === 'erased') return own?.erased(line.notes.length) ?? t.forMe.erased(by ?? '?', line.notes.length);
     const title = line.title || i18n.messages.notes.untitled;
-    return line.type === 'rescued' ? t.forMe.rescued(title) : t.forMe[line.type](by ?? '?', title);
+    return line.type === 'rescued'
+      ? t.forMe.rescued(title)
+      : (own?.[line.type](title) ?? t.forMe[line.type](by ?? '?', title));
   });
 
   /** Both need the note's own group, because restoring may share the note with its visitors. */

@@ -13,7 +13,13 @@
   import { readableSuggestion } from '../../../../src/markdown/readable-comments.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import { ForMeState, type ForMeRow, type InGroup } from '../../../state/notes/for-me-state.svelte.ts';
+  import {
+    ForMeState,
+    splitDeletions,
+    type DeletionKind,
+    type ForMeRow,
+    type InGroup,
+  } from '../../../state/notes/for-me-state.svelte.ts';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
   import Icon from '../../../ui/Icon.svelte';
   import type { IconName } from '../../../ui/icons.ts';
@@ -38,12 +44,21 @@
   const isEmpty = $derived(
     lists.deletions.total + lists.warnings.total + lists.mentions.total + lists.mine.total === 0,
   );
+  const deletions = $derived(splitDeletions(lists.deletions));
   onDestroy(() => page.stop());
 
   $effect(() => {
     // The list changes when a group opens or has new lines.
     void app.groups.lines;
     untrack(() => page.groupsChanged());
+  });
+
+  // The user's answer about another laptop changes what concerns them.
+  let ownLaptopsKey = app.member.ownLaptopsKey;
+  $effect(() => {
+    if (ownLaptopsKey === app.member.ownLaptopsKey) return;
+    ({ ownLaptopsKey } = app.member);
+    untrack(() => page.load());
   });
 
   function wordsOf(line: FinishableLine): string {
@@ -88,8 +103,8 @@
     void app.toasting(() => setDone(row, false));
   }
 
-  async function dismiss(line: InGroup<InboxDeletion> | 'all'): Promise<void> {
-    await app.toasting(() => page.dismiss(line));
+  async function dismiss(lines: readonly InGroup<InboxDeletion>[] | 'all'): Promise<void> {
+    await app.toasting(() => page.dismiss(lines));
     isAiming = false;
   }
 
@@ -101,7 +116,19 @@
 <svelte:window onfocus={() => page.load()} />
 
 {#snippet deletionRow(line: InGroup<InboxDeletion>, attributes: HTMLLiAttributes)}
-  <DeletionRow {line} {attributes} ondismiss={() => void dismiss(line)} />
+  <DeletionRow {line} {attributes} ondismiss={() => void dismiss([line])} />
+{/snippet}
+
+{#snippet dismissAllButton(kind: DeletionKind)}
+  {#if deletions[kind].total > 1}
+    <button
+      type="button"
+      class="button quiet"
+      data-testid="dismiss-deletions"
+      onclick={() => void dismiss(deletions[kind].total === lists.deletions.total ? 'all' : deletions[kind].lines)}
+      >{t.bin.forMe.dismissAll}</button
+    >
+  {/if}
 {/snippet}
 
 {#snippet warningRow(line: InGroup<DoubtLine | TwoVersionsLine>, attributes: HTMLLiAttributes)}
@@ -177,18 +204,14 @@
       {/if}
       <AgendaList
         title={t.bin.forMe.title}
-        list={lists.deletions}
-        items={lists.deletions.lines}
+        list={deletions.others}
+        items={deletions.others.lines}
         keyOf={deletionKey}
         row={deletionRow}
         testId="deletions"
         onmore={() => page.showMore('deletions')}
       >
-        {#if lists.deletions.total > 1}
-          <button type="button" class="button quiet" data-testid="dismiss-deletions" onclick={() => void dismiss('all')}
-            >{t.bin.forMe.dismissAll}</button
-          >
-        {/if}
+        {@render dismissAllButton('others')}
       </AgendaList>
       <AgendaList
         title={t.warnings.forMe}
@@ -237,6 +260,17 @@
         testId="done-mentions"
         onmore={() => page.showMore('done')}
       />
+      <AgendaList
+        title={t.ownLaptops.deletions.title}
+        list={deletions.own}
+        items={deletions.own.lines}
+        keyOf={deletionKey}
+        row={deletionRow}
+        testId="own-deletions"
+        onmore={() => page.showMore('deletions')}
+      >
+        {@render dismissAllButton('own')}
+      </AgendaList>
       {#if page.isReading}<Spinner label={t.forMe.reading} />{/if}
     </div>
   </div>

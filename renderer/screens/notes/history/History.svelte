@@ -101,7 +101,7 @@
   {@const title = line === null || line.title === '' ? t.notes.untitled : line.title}
   <div class="screen version">
     <div class="bar">
-      <span><PersonName name={shown === null ? t.history.sinceSeen : versionName(shown.line, app.member.self)} /></span>
+      <span><PersonName name={shown === null ? t.history.sinceSeen : versionName(shown.line, app.member)} /></span>
       <button type="button" class="button soft" data-testid="back-to-note" onclick={showNote}
         >{t.history.backToNote}</button
       >
@@ -156,7 +156,7 @@
 
   {#if versions !== null && versions.length > 0}
     {@const place = Math.max(0, position)}
-    {@const names = versions.map((version) => versionName(version, app.member.self))}
+    {@const names = versions.map((version) => versionName(version, app.member))}
     <footer>
       <!-- Negative values put the newest version on the right. -->
       <input

@@ -11,7 +11,7 @@
   import { plainPreview } from '../plain-preview.ts';
   import type { HistoryState } from './history-state.svelte.ts';
   import { authorName, authorWithHost } from '../author-name.ts';
-  import { authorNames, describeChange, describeDecision } from './version-words.ts';
+  import { authorNames, distinctAuthors, describeChange, describeDecision } from './version-words.ts';
 
   interface Props {
     history: HistoryState;
@@ -63,17 +63,15 @@
         onkeydown={(event) => void keydown(event, place)}
       >
         <span class="faces">
-          {#each authors.slice(0, 2) as author, i (i)}<Face
+          {#each distinctAuthors(authors).slice(0, 2) as author, i (i)}<Face
               name={authorName(author)}
               isVisitor={author.visitor !== undefined}
-              color={app.member.colorOf(author.member)}
-              initials={app.member.initialsOf(author.member)}
+              color={app.member.colorOf(author.member, author.name)}
+              initials={app.member.initialsOf(author.member, author.name)}
               size={22}
             />{/each}
         </span>
-        <b title={i18n.fullList(authors.map(authorWithHost))}
-          ><PersonName name={authorNames(version, app.member.self)} /></b
-        >
+        <b title={i18n.fullList(authors.map(authorWithHost))}><PersonName name={authorNames(version, app.member)} /></b>
         {#if atMs > 0}<time>{i18n.isJustNow(atMs) ? t.window.now : i18n.timeOfDay(atMs)}</time>{/if}
         <small>
           {#if marksWaiting && version.waiting}{t.history.waitingVersion}{/if}

@@ -1,21 +1,27 @@
 import type { AuthorLine, ChangedText, ChangeSummary, VersionLine } from '../../../../src/api/contract.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
+import type { LocalUser } from '../../../state/notes/own-change.ts';
 import { authorName, displayName } from '../author-name.ts';
 import { plainExcerpt } from './plain-excerpt.ts';
 
-/** `self` is this laptop's member ID. */
-export function authorNames({ authors }: VersionLine, self: string | null): string {
+/** Lists someone who wrote on several laptops once. */
+export function distinctAuthors(authors: readonly AuthorLine[]): AuthorLine[] {
+  return [...new Map(authors.map((author) => [authorName(author), author])).values()];
+}
+
+export function authorNames({ authors }: VersionLine, user: LocalUser): string {
   const { you, earlier } = i18n.messages.history;
-  const isSelf = ({ member, visitor }: AuthorLine): boolean => member === self && visitor === undefined;
-  return authors.length === 0 ? earlier : i18n.list(authors.map((each) => (isSelf(each) ? you : authorName(each))));
+  const isSelf = ({ member, visitor }: AuthorLine): boolean => user.isOwn(member) && visitor === undefined;
+  const names = new Set(authors.map((each) => (isSelf(each) ? you : authorName(each))));
+  return names.size === 0 ? earlier : i18n.list([...names]);
 }
 
 /** Names a version by its time and authors. */
-export function versionName(version: VersionLine, self: string | null): string {
+export function versionName(version: VersionLine, user: LocalUser): string {
   const words = i18n.messages.history;
   if (version.what.type === 'oldest') return words.oldest;
   const time = version.atMs === 0 ? words.unknownTime : i18n.time(version.atMs);
-  return words.name(time, authorNames(version, self));
+  return words.name(time, authorNames(version, user));
 }
 
 /** Quotes a short text, and counts the lines of a long one. */

@@ -1,0 +1,53 @@
+<!-- Asks whether a laptop with the user's name is theirs, and then offers the next step that the answer suggests. -->
+<script lang="ts">
+  import type { NamesakeLine } from '../../../../src/api/contract.ts';
+  import { isLocalObserver } from '../../../client/quorum.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import Banner from '../../../ui/feedback/Banner.svelte';
+  import RetirementOffer from './RetirementOffer.svelte';
+
+  const app = useApp();
+  const words = $derived(i18n.messages.ownLaptops);
+  const cluster = $derived(app.member.cluster);
+  const asked = $derived(app.member.namesakes.find(({ state }) => state === 'unanswered'));
+  /** The laptop of the last answer, until the user declines the offer that follows it. */
+  let answered = $state<string | null>(null);
+  const answerState = $derived(app.member.namesakes.find(({ member }) => member === answered)?.state);
+  const laptop = $derived(cluster?.members.find(({ member }) => member === answered));
+
+  function answer({ member }: NamesakeLine, isMine: boolean): void {
+    // A laptop that only goes offline later is not lost.
+    const isOnline = app.member.laptops.some((each) => each.member === member && each.connected);
+    answered = isMine && isOnline ? null : member;
+    void app.toasting(() => app.connection.call('setOwnLaptop', { member, isMine }));
+  }
+
+  function rename(): void {
+    answered = null;
+    app.show('settings');
+  }
+</script>
+
+<div role="status">
+  {#if laptop !== undefined && answerState === 'other'}
+    <Banner title={words.sharedName.title(laptop.name)} text={words.sharedName.text} isNews testId="shared-name">
+      <button type="button" class="button" data-testid="change-name" onclick={rename}>{words.sharedName.change}</button>
+      <button type="button" class="button" data-testid="keep-name" onclick={() => (answered = null)}
+        >{words.sharedName.keep}</button
+      >
+    </Banner>
+  {:else if laptop?.connected === false && answerState === 'own' && cluster !== null && !isLocalObserver(cluster)}
+    <RetirementOffer {laptop} {...words.offline} testId="retired-laptop" onkeep={() => (answered = null)} />
+  {:else if asked !== undefined}
+    {@const question = asked.isFormer ? words.formerQuestion : words.question}
+    <Banner title={question(asked.name, asked.fingerprint)} text={words.effect} isNews testId="own-laptop-question">
+      <button type="button" class="button" data-testid="own-laptop-yes" onclick={() => answer(asked, true)}
+        >{words.yes}</button
+      >
+      <button type="button" class="button" data-testid="own-laptop-no" onclick={() => answer(asked, false)}
+        >{words.no}</button
+      >
+    </Banner>
+  {/if}
+</div>
