@@ -8,7 +8,9 @@ import { moveTo, insertParagraphBelow } from './table-edges.ts';
 
 /** A click or drag beside the text of a cell goes to the nearest end of that text. CodeMirror could choose another cell. */
 const selectionInCells = EditorView.mouseSelectionStyle.of((view, start) => {
-  if (!isPrimaryClick(start) || start.detail > 1 || cellUnder(view, start) === null) return null;
+  const cell = isPrimaryClick(start) ? cellUnder(view, start)?.cell : undefined;
+  // A double click selects a word, but in an empty cell it would find its neighbour's.
+  if (cell === undefined || (start.detail > 1 && cell.from < cell.to)) return null;
   let anchor = start.shiftKey ? view.state.selection.main.anchor : cursorAt(view, start).head;
   return {
     update({ changes }) {
@@ -58,17 +60,21 @@ const belowTable = EditorView.domEventHandlers({
   },
 });
 
-/** The context menu acts on the cell with the cursor. */
+/** The context menu acts on the cell with the cursor. A long press opens it too, without a `mousedown`. */
 const beforeMenu = EditorView.domEventHandlers({
-  mousedown(event, view) {
-    const element = event.target instanceof Element ? event.target.closest('.cm-cell') : null;
-    if (element === null || !isContextMenuClick(event)) return false;
-    const cell = cellAt(view.state, view.posAtDOM(element, element.childNodes.length))?.cell;
-    const { from, to } = view.state.selection.main;
-    event.preventDefault();
-    view.focus();
-    return cell === undefined || (from <= cell.between.to && to >= cell.between.from) || moveTo(view, cell.to);
+  mousedown: (event, view) => isContextMenuClick(event) && enterCell(view, event),
+  contextmenu(event, view) {
+    if (event.pointerType === 'touch') enterCell(view, event);
   },
 });
+
+/** Moves the cursor to the cell under the pointer, unless the selection reaches into it. Returns false outside a cell. */
+function enterCell(view: EditorView, event: MouseEvent): boolean {
+  const cell = cellUnder(view, event)?.cell;
+  if (cell === undefined) return false;
+  const { from, to } = view.state.selection.main;
+  view.focus();
+  return (from <= cell.between.to && to >= cell.between.from) || moveTo(view, cell.to);
+}
 
 export const tableClicks: Extension = [selectionInCells, beforeMenu, belowTable];

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { redoDepth, undoDepth } from '@codemirror/commands';
   import type { EditorView } from '@codemirror/view';
+  import { innerWidth } from 'svelte/reactivity/window';
   import type { BarButton, BarEntry } from '../../editor/commands/format-bar.ts';
   import { indentLines, outdentLines } from '../../editor/commands/list-keys.ts';
   import type { ToolbarIcon } from '../../editor/commands/toolbar-button.ts';
@@ -18,24 +19,32 @@
 
   let { visit, view }: { visit: VisitState; view: EditorView } = $props();
 
-  /** Together with the five other buttons, these fill a 360 px screen. */
+  /** Together with the five other buttons, these fill a 360 px screen. On a narrower one, the last ones move to More. */
   const usualFormats = ['bold', 'list', 'task'] as const;
+  const otherButtons = 5;
+  const buttonPx = 44;
 
   const { formatting, comments, visitorPage } = i18n.messages;
   const t = visitorPage.bar;
   const formats = visitorFormats();
-  const buttons = usualFormats.flatMap((icon): BarButton[] =>
-    formats.filter(({ id }) => id === icon).map((format) => ({ ...format, icon })),
+  const room = $derived(Math.max(0, Math.floor((innerWidth.current ?? 0) / buttonPx) - otherButtons));
+  const inBar = $derived(usualFormats.slice(0, room));
+  const buttons = $derived(
+    inBar.flatMap((icon): BarButton[] =>
+      formats.filter(({ id }) => id === icon).map((format) => ({ ...format, icon })),
+    ),
   );
   const indentation = [
     { group: 'lines', label: t.indent, run: indentLines },
     { group: 'lines', label: t.outdent, run: outdentLines },
   ];
-  const others = [...indentation, ...formats.filter(({ id }) => usualFormats.every((usual) => usual !== id))];
-  const groups = (['lines', 'text', 'insert', 'boxes'] as const).map((name) => ({
-    title: formatting.groups[name],
-    entries: others.filter(({ group }) => group === name),
-  }));
+  const others = $derived([...indentation, ...formats.filter(({ id }) => inBar.every((shown) => shown !== id))]);
+  const groups = $derived(
+    (['lines', 'text', 'insert', 'boxes'] as const).map((name) => ({
+      title: formatting.groups[name],
+      entries: others.filter(({ group }) => group === name),
+    })),
+  );
 
   const editor = $derived(visit.editorState ?? view.state);
   let panel = $state<'more' | 'photo' | null>(null);
@@ -92,7 +101,7 @@
   {#if panel === 'photo'}
     <div class="more"><PhotoChoice {view} onchosen={() => (panel = null)} /></div>
   {:else if panel === 'more'}
-    <div class="more" data-testid="more-formats">
+    <div class="more formats" data-testid="more-formats">
       {#each groups as { title, entries } (title)}
         <div role="group" aria-label={title}>
           <p class="caption" aria-hidden="true">{title}</p>
@@ -127,7 +136,7 @@
     display: flex;
     flex: none;
     justify-content: space-between;
-    padding: 4px;
+    padding-block: 4px;
     overflow-x: auto;
   }
   .more {
@@ -135,9 +144,20 @@
     overflow-y: auto;
     border-bottom: 1px solid var(--hair);
   }
+  /* Phones have no scrollbars, so a shadow shows that the list scrolls. */
+  .formats::after {
+    content: '';
+    position: sticky;
+    bottom: -12px;
+    display: block;
+    height: 12px;
+    margin: 0 -12px -12px;
+    background: linear-gradient(transparent, color-mix(in srgb, var(--ink) 25%, transparent));
+    pointer-events: none;
+  }
   .more > div {
     display: grid;
-    grid-template-columns: repeat(auto-fill, minmax(104px, 1fr));
+    grid-template-columns: repeat(auto-fill, minmax(94px, 1fr));
     gap: 6px;
   }
   .caption {
