@@ -4,7 +4,7 @@ import type { HTMLAttributes } from 'svelte/elements';
 import { on } from 'svelte/events';
 import { innerHeight } from 'svelte/reactivity/window';
 import { rowsPerPage } from './input/navigation-keys.ts';
-import { scrollAnchorOf } from './scroll-anchor.ts';
+import { scrollAnchorOf, type RenderedRow } from './scroll-anchor.ts';
 
 export interface VirtualListOptions<Item> {
   readonly items: () => readonly Item[];
@@ -20,6 +20,18 @@ export interface VirtualRow<Item> {
   readonly index: number;
   /** Spread these onto the row's outermost element. */
   readonly attributes: Pick<HTMLAttributes<HTMLElement>, 'style' | 'onfocusin' | 'data-row'>;
+}
+
+interface PlacedRow extends RenderedRow {
+  readonly index: number;
+  readonly topPx: number;
+}
+
+/** How a list was scrolled, in terms that remain valid if its items change. */
+export interface ListPosition {
+  readonly scrollTop: number;
+  readonly rows: readonly PlacedRow[];
+  readonly heights: ReadonlyMap<string, number>;
 }
 
 /** No list has shorter rows. */
@@ -91,6 +103,19 @@ export class VirtualList<Item> {
     return element;
   }
 
+  positionIn(scroller: Element): ListPosition {
+    return { scrollTop: scroller.scrollTop, rows: this.#rowsIn(scroller, this.#keys), heights: this.#heights };
+  }
+
+  /** Scrolls to the position of an earlier list, so that the same rows are in the same place. */
+  async restore(scroller: Element, { scrollTop, rows, heights }: ListPosition): Promise<void> {
+    for (const [key, height] of heights) this.#heights.set(key, height);
+    const anchor = scrollTop > 0 ? scrollAnchorOf(rows, this.#keys) : undefined;
+    const element = anchor && (await this.reveal(this.#keys.indexOf(anchor.key)));
+    if (anchor === undefined || element === undefined) scroller.scrollTop = scrollTop;
+    else scroller.scrollTop += element.getBoundingClientRect().top - anchor.topPx;
+  }
+
   #renderedIndexes(): number[] {
     const total = this.#keys.length;
     const count = Math.min(total, this.#rowsPerWindow + 2 * overscan);
@@ -134,12 +159,8 @@ export class VirtualList<Item> {
 
   /** Call this while the DOM still shows the rows of `before`. */
   #holdAnchor(scroller: Element, before: readonly string[], after: readonly string[]): void {
-    const edgePx = Math.max(0, scroller.getBoundingClientRect().top);
-    const rows = before.flatMap((key, index) => {
-      const box = this.#elements.get(key)?.getBoundingClientRect();
-      if (box === undefined) return [];
-      return { key, index, topPx: box.top, isVisible: box.bottom > edgePx && box.top < edgePx + scroller.clientHeight };
-    });
+    const edgePx = topEdgeOf(scroller);
+    const rows = this.#rowsIn(scroller, before);
     // While the start of the list is in view, new rows should appear there.
     const anchor = (rows[0]?.topPx ?? edgePx) < edgePx ? scrollAnchorOf(rows, after) : undefined;
     if (anchor === undefined) return;
@@ -147,6 +168,15 @@ export class VirtualList<Item> {
     queueMicrotask(() => {
       const slipPx = (this.#elements.get(anchor.key)?.getBoundingClientRect().top ?? anchor.topPx) - anchor.topPx;
       if (Math.abs(slipPx) >= 1) scroller.scrollTop += slipPx;
+    });
+  }
+
+  #rowsIn(scroller: Element, keys: readonly string[]): PlacedRow[] {
+    const edgePx = topEdgeOf(scroller);
+    return keys.flatMap((key, index) => {
+      const box = this.#elements.get(key)?.getBoundingClientRect();
+      if (box === undefined) return [];
+      return { key, index, topPx: box.top, isVisible: box.bottom > edgePx && box.top < edgePx + scroller.clientHeight };
     });
   }
 
@@ -169,5 +199,6 @@ export class VirtualList<Item> {
   }
 }
 
+const topEdgeOf = (scroller: Element): number => Math.max(0, scroller.getBoundingClientRect().top);
 const indexesFrom = (first: number, length: number): number[] => Array.from({ length }, (_, offset) => first + offset);
 const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value));

@@ -1,5 +1,6 @@
 <!-- The searchable note list, for links that share a tag or all notes. -->
 <script lang="ts">
+  import { onMount } from 'svelte';
   import type { SearchHit } from '../../src/api/contract.ts';
   import { i18n } from '../i18n/i18n.svelte.ts';
   import MarkedText from '../screens/frame/search/MarkedText.svelte';
@@ -20,6 +21,21 @@
   const rows = $derived(answer?.hits.filter(({ line }) => visit.notes.find(line.note) !== null) ?? listed());
   const virtual = new VirtualList({ items: () => rows, keyOf: ({ line }) => line.note, estimatedRowPx: 70 });
   let list = $state.raw<HTMLElement | null>(null);
+  let scroller: HTMLElement;
+
+  onMount(() => {
+    if (visit.listPosition !== null) void virtual.restore(scroller, visit.listPosition);
+  });
+
+  /** Call this before a note replaces the list, which can't be measured afterwards. */
+  function rememberPosition(): void {
+    visit.listPosition = virtual.positionIn(scroller);
+  }
+
+  function open({ line, match }: SearchHit): void {
+    rememberPosition();
+    visit.show(line.note, match?.place);
+  }
 
   function listed(): SearchHit[] {
     const lines = [...(visit.notes.notes ?? [])].sort((a, b) => Number(b.pinned) - Number(a.pinned));
@@ -27,11 +43,13 @@
   }
 </script>
 
+<svelte:window onpopstatecapture={rememberPosition} />
+
 <TopBar {visit}>
   <p class="host one-line">{t.visitorPage.sharedBy(visit.link.welcome?.hostName ?? '')}</p>
 </TopBar>
 
-<div class="list" data-testid="shared-notes">
+<div class="list" data-testid="shared-notes" bind:this={scroller}>
   <h1 class="title" dir="auto">{scope?.type === 'tag' ? `#${scope.tag}` : t.visitorPage.allNotes}</h1>
   <label class="search">
     <Icon name="search" />
@@ -47,9 +65,10 @@
     />
   </label>
   <ul bind:this={list} {@attach gridKeys}>
-    {#each virtual.rows as { item: { line, titleMatches, match }, index, attributes } (line.note)}
+    {#each virtual.rows as { item, index, attributes } (item.line.note)}
+      {@const { line, titleMatches, match } = item}
       <li aria-posinset={index + 1} aria-setsize={rows.length} {...attributes}>
-        <button type="button" data-testid="note-item" onclick={() => visit.show(line.note, match?.place)}>
+        <button type="button" data-testid="note-item" onclick={() => open(item)}>
           <span class="first">
             {#if line.pinned}<Icon name="pin" size={15} />{/if}
             <b class="one-line" dir="auto"
@@ -62,6 +81,11 @@
             {#if line.paused}{t.visitorPage.paused.preview}{:else if match === null}{plainPreview(line.preview) ||
                 t.notes.noText}{:else}<MarkedText text={match.context} matches={match.contextMatches} />{/if}
           </span>
+          {#if visit.unsent.isHeldIn(line)}
+            <span class="unsent" data-testid="unsent-mark"
+              ><Icon name="warning" size={15} />{t.visitorPage.unsent.title}</span
+            >
+          {/if}
         </button>
       </li>
     {/each}
@@ -129,6 +153,14 @@
   small {
     font-size: 12.5px;
     white-space: nowrap;
+  }
+  .unsent {
+    display: flex;
+    align-items: center;
+    gap: 6px;
+    color: var(--warn);
+    font-size: 13px;
+    font-weight: 600;
   }
   .preview,
   .none {

@@ -6,15 +6,25 @@
   import Spinner from '../ui/feedback/Spinner.svelte';
   import Toast from '../ui/feedback/Toast.svelte';
   import Obstacle from './frame/Obstacle.svelte';
+  import PhotoWarnings from './frame/PhotoWarnings.svelte';
   import TextsToCopy from './frame/TextsToCopy.svelte';
   import NoteScreen from './note/NoteScreen.svelte';
   import SharedNotes from './SharedNotes.svelte';
   import { VisitState } from './state/visit-state.svelte.ts';
+  import type { TextToCopy } from './state/visitor-notes.svelte.ts';
 
-  let { keys, name, onrestart }: { keys: LinkKeys; name: string; onrestart: () => void } = $props();
+  interface Props {
+    keys: LinkKeys;
+    name: string;
+    /** The text that this tab could not store before it restarted. */
+    unstored: readonly TextToCopy[];
+    onrestart: (unstored: readonly TextToCopy[]) => void;
+  }
+  let { keys, name, unstored, onrestart }: Props = $props();
 
   const visit = new VisitState(untrack(() => keys));
-  const { link, notes, unsent } = visit;
+  visit.text.offer(untrack(() => unstored));
+  const { link, notes, photos, unsent } = visit;
   const t = $derived(i18n.messages.visitorPage);
   const line = $derived(visit.shownNote === null ? null : notes.find(visit.shownNote));
 
@@ -22,18 +32,23 @@
     const greeted = name;
     untrack(() => link.connect(greeted));
   });
-  $effect(() => unsent.storeForNextLink());
+  $effect(() => unsent.storeForNextPage());
   onDestroy(() => visit.stop());
 
-  /** Prompts before closing a tab with text that the browser refused to store. */
+  /** Prompts before closing a tab with a photo on its way, or text that the browser refused to store. */
   function beforeUnload(event: BeforeUnloadEvent): void {
     unsent.store();
-    if (!unsent.isStored) event.preventDefault();
+    if (!unsent.isStored || photos.isAdding) event.preventDefault();
   }
 
   function onStorage(): void {
     link.yieldToNewerTab();
     if (link.standing === 'replaced') unsent.store();
+    else unsent.takeHandedOver();
+  }
+
+  function continueHere(): void {
+    onrestart(unsent.isStored ? [] : unsent.all);
   }
 </script>
 
@@ -41,21 +56,27 @@
   onpopstate={() => visit.followHistory()}
   onstorage={onStorage}
   onbeforeunload={beforeUnload}
+  onblur={() => unsent.store()}
   onpagehide={() => unsent.store()}
 />
 <svelte:document onvisibilitychange={() => unsent.store()} />
 
+{#snippet leftOut(texts: readonly TextToCopy[], hint: string)}
+  <PhotoWarnings {photos} />
+  <TextsToCopy {texts} {hint} />
+{/snippet}
+
 {#if link.standing === 'replaced'}
   <Obstacle kind="replaced">
-    <button type="button" class="button primary large" data-testid="continue-here" onclick={onrestart}
+    <button type="button" class="button primary large" data-testid="continue-here" onclick={continueHere}
       >{t.continueHere}</button
     >
-    {#if !unsent.isStored}<TextsToCopy texts={unsent.all} hint={t.unsent.notKept} />{/if}
+    {#if !unsent.isStored}<TextsToCopy texts={unsent.all} hint={t.unsent.unconfirmed} />{/if}
   </Obstacle>
 {:else if link.standing === 'ended' || link.standing === 'overdue'}
-  <Obstacle kind={link.standing}><TextsToCopy texts={unsent.all} hint={t.unsent.copyIt} /></Obstacle>
+  <Obstacle kind={link.standing}>{@render leftOut(unsent.all, t.unsent.copyIt)}</Obstacle>
 {:else if notes.order === null && (link.standing === 'unreachable' || link.standing === 'full')}
-  <Obstacle kind={link.standing}><TextsToCopy texts={unsent.all} hint={t.unsent.kept} /></Obstacle>
+  <Obstacle kind={link.standing}>{@render leftOut(unsent.all, t.unsent.kept)}</Obstacle>
 {:else if notes.order === null}
   <div class="waiting">
     <h1 class="visually-hidden">Raftpad</h1>
@@ -75,7 +96,7 @@
         >{t.toList}</button
       >
     {/if}
-    <TextsToCopy texts={unsent.stranded} hint={t.unsent.closed} />
+    {@render leftOut(unsent.stranded, t.unsent.closed)}
   </Obstacle>
 {:else}
   <!-- Keyed by language too, because an editor only reads its translations when it is created. -->

@@ -11,21 +11,22 @@
   import Obstacle from './frame/Obstacle.svelte';
   import { trackVisualViewport } from './frame/visible-area.ts';
   import { preferences } from './state/preferences.svelte.ts';
+  import type { TextToCopy } from './state/visitor-notes.svelte.ts';
   import Visit from './Visit.svelte';
 
   /** Assigning a new object restarts the visit, even with the same secret. */
-  let link = $state.raw(linkInAddress());
+  let link = $state.raw(linkInAddress([]));
 
-  function linkInAddress(): { readonly secret: string } {
-    return { secret: location.hash.slice(1) };
+  function linkInAddress(unstored: readonly TextToCopy[]): { secret: string; unstored: readonly TextToCopy[] } {
+    return { secret: location.hash.slice(1), unstored };
   }
 
-  function restart(): void {
-    link = linkInAddress();
+  function restart(unstored: readonly TextToCopy[]): void {
+    link = linkInAddress(unstored);
   }
 </script>
 
-<svelte:window onhashchange={restart} />
+<svelte:window onhashchange={() => restart([])} />
 
 <main {@attach trackVisualViewport}>
   {#if !isSecret(link.secret)}
@@ -35,7 +36,7 @@
   {:else}
     {#key link}
       {#await linkKeys(link.secret) then keys}
-        <Visit {keys} name={preferences.name} onrestart={restart} />
+        <Visit {keys} name={preferences.name} unstored={link.unstored} onrestart={restart} />
       {/await}
     {/key}
   {/if}

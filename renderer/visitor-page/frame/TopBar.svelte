@@ -9,6 +9,7 @@
   import { DelayedFlag } from '../../ui/delayed-flag.svelte.ts';
   import type { VisitState } from '../state/visit-state.svelte.ts';
   import NameFields from './NameFields.svelte';
+  import PhotoWarnings from './PhotoWarnings.svelte';
   import TextsToCopy from './TextsToCopy.svelte';
 
   /** `onsave` saves a copy of the open note. */
@@ -74,6 +75,7 @@
       {#if onsave !== undefined}<button type="button" class="button quiet" onclick={onsave}>{t.copy.title}</button>{/if}
     </Banner>
   {/if}
+  <PhotoWarnings photos={visit.photos} />
   {#if unsent.stranded.length > 0}
     <Banner title={t.unsent.title} testId="returned">{@render show('returned')}</Banner>
   {/if}

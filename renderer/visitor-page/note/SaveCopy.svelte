@@ -2,6 +2,7 @@
 <script lang="ts">
   import { MediaQuery } from 'svelte/reactivity';
   import { proposedFileName } from '../../../src/api/files/file-names.ts';
+  import { inlineCommentsAsText } from '../../../src/markdown/readable-comments.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { Action } from '../../ui/action.svelte.ts';
   import Choices from '../../ui/Choices.svelte';
@@ -30,7 +31,7 @@
     const { files, toast } = visit;
     const { parts, missingImages } =
       format !== 'html'
-        ? { parts: [text], missingImages: 0 }
+        ? { parts: [format === 'txt' ? inlineCommentsAsText(text) : text], missingImages: 0 }
         : await (await import('./web-page.ts')).webPageOf({ note, title }, text, files);
     download(parts, fileName);
     const sentence = words.done(fileName);
@@ -79,5 +80,11 @@
     gap: 12px;
     margin-block: 12px 16px;
     color: var(--ink);
+  }
+  /* A small screen must show all three options, so only the chosen one is described. */
+  @media (max-width: 480px) and (max-height: 700px) {
+    .contents :global(label:not(:has(:checked)) > span) {
+      display: none;
+    }
   }
 </style>

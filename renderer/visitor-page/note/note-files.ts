@@ -1,5 +1,6 @@
 import type { Extension } from '@codemirror/state';
 import { mount, unmount } from 'svelte';
+import { fileReporter } from '../../editor/paste/dropped-files.ts';
 import { attachments, type AttachmentPart } from '../../editor/preview/attachments.ts';
 import { fileChips } from '../../editor/preview/file-chips.ts';
 import { pictureStyle } from '../../editor/preview/images.ts';
@@ -12,7 +13,7 @@ import type { VisitState } from '../state/visit-state.svelte.ts';
 import FileButton from './FileButton.svelte';
 
 /** Connects an editor to the pictures and files of the shared notes. */
-export function noteFiles({ files, toast }: VisitState): Extension {
+export function noteFiles({ files, photos, toast }: VisitState): Extension {
   const save = (name: string, label: string): Promise<void> =>
     files.save(name, label).then(
       () => toast.show(i18n.messages.visitorPage.heldDownload),
@@ -35,5 +36,6 @@ export function noteFiles({ files, toast }: VisitState): Extension {
       return () => void unmount(component);
     },
   });
-  return [host, pictureStyle, pictureSizes((name, label) => void enlarge(files, name, label)), fileChips];
+  const sizes = pictureSizes((name, label) => void enlarge(files, name, label));
+  return [host, fileReporter.of(photos), pictureStyle, sizes, fileChips];
 }

@@ -69,6 +69,24 @@ export class LinkStorage {
   setItem(name: string, value: string): boolean {
     return this.#isAvailable && !this.isTakenOver && writeSealed(`${this.id}.${name}`, value, this.#key);
   }
+
+  /** Leaves a value for the tab that has taken over, replacing this tab's earlier one. */
+  handOver(value: string): void {
+    writeSealed(this.#handOverPrefix + this.#tab, value, this.#key);
+  }
+
+  /** Removes and returns the values that older tabs have handed over. */
+  takeHandedOver(): string[] {
+    if (this.isTakenOver) return [];
+    const names = browserStorage.keys().filter((name) => name.startsWith(this.#handOverPrefix));
+    const values = names.flatMap((name) => readSealed(name, this.#key) ?? []);
+    for (const name of names) browserStorage.remove(name);
+    return values;
+  }
+
+  get #handOverPrefix(): string {
+    return `${this.id}.from-tab.`;
+  }
 }
 
 const forOtherLinks = '.for-other-links';

@@ -1,3 +1,4 @@
+import type { NoteLine } from '../../../src/api/contract.ts';
 import type { UnsentInNote } from '../../../src/api/notes/unsent.ts';
 import type { NoteListState } from '../../state/notes/note-list-state.svelte.ts';
 import { joinUnsentText, UnsentInput } from '../../state/notes/unsent-input.ts';
@@ -32,6 +33,7 @@ export class UnsentTexts {
     };
     this.comments = new UnsentInput(inBrowser, (note) => notes.find(note)?.title);
     void this.comments.load();
+    this.takeHandedOver();
   }
 
   /** False if some of the text is only in this tab. */
@@ -56,6 +58,16 @@ export class UnsentTexts {
     return this.comments.all.filter(({ note }) => this.#notes.find(note) === null);
   }
 
+  /** Whether a note has a comment draft, or edits that aren't simply on their way. */
+  isHeldIn({ note, paused }: NoteLine): boolean {
+    return this.comments.has(note) || ((paused || this.#edits.isLate) && this.#edits.isWaitingIn(note));
+  }
+
+  /** Offers the text that an older tab had not stored when this one took over. Call this when the storage changes. */
+  takeHandedOver(): void {
+    for (const json of this.#storage.takeHandedOver()) this.#edits.offer(JSON.parse(json) as TextToCopy[]);
+  }
+
   discardStranded(): void {
     this.#ofHost?.forgetOtherLinks();
     this.#ofOtherLinks = [];
@@ -71,17 +83,20 @@ export class UnsentTexts {
 
   /**
    * Call this whenever the texts change. It stores them under the host's key, because the next link's page won't have
-   * this link's secret.
+   * this link's secret. If a newer tab has taken over without them, they are handed over to it instead.
    */
-  storeForNextLink(): void {
+  storeForNextPage(): void {
     const texts = this.#ofThisLink.filter(({ lines }) => lines !== '');
+    // Read this in any case, so that the calling effect depends on it.
+    const { isStored } = this;
     if (!this.#storage.isTakenOver) this.#ofHost?.write(texts.length === 0 ? null : JSON.stringify(texts));
+    else if (!isStored) this.#storage.handOver(JSON.stringify(texts));
   }
 
-  /** Call this when the page is hidden, because a phone may then discard it without warning. */
+  /** Call this when the visitor leaves the page, because a phone may then discard it, or another tab take over. */
   store(): void {
     this.#edits.store();
-    this.storeForNextLink();
+    this.storeForNextPage();
   }
 }
 

@@ -1,6 +1,7 @@
 import { SvelteMap } from 'svelte/reactivity';
 import { attachmentTypes, savedFileName, typeOfAttachment } from '../../../src/api/attachments/attachments.ts';
 import type { FileLine, ImageLine } from '../../../src/api/attachments/images.ts';
+import { withoutLocation } from '../../../src/api/files/photo-location.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 import { AttachmentsState, type PictureSource } from '../../state/files/attachments-state.ts';
 import { download } from './download.ts';
@@ -54,7 +55,7 @@ export class VisitFiles implements PictureSource {
   /** Uploads a photo, and returns its name. Location data is stripped before it leaves the phone. Throws MemberError. */
   add(original: Uint8Array<ArrayBuffer>): Promise<string> {
     const send = async (): Promise<string> => {
-      const photo = (await import('../../../src/api/files/photo-location.ts')).withoutLocation(original);
+      const photo = withoutLocation(original);
       const name = await sendPhoto(this.#connection, photo);
       this.#keepPicture(name, photo);
       return name;

@@ -7,12 +7,14 @@ import { PresenceState } from '../../state/notes/presence-state.svelte.ts';
 import { SearchState } from '../../state/notes/search-state.svelte.ts';
 import type { Range } from '../../session/editor-positions.ts';
 import { ToastState } from '../../ui/feedback/toast-state.svelte.ts';
+import type { ListPosition } from '../../ui/virtual-list.svelte.ts';
 import { setStorage } from '../../ui/window-memory.ts';
 import { HostLink } from './host-link.svelte.ts';
 import { VisitorNotes } from './visitor-notes.svelte.ts';
 import { LinkStorage } from './link-storage.ts';
 import { OwnComments } from './own-comments.ts';
 import { PageUpdates } from './page-updates.ts';
+import { PendingPhotos } from './pending-photos.svelte.ts';
 import { UnsentTexts } from './unsent-texts.svelte.ts';
 import { VisitFiles } from './visit-files.svelte.ts';
 
@@ -31,6 +33,7 @@ export class VisitState {
   readonly link: HostLink;
   readonly text: VisitorNotes;
   readonly unsent: UnsentTexts;
+  readonly photos: PendingPhotos;
   readonly ownComments: OwnComments;
   readonly #updates = new PageUpdates(this.connection, () => this.#hasUnsafeWork);
   /** The contents of the search field. */
@@ -38,6 +41,8 @@ export class VisitState {
   #chosen = $state(noteInHistory());
   /** The location to scroll to. The editor clears this once it has done so. */
   wantedPlace = $state.raw<WantedPlace | null>(null);
+  /** Where the list was scrolled to when a note replaced it. */
+  listPosition: ListPosition | null = null;
   /** The latest state of the editor on the screen, for its buttons. */
   editorState = $state.raw<EditorState | null>(null);
   /** Whether text typed in suggesting mode is still only in the editor. */
@@ -50,6 +55,7 @@ export class VisitState {
     this.link = new HostLink(keys, storage, this.connection);
     this.text = new VisitorNotes(this.connection, storage, (note) => this.notes.find(note)?.title);
     this.unsent = new UnsentTexts(storage, this.text, this.notes);
+    this.photos = new PendingPhotos(storage);
     this.ownComments = new OwnComments(storage);
     this.connection.onConnected(() => {
       if (this.link.welcome !== null) this.unsent.welcomed(this.link.welcome.hostKey);
@@ -58,7 +64,7 @@ export class VisitState {
 
   /** True while something exists only in this tab, or is on its way to the host. */
   get #hasUnsafeWork(): boolean {
-    return this.text.waiting.length > 0 || !this.unsent.isStored || this.files.isSending;
+    return this.text.waiting.length > 0 || !this.unsent.isStored || this.photos.isAdding;
   }
 
   get canWrite(): boolean {
@@ -85,6 +91,7 @@ export class VisitState {
 
   set query(query: string) {
     this.#query = query;
+    this.listPosition = null;
     this.search.find(query);
   }
 

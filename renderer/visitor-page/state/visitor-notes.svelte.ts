@@ -55,7 +55,7 @@ export class VisitorNotes {
       titleOf: (note) => this.#titleOf(note),
       unkeptChanged: () => undefined,
       onUnconfirmed: (note, unsent) => this.#giveBack(note, unsent),
-      onRefused: (note, texts) => this.#offer(texts.map((lines) => ({ title: this.#titleOf(note), lines }))),
+      onRefused: (note, texts) => this.offer(texts.map((lines) => ({ title: this.#titleOf(note), lines }))),
     });
     connection.onConnected(() => {
       this.#isConnected = true;
@@ -105,6 +105,19 @@ export class VisitorNotes {
   get stranded(): readonly TextToCopy[] {
     const parked = this.#parked.map(([note, unsent]) => this.#toCopy(note, unsent));
     return [...this.#returned, ...parked];
+  }
+
+  isWaitingIn(note: string): boolean {
+    return this.#waiting.some(([waiting]) => waiting === note);
+  }
+
+  /** Adds texts to `stranded`, unless they are there already. */
+  offer(texts: readonly TextToCopy[]): void {
+    for (const text of texts) {
+      const isKnown = this.#returned.some(({ title, lines }) => title === text.title && lines === text.lines);
+      if (text.lines !== '' && !isKnown) this.#returned = [...this.#returned, text];
+    }
+    this.#storeWithoutSession();
   }
 
   discardStranded(): void {
@@ -193,12 +206,7 @@ export class VisitorNotes {
   }
 
   #giveBack(note: string, unsent: UnsentEdits): void {
-    this.#offer([this.#toCopy(note, unsent)]);
-  }
-
-  #offer(texts: readonly TextToCopy[]): void {
-    this.#returned = [...this.#returned, ...texts.filter(({ lines }) => lines !== '')];
-    this.#storeWithoutSession();
+    this.offer([this.#toCopy(note, unsent)]);
   }
 
   /** Deferred, because the session still holds the edits until its callback returns. */
