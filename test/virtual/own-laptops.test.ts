@@ -98,6 +98,20 @@ describe('after Yes', () => {
     expect((await call(travel, 'doubts.list', { mine: true })).total).toBe(0);
   });
 
+  it('a conflict says on which laptop each version was written, and when', async () => {
+    await openLinked();
+    const note = await write(bo, 'Plan', 'We meet on Monday.');
+    await group.arrange('BC');
+    await group.replace(desk, note, 'Monday', 'Friday');
+    await pass(60_000);
+    await group.replace(travel, note, 'Monday', 'Sunday');
+    await group.office.gather();
+    const { sides } = (await call(travel, 'doubts.versions', { mine: true })).versions[0]!;
+    const [friday, sunday] = sides.toSorted((a, b) => a.text.localeCompare(b.text));
+    expect([friday?.member, sunday?.member]).toEqual([desk.member.self, travel.member.self]);
+    expect(sunday!.atMs! - friday!.atMs!).toBeGreaterThanOrEqual(60_000);
+  });
+
   it('the link pauses while the names differ, and resumes without a question', async () => {
     await openLinked();
     await rename(desk, 'Ana Lee');

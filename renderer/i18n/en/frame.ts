@@ -16,10 +16,12 @@ export const frameEn = {
 
   /** The sidebar, the note's header, the bin and toasts. */
   window: {
-    here: (reachable: number, members: number): string => {
+    /** `saysLaptops` is for a group in which the count could be mistaken for the number of people. */
+    here: (reachable: number, members: number, saysLaptops: boolean): string => {
+      const here = saysLaptops ? 'laptops here' : 'here';
       if (members === 1) return 'Only you';
-      if (reachable < members) return `${reachable} of ${members} laptops here`;
-      return members === 2 ? 'Both laptops here' : `All ${members} laptops here`;
+      if (reachable < members) return `${reachable} of ${members} ${here}`;
+      return members === 2 ? `Both ${here}` : `All ${members} ${here}`;
     },
     leads: (name: string | null, term: number): string =>
       name === null ? `No leader, term ${term}` : `${name} leads, term ${term}`,

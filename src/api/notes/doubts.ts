@@ -80,6 +80,10 @@ export interface TwoVersionsLine extends Pick<DoubtLine, 'note' | 'title' | 'lin
 
 export interface TwoVersionsSide {
   readonly name: string | null;
+  /** The laptop on which this version was written. Omitted if that is unknown, or a visitor wrote it. */
+  readonly member?: string;
+  /** The time on that laptop's clock, but never in the future. Omitted if unknown. */
+  readonly atMs?: number;
   readonly text: string;
 }
 

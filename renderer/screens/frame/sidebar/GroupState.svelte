@@ -30,7 +30,9 @@
     {#each dots as [x, y], at (at)}<circle cx={x} cy={y} r="2.6" class:faint={at >= lit} />{/each}
   </svg>
   <span class="one-line">
-    {app.groups.isPrivate ? t.groups.onlyHere : t.window.here(here, all)}{#if i18n.isTechnical && !app.groups.isPrivate}
+    {app.groups.isPrivate
+      ? t.groups.onlyHere
+      : t.window.here(here, all, app.member.people.length < all)}{#if i18n.isTechnical && !app.groups.isPrivate}
       <small>{t.window.leads(leader, cluster.term)}</small>
     {/if}
   </span>
