@@ -40,7 +40,7 @@ export class UnconfirmedThreads {
     const changes = reattachThreads(new CommentFreeText(sharedTextOf(after).toString()), this.#anchors, 'remove');
     if (changes.empty) return null;
     for (const comment of this.#anchors.keys()) this.#repairs.set(comment, repairsOf(comment) + 1);
-    const shown = showIncoming(after, changes, false);
+    const shown = showIncoming(after, changes);
     const annotations = [...shown.annotations, Transaction.remote.of(true), Transaction.addToHistory.of(false)];
     return after.update({ changes: shown.changes, annotations, filter: false });
   }

@@ -19,6 +19,8 @@ export class LocalDocument {
   failNextPush: FailureCode | null = null;
   /** The error with which to fail every push. */
   refusal: FailureCode | null = null;
+  /** Edits that give the text this pattern are reverted, as a visitor's host does with remarks. */
+  forbidden: RegExp | null = null;
   pending: DocumentState['pending'] = [];
   #member: MemberText;
   readonly #received = new Map<string, number>();
@@ -66,11 +68,13 @@ export class LocalDocument {
       throw new MemberError(code, '');
     }
     if (epoch !== `${this.epoch}` || version > this.version) throw new MemberError('stale-document', '');
-    const result = this.#member.push(version, updates);
+    const previewed = this.forbidden && this.#member.preview(version, updates);
+    const isForbidden = previewed instanceof ChangeSet && this.forbidden!.test(previewed.apply(this.text).toString());
+    const result = this.#member.pushReviewed(version, updates, isForbidden ? ChangeSet.empty(this.text.length) : null);
     if (result.type === 'refused') throw new MemberError('invalid-request', result.reason);
     for (const { clientId } of result.updates) this.#received.set(clientId, (this.#received.get(clientId) ?? 0) + 1);
     this.#sendUpdates(result.updates);
-    return { refused: result.isTooLong ? 'too-large' : null };
+    return { refused: isForbidden ? 'remarks-protected' : result.isTooLong ? 'too-large' : null };
   }
 
   /** Applies someone else's edit. */
