@@ -42,22 +42,26 @@ export const binEn = {
     title: (title: string): string => `Erase “${title}” now?`,
     titleForSeveral: (erased: number): string => `Erase ${notes(erased)} now?`,
     text: (erased: number): string =>
-      `${erased === 1 ? 'The note and its history' : 'These notes and their history'} will be permanently erased from every laptop in the group. Offline laptops follow when they reconnect.`,
-    privateText: (erased: number): string =>
-      `${erased === 1 ? 'The note and its history' : 'These notes and their history'} will be permanently erased.`,
+      `${erased === 1 ? 'It' : 'They'} will be erased from every laptop, with all history.`,
+    privateText: (erased: number): string => `${erased === 1 ? 'It' : 'They'} will be erased with all history.`,
     writers: (names: readonly string[], erased: number): string =>
-      `${fullList(names)} wrote in ${erased === 1 ? 'this note' : 'these notes'}. They will be told that you erased a note of theirs, but not which one.`,
+      `${fullList(names)} wrote in ${erased === 1 ? 'this note' : 'these notes'}, and will be told.`,
     action: 'Erase',
     done: (erased: number): string => `Erased ${notes(erased)}`,
   },
-  backups: 'Backups keep an erased note until newer ones replace them.',
-  copies:
-    'Copies can also remain in exports, the app’s cache, recovered text, damaged files and files set aside by an update, on removed laptops, and in a colleague’s unsent edits.',
-  privateCopies:
-    'Copies can also remain in exports, the app’s cache, recovered text, damaged files and files set aside by an update.',
+  copies: 'Copies can remain in backups and exports.',
+  unseenChanges: 'Anyone with changes you haven’t seen keeps a private copy.',
+  passwords: 'Change leaked passwords.',
   recovered: {
-    origin: (name: string): string =>
-      `${name} erased this note. Your version is only on this laptop. Adding it shares all of it again, and ${name} will be told.`,
+    origin: (name: string): string => `${name} erased this note. Your version is only on this laptop.`,
+    hidden: 'The text is hidden, because it may contain something confidential.',
+    adding: (name: string): string => `Adding it shares all of it again, and ${name} will be told.`,
+    erasedBy: (name: string): string => `Erased by ${name}`,
+    review: 'Review',
+  },
+  gone: {
+    erased: (name: string): string => `${name} erased a note that you had open`,
+    typingKept: (title: string): string => `Your typing could not be added to “${title}”`,
   },
   forMe: {
     title: 'Deleted notes',
@@ -65,7 +69,8 @@ export const binEn = {
     moved: (name: string, title: string): string => `${name} moved “${title}” out of the group`,
     erased: (name: string, erased: number): string =>
       `${name} permanently erased ${erased === 1 ? 'a note' : notes(erased)} that you wrote in`,
-    rescued: (title: string): string => `You erased “${title}”, but someone’s version of it is back as a new note`,
+    rescued: (title: string): string => `A note that you erased is back as “${title}”`,
+    notErased: (title: string): string => `“${title}” was not erased, because other laptops had changed or restored it`,
     dismiss: 'Dismiss',
     dismissAll: 'Dismiss all',
   },

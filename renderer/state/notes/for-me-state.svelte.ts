@@ -1,6 +1,7 @@
 import { SvelteMap } from 'svelte/reactivity';
 import type {
   DoubtLine,
+  FoundTextLine,
   InboxDeletion,
   InboxMention,
   InboxTask,
@@ -18,6 +19,7 @@ import { NoteQuery } from './note-query.svelte.ts';
 export type InGroup<Line> = Line & { readonly folder: GroupFolder };
 
 interface ForMeLines {
+  readonly recovered: FoundTextLine;
   readonly deletions: InboxDeletion;
   readonly warnings: DoubtLine | TwoVersionsLine;
   readonly mentions: InboxMention;
@@ -53,6 +55,7 @@ const otherGroupsMs = 5_000;
 
 /** An in-memory cache, shown when the page reopens until fresh results arrive. It is never written to disk. */
 const lastAnswers = new SvelteMap<GroupFolder, GroupAnswer>();
+const forgetAnswers = (): void => lastAnswers.clear();
 
 /**
  * The lists on the "For me" page, merged from all groups. Groups are queried independently, so an unresponsive one
@@ -64,6 +67,7 @@ export class ForMeState {
   readonly #shownQuery: NoteQuery<GroupAnswer>;
   readonly #queries = new SvelteMap<GroupFolder, Query<GroupAnswer>>();
   readonly #limits = $state({
+    recovered: firstLines,
     deletions: firstLines,
     warnings: firstLines,
     mentions: firstLines,
@@ -77,6 +81,7 @@ export class ForMeState {
   #isStopped = false;
 
   readonly lists: MergedLists = $derived({
+    recovered: this.#merged('recovered', (a, b) => b.atMs - a.atMs),
     deletions: this.#merged('deletions', compareMentions),
     warnings: this.#merged('warnings', () => 0),
     mentions: this.#merged('mentions', compareMentions, inboxRows),
@@ -90,6 +95,8 @@ export class ForMeState {
     this.#groups = groups;
     this.#shownQuery = new NoteQuery(connection, this.#questionFor(groups.shown));
     this.#queries.set(groups.shown, this.#shownQuery);
+    // This outlasts the page, like the cache, which must not show the lines of an erased note.
+    connection.on('bin', forgetAnswers);
   }
 
   /** Whether any group has yet to finish responding or fail. */
@@ -145,7 +152,7 @@ export class ForMeState {
     for (const folder of this.#folders) {
       const listed =
         (lines === 'all'
-          ? lastAnswers.get(folder)?.lists.deletions.lines
+          ? this.#queries.get(folder)?.answer?.lists.deletions.lines
           : lines.filter((line) => line.folder === folder)) ?? [];
       if (listed.length === 0) continue;
       const chosen =
@@ -209,13 +216,13 @@ export class ForMeState {
     const member = this.#memberOf(folder);
     const limit = Math.max(...Object.values(this.#limits));
     const reading = isFirst ? { withinMs: firstReadingMs } : {};
-    const [{ tasks: mine, mentions, done, deletions, isComplete }, merged, unmerged] = await Promise.all([
+    const [{ tasks: mine, mentions, done, deletions, recovered, isComplete }, merged, unmerged] = await Promise.all([
       member.call('inbox.list', { limit, groupsReviews: true, newSinceMs: this.#openedAtMs, ...reading }),
       member.call('doubts.list', { mine: true, limit }),
       member.call('doubts.versions', { mine: true, limit }),
     ]);
     const warnings = { lines: [...unmerged.versions, ...merged.doubts], total: unmerged.total + merged.total };
-    const own = { deletions, warnings, mentions, mine, done };
+    const own = { recovered, deletions, warnings, mentions, mine, done };
     // Other people's tasks are collapsed at the bottom of the page, so they can wait for the second response.
     if (isFirst && folder !== privateFolder)
       return { lists: { ...own, others: lastAnswers.get(folder)?.lists.others ?? noLines }, isComplete: false };

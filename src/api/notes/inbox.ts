@@ -1,5 +1,6 @@
 /** Lines that are addressed to the user. Their new and done states are local to this laptop. */
 import { z } from 'zod';
+import type { FoundTextLine } from '../cluster/member-status.ts';
 import { none, noteId, withinMs } from '../shared/parameters.ts';
 import type { MentionLine, TaskLine } from './agenda.ts';
 import { noteIds } from './bin.ts';
@@ -7,8 +8,8 @@ import type { ClosedThreadLine } from './threads.ts';
 
 export const inboxMethods = {
   /**
-   * Returns the user's open tasks, their mentions, replies and comments on their text, the items marked as done, and
-   * their notes that others have deleted.
+   * Returns the user's open tasks, their mentions, replies and comments on their text, the items marked as done,
+   * their notes that others have deleted, and their recovered text.
    *
    * - `limit`: the maximum length of each list, 1,000 by default.
    * - `newSinceMs`: lines seen at or after this time still count as new.
@@ -41,6 +42,8 @@ export interface InboxResults {
     mentions: PartialList<InboxMention>;
     done: PartialList<InboxMention>;
     deletions: PartialList<InboxDeletion>;
+    /** The result of `found.list`. It cannot be dismissed, only added or discarded. */
+    recovered: PartialList<FoundTextLine>;
     isComplete: boolean;
   };
   'inbox.see': Record<string, never>;
@@ -105,4 +108,6 @@ export type InboxDeletion = InboxLine & {
     | { readonly type: 'erased'; readonly notes: readonly string[] }
     /** The user erased the one note in `notes`. Someone has added their version of it as `note`, and `origin` is its last change. */
     | { readonly type: 'rescued'; readonly notes: readonly string[]; readonly note: string; readonly title: string }
+    /** The user erased the note, but a rejoin has kept it, because the other side had changed or restored it. `origin` is its last change. */
+    | { readonly type: 'not-erased'; readonly note: string; readonly title: string; readonly isInBin: boolean }
   );

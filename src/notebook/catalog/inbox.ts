@@ -13,6 +13,7 @@ import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 import type { MentionWatcher } from './mention-watcher.ts';
 import type { LastEdits, NoteVersions } from './note-versions.ts';
 import type { SeenDeletions } from './seen-deletions.ts';
+import { sparedKeyOf } from './spared-notes.ts';
 import { DeadlineNoteIterator } from './deadline-note-iterator.ts';
 
 export interface InboxOptions extends TextSources {
@@ -33,6 +34,9 @@ interface InboxRequest {
   readonly groupsReviews: boolean;
 }
 
+/** Recovered text belongs to the laptop rather than to its cluster. */
+type InboxLists = Omit<InboxResults['inbox.list'], 'recovered'>;
+
 interface InboxLines {
   readonly tasks: InboxTask[];
   readonly mentions: InboxMention[];
@@ -52,7 +56,7 @@ export class Inbox {
     return marks.newCount + seenDeletions.newCount;
   }
 
-  async list({ limit, withinMs, newSinceMs, groupsReviews }: InboxRequest): Promise<InboxResults['inbox.list']> {
+  async list({ limit, withinMs, newSinceMs, groupsReviews }: InboxRequest): Promise<InboxLists> {
     const { clock, agenda, mentionWatch, deletionWatch } = this.#options;
     await Promise.all([mentionWatch.lookNow(), deletionWatch.look()]);
     const notes = new DeadlineNoteIterator(clock, localTexts(this.#options), withinMs);
@@ -81,7 +85,7 @@ export class Inbox {
 
   /** @param notes null for all deletions */
   async dismiss(notes: readonly NoteId[] | null): Promise<void> {
-    await this.#options.seenDeletions.dismiss(notes);
+    await this.#options.seenDeletions.dismiss(notes && [...notes, ...notes.map(sparedKeyOf)]);
   }
 
   /** @param mention the ID of a mark, or the line's key if it had no mark when it was listed */

@@ -1,6 +1,9 @@
 /** Ana erases a note while Bo is offline. It must not return, and he must keep whatever she had not seen. */
 import { describe, expect, it } from 'vitest';
+import { identifyFile } from '../../../src/notebook/attachments/identify-image.ts';
 import { foldersWith } from '../support/decoded-files.ts';
+import { FullEndpoint } from '../support/full-endpoint.ts';
+import type { Laptop } from '../support/laptop.ts';
 import { SplitGroup, textsOn } from '../rejoin/split-group.ts';
 
 const table = '| Site | Password |\n|---|---|\n| Bank | tulip |\n| Post | none |\n';
@@ -105,4 +108,41 @@ it('the text stays hidden after he has left the group', async () => {
   await group.call(bo, 'leave', {});
   await group.restart(bo);
   expect(await lines()).toMatchObject([{ erasedBy: 'Ana', excerpt: '' }]);
+});
+
+it('it stays in his inbox until he decides, and only he has its attachments until then', async () => {
+  const group = await SplitGroup.open({ laptops: 3, endpoint: FullEndpoint });
+  const [ana, bo] = group.laptops;
+  const attach = async (laptop: Laptop, note: string, content: string): Promise<void> => {
+    const file = await identifyFile(Buffer.from(content), 'Offer.txt');
+    const { attachmentStore } = laptop.member.lifecycle.requireCluster().parts;
+    const name = await group.office.time.finish(attachmentStore.add(Buffer.from(content), file));
+    await group.replace(laptop, note, '', `[File](attachments/${name})\n`);
+  };
+  const [wanted, unwanted] = [await group.create(ana, 'A', ''), await group.create(ana, 'B', '')];
+  await attach(ana, wanted, 'Old offer');
+  await attach(ana, unwanted, 'Spare offer');
+  await group.arrange('ABC');
+  await group.arrange('AC');
+  await attach(bo, wanted, 'New offer');
+  await group.replace(bo, unwanted, '', 'Hello');
+  await group.call(ana, 'bin.erase', { notes: [wanted, unwanted] });
+  await group.arrange('ABC');
+  await group.office.time.pass(60_000);
+  const filesOn = async ({ disk }: Laptop) =>
+    await Promise.all(['Old', 'New', 'Spare'].map(async (age) => (await foldersWith(`${age} offer`, disk)).length > 0));
+  expect([await filesOn(ana), await filesOn(bo)]).toEqual([
+    [false, false, false],
+    [true, true, true],
+  ]);
+
+  await group.call(bo, 'inbox.dismiss', {});
+  const { lines } = (await group.call(bo, 'inbox.list', {})).recovered;
+  expect(lines).toMatchObject([{ note: wanted }, { note: unwanted }]);
+  await group.call(bo, 'found.discard', { id: lines[1]!.id });
+  expect(await filesOn(bo)).toEqual([true, true, false]);
+  await group.call(bo, 'found.add', { id: lines[0]!.id });
+  await group.office.time.pass(30_000);
+  expect(await filesOn(ana)).toEqual([true, true, false]);
+  expect((await group.call(bo, 'inbox.list', {})).recovered.total).toBe(0);
 });

@@ -103,6 +103,27 @@ describe('When Ana continues alone, and Chen’s side writes in the note that sh
   });
 });
 
+it('“was not erased” stays in the eraser’s inbox after a restart and a restore, until the note is erased', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, , chen] = group.laptops;
+  const notes = [await group.create(chen, 'Report', 'Draft'), await group.create(chen, 'Budget', 'Draft')] as const;
+  await group.arrange('BC');
+  await group.recover(ana);
+  await group.call(ana, 'bin.erase', { notes: [...notes] });
+  for (const note of notes) await group.replace(chen, note, 'Draft', 'Final');
+  await group.arrange('ABC');
+  await group.rejoin(ana);
+  await group.call(ana, 'inbox.dismiss', { notes: [notes[1]] });
+  await group.restart(ana);
+  const inbox = async () => (await group.call(ana, 'inbox.list', {})).deletions.lines;
+  expect(await inbox()).toMatchObject([{ type: 'not-erased', title: 'Report', isInBin: true, isNew: true }]);
+  await group.call(chen, 'bin.restore', { note: notes[0] });
+  await group.office.time.pass(1_000);
+  expect(await inbox()).toMatchObject([{ type: 'not-erased', isInBin: false }]);
+  await group.call(ana, 'bin.erase', { notes: [notes[0]] });
+  expect([await inbox(), ana.member.lifecycle.requireCluster().parts.inbox.newCount]).toEqual([[], 0]);
+});
+
 describe('the version that survives has the threads that were closed since the fork', () => {
   /** Recovered text leaves out the history that the eraser knew. A note in the bin has all of it. */
   const commentsKeptIfRejoining: Record<string, string[]> = {

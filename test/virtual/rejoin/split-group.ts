@@ -11,7 +11,7 @@ export class SplitGroup {
   readonly office: Office;
 
   static async open(options: OfficeOptions): Promise<SplitGroup> {
-    const office = await Office.open({ ...options, endpoint: GreetingEndpoint });
+    const office = await Office.open({ endpoint: GreetingEndpoint, ...options });
     onTestFinished(() => office.close());
     return new SplitGroup(office);
   }

@@ -58,6 +58,8 @@ async function arrive(app: AppState, arrival: Arrival, { phase }: MemberStatus):
       return;
     case 'kept':
       return app.copies.show(app.copies.lines[0]?.copy ?? null);
+    case 'recovered':
+      return app.show('recovered-text');
     case 'left':
       return app.toast.show(i18n.messages.groups.left(arrival.groupName));
     case 'note': {

@@ -20,6 +20,7 @@
   $effect(() => {
     if (count >= 0) void recovered.load(); // reload whenever the count changes
   });
+  $effect(() => app.connection.on('bin', () => void recovered.load()));
 </script>
 
 <SoloScreen top={texts?.length === 0 ? undefined : '24px'} onback={() => app.show('notes')}>
@@ -40,7 +41,8 @@
         <Spinner label={t.app.loadingShort} />
       {:else}
         <ul>
-          {#each texts as text (text.id)}
+          <!-- An erasure hides a text again, even if all of it was shown. -->
+          {#each texts as text (`${text.id} ${text.erasedBy}`)}
             <RecoveredText {text} laptop={status.self.name} mayAdd={app.member.cluster !== null} />
           {/each}
         </ul>

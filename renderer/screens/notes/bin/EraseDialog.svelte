@@ -25,7 +25,7 @@
   }
 
   async function erase(): Promise<void> {
-    // Typing that reached the member after the erasure would be rescued into a new note.
+    // Typing that reached the member after the erasure would become recovered text.
     await app.openNotes.settled(settleLimitMs);
     const named = writers ?? [];
     // If someone else has started writing since the dialog opened, name them and ask again.

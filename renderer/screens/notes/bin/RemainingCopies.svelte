@@ -7,5 +7,8 @@
   const t = $derived(i18n.messages.bin);
 </script>
 
-<p>{t.backups}</p>
-<p class="hint">{app.groups.isPrivate ? t.privateCopies : t.copies}</p>
+<p data-testid="remaining-copies">
+  {t.copies}
+  {#if !app.groups.isPrivate}{t.unseenChanges}{/if}
+  <strong>{t.passwords}</strong>
+</p>

@@ -1,4 +1,4 @@
-<!-- A note of the user's that someone else has deleted or moved, all those that one person has erased, or one that the user has erased and someone has rescued. -->
+<!-- A note of the user's that someone else has deleted or moved, all those that one person has erased, or one that the user has erased and that is still there. -->
 <script lang="ts">
   import type { HTMLLiAttributes } from 'svelte/elements';
   import type { InboxDeletion } from '../../../../src/api/contract.ts';
@@ -21,6 +21,7 @@
     const own = line.isOwn === true ? i18n.messages.ownLaptops.deletions : null;
     if (line.type === 'erased') return own?.erased(line.notes.length) ?? t.forMe.erased(by ?? '?', line.notes.length);
     const title = line.title || i18n.messages.notes.untitled;
+    if (line.type === 'not-erased') return t.forMe.notErased(title);
     return line.type === 'rescued'
       ? t.forMe.rescued(title)
       : (own?.[line.type](title) ?? t.forMe[line.type](by ?? '?', title));
@@ -30,7 +31,8 @@
   function open(type: 'preview' | 'restore'): void {
     if (line.type === 'erased') return;
     const { note } = line;
-    const arrival = line.type === 'rescued' ? { type: 'note' as const, note, place: [] } : { type, note };
+    const isListed = line.type === 'rescued' || (line.type === 'not-erased' && !line.isInBin);
+    const arrival = isListed ? { type: 'note' as const, note, place: [] } : { type, note };
     if (line.folder === app.groups.shown) app.groups.arrival = arrival;
     else void app.closing.switchTo(line.folder, arrival);
   }

@@ -4,6 +4,7 @@
   import type { HTMLLiAttributes } from 'svelte/elements';
   import type {
     DoubtLine,
+    FoundTextLine,
     InboxDeletion,
     InboxMention,
     InboxTask,
@@ -31,6 +32,7 @@
   import AgendaRow from './AgendaRow.svelte';
   import DeletionRow from './DeletionRow.svelte';
   import { mentionRows, type MentionRow } from './mention-rows.ts';
+  import RecoveredRow from './RecoveredRow.svelte';
   import { reviewSummary } from './review-summary.ts';
 
   type FinishableLine = InGroup<TaskLine | InboxTask | InboxMention>;
@@ -42,7 +44,7 @@
   let isAiming = $state(false);
   const lists = $derived(isAiming ? untrack(() => page.lists) : page.lists);
   const isEmpty = $derived(
-    lists.deletions.total + lists.warnings.total + lists.mentions.total + lists.mine.total === 0,
+    [lists.recovered, lists.deletions, lists.warnings, lists.mentions, lists.mine].every(({ total }) => total === 0),
   );
   const deletions = $derived(splitDeletions(lists.deletions));
   onDestroy(() => page.stop());
@@ -51,6 +53,13 @@
     // The list changes when a group opens or has new lines.
     void app.groups.lines;
     untrack(() => page.groupsChanged());
+  });
+
+  let recoveredCount = app.member.status?.foundTexts;
+  $effect(() => {
+    if (recoveredCount === app.member.status?.foundTexts) return;
+    recoveredCount = app.member.status?.foundTexts;
+    untrack(() => page.load());
   });
 
   // The user's answer about another laptop changes what concerns them.
@@ -83,7 +92,8 @@
   const warningKey = (line: InGroup<DoubtLine | TwoVersionsLine>): string =>
     `${line.folder} ${line.note} ${'doubt' in line ? line.doubt : line.line}`;
   const deletionKey = (line: InGroup<InboxDeletion>): string =>
-    `${line.folder} ${'notes' in line ? line.notes[0] : line.note}`;
+    `${line.folder} ${line.type} ${'notes' in line ? line.notes[0] : line.note}`;
+  const recoveredKey = ({ folder, id }: InGroup<FoundTextLine>): string => `${folder} ${id}`;
   const mentionKey = ({ key }: MentionRow): string => key;
 
   /** Shows the user's own change immediately, even though the pointer is holding the list still. */
@@ -114,6 +124,10 @@
 </script>
 
 <svelte:window onfocus={() => page.load()} />
+
+{#snippet recoveredRow(line: InGroup<FoundTextLine>, attributes: HTMLLiAttributes)}
+  <RecoveredRow {line} {attributes} />
+{/snippet}
 
 {#snippet deletionRow(line: InGroup<InboxDeletion>, attributes: HTMLLiAttributes)}
   <DeletionRow {line} {attributes} ondismiss={() => void dismiss([line])} />
@@ -202,6 +216,15 @@
       {:else if isEmpty && !page.isReading}
         <p class="lead">{t.forMe.empty} {t.forMe.emptyHint(app.member.status?.self.name ?? '')}</p>
       {/if}
+      <AgendaList
+        title={t.recovery.recoveredTitle}
+        list={lists.recovered}
+        items={lists.recovered.lines}
+        keyOf={recoveredKey}
+        row={recoveredRow}
+        testId="my-recovered"
+        onmore={() => page.showMore('recovered')}
+      />
       <AgendaList
         title={t.bin.forMe.title}
         list={deletions.others}

@@ -10,7 +10,7 @@ import { checkNotes } from './notes.ts';
 import { readOutcome } from './outcome.ts';
 import { checkReviews } from './review.ts';
 import { checkText } from './text.ts';
-import { checkConvergence, compare, ignoreOrder, viewsOn } from './views.ts';
+import { checkConvergence, compare, compareMembers, ignoreOrder, readerOf, viewsOn } from './views.ts';
 
 /** Heals the group, and compares it with the ledger. */
 export async function endRound(world: World): Promise<void> {
@@ -33,11 +33,12 @@ export async function checkFreshMembers(world: World): Promise<void> {
   const { link } = await time.finish(host.call('createInvite', {}));
   await time.finish(newcomer.call('joinByInvite', { link }));
   if (!(await heal(world))) return;
-  compare(world, 'newcomer differs', newcomer, await time.finish(viewsOn(host)), await time.finish(viewsOn(newcomer)));
+  const [ofHost, ofNewcomer] = await time.finish(Promise.all([viewsOn(host), viewsOn(newcomer)]));
+  compareMembers(world, 'newcomer differs', [host, ofHost], [newcomer, ofNewcomer]);
 }
 
 async function checkGroup(world: World): Promise<void> {
-  const views = await viewsOn(world.group[0]!);
+  const views = await viewsOn(readerOf(world));
   const outcome = await readOutcome(world, views);
   await checkConvergence(world, views);
   await checkDeletions(world, outcome);

@@ -1,5 +1,6 @@
 import type { Method, NoteLine, Params, Results } from '../../../../src/api/contract.ts';
 import type { Laptop } from '../../support/laptop.ts';
+import { clusterOf, partsOf } from '../model/member-state.ts';
 import type { World } from '../model/world.ts';
 
 export type Views = Awaited<ReturnType<typeof viewsOn>>;
@@ -36,13 +37,15 @@ export async function viewsOn(laptop: Laptop) {
 
 /** Checks that every member returns the same views, and that every screen shows them. */
 export async function checkConvergence(world: World, views: Views): Promise<void> {
-  for (const laptop of world.group.slice(1)) compare(world, 'members differ', laptop, views, await viewsOn(laptop));
-  const expected = {
-    list: views.list,
-    bin: views.bin.map(({ note }) => note),
-    texts: views.notes.map(({ text }) => text),
-  };
+  const reader = readerOf(world);
   for (const laptop of world.group) {
+    const own = laptop === reader ? views : await viewsOn(laptop);
+    compareMembers(world, 'members differ', [reader, views], [laptop, own]);
+    const expected = {
+      list: views.list,
+      bin: own.bin.map(({ note }) => note),
+      texts: views.notes.map(({ text }) => text),
+    };
     const { notes, bin } = world.sidebars.get(laptop)!;
     const texts = views.notes.map(({ note, text }) => laptop.windowOf(note)?.text ?? text);
     compare(world, 'stale screen', laptop, expected, {
@@ -51,6 +54,26 @@ export async function checkConvergence(world: World, views: Views): Promise<void
       texts,
     });
   }
+}
+
+/** The member whose views the checks use. A guest's bin is incomplete, so any other member comes first. */
+export function readerOf({ group }: World): Laptop {
+  return group.find((laptop) => !isGuest(laptop)) ?? group[0]!;
+}
+
+/** Like `compare`, but ignores the deletions from before either laptop joined as a guest. */
+export function compareMembers(world: World, kind: string, first: [Laptop, Views], second: [Laptop, Views]): void {
+  const guests = [first[0], second[0]].filter(isGuest);
+  const joinedIndex = Math.max(0, ...guests.map((guest) => clusterOf(guest).admittedIndex ?? 0));
+  const comparable = ([laptop, views]: [Laptop, Views]): Views => ({
+    ...views,
+    bin: views.bin.filter(({ note }) => (partsOf(laptop).notes.deletedIndex(note) ?? Infinity) > joinedIndex),
+  });
+  compare(world, kind, second[0], comparable(first), comparable(second));
+}
+
+function isGuest(laptop: Laptop): boolean {
+  return partsOf(laptop).admissions.guests.find(laptop.member.self) !== undefined;
 }
 
 /** Reports the first difference. */

@@ -1,0 +1,25 @@
+import { expect, it } from 'vitest';
+import { SplitGroup } from '../rejoin/split-group.ts';
+
+it.each([
+  ['a guest', { room: true }, ['Scribble']],
+  ['a guest with a vote', { room: true, guestsVote: true }, ['Scribble']],
+  ['a colleague', {}, ['Scribble', 'Answers']],
+])('the bin of %s who joins after a deletion', async (_who, invite, titles) => {
+  const group = await SplitGroup.open({ laptops: 1 });
+  const [ana] = group.laptops;
+  const [note, later] = [await group.create(ana, 'Answers', '1 b, 2 d'), await group.create(ana, 'Scribble', '')];
+  await group.call(ana, 'notes.delete', { note });
+  const newcomer = await group.addLaptop();
+  await group.arrange('AB');
+  await group.call(newcomer, 'joinByInvite', { link: (await group.call(ana, 'createInvite', invite)).link });
+  await group.rejoined(newcomer);
+  await group.call(ana, 'notes.delete', { note: later });
+  await group.restart(newcomer);
+
+  expect((await group.call(newcomer, 'bin.list', {})).notes.map(({ title }) => title)).toEqual(titles);
+  for (const method of ['bin.read', 'bin.restore'] as const) {
+    const isAllowed = await group.call(newcomer, method, { note }).then(Boolean, () => false);
+    expect([method, isAllowed]).toEqual([method, titles.includes('Answers')]);
+  }
+});
