@@ -9,10 +9,11 @@ import { childrenCpuSeconds, cpuSeconds, pidOf } from '../usage.ts';
 import { editingFeatures } from './editing.ts';
 import { fileFeatures } from './files.ts';
 import { Inputs } from './inputs.ts';
+import { peopleFeatures } from './people.ts';
 import { reunionFeatures } from './reunions.ts';
 import { settle, type Feature, type Trial } from './trial.ts';
 
-const features = { ...editingFeatures, ...reunionFeatures, ...fileFeatures };
+const features = { ...editingFeatures, ...reunionFeatures, ...fileFeatures, ...peopleFeatures };
 
 const largeScale = 10;
 const targets = { growth: 13, longestBlockMs: 300 };
@@ -35,6 +36,7 @@ export const featuresOptions = {
       'merge-sorted': 'two members merging scattered words with a sorted list',
       'merge-column': 'two members merging scattered words with a new column',
       rejoin: 'rejoining after both members have recovered and changed a tenth of the notes',
+      'own-laptop': 'saying that another laptop is yours, with half of its notes in the bin',
       'import-markdown': 'importing a Markdown folder',
       'import-word': 'importing a Word file',
       'export-markdown': 'exporting the notebook as Markdown',
