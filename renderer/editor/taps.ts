@@ -5,7 +5,7 @@
  * `mouseSelectionStyle` corrections, and later reports the new cursor as if an arrow key had moved it. We therefore read
  * the browser's choice as soon as the tap ends, and then correct it.
  */
-import { Prec, type EditorSelection, type Extension, type Text } from '@codemirror/state';
+import { EditorSelection, Prec, type Extension, type Text } from '@codemirror/state';
 import { EditorView, ViewPlugin, type PluginValue } from '@codemirror/view';
 import { flushInput } from './composed-word.ts';
 
@@ -37,7 +37,7 @@ class Taps implements PluginValue {
   begin(event: MouseEvent): void {
     const view = this.#view;
     const styles = view.state.facet(EditorView.mouseSelectionStyle).map((styleOf) => styleOf(view, event));
-    const selection = styles.find((style) => style !== null)?.get(event, false, false) ?? null;
+    const selection = styles.find((style) => style !== null)?.get(event, false, false) ?? lineEdgeAt(view, event);
     this.#tap = { event, doc: view.state.doc, selection };
   }
 
@@ -54,6 +54,14 @@ class Taps implements PluginValue {
     if (selection !== null && doc === view.state.doc && !selection.eq(view.state.selection))
       view.dispatch({ selection, userEvent: 'select.pointer' });
   }
+}
+
+/** Beside a line's text, the browser stops short of hidden marks, such as the `**` at its end. */
+function lineEdgeAt(view: EditorView, event: MouseEvent): EditorSelection | null {
+  const position = view.posAtCoords(event, false);
+  const { from, to } = view.state.doc.lineAt(position);
+  const isAtEdge = event.detail === 1 && !event.shiftKey && (position === from || position === to);
+  return isAtEdge ? EditorSelection.single(position) : null;
 }
 
 function readTouchedSelection(view: EditorView): void {

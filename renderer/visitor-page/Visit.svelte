@@ -53,7 +53,7 @@
 </script>
 
 <svelte:window
-  onpopstate={() => visit.followHistory()}
+  onpopstate={() => visit.history.follow()}
   onstorage={onStorage}
   onbeforeunload={beforeUnload}
   onblur={() => unsent.store()}

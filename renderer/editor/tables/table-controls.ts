@@ -90,9 +90,9 @@ const style = EditorView.theme({
 
 const floatingStyle = EditorView.theme({
   '&:not(.cm-focused) .cm-table-controls:not(:focus-within)': { visibility: 'hidden' },
-  // The buttons fit into a blank line. Without one, their room is always reserved, so that entering a table moves nothing.
+  // The buttons' room is always reserved, so that entering a table moves nothing. A blank line provides most of it.
   '.cm-table': { paddingTop: '34px' },
-  '.cm-line:has(> br:only-child) + .cm-table': { paddingTop: '0' },
+  '.cm-line:has(> br:only-child) + .cm-table': { paddingTop: '7px' },
 });
 
 const dockedStyle = EditorView.theme({

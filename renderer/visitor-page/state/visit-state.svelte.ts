@@ -17,6 +17,7 @@ import { PageUpdates } from './page-updates.ts';
 import { PendingPhotos } from './pending-photos.svelte.ts';
 import { UnsentTexts } from './unsent-texts.svelte.ts';
 import { VisitFiles } from './visit-files.svelte.ts';
+import { VisitHistory } from './visit-history.svelte.ts';
 
 /** A range of a note, or the heading that a link names. */
 type WantedPlace = Range | string;
@@ -29,6 +30,7 @@ export class VisitState {
   readonly search = new SearchState(this.connection, this.notes);
   readonly presence = new PresenceState({ connection: this.connection, member: this.member, notes: this.notes });
   readonly files = new VisitFiles(this.connection);
+  readonly history = new VisitHistory();
   readonly toast = new ToastState();
   readonly link: HostLink;
   readonly text: VisitorNotes;
@@ -38,7 +40,6 @@ export class VisitState {
   readonly #updates = new PageUpdates(this.connection, () => this.#hasUnsafeWork);
   /** The contents of the search field. */
   #query = $state('');
-  #chosen = $state(noteInHistory());
   /** The location to scroll to. The editor clears this once it has done so. */
   wantedPlace = $state.raw<WantedPlace | null>(null);
   /** Where the list was scrolled to when a note replaced it. */
@@ -82,7 +83,7 @@ export class VisitState {
   /** Null while the list is showing. */
   get shownNote(): string | null {
     const scope = this.link.welcome?.scope;
-    return scope?.type === 'note' ? scope.note : this.#chosen;
+    return scope?.type === 'note' ? scope.note : this.history.note;
   }
 
   get query(): string {
@@ -97,13 +98,8 @@ export class VisitState {
 
   /** Shows a note, or the list if `note` is null. Pushes a history entry, so that the browser's Back gesture works. */
   show(note: string | null, place: WantedPlace | null = null): void {
-    if (note !== this.shownNote) history.pushState(note, '');
-    this.#chosen = note;
+    if (note !== this.shownNote || place !== null) this.history.push(note);
     this.wantedPlace = place;
-  }
-
-  followHistory(): void {
-    this.#chosen = noteInHistory();
   }
 
   stop(): void {
@@ -113,9 +109,4 @@ export class VisitState {
     this.text.stop();
     this.unsent.store();
   }
-}
-
-function noteInHistory(): string | null {
-  const note: unknown = history.state;
-  return typeof note === 'string' ? note : null;
 }

@@ -184,6 +184,19 @@ describe('the editor', () => {
     await app.untilText('| B | New | C |\n| - | --- | - |\n|  |  |  |\n|y|  |z|\n\nEnd');
   });
 
+  it('shows the table buttons without covering the line above the table', async () => {
+    const [line, table] = ['Costs', '| A | B |\n| - | - |\n| x | y |'];
+    for (const [title, gap] of Object.entries({ Adjacent: '\n', Apart: '\n\n' })) {
+      await write(title, `${line}${gap}${table}`);
+      await app.page.getByRole('cell', { name: 'y' }).click();
+      const buttons = app.page.getByRole('toolbar', { name: 'Rows and columns' });
+      const above = (await app.page.locator('.cm-line', { hasText: line }).boundingBox())!;
+      await expect
+        .poll(async () => (await buttons.boundingBox())!.y)
+        .toBeGreaterThanOrEqual(above.y + above.height - 1);
+    }
+  });
+
   it('starts a paragraph when clicking below a table or typing right after one', async () => {
     const table = '| What | Costs |\n| --- | ---: |\n| Tent | 120 |';
     await write('Below', table);

@@ -27,7 +27,7 @@ describe('the visitor page on a 320 px touch screen', { tags: ['browser', 'linux
   it('places the cursor as a mouse would', story, async () => {
     const ana = await startHost();
     const table = '| What | Euros | Who |\n| --- | --- | --- |\n| Tent |  |  |\n| Gas |  |  |';
-    const note = await addNote(ana, 'Costs', `- one\n- two\n\n## The costs of our whole trip\n${table}`);
+    const note = await addNote(ana, 'Costs', `- **one**\n- two\n\n## The costs of our whole trip\n${table}`);
     const mia = await visit(ana, note);
     const cell = (row: number, column: number): Locator =>
       mia.page.locator('.cm-row').nth(row).locator('.cm-cell').nth(column);
@@ -68,12 +68,18 @@ describe('the visitor page on a 320 px touch screen', { tags: ['browser', 'linux
       await expect.poll(() => textOf(ana, note)).toContain('\n## Costs\n| What');
     });
 
+    await step('a tap beside a line goes past its hidden marks', async () => {
+      await mia.tapBehind('one');
+      await mia.type('!');
+      await expect.poll(() => textOf(ana, note)).toContain('- **one**!');
+    });
+
     await step('an unhurried tap on a bullet does not act like the left arrow key', async () => {
       await mia.tapBehind('two');
       await mia.page.keyboard.press('Home');
       await touch(mia, mia.line('two').locator('.cm-marker'), 1);
       await mia.type('+');
-      await expect.poll(() => textOf(ana, note)).toContain('- one\n- +two');
+      await expect.poll(() => textOf(ana, note)).toContain('\n- +two');
     });
     expect(mia.errors).toEqual([]);
   });
@@ -118,6 +124,18 @@ describe('the visitor page on a 320 px touch screen', { tags: ['browser', 'linux
     await expect.poll(async () => Math.abs((await boxOf(day)).top - inNote.top)).toBeLessThan(2);
     await mia.page.goBack();
     await expect.poll(async () => Math.abs((await boxOf(row)).top - inList.top)).toBeLessThan(2);
+  });
+
+  it('goes back from a footnote to the place that refers to it', async () => {
+    const ana = await startHost();
+    const days = 'A day\n\n'.repeat(10);
+    const mia = await visit(ana, await addNote(ana, 'Plan', `${days}Tent[^1]\n\n${days.repeat(4)}[^1]: Borrowed`));
+    await mia.line('Tent').scrollIntoViewIfNeeded();
+    const { top } = await boxOf(mia.line('Tent'));
+    await mia.line('Tent').locator('.cm-note-link').tap();
+    await expect.poll(async () => (await boxOf(mia.line('Borrowed'))).bottom).toBeLessThan(480);
+    await mia.page.goBack();
+    await expect.poll(async () => Math.abs((await boxOf(mia.line('Tent'))).top - top)).toBeLessThan(2);
   });
 });
 
