@@ -53,7 +53,7 @@
     grid-template-columns: auto auto repeat(2, minmax(0, 200px));
     justify-content: center;
     gap: 4px;
-    padding: 6px 12px;
+    padding: 6px;
     border-top: 1px solid var(--line);
     background: var(--paper-2);
   }
