@@ -27,7 +27,7 @@ describe('the visitor page on a 320 px touch screen', { tags: ['browser', 'linux
   it('places the cursor as a mouse would', story, async () => {
     const ana = await startHost();
     const table = '| What | Euros | Who |\n| --- | --- | --- |\n| Tent |  |  |\n| Gas |  |  |';
-    const note = await addNote(ana, 'Costs', `- **one**\n- two\n\n## The costs of our whole trip\n${table}`);
+    const note = await addNote(ana, 'Costs', `> say *it*\n\n- one\n- two\n\n## The costs of our whole trip\n${table}`);
     const mia = await visit(ana, note);
     const cell = (row: number, column: number): Locator =>
       mia.page.locator('.cm-row').nth(row).locator('.cm-cell').nth(column);
@@ -69,9 +69,8 @@ describe('the visitor page on a 320 px touch screen', { tags: ['browser', 'linux
     });
 
     await step('a tap beside a line goes past its hidden marks', async () => {
-      await mia.tapBehind('one');
-      await mia.type('!');
-      await expect.poll(() => textOf(ana, note)).toContain('- **one**!');
+      await mia.line('say').tap();
+      expect(await mia.page.evaluate(`${editorView}.state.selection.main.head`)).toBe('> say *it*'.length);
     });
 
     await step('an unhurried tap on a bullet does not act like the left arrow key', async () => {
