@@ -1,17 +1,17 @@
-import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import type { CommentThread, CommentThreads, ThreadOccurrence } from '../../../src/text/comment-threads.ts';
+import { IndexedChanges } from '../../../src/text/indexed-changes.ts';
 import type { HeldText } from './held-text.ts';
 import { mapInwards, mapOutwards } from './text-changes.ts';
 
 /** Returns the shared note's threads, positioned in the held text. Their marks take up no space there. */
-export function heldThreads({ shared: { bare, comments }, own, changes }: HeldText): CommentThreads {
+export function heldThreads({ shared, own, changes: all }: HeldText): CommentThreads {
+  const [{ comments }, changes] = [shared, IndexedChanges.of(all)];
   const ownThreads = new Set(own.map(({ thread }) => thread));
-  const inBase = ({ from, to }: SourceRange): SourceRange => ({ from: bare.positionOf(from), to: bare.positionOf(to) });
   const threads = comments.threads.map((thread): CommentThread => {
     const move = (place: ThreadOccurrence): ThreadOccurrence => {
       const { from, to } = ownThreads.has(thread)
-        ? mapOutwards(inBase(place), changes)
-        : mapInwards(inBase(place), changes);
+        ? mapOutwards(shared.inBase(place), changes)
+        : mapInwards(shared.inBase(place), changes);
       return {
         from,
         to,
@@ -22,5 +22,5 @@ export function heldThreads({ shared: { bare, comments }, own, changes }: HeldTe
     const [first, ...rest] = thread.places;
     return { ...thread, places: [move(first), ...rest.map(move)] };
   });
-  return { threads, highlights: comments.highlights.map((range) => mapInwards(inBase(range), changes)) };
+  return { threads, highlights: comments.highlights.map((range) => mapInwards(shared.inBase(range), changes)) };
 }

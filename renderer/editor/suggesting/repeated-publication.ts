@@ -1,5 +1,6 @@
 /** Repeats a publication in the note itself, when that has edits which the editor withholds. Only the marks' places can differ. */
-import { ChangeSet, type ChangeDesc } from '@codemirror/state';
+import { ChangeSet, type ChangeDesc, type Text } from '@codemirror/state';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { nearestTextPosition } from '../../../src/markdown/typing/passages.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
 import { threadSplices, type CommentThread } from '../../../src/text/comment-threads.ts';
@@ -7,7 +8,7 @@ import { readRewording } from '../../../src/text/suggestions.ts';
 import type { HeldText, Publication } from './held-text.ts';
 import { keepsText, rewordingOf } from './publication.ts';
 import { removalOf, type SharedNote } from './shared-note.ts';
-import { mapInwards, mapOutwards } from './text-changes.ts';
+import { changedRanges, mapInwards, mapOutwards, meet, spanOf } from './text-changes.ts';
 
 /** `held` already includes the publication. Returns the edit of the note, and the held text after it. */
 export function publicationInNote(held: HeldText, publication: Publication): { text: HeldText; marks: ChangeSet } {
@@ -40,9 +41,8 @@ export function publicationInNote(held: HeldText, publication: Publication): { t
 function placedAgain(seen: CommentThread, shared: SharedNote, note: SharedNote, toNote: ChangeDesc): Splice[] {
   const quoted = shared.inBase(seen.places[0]);
   const inner = mapInwards(quoted, toNote);
-  // Whatever has been typed in place of the passage belongs to it, unlike text beside it.
   const isIntact = note.base.sliceDoc(inner.from, inner.to) === shared.base.sliceDoc(quoted.from, quoted.to);
-  const passage = isIntact ? inner : mapOutwards(quoted, toNote);
+  const passage = isIntact ? inner : typedInPlaceOf(quoted, note.base.doc, toNote);
   const present = note.thread(seen.key);
   const comments = [...seen.comments.slice(0, 1), ...(present?.comments.slice(1) ?? [])];
   const around = (from: number, to: number): Splice[] => {
@@ -56,4 +56,11 @@ function placedAgain(seen: CommentThread, shared: SharedNote, note: SharedNote, 
   // Where a line has been deleted, the marks could land before the next one's bullet.
   const end = nearestTextPosition(note.base, passage.to) ?? passage.to;
   return [...around(end, end), ...removal];
+}
+
+/** All that has been typed in place of a passage belongs to it, or an insertion would land between the new words. */
+function typedInPlaceOf(passage: SourceRange, doc: Text, changes: ChangeDesc): SourceRange {
+  const mapped = mapOutwards(passage, changes);
+  const { from, to } = spanOf([mapped, ...changedRanges(changes).filter((range) => meet(range, mapped))]);
+  return { from: Math.max(from, doc.lineAt(mapped.from).from), to: Math.min(to, doc.lineAt(mapped.to).to) };
 }

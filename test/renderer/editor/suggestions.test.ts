@@ -1,9 +1,12 @@
+import { Text } from '@codemirror/state';
 import { expect, it } from 'vitest';
 import { isReviewer } from '../../../renderer/editor/comments/commands.ts';
 import { acceptAll, decideSuggestionByKey, nextSuggestion } from '../../../renderer/editor/comments/decisions.ts';
 import { persistCommentDrafts, unsentComments } from '../../../renderer/editor/comments/kept-drafts.ts';
 import { activeField, cardsOf } from '../../../renderer/editor/comments/threads.ts';
+import { excerptAround } from '../../../renderer/editor/suggesting/excerpt.ts';
 import type { UnsentComment } from '../../../src/api/notes/unsent.ts';
+import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import { Random } from '../../../src/simulation/shared/random.ts';
 import { randomlyEdited, randomReport } from '../../markdown/review/support/reports.ts';
@@ -90,6 +93,24 @@ it('shortcuts step through the suggestions, and Accept all is a single step that
   expect(acceptAll(keys.view)).toEqual({ accepted: 2, remaining: 1, leftAlone: 0 });
   expect(textOf(keys)).toMatch(/^- ONE\n- \{==t-wo==\}.+\n- THREE$/);
   expect(textOf(keys.press('Mod-z'))).toBe(before);
+});
+
+it('Replace all makes one suggestion per match, and is refused beyond 1,000', () => {
+  const replaced = (count: number): SuggestingEditor =>
+    new SuggestingEditor('The client came.\n\n'.repeat(count)).press('Find:"client"', 'ReplaceAll:"guest"').pause();
+  expect(replaced(134).wordings).toEqual(Array.from({ length: 134 }, () => ['client', 'guest']));
+  const refused = replaced(1_001);
+  expect([refused.notices, refused.wordings, refused.text.includes('guest')]).toEqual([['tooMany'], [], false]);
+});
+
+it('a suggestion in a long table or list is checked against its neighbours only', () => {
+  const excerpt = (note: string): string => {
+    const [doc, at] = [Text.of(note.split('\n')), note.indexOf('x')];
+    const { head, from, to } = excerptAround(doc, ParsedNote.of(note).tree, { from: at, to: at + 1 });
+    return head + note.slice(from, to);
+  };
+  expect(excerpt('Hi\n\n| h |\n| - |\n| 1 |\n| 2 |\n| x |\n| 4 |\n| 5 |')).toBe('| h |\n| - |\n| 2 |\n| x |\n| 4 |');
+  expect(excerpt('Hi\n\n- 1\n- 2\n  - x\n- 3')).toBe('- 2\n  - x');
 });
 
 it('Accept all applies none of a pasted rewrite after one of its words has changed', () => {

@@ -77,6 +77,19 @@ describe('an edit of the words that a reviewer is replacing', () => {
   });
 });
 
+it('an insertion stays out of the phrase that replaces both of its neighbours', async () => {
+  const review = await LiveReview.of(plan);
+  const { mia, ana } = review;
+  mia.clickAfter('the ').type('big');
+  await review.wait(2_000);
+  ana.selectWords('the old').type('our new');
+  await review.wait(0);
+  mia.type(' red ');
+  await review.wait(2_000);
+  acceptAll(ana.keys.view);
+  expect(ana.text).toBe(plan.replace('the old', 'our new big red'));
+});
+
 it.each([
   ['has arrived', true],
   ['crosses her rewording', false],
