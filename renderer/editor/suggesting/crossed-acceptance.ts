@@ -5,10 +5,10 @@
 import { ChangeSet } from '@codemirror/state';
 import type { Splice } from '../../../src/notes/text/splices.ts';
 import { marksOfPlace, type CommentThread } from '../../../src/text/comment-threads.ts';
-import { differingWords } from '../../../src/text/suggestions.ts';
+import { differingWords, replacedWords } from '../../../src/text/suggestions.ts';
 import { acceptedThreads, type HeldText } from './held-text.ts';
 import { removalOf, type PositionedSuggestion, type SharedNote } from './shared-note.ts';
-import { changedWords, meet, overlap, withoutBlanks } from './text-changes.ts';
+import { meet, overlap, withoutBlanks } from './text-changes.ts';
 
 interface NoteEdit {
   readonly before: SharedNote;
@@ -23,8 +23,15 @@ export function acceptanceIn(held: HeldText, edit: NoteEdit): ChangeSet | null {
   const splices = held.own.flatMap((suggestion) => {
     const wording = accepted.has(suggestion.thread.key) ? suggestion : crossedWording(held, suggestion, edit);
     if (wording === undefined) return [];
-    const words = changedWords(base.doc, [wording]).flatMap((splice) => bare.splicesFor(splice));
-    return [...words, ...removalOf(suggestion.thread)];
+    // A single replacement, because one part of it could be mistaken for an earlier wording.
+    const { from, to, insert } = replacedWords({
+      before: base.sliceDoc(wording.from, wording.to),
+      after: wording.insert,
+    });
+    return [
+      ...bare.splicesFor({ from: wording.from + from, to: wording.from + to, insert }),
+      ...removalOf(suggestion.thread),
+    ];
   });
   return splices.length === 0 ? null : ChangeSet.of(splices, doc.length);
 }

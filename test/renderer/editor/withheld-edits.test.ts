@@ -113,6 +113,22 @@ it.each([
   expect(ana.text).toBe(plan.replace('old station', 'old red brick pier'));
 });
 
+it('an accepted suggestion that grew in two steps is not suggested again', async () => {
+  const review = await LiveReview.of('- Bring tea.');
+  const { mia, ana } = review;
+  mia.clickAfter('tea').type(' bags');
+  await review.wait(2_000);
+  mia.selectWords('.').type('.⏎Sleep');
+  await review.wait(2_000);
+  acceptAll(ana.keys.view);
+  await review.wait(2_000);
+  expect([mia.text, ana.text, review.wordings]).toEqual([
+    '- Bring tea bags.\n- Sleep',
+    '- Bring tea bags.\n- Sleep',
+    [],
+  ]);
+});
+
 describe('a suggestion that the host refuses', () => {
   async function refused(): Promise<LiveReview> {
     const review = await LiveReview.of(plan);
