@@ -1,29 +1,38 @@
-/** Labels the remarks that keep a shared note from its visitors. */
+/** Labels the remarks and unpaired marks that keep a shared note from its visitors. */
 import { StateEffect, StateField, type Text, type TransactionSpec } from '@codemirror/state';
 import { Decoration, EditorView, type DecorationSet } from '@codemirror/view';
-import { findRemarks } from '../../src/markdown/remarks.ts';
+import { readRemarks } from '../../src/markdown/remarks.ts';
 import { runToCompletion } from '../../src/notes/text/run-to-completion.ts';
 
-/** `label` is null while the note is not paused. */
-export function showPause(label: string | null): TransactionSpec {
-  return { effects: setLabel.of(label) };
+export interface PauseLabels {
+  readonly unpaired: string;
+  /** Null if remarks do not pause the note, because its links are read-only. */
+  readonly remark: string | null;
 }
 
-const setLabel = StateEffect.define<string | null>();
+/** `words` is null while the note is not paused. */
+export function showPause(words: PauseLabels | null): TransactionSpec {
+  return { effects: setLabels.of(words) };
+}
 
-const labels = StateField.define<{ readonly label: string | null; readonly lines: DecorationSet }>({
-  create: () => ({ label: null, lines: Decoration.none }),
+const setLabels = StateEffect.define<PauseLabels | null>();
+
+const labels = StateField.define<{ readonly words: PauseLabels | null; readonly lines: DecorationSet }>({
+  create: () => ({ words: null, lines: Decoration.none }),
   update(value, { effects, docChanged, newDoc }) {
-    const effect = effects.findLast((each) => each.is(setLabel));
-    const label = effect?.is(setLabel) === true ? effect.value : value.label;
-    if (label === value.label && (label === null || !docChanged)) return value;
-    return { label, lines: label === null ? Decoration.none : labelledLines(newDoc, label) };
+    const effect = effects.findLast((each) => each.is(setLabels));
+    const words = effect?.is(setLabels) === true ? effect.value : value.words;
+    if (words === value.words && (words === null || !docChanged)) return value;
+    return { words, lines: words === null ? Decoration.none : labelledLines(newDoc, words) };
   },
   provide: (field) => EditorView.decorations.from(field, ({ lines }) => lines),
 });
 
-function labelledLines(text: Text, label: string): DecorationSet {
-  const starts = new Set(runToCompletion(findRemarks(text.toString())).map(({ to }) => text.lineAt(to).from));
+function labelledLines(text: Text, { unpaired, remark }: PauseLabels): DecorationSet {
+  const { ranges, unclearAt } = runToCompletion(readRemarks(text.toString()));
+  const [label, places] = unclearAt === null ? [remark, ranges.map(({ to }) => to)] : [unpaired, [unclearAt]];
+  if (label === null) return Decoration.none;
+  const starts = new Set(places.map((place) => text.lineAt(place).from));
   const line = Decoration.line({ attributes: { 'data-pause': label } });
   return Decoration.set(Array.from(starts, (start) => line.range(start)));
 }

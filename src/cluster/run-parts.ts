@@ -70,7 +70,9 @@ export function startParts({
   attachments,
   mentionWatch,
   mergeBases,
+  sharing,
 }: ClusterParts): void {
+  sharing.remarks.start();
   mentionWatch.start();
   noteListChanges.replaced();
   directory.introduceSelf();

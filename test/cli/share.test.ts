@@ -37,6 +37,19 @@ function scan(output: string): string | undefined {
 }
 
 describe('raftpad share', () => {
+  it('says why a note is paused, shows its new words, and resumes it', async () => {
+    const note = await writeNote(shelf, 'Offer', 'Price\n\n900 %%or 700%%');
+    const cut = (from: number) => shelf.call('notes.edit', { note, splices: [{ from, to: from + 2, insert: '' }] });
+    await shell.run('share', note);
+    await cut(19);
+    expect((await shell.run('share', '--list')).stderr).toMatch(/Paused: “Offer”.* line 3 has no partner/);
+    await cut(11);
+    expect((await shell.run('share', '--list')).stderr).toMatch(/lost a mark.*\n +New words in line 3: 900 or 700\n/);
+    await expect.poll(async () => (await shell.run('share', '--now', note)).stdout).toBe('The note is shared.\n');
+    expect((await shell.run('share', '--list')).stderr).toBe('');
+    await shelf.call('notes.delete', { note });
+  });
+
   it('prints a link, its QR code and what it exposes', async () => {
     const { stdout, stderr } = await shell.run('share', 'shopping', '--write', '--for', 'day');
     const [link] = (await shelf.call('visits.list', {})).visits;

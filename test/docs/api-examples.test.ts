@@ -186,6 +186,8 @@ async function useVisits(examples: ExampleRunner, ana: MemberProcess): Promise<v
   const { visit } = await examples.run(ana, 'visits.create');
   await examples.run(ana, 'visits.list');
   await examples.run(ana, 'visits.shareNow', { notes: ['0'.repeat(32)] });
+  const { note } = await ana.call('notes.create', { title: 'Offer' });
+  await examples.run(ana, 'visits.previewResume', { note });
   await examples.run(ana, 'visits.preview');
   await examples.run(ana, 'visits.previewRename');
   // A link that is revoked immediately emits no event, so keep a second one open.

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { SourceRange } from '../../src/markdown/parsed-note.ts';
-import { findComments, findRemarks } from '../../src/markdown/remarks.ts';
+import { findComments, readRemarks, titleForVisitors } from '../../src/markdown/remarks.ts';
 import { writeComment } from '../../src/notes/text/critic-marks.ts';
 import { runToCompletion } from '../../src/notes/text/run-to-completion.ts';
 
@@ -15,6 +15,10 @@ function expectRanges(find: (text: string) => Generator<void, SourceRange[]>, ma
     text,
   );
   expect(found).toBe(marked);
+}
+
+function* findRemarks(text: string) {
+  return (yield* readRemarks(text)).ranges;
 }
 
 describe('remarks', () => {
@@ -37,6 +41,31 @@ describe('remarks', () => {
     ['are not formulas, addresses or escaped signs', '$a %% b$ [c](https://example.org/%%) \\%\\% \\<!-- 5%'],
     ['are not the words of a comment', `{==a==}${comment('Use %%this%% or <!-- that -->')}`],
   ])('%s', (_claim, marked) => expectRanges(findRemarks, marked));
+});
+
+describe('marks', () => {
+  it.each([
+    ['are unclear if one has no partner', 'a %%b%%\n\nc ‸%%d'],
+    ['are unclear across list items', 'a ‸%%b\n- c\n%%'],
+    ['are unclear across paragraphs', 'a ‸<!-- b\n\nc -->'],
+    ['are unclear if an arrow is left over', '<!-- a -->\n\nb ‸-->'],
+    ['are unclear across properties', '---\na: ‸%%b\nc: d%%\n---'],
+    ['are unclear below an unclosed fence', 'a\n\n‸```\n\n%%b%%'],
+    ['are unclear if a stray fence takes the opening of a later block', '‸```\n%%a%%\n```\ncode\n```'],
+    ['are unclear if a stray fence takes the end of a later block', '‸```\n%%a%%\n```js\ncode\n```'],
+    ['are clear in pairs', 'a %%b%% <!-- c -->\n\n%%\nd\n\ne\n%%'],
+    ['are clear beside an arrow if there is no HTML remark', 'a --> b %%c%%'],
+    ['are clear in closed code', '```mermaid\n%% a\nb --> c\n```\n\n<!-- d -->'],
+    ['are clear above an unclosed fence', '%%a%%\n\n```\nb'],
+  ])('%s', (_claim, marked) => {
+    const { unclearAt } = runToCompletion(readRemarks(marked.replace('‸', '')));
+    expect(unclearAt ?? -1).toBe(marked.indexOf('‸'));
+  });
+
+  it('end the title that visitors get', () => {
+    const titles = ['Offer %%low%% 2', 'Offer <!-- low', '100% wool'];
+    expect(titles.map(titleForVisitors)).toEqual(['Offer', 'Offer', '100% wool']);
+  });
 });
 
 describe('comments', () => {

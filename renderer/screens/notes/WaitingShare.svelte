@@ -1,12 +1,13 @@
-<!-- Shows who is about to get access to a note. It appears below the text, so that the text does not move. -->
+<!-- Shows who is about to get access to a note. -->
 <script lang="ts">
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { DelayedFlag } from '../../ui/delayed-flag.svelte.ts';
   import Audience from '../shared/Audience.svelte';
+  import SharingCard from './SharingCard.svelte';
 
   /** `title` is set if the note is not visible. */
-  let { note, title, ondone }: { note: string; title?: string; ondone: () => void } = $props();
+  let { note, title, ondone }: { note: string; title: string | undefined; ondone: () => void } = $props();
   const app = useApp();
   const t = $derived(i18n.messages.sharing.waiting);
   const links = $derived(app.shares.linksAwaiting(note));
@@ -26,54 +27,17 @@
   }
 </script>
 
-<div class="place" role="status">
-  {#if waits.holds && links.length > 0}
-    <div class="card" data-testid="waiting-share">
-      <div class="words">
-        {#if title !== undefined}<p class="caption one-line" dir="auto">{title}</p>{/if}
-        <b>{isHeld ? t.heldTitle : t.title}</b>
-        <Audience {links} />
-        <p class="hint">{isHeld ? t.heldHint(tags.length > 0) : t.hint}</p>
-      </div>
-      <div class="buttons">
-        {#if tags.length > 0}
-          <button type="button" class="button" data-testid="remove-shared-tag" onclick={removeTags}>{t.remove}</button>
-        {/if}
-        <button type="button" class="button soft" data-testid="share-now" onclick={shareNow}>{t.shareNow}</button>
-      </div>
-    </div>
-  {/if}
-</div>
-
-<style>
-  .place {
-    /* A row below the text, so that the card covers no field. */
-    grid-row: 4;
-    justify-self: center;
-    width: min(720px, 100% - 32px);
-  }
-  .card {
-    margin-block: 12px;
-    display: flex;
-    flex-wrap: wrap;
-    align-items: center;
-    gap: 6px 16px;
-    padding: 8px 14px;
-    border-radius: 14px;
-    background: var(--raised);
-    box-shadow: var(--float);
-    color: var(--ink-2);
-  }
-  .words {
-    flex: 1 1 300px;
-    min-width: 0;
-  }
-  b {
-    color: var(--ink);
-    font-weight: 600;
-  }
-  .buttons {
-    display: flex;
-    gap: 8px;
-  }
-</style>
+{#if waits.holds && links.length > 0}
+  <SharingCard testId="waiting-share">
+    {#if title !== undefined}<p class="caption one-line" dir="auto">{title}</p>{/if}
+    <b>{isHeld ? t.heldTitle : t.title}</b>
+    <Audience {links} />
+    <p class="hint">{isHeld ? t.heldHint(tags.length > 0) : t.hint}</p>
+    {#snippet buttons()}
+      {#if tags.length > 0}
+        <button type="button" class="button" data-testid="remove-shared-tag" onclick={removeTags}>{t.remove}</button>
+      {/if}
+      <button type="button" class="button soft" data-testid="share-now" onclick={shareNow}>{t.shareNow}</button>
+    {/snippet}
+  </SharingCard>
+{/if}

@@ -1,4 +1,4 @@
-<!-- Names the notes that a link withholds because of their remarks. -->
+<!-- Names the notes that a link withholds because of their remarks, and says how to resume them. -->
 <script lang="ts">
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
@@ -7,10 +7,13 @@
   let { link }: { link: AnyLink } = $props();
   const { notes } = useApp();
   const t = $derived(i18n.messages);
-  const titles = $derived((link.paused ?? []).map((note) => notes.find(note)?.title || t.notes.untitled));
+  const byReason = $derived(Map.groupBy(link.pauses ?? [], ({ reason }) => reason));
 </script>
 
-{#if titles.length > 0}<p role="status" data-testid="paused-notes">{t.sharing.paused.notes(titles)}</p>{/if}
+{#each byReason as [reason, pauses] (reason)}
+  {@const titles = pauses.map(({ note }) => notes.find(note)?.title || t.notes.untitled)}
+  <p role="status" data-testid="paused-notes">{t.sharing.paused.notes[reason](titles)}</p>
+{/each}
 
 <style>
   p {

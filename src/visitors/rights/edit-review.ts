@@ -3,7 +3,7 @@ import { ChangeSet, type Text } from '@codemirror/state';
 import { attachmentsIn } from '../../api/attachments/attachments.ts';
 import type { NoteResults } from '../../api/contract.ts';
 import { differsOnlyInComments } from '../../markdown/only-comments.ts';
-import { findRemarks } from '../../markdown/remarks.ts';
+import { hasRemarks } from '../../markdown/remarks.ts';
 import { preserveGuardedTags } from '../../markdown/tags/guarded-tags.ts';
 import type { TagReader } from '../../markdown/tags/tag-reader.ts';
 import { allowedPart, splicesOf } from '../../text/allowed-part.ts';
@@ -41,7 +41,7 @@ export function* reviewEdit(
   function* faultOfText(text: Text, tags: string): FaultSearch {
     if (text.length > limits.noteLength) return 'too-large';
     if (attachmentHashes(text).some((hash) => !attachments.has(hash))) return 'not-for-visitors';
-    if ((yield* findRemarks(text.toString())).length > 0) return 'remarks-protected';
+    if (yield* hasRemarks(text.toString())) return 'remarks-protected';
     return (yield* tagsIn(text)) === tags ? null : 'tags-protected';
   }
   function* faultOfSuggestions(text: Text): FaultSearch {

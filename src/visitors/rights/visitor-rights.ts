@@ -4,7 +4,7 @@
 import type { FileLine } from '../../api/attachments/images.ts';
 import type { ClosedThreadLine, EventTopic } from '../../api/contract.ts';
 import { methodTraits, type MethodWith, type VisitorAudience } from '../../api/method-traits.ts';
-import { mayHaveRemarks, suggestsRemark } from '../../markdown/remarks.ts';
+import { mayHaveRemarks, suggestsRemark, titleForVisitors } from '../../markdown/remarks.ts';
 import { runToCompletion } from '../../notes/text/run-to-completion.ts';
 import { listClosedThreads } from '../../notebook/catalog/closed-thread-lines.ts';
 import { ApiError, missingAttachmentError } from '../../replica/errors.ts';
@@ -57,7 +57,8 @@ function allHandlers(view: VisitorView, events: VisitorEvents): Pick<Handlers, V
     'notes.list': async ({ named }) => {
       const shared = await view.shared();
       const lines = view.parts.noteList.lines(
-        ({ note, title }) => shared.has(note) && (named === undefined || note === named || title === named),
+        ({ note, title }) =>
+          shared.has(note) && (named === undefined || note === named || titleForVisitors(title) === named),
       );
       return { notes: await view.listed(lines) };
     },
@@ -69,7 +70,8 @@ function allHandlers(view: VisitorView, events: VisitorEvents): Pick<Handlers, V
       return {
         hits: hits.flatMap((hit) => {
           const line = lines.get(hit.line.note);
-          return line === undefined ? [] : { ...hit, line };
+          if (line === undefined) return [];
+          return { ...hit, line, titleMatches: hit.titleMatches.filter(([, to]) => to <= line.title.length) };
         }),
       };
     },
@@ -84,7 +86,7 @@ function allHandlers(view: VisitorView, events: VisitorEvents): Pick<Handlers, V
         view.close(note);
         throw error;
       });
-      if (state === null) throw new ApiError('note-paused', 'This note is paused while it has a remark.');
+      if (state === null) throw new ApiError('note-paused', 'This note is paused.');
       return state;
     },
     'notes.close': ({ note }) => {

@@ -2,13 +2,14 @@
 import { readCommandLine } from '../../fuzz/command-line.ts';
 import { playSharingDay } from './day.ts';
 import { playRemarkDay } from './remark-day.ts';
+import { playStrandedDay } from './stranded-day.ts';
 
 const { seeds } = readCommandLine('1..200', {});
 
 const totals = { failed: 0, secret: 0, sent: 0 };
 for (let seed = seeds.first; seed <= seeds.last; seed++) {
   let hasFailed = false;
-  for (const play of [playSharingDay, playRemarkDay]) {
+  for (const play of [playSharingDay, playRemarkDay, playStrandedDay]) {
     const { problems, words, trace } = await play(seed).catch((error: unknown) => ({
       problems: [String(error)],
       words: { secret: 0, sent: 0 },
