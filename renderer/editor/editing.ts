@@ -20,6 +20,7 @@ import { pairFences } from '../../src/markdown/typing/fences.ts';
 import { dropHardBreaks } from '../../src/markdown/typing/hard-breaks.ts';
 import { preserveNodeKinds } from '../../src/markdown/typing/preserve-node-kinds.ts';
 import { keepMarks } from '../../src/markdown/typing/keep-marks.ts';
+import { closeRemarks } from '../../src/markdown/typing/remark-pairs.ts';
 import { formattingKeys } from './commands/formatting.ts';
 import { deleteFrame, deleteLineMark, enterKeys, skipMarksBeforeDelete, skipRemarkMark } from './commands/line-keys.ts';
 import { listKeys } from './commands/list-keys.ts';
@@ -83,6 +84,7 @@ export const editing: Extension = [
   pairFences,
   keepDetails,
   keepMarks,
+  closeRemarks,
   inputMethods,
   drops,
   inputRules,

@@ -25,6 +25,7 @@ import type { Extension, Transaction, TransactionSpec } from '@codemirror/state'
 import type { SourceRange } from '../parsed-note.ts';
 import { addedEscapes, setEscapes } from './added-escapes.ts';
 import { keepBackslashes, undoubleBackslashes } from './backslashes.ts';
+import { keepClosingMark, typeOverClosingMark } from './closing-marks.ts';
 import { frameAt } from './frames.ts';
 import { adoptPastedPairs, applyStyles } from './inserted-styles.ts';
 import { insertionOf, type Insertion } from './insertion.ts';
@@ -249,4 +250,11 @@ function cursorAfterRemoval(state: EditorState, parts: readonly SourceRange[], {
 }
 
 /** Transaction filters run in reverse order. */
-export const keepMarks: Extension = [typingState, addedEscapes, undoubleBackslashes, filter];
+export const keepMarks: Extension = [
+  typingState,
+  addedEscapes,
+  undoubleBackslashes,
+  keepClosingMark,
+  filter,
+  typeOverClosingMark,
+];
