@@ -179,8 +179,8 @@ describe.each(transports)('over %s', (transport) => {
       const editor = await (await visit({ type: 'note', note })).open(note);
       await editor.change({ from: 1, insert: ' #template #idea ' });
       for (const letter of '#workshop') await editor.type(letter);
-      expect(editor.refusals).toEqual(['tags-protected', 'tags-protected']);
-      expect(editor.text).toBe('a template #idea workshop');
+      expect(editor.refusals).toEqual(['tags-protected']);
+      expect(editor.text).toBe('a template #idea #workshop');
       await expect.poll(() => readText(bo, note)).toBe(editor.text);
     });
 
@@ -202,11 +202,11 @@ describe.each(transports)('over %s', (transport) => {
       const { url } = await share(ana, { type: 'note', note });
       const visitors = [await enter(url), await enter(url)];
       const [first, second] = [await visitors[0]!.open(note), await visitors[1]!.open(note)];
-      await Promise.all([first.change({ from: 2, insert: '#t' }), second.change({ from: 6, insert: 'ate' })]);
-      expect(await localText(ana, note)).toBe('a template b #temp😀late');
-      await expect.poll(() => first.text).toBe('a template b #temp😀late');
-      await first.change({ from: 18, to: 19 });
-      expect(await localText(ana, note)).toBe('a template b #temp😀late');
+      await Promise.all([first.change({ from: 2, insert: '#t' }), second.change({ from: 6, insert: 'ate,' })]);
+      expect(await localText(ana, note)).toBe('a template, b #temp😀late');
+      await expect.poll(() => first.text).toBe('a template, b #temp😀late');
+      await first.change({ from: 19, to: 20 });
+      expect(await localText(ana, note)).toBe('a template, b \\#template');
     });
 
     it('can only fetch attachments that a member has put in the note', async () => {

@@ -1,4 +1,4 @@
-import type { ChangeSet, Text } from '@codemirror/state';
+import { ChangeSet, type Text } from '@codemirror/state';
 import type { NoteResults } from '../../api/contract.ts';
 import { visitLimits } from '../../api/visits/visitor.ts';
 import { templateTag } from '../../markdown/tags/tag-names.ts';
@@ -15,6 +15,7 @@ import { SerialQueue } from '../../replica/shared/serial-queue.ts';
 import { runInSlices } from '../../replica/shared/time-slices.ts';
 import type { ShareLink } from '../links/links-file.ts';
 import { attachmentHashes, hashInName, reviewEdit, type EditReview } from './edit-review.ts';
+import { Corrections, reviewTyping, type TypedEdit, type TypingReview } from './unfinished-words.ts';
 import { claimName, VisitorComments } from './visitor-comments.ts';
 import { VisitorOriginals, type OriginalClaims } from './visitor-originals.ts';
 
@@ -32,7 +33,7 @@ export interface EditingVisitor {
 }
 
 type PushParams = ValidatedParams<'notes.push'>;
-type PushReview = EditReview & Omit<OriginalClaims, 'toTyped'>;
+type PushReview = TypingReview & Omit<OriginalClaims, 'toTyped'>;
 type PushAnswer = NoteResults['notes.push'];
 
 /** Checking a long note takes several event loop turns, and is retried if a member types in the meantime. */
@@ -45,6 +46,7 @@ export class VisitorEdits {
   readonly #queue = new SerialQueue();
   /** The hashes of attachments that visitors have deleted from a note, which they may bring back by pasting or undoing. */
   readonly #cutAttachments = new WeakMap<LocalNote, ReadonlySet<string>>();
+  readonly #corrections = new Corrections();
   readonly #saveLinks: () => Promise<void>;
 
   constructor(saveLinks: () => Promise<void>) {
@@ -95,7 +97,9 @@ export class VisitorEdits {
       };
       const reader = sharing.tagged.readerOf(session);
       const check = (change: ChangeSet): Generator<void, EditReview> => reviewEdit(before, change, rules, reader);
-      const checks = this.#review(check, changes, this.originals.claimsOf(visitor, session, params));
+      const lastUpdate = ChangeSet.fromJSON(updates.at(-1)?.changes ?? []);
+      const typed = { before, changes, lastUpdate, earlier: this.#corrections.of(visitor, session), tags: rules.tags };
+      const checks = this.#review(check, typed, this.originals.claimsOf(visitor, session, params));
       const review = await runInSlices(clock, checks, sliceMs, { until: () => visitor.hasEnded });
       if (review === null) break;
       // A member who types continuously must not lock visitors out, so on the last attempt, treat the member's edit as
@@ -110,11 +114,12 @@ export class VisitorEdits {
   /** Checks an edit, and everything that would bring the visitor's account of what they typed into the note. */
   *#review(
     check: (changes: ChangeSet) => Generator<void, EditReview>,
-    changes: ChangeSet,
+    edit: TypedEdit,
     { original, toTyped, conflict }: OriginalClaims,
   ): Generator<void, PushReview> {
-    const review = yield* check(changes);
-    const isTrusted = review.refused === null && (toTyped === null || (yield* check(toTyped)).refused === null);
+    const { changes } = edit;
+    const review = yield* reviewTyping(edit, check);
+    const isTrusted = review.kept === null && (toTyped === null || (yield* check(toTyped)).refused === null);
     if (!isTrusted) return { ...review, original: undefined, conflict: null };
     const isAllowed = conflict !== null && (yield* check(changes.compose(conflict))).refused === null;
     return { ...review, original, conflict: isAllowed ? conflict : null };
@@ -135,6 +140,7 @@ export class VisitorEdits {
     // Read the closed threads first. An undo erases their records, which would make their comments look new.
     const closed = localClosedThreads(notes, note, session);
     const persisted = documents.push({ note, epoch, version, updates, original }, { kept, name, conflict, by });
+    this.#corrections.set(visitor, session, visitor.link.access === 'write' ? review.correction : null);
     const hasCommented = by.claimAdded(before, session.text, closed);
     this.#rememberCut(session, before);
     const [{ refused }] = await Promise.all([persisted, hasCommented ? this.#saveOwners() : null]);
