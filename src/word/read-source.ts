@@ -4,6 +4,7 @@ import type { ImageLine } from '../api/attachments/images.ts';
 import type { Method, Params, Results } from '../api/contract.ts';
 import { countWarnings, isUnsettled, type UnsettledNote } from '../api/import-export/open-questions.ts';
 import { openQuestionsIn } from '../markdown/open-questions.ts';
+import { unclearLineOf } from '../markdown/remarks.ts';
 import { TooLargeForWordError, wordLimits, type WordNote, type WordPicture, type WordSource } from './types.ts';
 
 interface MemberWithNotes {
@@ -44,6 +45,14 @@ export async function readNotes(
   }
   const { targets } = await member.call('links.targets', {});
   return { notes, targets, unsettled: questions.filter(isUnsettled) };
+}
+
+/** Returns where a file would include text that may be meant as a remark. */
+export function unclearPlaces(notes: readonly WordNote[]): (Omit<WordNote, 'text'> & { readonly line: number })[] {
+  return notes.flatMap(({ note, title, text }) => {
+    const line = unclearLineOf(text);
+    return line === null ? [] : { note, title, line };
+  });
 }
 
 /** Loads the notes' pictures. Only the app supplies `convert`. Throws TooLargeForWordError. */

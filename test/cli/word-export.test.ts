@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -39,6 +40,17 @@ describe('raftpad export', () => {
     expect(picturesIn(parts).map((bytes) => bytes.equals(photo.content))).toEqual([true]);
     expect(paragraphsIn(parts['word/comments.xml'])).toEqual(['Two?']);
     expect(await readFile(path.join(folder, 'Plan day 1.docx'), 'utf8')).toBe('mine');
+  });
+
+  it('needs --yes for a Word file, but not for Markdown, if a remark’s mark has no partner', async () => {
+    const note = await writeNote(shelf, 'Offer', 'Price\n\n900 %%or 700');
+    const target = path.join(folder, 'Offer.docx');
+    const refused = await toWord(target, '--note', note);
+    expect([refused.status === 0, existsSync(target)]).toEqual([false, false]);
+    expect(refused.stderr).toMatch(/Offer, line 3\n.*--yes/);
+    expect((await toWord(target, '--note', note, '--yes')).stdout).toBe(`${target}\n`);
+    expect((await shell.run('export', await laptops.folder(), '--note', note)).status).toBe(0);
+    await shelf.call('notes.delete', { note });
   });
 
   it('writes the selected notes in order, and reports what the file leaves out', async () => {

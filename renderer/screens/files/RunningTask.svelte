@@ -1,9 +1,9 @@
 <!-- Runs an import, export or print job. Loaded on first use. -->
 <script lang="ts">
-  import { onMount, untrack } from 'svelte';
+  import { untrack } from 'svelte';
   import { useApp } from '../../state/app-state.svelte.ts';
   import ExportDialog from './export/ExportDialog.svelte';
-  import { printNotes } from './export/exporting.ts';
+  import PrintJob from './export/PrintJob.svelte';
   import type { FileTask } from '../../state/files/files-state.svelte.ts';
   import FolderImport from './import/FolderImport.svelte';
   import ReviewImport from './import/ReviewImport.svelte';
@@ -13,10 +13,6 @@
   // The work may outlive this component.
   const task = untrack(() => props.task);
   const onclose = (): void => app.files.end(task);
-
-  onMount(() => {
-    if (task.type === 'print') void printNotes(app, task.notes).then(onclose);
-  });
 </script>
 
 {#if task.type === 'import'}
@@ -25,4 +21,6 @@
   <ReviewImport source={task.source} note={task.note} {onclose} />
 {:else if task.type === 'export'}
   <ExportDialog notes={task.notes} format={task.format} {onclose} />
+{:else if task.type === 'print'}
+  <PrintJob notes={task.notes} {onclose} />
 {/if}

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { numbered, safeFileName } from '../../api/files/file-names.ts';
 import type { UnsettledNote } from '../../api/import-export/open-questions.ts';
 import { markOrigin } from '../../storage/files/origin-mark.ts';
-import { readNotes, readPictures } from '../../word/read-source.ts';
+import { readNotes, readPictures, unclearPlaces } from '../../word/read-source.ts';
 import { TooLargeForWordError, type WordFile, type WordLoss, type WordLossKind } from '../../word/types.ts';
 import { buildWordFile } from '../../word/word-file.ts';
 import type { RunningMember } from '../members/running-member.ts';
@@ -21,10 +21,14 @@ export interface WordRequest {
   /** The title to use for untitled notes. */
   readonly untitled: string;
   readonly hasComments: boolean;
+  /** Whether to export notes with unclear remarks without asking. */
+  readonly isConfirmed: boolean;
 }
 
 const ending = '.docx';
 const maxNamedNotes = 3;
+const unclearWarning =
+  'A remark’s mark or a code fence has no partner, so the file may include text that was meant as a remark:';
 
 const lossWords: Readonly<Record<WordLossKind, string>> = {
   'missing-pictures': 'images that this member has not received: left out',
@@ -43,10 +47,12 @@ const lossWords: Readonly<Record<WordLossKind, string>> = {
 /** Throws CommandFailure. */
 export async function exportToWord(member: RunningMember, terminal: Terminal, request: WordRequest): Promise<void> {
   terminal.progress('Exporting…');
-  const { title, notes, bytes, losses, unsettled } = await convert(member, request).catch((error: unknown) => {
-    if (!(error instanceof TooLargeForWordError)) throw error;
-    throw new CommandFailure('refused', `${error.message} Choose fewer with --note, or export Markdown.`);
-  });
+  const { title, notes, bytes, losses, unsettled } = await convert(member, terminal, request).catch(
+    (error: unknown) => {
+      if (!(error instanceof TooLargeForWordError)) throw error;
+      throw new CommandFailure('refused', `${error.message} Choose fewer with --note, or export Markdown.`);
+    },
+  );
   const { target } = request;
   const namesFile = target.toLowerCase().endsWith(ending);
   const stem = namesFile ? target.slice(0, -ending.length) : path.join(target, safeFileName(title) || 'Raftpad');
@@ -61,12 +67,16 @@ export async function exportToWord(member: RunningMember, terminal: Terminal, re
 
 async function convert(
   member: RunningMember,
-  { chosen, groupName, untitled, hasComments }: WordRequest,
+  terminal: Terminal,
+  { chosen, groupName, untitled, hasComments, isConfirmed }: WordRequest,
 ): Promise<
   WordFile & { readonly title: string; readonly notes: number; readonly unsettled: readonly UnsettledNote[] }
 > {
   const wanted = chosen ?? (await member.call('notes.list', {})).notes.map(({ note }) => note);
   const { notes, targets, unsettled } = await readNotes(member, wanted, untitled);
+  const unclear = unclearPlaces(notes);
+  const places = unclear.map(({ title, line }) => `  ${oneLine(title)}, line ${line}`);
+  if (unclear.length > 0) await terminal.confirm([unclearWarning, ...places].join('\n'), isConfirmed, { unclear });
   const pictures = await readPictures(member, notes);
   const title = (chosen !== undefined && notes.length === 1 ? notes[0]?.title : undefined) ?? groupName;
   const file = await buildWordFile({ title, notes, targets, pictures, diagrams: new Map(), hasComments });

@@ -54,19 +54,92 @@ describe('a remark in a shared note', { tags: ['browser', 'linux'] }, () => {
       await screenshot(noor, 'paused-zh-CN');
     });
 
-    await step('deleting the remark resumes the note, and delivers the unsent text', async () => {
-      await ana.get('editor').press('ControlOrMeta+End');
-      for (let left = 'or 700'.length; left > 0; left--) {
+    await step(
+      'deleting the remark and choosing Share now resumes the note, and delivers the unsent text',
+      async () => {
+        await ana.get('editor').press('ControlOrMeta+End');
+        for (let left = 'or 700'.length; left > 0; left--) {
+          expect(await noor.text()).toBe('');
+          await ana.page.keyboard.press('Backspace');
+        }
+        await ana.get('new-words').filter({ hasText: 'no new words' }).waitFor();
         expect(await noor.text()).toBe('');
-        await ana.page.keyboard.press('Backspace');
-      }
-      const resumed = 'We need tents for twelve people\n\nThe price is 900. ';
-      await expect.poll(async () => (await member.call('notes.read', { note })).text).toBe(resumed);
-      for (const phone of [mia, noor]) await expect.poll(() => phone.text()).toBe(resumed);
-      expect(await mia.get('paused').count()).toBe(0);
-      await ana.page.locator('.cm-line[data-pause]').waitFor({ state: 'detached' });
-      await screenshot(mia, 'resumed');
-    });
+        await ana.get('share-now').click();
+        const resumed = 'We need tents for twelve people\n\nThe price is 900. ';
+        await expect.poll(async () => (await member.call('notes.read', { note })).text).toBe(resumed);
+        for (const phone of [mia, noor]) await expect.poll(() => phone.text()).toBe(resumed);
+        expect(await mia.get('paused').count()).toBe(0);
+        await ana.page.locator('.cm-line[data-pause]').waitFor({ state: 'detached' });
+        await screenshot(mia, 'resumed');
+      },
+    );
     expect([...mia.errors, ...noor.errors]).toEqual([]);
+  });
+
+  it('pauses a read-only link only while the host cannot tell what is a remark', story, async () => {
+    const bo = await desktop.start('Bo', '--no-mdns', '--listen', `${lanAddress}:0`);
+    await bo.createCluster('Camp', 'Bo');
+    const member = await bo.connectToMember();
+    onTestFinished(() => member.close());
+    const note = await writeNote(member, 'Offer', 'We need tents\n\nThe price is 900.');
+    const { urls } = await member.call('visits.create', { scope: { type: 'note', note } });
+    const mia = await startPhone('zh-CN');
+    const replace = async (old: string, insert: string): Promise<void> => {
+      const from = (await member.call('notes.read', { note, local: true })).text.indexOf(old);
+      await member.call('notes.edit', { note, splices: [{ from, to: from + old.length, insert }] });
+    };
+
+    const runCommand = async (name: string): Promise<void> => {
+      await bo.page.keyboard.press('ControlOrMeta+k');
+      await bo.page.getByRole('option', { name }).click();
+    };
+
+    await step('typing a remark does not interrupt the reader', async () => {
+      await mia.scan(
+        urls.find((each) => each.includes(lanAddress))!,
+        'Mia',
+      );
+      await bo.openNote('Offer');
+      await bo.get('editor').press('ControlOrMeta+End');
+      for (const key of ' %%or 30% less%% Net.') {
+        await bo.page.keyboard.type(key);
+        expect((await member.call('visits.list', {})).visits[0]).not.toHaveProperty('paused');
+      }
+      await expect.poll(() => mia.text()).toBe('We need tents\n\nThe price is 900.  Net.');
+    });
+
+    await step('an unpaired mark is labelled, and exports and printing ask first', async () => {
+      await replace('tents', 'tents %%cheap ones');
+      await mia.get('paused').waitFor();
+      await checkPhone(mia, 'reader-paused');
+      await bo.get('unclear-marks').filter({ hasText: 'line 1' }).waitFor();
+      await bo.page.locator('.cm-line[data-pause]').filter({ hasText: 'cheap ones' }).waitFor();
+      await checkScreen(bo, 'unclear-marks');
+      await runCommand('Print this note');
+      await bo.get('unclear-warning').filter({ hasText: '“Offer”, line 1' }).waitFor();
+      await checkScreen(bo, 'unclear-print');
+      await bo.get('cancel-button').click();
+      await runCommand('Export this note');
+      await bo.get('format-pdf').press('Space');
+      await bo.get('unclear-warning').waitFor();
+      await checkScreen(bo, 'unclear-export');
+      await bo.get('cancel-button').click();
+    });
+
+    await step('adding the missing mark resumes the note', async () => {
+      await replace('ones', 'ones%%');
+      await mia.get('paused').waitFor({ state: 'detached' });
+    });
+
+    await step('a remark that loses its marks is shown to members first', async () => {
+      await replace('%%or 30% less%%', 'or 30% less');
+      await bo.get('new-words').locator('ins').filter({ hasText: 'or 30% less' }).waitFor();
+      await checkScreen(bo, 'lost-mark');
+      expect(await mia.text()).not.toContain('30%');
+      await bo.get('share-now').click();
+      await expect.poll(() => mia.text()).toContain('or 30% less');
+      await bo.get('paused-share').waitFor({ state: 'detached' });
+    });
+    expect(mia.errors).toEqual([]);
   });
 });

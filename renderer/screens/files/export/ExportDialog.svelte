@@ -1,6 +1,6 @@
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { openQuestionKinds, type UnsettledNote } from '../../../../src/api/import-export/open-questions.ts';
+  import { openQuestionKinds } from '../../../../src/api/import-export/open-questions.ts';
   import Choices from '../../../ui/Choices.svelte';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
@@ -9,8 +9,9 @@
   import type { ExportFormat } from '../../../state/files/files-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import ExportFindings from './ExportFindings.svelte';
-  import { exportNotes, exportTitle, findUnresolved, type ExportOutcome } from './exporting.ts';
+  import { checkNotes, exportNotes, exportTitle, type ExportChecks, type ExportOutcome } from './exporting.ts';
   import ExportReport from './ExportReport.svelte';
+  import UnclearMarks from './UnclearMarks.svelte';
 
   /** `notes` is null to export all notes. `format` is preselected. */
   let { notes, format, onclose }: { notes: readonly string[] | null; format: ExportFormat; onclose: () => void } =
@@ -26,21 +27,27 @@
     return notes.length > 1 ? i18n.messages.list.exportTitle(notes.length) : t.exportNoteTitle(exportTitle(app, notes));
   });
 
-  let unsettled = $state.raw<readonly UnsettledNote[]>([]);
-  const checked = untrack(() => findUnresolved(app, notes, closed.signal)).then((found) => (unsettled = found));
+  let checks = $state.raw<ExportChecks>({ unsettled: [], unclear: [] });
+  const check = async (): Promise<ExportChecks> => (checks = await checkNotes(app, notes, closed.signal));
+  const checked = untrack(check);
+  // Markdown keeps all remarks anyway.
+  const unclear = $derived(format === 'markdown' ? [] : checks.unclear);
   const warnings = $derived(
     openQuestionKinds.flatMap((kind) => {
-      const affected = unsettled.filter((note) => note[kind] > 0);
+      const affected = checks.unsettled.filter((note) => note[kind] > 0);
       const count = affected.reduce((sum, note) => sum + note[kind], 0);
       return count === 0 ? [] : { count, words: t.openQuestions[kind], titles: affected.map((note) => note.title) };
     }),
   );
 
   async function save(): Promise<void> {
-    const wasWarned = unsettled.length > 0;
+    const [wasWarned, named] = [checks.unsettled.length > 0, unclear.map(({ note }) => note)];
     await checked;
+    // A colleague may have broken a remark since the dialog opened.
+    if (format !== 'markdown') await check();
     // A warning that appears only after the click needs another confirmation.
-    if (closed.signal.aborted || (unsettled.length > 0 && !wasWarned)) return;
+    const isNews = (checks.unsettled.length > 0 && !wasWarned) || unclear.some(({ note }) => !named.includes(note));
+    if (closed.signal.aborted || isNews) return;
     const outcome = await exportNotes(app, notes, { format, hasComments }, closed.signal);
     if (outcome === null) return;
     if (outcome.losses.length > 0) report = outcome;
@@ -56,7 +63,7 @@
 {:else}
   <ConfirmDialog
     {title}
-    confirmLabel={t.export}
+    confirmLabel={unclear.length > 0 ? t.unclear.export : t.export}
     action={exporting}
     danger={false}
     onconfirm={() => void exporting.run(save)}
@@ -86,6 +93,7 @@
         >
       {/if}
     </div>
+    {#if unclear.length > 0}<UnclearMarks notes={unclear} />{/if}
     {#if warnings.length > 0}
       <div class="warning" role="alert" data-testid="export-warning">
         <p>{t.stillOpen}</p>

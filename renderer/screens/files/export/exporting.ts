@@ -1,6 +1,7 @@
 /** Exports and prints the chosen notes, or all notes if `chosen` is null. */
 import { countWarnings, isUnsettled, type UnsettledNote } from '../../../../src/api/import-export/open-questions.ts';
 import { openQuestionsIn } from '../../../../src/markdown/open-questions.ts';
+import { unclearLineOf } from '../../../../src/markdown/remarks.ts';
 import type { WordLoss } from '../../../../src/word/types.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import type { ExportFormat } from '../../../state/files/files-state.svelte.ts';
@@ -12,6 +13,18 @@ export interface ExportOutcome {
   readonly sentence: string;
   /** What could not be represented in a Word file. */
   readonly losses: readonly WordLoss[];
+}
+
+/** A note whose export may include text that was meant as a remark. */
+export interface UnclearNote {
+  readonly note: string;
+  readonly title: string;
+  readonly line: number;
+}
+
+export interface ExportChecks {
+  readonly unsettled: readonly UnsettledNote[];
+  readonly unclear: readonly UnclearNote[];
 }
 
 /** In characters of HTML. Chromium lays out a whole PDF at once, which limits it to a few thousand pages. */
@@ -55,13 +68,15 @@ export async function exportNotes(
 }
 
 /** Opens the system print dialog. Shows any error in a toast. */
-export async function printNotes(app: AppState, chosen: readonly string[] | null): Promise<void> {
+export async function printNotes(
+  app: AppState,
+  chosen: readonly string[] | null,
+  unsettledNotes: number,
+): Promise<void> {
   const t = i18n.messages;
   try {
-    if (chosen?.length !== 1) app.toast.show(t.files.preparing);
-    const unsettled = await findUnresolved(app, chosen);
     const html = await render(app, chosen, maxLength.pdf);
-    if (unsettled.length > 0) app.toast.show(t.files.unsettledNotes(unsettled.length));
+    if (unsettledNotes > 0) app.toast.show(t.files.unsettledNotes(unsettledNotes));
     await app.shell.printPage(html);
   } catch (error) {
     if (error instanceof MemberError) app.toast.show(t.failures[error.code]);
@@ -71,24 +86,27 @@ export async function printNotes(app: AppState, chosen: readonly string[] | null
 
 const notesCheckedAtOnce = 16;
 
-/** Finds open suggestions, conflicts and merge warnings. Skips a note that cannot be read, which the export itself reports. */
-export async function findUnresolved(
+/** Finds open suggestions, conflicts, merge warnings and unclear marks. Skips a note that cannot be read, which the export itself reports. */
+export async function checkNotes(
   app: AppState,
   chosen: readonly string[] | null,
   signal?: AbortSignal,
-): Promise<UnsettledNote[]> {
-  const check = async (note: string): Promise<UnsettledNote> => {
+): Promise<ExportChecks> {
+  const check = async (note: string): Promise<UnsettledNote & { readonly line: number | null }> => {
     const { title, text } = await app.connection.call('notes.read', { note, local: true });
-    const warnings = await countWarnings(app.connection, note);
-    return { note, title: title || i18n.messages.notes.untitled, doubts: warnings, ...openQuestionsIn(text) };
+    const questions = { doubts: await countWarnings(app.connection, note), ...openQuestionsIn(text) };
+    return { note, title: title || i18n.messages.notes.untitled, ...questions, line: unclearLineOf(text) };
   };
   const waiting = [...(chosen ?? allNotes(app))];
-  const unsettled: UnsettledNote[] = [];
+  const checked = [];
   while (waiting.length > 0 && signal?.aborted !== true) {
     for (const result of await Promise.allSettled(waiting.splice(0, notesCheckedAtOnce).map(check)))
-      if (result.status === 'fulfilled' && isUnsettled(result.value)) unsettled.push(result.value);
+      if (result.status === 'fulfilled') checked.push(result.value);
   }
-  return unsettled;
+  return {
+    unsettled: checked.filter(isUnsettled),
+    unclear: checked.flatMap(({ note, title, line }) => (line === null ? [] : { note, title, line })),
+  };
 }
 
 export function exportTitle(app: AppState, chosen: readonly string[] | null): string {
