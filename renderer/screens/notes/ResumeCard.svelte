@@ -1,7 +1,7 @@
 <!-- Shows the words that visitors would newly see in a paused note, and resumes it. -->
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import type { NewLine } from '../../../src/api/contract.ts';
+  import type { LineWithNewWords } from '../../../src/api/contract.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { NoteQuery } from '../../state/notes/note-query.svelte.ts';
@@ -27,7 +27,7 @@
   const contextLength = 40;
 
   /** Splits a line into new and old parts, and shortens the old ones. */
-  function partsOf({ text, added }: NewLine): { readonly text: string; readonly isAdded: boolean }[] {
+  function partsOf({ text, added }: LineWithNewWords): { readonly text: string; readonly isAdded: boolean }[] {
     const edges = [0, ...added.flat(), text.length];
     return edges.slice(1).map((to, index) => {
       const [part, isAdded] = [text.slice(edges[index], to), index % 2 === 1];

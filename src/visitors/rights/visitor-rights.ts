@@ -101,7 +101,8 @@ function allHandlers(view: VisitorView, events: VisitorEvents): Pick<Handlers, V
       const threads = listClosedThreads(view.parts, note).filter(({ comments }) =>
         comments.some((each) => own.owns(each)),
       );
-      return { threads: threads.map(redactThread) };
+      const [shown] = await host.shared.redactedAmong(view.link, [note]);
+      return { threads: threads.map((thread) => redactThread(thread, shown?.isPaused !== false)) };
     },
     'presence.show': ({ selection }) => {
       view.show(selection);
@@ -119,9 +120,12 @@ function allHandlers(view: VisitorView, events: VisitorEvents): Pick<Handlers, V
   };
 }
 
-/** Omits the surrounding text, which may date from before the note was shared, and anything that quotes a remark. */
-function redactThread(thread: ClosedThreadLine): ClosedThreadLine {
-  const passage = mayHaveRemarks(thread.passage) ? '' : thread.passage;
+/**
+ * Omits the surrounding text, which may date from before the note was shared, and anything that quotes a remark or the
+ * text of a paused note.
+ */
+function redactThread(thread: ClosedThreadLine, isPaused: boolean): ClosedThreadLine {
+  const passage = isPaused || mayHaveRemarks(thread.passage) ? '' : thread.passage;
   const comments = thread.comments.filter(({ source }) => !runToCompletion(suggestsRemark(source)));
   return { ...thread, passage, comments, prefix: '', suffix: '' };
 }
