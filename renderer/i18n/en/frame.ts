@@ -96,7 +96,7 @@ export const frameEn = {
     waiting: (notices: number): string => `${notices} more after this one.`,
     closeAll: 'Close all',
     editLost: (title: string): string => `A change to “${title}” could not be added`,
-    editLostText: (reason: string): string => `It couldn’t be applied to the note (${reason}). Here is the text:`,
+    editLostText: 'It couldn’t be applied to the note. Here is the text:',
     copyText: 'Copy text',
     peerMisbehaves: (peer: string): string => `${peer} is sending invalid messages`,
     peerMisbehavesText: 'Nothing was lost. If that laptop runs a different version of Raftpad, update it.',

@@ -87,7 +87,7 @@ export const frameZhCN: typeof frameEn = {
     waiting: (notices) => `后面还有 ${notices} 条。`,
     closeAll: '全部关闭',
     editLost: (title) => `对“${title}”的一处修改未能应用`,
-    editLostText: (reason) => `该修改未写入笔记（${reason}）。内容如下：`,
+    editLostText: '该修改未写入笔记。内容如下：',
     copyText: '复制文字',
     peerMisbehaves: (peer) => `${peer}发来了无效的消息`,
     peerMisbehavesText: '内容没有丢失。如果对方的 Raftpad 版本不同，请更新。',

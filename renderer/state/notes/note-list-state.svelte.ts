@@ -26,6 +26,7 @@ export class NoteListState {
   readonly unnamed = new Map<string, { readonly title: string; readonly text: string }>();
   /** Called for each list entry that a change replaces. */
   onReplace: (before: NoteLine, after: NoteLine) => void = () => undefined;
+  readonly #lastTitles: Record<string, string> = {};
   #unkept = $state.raw<readonly string[]>([]);
   /** Changes batched during an import. Rendering new rows four times a second would take as long as the import itself. */
   #heldBack: ListChange[] = [];
@@ -108,6 +109,11 @@ export class NoteListState {
     return this.#sorted?.find(note) ?? null;
   }
 
+  /** Also knows the title of a note that has left the list while it was open. */
+  titleOf(note: string): string {
+    return this.find(note)?.title ?? this.#lastTitles[note] ?? '';
+  }
+
   takeRecorded(notes: readonly NoteLine[]): void {
     this.#take(sortedOf(notes));
   }
@@ -119,7 +125,7 @@ export class NoteListState {
     } catch (error) {
       // Other screens explain these states. A stored error would flash in the list when they end.
       const isWithoutNotes = ['not-a-member', 'damaged'].includes(failureCode(error));
-      if (isWithoutNotes) this.#sorted = null;
+      if (isWithoutNotes) this.#replace(null);
       this.#failure = isWithoutNotes ? null : failureCode(error);
     }
   }
@@ -168,9 +174,14 @@ export class NoteListState {
     if (this.#sorted !== null && this.#heldBack.length > 0) this.#take(this.#sorted.with(this.#heldBack));
   }
 
+  #replace(sorted: SortedNotes | null): void {
+    for (const note of this.panes.notes) this.#lastTitles[note] = this.titleOf(note);
+    this.#sorted = sorted;
+  }
+
   #take(sorted: SortedNotes): void {
     this.#heldBack = [];
-    this.#sorted = sorted;
+    this.#replace(sorted);
     this.#failure = null;
     if (this.selected !== null) return;
     if (this.panes.restore()) this.#resumed = this.selected;

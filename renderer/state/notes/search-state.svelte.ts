@@ -66,6 +66,11 @@ export class SearchState {
     this.#latest = this.#find(query);
   }
 
+  /** Removes a note from the results. */
+  forget(note: string): void {
+    this.#answer = { ...this.#answer, hits: this.#answer.hits.filter(({ line }) => line.note !== note) };
+  }
+
   /** Resolves once `answer` reflects the latest query. */
   async settled(): Promise<void> {
     let latest;

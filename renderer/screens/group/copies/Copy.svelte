@@ -37,7 +37,11 @@
   const nearby = $derived(app.member.nearby?.clusters.find(({ id }) => id === line.clusterId) ?? null);
   const read: ReadOnlyNote = (note) => app.connection.call('copies.read', { copy, note });
 
-  onMount(() => load());
+  onMount(() => {
+    load();
+    // The group may erase one of these notes.
+    return app.connection.on('bin', load);
+  });
 
   function load(): void {
     void reading.run(async () => {
