@@ -13,24 +13,35 @@ const maxWatchedErasures = 1_000;
  */
 export class RescuedNotes {
   readonly #self: MemberId;
-  readonly #notes: Pick<NotesState, 'document' | 'members' | 'purgedNotes' | 'tombstone'>;
+  readonly #notes: Pick<NotesState, 'document' | 'roster' | 'purgedNotes' | 'tombstone'>;
+  /** The erased notes whose IDs have been derived for all of `#laptops`. */
   readonly #watched = new Set<NoteId>();
+  #laptops: readonly string[] = [];
   /** Maps each ID that a rescue may use to the erased note. */
   readonly #formerOf = new Map<NoteId, NoteId>();
 
-  constructor(self: MemberId, notes: Pick<NotesState, 'document' | 'members' | 'purgedNotes' | 'tombstone'>) {
+  constructor(self: MemberId, notes: Pick<NotesState, 'document' | 'roster' | 'purgedNotes' | 'tombstone'>) {
     this.#self = self;
     this.#notes = notes;
   }
 
-  /** Starts watching the user's new erasures. */
+  /** True if a laptop has joined since the last update. It may bring recovered text from a rejoin or a backup. */
+  get hasNewLaptop(): boolean {
+    return this.#notes.roster().some(({ member }) => !this.#laptops.includes(member));
+  }
+
+  /** Starts watching the user's new erasures, and any new laptops. */
   *update(): Generator<void, void> {
+    if (this.hasNewLaptop) {
+      this.#laptops = this.#notes.roster().map(({ member }) => member);
+      this.#watched.clear();
+    }
     const own = this.#notes.purgedNotes().filter((note) => this.#notes.tombstone(note).erasure?.by === this.#self);
     for (const former of own.slice(-maxWatchedErasures)) {
       if (this.#watched.has(former)) continue;
       this.#watched.add(former);
       // Each laptop adds its recovered text as a separate note.
-      const seeds = [former, ...this.#notes.members.map((member) => `${former} ${member}`)];
+      const seeds = [former, ...this.#laptops.map((member) => `${former} ${member}`)];
       for (const note of [asHeldId(derivedNoteId(former)), ...seeds.map(derivedNoteId)])
         this.#formerOf.set(note, former);
       yield;

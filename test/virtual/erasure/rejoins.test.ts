@@ -82,6 +82,16 @@ describe('When Ana continues alone, and Chen’s side writes in the note that sh
     expect(await foldersWith('pump', ana.disk)).toEqual([]);
   });
 
+  it('she is told if Chen adds it, although he was not in her group when she erased it', async () => {
+    const { group, ana, chen, erase } = await apart();
+    await erase();
+    await group.rejoin(chen);
+    await group.call(chen, 'found.add', { id: chen.member.recoveredTexts.list()[0]!.id });
+    await group.office.time.pass(2_000);
+    expect(ana.member.lifecycle.requireCluster().parts.inbox.newCount).toBe(1);
+    expect((await group.call(ana, 'inbox.list', {})).deletions.lines).toMatchObject([{ type: 'rescued' }]);
+  });
+
   it('nothing remains if an earlier rejoin has shown her everything', async () => {
     const { group, bo, chen, erase } = await apart();
     await group.rejoin(bo);

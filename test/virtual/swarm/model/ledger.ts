@@ -126,10 +126,17 @@ export class Ledger {
     return round >= (this.departures.get(by) ?? Infinity);
   }
 
-  /** Like `isBinding`, but false if the attempt may have ended up in recovered text that its author chose not to merge. */
+  /**
+   * Like `isBinding`, but false if the attempt may have ended up in recovered text that its author chose not to merge, or in
+   * the erased version of a note whose other version a rejoin has spared.
+   */
   bindsNote(attempt: Attempt): boolean {
     return (
       this.isBinding(attempt) &&
+      !this.purges.some(
+        ({ attempt: { note, round, atMs } }) =>
+          note === attempt.note && round === attempt.round && attempt.atMs <= atMs,
+      ) &&
       !this.unmergedTexts.some(
         ({ by, note, atMs }) => by === attempt.by && note === attempt.note && attempt.atMs <= atMs,
       )
