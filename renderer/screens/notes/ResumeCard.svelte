@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
   import type { LineWithNewWords } from '../../../src/api/contract.ts';
+  import { surrogateSafeLength } from '../../../src/notes/text/unicode.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { NoteQuery } from '../../state/notes/note-query.svelte.ts';
@@ -32,8 +33,11 @@
     return edges.slice(1).map((to, index) => {
       const [part, isAdded] = [text.slice(edges[index], to), index % 2 === 1];
       if (isAdded || part.length <= 2 * contextLength) return { text: part, isAdded };
-      const [start, end] = [part.slice(0, contextLength), part.slice(-contextLength)];
-      return { text: `${index === 0 ? '' : start}…${to === text.length ? '' : end}`.toWellFormed(), isAdded };
+      const [start, end] = [
+        part.slice(0, surrogateSafeLength(part, contextLength)),
+        part.slice(surrogateSafeLength(part, part.length - contextLength)),
+      ];
+      return { text: `${index === 0 ? '' : start}…${to === text.length ? '' : end}`, isAdded };
     });
   }
 

@@ -7,11 +7,13 @@
   let { link }: { link: AnyLink } = $props();
   const { notes } = useApp();
   const t = $derived(i18n.messages);
-  const byReason = $derived(Map.groupBy(link.pauses ?? [], ({ reason }) => reason));
+  const pauses = $derived(link.pauses ?? []);
+  const reasons = $derived([...new Set(pauses.map(({ reason }) => reason))]);
+  const titleOf = (note: string): string => notes.find(note)?.title || t.notes.untitled;
 </script>
 
-{#each byReason as [reason, pauses] (reason)}
-  {@const titles = pauses.map(({ note }) => notes.find(note)?.title || t.notes.untitled)}
+{#each reasons as reason (reason)}
+  {@const titles = pauses.filter((pause) => pause.reason === reason).map(({ note }) => titleOf(note))}
   <p role="status" data-testid="paused-notes">{t.sharing.paused.notes[reason](titles)}</p>
 {/each}
 
