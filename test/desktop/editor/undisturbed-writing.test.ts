@@ -44,6 +44,28 @@ describe('while another person writes in the same note', () => {
     for (const app of [ana, bo]) await app.untilText('43210x 你好');
   });
 
+  it('a suggestion typed with an IME keeps its words while the author replaces the same ones', async () => {
+    await share('Hours', '出发\n\n九点');
+    for (const app of [ana, bo]) {
+      await app.get('editor').focus();
+      for (const key of ['ControlOrMeta+End', 'Shift+Home']) await app.page.keyboard.press(key);
+    }
+    await bo.page.keyboard.press('ControlOrMeta+Shift+S');
+    const devTools = await bo.page.context().newCDPSession(bo.page);
+    const compose = (text: string) =>
+      devTools.send('Input.imeSetComposition', { text, selectionStart: text.length, selectionEnd: text.length });
+    await compose('shi');
+    await ana.page.keyboard.insertText('中午');
+    await bo.page.getByText('Someone has changed the text here.').waitFor();
+    await devTools.send('Input.insertText', { text: '十' });
+    await compose('shi ban');
+    await devTools.send('Input.insertText', { text: '时半' });
+    await bo.untilText('出发\n\n十时半');
+    await bo.page.keyboard.press('ControlOrMeta+Home');
+    await bo.untilText('出发\n\n中午');
+    await expect.poll(() => ana.text()).toMatch(/^出发\n\n\{==中午==\}\{>>Bo .*: "九点" → "十时半"<<\}$/);
+  });
+
   it('adding two items to a numbered list leaves the other numbers alone', async () => {
     await share('Steps', '1. a\n2. b\n3. c');
     const add = async (app: DesktopApp, line: number, text: string): Promise<void> => {

@@ -172,10 +172,11 @@ it.each(runs)('no word is invented, cut, repeated or lost (seed %i)', async (see
   const story = new Story(review, random);
   const { miasPhrase, anasPhrases, removed, accepted, log } = story;
   const suggested = new Set<string>();
-  let lastText = note;
+  let [lastText, mostCards] = [note, 0];
   await play(review, [story.mia(), story.ana()], random.pick([1, 1, 4, 12]), () => {
     for (const [before, after] of review.wordings)
       for (const word of wordsIn(after!)) if (!wordsIn(before!).includes(word)) suggested.add(word);
+    mostCards = Math.max(mostCards, review.wordings.length);
     const text = review.note.text.toString();
     if (text !== lastText)
       log.push(`  ${JSON.stringify(text.replace(/Mia · \S+ · /g, ''))} | ${JSON.stringify(mia.text)}`);
@@ -200,6 +201,7 @@ it.each(runs)('no word is invented, cut, repeated or lost (seed %i)', async (see
     invented: result.filter(
       (word) => !known.has(word) && !(accepted.has(word) && (removed.size > 0 || onCards.length > 0)),
     ),
+    divided: mostCards > 1 ? miasPhrase : [],
     repeated: result.filter((word, i) => result.indexOf(word) !== i),
     lost: miasPhrase.filter((word) => !result.includes(word) && !onCards.includes(word) && !removed.has(word)),
     // Unless Ana has accepted a part, Mia's phrase applies whole or not at all.

@@ -77,6 +77,22 @@ describe('an edit of the words that a reviewer is replacing', () => {
   });
 });
 
+it.each([
+  [plan, 'old station', 'new station', ' bar'],
+  [plan, 'nine from the old', 'ten from the', ' new'],
+  ['我们九点出发。', '九点', '十点', '半'],
+])(
+  'a run that retypes some of the old words stays one suggestion across a pause: %#',
+  async (note, old, start, end) => {
+    const review = await LiveReview.of(note);
+    review.mia.selectWords(old).type(start);
+    await review.wait(2_000);
+    review.mia.type(end);
+    await review.wait(2_000);
+    expect(review.wordings).toEqual([[old, start + end]]);
+  },
+);
+
 it('an insertion stays out of the phrase that replaces both of its neighbours', async () => {
   const review = await LiveReview.of(plan);
   const { mia, ana } = review;
