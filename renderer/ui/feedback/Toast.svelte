@@ -59,6 +59,7 @@
     z-index: 30;
     bottom: 24px;
     left: 50%;
+    width: max-content;
     max-width: calc(100% - 48px);
     translate: -50%;
     pointer-events: none;
@@ -78,10 +79,9 @@
     animation: up 0.18s ease-out;
   }
   span {
+    padding-block: 10px;
     padding-inline-end: 10px;
-    overflow: hidden;
-    text-overflow: ellipsis;
-    white-space: nowrap;
+    overflow-wrap: anywhere;
   }
   button {
     min-height: 32px;
