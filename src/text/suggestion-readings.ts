@@ -69,7 +69,9 @@ function isSameThread({ suggestion: { thread: known }, shift }: SuggestionReadin
 /** Beyond its own lines, a suggestion looks for quoted text that isn't highlighted, and for new text that is already there. */
 function linesRead({ thread: { places }, before, after }: Suggestion, doc: Text): { from: number; to: number } {
   const [first, last = first] = [places[0], places.at(-1)];
-  const reach = Math.max(before.length, after.length) - Math.min(before.length, first.to - first.from);
+  const mayBePresent = first.start === null || after.startsWith(before) || after.endsWith(before);
+  const sought = mayBePresent ? Math.max(before.length, after.length) : before.length;
+  const reach = sought - Math.min(before.length, first.to - first.from);
   const end = last.tail.at(-1)?.to ?? last.to;
   return {
     from: doc.lineAt(Math.max(0, first.from - reach)).from,

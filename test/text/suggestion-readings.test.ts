@@ -27,7 +27,7 @@ function readAround(note: string, words: string, insert: string) {
 
 it.each(['Plan', 'Sleep'])('a keystroke after %j, on another line, rereads neither comment nor suggestion', (words) => {
   const { first, second, fresh, keepsComment } = readAround(
-    `Plan\n\nAt ${suggested('nine', 'ten')}.\n\nSleep`,
+    `Plan\n\nAt ${suggested('nine', 'ten or whenever all of us are ready, '.repeat(9))}.\n\nSleep`,
     words,
     's',
   );

@@ -20,9 +20,12 @@ interface NoteEdit {
 export function acceptanceIn(held: HeldText, edit: NoteEdit): ChangeSet | null {
   const { bare, base, doc } = held.shared;
   const accepted = new Set(acceptedThreads({ before: edit.before.doc, after: edit.after.doc, changes: edit.changes }));
+  const applied = new Set<Splice>();
   const splices = held.own.flatMap((suggestion) => {
     const wording = accepted.has(suggestion.thread.key) ? suggestion : crossedWording(held, suggestion, edit);
-    if (wording === undefined) return [];
+    // One wording can have several successors.
+    if (wording === undefined || applied.has(wording)) return [];
+    applied.add(wording);
     // A single replacement, because one part of it could be mistaken for an earlier wording.
     const { from, to, insert } = replacedWords({
       before: base.sliceDoc(wording.from, wording.to),
@@ -36,27 +39,34 @@ export function acceptanceIn(held: HeldText, edit: NoteEdit): ChangeSet | null {
   return splices.length === 0 ? null : ChangeSet.of(splices, doc.length);
 }
 
-/** Finds the earlier wording that an edit has accepted. The rewording that was on its way survives, but loses its highlight. */
+/**
+ * Finds the earlier wording that an edit has accepted. The rewording that was on its way survives, but loses its highlight.
+ * If it has moved to another passage, the only sign is that the edit inserts exactly what accepting would.
+ */
 function crossedWording(
   { shared: { base }, earlier }: HeldText,
   suggestion: PositionedSuggestion,
   { before, after }: NoteEdit,
 ): Splice | undefined {
+  const candidates = earlier.filter(({ span }) => overlap(span, suggestion));
   const [was, is] = [before.thread(suggestion.thread.key), after.thread(suggestion.thread.key)];
-  if (was === undefined || markCount(is) >= markCount(was)) return undefined;
+  if (was === undefined || candidates.length === 0) return undefined;
   const passage = before.inBase(was.places[0]);
   const lines = { from: before.base.doc.lineAt(passage.from).from, to: before.base.doc.lineAt(passage.to).to };
   const inserted: string[] = [];
   after.baseChanges.iterChanges((from, to, _fromB, _toB, text) => {
     if (meet(lines, { from, to })) inserted.push(withoutBlanks(text.toString()));
   });
-  const newWords = ({ from, to, insert }: Splice): string =>
-    withoutBlanks(differingWords({ before: base.sliceDoc(from, to), after: insert }).insert);
-  const isInserted = (words: string): boolean =>
-    inserted.some((text) => (words === '' ? text === '' : text.includes(words)));
-  return earlier
-    .filter((wording) => overlap(wording.span, suggestion) && isInserted(newWords(wording)))
-    .sort((a, b) => newWords(b).length - newWords(a).length)[0];
+  const hasLostMarks = markCount(is) < markCount(was);
+  const isAccepted = ({ from, to, insert }: Splice): boolean => {
+    const wording = { before: base.sliceDoc(from, to), after: insert };
+    const words = withoutBlanks((hasLostMarks ? differingWords : replacedWords)(wording).insert);
+    if (hasLostMarks) return inserted.some((text) => (words === '' ? text === '' : text.includes(words)));
+    // A single character may just be the author's keystroke.
+    return words.length > 1 && inserted.includes(words);
+  };
+  const growthOf = ({ from, to, insert }: Splice): number => insert.length - (to - from);
+  return candidates.filter(isAccepted).sort((a, b) => growthOf(b) - growthOf(a))[0];
 }
 
 const markCount = (thread: CommentThread | undefined): number => thread?.places.flatMap(marksOfPlace).length ?? 0;

@@ -129,6 +129,25 @@ it.each([
   expect(ana.text).toBe(plan.replace('old station', 'old red brick pier'));
 });
 
+it('an acceptance is recognised although the rewording that it crosses has another passage', async () => {
+  const review = await LiveReview.of(plan);
+  const { mia, ana } = review;
+  mia.clickAfter('the ').type('big ');
+  await review.wait(2_000);
+  ana.selectWords('from').type('past');
+  await review.wait(0);
+  mia.isConnected = false;
+  acceptAll(ana.keys.view);
+  mia.type('re');
+  await review.wait(2_000);
+  mia.isConnected = true;
+  await review.wait(0);
+  mia.type('d ');
+  await review.wait(2_000);
+  acceptAll(ana.keys.view);
+  expect(ana.text).toBe(plan.replace('from the old', 'past the big red old'));
+});
+
 it('an accepted suggestion that grew in two steps is not suggested again', async () => {
   const review = await LiveReview.of('- Bring tea.');
   const { mia, ana } = review;
