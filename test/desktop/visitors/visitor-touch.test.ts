@@ -83,6 +83,13 @@ describe('the visitor page on a 320 px touch screen', { tags: ['browser', 'linux
     expect(mia.errors).toEqual([]);
   });
 
+  it('opens a comment when its passage is tapped', async () => {
+    const ana = await startHost();
+    const mia = await visit(ana, await addNote(ana, 'Packing', 'Bring {==some tea==}{>>Green?<<} along'));
+    await mia.page.locator('.cm-passage').tap();
+    await mia.get('comment-sheet').getByText('Green?').waitFor();
+  });
+
   it('shows every button of the format bar and of Save a copy without scrolling', async () => {
     const ana = await startHost();
     const note = await addNote(ana, 'Packing', 'Rope');
