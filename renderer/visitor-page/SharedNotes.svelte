@@ -1,6 +1,7 @@
 <!-- The searchable note list, for links that share a tag or all notes. -->
 <script lang="ts">
   import { onMount } from 'svelte';
+  import { on } from 'svelte/events';
   import type { SearchHit } from '../../src/api/contract.ts';
   import { i18n } from '../i18n/i18n.svelte.ts';
   import MarkedText from '../screens/frame/search/MarkedText.svelte';
@@ -25,6 +26,7 @@
 
   onMount(() => {
     if (visit.listPosition !== null) void virtual.restore(scroller, visit.listPosition);
+    return on(window, 'popstate', rememberPosition, { capture: true });
   });
 
   /** Call this before a note replaces the list, which can't be measured afterwards. */
@@ -42,8 +44,6 @@
     return lines.map((line) => ({ line, titleMatches: [], match: null }));
   }
 </script>
-
-<svelte:window onpopstatecapture={rememberPosition} />
 
 <TopBar {visit}>
   <p class="host one-line">{t.visitorPage.sharedBy(visit.link.welcome?.hostName ?? '')}</p>
