@@ -109,6 +109,8 @@ describe('what a visitor adds', { tags: ['browser', 'linux'] }, () => {
     await mia.get('unsent-mark').waitFor();
     await checkPhone(mia, 'list-unsent');
     await ana.call('notes.edit', { note, splices: [{ from: 0, to: remark.length, insert: '' }] });
+    // A pause can't be ended while it is new.
+    await expect.poll(async () => (await ana.call('visits.shareNow', { notes: [note] })).shared).toEqual([note]);
     await mia.get('unsent-mark').waitFor({ state: 'detached' });
     await expect.poll(() => textOf(ana, note)).toBe('Agreed: tea');
   });
