@@ -203,6 +203,20 @@ describe('a laptop that is gone', () => {
     expect(await call(bo, 'bin.empty', {})).toMatchObject({ erased: 0, kept: 1, keptFor: ['Ana'] });
   });
 
+  it("keeps its notes in the bin if only a colleague's rejoin has brought them", async () => {
+    await open({ travelName: 'Chen' });
+    await rename(desk, 'Eva');
+    await group.arrange('AB');
+    await group.recover(travel);
+    const note = await write(await joinAsAna('ABD'), 'Minutes');
+    await group.arrange('BC');
+    await group.rejoin(bo);
+    await remove(bo, note);
+    expect(await call(bo, 'bin.empty', {})).toMatchObject({ erased: 0, keptFor: ['Ana'] });
+    await rename(travel, 'Ana');
+    expect(clusterOf(travel).namesakes).toMatchObject([{ isFormer: true, state: 'unanswered' }]);
+  });
+
   it('is asked about on a laptop that starts from its backup', async () => {
     await open({ travelName: 'Chen' });
     const notes = [await write(desk, 'Minutes'), await write(bo, 'Budget')];
