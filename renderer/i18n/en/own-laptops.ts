@@ -21,6 +21,7 @@ export const ownLaptopsEn = {
   },
   thisLaptop: 'This laptop',
   otherLaptop: 'Your other laptop',
+  merged: 'Changed on two of your laptops',
   laptop: 'Laptop',
   laptops: (laptops: number): string => count(laptops, 'laptop', 'laptops'),
   isMine: 'This is mine',

@@ -15,6 +15,8 @@
 
   interface Side {
     readonly name: string;
+    /** Replaces the name if both sides are the user's. The time then gets its own line, because it matters more. */
+    readonly label?: string | undefined;
     /** 0 if unknown. */
     readonly atMs: number;
     /** Null if this side had no such text. */
@@ -65,18 +67,20 @@
 >
   <header class="heading"><Icon name="warning" size={16} /><b>{title}</b></header>
   {#each hints as hint (hint)}<p class="hint">{hint}</p>{/each}
-  {#each sides as { name, atMs, text, answer }, side (side)}
+  {#each sides as { name, label, atMs, text, answer }, side (side)}
     {@const other = sides[1 - side]?.text ?? null}
     <div class="side" data-testid="question-side">
       <header>
         <CommentAuthor {name} />
-        <b class="one-line" dir="auto">{name}</b>
-        {#if atMs > 0}<time class="hint one-line" title={i18n.time(atMs)}>{i18n.shortTime(atMs)}</time>{/if}
+        <div class="who" class:stacked={label !== undefined}>
+          <b class="one-line" dir="auto">{label ?? name}</b>
+          {#if atMs > 0}<time class="hint one-line" title={i18n.time(atMs)}>{i18n.shortTime(atMs)}</time>{/if}
+        </div>
         {#if answer !== null}
           <button
             type="button"
             class="button soft"
-            aria-label={text === null ? undefined : t.takeOf(name)}
+            aria-label={text === null ? undefined : t.takeOf(label ?? name)}
             data-testid={answer.testId}
             onclick={answer.choose}>{text === null ? t.remove : t.take}</button
           >
@@ -135,6 +139,17 @@
   }
   strong {
     background: var(--candidate-soft);
+  }
+  .who {
+    flex: 1;
+    display: flex;
+    align-items: center;
+    gap: 0 6px;
+    min-width: 0;
+  }
+  .stacked {
+    display: grid;
+    line-height: 1.3;
   }
   /* The time only gets the space that the name leaves. */
   time {

@@ -27,6 +27,7 @@
   import { trackPointerIntent } from '../../../ui/input/track-pointer-intent.ts';
   import { command } from '../../commands/commands.ts';
   import { authorName } from '../author-name.ts';
+  import { ownSideLabels } from '../own-sides.ts';
   import { plainPreview } from '../plain-preview.ts';
   import AgendaList from './AgendaList.svelte';
   import AgendaRow from './AgendaRow.svelte';
@@ -81,6 +82,11 @@
     const name = authorName({ name: line.origin.by, visitor: line.origin.visitor });
     if ('closed' in line) return t.comments.closed.by[line.closed.outcome](name);
     return 'type' in line && line.type !== 'text' ? t.forMe.wrote[line.onMyText ?? line.type](name) : name;
+  }
+
+  function isOwnMerge({ sides }: DoubtLine | TwoVersionsLine): boolean {
+    const laptops = sides.map((side) => ('by' in side ? side.by?.member : side.member));
+    return ownSideLabels(laptops, app.member) !== null;
   }
 
   function iconOf({ type, onMyText, closed }: InboxMention): IconName {
@@ -148,7 +154,7 @@
 {#snippet warningRow(line: InGroup<DoubtLine | TwoVersionsLine>, attributes: HTMLLiAttributes)}
   {@const names = line.sides.map((side) => ('by' in side ? side.by?.name : side.name) ?? t.warnings.unknown)}
   {@const text = 'doubt' in line ? line.text : line.sides[0].text || line.sides[1].text}
-  {@const authors = t.warnings.mergedFrom(names)}
+  {@const authors = isOwnMerge(line) ? t.ownLaptops.merged : t.warnings.mergedFrom(names)}
   <AgendaRow
     {line}
     text={plainPreview(text) || text}

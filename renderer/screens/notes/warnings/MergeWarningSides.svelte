@@ -9,6 +9,7 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { shortcutName } from '../../../ui/input/shortcuts.ts';
   import Question from '../comments/Question.svelte';
+  import { ownSideLabels } from '../own-sides.ts';
   import { explanationOf } from './explanation.ts';
 
   interface Props {
@@ -23,12 +24,18 @@
   const warning = $derived(card.warning);
   const result = $derived(withoutCriticMarks(warning.text));
   const explanation = $derived(explanationOf(warning, result, t));
+  const labels = $derived(
+    ownSideLabels(
+      warning.sides.map(({ by }) => by?.member),
+      app.member,
+    ),
+  );
   const sides = $derived(
     ([0, 1] as const).map((side) => {
       const { by, atMs } = warning.sides[side];
       const text = warning.isCut ? warning.sides[side].text : sideWithLaterEdits(warning, side);
       const answer = warning.isCut || text === result ? null : { testId: 'take-side', choose: () => void settle(side) };
-      return { name: by?.name ?? t.unknown, atMs, text, answer };
+      return { name: by?.name ?? t.unknown, label: labels?.[side], atMs, text, answer };
     }),
   );
   let isSettling = false;
