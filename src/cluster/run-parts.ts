@@ -54,6 +54,7 @@ export function connectParts(parts: ClusterParts): void {
   parts.streams.changed.listen(() => parts.own.update());
   parts.own.changed.listen(() => {
     parts.versions.forgetOwnPassages();
+    parts.mentionWatch.ownLaptopsChanged();
     parts.deletionWatch.ownLaptopsChanged();
   });
   documents.opened.listen((note) => parts.duplicateRestores.watch(note));

@@ -152,6 +152,17 @@ describe('a late Yes', () => {
     expect((await call(travel, 'inbox.list', {})).mentions.total).toBe(1);
   });
 
+  it("takes the badge off the other laptop's mentions, but not a colleague's", async () => {
+    await open();
+    await write(desk, 'Minutes', '- [ ] @Ana books the room');
+    await write(bo, 'Budget', '- [ ] @Ana pays');
+    expect(newCountOn(travel)).toBe(2);
+    await group.restart(travel);
+    await answer(travel, desk, true);
+    await pass(1_000);
+    expect(newCountOn(travel)).toBe(1);
+  });
+
   it('does not bring back what was dismissed', async () => {
     await open();
     await remove(bo, await write(desk, 'Agenda'));

@@ -11,6 +11,8 @@ export interface InboxMark {
   readonly id: string;
   /** Null if this laptop did not see the line arrive. */
   readonly origin: LineOrigin | null;
+  /** The laptop that wrote the line, unless it has a signature or a visitor wrote it. */
+  readonly laptop?: string | undefined;
   /** Null while the line is unread. */
   readonly seenAtMs: number | null;
   readonly isDone: boolean;

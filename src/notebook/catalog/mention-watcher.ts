@@ -23,7 +23,7 @@ export interface MentionWatcherOptions extends TextSources {
   readonly notes: Pick<NotesState, 'texts' | 'document' | 'closedThreadsOf'>;
   readonly agenda: Pick<Agenda, 'ownLinesIn' | 'reader'>;
   readonly marks: Pick<InboxMarks, 'load' | 'save'>;
-  readonly arrivals: Pick<InboxArrivals, 'edited' | 'added' | 'deleted' | 'includingEarlierChanges'>;
+  readonly arrivals: Pick<InboxArrivals, 'edited' | 'added' | 'deleted' | 'seeOwnLines' | 'includingEarlierChanges'>;
   readonly events: Pick<ClusterEvents, 'isOver'>;
 }
 
@@ -90,6 +90,15 @@ export class MentionWatcher {
       this.#lastSeen.clear();
       for (const [note, seen] of earlier) this.#lastSeen.set(note, seen);
       return this.#options.arrivals.includingEarlierChanges(() => this.#lookAt(this.#differingNotes()));
+    });
+  }
+
+  ownLaptopsChanged(): void {
+    const { marks, arrivals } = this.#options;
+    void this.#enqueue(async () => {
+      await marks.load();
+      arrivals.seeOwnLines();
+      await marks.save();
     });
   }
 
