@@ -22,7 +22,6 @@ export const ownLaptopsEn = {
   thisLaptop: 'This laptop',
   otherLaptop: 'Your other laptop',
   merged: 'Changed on two of your laptops',
-  laptop: 'Laptop',
   laptops: (laptops: number): string => count(laptops, 'laptop', 'laptops'),
   isMine: 'This is mine',
   wasMine: 'This was mine',

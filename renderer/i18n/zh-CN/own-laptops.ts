@@ -19,7 +19,6 @@ export const ownLaptopsZhCN: typeof ownLaptopsEn = {
   thisLaptop: '这台电脑',
   otherLaptop: '你的另一台电脑',
   merged: '你在两台电脑上都修改过',
-  laptop: '电脑',
   laptops: (laptops) => `${laptops} 台电脑`,
   isMine: '这是我的',
   wasMine: '这曾是我的',

@@ -25,7 +25,7 @@
   const namesake = $derived(app.member.namesakes.find((each) => each.member === laptop.member));
   const label = $derived.by(() => {
     if (isSelf) return t.ownLaptops.thisLaptop;
-    return app.member.isOwn(laptop.member) ? t.ownLaptops.otherLaptop : t.ownLaptops.laptop;
+    return app.member.isOwn(laptop.member) ? t.ownLaptops.otherLaptop : null;
   });
   const ownVersion = $derived(app.member.status?.self.appVersion ?? '');
   const whereabouts = $derived.by(() => {
@@ -39,10 +39,12 @@
 <li data-testid="member-card" data-member={laptop.member} data-self={isSelf}>
   {@render face?.()}
   <div class="who">
-    {#if face === undefined}
-      {label} <code class="fingerprint">{laptop.fingerprint}</code>
-    {:else}
+    {#if face !== undefined}
       <b dir="auto">{name}</b>
+    {:else if label === null}
+      <bdi>{name}</bdi>
+    {:else}
+      {label} <code class="fingerprint">{laptop.fingerprint}</code>
     {/if}
     <p>
       <span class="one-line" data-testid="member-whereabouts">{whereabouts}</span>
