@@ -103,7 +103,7 @@ export class Writer {
     const startState = this.keys.state;
     const { state } = transactions.at(-1)!;
     this.keys.state = state;
-    this.#plugin?.update?.({ startState, state, transactions, focusChanged: false } as ViewUpdate);
+    this.#plugin?.update?.({ startState, state, transactions, focusChanged: false } as unknown as ViewUpdate);
   }
 }
 
