@@ -35,6 +35,9 @@
 </InboxRow>
 
 <style>
+  button {
+    align-self: center;
+  }
   .icon {
     display: grid;
     place-items: center;
