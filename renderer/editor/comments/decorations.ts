@@ -11,6 +11,7 @@ import { shiftedNumbers } from '../suggesting/shifted-numbers.ts';
 import { heldTextOf } from '../suggesting/mode-state.ts';
 import { warningsField } from './merge-warnings.ts';
 import { questionsOf } from './questions.ts';
+import { reviewerAttributes, reviewersField } from './reviewer-looks.ts';
 import { SuggestedNumbers } from './suggested-numbers.ts';
 import { decorateHeldChanges, spansLines, decorateSuggestion } from './suggestion-look.ts';
 import {
@@ -32,8 +33,8 @@ const firstVersion = Decoration.line({ class: 'cm-first-version' });
 const secondVersion = Decoration.line({ class: 'cm-second-version' });
 const warning = Decoration.mark({ class: 'cm-merge-warning', attributes: { 'data-testid': 'warning-range' } });
 
-function looksOf(name: string): Readonly<Record<'resting' | 'active', Decoration>> {
-  const attributes = { 'data-testid': name };
+function looksOf(name: string, more: Record<string, string> = {}): Readonly<Record<'resting' | 'active', Decoration>> {
+  const attributes = { ...more, 'data-testid': name };
   return {
     resting: Decoration.mark({ class: `cm-${name}`, attributes }),
     active: Decoration.mark({ class: `cm-${name} cm-${name}-active`, attributes }),
@@ -83,7 +84,8 @@ const suggestions = EditorView.decorations.of((view) => {
     if (isHeld(state, thread)) return markAll(heldPassage, visibleTexts(view, thread.places));
     const reading = state.field(readingsField).of(thread);
     if (reading === null) return [];
-    const underlines = markAll(suggested[activityOf(state, thread.key)], visibleTexts(view, thread.places));
+    const looks = looksOf('suggested', reviewerAttributes(state, thread));
+    const underlines = markAll(looks[activityOf(state, thread.key)], visibleTexts(view, thread.places));
     return spansLines(reading.suggestion) ? underlines : [...underlines, ...decorateSuggestion(state, reading)];
   });
   return Decoration.set(marks, true);
@@ -93,7 +95,10 @@ const suggestions = EditorView.decorations.of((view) => {
 const suggestedLines = StateField.define<SuggestedLines>({
   create: suggestedLinesOf,
   update: (lines, { startState, state }) =>
-    startState.field(threadsField) === state.field(threadsField) ? lines : suggestedLinesOf(state),
+    startState.field(threadsField) === state.field(threadsField) &&
+    startState.field(reviewersField) === state.field(reviewersField)
+      ? lines
+      : suggestedLinesOf(state),
   provide: (field) => [
     EditorView.decorations.from(field, ({ decorations }) => decorations),
     shiftedNumbers.from(field, ({ numbers }) => numbers),
@@ -169,31 +174,50 @@ const cardUpdates = EditorView.updateListener.of((update) => {
   if (isChanged && (hasCards(update.state) || hasCards(update.startState))) watchers.get(update.view)?.(update);
 });
 
-/** Comments are gold, suggestions red and teal, and open questions purple. Their underline styles differ too. */
+const reviewerInk = 'color-mix(in srgb, var(--reviewer) 85%, var(--ink))';
+const reviewerTint = 'color-mix(in srgb, var(--reviewer) 13%, transparent)';
+
+/** Comments are gold, open questions purple, and suggestions have their author's colour. Their underline styles differ too. */
 const style = EditorView.theme({
   '.cm-passage': {
     background: 'color-mix(in srgb, var(--gold) 14%, transparent)',
     borderBottom: '2px solid var(--gold)',
   },
   '.cm-passage-active': { background: 'color-mix(in srgb, var(--gold) 28%, transparent)', '--ink-3': 'var(--ink-2)' },
-  '.cm-suggested, .cm-held-passage': { borderBottom: '2px dotted var(--accent)' },
-  '.cm-suggested-active': { background: 'var(--paper-3)', borderBottomStyle: 'solid', '--ink-3': 'var(--ink-2)' },
-  '.cm-struck': { color: 'var(--danger)' },
+  '.cm-suggested, .cm-held-passage': { borderBottom: '1px dotted var(--reviewer)' },
+  '.cm-suggested-active': {
+    background: 'var(--paper-3)',
+    borderBottom: '2px solid var(--reviewer)',
+    '--ink-3': 'var(--ink-2)',
+  },
+  '.cm-struck': { color: reviewerInk },
   // The gap and the outline keep competing suggestions for the same words apart.
   '.cm-new-words': {
     marginInline: '3px',
     paddingInline: '3px',
-    boxShadow: 'inset 0 0 0 1px color-mix(in srgb, var(--accent) 35%, transparent)',
+    boxShadow: 'inset 0 0 0 1px color-mix(in srgb, var(--reviewer) 35%, transparent)',
     borderRadius: '3px',
-    background: 'var(--accent-soft)',
-    color: 'var(--accent)',
+    background: reviewerTint,
+    color: reviewerInk,
     textDecoration: 'none',
   },
+  // Tells reviewers apart without colour. As an inline block, the initial is not struck through.
+  '.cm-new-words[data-initials]::after, .cm-signed[data-initials]::after, .cm-absent-lines[data-initials]::after': {
+    content: 'attr(data-initials)',
+    display: 'inline-block',
+    marginInline: '2px 1px',
+    color: reviewerInk,
+    font: '700 9.5px / 1 var(--sans)',
+    textIndent: '0',
+    verticalAlign: '0.55em',
+  },
+  '.cm-absent-lines': { position: 'relative' },
+  '.cm-absent-lines[data-initials]:not(:empty)::after': { position: 'absolute', inset: '0.9em auto auto -18px' },
   '.cm-absent-lines .cm-new-words': { marginInline: '-3px' },
   '.cm-absent-lines[data-thread]': { cursor: 'pointer' },
   '.cm-held': {
-    background: 'var(--accent-soft)',
-    color: 'var(--accent)',
+    background: reviewerTint,
+    color: reviewerInk,
     textDecoration: 'none',
   },
   '.cm-merge-warning': {
@@ -222,6 +246,7 @@ export const cardAnchorSelector =
 
 /** Higher-precedence marks nest inside the others, so words suggested within bold text are bold. */
 export const commentDecorations: Extension = [
+  reviewersField,
   passages,
   Prec.highest([suggestions, suggestedLines]),
   suggestedLineClicks,

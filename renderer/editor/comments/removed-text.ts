@@ -14,18 +14,19 @@ import type { RemovedLine, RemovedText } from './line-comparison.ts';
 import type { StyledRun } from '../../../src/markdown/readable-text.ts';
 
 type AbsentTag = 'ins' | 'del';
+type Attributes = Readonly<Record<string, string>>;
 
-/** `at` is the position in the document. Clicking the text activates `thread`. */
+/** `at` is the position in the document. `attributes` are for the outermost element. */
 export function drawRemovedText(
   state: EditorState,
   at: number,
   absent: RemovedText,
   tag: AbsentTag,
-  thread = '',
+  attributes: Attributes = {},
 ): Range<Decoration> {
   const line = state.doc.lineAt(at);
   if (absent.type === 'words') {
-    const widget = new AbsentWidget({ tag, thread, absent, columns: '' });
+    const widget = new AbsentWidget({ tag, attributes, absent, columns: '' });
     const position = inText(state, line, at);
     // A pipe is drawn as part of the cell after it.
     const touchesPipe = state.sliceDoc(position, position + 1) === '|';
@@ -33,10 +34,10 @@ export function drawRemovedText(
   }
   // Rows after the last one of a table still belong inside it.
   if (absent.side < 0 && line.from > 0 && absent.lines[0]?.cells.length)
-    return drawRemovedText(state, line.from - 1, { ...absent, side: 1 }, tag, thread);
+    return drawRemovedText(state, line.from - 1, { ...absent, side: 1 }, tag, attributes);
   const table = tableOf(state, line);
   const columns = table === null ? '' : gridColumnsOf(columnsOf(table, parsedNoteOf(state)));
-  const widget = new AbsentWidget({ tag, thread, absent, columns });
+  const widget = new AbsentWidget({ tag, attributes, absent, columns });
   return Decoration.widget({ widget, block: true, side: absent.side }).range(absent.side < 0 ? line.from : line.to);
 }
 
@@ -49,7 +50,7 @@ function inText(state: EditorState, line: Line, at: number): number {
 
 interface AbsentContent {
   readonly tag: AbsentTag;
-  readonly thread: string;
+  readonly attributes: Attributes;
   readonly absent: RemovedText;
   /** The grid of the table that new rows belong to, or empty. */
   readonly columns: string;
@@ -66,7 +67,10 @@ class AbsentWidget extends WidgetType {
   override eq(other: AbsentWidget): boolean {
     const [a, b] = [this.#content, other.#content];
     const isSameText = a.absent === b.absent || JSON.stringify(a.absent) === JSON.stringify(b.absent);
-    return isSameText && a.tag === b.tag && a.thread === b.thread && a.columns === b.columns;
+    const isSameLook =
+      Object.entries(a.attributes).every(([name, value]) => b.attributes[name] === value) &&
+      Object.keys(a.attributes).length === Object.keys(b.attributes).length;
+    return isSameText && isSameLook && a.tag === b.tag && a.columns === b.columns;
   }
 
   override ignoreEvent(): boolean {
@@ -74,7 +78,7 @@ class AbsentWidget extends WidgetType {
   }
 
   toDOM(): HTMLElement {
-    const { absent, thread } = this.#content;
+    const { absent, attributes } = this.#content;
     const root =
       absent.type === 'words'
         ? this.#words(absent.runs)
@@ -83,7 +87,11 @@ class AbsentWidget extends WidgetType {
             'cm-absent-lines',
             absent.lines.map((line) => this.#line(line)),
           );
-    if (thread !== '') root.dataset['thread'] = thread;
+    for (const [name, value] of Object.entries(attributes)) {
+      // The content security policy forbids setting a style as an attribute.
+      if (name === 'style') root.style.cssText = value;
+      else root.setAttribute(name, value);
+    }
     return root;
   }
 

@@ -31,6 +31,14 @@
   const app = useApp();
   const t = $derived(i18n.messages);
   const line = $derived(app.notes.find(note));
+  const isShared = $derived(app.shares.linksOf(note).length > 0);
+  const isSplit = $derived(app.panes.other !== undefined);
+  const leadsBack = $derived(pane.trail.leads('back'));
+  const leadsForward = $derived(pane.trail.leads('forward'));
+  // The header has at most eight controls. People, Review, the mode, the outline and the menu always have a place, so that
+  // nothing moves when a colleague arrives. Forward and then History give way, and go into the menu.
+  const fitsForward = $derived(!isShared && !isSplit);
+  const fitsHistory = $derived(!(leadsBack && isShared && isSplit) || isDeleted);
   let isMenuOpen = $state(false);
   /** Only read the text while the menu is open. */
   const text = $derived(isMenuOpen ? view?.state.doc.toString() : undefined);
@@ -44,10 +52,10 @@
 </script>
 
 <div class="bar" class:narrow={isNarrow}>
-  {#if pane.trail.leads('back') || pane.trail.leads('forward')}
+  {#if leadsBack || (leadsForward && fitsForward)}
     <div class="trail">
-      <CommandButton id="back" disabled={!pane.trail.leads('back')} data-testid="go-back" />
-      <CommandButton id="forward" disabled={!pane.trail.leads('forward')} data-testid="go-forward" />
+      <CommandButton id="back" disabled={!leadsBack} data-testid="go-back" />
+      {#if fitsForward}<CommandButton id="forward" disabled={!leadsForward} data-testid="go-forward" />{/if}
     </div>
   {/if}
   <div class="sentences">
@@ -66,10 +74,12 @@
     <PeopleHere {note} most={isNarrow ? 2 : 4} />
     {@render children()}
   </div>
-  <CommandButton id="history" aria-expanded={pane.showsHistory} data-testid="history-button" />
+  {#if fitsHistory}<CommandButton id="history" aria-expanded={pane.showsHistory} data-testid="history-button" />{/if}
   {#if !isDeleted}
     <div class="more">
       <Menu label={t.window.more} bind:isOpen={isMenuOpen}>
+        {#if leadsForward && !fitsForward}<CommandItem id="forward" data-testid="go-forward" />{/if}
+        {#if !fitsHistory}<CommandItem id="history" data-testid="history-button" />{/if}
         <CommandItem id="insert" data-testid="insert" />
         <CommandItem id="pin" isHeld={isMenuOpen} data-testid="pin-note" />
         <CommandItem id="tag" data-testid="add-tag"><small class="one-line">{tags}</small></CommandItem>
@@ -90,7 +100,7 @@
       </Menu>
     </div>
   {/if}
-  {#if app.panes.other !== undefined}<CommandButton id="close-pane" data-testid="close-pane" />{/if}
+  {#if isSplit}<CommandButton id="close-pane" data-testid="close-pane" />{/if}
 </div>
 
 <style>

@@ -1,6 +1,7 @@
-<!-- The headings of the open note as a menu. The heading above the first visible line is marked. -->
+<!-- A menu of the open note's headings, and of the notes that link to it. The heading above the first visible line is marked. -->
 <script lang="ts">
   import { EditorView } from '@codemirror/view';
+  import { onDestroy, untrack } from 'svelte';
   import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
   import { VisibleText } from '../../../src/markdown/visible-text.ts';
   import { headingsOf } from '../../editor/outline/sections.ts';
@@ -8,10 +9,12 @@
   import { anchorAt, firstVisiblePosition, resolveAnchor, type TextAnchor } from '../../editor/reading-position.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
+  import { NoteQuery } from '../../state/notes/note-query.svelte.ts';
   import Menu from '../../ui/menus/Menu.svelte';
   import { command } from '../commands/commands.ts';
+  import Backlinks from './organizing/Backlinks.svelte';
 
-  let { view }: { view: EditorView } = $props();
+  let { view, note, title }: { view: EditorView; note: string; title: string } = $props();
   const app = useApp();
   const { label, shortcut } = $derived(command(app, 'outline'));
   let menu: { toggle(): void };
@@ -23,6 +26,18 @@
     const line = view.state.doc.lineAt(firstVisiblePosition(view)).number;
     // A heading that was just chosen is a little below the upper edge.
     return headings.filter(({ place }) => place.line <= line + 1).at(-1);
+  });
+
+  // svelte-ignore state_referenced_locally
+  const query = new NoteQuery(app.connection, () => app.connection.call('notes.backlinks', { note }), note);
+  const links = $derived(title === '' ? [] : (query.answer?.links ?? []));
+  let askedTitle = untrack(() => title);
+
+  onDestroy(() => query.stop());
+  // Links resolve by title, so reload after a rename. The old result is kept meanwhile, so an open menu keeps its focus.
+  $effect(() => {
+    if (title !== askedTitle) void query.load();
+    askedTitle = title;
   });
 
   export function toggle(): void {
@@ -48,7 +63,15 @@
   }
 </script>
 
-<Menu bind:this={menu} {label} {shortcut} icon="list" testId="outline" bind:isOpen>
+<Menu
+  bind:this={menu}
+  label={links.length === 0 ? label : `${label} · ${i18n.messages.organizing.backlinks(links.length)}`}
+  {shortcut}
+  icon="list"
+  text={links.length === 0 ? undefined : i18n.number(links.length)}
+  testId="outline"
+  bind:isOpen
+>
   {#each headings as heading (heading)}
     <button
       type="button"
@@ -62,6 +85,7 @@
   {:else}
     <button type="button" role="menuitem" aria-disabled="true" class="hint">{i18n.messages.outline.empty}</button>
   {/each}
+  {#if isOpen && links.length > 0}<Backlinks {links} />{/if}
 </Menu>
 
 <style>

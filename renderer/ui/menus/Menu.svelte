@@ -9,11 +9,12 @@
     label: string;
     /** The display name of the shortcut that opens the menu. */
     shortcut?: string | null;
-    /** Null for a text-only button. */
-    icon?: IconName | null;
+    icon?: IconName;
     /** Appears beside the icon. */
-    text?: string;
+    text?: string | undefined;
     testId?: string;
+    /** Replaces the icon. */
+    face?: Snippet;
     /** A read-only binding. */
     isOpen?: boolean;
     /** Buttons with `role="menuitem"`. */
@@ -25,6 +26,7 @@
     icon = 'more',
     text,
     testId = 'menu-button',
+    face,
     isOpen = $bindable(false),
     children,
   }: Props = $props();
@@ -55,15 +57,16 @@
   bind:this={button}
   type="button"
   class="button quiet"
-  class:square={text === undefined}
-  aria-label={label}
+  class:square={text === undefined && face === undefined}
+  aria-label={face === undefined ? label : undefined}
   title={shortcut === null ? label : `${label} (${shortcut})`}
   aria-haspopup="menu"
   aria-expanded={isOpen}
   popovertarget={id}
   data-testid={testId}
 >
-  {#if icon !== null}<Icon name={icon} />{/if}{text}
+  {#if face === undefined}<Icon name={icon} />{:else}{@render face()}<span class="visually-hidden">{label}</span
+    >{/if}{text}
 </button>
 <!-- svelte-ignore a11y_interactive_supports_focus -->
 <div

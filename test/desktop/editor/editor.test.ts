@@ -365,7 +365,7 @@ describe('the editor', () => {
     await expect
       .poll(async () => Math.abs((await card.boundingBox())!.y - (await word.boundingBox())!.y))
       .toBeLessThan(30);
-    expect(await app.get('since-seen').count()).toBe(0);
+    expect(await app.get('unseen-changes').count()).toBe(0);
     await app.get('mode-switch').click();
     await app.reload();
     await expect.poll(() => app.text()).toContain('"end" → "ending"');

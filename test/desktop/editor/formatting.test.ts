@@ -137,30 +137,44 @@ it('in a narrow window, the first click on a passage opens its thread and leaves
   await expect.poll(() => app.text(), patience).toMatch(/\{==\w+x\w+==\}/);
 });
 
-it.each([1280, 900])(
-  "a colleague's first comment does not shift the text in a window %i pixels wide",
-  async (width) => {
-    await app.resize(width, 600);
-    const note = await openNote(`Steady ${width}`, 'We meet at nine.\n\nI type here');
-    const line = app.page.locator('.cm-line').last();
-    const before = await line.boundingBox();
-    const splices = [
-      { from: 11, to: 11, insert: '{==' },
-      { from: 15, to: 15, insert: `==}${commentOf('Bo', 'cccccc', 'Too early. '.repeat(200))}` },
-    ];
-    await member.call('notes.edit', { note, splices });
-    await app.get('comment-bubble').waitFor();
-    expect(await line.boundingBox()).toEqual(before);
+const firstComment = [
+  { from: 11, to: 11, insert: '{==' },
+  { from: 15, to: 15, insert: `==}${commentOf('Bo', 'cccccc', 'Too early. '.repeat(200))}` },
+];
 
-    await app.get('comment-bubble').click();
-    await app.page.locator('[data-testid=comment-field]:focus').waitFor();
-    const [text, sheet] = [(await line.boundingBox())!, await app.get('comment-sheet').boundingBox()];
-    const card = (await app.get('comment-thread').boundingBox())!;
-    if (width === 900) expect(sheet!.y).toBeGreaterThan(Math.max(300, text.y + text.height));
-    else expect(card.x).toBeGreaterThan(text.x + text.width);
-    if (width === 900) await checkScreen(app, 'comment-sheet');
-  },
-);
+it("in a narrow window, a colleague's first comment does not shift the text", async () => {
+  await app.resize(900, 600);
+  const note = await openNote('Steady', 'We meet at nine.\n\nI type here');
+  const line = app.page.locator('.cm-line').last();
+  const before = await line.boundingBox();
+  await member.call('notes.edit', { note, splices: firstComment });
+  await app.get('comment-bubble').waitFor();
+  expect(await line.boundingBox()).toEqual(before);
+
+  await app.get('comment-bubble').click();
+  await app.page.locator('[data-testid=comment-field]:focus').waitFor();
+  const [text, sheet] = [(await line.boundingBox())!, await app.get('comment-sheet').boundingBox()];
+  expect(sheet!.y).toBeGreaterThan(Math.max(300, text.y + text.height));
+  await checkScreen(app, 'comment-sheet');
+});
+
+it("in the default window, the text moves aside for a colleague's first comment, but not under the mouse button", async () => {
+  await app.resize(1200, 780);
+  const note = await openNote('Aside', 'We meet at nine.\n\nI select here');
+  const line = app.page.locator('.cm-line').last();
+  const before = await line.boundingBox();
+  await line.hover();
+  await app.page.mouse.down();
+  await member.call('notes.edit', { note, splices: firstComment });
+  await app.get('comment-bubble').waitFor();
+  expect(await line.boundingBox()).toEqual(before);
+
+  await app.page.mouse.up();
+  await app.get('resolve-comment').waitFor();
+  const [text, card] = [(await line.boundingBox())!, (await app.get('comment-thread').boundingBox())!];
+  expect(card.x).toBeGreaterThan(text.x + text.width);
+  expect(text.y).toBe(before!.y);
+});
 
 it('a note that got its first comment while it was closed opens with the card in the margin', async () => {
   await app.resize(1280, 600);

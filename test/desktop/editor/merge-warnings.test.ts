@@ -73,6 +73,16 @@ describe('merge warnings', () => {
       await focused().toBe('editor');
     });
 
+    await step('moving the note asks to review its merges first', async () => {
+      await ana.chooseInMenu('transfer-note');
+      await ana.get('transfer-move').click();
+      await ana.get('review-first').getByText('Review 2 merges first').waitFor();
+      await checkScreen(ana, 'move-with-merges');
+      await ana.get('confirm-button').click();
+      await focused().toBe('editor');
+      expect((await bo.call('bin.list', {})).notes).toEqual([]);
+    });
+
     await step('the card keeps its focus and position while a colleague types', async () => {
       await press('F8');
       await ana.page.locator('[data-testid=merge-warning]:focus', { hasText: 'gate' }).waitFor();
@@ -109,7 +119,7 @@ describe('merge warnings', () => {
       await expectAccessible(ana, 'merge-warnings-small');
       await press('Escape');
       await focused().toBe('editor');
-      await ana.get('next-question').click();
+      await ana.chooseInReview('next-question');
       await ana.get('keep-result').click();
       await marked().toEqual([]);
       await expect.poll(async () => (await bo.call('doubts.list', {})).total).toBe(0);

@@ -42,7 +42,7 @@ describe('a permanently deleted note', { tags: 'electron' }, () => {
       expect(filesWithSecret(join(app.dataFolder, 'Local Storage'))).not.toEqual([]);
       await app.start();
       await app.openNote('Bank');
-      await app.get('since-seen').click();
+      await app.chooseInReview('since-seen');
       await app.get('put-back').first().click();
       await expect.poll(() => app.text(), patience).toContain('old code');
       await app.get('back-to-note').click();

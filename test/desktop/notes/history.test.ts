@@ -119,7 +119,7 @@ describe('the history', () => {
     });
 
     await step('shows any version and compares any two, by keyboard', async () => {
-      await ana.get('version').first().focus();
+      await ana.get('version').first().and(ana.page.locator(':focus')).waitFor();
       for (const key of ['ArrowDown', 'ArrowDown']) await press(key);
       await marked('ins').toContain('Dinner by the water');
       await checkScreen(ana, 'history');

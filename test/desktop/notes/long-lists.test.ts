@@ -75,7 +75,7 @@ describe('a long list renders only the rows near the viewport', () => {
   it.each([
     ['notes', null, 'note-item', /^Handbook/],
     ['tags', null, 'tag-item', /topic400/],
-    ['backlinks', 'backlinks', 'backlink', /Day 2$/],
+    ['backlinks', 'outline', 'backlink', /Day 2$/],
     ['deleted notes', 'nav-bin', 'restore-note', /Day 401/],
     ['versions', 'history-button', 'version', /Created the note/],
   ])('while the keyboard moves to both ends of the %s', async (_list, opener, testId, lastRow) => {
@@ -86,6 +86,8 @@ describe('a long list renders only the rows near the viewport', () => {
     await untilInView(app.get(testId).nth(-3));
     await expect.poll(() => app.get(testId).count()).toBeLessThan(maxRenderedRows);
     await app.page.keyboard.press('Home');
+    // The outline's own item comes before the backlinks.
+    if (opener === 'outline') await app.page.keyboard.press('ArrowDown');
     await untilInView(app.get(testId).first().and(focused()));
     await app.page.keyboard.press('Escape');
   });

@@ -81,9 +81,9 @@ describe('two people organising their notes', () => {
     await ana.page.getByRole('option').click();
     await press('Alt+Enter');
     await openTitle().toBe('Packing');
-    await ana.get('backlinks').press('Enter');
+    await ana.get('outline').filter({ hasText: '1' }).press('Enter');
     await checkScreen(ana, 'backlinks');
-    await press('Enter');
+    await ana.get('backlink').press('Enter');
     await ana.page.locator('.cm-note-link', { hasText: /^the costs$/ }).click();
     await ana.page.locator('.cm-found-text', { hasText: 'Budget' }).waitFor();
 
@@ -148,7 +148,7 @@ describe('two people organising their notes', () => {
     // The open note has a card for its conflict, so only the other note needs a notice.
     await expect.poll(() => ana.get('notice').allInnerTexts()).toEqual([expect.stringContaining('Hotel')]);
     await ana.get('notices-waiting').waitFor({ state: 'detached' });
-    await ana.get('next-question').click();
+    await ana.chooseInReview('next-question');
     await expect.poll(() => ana.get('question-side').locator('b').allInnerTexts()).toEqual(['Bo', 'Ana']);
     expect(await ana.get('question-side').locator('p').allInnerTexts()).toEqual([
       '… We meet at ten',

@@ -145,7 +145,8 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
   'the list menu': menuOf('list-menu'),
   'the group menu': menuOf('group-menu'),
   'the outline': menuOf('outline', '# One\n\n# Two\n\n# Three'),
-  'the backlinks menu': menuOf('backlinks'),
+  'the backlinks in the outline': menuOf('outline'),
+  'the review list': menuOf('review-button', thread),
   "a note's context menu": menu(({ row }) => row.click({ button: 'right' })),
   "a tag's context menu": menu(({ app }) => app.page.locator('[data-tag=money]').click({ button: 'right' })),
   'mention completion in a comment': {
@@ -296,7 +297,7 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
     begin: ({ app }) => app.page.getByRole('cell', { name: 'Tent' }).click(),
     finish: (scene) => scene.press('End', 's').then(() => untilNoteHas(scene, '| Tents |')),
   },
-  "a conflict's buttons": focused(click('next-question'), '[data-testid=keep-second]', conflicts),
+  "a conflict's buttons": focused(click('review-button', 'next-question'), '[data-testid=keep-second]', conflicts),
   'selected notes': {
     begin: ({ app }) =>
       app

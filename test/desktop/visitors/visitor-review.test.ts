@@ -81,7 +81,7 @@ describe('a review', { tags: ['browser', 'linux'] }, () => {
     };
 
     await step('while suggesting, Ana can neither rename the note nor restore a passage', async () => {
-      await ana.get('since-seen').waitFor();
+      await ana.get('unseen-changes').waitFor();
       await leaveAndReturn();
       const refusal = ana.page.getByText('can’t be suggested');
       await ana.get('mode-switch').click();
@@ -90,7 +90,7 @@ describe('a review', { tags: ['browser', 'linux'] }, () => {
       await refusal.waitFor();
       await ana.get('discard-title').click();
       await refusal.waitFor({ state: 'detached' });
-      await ana.get('since-seen').click();
+      await ana.chooseInReview('since-seen');
       await ana.get('put-back').press('Enter');
       await refusal.first().waitFor();
       await ana.get('back-to-note').click();
@@ -99,7 +99,7 @@ describe('a review', { tags: ['browser', 'linux'] }, () => {
     });
 
     await step('Ana can restore a sentence that Bo deleted, even after leaving the note and returning', async () => {
-      await ana.get('since-seen').click();
+      await ana.chooseInReview('since-seen');
       await ana.get('put-back').waitFor();
       await checkScreen(ana, 'since-last-seen');
       await ana.get('put-back').press('Enter');
@@ -121,11 +121,11 @@ describe('a review', { tags: ['browser', 'linux'] }, () => {
         await expect.poll(() => ana.text()).not.toContain(word);
       };
       await cut('dear');
-      await ana.get('dismiss-since-seen').click();
-      await ana.get('since-seen').waitFor({ state: 'detached' });
+      await ana.chooseInReview('dismiss-since-seen');
+      await ana.get('unseen-changes').waitFor({ state: 'detached' });
       await leaveAndReturn();
       await cut('sold');
-      await ana.get('since-seen').click();
+      await ana.chooseInReview('since-seen');
       await ana.get('version-text').getByText('sold').waitFor();
       expect(await ana.get('version-text').innerText()).not.toContain('dear');
     });
@@ -141,7 +141,7 @@ describe('a review', { tags: ['browser', 'linux'] }, () => {
           '{ const now = performance.now.bind(performance); void (performance.now = () => now() + 60_000) }',
         );
       await ana.get('back-to-note').click();
-      await ana.get('dismiss-since-seen').click();
+      await ana.chooseInReview('dismiss-since-seen');
       await skipAMinute();
       await ana.page.evaluate('void (document.hasFocus = () => false)');
       await prepend('Watched. ');
@@ -151,7 +151,7 @@ describe('a review', { tags: ['browser', 'linux'] }, () => {
       await leaveAndReturn();
       await skipAMinute();
       await prepend('Missed. ');
-      await ana.get('since-seen').click();
+      await ana.chooseInReview('since-seen');
       const added = ana.get('version-text').locator('ins');
       await added.filter({ hasText: 'Missed' }).waitFor();
       expect(await added.filter({ hasText: 'Watched' }).count()).toBe(0);

@@ -1,12 +1,15 @@
 <!-- Copies or moves notes to another group, or to the private notes. -->
 <script lang="ts">
+  import { onDestroy, tick } from 'svelte';
+  import type { DoubtLine } from '../../../../src/api/contract.ts';
   import { privateFolder, type GroupFolder } from '../../../../src/api/shell/groups.ts';
   import { MemberError } from '../../../client/rpc.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import { copyNotes, moveNotes } from '../../../state/group/copy-notes.ts';
+  import { copyNotes, mergesToReview, moveNotes } from '../../../state/group/copy-notes.ts';
   import type { NoteTransfer } from '../../../state/group/groups-state.svelte.ts';
   import { preparePrivateNotes } from '../../../state/group/private-notes.ts';
+  import { NoteQuery } from '../../../state/notes/note-query.svelte.ts';
   import { whatStaysBehind } from '../../../state/notes/stays-behind.ts';
   import { Action } from '../../../ui/action.svelte.ts';
   import Choices from '../../../ui/Choices.svelte';
@@ -45,6 +48,15 @@
     return t.groups.oneNote(app.notes.find(first)?.title || t.notes.untitled);
   });
 
+  const merges = new NoteQuery(app.connection, () => mergesToReview(transfer.notes, app.connection));
+  onDestroy(() => merges.stop());
+  const unreviewed = $derived(type === 'move' && target !== undefined ? (merges.answer ?? []) : []);
+  const confirmLabel = $derived.by(() => {
+    if (target === undefined) return t.app.close;
+    if (unreviewed.length > 0) return t.groups.reviewMerges;
+    return work.busy ? words.busy : words.action;
+  });
+
   function choose(wanted: TransferType): void {
     if (work.busy) return;
     type = wanted;
@@ -55,8 +67,8 @@
     if (groups.transfer === transfer) groups.transfer = null;
   }
 
-  /** Continues even if the dialog is closed. */
-  async function carryOut({ type, notes }: ChosenTransfer, folder: GroupFolder): Promise<void> {
+  /** Continues even if the dialog is closed. Returns false if a merge has to be reviewed first. */
+  async function carryOut({ type, notes }: ChosenTransfer, folder: GroupFolder): Promise<boolean> {
     const { groups: texts } = i18n.messages;
     await requireSaved(notes);
     const member = groups.memberOf(folder);
@@ -71,9 +83,11 @@
       type === 'move'
         ? await moveNotes(notes, source, member)
         : { copies: await copyNotes(notes, source, member), outcome: 'copied' as const };
+    if (outcome === 'unreviewed') return false;
     const [note = ''] = copies;
     const run = (): void => void app.closing.switchTo(folder, { type: 'note', note, place: [] });
     app.toast.show(texts.outcomes[outcome](groups.nameOf(folder)), { label: texts.show, run });
+    return true;
   }
 
   /** A copy would lack text that only this window has. */
@@ -96,19 +110,28 @@
 
   async function askAndCarryOut(wanted: ChosenTransfer, folder: GroupFolder): Promise<void> {
     if (!(await allowsVisitors(wanted, folder))) return;
-    await carryOut(wanted, folder);
+    if (await carryOut(wanted, folder)) close();
+    else await merges.load();
+  }
+
+  /** Waits for the dialog to close, because that returns the focus to where it was. */
+  async function showMerge({ note, place }: DoubtLine): Promise<void> {
     close();
+    await tick();
+    app.openNote(note, place);
   }
 
   async function confirm(): Promise<void> {
+    const [merge] = unreviewed;
     if (target === undefined) close();
+    else if (merge !== undefined) await showMerge(merge);
     else await work.run(() => groups.holdSwitchFor(askAndCarryOut({ ...transfer, type }, target)));
   }
 </script>
 
 <ConfirmDialog
   title={words.title(subject)}
-  confirmLabel={target === undefined ? t.app.close : work.busy ? words.busy : words.action}
+  {confirmLabel}
   cancelLabel={target === undefined ? null : t.app.cancel}
   action={work}
   danger={false}
@@ -140,7 +163,9 @@
       />
     </div>
     <p>{t.groups.included} {whatStaysBehind(type)}</p>
-    {#if type === 'move' && work.failure !== null}
+    {#if unreviewed.length > 0}
+      <p role="status" data-testid="review-first"><b>{t.groups.reviewFirst(unreviewed.length)}</b></p>
+    {:else if type === 'move' && work.failure !== null}
       <p><b>{t.groups.notMoved}</b></p>
     {:else if type === 'move'}
       <p>{groups.isPrivate ? t.groups.originalInOwnBin : t.groups.originalInBin(groups.nameOf(groups.shown))}</p>

@@ -4,18 +4,30 @@
 
   interface Props {
     label: string;
+    author?: string;
     words: string;
+    /** The colour of a suggestion's author. */
+    color?: string | undefined;
     isOpen: boolean;
     testId: string;
     onclick: () => void;
     /** The leading avatar or icon. */
     children: Snippet;
   }
-  let { label, words, isOpen, testId, onclick, children }: Props = $props();
+  let { label, author = '', words, color, isOpen, testId, onclick, children }: Props = $props();
 </script>
 
-<button type="button" aria-expanded={isOpen} aria-label={label} title={words} data-testid={testId} {onclick}>
+<button
+  type="button"
+  aria-expanded={isOpen}
+  aria-label={label}
+  title={author === '' ? words : `${author}: ${words}`}
+  style:--ring={color}
+  data-testid={testId}
+  {onclick}
+>
   {@render children()}
+  {#if author !== ''}<b class="one-line" dir="auto">{author}</b>{/if}
   <span class="words" dir="auto">{words}</span>
 </button>
 
@@ -29,13 +41,26 @@
     border: 0;
     border-radius: 13px 13px 13px 4px;
     background: var(--raised);
-    box-shadow: 0 0 0 1px var(--line-strong);
+    box-shadow: 0 0 0 1px var(--ring, var(--line-strong));
     color: var(--ink-2);
     font-size: var(--text-hint);
     text-align: start;
   }
   button:is(:hover, [aria-expanded='true']) {
-    box-shadow: 0 0 0 2px var(--gold);
+    box-shadow: 0 0 0 2px var(--ring, var(--gold));
+  }
+  b {
+    display: none;
+    flex: 1 1 0;
+    align-self: center;
+    max-width: max-content;
+    padding-inline-end: 4px;
+    color: var(--ink);
+    font-weight: 600;
+  }
+  b + .words {
+    flex-basis: 100%;
+    padding-inline-start: 4px;
   }
   .words {
     display: none;
@@ -52,6 +77,9 @@
     button {
       margin-inline-start: 16px;
       max-width: calc(100% - 20px);
+    }
+    b {
+      display: block;
     }
     .words {
       display: -webkit-box;

@@ -80,9 +80,10 @@
             <blockquote class="one-line" dir="auto">{plainPreview(passage) || passage}</blockquote>
           {/if}
           {#each comments as { source, text }, index (index)}
-            <header><CommentByline signature={readComment(source).signature} /></header>
+            {@const { signature } = readComment(source)}
+            <header><CommentByline {signature} /></header>
             {#if index === 0 && rewording !== null}
-              <SuggestedWords {rewording} />
+              <SuggestedWords {rewording} by={signature?.name} />
             {:else}
               <CommentText {text} isShortened={false} />
             {/if}

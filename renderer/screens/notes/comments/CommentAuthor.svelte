@@ -1,13 +1,11 @@
-<!-- The avatar of a comment's author. It is grey for someone who has left the group. -->
+<!-- The avatar of a comment's author. -->
 <script lang="ts">
   import Face from '../../../ui/people/Face.svelte';
-  import { displayName } from '../author-name.ts';
-  import { useCommentHost } from './comment-host.ts';
+  import { useReviewers } from './reviewers.ts';
 
   let { name }: { name: string } = $props();
-  const host = useCommentHost();
-  const present = $derived(displayName(host.names.presentName(name)));
-  const person = $derived(host.people.find((each) => each.name === present));
+  const reviewers = useReviewers();
+  const reviewer = $derived(reviewers.of(name));
 </script>
 
-<Face name={present} color={person?.color ?? 8} initials={person?.initials} size={20} />
+<Face name={reviewer.name} color={reviewer.color} initials={reviewer.initials} size={20} />

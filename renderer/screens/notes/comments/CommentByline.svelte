@@ -3,21 +3,19 @@
   import type { CommentSignature } from '../../../../src/notes/text/critic-marks.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import PersonName from '../../../ui/people/PersonName.svelte';
-  import { displayName } from '../author-name.ts';
-  import { useCommentHost } from './comment-host.ts';
   import CommentAuthor from './CommentAuthor.svelte';
+  import { useReviewers } from './reviewers.ts';
 
   let { signature }: { signature: CommentSignature | null } = $props();
-  const host = useCommentHost();
+  const reviewers = useReviewers();
 </script>
 
 {#if signature === null}
   <span class="hint">{i18n.messages.comments.unsigned}</span>
 {:else}
   {@const atMs = Date.parse(signature.time)}
-  {@const name = displayName(host.names.presentName(signature.name))}
-  <CommentAuthor {name} />
-  <b><PersonName {name} /></b>
+  <CommentAuthor name={signature.name} />
+  <b><PersonName name={reviewers.of(signature.name).name} /></b>
   {#if atMs > 0}
     <time class="hint one-line" datetime={signature.time} title={i18n.time(atMs)}>{i18n.shortTime(atMs)}</time>
   {/if}

@@ -7,15 +7,13 @@
   import { EditorView, type ViewUpdate } from '@codemirror/view';
   import { onMount, tick, untrack, type Snippet } from 'svelte';
   import { on } from 'svelte/events';
-  import { nextCard } from '../../../editor/comments/commands.ts';
-  import { isOpenSuggestion } from '../../../editor/comments/decisions.ts';
   import type { WarningCard } from '../../../editor/comments/merge-warnings.ts';
   import { cardAnchorSelector, watchCards } from '../../../editor/comments/decorations.ts';
-  import { questionAt, questionsOf } from '../../../editor/comments/questions.ts';
+  import { questionAt } from '../../../editor/comments/questions.ts';
+  import { showReviewers } from '../../../editor/comments/reviewer-looks.ts';
   import {
     setActiveThread,
     activeField,
-    cardsOf,
     isQuestion,
     marginCardsOf,
     mayHaveCards,
@@ -28,7 +26,10 @@
   import Bubble from './Bubble.svelte';
   import { cardNearCursor, layOutCards } from './card-layout.ts';
   import { provideCommentHost, type CommentHost } from './comment-host.ts';
+  import { InputPauses } from './input-pauses.ts';
   import ModeSwitch from './ModeSwitch.svelte';
+  import { openCardsAmong } from './open-cards.ts';
+  import { provideReviewers, Reviewers } from './reviewers.ts';
   import ReviewMenu from './ReviewMenu.svelte';
   import Thread from './Thread.svelte';
   import ThreadBubble from './ThreadBubble.svelte';
@@ -49,17 +50,20 @@
   }
   let { view, isReadOnly, isOpening, host, warningCard, awaitsWarnings = false, onquestions }: Props = $props();
   provideCommentHost(untrack(() => host));
+  const reviewers = provideReviewers(new Reviewers(untrack(() => host)));
 
   /** The width in pixels at which cards fit if the text moves aside. The default window size is wide enough. */
-  const leastWidthForMargin = 900;
+  const leastWidthForMargin = 860;
   /** The width at which cards fit beside the centred text. */
   const widthWithFreeMargin = 1300;
   const leastWidthForLabels = 720;
+  /** How long the user must have left the keyboard and the mouse buttons alone before the text moves aside. */
+  const pauseMs = 1_000;
 
   let suggests = $state(false);
-  let count = $state(0);
-  let suggestionCount = $state(0);
-  let questionCount = $state(0);
+  let open = $state.raw(openCardsAmong([]));
+  const suggestionCount = $derived(open.suggestions.length);
+  const hasCards = $derived(suggestionCount + open.comments.length + open.merges.length > 0);
   /** Only cards near the viewport are rendered. */
   let cards = $state.raw<readonly MarginCard[]>([]);
   let active = $state<string | null>(null);
@@ -67,14 +71,15 @@
   let opened = $state<string | null>(null);
   let width = $state(untrack(() => view.dom.clientWidth));
   /**
-   * The text only moves aside when the note opens, or when the user opens a thread or starts suggesting. Other people's
-   * comments never move it.
+   * The text moves aside for the first card, and stays there. If that card is a colleague's, it waits for a pause, so that
+   * no word moves while the user is typing or selecting it.
    */
   let mayMoveText = $state(false);
   const hasMargin = $derived(width >= (mayMoveText ? leastWidthForMargin : widthWithFreeMargin));
   const inSheet = $derived(hasMargin ? undefined : cards.find(({ key }) => key === opened));
   const isCompact = $derived(width < leastWidthForLabels);
   const mayEdit = $derived(!isReadOnly && host.mayDecide);
+  const pauses = new InputPauses(pauseMs);
   let hasOpenedFound = false;
   let layer: HTMLElement;
   let sheet: HTMLElement;
@@ -90,6 +95,16 @@
     untrack(() => (mayMoveText ||= awaitsWarnings || mayHaveCards(view.state)));
   });
 
+  $effect(() => (hasCards && !mayMoveText ? pauses.atNext(() => (mayMoveText = true)) : undefined));
+
+  const people = $derived(
+    JSON.stringify([i18n.language, host.people.map(({ name, color, initials }) => [name, color, initials])]),
+  );
+  $effect(() => {
+    void people;
+    untrack(() => view.dispatch({ effects: showReviewers.of(reviewers.forEditor()) }));
+  });
+
   onMount(() => {
     view.scrollDOM.append(layer);
     view.scrollDOM.after(sheet);
@@ -101,6 +116,7 @@
     return () => {
       stopWatching();
       stopClicks();
+      pauses.stop();
       sizes.disconnect();
       // Both were moved into the editor, out of Svelte's reach.
       for (const element of [layer, sheet]) element.remove();
@@ -144,13 +160,8 @@
     const foundCard = hasOpenedFound ? undefined : all.find(({ to }) => to === revealedPosition(state));
     hasOpenedFound ||= foundCard !== undefined;
     if (foundCard !== undefined) return turnTo(foundCard.key, false);
-    const threads = cardsOf(state).filter(
-      ({ status, draft, replaces, edit }) => status === 'open' || draft !== replaces || edit !== null,
-    );
-    suggestionCount = threads.filter(isOpenSuggestion).length;
-    count = threads.length - suggestionCount;
-    questionCount = questionsOf(state).length;
-    onquestions?.(questionCount);
+    open = openCardsAmong(all);
+    onquestions?.(open.merges.length);
     active = state.field(activeField);
     opened = request !== undefined || opened === active ? active : null;
     suggests = isSuggesting(state);
@@ -206,19 +217,7 @@
   {/if}
 {/snippet}
 
-{#if questionCount > 0}
-  {@const label = i18n.messages.warnings.count(questionCount)}
-  <button
-    type="button"
-    class="button quiet next warnings"
-    aria-label={label}
-    title={label}
-    data-testid="next-question"
-    onclick={() => nextCard(view, questionsOf(view.state))}
-    ><Icon name="warning" />{width >= leastWidthForMargin ? label : i18n.number(questionCount)}</button
-  >
-{/if}
-<ReviewMenu {view} comments={count} suggestions={suggestionCount} {isCompact} mayReopen={mayEdit} />
+<ReviewMenu {view} {open} {isCompact} mayReopen={mayEdit} />
 {#if mayEdit}<ModeSwitch {view} isOn={suggests} {isCompact} />{/if}
 
 <!-- Svelte unmounts a component by removing everything between its first and last node, so moved elements need a wrapper. -->
@@ -265,12 +264,6 @@
 </div>
 
 <style>
-  .next {
-    padding-inline: 8px;
-  }
-  .next.warnings {
-    color: var(--candidate);
-  }
   .cards,
   .sheet {
     font: var(--text-ui) / 1.45 var(--sans);

@@ -4,8 +4,11 @@
   import { wordDifferences } from '../../../../src/text/word-diff.ts';
   import { readableWording, type StyledRun } from '../../../../src/markdown/readable-text.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { useReviewers } from './reviewers.ts';
 
-  let { rewording }: { rewording: SuggestedWording } = $props();
+  /** `by` is the name in the suggestion's signature. */
+  let { rewording, by }: { rewording: SuggestedWording; by?: string | undefined } = $props();
+  const reviewers = useReviewers();
   const t = $derived(i18n.messages.comments.suggestions);
   const { before, after } = $derived(readableWording(rewording));
   const changes = $derived(
@@ -39,7 +42,11 @@
   {#each runs as { text, style }, index (index)}<span {style}>{text}</span>{/each}
 {/snippet}
 
-<p dir="auto" data-testid="suggested-words">
+<p
+  dir="auto"
+  style:--reviewer={by === undefined ? 'var(--ink-2)' : reviewers.colorOf(by)}
+  data-testid="suggested-words"
+>
   {#each changes as { from, removed, added }, index (from)}
     {contextBefore(index)}{#if removed.length > 0}<del>{@render styled(removed)}</del>{/if}{#if added.length > 0}<ins
         >{@render styled(added)}</ins
@@ -54,13 +61,15 @@
     white-space: pre-wrap;
     user-select: text;
   }
-  del {
-    color: var(--danger);
+  del,
+  ins {
+    color: color-mix(in srgb, var(--reviewer) 85%, var(--ink));
   }
   ins {
+    padding-inline: 2px;
     border-radius: 3px;
-    background: var(--accent-soft);
-    color: var(--accent);
+    background: color-mix(in srgb, var(--reviewer) 13%, transparent);
+    font-weight: 550;
     text-decoration: none;
   }
   del + ins {

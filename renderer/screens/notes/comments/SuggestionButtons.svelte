@@ -36,7 +36,7 @@
   }
 </script>
 
-<div>
+<div class:wide={offersAll && !isOutdated}>
   {#if !isOutdated}
     <button
       type="button"
@@ -62,14 +62,21 @@
   div {
     display: flex;
     flex-wrap: wrap;
+    justify-content: end;
     gap: 4px;
-    margin-top: 2px;
+    margin-inline: auto -4px;
+  }
+  .wide {
+    width: 100%;
+    flex: auto;
   }
   .button {
     min-height: 32px;
-    padding-inline: 10px;
+    padding-inline: 8px;
+    font-size: 12.5px;
   }
   .quiet {
-    margin-inline: auto -6px;
+    order: -1;
+    margin-inline: -8px auto;
   }
 </style>

@@ -23,6 +23,7 @@
   import CommentByline from './CommentByline.svelte';
   import CommentField from './CommentField.svelte';
   import CommentText from './CommentText.svelte';
+  import { useReviewers } from './reviewers.ts';
   import SuggestedWords from './SuggestedWords.svelte';
   import SuggestionButtons from './SuggestionButtons.svelte';
 
@@ -37,11 +38,13 @@
   let { view, card, isActive, isReadOnly, suggestions }: Props = $props();
 
   const host = useCommentHost();
+  const reviewers = useReviewers();
   const t = $derived(i18n.messages.comments);
   const hasField = $derived(isActive && !isReadOnly);
   const unsent = $derived(card.edit?.text ?? card.draft);
   const firstText = $derived(card.comments[0]?.text ?? '');
   const rewording = $derived(readRewording({ text: firstText }));
+  const reviewer = $derived(rewording === null ? undefined : card.comments[0]?.signature?.name);
   const isSavedSuggestion = $derived(card.replaces !== '');
   const decision = $derived(rewording && decisionOf(view.state, card.key));
   const isOutdated = $derived(decision?.isOutdated === true);
@@ -124,6 +127,7 @@
   role="group"
   class:suggestion={rewording !== null || isSavedSuggestion}
   aria-label={rewording !== null || isSavedSuggestion ? t.suggestions.card : t.thread}
+  style:--ring={reviewer === undefined ? undefined : reviewers.colorOf(reviewer)}
   data-testid="comment-thread"
   onfocusout={left}
   {@attach (element) => on(element, 'click', turnTo)}
@@ -153,13 +157,15 @@
         {/if}
       </header>
       {#if edit === null && index === 0 && rewording !== null}
-        <SuggestedWords {rewording} />
-        {#if hasOtherHalf}<p class="hint" data-testid="linked-suggestion">{t.suggestions.linked}</p>{/if}
-        {#if isOutdated}<p class="hint" data-testid="outdated-suggestion">{t.suggestions.outdated}</p>{/if}
-        {#if decision?.isUnsent}<p class="hint" data-testid="unsent-suggestion">{t.mode.unsent}</p>{/if}
-        {#if hasButtons && host.mayDecide}
-          <SuggestionButtons {view} key={card.key} {isOutdated} offersAll={isActive && suggestions > 1} />
-        {/if}
+        <div class="proposal">
+          <SuggestedWords {rewording} by={signature?.name} />
+          {#if hasOtherHalf}<p class="hint" data-testid="linked-suggestion">{t.suggestions.linked}</p>{/if}
+          {#if isOutdated}<p class="hint" data-testid="outdated-suggestion">{t.suggestions.outdated}</p>{/if}
+          {#if decision?.isUnsent}<p class="hint" data-testid="unsent-suggestion">{t.mode.unsent}</p>{/if}
+          {#if hasButtons && host.mayDecide}
+            <SuggestionButtons {view} key={card.key} {isOutdated} offersAll={isActive && suggestions > 1} />
+          {/if}
+        </div>
       {:else if edit === null}
         <CommentText text={comment.text} isShortened={!isActive} />
       {:else}
@@ -230,6 +236,20 @@
     align-items: center;
     gap: 6px;
     height: 22px;
+  }
+  /* A short correction shares its row with the buttons, so that crowded cards stay close to their passages. */
+  .proposal {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 4px 8px;
+  }
+  .proposal > :global(p) {
+    flex: auto;
+    min-width: 0;
+  }
+  .proposal > :global(.hint) {
+    width: 100%;
   }
   .active .unsent {
     overflow-wrap: anywhere;

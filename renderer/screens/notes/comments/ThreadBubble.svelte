@@ -1,4 +1,4 @@
-<!-- The bubble of a thread, with its last comment or the unsent one. -->
+<!-- The bubble of a thread, with its suggestion, its last comment or the unsent one. -->
 <script lang="ts">
   import { readableComment } from '../../../../src/markdown/readable-comments.ts';
   import { isSuggestion, type CommentCard } from '../../../editor/comments/threads.ts';
@@ -6,31 +6,35 @@
   import Icon from '../../../ui/Icon.svelte';
   import Bubble from './Bubble.svelte';
   import CommentAuthor from './CommentAuthor.svelte';
+  import { useReviewers } from './reviewers.ts';
 
   let { card, isOpen, onclick }: { card: CommentCard; isOpen: boolean; onclick: () => void } = $props();
+  const reviewers = useReviewers();
   const t = $derived(i18n.messages.comments);
-  const last = $derived(card.comments.at(-1));
+  const suggests = $derived(isSuggestion(card));
+  const shown = $derived(card.comments.at(suggests ? 0 : -1));
   const unsent = $derived(card.edit?.text ?? card.draft);
-  const isWriting = $derived(last === undefined || unsent !== '');
-  const lastText = $derived(last?.text ?? '');
-  const sent = $derived(readableComment(lastText));
+  const isWriting = $derived(shown === undefined || unsent !== '');
+  const shownText = $derived(shown?.text ?? '');
+  const sent = $derived(readableComment(shownText));
   const words = $derived(isWriting ? t.unsent(unsent) : sent);
+  const signed = $derived(isWriting ? undefined : shown?.signature?.name);
+  const author = $derived(signed === undefined ? '' : reviewers.of(signed).name);
+  const kind = $derived(suggests ? t.suggestions.card : t.open(card.comments.length));
 </script>
 
 <Bubble
-  label={isWriting ? words : `${isSuggestion(card) ? t.suggestions.card : t.open(card.comments.length)}: ${words}`}
+  label={isWriting ? words : `${kind}: ${author} ${words}`}
+  {author}
   {words}
+  color={suggests && signed !== undefined ? reviewers.colorOf(signed) : undefined}
   {isOpen}
   testId="comment-bubble"
   {onclick}
 >
-  {#if isWriting}
-    <Icon name="pen" />
-  {:else if isSuggestion(card)}
-    <Icon name="suggest" />
-  {:else if last?.signature}
-    <CommentAuthor name={last.signature.name} />
+  {#if signed === undefined}
+    <Icon name={isWriting ? 'pen' : suggests ? 'suggest' : 'comment'} />
   {:else}
-    <Icon name="comment" />
+    <CommentAuthor name={signed} />
   {/if}
 </Bubble>

@@ -5,6 +5,7 @@ import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import { shortcutName } from '../../../ui/input/shortcuts.ts';
 import { command, keysOf } from '../../commands/commands.ts';
+import { changedSinceSeen } from '../history/last-seen.svelte.ts';
 import type { CommentHost } from './comment-host.ts';
 
 export function commentHost(app: AppState, note: string): CommentHost {
@@ -24,6 +25,17 @@ export function commentHost(app: AppState, note: string): CommentHost {
         app.requestedThread = null;
         return thread;
       },
+    },
+    get unseenChanges() {
+      const seen = changedSinceSeen.get(note);
+      if (seen === undefined) return undefined;
+      return {
+        show() {
+          seen.show();
+          app.notes.toggleHistory(true);
+        },
+        dismiss: () => seen.dismiss(),
+      };
     },
     get people() {
       return member.people;

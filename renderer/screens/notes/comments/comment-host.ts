@@ -16,6 +16,8 @@ export interface CommentHost {
     /** Returns the thread that “For me” has asked to show, once. */
     takeRequest(): string | null;
   };
+  /** Undefined if there are none. The visitor page does not track them. */
+  readonly unseenChanges?: UnseenChanges | undefined;
   readonly people: readonly Pick<Person, 'name' | 'color' | 'initials'>[];
   /** The names offered when typing an @mention. */
   readonly mentionable: readonly string[];
@@ -31,6 +33,12 @@ export interface CommentHost {
   announce(removal: 'deleted' | 'resolved'): void;
   /** Announces the last action, and how to undo it. */
   announceStep(done: string): void;
+}
+
+/** What other people have changed in the note since the user last looked. */
+interface UnseenChanges {
+  show(): void;
+  dismiss(): void;
 }
 
 export const [useCommentHost, provideCommentHost] = createContext<CommentHost>();

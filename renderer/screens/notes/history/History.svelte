@@ -1,6 +1,6 @@
 <!-- The history beside a note. A selected version covers the editor, which keeps its cursor and its undo history. -->
 <script lang="ts">
-  import { onMount, untrack } from 'svelte';
+  import { onMount, tick, untrack } from 'svelte';
   import type { Difference } from '../../../../src/text/word-diff.ts';
   import Icon from '../../../ui/Icon.svelte';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
@@ -35,6 +35,7 @@
   const sinceSeen = $derived(lastSeen?.shown ?? null);
   const id = $props.id();
   let heading: HTMLElement;
+  let list: HTMLElement;
 
   $effect(() => {
     void lastChange;
@@ -46,11 +47,21 @@
     restoring.clear();
   });
 
+  // The heading only holds the focus until the list has loaded.
+  const hasVersions = $derived(versions !== null && versions.length > 0);
+  $effect(() => {
+    if (hasVersions) void tick().then(() => document.activeElement === heading && focusList());
+  });
+
   onMount(() => {
     heading.focus();
     const own = note;
     return () => changedSinceSeen.get(own)?.hide();
   });
+
+  function focusList(): void {
+    (list.querySelector<HTMLElement>('[aria-current], [tabindex="0"]') ?? heading).focus();
+  }
 
   function showSinceSeen(): void {
     history.select(null);
@@ -66,7 +77,7 @@
     // The history was only opened for See changes, so close it too.
     if (sinceSeen !== null) return app.notes.toggleHistory(false);
     history.select(null);
-    heading.focus();
+    void tick().then(focusList);
   }
 
   async function restore(): Promise<void> {
@@ -125,7 +136,7 @@
     >
   </header>
 
-  <div class="list">
+  <div class="list" bind:this={list}>
     {#if lastSeen !== undefined}
       <button
         type="button"
@@ -275,13 +286,29 @@
   }
   :global(.note-pane.narrow) .history {
     grid-area: 2 / 1;
-    grid-template-rows: 44px minmax(0, 1fr) auto;
+    grid-template-rows: 38px minmax(0, 1fr) auto;
     width: auto;
-    height: 50vh;
+    height: max(50vh, 250px);
     border-inline-start: 0;
     border-top: 1px solid var(--line);
   }
+  /* The footer shrinks to one row, and leaves the space to the list, whose arrow keys do what the slider does. */
   :global(.note-pane.narrow) footer {
-    padding-bottom: 8px;
+    grid-template-columns: minmax(0, 1fr) auto;
+    gap: 0 8px;
+    padding-block: 5px;
+  }
+  :global(.note-pane.narrow) input {
+    display: none;
+  }
+  :global(.note-pane.narrow) label {
+    flex-wrap: nowrap;
+    white-space: nowrap;
+  }
+  :global(.note-pane.narrow) select {
+    margin-bottom: 0;
+  }
+  :global(.note-pane.narrow) footer .error {
+    grid-column: 1 / -1;
   }
 </style>

@@ -157,4 +157,22 @@
     color: var(--danger);
     text-decoration: none;
   }
+  /* Below the text, the list is wide but short, so each version takes one line. */
+  :global(.note-pane.narrow) h3 {
+    padding-block: 0 2px;
+  }
+  :global(.note-pane.narrow) li button {
+    grid-template-columns: auto fit-content(35%) minmax(0, 1fr) auto;
+    align-items: center;
+    padding-block: 5px;
+  }
+  :global(.note-pane.narrow) .faces {
+    display: flex;
+    grid-row: 1;
+  }
+  :global(.note-pane.narrow) small {
+    grid-area: 1 / 3;
+    -webkit-line-clamp: 1;
+    line-clamp: 1;
+  }
 </style>

@@ -1,64 +1,65 @@
-<!-- The other people viewing a note. Clicking one follows them. -->
+<!-- The other people viewing a note. They share one control, from which the user can follow one of them. -->
 <script lang="ts">
   import Face from '../../../ui/people/Face.svelte';
+  import Faces from '../../../ui/people/Faces.svelte';
   import Menu from '../../../ui/menus/Menu.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import PersonName from '../../../ui/people/PersonName.svelte';
 
-  /** `most` is the number of slots, including the overflow menu. */
+  /** `most` is the number of avatars that fit. */
   let { note, most }: { note: string; most: number } = $props();
   const app = useApp();
   const t = $derived(i18n.messages.presence);
   const people = $derived(app.presence.peopleIn(note));
-  const shown = $derived(people.length > most ? people.slice(0, most - 1) : people);
+  const first = $derived(people[0]);
+  let isOpen = $state<boolean>(false);
 </script>
 
-{#if people.length > 0}
-  <ul aria-label={t.here} data-testid="people-here">
-    {#each shown as { member, name, color, initials } (member)}
-      <li>
-        <button
-          type="button"
-          class="person"
-          aria-label={t.follow(name)}
-          title={t.follow(name)}
-          aria-pressed={app.presence.followed?.member === member}
-          onclick={() => app.presence.follow(member)}
-        >
-          <Face {name} {color} {initials} size={28} />
-        </button>
-      </li>
-    {/each}
-    {#if shown.length < people.length}
-      <li>
-        <Menu
-          label={t.more(people.length - shown.length)}
-          icon={null}
-          text="+{people.length - shown.length}"
-          testId="more-people"
-        >
-          {#each people.slice(shown.length) as { member, name, color, initials } (member)}
-            <button
-              type="button"
-              role="menuitem"
-              aria-label={t.follow(name)}
-              title={t.follow(name)}
-              onclick={() => app.presence.follow(member)}
-            >
-              <Face {name} {color} {initials} /><PersonName {name} />
-            </button>
-          {/each}
-        </Menu>
-      </li>
+{#snippet face()}<Faces {people} {most} size={26} />{/snippet}
+
+{#if first !== undefined}
+  <div role="group" aria-label={t.here} data-testid="people-here">
+    {#if people.length === 1 && !isOpen}
+      {@const { member, name, color, initials } = first}
+      <button
+        type="button"
+        class="person"
+        aria-label={t.follow(name)}
+        title={t.follow(name)}
+        aria-pressed={app.presence.followed?.member === member}
+        onclick={() => app.presence.follow(member)}
+      >
+        <Face {name} {color} {initials} size={28} />
+      </button>
+    {:else}
+      <Menu label={t.inNote(people.map(({ name }) => name))} {face} testId="more-people" bind:isOpen>
+        {#each people as { member, name, color, initials } (member)}
+          <button
+            type="button"
+            role="menuitemcheckbox"
+            aria-checked={app.presence.followed?.member === member}
+            onclick={() => app.presence.follow(member)}
+          >
+            <Face {name} {color} {initials} /><PersonName name={t.follow(name)} />
+          </button>
+        {/each}
+      </Menu>
     {/if}
-  </ul>
+  </div>
 {/if}
 
 <style>
-  ul {
+  div {
     display: flex;
     align-items: center;
+  }
+  div > :global(.button) {
+    padding-inline: 6px;
+  }
+  [aria-checked='true'] {
+    color: var(--accent);
+    font-weight: 600;
   }
   .person {
     display: grid;

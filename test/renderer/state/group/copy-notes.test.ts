@@ -4,6 +4,7 @@ import { afterEach, expect, it } from 'vitest';
 import { copyNotes, moveNotes, type CopySource, type CopyTarget } from '../../../../renderer/state/group/copy-notes.ts';
 import { preparePrivateNotes } from '../../../../renderer/state/group/private-notes.ts';
 import { attachmentAddress, fileMarkdown } from '../../../../src/api/attachments/attachments.ts';
+import type { Change } from '../../../../src/api/contract.ts';
 import { everyoneVotes, joinAt, Laptops, type MemberProcess } from '../../../member/support/harness.ts';
 import { addImage, png } from '../../../member/support/images.ts';
 import { notesOf, writeNote } from '../../../member/support/notes.ts';
@@ -92,4 +93,19 @@ it('a move deletes an original only if its copy is complete', async () => {
     { note: copies[0] },
   ]);
   expect(await notesOf(member)).toEqual([]);
+});
+
+it('a note with a merge to review is not moved, and neither are the others', async () => {
+  const [member, target] = await Promise.all([privateNotes(), privateNotes()]);
+  const [plain, note] = [await writeNote(member, 'Plain', 'Tents'), await writeNote(member, 'Rules', 'It may open.')];
+  const { epoch, version } = await member.call('notes.open', { note });
+  // A window types on a text that still said “may also”.
+  const updates = [{ clientId: 'editor', changes: [7, [4, 'stay shut'], 1] as Change, continues: false }];
+  const original = { version, back: [7, [0, 'also '], 5] as Change, changes: [12, [4, 'stay shut'], 1] as Change };
+  await member.call('notes.push', { note, epoch, version, updates, original, typedAtMs: 0 });
+  await expect.poll(async () => (await member.call('doubts.list', { note })).total).toBe(1);
+
+  const source = { ...sourceOf(member), remove: (moved: string) => member.call('notes.delete', { note: moved }) };
+  expect(await moveNotes([plain, note], source, target)).toEqual({ copies: [], outcome: 'unreviewed' });
+  expect([(await notesOf(member)).length, await notesOf(target)]).toEqual([2, []]);
 });
