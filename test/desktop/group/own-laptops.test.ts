@@ -72,6 +72,25 @@ describe('one person with several laptops', () => {
       await checkScreen(travel, 'own-6-for-me');
     });
 
+    await step('a conflict between her laptops says which is which', async () => {
+      const note = await noteCalled(desk, 'Minutes');
+      await call(desk, 'unplug', {});
+      for (const [app, insert] of [
+        [desk, 'Friday'],
+        [travel, 'Sunday'],
+      ] as const) {
+        const from = (await call(app, 'notes.read', { note, local: true })).text.indexOf('Monday');
+        await call(app, 'notes.edit', { note, splices: [{ from, to: from + 'Monday'.length, insert }] });
+      }
+      await desk.untilHere(1, 3);
+      await travel.get('my-warning').filter({ hasText: 'two of your laptops' }).waitFor();
+      await travel.openNote('Minutes');
+      const sides = travel.get('question-side').filter({ has: travel.page.locator('time') });
+      await sides.filter({ hasText: 'This laptop' }).filter({ hasText: 'Sunday' }).waitFor();
+      await sides.filter({ hasText: 'Your other laptop' }).filter({ hasText: 'Friday' }).waitFor();
+      await checkScreen(travel, 'own-conflict');
+    });
+
     await step('Settings reminds her to rename the other laptop too', async () => {
       await travel.get('nav-settings').click();
       await travel.get('laptop-name').fill('Ana Lee');

@@ -7,7 +7,7 @@
   import { resolveConflictAt, conflictsField, type ConflictCard } from '../../../editor/comments/conflicts.ts';
   import { refuseIfSuggesting } from '../../../editor/suggesting/mode-commands.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { useCommentHost } from './comment-host.ts';
+  import { useCommentHost, type ConflictAuthor } from './comment-host.ts';
   import { differingSentences } from './differing-sentences.ts';
   import Question from './Question.svelte';
 
@@ -25,21 +25,22 @@
   const second = $derived(withoutCriticMarks(card.versions.second.join('\n')));
   const [firstExcerpt, secondExcerpt] = $derived(differingSentences(first, second));
   const secondName = $derived(host.names.presentName(versionAuthorOf(card.versions.heading.text).name));
-  let firstName = $state<string | null>(null);
-  const sides = $derived([
-    {
-      name: firstName ?? t.first,
-      atMs: 0,
-      text: truncated(firstExcerpt),
-      answer: mayChoose ? answerFor('first') : null,
-    },
-    { name: secondName, atMs: 0, text: truncated(secondExcerpt), answer: mayChoose ? answerFor('second') : null },
-  ]);
+  let authors = $state.raw<readonly ConflictAuthor[]>([]);
+  const labels = $derived(host.ownSideLabels?.(authors.map(({ member }) => member)) ?? null);
+  const sides = $derived(
+    (['first', 'second'] as const).map((choice, side) => ({
+      name: choice === 'first' ? (authors[side]?.name ?? t.first) : secondName,
+      label: labels?.[side],
+      atMs: labels === null ? 0 : (authors[side]?.atMs ?? 0),
+      text: truncated(choice === 'first' ? firstExcerpt : secondExcerpt),
+      answer: mayChoose ? answerFor(choice) : null,
+    })),
+  );
 
   // Conflicts from one merge have identical headings, so after a choice this card is reused for the next one.
   $effect(() => {
     void second;
-    void host.firstAuthorAt(untrack(() => card.versions.heading.number)).then((name) => (firstName = name));
+    void host.conflictAuthorsAt(untrack(() => card.versions.heading.number)).then((found) => (authors = found));
   });
 
   /** Truncates long text, which is shown in full in the note beside the card. */

@@ -6,6 +6,7 @@ import type { AppState } from '../../../state/app-state.svelte.ts';
 import { shortcutName } from '../../../ui/input/shortcuts.ts';
 import { command, keysOf } from '../../commands/commands.ts';
 import { changedSinceSeen } from '../history/last-seen.svelte.ts';
+import { ownSideLabels } from '../own-sides.ts';
 import type { CommentHost } from './comment-host.ts';
 
 export function commentHost(app: AppState, note: string): CommentHost {
@@ -53,12 +54,13 @@ export function commentHost(app: AppState, note: string): CommentHost {
       accept: command(app, 'accept-suggestion').shortcut,
       reject: command(app, 'reject-suggestion').shortcut,
     },
-    async firstAuthorAt(line) {
+    async conflictAuthorsAt(line) {
       const { versions = [] } = (await app.connection.call('doubts.versions', { note }).catch(() => null)) ?? {};
       // The member may be a few keystrokes behind or ahead.
       const [nearest] = [...versions].sort((a, b) => Math.abs(a.line - line) - Math.abs(b.line - line));
-      return nearest?.sides[0].name ?? null;
+      return nearest?.sides ?? [];
     },
+    ownSideLabels: (laptops) => ownSideLabels(laptops, member),
     openLink: (address) => void app.shell.openLink(address),
     announce: (removal) => app.toast.showStep(i18n.messages.comments[removal](shortcutName(editorKeys.undo))),
     announceStep: (done) => app.toast.showStep(i18n.messages.comments.undoes(done, shortcutName(editorKeys.undo))),

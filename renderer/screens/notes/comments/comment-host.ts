@@ -1,5 +1,5 @@
 import { createContext } from 'svelte';
-import type { ClosedThreadLine } from '../../../../src/api/contract.ts';
+import type { ClosedThreadLine, TwoVersionsSide } from '../../../../src/api/contract.ts';
 import type { GroupNames } from '../../../../src/markdown/agenda/mentions.ts';
 import type { CommentSignature } from '../../../../src/notes/text/critic-marks.ts';
 import type { Person } from '../../../ui/people/person.ts';
@@ -26,8 +26,10 @@ export interface CommentHost {
   readonly mayDecide: boolean;
   /** The display names of the review shortcuts. The visitor page has none. */
   readonly keys?: Readonly<Record<'next' | 'nextComment' | 'accept' | 'reject', string | null>>;
-  /** Returns the author of a conflict's first version, or null if unknown. `line` is the second version's heading. */
-  firstAuthorAt(line: number): Promise<string | null>;
+  /** Returns who wrote the two versions of a conflict, or nothing if unknown. `line` is the second version's heading. */
+  conflictAuthorsAt(line: number): Promise<readonly ConflictAuthor[]>;
+  /** See `ownSideLabels`. The visitor page has no laptops of its own. */
+  ownSideLabels?(laptops: readonly (string | undefined)[]): readonly string[] | null;
   openLink(address: string): void;
   /** Announces a removal, and how to undo it. */
   announce(removal: 'deleted' | 'resolved'): void;
@@ -40,5 +42,7 @@ interface UnseenChanges {
   show(): void;
   dismiss(): void;
 }
+
+export type ConflictAuthor = Omit<TwoVersionsSide, 'text'>;
 
 export const [useCommentHost, provideCommentHost] = createContext<CommentHost>();
