@@ -65,7 +65,8 @@
 
 <Menu
   bind:this={menu}
-  label={links.length === 0 ? label : `${label} · ${i18n.messages.organizing.backlinks(links.length)}`}
+  {label}
+  summary={links.length === 0 ? label : `${label} · ${i18n.messages.organizing.backlinks(links.length)}`}
   {shortcut}
   icon="list"
   text={links.length === 0 ? undefined : i18n.number(links.length)}

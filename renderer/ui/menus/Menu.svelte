@@ -7,6 +7,8 @@
 
   interface Props {
     label: string;
+    /** The button's label, if it also tells what the menu contains at the moment. */
+    summary?: string;
     /** The display name of the shortcut that opens the menu. */
     shortcut?: string | null;
     icon?: IconName;
@@ -22,6 +24,7 @@
   }
   let {
     label,
+    summary = label,
     shortcut = null,
     icon = 'more',
     text,
@@ -58,14 +61,14 @@
   type="button"
   class="button quiet"
   class:square={text === undefined && face === undefined}
-  aria-label={face === undefined ? label : undefined}
-  title={shortcut === null ? label : `${label} (${shortcut})`}
+  aria-label={face === undefined ? summary : undefined}
+  title={shortcut === null ? summary : `${summary} (${shortcut})`}
   aria-haspopup="menu"
   aria-expanded={isOpen}
   popovertarget={id}
   data-testid={testId}
 >
-  {#if face === undefined}<Icon name={icon} />{:else}{@render face()}<span class="visually-hidden">{label}</span
+  {#if face === undefined}<Icon name={icon} />{:else}{@render face()}<span class="visually-hidden">{summary}</span
     >{/if}{text}
 </button>
 <!-- svelte-ignore a11y_interactive_supports_focus -->

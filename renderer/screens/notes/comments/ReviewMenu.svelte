@@ -29,7 +29,7 @@
   const comments = $derived(open.comments.length);
   const total = $derived(merges + suggestions + comments);
   const text = $derived([isCompact ? '' : t.comments.review, total === 0 ? '' : i18n.number(total)].join(' ').trim());
-  const label = $derived(
+  const summary = $derived(
     t.comments.reviewOf(
       total,
       [
@@ -88,7 +88,7 @@
 
 {#if isMenuOpen || total > 0 || changes !== undefined || closed?.hasAny()}
   <div class:merges={merges > 0} onbeforetogglecapture={toggled}>
-    <Menu {label} icon={merges > 0 ? 'warning' : 'comment'} {text} testId="review-button">
+    <Menu label={t.comments.review} {summary} icon={merges > 0 ? 'warning' : 'comment'} {text} testId="review-button">
       {#if changes !== undefined}
         <button type="button" role="menuitem" data-testid="since-seen" onclick={() => changes.show()}
           ><Icon name="follow" />{t.history.sinceSeen}<span class="dot"></span></button
