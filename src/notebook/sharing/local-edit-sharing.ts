@@ -51,8 +51,7 @@ export class LocalEditSharing {
 
   edited(edit: LocalEdit): void {
     const { links, decisions, presence, tagged } = this.#options;
-    const isRestored = edit.shares && edit.kind === 'revision' && edit.updates.length === 0;
-    if (isRestored) for (const link of links.forAllNotes()) decisions.share(link, [edit.session.note]);
+    if (sharesRestoredNote(edit)) for (const link of links.forAllNotes()) decisions.share(link, [edit.session.note]);
     const tagLinks = links.forTags();
     if (tagLinks.length === 0) return;
     const cursor = edit.kind === 'typing' ? presence.ownCursor() : null;
@@ -103,6 +102,9 @@ export class LocalEditSharing {
     for (const link of links) {
       const [hadTag, hasTag] = [had.includes(link.tag), has.includes(link.tag)];
       const wasShared = hadTag && decisions.isShared(link, note);
+      // A laptop that has seen the deletion but not yet the restoration would end the current round.
+      if (hasTag && !hadTag && sharesRestoredNote(edit) && decisions.roundOf(link, note) > 0)
+        decisions.close(link, note);
       if (hasTag && !wasShared && (await this.#givesWhole(edit, link, hadTag))) this.#share(link, [note]);
       else if (hadTag !== hasTag) decisions.close(link, note);
       else if (wasShared && atCursor.includes(link.tag) && (await this.#retypes(edit, link.tag)))
@@ -151,6 +153,9 @@ export class LocalEditSharing {
     for (const note of notes) this.shared.emit(note);
   }
 }
+
+const sharesRestoredNote = ({ shares, kind, updates }: LocalEdit): boolean =>
+  shares && kind === 'revision' && updates.length === 0;
 
 function changesOf({ before, updates }: LocalEdit): ChangeSet {
   return updates.reduce((sum, { changes }) => sum.compose(ChangeSet.fromJSON(changes)), ChangeSet.empty(before.length));
