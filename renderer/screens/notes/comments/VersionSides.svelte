@@ -64,7 +64,7 @@
   key={card.key}
   {isActive}
   title={t.choice}
-  hints={[t.choiceText]}
+  hints={[labels === null ? t.choiceText : i18n.messages.ownLaptops.conflict]}
   {sides}
   neither={mayChoose ? { ...answerFor('both'), label: t.both } : null}
   testId="two-versions"
