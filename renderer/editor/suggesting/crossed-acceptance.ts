@@ -22,7 +22,7 @@ export function acceptanceIn(held: HeldText, edit: NoteEdit): ChangeSet | null {
   const accepted = new Set(acceptedThreads({ before: edit.before.doc, after: edit.after.doc, changes: edit.changes }));
   const applied = new Set<Splice>();
   const splices = held.own.flatMap((suggestion) => {
-    const wording = accepted.has(suggestion.thread.key) ? suggestion : crossedWording(held, suggestion, edit);
+    const wording = accepted.has(suggestion.thread.key) ? suggestion : insertedWording(held, suggestion, edit);
     // One wording can have several successors.
     if (wording === undefined || applied.has(wording)) return [];
     applied.add(wording);
@@ -40,16 +40,20 @@ export function acceptanceIn(held: HeldText, edit: NoteEdit): ChangeSet | null {
 }
 
 /**
- * Finds the earlier wording that an edit has accepted. The rewording that was on its way survives, but loses its highlight.
+ * Finds the wording that an edit has accepted, by the text that it inserts. A rewording that was on its way survives, but loses its highlight.
  * If it has moved to another passage, the only sign is that the edit inserts exactly what accepting would.
  */
-function crossedWording(
+function insertedWording(
   { shared: { base }, earlier }: HeldText,
   suggestion: PositionedSuggestion,
   { before, after }: NoteEdit,
 ): Splice | undefined {
-  const candidates = earlier.filter(({ span }) => overlap(span, suggestion));
   const [was, is] = [before.thread(suggestion.thread.key), after.thread(suggestion.thread.key)];
+  const hasLostMarks = markCount(is) < markCount(was);
+  const candidates = [
+    ...earlier.filter(({ span }) => overlap(span, suggestion)),
+    ...(hasLostMarks ? [suggestion] : []),
+  ];
   if (was === undefined || candidates.length === 0) return undefined;
   const passage = before.inBase(was.places[0]);
   const lines = { from: before.base.doc.lineAt(passage.from).from, to: before.base.doc.lineAt(passage.to).to };
@@ -57,7 +61,6 @@ function crossedWording(
   after.baseChanges.iterChanges((from, to, _fromB, _toB, text) => {
     if (meet(lines, { from, to })) inserted.push(withoutBlanks(text.toString()));
   });
-  const hasLostMarks = markCount(is) < markCount(was);
   const isAccepted = ({ from, to, insert }: Splice): boolean => {
     const wording = { before: base.sliceDoc(from, to), after: insert };
     const words = withoutBlanks((hasLostMarks ? differingWords : replacedWords)(wording).insert);

@@ -93,6 +93,29 @@ it.each([
   },
 );
 
+it('a run before a word stays one suggestion after a pause at its space', async () => {
+  const review = await LiveReview.of(plan);
+  review.mia.clickAfter('the ').type('big ');
+  await review.wait(2_000);
+  review.mia.type('age-');
+  await review.wait(2_000);
+  expect(review.wordings).toHaveLength(1);
+});
+
+it('a new line that is accepted in place of its emptied heading is not suggested again', async () => {
+  const review = await LiveReview.of('Plan\n# Monday');
+  const { mia, ana } = review;
+  mia.clickAfter('Monday').type('⏎Pack');
+  ana.selectWords('Monday').type('⌫');
+  await review.wait(2_000);
+  acceptAll(ana.keys.view);
+  await review.wait(0);
+  mia.type(' tents');
+  await review.wait(2_000);
+  acceptAll(ana.keys.view);
+  expect(ana.text).toBe('Plan\nPack tents');
+});
+
 it('an insertion stays out of the phrase that replaces both of its neighbours', async () => {
   const review = await LiveReview.of(plan);
   const { mia, ana } = review;
