@@ -1,0 +1,101 @@
+import { beforeAll, expect, it } from 'vitest';
+import { writeComment } from '../../../src/notes/text/critic-marks.ts';
+import type { MemberProcess } from '../../member/support/harness.ts';
+import { writeNote } from '../../member/support/notes.ts';
+import { step, story } from '../../support/story.ts';
+import { checkScreen } from '../support/appearance.ts';
+import type { DesktopApp } from '../support/desktop.ts';
+import { setUpDesktop } from '../support/set-up.ts';
+
+const desktop = setUpDesktop();
+let ana: DesktopApp;
+let [bo, chen] = [] as unknown as [MemberProcess, MemberProcess];
+
+const thread = (name: string, id: string, passage: string, text: string): string =>
+  `{==${passage}==}${writeComment({ name, time: '2026-03-14T09:30:00Z', thread: id }, text)}`;
+const colourOf = (selector: string, text: string): Promise<unknown> =>
+  ana.page.evaluate(
+    `getComputedStyle([...document.querySelectorAll('${selector}')].find((it) => it.textContent.includes('${text}'))).color`,
+  );
+
+beforeAll(async () => {
+  [ana, [bo, chen]] = await Promise.all([
+    desktop.start('Ana', '--no-mdns'),
+    desktop.members.cluster('Bo', 'Chen') as Promise<[MemberProcess, MemberProcess]>,
+  ]);
+  await ana.join(bo, 'Ana');
+});
+
+it('a review by several people is readable in the default window and in a small one', story, async () => {
+  await ana.resize(1200, 780);
+  await writeNote(bo, 'Index', 'See [[Report]].');
+  const note = await writeNote(bo, 'Report', 'We sold copies.');
+  await ana.openNote('Index');
+  await ana.openNote('Report');
+  await ana.untilText('We sold copies.');
+
+  await step('suggestions that arrive get full cards', async () => {
+    const insert = [
+      thread('Bo', 'aaaaaa', 'Paper', '"Paper" → "Card"'),
+      thread('Chen', 'bbbbbb', 'dear', '"dear" → "costly"'),
+      thread('Dr Word', 'cccccc', 'again', '"again" → "anew"'),
+      thread('Chen', 'dddddd', 'Why', 'Please explain'),
+    ].join(' and ');
+    await bo.call('notes.edit', { note, splices: [{ from: 0, to: 8, insert: `${insert}.\n\n` }] });
+    await expect.poll(() => ana.get('accept-suggestion').count()).toBe(3);
+    expect(await ana.get('comment-thread').first().innerText()).toMatch(/Bo[^]*\d[^]*Accept\s+Reject/);
+  });
+
+  await step('each reviewer has one colour and an initial', async () => {
+    const words = ['Card', 'costly', 'anew'];
+    const inText = await Promise.all(words.map((word) => colourOf('.cm-new-words', word)));
+    expect(new Set(inText).size).toBe(3);
+    expect(await Promise.all(words.map((word) => colourOf('[data-testid=suggested-words] ins', word)))).toEqual(inText);
+    const initials = `[...document.querySelectorAll('.cm-new-words')].map((it) => getComputedStyle(it, '::after').content)`;
+    expect(await ana.page.evaluate(initials)).toEqual(['"B"', '"C"', '"D"']);
+    await checkScreen(ana, 'review-cards');
+  });
+
+  await step('one list has everything, and leads to each card', async () => {
+    await ana.get('unseen-changes').waitFor();
+    await ana.get('review-button').press('Enter');
+    await ana.get('since-seen').waitFor();
+    await expect.poll(() => ana.get('review-item').count()).toBe(4);
+    await checkScreen(ana, 'review-list');
+    await ana.get('review-item').filter({ hasText: 'costly' }).press('Enter');
+    await ana
+      .get('comment-thread')
+      .filter({ hasText: 'costly', has: ana.get('accept-all') })
+      .waitFor();
+    await ana.page.locator('[data-testid=editor]:focus').waitFor();
+  });
+
+  await step('the busiest header has eight controls', async () => {
+    for (const member of [bo, chen]) {
+      const { epoch, version } = await member.call('notes.open', { note });
+      await member.call('presence.show', { selection: { note, epoch, version, anchor: 0, head: 0 } });
+    }
+    const client = await ana.connectToMember();
+    await client.call('visits.create', { scope: { type: 'note', note } });
+    client.close();
+    for (const id of ['go-back', 'shared-mark', 'more-people']) await ana.get(id).waitFor();
+    expect(await ana.page.locator('article > .bar button:visible').count()).toBe(8);
+    await checkScreen(ana, 'busy-header');
+  });
+
+  await step('a small window still shows who wrote what', async () => {
+    await ana.resize(480, 440);
+    await expect.poll(() => ana.get('comment-bubble').allInnerTexts()).toEqual(['B', 'C', 'D', 'C']);
+  });
+
+  await step('its history shows several versions, and has the focus', async () => {
+    for (const member of [chen, bo, chen, bo])
+      await member.call('notes.append', { note, text: 'More', committed: true });
+    await ana.get('history-button').click();
+    await ana.page.locator('[data-testid=version]:focus').waitFor();
+    const [list, row] = [ana.get('history').locator('.list'), ana.get('version').first()];
+    const [outer, inner] = [(await list.boundingBox())!, (await row.boundingBox())!];
+    expect(outer.height).toBeGreaterThan(4 * inner.height);
+    await checkScreen(ana, 'small-history');
+  });
+});
