@@ -34,8 +34,7 @@ export type RecoveredTextSummary = Omit<RecoveredTextRecord, 'text'> & {
   readonly excerpt: string;
 };
 
-/** Texts above these limits are not stored here. They remain in the files in which they were found. */
-export const recoveredTextLimits = { texts: 1_000, characters: 64 * 1024 * 1024, excerpt: 400 } as const;
+const excerptLength = 400;
 
 /**
  * The recovered texts in `found/` of a data directory, one file per text. Files are written atomically. Unreadable files
@@ -45,6 +44,7 @@ export class RecoveredTextStore {
   readonly #path: string;
   readonly #files: FileLayer;
   readonly #summaries = new Map<string, RecoveredTextSummary>();
+  #revision = 0;
 
   static async open(path: string, files: FileLayer = nodeFiles): Promise<RecoveredTextStore> {
     const recovered = new RecoveredTextStore(path, files);
@@ -70,6 +70,11 @@ export class RecoveredTextStore {
     return this.#summaries.size;
   }
 
+  /** Rises with every change. */
+  get revision(): number {
+    return this.#revision;
+  }
+
   has(id: string): boolean {
     return this.#summaries.has(id);
   }
@@ -84,23 +89,19 @@ export class RecoveredTextStore {
     return this.#summaries.has(id) ? await this.#readFile(id) : null;
   }
 
-  /** Stores or replaces a text durably. Returns false if the limits are reached. */
-  async put(recovered: RecoveredTextRecord): Promise<boolean> {
-    let characters = recovered.text.length;
-    for (const { id, length } of this.#summaries.values()) if (id !== recovered.id) characters += length;
-    const isKnown = this.#summaries.has(recovered.id);
-    if (characters > recoveredTextLimits.characters || (!isKnown && this.#summaries.size >= recoveredTextLimits.texts))
-      return false;
+  /** Stores or replaces a text durably. There is no limit, because this may be the only copy. */
+  async put(recovered: RecoveredTextRecord): Promise<void> {
     await makeDirectoryDurably(this.#path, this.#files);
-    const body = JSON.stringify(fileSchema.parse(recovered));
+    const body = JSON.stringify(recoveredTextSchema.parse(recovered));
     const bytes = Buffer.from(JSON.stringify({ checksum: crc32c(Buffer.from(body)), body }));
     await writeFileDurably(this.#pathOf(recovered.id), bytes, this.#files);
     this.#addSummary(recovered);
-    return true;
+    this.#revision += 1;
   }
 
   async remove(id: string): Promise<void> {
     if (!this.#summaries.delete(id)) return;
+    this.#revision += 1;
     await this.#files.remove(this.#pathOf(id));
     await this.#files.syncDirectory(this.#path);
   }
@@ -119,11 +120,11 @@ export class RecoveredTextStore {
     const text = Buffer.from(await readWholeFile(this.#pathOf(id), this.#files)).toString('utf8');
     const { checksum, body } = z.object({ checksum: z.number(), body: z.string() }).parse(JSON.parse(text));
     if (crc32c(Buffer.from(body)) !== checksum) throw new Error('the checksum is wrong');
-    return fileSchema.parse(JSON.parse(body));
+    return recoveredTextSchema.parse(JSON.parse(body));
   }
 
   #addSummary({ text, ...record }: RecoveredTextRecord): void {
-    const excerpt = text.slice(0, recoveredTextLimits.excerpt);
+    const excerpt = text.slice(0, excerptLength);
     this.#summaries.set(record.id, { ...record, length: text.length, excerpt });
   }
 
@@ -132,7 +133,7 @@ export class RecoveredTextStore {
   }
 }
 
-const fileSchema = z.strictObject({
+export const recoveredTextSchema = z.strictObject({
   id: z.string().regex(/^[0-9a-f]{32}$/),
   note: z.string(),
   title: z.string(),

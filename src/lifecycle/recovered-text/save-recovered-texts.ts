@@ -1,5 +1,4 @@
 import { attachmentsIn } from '../../api/attachments/attachments.ts';
-import { logger } from '../../system/logger.ts';
 import { linkAttachments } from '../../replica/disk/link-attachments.ts';
 import type { RecoveredTextRecord } from '../../storage/recovered-text-store.ts';
 import { findTexts } from './find-texts.ts';
@@ -28,14 +27,12 @@ export async function storeRecoveredTexts(
   keptIn: string,
   texts: readonly RecoveredTextRecord[],
 ): Promise<number> {
-  let count = 0;
   const images = new Set<string>();
   for (const text of texts) {
     for (const name of attachmentsIn(text.text)) images.add(name);
-    if (await recoveredTextStore.put(text)) count += 1;
-    else logger.error(`too many texts exist only on this laptop. The others are in ${keptIn}.`);
+    await recoveredTextStore.put(text);
   }
   await linkAttachments(directory.files, keptIn, directory.recoveredTextsPath, images);
   events.updateStatus();
-  return count;
+  return texts.length;
 }

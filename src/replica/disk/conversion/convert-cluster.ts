@@ -112,7 +112,7 @@ async function writeEdits(
     const source = from === path ? '' : basename(from);
     const id = createHash('sha256').update(`converted ${source} ${note}`).digest('hex').slice(0, 32);
     const title = state.notes.get(note)?.title ?? '';
-    const isStored = await recovered.put({
+    await recovered.put({
       id,
       note,
       title,
@@ -121,6 +121,5 @@ async function writeEdits(
       clusterName: state.roster.clusterName,
       atMs,
     });
-    if (!isStored) logger.error(`too many texts exist only on this laptop. The others are in ${from}.`);
   }
 }
