@@ -178,7 +178,8 @@ describe('a late Yes', () => {
     const note = await write(desk, 'Minutes');
     await call(bo, 'notes.append', { note, text: 'Rope', committed: true });
     await remove(bo, note);
-    await switchOffFor(29 * dayMs);
+    // A start adds at most three days.
+    for (let start = 0; start < 10; start += 1) await switchOffFor(2.9 * dayMs);
     await answer(travel, desk, true);
     expect(await call(travel, 'bin.empty', {})).toMatchObject({ erased: 0, keptFor: ['Bo'] });
     await switchOffFor(dayMs);
