@@ -12,7 +12,7 @@ import { maxRecordingBytes } from '../../src/api/cluster/trace.ts';
 import { replaceFile } from '../../src/storage/files/replace-file.ts';
 import type { Messages } from '../messages.ts';
 import { askWhereToSave } from './save-dialog.ts';
-import { startingIn } from './user-folders.ts';
+import { startingFolder } from './user-folders.ts';
 
 export const recordingExtension = 'raftrec';
 
@@ -32,7 +32,7 @@ export class RecordingFiles {
   async choose(window: BrowserWindow, messages: Messages): Promise<void> {
     const { filePaths } = await dialog.showOpenDialog(window, {
       title: messages.openRecording,
-      ...startingIn('documents'),
+      defaultPath: startingFolder('documents'),
       filters: [
         { name: messages.recordingFiles, extensions: [recordingExtension, runFileExtension] },
         { name: messages.allFiles, extensions: ['*'] },

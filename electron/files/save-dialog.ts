@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { dialog, type BrowserWindow } from 'electron';
 import { numbered } from '../../src/api/files/file-names.ts';
-import { userFolder, type UserFolder } from './user-folders.ts';
+import { startingFolder, type UserFolder } from './user-folders.ts';
 
 interface SaveRequest {
   /** The proposed name, with its extension. It must be safe for the file system. */
@@ -17,11 +17,10 @@ interface SaveRequest {
 export async function askWhereToSave(window: BrowserWindow, request: SaveRequest): Promise<string | null> {
   const { fileName, title, folder = 'documents', typeName } = request;
   const extension = path.extname(fileName);
-  const suggested = userFolder(folder);
   const { canceled, filePath } = await dialog.showSaveDialog(window, {
     title,
     // An existing file with the usual name may belong to another group with the same name.
-    defaultPath: suggested === null ? fileName : unusedPath(path.join(suggested, fileName)),
+    defaultPath: unusedPath(path.join(startingFolder(folder), fileName)),
     filters: typeName === undefined ? [] : [{ name: typeName, extensions: [extension.slice(1)] }],
     properties: ['createDirectory', 'showOverwriteConfirmation'],
   });

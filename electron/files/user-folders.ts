@@ -1,7 +1,8 @@
+import { homedir } from 'node:os';
 import path from 'node:path';
 import { app } from 'electron';
 
-export type UserFolder = 'documents' | 'downloads';
+export type UserFolder = 'documents' | 'downloads' | 'home';
 
 /** Returns null if the system cannot locate the folder, as on Windows when it was deleted or redirected to an absent drive. */
 export function userFolder(name: UserFolder): string | null {
@@ -13,8 +14,7 @@ export function userFolder(name: UserFolder): string | null {
   }
 }
 
-/** Returns the options that make an open dialog start in this folder. Without the folder, the system chooses one. */
-export function startingIn(name: UserFolder): { readonly defaultPath?: string } {
-  const folder = userFolder(name);
-  return folder === null ? {} : { defaultPath: folder };
+/** Returns the folder in which a dialog starts. Every dialog names one, because Electron would open Downloads. */
+export function startingFolder(name: UserFolder): string {
+  return userFolder(name) ?? homedir();
 }

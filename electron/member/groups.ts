@@ -44,6 +44,8 @@ export class Groups<Process extends GroupProcess = MemberProcess> {
   /** Members that are shutting down, and still hold their folder's lock. */
   readonly #ending = new Map<GroupFolder, Process>();
   readonly #summaries = new Map<GroupFolder, MemberSummary>();
+  /** Free folders whose member runs for `withFreeFolder`. */
+  readonly #reserved = new Set<GroupFolder>();
   #hasHeadStart = true;
   #stopping: Promise<void> | null = null;
   #lastList = '';
@@ -68,7 +70,7 @@ export class Groups<Process extends GroupProcess = MemberProcess> {
   get list(): GroupList {
     const { shown } = this.folders;
     const lines = groupFolders.flatMap((folder) => this.#lineOf(folder) ?? []);
-    const free = sharedFolders.filter((folder) => !this.folders.isInUse(folder));
+    const free = this.#freeFolders();
     return { shown, lines, free: free.find((folder) => folder === shown) ?? free[0] ?? null };
   }
 
@@ -92,6 +94,22 @@ export class Groups<Process extends GroupProcess = MemberProcess> {
     return this.#processes.get(folder) ?? (this.folders.isInUse(folder) ? this.#start(folder) : null);
   }
 
+  /** Runs `work` on the member of a folder without a group, preferably not the shown one. Returns null if all are in use. */
+  async withFreeFolder<T>(work: (folder: GroupFolder, process: Process) => Promise<T>): Promise<T | null> {
+    const free = this.#freeFolders();
+    const folder = free.find((each) => each !== this.folders.shown) ?? free[0];
+    if (folder === undefined) return null;
+    this.#reserved.add(folder);
+    this.#reportList();
+    try {
+      return await work(folder, this.#processes.get(folder) ?? this.#start(folder));
+    } finally {
+      this.#reserved.delete(folder);
+      this.#startAndStop();
+      this.#reportList();
+    }
+  }
+
   sleep(): void {
     for (const process of this.#processes.values()) process.sleep();
   }
@@ -110,6 +128,10 @@ export class Groups<Process extends GroupProcess = MemberProcess> {
     for (const process of this.#all()) process.killNow();
   }
 
+  #freeFolders(): GroupFolder[] {
+    return sharedFolders.filter((folder) => !this.folders.isInUse(folder) && !this.#reserved.has(folder));
+  }
+
   #all(): Process[] {
     return [...this.#processes.values(), ...this.#ending.values()];
   }
@@ -124,7 +146,7 @@ export class Groups<Process extends GroupProcess = MemberProcess> {
     for (const folder of groupFolders) {
       const process = this.#processes.get(folder);
       const isShown = folder === this.folders.shown;
-      const isWanted = isShown || this.folders.isInUse(folder);
+      const isWanted = isShown || this.folders.isInUse(folder) || this.#reserved.has(folder);
       if (process !== undefined && !isWanted) this.#end(folder, process);
       else if (process === undefined && isWanted && (isShown || !this.#hasHeadStart)) this.#start(folder);
     }

@@ -84,12 +84,12 @@ export const subcommands: readonly ListedSubcommand[] = [
   {
     name: 'recover',
     summary: 'continues without the other laptops',
-    load: async () => (await import('./group/going-on.ts')).recover,
+    load: async () => (await import('./group/recover.ts')).recover,
   },
   {
     name: 'restore',
     summary: 'starts a new group from a backup',
-    load: async () => (await import('./group/going-on.ts')).restore,
+    load: async () => (await import('./group/restore.ts')).restore,
   },
   {
     name: 'call',

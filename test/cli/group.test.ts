@@ -151,6 +151,26 @@ describe('a headless member', () => {
     await expect(shelf.call('backup.save', { path: later, setAside: true })).rejects.toThrow('another group');
   });
 
+  it('restores the latest backup in a folder, but asks first if the group had other laptops', async () => {
+    const backupFolder = await laptops.folder();
+    const [ana, bo] = (await laptops.clusterOf(['Ana', 'Bo'].map((name) => ({ name, backupFolder })))) as [
+      MemberProcess,
+      MemberProcess,
+    ];
+    await bo.call('backup.now', {});
+    await ana.call('backup.now', {});
+    await writeNote(ana, 'Afternoon');
+    await ana.call('backup.now', {});
+    const shell = Shell.of(await laptops.start({ name: 'New' }));
+
+    expect(await shell.run('restore', backupFolder)).toMatchObject(failure(67, '--laptop'));
+    expect(await shell.run('restore', backupFolder, '--laptop', 'Ana')).toMatchObject(failure(77, 'may still exist'));
+    expect((await shell.run('restore', backupFolder, '--laptop', 'Ana', '--yes')).status).toBe(0);
+    expect(await shell.output('list')).toContain('Afternoon');
+    const unsent = await Shell.of(bo).run('restore', backupFolder, '--laptop', 'Ana', '--unsent');
+    expect(unsent).toMatchObject({ status: 0, stdout: 'Brought back 0 recovered texts.\n' });
+  });
+
   it(
     'asks for confirmation in a terminal before leaving its group to restore a backup',
     { tags: 'linux' },

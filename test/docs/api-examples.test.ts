@@ -265,6 +265,11 @@ async function useBackups(examples: ExampleRunner, ana: MemberProcess): Promise<
   await examples.run(ana, 'backup.compare', { path });
   await examples.run(ana, 'backup.read', { path, note: (await ana.call('notes.list', {})).notes[0]!.note });
   await examples.run(ana, 'backup.import', { path });
+  const backupFolder = await laptops.folder();
+  const [dee] = (await laptops.clusterOf([{ name: 'Dee', backupFolder }])) as [MemberProcess];
+  await examples.run(dee, 'backup.now');
+  await examples.run(dee, 'backup.scan', { path: backupFolder });
+  await examples.run(dee, 'backup.recover', { path });
   return path;
 }
 

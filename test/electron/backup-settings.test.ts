@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { BackupSettings } from '../../electron/files/backup-settings.ts';
@@ -32,6 +32,19 @@ it('the chosen folder is remembered, unless it would be lost with the profile', 
   expect(open(profile).choose(folder)).toBe('chosen');
   expect(open(profile).choose(path.join(profile, 'backups'))).toBe('in-data-folder');
   expect(open(profile).folder).toBe(folder);
+});
+
+it('a chosen folder gets the marker that the members look for, which is the same after a restart', () => {
+  const [profile, folder] = [temporaryFolder(), temporaryFolder()];
+  open(profile).choose(folder);
+  expect(readdirSync(folder)).toEqual([`.raftpad-backups-${open(profile).forMembers!.marker}`]);
+});
+
+it('a folder from release 0.9 gets no marker from the app, because another drive may have its path now', () => {
+  const [profile, folder] = [temporaryFolder(), temporaryFolder()];
+  writeFileSync(path.join(profile, 'backups.json'), JSON.stringify({ folder }));
+  expect(open(profile).forMembers).toEqual({ ...open(profile).forMembers, folder });
+  expect(readdirSync(folder)).toEqual([]);
 });
 
 it('a damaged file does not stop the backups, because the members remember their folder', () => {

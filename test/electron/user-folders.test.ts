@@ -17,7 +17,8 @@ function runWithDialogs(code: string, userFolder: string | null = null): string[
   const electron = `
     const [chosen, userFolder] = ${JSON.stringify([chosen, userFolder])};
     export const app = { getPath() { if (userFolder === null) throw new Error('Failed to get path'); return userFolder; } };
-    export const dialog = { showOpenDialog: () => ({ filePaths: [chosen] }), showSaveDialog: () => ({ filePath: chosen }) };
+    const answer = ({ defaultPath = '' }) => (/^(\\w:)?[\\\\/]/.test(defaultPath) ? chosen : 'no first folder');
+    export const dialog = { showOpenDialog: (_, options) => ({ filePaths: [answer(options)] }), showSaveDialog: (_, options) => ({ filePath: answer(options) }) };
     export const shell = { showItemInFolder: console.log };`;
   const program = `
     const url = ${JSON.stringify(`data:text/javascript,${encodeURIComponent(electron)}`)};
@@ -31,14 +32,15 @@ function runWithDialogs(code: string, userFolder: string | null = null): string[
     .split('\n');
 }
 
-it('every file dialog opens without Documents and Downloads', () => {
-  const purposes = ['save-backup', 'open-backup', 'import-notes', 'import-folder', 'import-word', 'export-notes'];
+it('every file dialog names its first folder, even without Documents and Downloads', () => {
+  const purposes = ['save-backup', 'open-backup', 'open-backup-folder', 'import-notes', 'import-folder', 'import-word', 'export-notes'];
   const lines = runWithDialogs(`
-    const { askForFile } = await load('file-dialogs.ts');
+    const { askForFile, askForBackupFolder } = await load('file-dialogs.ts');
     for (const purpose of ${JSON.stringify(purposes)}) console.log(await askForFile(null, { purpose, name: 'Camp' }, {}));
+    console.log(await askForBackupFolder(null, {}));
     const { RecordingFiles } = await load('recording-files.ts');
     await new RecordingFiles(() => console.log('opened')).choose(null, {});`);
-  expect(lines).toEqual([...purposes.map(() => chosen), 'opened']);
+  expect(lines).toEqual([...purposes.map(() => chosen), chosen, 'opened']);
 });
 
 it.each(['unknown', 'unusable'])('an attachment is shown where the user chooses if Downloads is %s', (state) => {

@@ -47,7 +47,7 @@ async function wholeNotes(member: MemberProcess): Promise<Record<string, unknown
 }
 
 describe('An import from a backup', () => {
-  it('keeps histories, closed threads, pins, dates and links in another group', async () => {
+  it('keeps histories, closed threads, pins, dates and links in another group on request', async () => {
     const [ana, bo] = await Promise.all([alone('Ana'), alone('Bo')]);
     const offer = await writeNote(ana, 'Offer', 'The price is 900.');
     await writeNote(ana, 'Offer', 'An unrelated draft.');
@@ -65,11 +65,32 @@ describe('An import from a backup', () => {
     await ana.call('notes.import', { path: old });
     const [path, expected] = [await saveBackup(ana), await wholeNotes(ana)];
 
-    expect(await bo.call('backup.import', { path, mark })).toEqual({ imported: 5, skipped: 0 });
+    expect(await bo.call('backup.import', { path, mark, history: true })).toEqual({ imported: 5, skipped: 0 });
     expect(await wholeNotes(bo)).toEqual(expected);
     expect(await bo.call('files.check', { name: image.name })).toEqual({ intact: true });
-    expect(await bo.call('backup.import', { path, mark })).toEqual({ imported: 0, skipped: 5 });
+    expect(await bo.call('backup.import', { path, mark, history: true })).toEqual({ imported: 0, skipped: 5 });
     expect(await wholeNotes(bo)).toEqual(expected);
+  });
+
+  it('shows deleted text only to the same group and to private notes', async () => {
+    const [ana, bo, own] = await Promise.all([alone('Ana'), alone('Bo'), laptops.start({ name: 'A', listen: 'none' })]);
+    await own.call('create', { clusterName: 'Private' });
+    const image = await addImage(ana);
+    const plan = await writeNote(ana, 'Salaries', `${'Salaries are secret. '.repeat(20)}${image.markdown}`);
+    await ana.call('notes.rename', { note: plan, title: 'Plan' });
+    await replaceText(ana, plan, 'Open a shop.');
+    const range = { from: 0, to: 4, insert: 'Salaries', committed: true };
+    const { suggestion } = await ana.call('suggestions.add', { note: plan, ...range });
+    await ana.call('suggestions.reject', { note: plan, suggestion, committed: true });
+    const path = await saveBackup(ana);
+    await ana.call('notes.delete', { note: plan });
+
+    for (const [member, history] of [[bo, false], [ana, true], [own, true]] as const) {
+      expect(await member.call('backup.compare', { path })).toMatchObject({ history });
+      await member.call('backup.import', { path });
+      expect(JSON.stringify(await wholeNotes(member)).includes('Salaries')).toBe(history);
+      expect(await member.call('files.check', { name: image.name })).toEqual({ intact: history });
+    }
   });
 
   it('lists what is missing or different, and adds only the chosen notes', async () => {
@@ -109,6 +130,20 @@ describe('A backup of private notes', () => {
     await expect(bo.call('backup.import', { path })).rejects.toMatchObject({ code: 'refused' });
     expect(await bo.call('backup.import', { path, share: true })).toMatchObject({ imported: 1 });
     expect(await bo.call('backup.inspect', { path: await saveBackup(bo) })).toMatchObject({ isPrivate: false });
+  });
+
+  it('loses its bin when it is shared', async () => {
+    const backupFolder = await laptops.folder();
+    const old = await laptops.start({ name: 'Old', listen: 'none', backupFolder });
+    const [fresh, bo] = await Promise.all([laptops.start({ name: 'New', listen: 'none' }), laptops.start({ name: 'Bo' })]);
+    await old.call('create', { clusterName: 'Private' });
+    await old.call('notes.delete', { note: await writeNote(old, 'Appraisals', 'A raise') });
+    await old.call('backup.now', {});
+    const path = join(backupFolder, (await bo.call('backup.scan', { path: backupFolder })).backups[0]!.file);
+    for (const [member, binned] of [[fresh, 1], [bo, 0]] as const) {
+      await member.call('backup.restore', { path, share: true });
+      expect((await member.call('bin.list', {})).notes).toHaveLength(binned);
+    }
   });
 
   it.each([

@@ -71,6 +71,7 @@ export const binEn = {
       `${name} permanently erased ${erased === 1 ? 'a note' : notes(erased)} that you wrote in`,
     rescued: (title: string): string => `A note that you erased is back as “${title}”`,
     notErased: (title: string): string => `“${title}” was not erased, because other laptops had changed or restored it`,
+    backups: 'Go to backups',
     dismiss: 'Dismiss',
     dismissAll: 'Dismiss all',
   },

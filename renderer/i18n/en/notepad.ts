@@ -15,6 +15,7 @@ import { notesEn } from './notes.ts';
 import { observersEn } from './observers.ts';
 import { organizingEn } from './organizing.ts';
 import { ownLaptopsEn } from './own-laptops.ts';
+import { restoreEn } from './restore.ts';
 import { settingsEn } from './settings.ts';
 import { sharingEn } from './sharing.ts';
 import { visitorPageEn } from './visitor-page.ts';
@@ -42,6 +43,7 @@ export const notepadEn = {
   network: networkEn,
   observers: observersEn,
   ownLaptops: ownLaptopsEn,
+  restore: restoreEn,
   visitorPage: visitorPageEn,
   sharing: sharingEn,
   failures: failuresEn,

@@ -65,6 +65,7 @@ export const binZhCN: typeof binEn = {
     erased: (name, erased) => `${name} 永久清除了你参与撰写的 ${notes(erased)}`,
     rescued: (title) => `你清除的一篇笔记又出现了：“${title}”`,
     notErased: (title) => `“${title}”没有清除，因为其他电脑修改或恢复过它`,
+    backups: '查看备份',
     dismiss: '忽略',
     dismissAll: '全部忽略',
   },

@@ -16,6 +16,7 @@ import { notesZhCN } from './notes.ts';
 import { observersZhCN } from './observers.ts';
 import { organizingZhCN } from './organizing.ts';
 import { ownLaptopsZhCN } from './own-laptops.ts';
+import { restoreZhCN } from './restore.ts';
 import { settingsZhCN } from './settings.ts';
 import { sharingZhCN } from './sharing.ts';
 import { visitorPageZhCN } from './visitor-page.ts';
@@ -42,6 +43,7 @@ export const notepadZhCN: typeof notepadEn = {
   network: networkZhCN,
   observers: observersZhCN,
   ownLaptops: ownLaptopsZhCN,
+  restore: restoreZhCN,
   visitorPage: visitorPageZhCN,
   sharing: sharingZhCN,
   failures: failuresZhCN,

@@ -1,4 +1,4 @@
-<!-- Reports automatic backups that keep failing, or offers them for notes that exist only on this laptop. -->
+<!-- Shows a guided restore, reports automatic backups that keep failing, or offers them for notes that exist only on this laptop. -->
 <script lang="ts">
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
@@ -8,7 +8,7 @@
   /** Rounded up to the next midnight, so the offer appears on the fourth day. */
   const offerAfterMs = 2 * 24 * 3_600_000;
 
-  const { settings, groups, shell } = useApp();
+  const { settings, groups, shell, restore, member } = useApp();
   const t = $derived(i18n.messages.automaticBackups);
   const { unprotectedSinceMs } = $derived(settings.backups);
   const overdue = $derived(
@@ -21,7 +21,9 @@
 </script>
 
 <div role="status">
-  {#if overdue[0] !== undefined}
+  {#if restore.isShown && member.cluster !== null}
+    {#await import('../files/restore/RestoreBanner.svelte') then { default: RestoreBanner }}<RestoreBanner />{/await}
+  {:else if overdue[0] !== undefined}
     <Banner
       title={t.overdue(i18n.list(overdue.map(({ name }) => name)))}
       text={choice.problem ?? t.reasons[overdue[0].failure.reason]}

@@ -1,14 +1,12 @@
 <script lang="ts">
   import type { MemberStatus } from '../../../src/api/contract.ts';
-  import BackupActions from '../files/backups/BackupActions.svelte';
   import Details from '../../ui/Details.svelte';
   import ArchivedCopies from '../group/copies/ArchivedCopies.svelte';
   import FileSettings from '../files/FileSettings.svelte';
-  import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import About from './About.svelte';
-  import AutomaticBackups from './AutomaticBackups.svelte';
   import Background from './Background.svelte';
+  import Backups from './Backups.svelte';
   import Laptop from './Laptop.svelte';
   import Space from './Space.svelte';
   import Spelling from './Spelling.svelte';
@@ -17,7 +15,6 @@
   import Words from './Words.svelte';
 
   let { status }: { status: MemberStatus } = $props();
-  const app = useApp();
   const t = $derived(i18n.messages);
   const disk = $derived(status.cluster?.disk ?? null);
 </script>
@@ -27,18 +24,13 @@
     <div class="page">
       <h1 class="title">{t.settings.title}</h1>
       <WindowSettings />
+      <Backups clusterName={status.cluster?.name ?? ''} />
       <Words />
       <Laptop self={status.self} />
       <Spelling />
       <Background />
       <FileSettings />
       <Space />
-      <AutomaticBackups />
-      <section>
-        <h2>{t.backup.title}</h2>
-        <p class="hint">{t.backup.hint} {app.groups.isPrivate ? t.backup.privateOnly : t.backup.groupOnly}</p>
-        <BackupActions clusterName={status.cluster?.name ?? ''} canImport />
-      </section>
       <ArchivedCopies />
       <About self={status.self} />
       <!-- Keyed, so that switching the terminology opens or closes it. -->

@@ -15,6 +15,8 @@ export class FilesState {
   runningImports = 0;
   /** Set until the settings screen has loaded and focused the mirror switch. */
   isMirrorWanted = $state(false);
+  /** Likewise for the Backups section. */
+  areBackupsWanted = $state(false);
   #task = $state.raw<FileTask | null>(null);
   readonly #shell: Shell;
 

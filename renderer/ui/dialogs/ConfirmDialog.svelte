@@ -16,6 +16,8 @@
     danger?: boolean;
     /** True until the user has made all choices. */
     disabled?: boolean;
+    /** For a list or a note, rather than a few sentences. */
+    isWide?: boolean;
     onconfirm: () => void;
     onclose: () => void;
     children: Snippet;
@@ -27,6 +29,7 @@
     action,
     danger = true,
     disabled = false,
+    isWide = false,
     onconfirm,
     onclose,
     children,
@@ -35,7 +38,7 @@
   const t = $derived(i18n.messages);
 </script>
 
-<Dialog {title} data-testid="confirm-dialog" {onclose}>
+<Dialog {title} class={{ wide: isWide }} data-testid="confirm-dialog" {onclose}>
   <div class="words">{@render children()}</div>
   {#if action.failure !== null}<p class="error" role="alert">{t.failures[action.failure]}</p>{/if}
   <div class="actions">
@@ -59,6 +62,9 @@
 </Dialog>
 
 <style>
+  :global(dialog.wide) {
+    width: min(724px, calc(100vw - 48px));
+  }
   .error {
     margin-bottom: 12px;
   }

@@ -39,9 +39,10 @@ export function referencesIn(text: Text): readonly string[] {
   return cache.get(text) ?? remember(text, text.children?.flatMap(referencesIn) ?? attachmentsIn(text.toString()));
 }
 
-/** Scans the current text of all notes outside the bin. */
-export function* referencesInTexts(state: NotesState): ReferenceScan {
-  for (const { text } of state.texts()) yield referencesIn(text);
+/** Scans the current text of the given notes, by default all outside the bin. */
+export function* referencesInTexts(state: NotesState, notes?: readonly { readonly note: NoteId }[]): ReferenceScan {
+  for (const { text } of notes?.flatMap(({ note }) => state.document(note) ?? []) ?? state.texts())
+    yield referencesIn(text);
 }
 
 /** Scans every version of the given notes, as of the start of the scan. */

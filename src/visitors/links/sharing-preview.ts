@@ -8,7 +8,7 @@ import type { NoteId } from '../../notes/types.ts';
 import { nextTurn } from '../../system/clock.ts';
 import { sliceMs } from '../../notebook/catalog/local-texts.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
-import { notesIn, openBackup } from '../../lifecycle/save-backup.ts';
+import { notesIn, openBackup } from '../../lifecycle/open-backup.ts';
 import { runInSlices } from '../../replica/shared/time-slices.ts';
 import { groupLines } from './group-lines.ts';
 

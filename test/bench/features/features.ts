@@ -42,6 +42,7 @@ export const featuresOptions = {
       'export-markdown': 'exporting the notebook as Markdown',
       'export-word': 'exporting the long note as a Word file',
       'backup-save': 'saving a backup',
+      'backup-refresh': 'refreshing an automatic backup, with 100 MB of attachments at the usual size',
       'backup-restore': 'restoring a backup',
       'backup-import': 'importing a backup',
       mirror: 'writing every file of a new mirror',

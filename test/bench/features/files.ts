@@ -4,6 +4,7 @@ import { readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Shell } from '../../cli/support/shell.ts';
 import type { Laptops, MemberProcess } from '../../member/support/harness.ts';
+import { backupRefresh } from './backup-refresh.ts';
 import type { Inputs } from './inputs.ts';
 import { probed, startWithNote, startWithNotebook, timeoutMs, type Feature, type Trial } from './trial.ts';
 
@@ -46,6 +47,8 @@ export const fileFeatures = {
       run: async () => assert.equal((await member.call('backup.save', { path })).notes, count),
     };
   },
+
+  'backup-refresh': backupRefresh,
 
   async 'backup-restore'(laptops, inputs) {
     const { path, count } = await savedBackup(laptops, inputs);

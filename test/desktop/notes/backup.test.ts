@@ -1,4 +1,4 @@
-import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { writeNote } from '../../member/support/notes.ts';
@@ -136,7 +136,16 @@ describe('a backup', () => {
     await ana.get('accept-backups').press('Enter');
     await ana.get('backup-offer').waitFor({ state: 'detached' });
     await ana.get('group-backup').filter({ hasText: 'Last backed up' }).nth(1).waitFor();
-    expect((await readdir(folder)).map((name) => name.split(/ \d/)[0]).sort()).toEqual(['Field team', 'Private']);
+    const backups = async (): Promise<string[]> => (await readdir(folder)).filter((name) => !name.startsWith('.'));
+    expect((await backups()).map((name) => name.split(/ \d/)[0]).sort()).toEqual(['Field team', 'Private']);
+    await ana.get('back-up-now').click();
+    await ana.get('group-backup').filter({ hasText: 'Backed up just now' }).nth(1).waitFor();
+    expect(await backups()).toHaveLength(4);
+    await rename(folder, desktop.file('drawer'));
+    await mkdir(folder);
+    await ana.get('back-up-now').click();
+    await ana.get('group-backup').filter({ hasText: 'folder is missing' }).nth(1).waitFor();
+    expect(await readdir(folder)).toEqual([]);
     await ana.get('automatic-backups').scrollIntoViewIfNeeded();
     await checkScreen(ana, 'automatic-backups');
 

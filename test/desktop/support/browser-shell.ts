@@ -106,6 +106,7 @@ export class BrowserShell {
       takeInviteLink: () => null,
       takeOpenedBackup: () => null,
       automaticBackups: () => ({ folder: null, groups: {}, unprotectedSinceMs: null }),
+      restoreProgress: () => ({ steps: [], isPostponed: false }),
       takeOpenedRecording: () => null,
       update: () => null,
       startsAtLogin: () => false,

@@ -150,6 +150,8 @@ export interface MemberOptions {
   readonly controlPort?: number;
   /** The port for Prometheus metrics, or 0 for any free port. */
   readonly metricsPort?: number;
+  /** The folder for automatic backups. */
+  readonly backupFolder?: string;
   /** The OS directory for application state. Defaults to a folder next to the data directory. */
   readonly stateHome?: string;
   /** The heap limit. The member crashes if it needs more. */
@@ -197,6 +199,7 @@ export class MemberProcess {
       ...(digestCommands === undefined ? [] : ['--digest-commands', String(digestCommands)]),
       ...(awaySeconds === undefined ? [] : ['--away-seconds', String(awaySeconds)]),
       ...(this.options.votes === undefined ? [] : ['--votes', this.options.votes]),
+      ...(this.options.backupFolder === undefined ? [] : ['--backup-dir', this.options.backupFolder]),
       ...(metricsPort === undefined ? [] : ['--metrics-port', String(metricsPort)]),
     ];
     const env = { ...process.env, XDG_STATE_HOME: this.options.stateHome ?? `${this.dataDirectory}.state` };

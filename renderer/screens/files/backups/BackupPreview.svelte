@@ -1,11 +1,11 @@
-<!-- The text of a note in a backup, compared with the group's version if there is one. -->
+<!-- A note in a backup, formatted, and compared with the group's version if there is one. -->
 <script lang="ts">
   import type { BackupNoteLine } from '../../../../src/api/import-export/backups.ts';
   import { failureCode } from '../../../client/failure.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
-  import TextDifferences from '../../shared/differences/TextDifferences.svelte';
+  import VersionText from '../../notes/history/VersionText.svelte';
 
   let { ticket, line, title }: { ticket: string; line: BackupNoteLine; title: string } = $props();
   const app = useApp();
@@ -27,7 +27,7 @@
     {#if saved === '' && present === ''}
       <p class="hint">{t.backup.list.empty}</p>
     {:else}
-      <TextDifferences {title} recovered={saved} {present} />
+      <VersionText note={line.note} {title} shown={{ text: saved, other: present }} />
     {/if}
   {:catch error}
     <p class="error" role="alert">{t.failures[failureCode(error)]}</p>
@@ -41,5 +41,9 @@
     border-radius: var(--radius-small);
     box-shadow: inset 0 0 0 1px var(--line);
     user-select: text;
+  }
+  /* The row above has the title. */
+  .preview :global(h1) {
+    display: none;
   }
 </style>

@@ -1,10 +1,11 @@
-<!-- Asks whether to restore a backup, as a new group or as this laptop's private notes. -->
+<!-- Asks whether to restore a backup, as a new group or as this laptop's private notes. Offers to join a group that may still exist. -->
 <script lang="ts">
   import { privateFolder } from '../../../../src/api/shell/groups.ts';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import type { ChosenBackup } from '../../../state/files/opened-files-state.svelte.ts';
+  import { actionFor, choiceFor } from '../restore/restore-choices.ts';
   import BackupFacts from './BackupFacts.svelte';
   import BackupProgress from './BackupProgress.svelte';
   import Choices from '../../../ui/Choices.svelte';
@@ -22,7 +23,15 @@
   // If the backup does not say, a hasty Enter shares nothing.
   // svelte-ignore state_referenced_locally
   let audience = $state<Audience>(file.backup.isPrivate === false ? 'group' : 'private');
-  const isPrivate = $derived(audience === 'private');
+  let insistsOnStarting = $state(false);
+  const mayStillExist = $derived(actionFor(app, file.backup) === 'join');
+  const isPrivate = $derived(audience === 'private' && !(mayStillExist && insistsOnStarting));
+  const isNearby = $derived(app.member.nearby?.clusters.some(({ id }) => id === file.backup.clusterId) === true);
+
+  async function join(): Promise<void> {
+    const choice = choiceFor(file.backup, '', 'join', laptopName);
+    if (await restoring.run(() => app.restore.begin(file.ticket, [choice]))) onclose();
+  }
 
   async function restoreAsGroup(): Promise<void> {
     const params = { path: file.ticket, clusterName: clusterName.trim(), name: laptopName };
@@ -44,6 +53,25 @@
   }
 </script>
 
+{#if mayStillExist && !insistsOnStarting}
+  {@const words = i18n.messages.restore.stillExists}
+  <ConfirmDialog
+    title={words.title(file.backup.clusterName)}
+    confirmLabel={words.join}
+    action={restoring}
+    danger={false}
+    onconfirm={() => void join()}
+    {onclose}
+  >
+    <BackupFacts backup={file.backup} />
+    <p>{isNearby ? words.nearby : words.elsewhere}</p>
+    <p>
+      <button type="button" class="link" data-testid="start-anew" onclick={() => (insistsOnStarting = true)}
+        >{words.instead}</button
+      >
+    </p>
+  </ConfirmDialog>
+{:else}
 <ConfirmDialog
   title={file.backup.isPrivate === true ? t.restorePrivate.title : t.restoreAsk(file.backup.clusterName)}
   confirmLabel={isPrivate ? t.restorePrivate.action : t.restoreAction}
@@ -54,7 +82,9 @@
   {onclose}
 >
   <BackupFacts backup={file.backup} />
-  {#if file.backup.isPrivate === null}
+  {#if mayStillExist}
+    <p><b>{i18n.messages.restore.anew.text}</b></p>
+  {:else if file.backup.isPrivate === null}
     <Choices
       label={t.restorePrivate.question}
       choices={[
@@ -85,3 +115,4 @@
   {/if}
   <BackupProgress />
 </ConfirmDialog>
+{/if}

@@ -60,6 +60,9 @@ async function arrive(app: AppState, arrival: Arrival, { phase }: MemberStatus):
       return app.copies.show(app.copies.lines[0]?.copy ?? null);
     case 'recovered':
       return app.show('recovered-text');
+    case 'backups':
+      app.files.areBackupsWanted = true;
+      return app.show('settings');
     case 'left':
       return app.toast.show(i18n.messages.groups.left(arrival.groupName));
     case 'note': {

@@ -7,6 +7,7 @@
   import { command } from '../../commands/commands.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import RestoreFromFolder from '../../files/restore/RestoreFromFolder.svelte';
   import Fold from './Fold.svelte';
   import FormerGroups from './FormerGroups.svelte';
   import JoinByAddress from './JoinByAddress.svelte';
@@ -68,6 +69,7 @@
       <span>{i18n.messages.groups.justWrite} <span class="hint">{i18n.messages.groups.justWriteHint}</span></span>
     </button>
   </div>
+  <div class="fold"><RestoreFromFolder isRow /></div>
   <Fold icon="more" title={words.ways} testId="other-ways" isOpen={!self.mdns}>
     <JoinByAddress {laptopName} />
     <RestoreBackup {laptopName} />

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { HTMLLiAttributes } from 'svelte/elements';
   import type { InboxDeletion } from '../../../../src/api/contract.ts';
+  import type { Arrival } from '../../../../src/api/shell/shell.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import type { InGroup } from '../../../state/notes/for-me-state.svelte.ts';
@@ -32,7 +33,10 @@
     if (line.type === 'erased') return;
     const { note } = line;
     const isListed = line.type === 'rescued' || (line.type === 'not-erased' && !line.isInBin);
-    const arrival = isListed ? { type: 'note' as const, note, place: [] } : { type, note };
+    goTo(isListed ? { type: 'note', note, place: [] } : { type, note });
+  }
+
+  function goTo(arrival: Arrival): void {
     if (line.folder === app.groups.shown) app.groups.arrival = arrival;
     else void app.closing.switchTo(line.folder, arrival);
   }
@@ -57,6 +61,10 @@
       {#if line.type === 'deleted' || line.type === 'moved'}
         <button type="button" class="button soft" data-testid="restore-deleted" onclick={() => open('restore')}
           >{t.restore}</button
+        >
+      {:else if line.type === 'erased'}
+        <button type="button" class="button soft" data-testid="open-backups" onclick={() => goTo({ type: 'backups' })}
+          >{t.forMe.backups}</button
         >
       {/if}
       <button type="button" class="button quiet" data-testid="dismiss-deletion" onclick={ondismiss}

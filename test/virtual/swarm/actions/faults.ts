@@ -6,6 +6,7 @@ import { noteAction } from './seen-note.ts';
 import type { Action, Actions, Turn } from './turn.ts';
 
 const usualDurationsMs = [300, 2_500, 9_000];
+const yearMs = 365 * 24 * 3_600_000;
 /** About as many as a snapshot takes, from its first write to the removal of the log segments that it replaces. */
 const snapshotDiskOperations = 30;
 
@@ -74,8 +75,13 @@ export const faults = {
     await over;
     laptop.disk.spaceBytes = Infinity;
   }),
-  wrongDate: laptopFault(async ({ laptop, random }, over) => {
-    laptop.setDate(random.pick([-3_600_000, -90_000, 90_000, 3_600_000]));
+  wrongDate: laptopFault(async ({ world, laptop, random }, over) => {
+    const errorMs = random.pick([-3 * yearMs, -3_600_000, -90_000, 90_000, 3_600_000, yearMs, 10 * yearMs]);
+    // A running member notices a jump, but one that starts cannot tell it from a long absence.
+    const restarts = Math.abs(errorMs) >= yearMs && random.chance(0.5);
+    if (restarts) await laptop.quit();
+    laptop.setDate(errorMs);
+    if (restarts) await world.start(laptop);
     await over;
     laptop.setDate(0);
   }),

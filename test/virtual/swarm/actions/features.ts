@@ -1,5 +1,6 @@
 import { inbox, registers, tags, tasks } from './catalogue.ts';
 import { faults } from './faults.ts';
+import { automaticBackups } from './automatic-backups.ts';
 import { attachments, backups, leftovers } from './files.ts';
 import { administration, joining, leaving, recovery } from './membership.ts';
 import { bin, creating, pins, purging, titles } from './notes.ts';
@@ -28,7 +29,7 @@ export const features = {
   tags,
   registers,
   attachments,
-  backups,
+  backups: { ...backups, ...automaticBackups },
   visitors,
   joining,
   administration,

@@ -1,0 +1,57 @@
+<!-- Keeps a guided restore in view while the window shows a group. -->
+<script lang="ts">
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import Banner from '../../../ui/feedback/Banner.svelte';
+  import { failureOfStep, nameOfChoice } from './restore-choices.ts';
+
+  const { restore, groups } = useApp();
+  const t = $derived(i18n.messages);
+  const words = $derived(t.restore);
+  const failed = $derived(restore.steps.find(({ state }) => state.type === 'failed'));
+  const toJoin = $derived(restore.steps.filter(({ action, state }) => action === 'join' && state.type === 'waiting'));
+  const withText = $derived(
+    restore.steps.flatMap(({ state }) => (state.type === 'done' && state.recovered > 0 ? state.folder : [])),
+  );
+</script>
+
+{#snippet close(label: string)}
+  <button type="button" class="button quiet" data-testid="close-restore" onclick={() => void restore.postpone()}
+    >{label}</button
+  >
+{/snippet}
+
+{#if failed !== undefined}
+  <Banner title={words.failed(nameOfChoice(failed))} text={failureOfStep(failed) ?? ''} testId="restore-banner">
+    <button type="button" class="button" onclick={() => restore.decide(failed, failed.action)}>{t.app.tryAgain}</button>
+    <button type="button" class="button quiet" onclick={() => restore.decide(failed)}>{words.skip}</button>
+    {@render close(words.later)}
+  </Banner>
+{:else if toJoin.length > 0}
+  <Banner
+    title={words.stillToJoin(toJoin.map(nameOfChoice))}
+    text={groups.free === null ? t.groups.full : ''}
+    isNews
+    testId="restore-banner"
+  >
+    <button
+      type="button"
+      class="button"
+      disabled={groups.free === null}
+      data-testid="continue-restore"
+      onclick={() => void restore.showSteps()}>{words.next}</button
+    >
+    {@render close(words.later)}
+  </Banner>
+{:else if restore.unfinished.length > 0}
+  <Banner title={words.running} isNews testId="restore-banner" />
+{:else}
+  <Banner
+    title={words.doneSentence}
+    text={withText.length > 0 ? words.textIn([...new Set(withText)].map((folder) => groups.nameOf(folder))) : ''}
+    isNews
+    testId="restore-banner"
+  >
+    {@render close(t.app.close)}
+  </Banner>
+{/if}

@@ -1,0 +1,65 @@
+<!-- The button that starts the guided restore, by asking for the backup folder. -->
+<script lang="ts">
+  import type { Results } from '../../../../src/api/contract.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { Action } from '../../../ui/action.svelte.ts';
+  import Icon from '../../../ui/Icon.svelte';
+
+  /** `isRow` is for the welcome screen. */
+  let { isRow = false }: { isRow?: boolean } = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages);
+  const choosing = new Action();
+  let chosen = $state.raw<{ readonly ticket: string; readonly found: Results['backup.scan'] } | null>(null);
+  let isScanning = $state(false);
+  const isEmpty = $derived(chosen?.found.laptops.length === 0);
+  const isResumable = $derived(app.restore.unfinished.length > 0);
+
+  async function choose(): Promise<void> {
+    chosen = null;
+    const folder = await app.shell.chooseFile({ purpose: 'open-backup-folder', name: '' });
+    if (folder === null) return;
+    isScanning = true;
+    const found = await app.connection.call('backup.scan', { path: folder.ticket }).finally(() => (isScanning = false));
+    chosen = { ticket: folder.ticket, found };
+  }
+</script>
+
+{#if isResumable}
+  <button
+    type="button"
+    class={isRow ? 'row-button' : 'button'}
+    data-testid="resume-restore"
+    onclick={() => void app.restore.showSteps()}
+  >
+    {#if isRow}<Icon name="forward" />{/if}{t.restore.resume}
+  </button>
+{/if}
+<button
+  type="button"
+  class={isRow ? 'row-button' : 'button'}
+  disabled={choosing.busy}
+  data-testid="restore-folder"
+  onclick={() => void choosing.run(choose)}
+>
+  {#if isRow}<Icon name="history" />{/if}{isScanning ? t.restore.scanning : t.restore.fromFolder}
+</button>
+{#if choosing.failure !== null}
+  <p class="error" role="alert" data-testid="restore-folder-error">{t.failures[choosing.failure]}</p>
+{:else if chosen !== null && isEmpty}
+  <p class="error" role="alert" data-testid="restore-folder-error">
+    {chosen.found.unreadable.length > 0 ? t.restore.allDamaged : t.restore.noBackups}
+  </p>
+{:else if chosen !== null}
+  {@const { ticket, found } = chosen}
+  {#await import('./FolderDialog.svelte') then { default: FolderDialog }}
+    <FolderDialog {ticket} {found} onclose={() => (chosen = null)} />
+  {/await}
+{/if}
+
+<style>
+  p {
+    flex-basis: 100%;
+  }
+</style>

@@ -1,0 +1,53 @@
+/** Returns the text in a backup that exists nowhere else to its owner, as recovered text. */
+import { join } from 'node:path';
+import { attachmentsIn } from '../../api/attachments/attachments.ts';
+import type { NotesState } from '../../notes/state/state-machine.ts';
+import type { RecoveredTextRecord } from '../../storage/recovered-text-store.ts';
+import type { Cluster } from '../../cluster/cluster.ts';
+import { eraserOf } from '../../notebook/catalog/bin-list.ts';
+import { recoveredTextIdOf } from '../../notebook/editing/rejected-texts.ts';
+import { fileError } from '../../replica/shared/file-errors.ts';
+import { restoreAttachments } from '../../lifecycle/cluster-bootstrap.ts';
+import type { MemberParts } from '../../lifecycle/current-cluster.ts';
+import type { OpenedBackup } from '../../lifecycle/open-backup.ts';
+
+/**
+ * Returns the notes with unsent work whose text or title the cluster does not have. Any other difference is no loss: the
+ * cluster has edited, deleted or erased that note since.
+ */
+export function unsentWorkIn(
+  { unsent, description }: OpenedBackup,
+  saved: NotesState,
+  { parts }: Cluster,
+): RecoveredTextRecord[] {
+  const { clusterName, savedAtMs: atMs } = description;
+  return unsent.flatMap((note): RecoveredTextRecord[] => {
+    const own = saved.document(note);
+    const present = parts.documents.local(note) ?? parts.notes.document(note) ?? parts.notes.deletedDocument(note);
+    if (own === null) return [];
+    const { title } = own;
+    const presentTitle = present?.title ?? parts.notes.document(note)?.title;
+    if (present?.text.eq(own.text) === true && presentTitle === title) return [];
+    const text = own.text.toString();
+    if ((title + text).trim() === '') return [];
+    const erasedBy = eraserOf(parts, note) ?? undefined;
+    return [{ id: recoveredTextIdOf(note, text), note, title, text, isWhole: true, clusterName, atMs, erasedBy }];
+  });
+}
+
+/** Stores texts from a backup with their attachments. Repeating it adds nothing. Throws ApiError. */
+export async function keepAsRecoveredText(
+  texts: readonly RecoveredTextRecord[],
+  { file }: OpenedBackup,
+  { directory, recoveredTextStore, events }: Pick<MemberParts, 'directory' | 'recoveredTextStore' | 'events'>,
+): Promise<void> {
+  const attachments = new Set(texts.flatMap(({ text }) => attachmentsIn(text)));
+  await restoreAttachments(file, attachments, join(directory.recoveredTextsPath, 'attachments'), directory);
+  try {
+    for (const text of texts) await recoveredTextStore.put(text);
+  } catch (error) {
+    throw fileError(error, 'file-unwritable');
+  } finally {
+    events.updateStatus();
+  }
+}

@@ -1,0 +1,190 @@
+import { describe, expect, it } from 'vitest';
+import type { Laptop } from '../support/laptop.ts';
+import { BackupOffice, dayMs, folder, paceMs, pollMs } from './support.ts';
+
+const o = new BackupOffice();
+
+describe('a scan of a backup folder', () => {
+  it('proposes the last file written, even after work in the wrong year', async () => {
+    await o.setUp();
+    for (const [days, text] of [[365, 'future '], [1, 'right '], [-365, 'last ']] as const) {
+      await o.write(text);
+      o.ana.setDate(days * dayMs);
+      await o.pass(pollMs);
+    }
+    o.ana.setDate(dayMs);
+    const { text } = await o.call('backup.read', { path: await o.proposedOn(o.ana), note: o.note });
+    expect(text).toBe('last right future 0');
+  });
+
+  it('asks whose backups to restore if the folder is shared', async () => {
+    await o.setUp(2);
+    const bo = o.office.laptops[1]!;
+    await o.choose(bo);
+    await o.carry(bo, o.ana);
+    await o.call('backup.save', { path: `${folder}/by hand.raftpad` });
+    const { laptops, backups } = await o.call('backup.scan', { path: folder });
+    expect([laptops.map(({ name }) => name).sort(), backups]).toEqual([['Ana', 'Bo'], []]);
+    const laptop = laptops.find(({ name }) => name === 'Ana')!.id;
+    expect((await o.call('backup.scan', { path: folder, laptop })).backups).toMatchObject([
+      { savedBy: 'Ana', file: expect.stringContaining('(auto ') as string },
+    ]);
+  });
+
+  it.each([
+    ['is cut short', (bytes: Uint8Array) => bytes.subarray(0, -1)],
+    ['has a damaged attachment', (bytes: Uint8Array) => bytes.with(45, bytes[45]! ^ 1)],
+  ])('proposes the backup before one that %s, and says so', async (_how, harm) => {
+    await o.setUp();
+    await o.write((await o.addFile(Buffer.from('A long scan'))).link);
+    await o.quit();
+    const [first, second] = o.filesIn().map((path) => path.slice(folder.length + 1));
+    const fresh = await o.newLaptop();
+    fresh.disk.setContent(`${folder}/${second}`, harm(fresh.disk.contentOf(`${folder}/${second}`)));
+    expect(await o.call('backup.scan', { path: folder }, fresh)).toMatchObject({
+      backups: [{ file: first, damaged: [second] }],
+      unreadable: [],
+    });
+    fresh.disk.setContent(`${folder}/${first}`, new Uint8Array());
+    expect(await o.call('backup.scan', { path: folder }, fresh)).toMatchObject({
+      backups: [],
+      unreadable: [first, second],
+    });
+  });
+});
+
+describe('restoring an automatic backup', () => {
+  it('gives the text and a warning if the day’s first file is missing', async () => {
+    await o.setUp(1, { choose: false });
+    await o.write((await o.addFile(Buffer.from('A scan'))).link);
+    await o.choose();
+    await o.write('Noon ');
+    await o.quit();
+    const fresh = await o.newLaptop();
+    const [first, path] = o.filesIn() as [string, string];
+    await fresh.disk.remove(first);
+    expect((await o.call('backup.inspect', { path }, fresh)).missing).toHaveLength(1);
+    await o.call('backup.restore', { path }, fresh);
+    expect((await o.call('notes.read', { note: o.note }, fresh)).text).toMatch(/^Noon /);
+  });
+
+  it('brings back the bin with its attachments, but not those of a note erased at noon', async () => {
+    await o.setUp(1, { choose: false });
+    const [binned, erased] = [await o.addFile(Buffer.from('Binned')), await o.addFile(Buffer.from('Erased'))];
+    await o.write(binned.link);
+    const contract = await o.office.createNote(erased.link, 'Contract');
+    await o.choose();
+    await o.call('notes.delete', { note: o.note });
+    await o.call('bin.erase', { notes: [contract] });
+    await o.call('backup.save', { path: `${folder}/by hand.raftpad` });
+    await o.quit();
+
+    const [fresh, colleague] = [await o.newLaptop(), await o.newLaptop()];
+    await o.call('backup.restore', { path: await o.proposedOn(fresh) }, fresh);
+    await o.call('bin.restore', { note: o.note }, fresh);
+    expect(attachmentsOn(fresh)).toEqual([binned.name]);
+    await o.call('backup.restore', { path: `${folder}/by hand.raftpad` }, colleague);
+    expect([(await o.call('bin.list', {}, colleague)).notes, attachmentsOn(colleague)]).toEqual([[], []]);
+  });
+
+  it.each(['has no group', 'has started another group'])(
+    'brings back recovered text with its attachments from a laptop that %s',
+    async (state) => {
+      await o.setUp(3);
+      const { name, link } = await o.addFile(Buffer.from('A map'));
+      o.office.arrange('BC');
+      await o.pass(10_000);
+      await o.write(`37 nests ${link}`);
+      await o.call('remove', { members: [o.ana.member.self] }, o.office.laptops[1]);
+      o.office.arrange('ABC');
+      await o.pass(60_000);
+      if (state !== 'has no group') await o.call('create', { clusterName: 'Club' });
+      await o.pass(pollMs);
+
+      const fresh = await o.newLaptop();
+      await o.call('backup.restore', { path: await o.proposedOn(fresh) }, fresh);
+      expect(await o.recoveredTextsOn(fresh)).toEqual([`37 nests ${link}0`]);
+      expect([(await o.call('notes.list', {}, fresh)).notes, attachmentsOn(fresh)]).toEqual([[], []]);
+      const [{ id }] = (await o.call('found.list', {}, fresh)).texts as unknown as [{ id: string }];
+      await o.call('found.add', { id }, fresh);
+      expect(await o.call('files.check', { name }, fresh)).toMatchObject({ intact: true });
+    },
+  );
+});
+
+describe('after joining the group of a lost laptop', () => {
+  /** Ana is backed up offline, and loses her laptop. Returns her new one, once the others have run `meanwhile`. */
+  async function loseLaptop(offline: () => Promise<unknown>, meanwhile: (bo: Laptop) => Promise<unknown>) {
+    const bo = o.office.laptops[1]!;
+    o.office.arrange('BC');
+    await o.pass(10_000);
+    await offline();
+    await o.pass(paceMs);
+    o.ana.cutPower();
+    await meanwhile(bo);
+    const fresh = await o.newLaptop();
+    o.office.arrange('BCD');
+    await o.call('joinByInvite', { link: (await o.call('createInvite', {}, bo)).link }, fresh);
+    const path = await o.proposedOn(fresh);
+    for (let attempt = 0; attempt < 2; attempt += 1) await o.call('backup.recover', { path }, fresh);
+    return fresh;
+  }
+
+  it('only the unsent work becomes recovered text', async () => {
+    await o.setUp(3);
+    const [edited, deleted, erased, pinned] = [
+      await o.office.createNote('a', 'Edited'),
+      await o.office.createNote('b', 'Deleted'),
+      await o.office.createNote('c', 'Erased'),
+      await o.office.createNote('d', 'Pinned'),
+    ];
+    const fresh = await loseLaptop(
+      async () => {
+        await o.write('37 nests ');
+        await o.call('notes.pin', { note: pinned, pinned: true });
+      },
+      async (bo) => {
+        for (const note of [edited, pinned]) await o.call('notes.append', { note, text: 'more', committed: true }, bo);
+        await o.call('notes.delete', { note: deleted }, bo);
+        await o.call('bin.erase', { notes: [erased] }, bo);
+      },
+    );
+    expect(await o.recoveredTextsOn(fresh)).toEqual(['37 nests 0']);
+  });
+
+  it('unsent work that the group has received after all is not offered', async () => {
+    await o.setUp(3);
+    const splices = [{ from: 0, to: 0, insert: '37 nests ' }];
+    const fresh = await loseLaptop(
+      () => o.write('37 nests '),
+      (bo) => o.call('notes.edit', { note: o.note, splices, committed: true }, bo),
+    );
+    expect(await o.recoveredTextsOn(fresh)).toEqual([]);
+  });
+
+  it('unsent work in an erased note stays hidden, and names the eraser', async () => {
+    await o.setUp(3);
+    const fresh = await loseLaptop(
+      () => o.write('37 nests '),
+      (bo) => o.call('bin.erase', { notes: [o.note] }, bo),
+    );
+    expect((await o.call('found.list', {}, fresh)).texts).toMatchObject([{ excerpt: '', erasedBy: 'Bo' }]);
+    expect((await o.call('notes.list', {}, fresh)).notes).toEqual([]);
+  });
+});
+
+it('a note that was erased from the bin can be imported from the bin of a backup, but only on request', async () => {
+  await o.setUp(1, { choose: false });
+  await o.call('notes.delete', { note: o.note });
+  await o.choose();
+  const [path] = o.filesIn() as [string];
+  expect((await o.call('backup.compare', { path })).notes).toEqual([]);
+  await o.call('bin.empty', {});
+  expect((await o.call('backup.compare', { path })).notes).toMatchObject([{ note: o.note, isErased: true }]);
+  expect(await o.call('backup.import', { path })).toMatchObject({ imported: 0 });
+  expect(await o.call('backup.import', { path, notes: [o.note] })).toMatchObject({ imported: 1 });
+});
+
+function attachmentsOn({ disk }: Laptop): string[] {
+  return disk.paths().flatMap((path) => /^\/data\/attachments\/(\w{64}\.\w+)$/.exec(path)?.[1] ?? []);
+}
