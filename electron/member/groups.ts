@@ -46,6 +46,8 @@ export class Groups<Process extends GroupProcess = MemberProcess> {
   readonly #summaries = new Map<GroupFolder, MemberSummary>();
   /** Free folders whose member runs for `withFreeFolder`. */
   readonly #reserved = new Set<GroupFolder>();
+  /** Members that must keep running for `withMember`. */
+  readonly #borrowed = new Set<GroupFolder>();
   #hasHeadStart = true;
   #stopping: Promise<void> | null = null;
   #lastList = '';
@@ -110,6 +112,17 @@ export class Groups<Process extends GroupProcess = MemberProcess> {
     }
   }
 
+  /** Keeps a folder's member running during `work`, even if it has no group. Calls for one folder must not overlap. */
+  async withMember<Result>(folder: GroupFolder, work: (member: Process) => Promise<Result>): Promise<Result> {
+    this.#borrowed.add(folder);
+    try {
+      return await work(this.#processes.get(folder) ?? this.#start(folder));
+    } finally {
+      this.#borrowed.delete(folder);
+      this.#startAndStop();
+    }
+  }
+
   sleep(): void {
     for (const process of this.#processes.values()) process.sleep();
   }
@@ -146,7 +159,8 @@ export class Groups<Process extends GroupProcess = MemberProcess> {
     for (const folder of groupFolders) {
       const process = this.#processes.get(folder);
       const isShown = folder === this.folders.shown;
-      const isWanted = isShown || this.folders.isInUse(folder) || this.#reserved.has(folder);
+      const isWanted =
+        isShown || this.folders.isInUse(folder) || this.#borrowed.has(folder) || this.#reserved.has(folder);
       if (process !== undefined && !isWanted) this.#end(folder, process);
       else if (process === undefined && isWanted && (isShown || !this.#hasHeadStart)) this.#start(folder);
     }

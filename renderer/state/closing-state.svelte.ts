@@ -4,7 +4,7 @@ import type { HostedGuests } from './group/groups-state.svelte.ts';
 import type { OpenNotes, UnsavedText } from '../session/open-notes.ts';
 
 type UnsavedTexts = readonly UnsavedText[];
-type ClosingNotes = Pick<OpenNotes, 'settled' | 'unsettled' | 'stranded'>;
+export type ClosingNotes = Pick<OpenNotes, 'settled' | 'unsettled' | 'stranded'>;
 type ClosingShell = Pick<Shell, 'onClosing' | 'closing' | 'showGroup'>;
 
 export type ClosingStep =

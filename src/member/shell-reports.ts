@@ -49,6 +49,7 @@ export function reportChanges(member: Member, send: (summary: MemberSummary) => 
     lastStanding = standing;
   };
   member.events.statusChanged.listen(changed);
+  member.events.binChanged.listen(changed);
   member.nearbyChanged.listen(changed);
   member.events.shareLinksChanged.listen(changed);
   changed();
@@ -78,6 +79,7 @@ function summaryOf(
       clusterId: recordedCluster?.id ?? lifecycle.joining.clusterId,
       groupName: cluster?.name ?? recordedCluster?.name ?? wantedName,
       formerGroups: archivedCopies.list().map(({ clusterName }) => clusterName),
+      formerClusterIds: archivedCopies.list().map(({ clusterId }) => clusterId),
       laptopName: self.name,
     },
     hasNotes: phase.type === 'member',
@@ -89,6 +91,7 @@ function summaryOf(
     joinRequests: joinRequests.map(({ member, name }) => ({ member, name })),
     waitingAtIndex: cluster !== null && waitingEdits > 0 ? cluster.commitIndex : null,
     mention: lifecycle.cluster?.parts.arrivals.latest ?? undefined,
+    lastErased: lifecycle.readyCluster?.parts.notes.purgedNotes().at(-1),
     newLines: lifecycle.cluster?.parts.inbox.newCount ?? 0,
     linkEndsSoon: shareLinks.hasLinkThatEndsSoon,
     isOnlyCopy: cluster?.members.length === 1 && (lifecycle.cluster?.parts.notes.noteCount ?? 0) > 0,

@@ -180,6 +180,7 @@ async function useTagsAndBin(examples: ExampleRunner, ana: MemberProcess, trip: 
   await examples.run(ana, 'bin.empty');
   await examples.run(ana, 'bin.previewErase', { notes: [note] });
   await examples.run(ana, 'bin.erase', { notes: [note] });
+  await examples.run(ana, 'bin.erased', { notes: [note] });
 }
 
 async function useVisits(examples: ExampleRunner, ana: MemberProcess): Promise<void> {
@@ -343,6 +344,7 @@ async function useInvites(examples: ExampleRunner, ana: MemberProcess, bo: Membe
   const { copy } = copies[0]!;
   await examples.run(bo, 'copies.open', { copy });
   await examples.run(bo, 'copies.read', { copy, note });
+  await examples.run(bo, 'copies.erase', { clusterId: copies[0]!.clusterId, notes: [{ note, erasedBy: 'Ana' }] });
   await examples.run(bo, 'copies.delete', { copy });
 
   const { invite } = await examples.run(ana, 'createInvite');
@@ -437,6 +439,7 @@ async function recoverGroup(examples: ExampleRunner): Promise<void> {
   const { texts } = await examples.run(eli, 'found.list');
   await examples.run(eli, 'found.read', { id: texts[0]!.id });
   await examples.run(eli, 'found.add', { id: texts[0]!.id });
+  await examples.run(eli, 'found.keep', { note: texts[0]!.note });
   await examples.run(eli, 'found.discard', { id: texts[1]!.id });
 }
 

@@ -1,10 +1,12 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { ErasureRelay } from '../../electron/member/erasure-relay.ts';
 import { GroupFolders } from '../../electron/member/group-folders.ts';
 import { Groups, headStartMs, maxHeadStartMs, type GroupProcess } from '../../electron/member/groups.ts';
 import { networkArguments } from '../../electron/member/member-arguments.ts';
 import type { MemberProcessListener } from '../../electron/member/member-process.ts';
+import type { RpcResponse } from '../../src/api/contract.ts';
 import { sharedFolders, type GroupFolder } from '../../src/api/shell/groups.ts';
 import type { MemberSummary, Siblings } from '../../src/api/shell/member-summary.ts';
 import type { MemberProcessState } from '../../src/api/shell/shell.ts';
@@ -37,6 +39,13 @@ class ScriptedProcess implements GroupProcess {
     this.life = 'stopping';
     return new Promise((resolve) => (this.exit = resolve));
   }
+
+  readonly calls: [method: string, params: unknown][] = [];
+  call = (method: string, params: unknown): Promise<RpcResponse> => {
+    this.calls.push([method, params]);
+    const result = method === 'bin.erased' ? { notes: [{ note: 'secret', erasedBy: 'Ana' }] } : {};
+    return Promise.resolve({ jsonrpc: '2.0', id: 1, result });
+  };
 
   killNow = (): void => this.exit();
   sleep = (): void => void (this.isAsleep = true);
@@ -187,4 +196,49 @@ it.each([
   expect(networkArguments('member', given)).toEqual(given);
   expect(networkArguments('member-3', given)).toEqual(['--first-port', '47103', '--no-mdns', '--listen', host]);
   expect(networkArguments('member-private', given)).toEqual(['--listen', 'none']);
+});
+
+it('an erasure reaches the other folders once, and starts a member without a group only for its archive', async () => {
+  const folders = new GroupFolders(temporaryFolder());
+  const started = new Map<GroupFolder, ScriptedProcess>();
+  const ignore = (): void => undefined;
+  const groups: Groups<ScriptedProcess> = new Groups({
+    folders,
+    createProcess: (folder, listener) => {
+      const process = new ScriptedProcess(folders.pathOf(folder), listener);
+      process.stop = () => Promise.resolve();
+      return started.set(folder, process).get(folder)!;
+    },
+    listener: {
+      processChanged: ignore,
+      listChanged: ignore,
+      summaryChanged: (folder, summary) => relay.summaryChanged(folder, summary),
+    },
+  });
+  const relay = new ErasureRelay(groups);
+  const hasLeft = (former: string) => ({
+    contents: {
+      clusterId: null,
+      groupName: null,
+      formerGroups: [former],
+      formerClusterIds: [`id of ${former}`],
+      laptopName: 'Mira',
+    },
+  });
+  for (const [folder, name, more] of [
+    ['member', null, hasLeft('Team')],
+    ['member-2', null, hasLeft('Choir')],
+    ['member-3', 'Class', {}],
+    ['member-4', 'Team', {}],
+  ] as const) {
+    groups.show(folder);
+    groups.shownMember.reports(name, [], more);
+  }
+  for (let reports = 0; reports < 2; reports += 1) groups.shownMember.reports('Team', [], { lastErased: 'secret' });
+  await vi.advanceTimersByTimeAsync(0);
+
+  const told = ['copies.erase', { clusterId: 'id of Team', notes: [{ note: 'secret', erasedBy: 'Ana' }] }];
+  const others = ['member', 'member-2', 'member-3'] as const;
+  expect(others.map((folder) => started.get(folder)!.calls)).toEqual([[told], [], [told]]);
+  expect(running(groups)).toEqual(['member-3', 'member-4']);
 });

@@ -23,6 +23,16 @@ export const copyMethods = {
    * whose files are already gone is removed from the list.
    */
   'copies.delete': z.object({ copy: copyId }).strict(),
+  /**
+   * Removes notes from the copies of a cluster, and hides their recovered text. The app passes on the result of
+   * `bin.erased` from another of its members that is in that cluster. Fails with `file-unwritable`.
+   */
+  'copies.erase': z
+    .object({
+      clusterId: z.string().min(1).max(200),
+      notes: z.array(z.object({ note: noteId, erasedBy: z.string().max(200) }).strict()).max(1_000_000),
+    })
+    .strict(),
 } as const;
 
 export interface CopyResults {
@@ -32,6 +42,7 @@ export interface CopyResults {
   'copies.read': { title: string; text: string; pending: readonly (readonly [number, number])[] };
   /** `remainsIn` is the folder holding any files that could not be deleted yet. They are deleted at the next startup. */
   'copies.delete': { remainsIn: string | null };
+  'copies.erase': Record<string, never>;
 }
 
 export interface CopyLine {

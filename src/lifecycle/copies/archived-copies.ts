@@ -1,11 +1,11 @@
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import type { CopyLine, CopyState } from '../../api/notes/copies.ts';
 import { NoteSession } from '../../sync/session/note-session.ts';
 import { unsentText } from '../../sync/session/saved-session.ts';
 import { previewOf } from '../../notes/state/note.ts';
 import type { NoteId, NoteSummary } from '../../notes/types.ts';
 import { asMemberId } from '../../raft/types.ts';
-import { listIfPresent, parseArchiveFolderName } from '../../storage/archive.ts';
+import { listArchiveFolders, listIfPresent, parseArchiveFolderName } from '../../storage/archive.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import type { ArchivedCopyRecord } from '../../storage/types.ts';
 import { AttachmentStore, type AttachmentReader } from '../../notebook/attachments/attachment-store.ts';
@@ -13,7 +13,7 @@ import type { BackupSource } from '../save-backup.ts';
 import { copyBeingMerged } from '../repair/self-repair.ts';
 import { readArchive, type ArchivePlace } from './archive-contents.ts';
 import { eraseInArchive } from './erase-in-archive.ts';
-import { deleteArchivedCopy } from './archived-copy-deletion.ts';
+import { deleteArchivedCopy, isInUse } from './archived-copy-deletion.ts';
 import { ApiError, messageOf } from '../../replica/errors.ts';
 import { fingerprint } from '../../replica/shared/names.ts';
 import type { MemberEvents } from '../../replica/shared/member-events.ts';
@@ -28,7 +28,7 @@ export interface ArchivedCopiesOptions {
   readonly clock: Clock;
   readonly directory: Pick<DataDirectory, 'leftPath' | 'damagedPath' | 'files' | 'compression'>;
   readonly record: MemberRecord;
-  readonly events: Pick<MemberEvents, 'updateStatus'>;
+  readonly events: Pick<MemberEvents, 'updateStatus' | 'binChanged'>;
   /**
    * Lets us wait until this laptop has finished leaving a cluster, since its archive is listed before the files are
    * moved.
@@ -54,6 +54,8 @@ export class ArchivedCopies {
   /** Deleted copies that `member.json` may still contain. */
   readonly #deleted = new Set<string>();
   readonly #deleting = new Map<string, Promise<string | null>>();
+  /** The notes that other clusters have erased, by cluster ID. They stay hidden even if the files cannot be changed. */
+  readonly #erasedElsewhere = new Map<string, readonly NoteId[]>();
   /** Serialises the access to the files. Among other reasons, Windows cannot move open files. */
   readonly #access = new SerialQueue();
 
@@ -145,6 +147,19 @@ export class ArchivedCopies {
     });
   }
 
+  /** Like `erase`, for all copies of a cluster that another member of this app is in. */
+  async eraseOf(clusterId: string, purged: readonly NoteId[]): Promise<void> {
+    const { directory, record, events } = this.#options;
+    this.#erasedElsewhere.set(clusterId, purged);
+    await this.#filesMoved();
+    const folders = (await listArchiveFolders(directory))
+      .map((path) => basename(path))
+      .filter((folder) => parseArchiveFolderName(folder).clusterId === clusterId && !isInUse(record.file, folder));
+    // A window may be showing one of these copies.
+    if (folders.length > 0) events.binChanged.emit();
+    for (const folder of folders) await this.erase(folder, purged);
+  }
+
   stop(): void {
     this.#cacheTimer?.cancel();
     this.#open = null;
@@ -188,7 +203,9 @@ export class ArchivedCopies {
   }
 
   #erasedFrom({ folder }: ArchivedCopyRecord): readonly NoteId[] {
-    return this.#options.erasedIn?.(parseArchiveFolderName(folder).clusterId) ?? [];
+    const { clusterId } = parseArchiveFolderName(folder);
+    const own = this.#options.erasedIn?.(clusterId) ?? [];
+    return own.length > 0 ? own : (this.#erasedElsewhere.get(clusterId) ?? []);
   }
 
   async #filesMoved(): Promise<void> {

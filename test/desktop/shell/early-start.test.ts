@@ -1,10 +1,10 @@
 /** The window shows its last notes while the member starts. */
 import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { open, rm } from 'node:fs/promises';
+import { open, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
-import { everyoneVotes, type MemberProcess } from '../../member/support/harness.ts';
+import { everyoneVotes, type ControlClient, type MemberProcess } from '../../member/support/harness.ts';
 import { longTimeout, notesOf, readText, writeNote } from '../../member/support/notes.ts';
 import { step, story } from '../../support/story.ts';
 import { checkScreen } from '../support/appearance.ts';
@@ -127,4 +127,62 @@ it('quitting at once waits for the member to save the text and the title', optio
 
   await app.start();
   await expect.poll(() => notesOf(ana)).toContainEqual(['Groceries', 'Bread and jam']);
+});
+
+/** Types at launch, and lets the window reach its note only once the member knows that it has gone. */
+async function typeIntoGoneNote(note: string, type: () => Promise<void>): Promise<ControlClient> {
+  const thaw = await launchFrozen();
+  const release = await app.holdCalls('notes.open');
+  await type();
+  await thaw();
+  await expect.poll(() => app.connectToMember().then(Boolean, () => false)).toBe(true);
+  const bo = await app.connectToMember();
+  const isListed = async () => (await bo.call('notes.list', {})).notes.some((line) => line.note === note);
+  await expect.poll(() => isListed().catch(() => true)).toBe(false);
+  await release();
+  return bo;
+}
+
+async function recoveredOn(bo: ControlClient): Promise<string[][]> {
+  const { texts } = await bo.call('found.list', {});
+  return await Promise.all(texts.map(async ({ id, title }) => [title, (await bo.call('found.read', { id })).text]));
+}
+
+it('typing in a note that was deleted overnight is recovered text until a restore delivers it', options, async () => {
+  const note = await quitIn('Outing', 'Monday');
+  await ana.call('notes.delete', { note, ...longTimeout });
+  const bo = await typeIntoGoneNote(note, () => app.type(' at nine'));
+  await expect.poll(() => recoveredOn(bo)).toEqual([['Outing', 'Monday at nine']]);
+  await app.page.getByText('Your typing could not be added to “Outing”').waitFor();
+  await app.get('restore-open').click();
+  await expect.poll(() => notesOf(ana)).toContainEqual(['Outing', 'Monday at nine']);
+  await expect.poll(() => recoveredOn(bo)).toEqual([]);
+});
+
+it('text and a title typed in a note that was erased overnight become hidden recovered text', options, async () => {
+  const note = await quitIn('Safe', 'Code 4711');
+  await erase(note);
+  const bo = await typeIntoGoneNote(note, async () => {
+    await app.type(' or 0815');
+    await app.get('note-title').fill('Old safe');
+  });
+  await expect
+    .poll(async () => (await recoveredOn(bo)).flat())
+    .toEqual(expect.arrayContaining(['Old safe', 'Code 4711 or 0815']));
+  await expect.poll(() => app.page.evaluate('document.body.textContent')).not.toContain('4711');
+  for (const { id, erasedBy } of (await bo.call('found.list', {})).texts) {
+    expect(erasedBy).toBe('Ana');
+    await bo.call('found.discard', { id });
+  }
+});
+
+it('typing is sent once a repair that began at launch is complete', options, async () => {
+  const note = await quitIn('Agenda', 'We meet');
+  const seal = join(app.dataFolder, 'member', 'log', 'seal');
+  const thaw = await launchFrozen();
+  await app.type(' at noon');
+  await writeFile(seal, 'damaged '.repeat(99));
+  await thaw();
+  await app.page.getByText('Repair complete').waitFor();
+  await expect.poll(() => readText(ana, note)).toBe('We meet at noon');
 });

@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest';
 // The member loads this lazily, which virtual time would not wait for.
 import '../../../src/import-export/import/backup-import.ts';
 import { SplitGroup, textsOn } from '../rejoin/split-group.ts';
+import { foldersWith } from '../support/decoded-files.ts';
 
 const text = 'Password tulip\n';
 
@@ -34,6 +35,13 @@ describe('recovered text of a note that is erased later', () => {
     expect(await group.call(bo, 'found.read', { id: lines[0]!.id })).toEqual({ text: `Ask the bank\n${text}` });
   });
 
+  it('stays hidden after its owner has left the group', async () => {
+    const { group, bo, list } = await erasedAfter('Ask the bank');
+    await group.call(bo, 'leave', {});
+    await group.restart(bo);
+    expect(await list()).toMatchObject([{ erasedBy: 'Ana', excerpt: '' }]);
+  });
+
   it('becomes one note per addition, and the eraser is told', async () => {
     const { group, ana, bo, list } = await erasedAfter('First', 'Second');
     for (const { id } of await list()) await group.call(bo, 'found.add', { id });
@@ -41,6 +49,23 @@ describe('recovered text of a note that is erased later', () => {
     expect(textsOn(ana)).toEqual([`First\n${text}`, `Second\n${text}`]);
     expect((await group.call(ana, 'inbox.list', {})).deletions.lines).toMatchObject([{ type: 'rescued' }]);
   });
+});
+
+it('a member that has left drops the note from its archive, and hides its recovered text, once it is told', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, bo] = group.laptops;
+  const note = await group.office.createNote(text, 'Admin');
+  await group.office.createNote('Tents', 'Camp');
+  await group.arrange('AC');
+  await group.replace(bo, note, '', 'Unsent ');
+  await group.call(bo, 'leave', { force: true });
+  await group.call(ana, 'bin.erase', { notes: [note] });
+  const { copy, clusterId } = (await group.call(bo, 'copies.list', {})).copies[0]!;
+  await group.call(bo, 'copies.erase', { clusterId, ...(await group.call(ana, 'bin.erased', {})) });
+  await group.restart(bo);
+  expect((await group.call(bo, 'copies.open', { copy })).notes).toMatchObject([{ title: 'Camp' }]);
+  expect((await group.call(bo, 'found.list', {})).texts).toMatchObject([{ erasedBy: 'Ana', excerpt: '' }]);
+  expect(await foldersWith('tulip', bo.disk)).toEqual(['/data/found']);
 });
 
 it('importing a backup leaves out an erased note unless it is chosen, even after an import gave it another ID', async () => {

@@ -6,7 +6,7 @@ import { administration, joining, leaving, recovery } from './membership.ts';
 import { bin, creating, pins, purging, titles } from './notes.ts';
 import { comments, suggestions } from './review.ts';
 import { conflicts, erasing, history, largeEdits, reshaping, typing, writing } from './text.ts';
-import type { Action } from './turn.ts';
+import type { Action, Turn } from './turn.ts';
 import { visitors } from './visitors.ts';
 
 /** A seed enables or disables whole features, because the actions within a feature depend on each other. */
@@ -21,7 +21,7 @@ export const features = {
   titles,
   pins,
   bin,
-  purging: { ...purging, decideRecoveredText: leftovers.decideRecoveredText },
+  purging: { ...purging, decideRecoveredText: (turn: Turn) => leftovers.decideRecoveredText(turn) },
   comments,
   suggestions,
   tasks,
