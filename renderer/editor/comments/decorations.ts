@@ -88,7 +88,8 @@ const suggestions = EditorView.decorations.of((view) => {
     const underlines = markAll(looks[activityOf(state, thread.key)], visibleTexts(view, thread.places));
     return spansLines(reading.suggestion) ? underlines : [...underlines, ...decorateSuggestion(state, reading)];
   });
-  return Decoration.set(marks, true);
+  const held = heldTextOf(state);
+  return Decoration.set(held === null ? marks : [...marks, ...decorateHeldChanges(state, held, view.viewport)], true);
 });
 
 /** CodeMirror only accepts decorations that add lines if they don't depend on the viewport. */
@@ -119,7 +120,10 @@ function suggestedLinesOf(state: EditorState): SuggestedLines {
     return reading === null ? [] : decorateSuggestion(state, reading, numbers);
   });
   const held = heldTextOf(state);
-  const decorations = Decoration.set(held === null ? marks : [...marks, ...decorateHeldChanges(state, held)], true);
+  const decorations = Decoration.set(
+    held === null ? marks : [...marks, ...decorateHeldChanges(state, held, 'deletedLines')],
+    true,
+  );
   return { decorations, numbers: numbers.shifted };
 }
 
