@@ -50,6 +50,10 @@
     limit = pageLength;
   }
 
+  function showClosed(): void {
+    closed?.open(null);
+  }
+
   function showMore(event: MouseEvent): void {
     // Any other click closes the menu.
     event.stopPropagation();
@@ -108,7 +112,7 @@
       )}
       {#if closed?.hasAny()}
         <hr />
-        <button type="button" role="menuitem" data-testid="show-closed-threads" onclick={() => closed?.open(null)}
+        <button type="button" role="menuitem" data-testid="show-closed-threads" onclick={showClosed}
           ><Icon name="resolved" />{t.comments.closed.title}</button
         >
       {/if}
