@@ -1,9 +1,34 @@
 /** The English messages. Every other language must match their type. */
+import { accessEn } from './access.ts';
+import { binEn } from './bin.ts';
+import { groupEn } from './group.ts';
+import { groupsEn } from './groups.ts';
 import { labEn } from './lab.ts';
 import { liveEn } from './live.ts';
+import { networkEn } from './network.ts';
 import { notepadEn } from './notepad.ts';
+import { observersEn } from './observers.ts';
+import { organizingEn } from './organizing.ts';
+import { restoreEn } from './restore.ts';
+import { sharingEn } from './sharing.ts';
 import { stageEn } from './stage.ts';
+import { welcomeEn } from './welcome.ts';
 
-export const en = { ...notepadEn, lab: labEn, stage: stageEn, live: liveEn };
+export const en = {
+  ...notepadEn,
+  ...groupEn,
+  ...organizingEn,
+  ...welcomeEn,
+  access: accessEn,
+  bin: binEn,
+  groups: groupsEn,
+  network: networkEn,
+  observers: observersEn,
+  restore: restoreEn,
+  sharing: sharingEn,
+  lab: labEn,
+  stage: stageEn,
+  live: liveEn,
+};
 
 export type Messages = typeof en;

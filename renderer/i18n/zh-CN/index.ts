@@ -1,8 +1,33 @@
 /** 简体中文界面的全部文字。术语：成员、投票者、学习者、领导者、跟随者、候选者、任期、日志条目、索引、提交索引、法定多数、提案。 */
 import type { Messages } from '../en/index.ts';
+import { accessZhCN } from './access.ts';
+import { binZhCN } from './bin.ts';
+import { groupZhCN } from './group.ts';
+import { groupsZhCN } from './groups.ts';
 import { labZhCN } from './lab.ts';
 import { liveZhCN } from './live.ts';
+import { networkZhCN } from './network.ts';
 import { notepadZhCN } from './notepad.ts';
+import { observersZhCN } from './observers.ts';
+import { organizingZhCN } from './organizing.ts';
+import { restoreZhCN } from './restore.ts';
+import { sharingZhCN } from './sharing.ts';
 import { stageZhCN } from './stage.ts';
+import { welcomeZhCN } from './welcome.ts';
 
-export const zhCN: Messages = { ...notepadZhCN, lab: labZhCN, stage: stageZhCN, live: liveZhCN };
+export const zhCN: Messages = {
+  ...notepadZhCN,
+  ...groupZhCN,
+  ...organizingZhCN,
+  ...welcomeZhCN,
+  access: accessZhCN,
+  bin: binZhCN,
+  groups: groupsZhCN,
+  network: networkZhCN,
+  observers: observersZhCN,
+  restore: restoreZhCN,
+  sharing: sharingZhCN,
+  lab: labZhCN,
+  stage: stageZhCN,
+  live: liveZhCN,
+};

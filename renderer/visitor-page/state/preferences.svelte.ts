@@ -37,7 +37,7 @@ class Preferences {
 export const preferences = new Preferences();
 
 async function useLanguage(language: Language): Promise<void> {
-  // This page shows no part of the lab, whose strings are a third of the catalogue.
+  // This page shows neither the lab nor the screens of a member, whose strings are most of the catalogue.
   i18n.learn(language, 'plain', (await catalogues[language]()) as Messages);
   i18n.use(language, 'plain');
 }
