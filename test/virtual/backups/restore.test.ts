@@ -87,6 +87,18 @@ describe('restoring an automatic backup', () => {
     expect([(await o.call('bin.list', {}, colleague)).notes, attachmentsOn(colleague)]).toEqual([[], []]);
   });
 
+  it('brings back what was written offline in a note before it was deleted', async () => {
+    await o.setUp(3);
+    o.office.arrange('BC');
+    await o.pass(10_000);
+    await o.write('37 nests ');
+    await o.call('notes.delete', { note: o.note });
+    await o.pass(paceMs);
+    const fresh = await o.newLaptop();
+    await o.call('backup.restore', { path: await o.proposedOn(fresh) }, fresh);
+    expect(await o.call('bin.read', { note: o.note }, fresh)).toMatchObject({ text: '37 nests 0' });
+  });
+
   it.each(['has no group', 'has started another group'])(
     'brings back recovered text with its attachments from a laptop that %s',
     async (state) => {
