@@ -49,13 +49,31 @@ function standsInFor(accepted: Suggestion, other: Suggestion): boolean {
 
 const authorOf = ({ thread }: Suggestion): string => thread.comments[0]?.signature?.name ?? '';
 
-/** When in doubt, the sentence continues: after `Dr.` or `J.`, and before a lower-case letter, even on the next line. */
-const sentenceEnd = /(?<!\b\p{Lu}\p{Ll}{0,2})[.!?]["'”’)\]*_]{0,4} (?! ?\p{Ll})|[。！？|]|\n(?!\p{Ll})|(?<=\n)\n/gu;
+/**
+ * When in doubt, the sentence continues: after `Prof.`, `J.` or `p.m.`, before a lower-case letter or a figure, and
+ * after a Chinese quotation.
+ */
+const fullStop =
+  /(?<!\b\p{Lu}\p{Ll}{0,3}|\.\p{L}?|\bvs|\bcf)[.!?]["'”’)\]*_]{0,4}\s(?![^\p{L}\p{N}]{0,6}[\p{Ll}\p{N}])|[。！？](?![”’」』）])/gu;
+/** A line break alone may only wrap a sentence. These lines cannot continue one: blank ones, items, headings and rows. */
+const blockStart = /^[ >]*(?:$|(?:#+|[*+-]|\d+[.)]) |\|)/gm;
+const headingOrRow = /^[ >]*(?:#+ |\|).*/gm;
+const cellEnd = /(?<!\\)\||$/g;
+
+function sentenceStartsIn(text: string): number[] {
+  const endsOf = (pattern: RegExp, source: string, offset = 0): number[] =>
+    Array.from(source.matchAll(pattern), ({ 0: match, index }) => offset + index + match.length);
+  return [
+    ...endsOf(fullStop, text),
+    ...Array.from(text.matchAll(blockStart), ({ index }) => index),
+    ...[...text.matchAll(headingOrRow)].flatMap(({ 0: line, index }) => endsOf(cellEnd, line, index)),
+  ].sort((a, b) => a - b);
+}
 
 /** Groups each reviewer's suggestions by sentence. A suggestion that spans several sentences joins them. */
 function groupBySentence(all: readonly Suggestion[], note: string): Suggestion[][] {
   const bare = new CommentFreeText(note);
-  const starts = Array.from(bare.text.matchAll(sentenceEnd), ({ 0: end, index }) => index + end.length);
+  const starts = sentenceStartsIn(bare.text);
   const sentenceAt = (position: number): number => countLeading(starts.length, (i) => (starts[i] ?? 0) <= position);
   const groups: Suggestion[][] = [];
   const latest = new Map<string, { readonly group: Suggestion[]; readonly sentence: number }>();

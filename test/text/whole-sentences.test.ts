@@ -25,6 +25,17 @@ it.each([
   '⟦Mia:Never¦Only⟧ open it\nwhen it is ⟦Mia:high¦low¦full⟧.',
   'Open it ⟦Mia:now¦now only⟧ if it is ⟦Mia:high¦low¦full⟧.',
   '水位⟦Mia:高¦低¦满⟧时，⟦Mia:不要¦才能⟧开闸。',
+  '水位⟦Mia:高¦低¦满⟧时，\n⟦Mia:不要¦才能⟧开闸。',
+  '⟦Mia:不要¦才能⟧在他喊“开闸！”时⟦Mia:开¦关¦动⟧闸。',
+  '⟦Mia:Never¦Only⟧ open [[Sluice|the gate]] when it is ⟦Mia:high¦low¦full⟧.',
+  '| ⟦Mia:Never¦Only⟧ open [[Sluice\\|the gate]] when it is ⟦Mia:high¦low¦full⟧ | Ana |',
+  '⟦Mia:Never¦Only⟧ open it when\nAna says that it is ⟦Mia:high¦low¦full⟧.',
+  '- ⟦Mia:Never¦Only⟧ open it\n  when it is ⟦Mia:high¦low¦full⟧.',
+  '> ⟦Mia:Never¦Only⟧ open it\n> when it is ⟦Mia:high¦low¦full⟧.',
+  '⟦Mia:Never¦Only⟧ open it at approx. 3 m or ⟦Mia:more¦less¦over⟧.',
+  '⟦Mia:Never¦Only⟧ open it after 5 p.m. Friday if it is ⟦Mia:high¦low¦full⟧.',
+  '⟦Mia:Never¦Only⟧ call Prof. Lee if it is ⟦Mia:high¦low¦full⟧.',
+  '⟦Mia:Never¦Only⟧ open gates, valves etc. (*when* it is ⟦Mia:high¦low¦full⟧).',
 ])('a sentence with an outdated suggestion is left alone: %j', (note) => {
   expect(acceptedIn(note)).toEqual([]);
 });
@@ -34,6 +45,9 @@ it.each([
   'It is ⟦Mia:high.¦low.¦full.⟧ Call ⟦Mia:teh¦the⟧ office.',
   '- ⟦Mia:high¦low¦full⟧\n- ⟦Mia:teh¦the⟧ office',
   '⟦Mia:high¦low¦full⟧\n\n⟦Mia:teh¦the⟧ office',
+  'It is ⟦Mia:high¦low¦full⟧.\nCall ⟦Mia:teh¦the⟧ office.',
+  '# ⟦Mia:high¦low¦full⟧\n⟦Mia:teh¦the⟧ office',
+  '> 1. ⟦Mia:high¦low¦full⟧\n> 2. ⟦Mia:teh¦the⟧ office',
   '| ⟦Mia:high¦low¦full⟧ | ⟦Mia:teh¦the⟧ office |',
   '水位⟦Mia:高¦低¦满⟧。⟦Mia:teh¦the⟧',
   'It is ⟦Mia:high¦low¦full⟧ at ⟦Zoe:teh¦the⟧ gate.',
