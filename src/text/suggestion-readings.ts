@@ -3,9 +3,15 @@
  * proportion to a suggestion's length, so a keystroke elsewhere must not repeat it.
  */
 import type { ChangeDesc, Text } from '@codemirror/state';
+import { commonEnds } from '../notes/text/common-ends.ts';
+import { withoutCriticMarks } from '../notes/text/critic-marks.ts';
+import { CommentFreeText } from './comment-free-text.ts';
 import type { CommentThread } from './comment-threads.ts';
 import { IndexedChanges } from './indexed-changes.ts';
-import { suggestionOf, type Suggestion } from './suggestions.ts';
+import { tokenReach } from './suggested-insertions.ts';
+import { roomForMarks, type PassageRange } from './suggestion-places.ts';
+import { suggestionOf, type SuggestedChange, type Suggestion } from './suggestions.ts';
+import { hasWords } from './tokens.ts';
 
 export interface SuggestionReading {
   /** Stays the same object until an edit comes near it, so its positions and `thread` may be those of an earlier version. */
@@ -36,7 +42,7 @@ export class SuggestionReadings {
     const doc = this.#doc;
     const suggestion = suggestionOf(thread, { slice: (from, to) => doc.sliceString(from, to) });
     if (suggestion === null) return null;
-    const reading = { suggestion, shift: 0, ...linesRead(suggestion, doc) };
+    const reading = { suggestion, shift: 0, ...rangeRead(suggestion, doc) };
     this.#known.set(thread.key, reading);
     return reading;
   }
@@ -66,15 +72,50 @@ function isSameThread({ suggestion: { thread: known }, shift }: SuggestionReadin
   );
 }
 
-/** Beyond its own lines, a suggestion looks for quoted text that isn't highlighted, and for new text that is already there. */
-function linesRead({ thread: { places }, before, after }: Suggestion, doc: Text): { from: number; to: number } {
+/** Returns the part of the note where an edit could change a reading. */
+function rangeRead(suggestion: Suggestion, doc: Text): PassageRange {
+  const { thread, before, after, changes } = suggestion;
+  const [[place, ...copies], [change]] = [thread.places, changes];
+  if (change === undefined || place.start === null || copies.length > 0) {
+    const mayBePresent = place.start === null || after.startsWith(before) || after.endsWith(before);
+    return linesRead(suggestion, mayBePresent ? Math.max(before.length, after.length) : before.length, doc);
+  }
+  const words = wordsRead(change, doc);
+  const isIntact = withoutCriticMarks(doc.sliceString(place.from, place.to)) === before;
+  if (isIntact && hasWords(before) && !(before + after).includes('\n')) return words;
+  const lines = linesRead(suggestion, before.length, doc);
+  return { from: Math.min(words.from, lines.from), to: Math.max(words.to, lines.to) };
+}
+
+/** Returns a suggestion's own lines, and those in which a text of the `sought` length could reach beyond its highlight. */
+function linesRead({ thread: { places }, before }: Suggestion, sought: number, doc: Text): PassageRange {
   const [first, last = first] = [places[0], places.at(-1)];
-  const mayBePresent = first.start === null || after.startsWith(before) || after.endsWith(before);
-  const sought = mayBePresent ? Math.max(before.length, after.length) : before.length;
   const reach = sought - Math.min(before.length, first.to - first.from);
   const end = last.tail.at(-1)?.to ?? last.to;
   return {
     from: doc.lineAt(Math.max(0, first.from - reach)).from,
     to: doc.lineAt(Math.min(doc.length, end + reach)).to,
+  };
+}
+
+/** Returns a change's passage, as much of its new wording as the note already has around that, and a word on each side. */
+function wordsRead({ passage, from, to, insert }: SuggestedChange, doc: Text): PassageRange {
+  // The thread's own comment follows the passage, and contains both wordings.
+  const reach = 2 * (passage.to - passage.from + insert.length) + roomForMarks;
+  const [start, end] = [Math.max(0, passage.from - reach), Math.min(doc.length, passage.to + reach)];
+  const bare = new CommentFreeText(doc.sliceString(start, end));
+  const { text } = bare;
+  const at = (position: number): number => bare.positionOf(position - start);
+  const [first, last] = [at(passage.from), at(passage.to)];
+  const wording = text.slice(first, at(from)) + insert + text.slice(at(to), last);
+  // The differing first characters keep a common start from shortening the common end.
+  const matchBefore = commonEnds(`<${text.slice(0, last)}`, `>${wording}`).end;
+  const matchAfter = commonEnds(text.slice(first), wording).start;
+  const [left, right] = [Math.min(first, last - matchBefore), Math.max(last, first + matchAfter)];
+  const wordBefore = left - (/\s?\S*$/.exec(text.slice(Math.max(0, left - tokenReach), left))?.[0].length ?? 0);
+  const wordAfter = right + (/^\S*\s?/.exec(text.slice(right, right + tokenReach))?.[0].length ?? 0);
+  return {
+    from: wordBefore === 0 ? start : start + bare.sourceOf(wordBefore),
+    to: wordAfter === text.length ? end : start + bare.sourceOf(wordAfter),
   };
 }
