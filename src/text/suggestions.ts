@@ -39,6 +39,10 @@ const separator = '" → "';
 
 export const mayHaveSuggestions = (note: string): boolean => note.includes('→') && note.includes('{>>');
 
+/** Counts the suggestions in a text without parsing it, so one that is quoted in code counts too. */
+export const estimateSuggestions = (text: string): number =>
+  mayHaveSuggestions(text) ? text.split(separator).length - 1 : 0;
+
 /** Returns the comment text for a suggestion. Arrows in the wording are doubled, to keep the separator unambiguous. */
 export function writeRewording({ before, after }: SuggestedWording): string {
   return `"${[before, after].map((words) => words.replaceAll('→', '→→')).join(separator)}"`;

@@ -1,11 +1,12 @@
 /** A reviewer suggests in the real editor session while cut off from the host, who keeps working. */
 import { history } from '@codemirror/commands';
 import { StateEffect, type Transaction } from '@codemirror/state';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { setSuggesting } from '../../../renderer/editor/suggesting/mode-commands.ts';
 import { suggesting } from '../../../renderer/editor/suggesting/suggesting.ts';
 import { noteLanguage } from '../../../renderer/editor/syntax/markdown-language.ts';
 import { unsentLines } from '../../../renderer/session/unsent-edits.ts';
+import { stepLimit } from '../../../renderer/visitor-page/note/step-limit.ts';
 import { CommentFreeText } from '../../../src/text/comment-free-text.ts';
 import { signingAs } from '../../renderer/editor/support/suggesting.ts';
 import { VisitorPage } from './page.ts';
@@ -22,6 +23,7 @@ async function reviewing(text = plan) {
   const read = async (): Promise<string> => (await call(ana, 'notes.read', { note })).text;
   const listed = async () => (await call(ana, 'suggestions.list', { note })).suggestions;
   const page = new VisitorPage(mia, note);
+  const onTooMuch = vi.fn<() => void>();
 
   function startSuggesting({ window }: VisitorPage): void {
     const editor = {
@@ -30,7 +32,7 @@ async function reviewing(text = plan) {
       },
       dispatch: (transaction: Transaction) => window.update([transaction]),
     };
-    const extensions = [history(), noteLanguage(), suggesting, signingAs('Mia (visitor)')];
+    const extensions = [history(), noteLanguage(), suggesting, signingAs('Mia (visitor)'), stepLimit(onTooMuch)];
     editor.dispatch(window.state.update({ effects: StateEffect.appendConfig.of(extensions) }));
     setSuggesting(editor, true);
   }
@@ -38,7 +40,16 @@ async function reviewing(text = plan) {
   startSuggesting(page);
 
   return {
-    ...{ ...scene, note, page, listed },
+    ...{ ...scene, note, page, listed, onTooMuch },
+    replaceAll(word: string, insert: string): void {
+      const { window } = page;
+      const changes = Array.from(window.text.matchAll(new RegExp(word, 'g')), ({ index }) => ({
+        from: index,
+        to: index + word.length,
+        insert,
+      }));
+      window.update([window.state.update({ changes, userEvent: 'input.replace.all' })]);
+    },
     typeAfter(words: string, insert: string): void {
       const at = page.window.text.indexOf(words) + words.length;
       page.window.replace({ from: at, to: at, insert });
@@ -158,4 +169,15 @@ it('a reviewer’s unsent text shows a suggestion without its markup', async () 
   expect(unsentLines(review.page.window.session.unsent!)).toBe(
     '- Stoves〔Mia (visitor): “Stoves” → “Stoves\n• Lamps”〕',
   );
+});
+
+it('a step with more suggestions than the host takes is refused before it changes anything', async () => {
+  const text = `${'A client.\n\n'.repeat(501)}#work`;
+  const review = await reviewing(text);
+  review.replaceAll('client', 'guest');
+  await review.pause();
+  expect([review.page.window.text === text, review.onTooMuch.mock.calls.length]).toEqual([true, 1]);
+  review.typeAfter('client', ' called');
+  await review.pause();
+  expect((await review.listed()).map(({ after }) => after)).toEqual(['client called']);
 });
