@@ -76,7 +76,7 @@ class Story {
   #decide(key: string): void {
     const { ana } = this.#review;
     const decision = this.#random.pick(['accepted', 'accepted', 'rejected'] as const);
-    const shown = this.#suggestedWords();
+    const shown = this.#suggestedWords().filter((word) => !wordsIn(ana.text).includes(word));
     if (!decideSuggestionByKey(ana.keys.view, key, decision)) return;
     for (const word of shown) (decision === 'accepted' ? this.accepted : this.removed).add(word);
     this.log.push(`Ana has ${decision}: ${JSON.stringify(ana.text)}`);
@@ -86,10 +86,11 @@ class Story {
     const { ana } = this.#review;
     const phrase = this.#draw(this.#unused, 3);
     const keys = this.#place(ana, phrase.join(' '), ['over', 'over', 'after', 'before', 'end', 'delete', 'line']);
-    const visible = (): string[] => [...wordsIn(ana.text), ...this.#suggestedWords()];
-    const before = visible();
+    const [inText, onCards] = [wordsIn(ana.text), this.#suggestedWords()];
     ana.type(keys.slice(0, 1));
-    for (const word of before) if (!visible().includes(word)) this.removed.add(word);
+    const stillOnCards = onCards.filter((word) => this.#suggestedWords().includes(word) && !inText.includes(word));
+    const remaining = [...wordsIn(ana.text), ...stillOnCards];
+    for (const word of [...inText, ...onCards]) if (!remaining.includes(word)) this.removed.add(word);
     if (keys !== '⌫') this.anasPhrases.push(phrase);
     yield* this.#type(ana, keys.slice(1), this.#random.pick([0, 100, 300]), 0.04);
   }
@@ -187,13 +188,16 @@ it.each(runs)('no word is invented, cut, repeated or lost (seed %i)', async (see
   const stored = review.note.text.toString();
   expect([mia.keys.state.doc.toString(), ana.keys.state.doc.toString()]).toEqual([stored, stored]);
 
-  const written = wordsIn(ana.text);
   acceptAll(ana.keys.view);
   const result = wordsIn(ana.text);
   const onCards = wordingsIn(ana.keys.state.doc.toString()).flatMap(([, after]) => wordsIn(after!));
-  const known = new Set([...wordsIn(note), ...anasPhrases.flat(), ...miasPhrase]);
+  const written = [...wordsIn(note), ...anasPhrases.flat()];
+  const known = new Set([...written, ...miasPhrase]);
   const unfinished = new RegExp(`x?(?:${story.nextLetters})?$`);
   const isFragment = (word: string): boolean => miasPhrase.some((own) => own.startsWith(word.replace(unfinished, '')));
+  /** Ana may accept letters that Mia has not yet separated from the next word. */
+  const isInFragment = (word: string): boolean =>
+    [...accepted].some((each) => each !== word && each.endsWith(word) && (result.includes(each) || removed.has(each)));
   const hers = result.filter((word) => miasPhrase.includes(word));
   const faults = {
     suggestedByNobody: [...suggested].filter((word) => !isFragment(word)),
@@ -206,7 +210,10 @@ it.each(runs)('no word is invented, cut, repeated or lost (seed %i)', async (see
     lost: miasPhrase.filter((word) => !result.includes(word) && !onCards.includes(word) && !removed.has(word)),
     // Unless Ana has accepted a part, Mia's phrase applies whole or not at all.
     cut: accepted.size > 0 || hers.length === 0 || result.join(' ').includes(miasPhrase.join(' ')) ? [] : hers,
-    deleted: written.filter((word) => !result.includes(word) && !story.replaced.has(word) && !isFragment(word)),
+    reordered: hers.filter((word, i) => miasPhrase.indexOf(word) < miasPhrase.indexOf(hers[i - 1]!)),
+    deleted: written.filter(
+      (word) => !result.includes(word) && !removed.has(word) && !story.replaced.has(word) && !isInFragment(word),
+    ),
   };
   const found = Object.entries(faults).filter(([, words]) => words.length > 0);
   expect(found, [...log, JSON.stringify(stored), JSON.stringify(ana.text)].join('\n')).toEqual([]);
