@@ -2,6 +2,8 @@
 import { join } from 'node:path';
 import { attachmentsIn } from '../../api/attachments/attachments.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
+import { covers } from '../../notes/stamps/version-vector.ts';
+import type { NoteId } from '../../notes/types.ts';
 import type { RecoveredTextRecord } from '../../storage/recovered-text-store.ts';
 import type { Cluster } from '../../cluster/cluster.ts';
 import { eraserOf } from '../../notebook/catalog/bin-list.ts';
@@ -18,10 +20,11 @@ import type { OpenedBackup } from '../../lifecycle/open-backup.ts';
 export function unsentWorkIn(
   { unsent, description }: OpenedBackup,
   saved: NotesState,
-  { parts }: Cluster,
+  { id, parts }: Cluster,
 ): RecoveredTextRecord[] {
   const { clusterName, savedAtMs: atMs } = description;
-  return unsent.flatMap((note): RecoveredTextRecord[] => {
+  const stranded = id === description.clusterId ? strandedNotes(saved, parts.notes) : [];
+  return [...new Set([...unsent, ...stranded])].flatMap((note): RecoveredTextRecord[] => {
     const own = saved.document(note);
     const present = parts.documents.local(note) ?? parts.notes.document(note) ?? parts.notes.deletedDocument(note);
     if (own === null) return [];
@@ -32,6 +35,18 @@ export function unsentWorkIn(
     if ((title + text).trim() === '') return [];
     const erasedBy = eraserOf(parts, note) ?? undefined;
     return [{ id: recoveredTextIdOf(note, text), note, title, text, isWhole: true, clusterName, atMs, erasedBy }];
+  });
+}
+
+/**
+ * Returns the notes with committed changes that a recovery has left behind. In a group of two, one laptop commits alone
+ * after the other has quit, so its work can count as sent without being anywhere else.
+ */
+function strandedNotes(saved: NotesState, present: NotesState): NoteId[] {
+  if (saved.logWriter === present.logWriter) return [];
+  return saved.texts().flatMap(({ note }) => {
+    const seen = present.isPurged(note) ? present.tombstone(note).vector : present.vector(note);
+    return seen !== null && covers(seen, saved.vector(note) ?? new Map()) ? [] : note;
   });
 }
 

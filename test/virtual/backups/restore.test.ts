@@ -7,7 +7,11 @@ const o = new BackupOffice();
 describe('a scan of a backup folder', () => {
   it('proposes the last file written, even after work in the wrong year', async () => {
     await o.setUp();
-    for (const [days, text] of [[365, 'future '], [1, 'right '], [-365, 'last ']] as const) {
+    for (const [days, text] of [
+      [365, 'future '],
+      [1, 'right '],
+      [-365, 'last '],
+    ] as const) {
       await o.write(text);
       o.ana.setDate(days * dayMs);
       await o.pass(pollMs);
@@ -172,6 +176,29 @@ describe('after joining the group of a lost laptop', () => {
       (bo) => o.call('notes.edit', { note: o.note, splices, committed: true }, bo),
     );
     expect(await o.recoveredTextsOn(fresh)).toEqual([]);
+  });
+
+  it('work that only the lost laptop had committed becomes recovered text too', async () => {
+    await o.setUp(2);
+    const [edited, erased] = [await o.office.createNote('a', 'Edited'), await o.office.createNote('b', 'Erased')];
+    // Bo gives up his vote as he quits, so Ana commits alone.
+    await o.office.time.finish(o.office.laptops[1]!.quit());
+    const fresh = await loseLaptop(
+      async () => {
+        await o.call('notes.append', { note: o.note, text: '37 nests', committed: true });
+        const { note } = await o.call('notes.create', { title: 'Eggs' });
+        await o.call('notes.append', { note, text: '12 eggs', committed: true });
+      },
+      async (bo) => {
+        await o.office.time.finish(bo.start());
+        await o.pass(10_000);
+        await o.call('recover', { clusterName: 'Office' }, bo);
+        await o.pass(5_000);
+        await o.call('notes.append', { note: edited, text: 'more', committed: true }, bo);
+        await o.call('bin.erase', { notes: [erased] }, bo);
+      },
+    );
+    expect((await o.recoveredTextsOn(fresh)).sort()).toEqual(['0\n37 nests\n', '12 eggs\n']);
   });
 
   it('unsent work in an erased note stays hidden, and names the eraser', async () => {
