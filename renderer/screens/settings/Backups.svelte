@@ -55,7 +55,7 @@
 
 <section data-testid="automatic-backups">
   <h2 tabindex="-1" bind:this={heading}>{manual.title}</h2>
-  <p class="hint">{t.hint}</p>
+  <p class="hint">{folder === null ? t.off : t.hint}</p>
   {#if folder === null}
     <p class="hint">{t.advice}</p>
   {:else}

@@ -150,6 +150,7 @@ describe('a backup', () => {
     await checkScreen(ana, 'automatic-backups');
 
     await ana.get('stop-backups').click();
+    await ana.get('automatic-backups').filter({ hasText: 'Automatic backups are off' }).waitFor();
     const member = await ana.connectToMember();
     await expect.poll(async () => (await member.call('status', {})).automaticBackups).toBeUndefined();
     member.close();
