@@ -95,8 +95,11 @@ const floatingStyle = EditorView.theme({
   '.cm-line:has(> br:only-child) + .cm-table': { paddingTop: '7px' },
 });
 
+/** With `display: none`, CodeMirror would assume that the panel covers the whole editor, and scroll the cursor out of view. */
+const collapsed = { height: '0', border: '0', overflow: 'hidden', visibility: 'hidden' };
+
 const dockedStyle = EditorView.theme({
-  '&:not(.cm-focused) .cm-panels-bottom:has(> .cm-table-controls:only-child):not(:focus-within)': { display: 'none' },
+  '&:not(.cm-focused) .cm-panels-bottom:has(> .cm-table-controls:only-child):not(:focus-within)': collapsed,
   '.cm-panels .cm-table-controls[role=toolbar]': {
     justifyContent: 'center',
     gap: '8px',

@@ -90,6 +90,21 @@ describe('the visitor page on a 320 px touch screen', { tags: ['browser', 'linux
     await mia.get('comment-sheet').getByText('Green?').waitFor();
   });
 
+  it('keeps the cursor’s cell in view when a panel replaces the table buttons', async () => {
+    const ana = await startHost();
+    const mia = await visit(ana, await addNote(ana, 'Costs', `| What |\n| --- |\n| Tent |${'\n\nA day'.repeat(20)}`));
+    const cell = mia.page.locator('.cm-cell').filter({ hasText: 'What' });
+    await cell.tap();
+    const buttons = mia.page.getByRole('toolbar', { name: 'Rows and columns' });
+    await buttons.waitFor();
+    const { top } = await boxOf(cell);
+    await mia.get('bar-photo').tap();
+    await buttons.waitFor({ state: 'hidden' });
+    // The editor scrolls in the frame after it is resized.
+    for (let frame = 0; frame < 3; frame += 1) await mia.page.evaluate('new Promise(requestAnimationFrame)');
+    expect((await boxOf(cell)).top).toBe(top);
+  });
+
   it('shows every button of the format bar and of Save a copy without scrolling', async () => {
     const ana = await startHost();
     const note = await addNote(ana, 'Packing', 'Rope');
