@@ -30,7 +30,7 @@ class Taps implements PluginValue {
   constructor(view: EditorView) {
     this.#view = view;
     // Capturing gives the other listeners the new cursor. An update before it is read would put the old one back.
-    window.addEventListener('mouseup', (event) => this.#end(event), { capture: true, signal: this.#listening.signal });
+    window.addEventListener('mouseup', () => this.#end(), { capture: true, signal: this.#listening.signal });
   }
 
   /** Browsers send `mousedown` and `mouseup` together, after the finger has lifted. */
@@ -45,7 +45,7 @@ class Taps implements PluginValue {
     this.#listening.abort();
   }
 
-  #end(release: MouseEvent): void {
+  #end(): void {
     const [view, tap] = [this.#view, this.#tap];
     this.#tap = null;
     if (tap === null || tap.event.defaultPrevented) return;
@@ -53,9 +53,6 @@ class Taps implements PluginValue {
     const { doc, selection } = tap;
     if (selection !== null && doc === view.state.doc && !selection.eq(view.state.selection))
       view.dispatch({ selection, userEvent: 'select.pointer' });
-    // The cursor may have redrawn the tapped element, such as a comment's passage. A click would end on the new one.
-    if (release.target instanceof Node && !release.target.isConnected)
-      document.elementFromPoint(release.clientX, release.clientY)?.dispatchEvent(new MouseEvent('mouseup', release));
   }
 }
 

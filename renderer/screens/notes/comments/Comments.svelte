@@ -127,10 +127,13 @@
    * Handles `mouseup`, because text that moves while the button is down gets selected. No `click` fires, because
    * `mousedown` replaces the passage's element.
    */
-  function openClickedPassage({ target, button }: MouseEvent): void {
+  function openClickedPassage(event: MouseEvent): void {
+    // After a tap, the target has already been replaced, but the event's path still has its ancestors.
+    const path = event.composedPath();
     const isPassage =
-      target instanceof Element && target.closest(cardAnchorSelector) !== null && view.dom.contains(target);
-    if (button === 0 && isPassage && view.state.selection.main.empty) turnTo(view.state.field(activeField), false);
+      path.includes(view.dom) && path.some((each) => each instanceof Element && each.matches(cardAnchorSelector));
+    if (event.button === 0 && isPassage && view.state.selection.main.empty)
+      turnTo(view.state.field(activeField), false);
   }
 
   function turnTo(key: string | null, wantsFocus: boolean): void {
