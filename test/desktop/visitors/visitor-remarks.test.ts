@@ -110,7 +110,7 @@ describe('a remark in a shared note', { tags: ['browser', 'linux'] }, () => {
 
     await step('an unpaired mark is labelled, and exports and printing ask first', async () => {
       await replace('tents', 'tents %%cheap ones');
-      await mia.get('paused').waitFor();
+      await mia.get('paused').filter({ hasText: '显示最新内容' }).waitFor();
       await checkPhone(mia, 'reader-paused');
       await bo.get('unclear-marks').filter({ hasText: 'line 1' }).waitFor();
       await bo.page.locator('.cm-line[data-pause]').filter({ hasText: 'cheap ones' }).waitFor();
