@@ -4,7 +4,7 @@ import type { ImageLine } from '../api/attachments/images.ts';
 import type { Method, Params, Results } from '../api/contract.ts';
 import { countWarnings, isUnsettled, type UnsettledNote } from '../api/import-export/open-questions.ts';
 import { openQuestionsIn } from '../markdown/open-questions.ts';
-import { unclearLineOf } from '../markdown/remarks.ts';
+import { titleBeforeRemark, unclearLineOf } from '../markdown/remarks.ts';
 import { TooLargeForWordError, wordLimits, type WordNote, type WordPicture, type WordSource } from './types.ts';
 
 interface MemberWithNotes {
@@ -35,7 +35,7 @@ export async function readNotes(
     if (read === null) continue;
     characters += read.text.length;
     if (characters > wordLimits.characters) throw new TooLargeForWordError();
-    notes.push({ note, title: read.title === '' ? untitled : read.title, text: read.text });
+    notes.push({ note, title: titleBeforeRemark(read.title) || untitled, text: read.text });
     questions.push({
       note,
       title: read.title,

@@ -53,6 +53,15 @@ describe('raftpad export', () => {
     await shelf.call('notes.delete', { note });
   });
 
+  it('leaves a title’s remark out of a Word file and its name', async () => {
+    const note = await writeNote(shelf, 'Quote %%go down to 700%%', 'Price');
+    expect((await toWord(folder, '--note', note)).stdout).toBe(`${path.join(folder, 'Quote.docx')}\n`);
+    const parts = await partsAt('Quote.docx');
+    expect(parts['word/document.xml']).toContain('>Quote<');
+    expect(JSON.stringify(parts)).not.toContain('go down');
+    await shelf.call('notes.delete', { note });
+  });
+
   it('writes the selected notes in order, and reports what the file leaves out', async () => {
     const { stderr } = await toWord(path.join(folder, 'new', 'Two.docx'), '--note', 'budget', '--note', 'Plan: day 1');
     const lines = paragraphsIn((await partsAt('new/Two.docx'))['word/document.xml']);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { SourceRange } from '../../src/markdown/parsed-note.ts';
-import { findComments, readRemarks, titleForVisitors } from '../../src/markdown/remarks.ts';
+import { findComments, readRemarks, titleBeforeRemark } from '../../src/markdown/remarks.ts';
 import { writeComment } from '../../src/notes/text/critic-marks.ts';
 import { runToCompletion } from '../../src/notes/text/run-to-completion.ts';
 
@@ -64,7 +64,7 @@ describe('marks', () => {
 
   it('end the title that visitors get', () => {
     const titles = ['Offer %%low%% 2', 'Offer <!-- low', '100% wool'];
-    expect(titles.map(titleForVisitors)).toEqual(['Offer', 'Offer', '100% wool']);
+    expect(titles.map(titleBeforeRemark)).toEqual(['Offer', 'Offer', '100% wool']);
   });
 });
 

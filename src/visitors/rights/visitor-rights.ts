@@ -4,7 +4,8 @@
 import type { FileLine } from '../../api/attachments/images.ts';
 import type { ClosedThreadLine, EventTopic } from '../../api/contract.ts';
 import { methodTraits, type MethodWith, type VisitorAudience } from '../../api/method-traits.ts';
-import { mayHaveRemarks, suggestsRemark, titleForVisitors } from '../../markdown/remarks.ts';
+import { mayHaveRemarks, suggestsRemark, titleBeforeRemark } from '../../markdown/remarks.ts';
+import { withoutCriticMarks } from '../../notes/text/critic-marks.ts';
 import { runToCompletion } from '../../notes/text/run-to-completion.ts';
 import { listClosedThreads } from '../../notebook/catalog/closed-thread-lines.ts';
 import { ApiError, missingAttachmentError } from '../../replica/errors.ts';
@@ -58,7 +59,7 @@ function allHandlers(view: VisitorView, events: VisitorEvents): Pick<Handlers, V
       const shared = await view.shared();
       const lines = view.parts.noteList.lines(
         ({ note, title }) =>
-          shared.has(note) && (named === undefined || note === named || titleForVisitors(title) === named),
+          shared.has(note) && (named === undefined || note === named || titleBeforeRemark(title) === named),
       );
       return { notes: await view.listed(lines) };
     },
@@ -102,7 +103,12 @@ function allHandlers(view: VisitorView, events: VisitorEvents): Pick<Handlers, V
         comments.some((each) => own.owns(each)),
       );
       const [shown] = await host.shared.redactedAmong(view.link, [note]);
-      return { threads: threads.map((thread) => redactThread(thread, shown?.isPaused !== false)) };
+      const hasLoss = view.parts.sharing.pauses.hasLoss({ visit: view.link.keys.id }, note);
+      // A passage may have been closed inside a remark that has since been deleted, so only words that remain are safe.
+      const remaining = hasLoss ? withoutCriticMarks(shown?.text.toString() ?? '') : null;
+      const mayQuote = (passage: string): boolean =>
+        shown?.isPaused === false && (remaining?.includes(passage) ?? true);
+      return { threads: threads.map((thread) => redactThread(thread, mayQuote)) };
     },
     'presence.show': ({ selection }) => {
       view.show(selection);
@@ -120,12 +126,9 @@ function allHandlers(view: VisitorView, events: VisitorEvents): Pick<Handlers, V
   };
 }
 
-/**
- * Omits the surrounding text, which may date from before the note was shared, and anything that quotes a remark or the
- * text of a paused note.
- */
-function redactThread(thread: ClosedThreadLine, isPaused: boolean): ClosedThreadLine {
-  const passage = isPaused || mayHaveRemarks(thread.passage) ? '' : thread.passage;
+/** Omits the surrounding text, which may date from before the note was shared, and anything that quotes a remark. */
+function redactThread(thread: ClosedThreadLine, mayQuote: (passage: string) => boolean): ClosedThreadLine {
+  const passage = mayQuote(thread.passage) && !mayHaveRemarks(thread.passage) ? thread.passage : '';
   const comments = thread.comments.filter(({ source }) => !runToCompletion(suggestsRemark(source)));
   return { ...thread, passage, comments, prefix: '', suffix: '' };
 }

@@ -1,4 +1,4 @@
-import { readdir, writeFile } from 'node:fs/promises';
+import { readdir, readFile, writeFile } from 'node:fs/promises';
 import type { Locator } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { ControlClient } from '../../member/support/harness.ts';
@@ -77,6 +77,18 @@ it("clicking a summary's triangle folds its details", async () => {
   await app.page.locator('.cm-summary').click({ position: { x: 4, y: 10 } });
   await tents.waitFor({ state: 'detached' });
   await expect.poll(() => app.get('editor').innerText(), patience).toMatch(/Costs\s*…/);
+});
+
+it('an exported page leaves out a remark in the title', { tags: 'electron' }, async () => {
+  await openNote('Quote %%go down to 700%%', 'Price');
+  await app.chooseInDialogs(desktop.file('quote.html'));
+  await app.get('menu-button').click();
+  await app.get('export-note').click();
+  await app.get('format-html').press('Space');
+  await app.get('confirm-button').press('Enter');
+  await app.get('confirm-dialog').waitFor({ state: 'detached' });
+  const page = await readFile(desktop.file('quote.html'), 'utf8');
+  expect([page.includes('<h1 class="title">Quote</h1>'), page.includes('go down')]).toEqual([true, false]);
 });
 
 it('Hebrew list items and their checkboxes are on the right in an exported page', { tags: 'electron' }, async () => {

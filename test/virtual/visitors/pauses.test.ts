@@ -1,13 +1,15 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
+import type { VisitAccess } from '../../../src/api/contract.ts';
 import type { Laptop } from '../support/laptop.ts';
 import { Office } from '../support/office.ts';
+import { VisitorPage } from './page.ts';
 import { Reader } from './reader.ts';
 
 const secret = '密';
 const remark = `%%\nThe margin is ${secret}.\nGo down to 700 if needed.\n%%\n\n`;
 const offer = `The price is 900.\n\n${remark}Valid until May.`;
 
-/** Ana is the host, and her links are read-only. */
+/** Ana is the host. Her links are read-only by default. */
 async function setUp(text = offer, title = 'Offer') {
   const office = await Office.open({ laptops: 3 });
   onTestFinished(() => office.close());
@@ -28,8 +30,8 @@ async function setUp(text = offer, title = 'Offer') {
   };
   return {
     ...{ office, time, ana, bo, note, readers, connect, replace },
-    share: async (): Promise<void> => {
-      link = (await time.finish(ana.call('visits.create', { scope: { type: 'note', note } }))).visit;
+    share: async (access: VisitAccess = 'read'): Promise<void> => {
+      link = (await time.finish(ana.call('visits.create', { scope: { type: 'note', note }, access }))).visit;
       await connect();
     },
     change: async (laptop: Laptop, old: string, insert: string): Promise<void> => {
@@ -178,6 +180,45 @@ describe('words that arrive after their remark was deleted', () => {
     expect(await scene.shown()).toBe('The price is 900.\n\nValid until May.');
     await office.gather();
     expect([await scene.shown(), scene.hasLeaked()]).toEqual(['note-paused', false]);
+  });
+});
+
+describe('the passage of a visitor’s closed thread', () => {
+  const comment = '{>>Mia (visitor) · 2026-03-14T09:30:00Z · abc123: Why?<<}';
+
+  async function setUpThread() {
+    const scene = await setUp('Net. Tents cost 900. End.');
+    const { time, note, readers } = scene;
+    await scene.share('suggest');
+    const mia = readers[0]!;
+    const { window } = new VisitorPage(mia, note);
+    await time.finish(window.session.open());
+    window.replace({ from: 5, to: 19, insert: `{==Tents cost 900==}${comment}` });
+    await time.pass(2_000);
+    const passages = async () =>
+      (await time.finish(mia.call('threads.closed', { note }))).threads.map(({ passage }) => passage);
+    return { ...scene, passages };
+  }
+
+  it('is withheld while the note is paused', async () => {
+    const { ana, change, resume, passages } = await setUpThread();
+    await change(ana, `{==Tents cost 900==}${comment}`, 'Tents cost 900');
+    expect(await passages()).toEqual(['Tents cost 900']);
+    await change(ana, 'End.', 'End. %%low%%');
+    expect(await passages()).toEqual(['']);
+    await change(ana, ' %%low%%', '');
+    await resume();
+    expect(await passages()).toEqual(['Tents cost 900']);
+  });
+
+  it('stays withheld if it was deleted with a remark around it', async () => {
+    const { ana, note, change, resume, passages, hasLeaked } = await setUpThread();
+    await change(ana, '{==', '%%{==');
+    await change(ana, ' End.', '%% End.');
+    await change(ana, '900', secret);
+    await change(ana, `%%{==Tents cost ${secret}==}${comment}.%%`, '');
+    expect(await resume()).toEqual([note]);
+    expect([await passages(), hasLeaked()]).toEqual([[''], false]);
   });
 });
 

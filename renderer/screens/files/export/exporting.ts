@@ -1,7 +1,7 @@
 /** Exports and prints the chosen notes, or all notes if `chosen` is null. */
 import { countWarnings, isUnsettled, type UnsettledNote } from '../../../../src/api/import-export/open-questions.ts';
 import { openQuestionsIn } from '../../../../src/markdown/open-questions.ts';
-import { unclearLineOf } from '../../../../src/markdown/remarks.ts';
+import { titleBeforeRemark, unclearLineOf } from '../../../../src/markdown/remarks.ts';
 import type { WordLoss } from '../../../../src/word/types.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import type { ExportFormat } from '../../../state/files/files-state.svelte.ts';
@@ -112,7 +112,7 @@ export async function checkNotes(
 export function exportTitle(app: AppState, chosen: readonly string[] | null): string {
   const [only] = chosen?.length === 1 ? chosen : [];
   const title = (only === undefined ? app.member.cluster?.name : app.notes.find(only)?.title) ?? '';
-  return title === '' ? i18n.messages.notes.untitled : title;
+  return (only === undefined ? title : titleBeforeRemark(title)) || i18n.messages.notes.untitled;
 }
 
 const allNotes = (app: AppState): string[] => app.notes.notes?.map(({ note }) => note) ?? [];
