@@ -179,7 +179,8 @@ const cardUpdates = EditorView.updateListener.of((update) => {
 });
 
 const reviewerInk = 'color-mix(in srgb, var(--reviewer) 85%, var(--ink))';
-const reviewerTint = 'color-mix(in srgb, var(--reviewer) 13%, transparent)';
+/** Opaque, because the words would lack contrast on top of another highlight, such as a conflict's. */
+const reviewerTint = 'color-mix(in srgb, var(--reviewer) 13%, var(--paper))';
 
 /** Comments are gold, open questions purple, and suggestions have their author's colour. Their underline styles differ too. */
 const style = EditorView.theme({
