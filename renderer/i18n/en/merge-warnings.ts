@@ -6,15 +6,15 @@ export const warningsEn = {
   placed: 'The surrounding text changed during the merge. Does this still fit?',
   deleted: (author: string, other: string) =>
     `${other} deleted this text while ${author} was editing it. Do you want to keep it?`,
-  replaced: 'One person replaced this text while the other was editing it. Parts of both versions were kept.',
+  replaced: 'This text was replaced on one laptop and edited on another. Parts of both versions were kept.',
   displaced: (author: string, other: string) =>
     `${author} wrote this while ${other} changed the text around it. Does it still fit here?`,
   repeatedAbove: (author: string, other: string) =>
     `${author} wrote this, and ${other} wrote almost the same thing further up. Do you need both?`,
-  repeated: 'Two people wrote almost the same thing, so it appears twice.',
-  code: 'Two people changed this code or the lines next to it. Does it still work?',
+  repeated: 'Almost the same thing was written on two laptops, so it appears twice.',
+  code: 'This code or the lines next to it were changed on two laptops. Does it still work?',
   comment: 'A comment ended up inside code or a formula, where it’s treated as plain text.',
-  label: 'Two people defined this footnote or link, but only one definition is used.',
+  label: 'This footnote or link was defined on two laptops, but only one definition is used.',
   property: 'This line was a property, but ended up outside the properties block.',
   tag: 'This line lost a tag because someone removed that tag from the note.',
   isCut: 'These versions are too long to show here. See the history for the full text.',

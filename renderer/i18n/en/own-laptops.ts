@@ -21,6 +21,7 @@ export const ownLaptopsEn = {
   },
   thisLaptop: 'This laptop',
   otherLaptop: 'Your other laptop',
+  formerLaptop: 'Your earlier laptop',
   conflict: 'You edited this text on two laptops while offline. Which version do you want to keep?',
   merged: 'Changed on two of your laptops',
   laptops: (laptops: number): string => count(laptops, 'laptop', 'laptops'),

@@ -18,6 +18,7 @@ export const ownLaptopsZhCN: typeof ownLaptopsEn = {
   },
   thisLaptop: '这台电脑',
   otherLaptop: '你的另一台电脑',
+  formerLaptop: '你以前的电脑',
   conflict: '离线期间，你在两台电脑上都修改了这段文字。要保留哪个版本？',
   merged: '你在两台电脑上都修改过',
   laptops: (laptops) => `${laptops} 台电脑`,

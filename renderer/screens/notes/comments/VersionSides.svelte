@@ -27,11 +27,13 @@
   const secondName = $derived(host.names.presentName(versionAuthorOf(card.versions.heading.text).name));
   let authors = $state.raw<readonly ConflictAuthor[]>([]);
   const labels = $derived(host.ownSideLabels?.(authors.map(({ member }) => member)) ?? null);
+  /** Equal names do not tell the versions apart. */
+  const showsTimes = $derived(labels !== null || authors[0]?.name === secondName);
   const sides = $derived(
     (['first', 'second'] as const).map((choice, side) => ({
       name: choice === 'first' ? (authors[side]?.name ?? t.first) : secondName,
       label: labels?.[side],
-      atMs: labels === null ? 0 : (authors[side]?.atMs ?? 0),
+      atMs: showsTimes ? (authors[side]?.atMs ?? 0) : 0,
       text: truncated(choice === 'first' ? firstExcerpt : secondExcerpt),
       answer: mayChoose ? answerFor(choice) : null,
     })),
