@@ -63,6 +63,43 @@ describe('one person with several laptops', () => {
       await travel.get('history-button').click();
     });
 
+    await step("See changes is offered for a colleague's edits, but not for her own", async () => {
+      await desk.createNote('Route');
+      await desk.type('Up the hill');
+      await travel.untilCommitted('Up the hill');
+      const note = await noteCalled(travel, 'Route');
+      const prepend = (app: DesktopApp, insert: string) =>
+        call(app, 'notes.edit', { note, splices: [{ from: 0, to: 0, insert }], committed: true });
+      /** Closing the note stores the text that counts as seen. */
+      const expectSeenAfterVisit = async (text: string) => {
+        await travel.openNote('Minutes');
+        const seen = async () => (await call(travel, 'viewed.read', {})).texts.find((each) => each.note === note)?.text;
+        await expect.poll(seen).toBe(text);
+      };
+      await travel.openNote('Route');
+      await travel.untilText('Up the hill');
+      await expectSeenAfterVisit('Up the hill');
+
+      await prepend(desk, 'A: ');
+      await travel.untilCommitted('A: Up');
+      await travel.openNote('Route');
+      const stored = async () => JSON.stringify(await call(travel, 'viewed.read', {}));
+      await expect.poll(stored).toContain('A: Up the hill');
+      expect(await travel.get('unseen-changes').count()).toBe(0);
+
+      await call(desk, 'notes.edit', { note, splices: [{ from: 5, to: 9, insert: '' }] });
+      await expect.poll(stored).toContain('A: Up hill');
+      expect(await travel.get('unseen-changes').count()).toBe(0);
+      await expectSeenAfterVisit('A: Up hill');
+
+      await prepend(bo, 'B: ');
+      await desk.untilCommitted('B: A: Up');
+      await prepend(desk, 'C: ');
+      await travel.untilCommitted('C: B: A: Up');
+      await travel.openNote('Route');
+      await travel.get('unseen-changes').waitFor();
+    });
+
     await step('what she deletes on the other laptop is listed last', async () => {
       await desk.openNote('Packing');
       await desk.chooseInMenu('delete-note');
@@ -89,6 +126,10 @@ describe('one person with several laptops', () => {
       await sides.filter({ hasText: 'This laptop' }).filter({ hasText: 'Sunday' }).waitFor();
       await sides.filter({ hasText: 'Your other laptop' }).filter({ hasText: 'Friday' }).waitFor();
       await checkScreen(travel, 'own-conflict');
+      await bo.openNote('Minutes');
+      await expect.poll(() => bo.get('question-side').locator('time').count()).toBe(2);
+      expect(await bo.get('two-versions').textContent()).toContain('on two laptops');
+      await captureScreen(bo, 'own-conflict-colleague');
     });
 
     await step('Settings reminds her to rename the other laptop too', async () => {
@@ -117,6 +158,13 @@ describe('one person with several laptops', () => {
       await replacement.get('own-laptop-yes').click();
       await replacement.get('nav-for-me').click();
       await replacement.get('mention').filter({ hasText: 'Bo' }).waitFor();
+      await replacement.openNote('Minutes');
+      await replacement
+        .get('question-side')
+        .filter({ hasText: 'Your earlier laptop' })
+        .filter({ hasText: 'Friday' })
+        .waitFor();
+      await captureScreen(replacement, 'own-conflict-replaced');
       await replacement.get('nav-cluster').click();
       expect(await replacement.get('former-namesakes').getByTestId('own-laptop-switch').isChecked()).toBe(true);
       await checkScreen(replacement, 'own-9-replaced');

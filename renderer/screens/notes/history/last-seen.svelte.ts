@@ -1,5 +1,5 @@
 /** Compares an open note with its text at the end of the last visit, and remembers the text for the next one. Unread changes carry over. */
-import type { Extension } from '@codemirror/state';
+import type { Extension, Transaction } from '@codemirror/state';
 import { ViewPlugin, type EditorView, type ViewUpdate } from '@codemirror/view';
 import { on } from 'svelte/events';
 import { SvelteMap } from 'svelte/reactivity';
@@ -7,8 +7,10 @@ import type { Difference } from '../../../../src/text/word-diff.ts';
 import { applyStep } from '../../../editor/comments/commands.ts';
 import { refuseIfSuggesting } from '../../../editor/suggesting/mode-commands.ts';
 import { sharedTextOf, sharedTransactionOf } from '../../../editor/suggesting/mode-state.ts';
+import { author } from '../../../editor/synchronization.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import { RemoteChanges, isRemoteChange, type SeenAndCurrentText } from '../../shared/differences/remote-changes.ts';
+import { isOwnWorkSince } from './own-versions.ts';
 
 /** The open notes with changes to show: edits that the user missed, or any deletion of text that they had seen. */
 export const changedSinceSeen = new SvelteMap<string, LastSeen>();
@@ -36,6 +38,9 @@ class LastSeen {
   /** Whether any unread changes arrived while the note was closed, its window was hidden or the laptop was offline. */
   #hasMissed: boolean;
   #isUnsaved = false;
+  /** Counts the edits that may be other people's. */
+  #arrivals = 0;
+  #isDestroyed = false;
   #comparing: ReturnType<typeof setTimeout> | undefined;
   #saving: ReturnType<typeof setTimeout> | undefined;
 
@@ -55,18 +60,21 @@ class LastSeen {
   }
 
   update(update: ViewUpdate): void {
-    const transactions = update.transactions.map(sharedTransactionOf).filter(({ docChanged }) => docChanged);
-    if (transactions.length === 0) return;
-    if (this.#unread !== this.#changes) for (const transaction of transactions) this.#unread.follow(transaction);
-    const textEdits = transactions.filter((transaction) => this.#changes.follow(transaction));
+    const edits = update.transactions
+      .map((each) => [sharedTransactionOf(each), isRemoteChange(each) && !this.#isTypedOnOwnLaptop(each)] as const)
+      .filter(([{ docChanged }]) => docChanged);
+    if (edits.length === 0) return;
+    if (this.#unread !== this.#changes) for (const edit of edits) this.#unread.follow(...edit);
+    const textEdits = edits.filter((edit) => this.#changes.follow(...edit));
     if (!document.hidden) this.#see();
-    if (!textEdits.some(isRemoteChange)) return;
-    const sinceMs = performance.now() - Math.max(this.#openedAtMs, this.#app.presence.reunitedAtMs);
-    this.#hasMissed ||= document.hidden || sinceMs < catchUpMs;
+    if (!textEdits.some(([, isByOthers]) => isByOthers)) return;
+    this.#arrivals += 1;
+    this.#hasMissed ||= document.hidden || this.#isCatchingUp;
     this.#compareSoon();
   }
 
   destroy(): void {
+    this.#isDestroyed = true;
     this.#save();
     clearTimeout(this.#comparing);
     for (const stop of this.#stops) stop();
@@ -106,6 +114,21 @@ class LastSeen {
     return this.#hasMissed || this.#unread.hasRemovals;
   }
 
+  get #isCatchingUp(): boolean {
+    return performance.now() - Math.max(this.#openedAtMs, this.#app.presence.reunitedAtMs) < catchUpMs;
+  }
+
+  #isOtherOwnLaptop(laptop: string | undefined): boolean {
+    const { member } = this.#app;
+    return laptop !== undefined && laptop !== member.self && member.isOwn(laptop);
+  }
+
+  /** A laptop also passes on its visitors' edits, and other people's offline work. The history decides about those. */
+  #isTypedOnOwnLaptop(transaction: Transaction): boolean {
+    if (!this.#isOtherOwnLaptop(transaction.annotation(author))) return false;
+    return !this.#isCatchingUp && this.#app.shares.linksOf(this.#note).length === 0;
+  }
+
   #markAsRead(): void {
     this.#unread = new RemoteChanges(sharedTextOf(this.#view.state), null);
     this.#hasMissed = false;
@@ -115,11 +138,29 @@ class LastSeen {
   #compareSoon(): void {
     this.#comparing ??= setTimeout(() => {
       this.#comparing = undefined;
-      if (changedSinceSeen.has(this.#note) || !this.#hasUnread) return;
-      const { seen, present } = this.#changes.texts;
-      if (seen !== present) changedSinceSeen.set(this.#note, this);
-      else this.#hasMissed = false;
+      void this.#compare();
     }, compareMs);
+  }
+
+  async #compare(): Promise<void> {
+    if (changedSinceSeen.has(this.#note) || !this.#hasUnread) return;
+    const { seen, present } = this.#changes.texts;
+    if (seen === present) {
+      this.#hasMissed = false;
+      return;
+    }
+    const { notes, connection, member } = this.#app;
+    const arrivals = this.#arrivals;
+    const isOwnWork =
+      this.#isOtherOwnLaptop(notes.find(this.#note)?.changedByMember) &&
+      (await isOwnWorkSince(seen, this.#note, connection, member).catch(() => false));
+    if (this.#isDestroyed) return;
+    if (!isOwnWork) changedSinceSeen.set(this.#note, this);
+    // After a further edit, another comparison follows.
+    else if (arrivals === this.#arrivals) {
+      this.#markAsRead();
+      this.#changes = this.#unread;
+    }
   }
 
   #see(): void {

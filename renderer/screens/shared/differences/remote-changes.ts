@@ -51,11 +51,11 @@ export class RemoteChanges {
   }
 
   /** Returns false if the transaction changes nothing but comments. */
-  follow(transaction: Transaction): boolean {
+  follow(transaction: Transaction, isByOthers = isRemoteChange(transaction)): boolean {
     if (!transaction.docChanged) return false;
     const splices = commentFreeChanges(transaction, this.#bare);
     // The seen text already has the words that are restored.
-    if (isRemoteChange(transaction) || transaction.isUserEvent(restoreEvent)) this.#keepSeenText(splices);
+    if (isByOthers || transaction.isUserEvent(restoreEvent)) this.#keepSeenText(splices);
     else this.#editSeenText(splices, transaction.isUserEvent('undo') || transaction.isUserEvent('redo'));
     this.#doc = transaction.newDoc;
     return splices.length > 0;
