@@ -24,6 +24,13 @@ export function groupByPerson<Laptop extends Pick<MemberLine, 'member' | 'person
   return [...groups.values()];
 }
 
+type Look = Pick<MemberLine, 'name' | 'color'>;
+
+/** Laptops that look alike belong to one person. */
+const distinctLooks = (laptops: readonly Look[]): Look[] => [
+  ...new Map(laptops.map((each) => [`${each.color} ${each.name}`, each])).values(),
+];
+
 const colors = [0, 1, 2, 3, 4, 5, 6, 7, 8];
 
 /** Predicts a new member's colour: the first of the least used. `before` is the number of members joining ahead of it. */
@@ -31,6 +38,15 @@ export function nextColor(people: readonly { readonly color: number | null }[], 
   const uses = colors.map((color) => people.filter((each) => each.color === color).length);
   const color = uses.indexOf(Math.min(...uses));
   return before === 0 ? color : nextColor([...people, { color }], before - 1);
+}
+
+/**
+ * Predicts a joining laptop's colour. A namesake looks like that person. Each further laptop of a person has used up a
+ * colour that is not shown, which is assumed to be the first free one.
+ */
+export function colorOfJoiner(name: string, laptops: readonly Look[], before = 0): number {
+  const people = distinctLooks(laptops);
+  return people.find((each) => each.name === name)?.color ?? nextColor(people, before + laptops.length - people.length);
 }
 
 /** Derives the colour from the ID, so that it is the same on every screen. Avoids the first colours, which small groups use. */
@@ -57,12 +73,12 @@ function byColor(a: { readonly color: number | null }, b: { readonly color: numb
   return (a.color ?? colors.length) - (b.color ?? colors.length);
 }
 
-/** Returns up to five people from a nearby group, and their total. Laptops that look alike belong to one person. */
+/** Returns up to five people from a nearby group, and their total. */
 export function peopleOf({ people: laptops, memberCount }: NearbyStatus['clusters'][number]): {
   people: Person[];
   total: number;
 } {
-  const people = [...new Map(laptops.map((each) => [`${each.color} ${each.name}`, each])).values()]
+  const people = distinctLooks(laptops)
     .map(({ name, color }, index) => ({
       member: `${index} ${name}`,
       name,

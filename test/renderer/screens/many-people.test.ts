@@ -3,7 +3,7 @@ import { layOutFlags, shortWidth } from '../../../renderer/editor/people/flags.t
 import * as en from '../../../renderer/i18n/en/grammar.ts';
 import * as zhCN from '../../../renderer/i18n/zh-CN/grammar.ts';
 import { distinctInitials, initialsOfNames } from '../../../renderer/ui/people/initials.ts';
-import { sortPeople, nextColor } from '../../../renderer/ui/people/person.ts';
+import { colorOfJoiner, sortPeople, nextColor } from '../../../renderer/ui/people/person.ts';
 
 const person = (name: string, color: number, number: number) => ({
   member: `member ${number}`,
@@ -45,6 +45,16 @@ describe('a group with more people than colours', () => {
   it('shows newcomers in the least used colours', () => {
     expect([nextColor(people), nextColor(people, 1), nextColor(people, 7)]).toEqual([2, 3, 0]);
   });
+});
+
+it.each([0, 1])("predicts a joining laptop's colour if a person has two laptops and colour %i", (color) => {
+  const laptops = [
+    { name: 'Ana', color },
+    { name: 'Ana', color },
+    { name: 'Bo', color: 2 },
+  ];
+  const predicted = [colorOfJoiner('Chen', laptops), colorOfJoiner('Dee', laptops, 1), colorOfJoiner('Ana', laptops)];
+  expect(predicted).toEqual([3, 4, color]);
 });
 
 it('a sentence names up to four people, or three and a count of the rest', () => {

@@ -5,7 +5,7 @@
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { nextColor } from '../../../ui/people/person.ts';
+  import { colorOfJoiner } from '../../../ui/people/person.ts';
   import Digits from '../../../ui/Digits.svelte';
   import Face from '../../../ui/people/Face.svelte';
   import Icon from '../../../ui/Icon.svelte';
@@ -59,7 +59,7 @@
   }
 
   /** The colour that the laptop gets if it joins now. */
-  const colorOf = (index: number): number => nextColor(app.member.people, index);
+  const colorOf = ({ name }: JoinRequestLine, index: number): number => colorOfJoiner(name, app.member.laptops, index);
 
   function tick(request: JoinRequestLine, isTicked: boolean): void {
     if (isTicked) compared.add(keyOf(request));
@@ -97,7 +97,7 @@
                 checked={compared.has(keyOf(request))}
                 onchange={(event) => tick(request, event.currentTarget.checked)}
               />
-              <Face name={request.name} color={colorOf(index)} size={28} />
+              <Face name={request.name} color={colorOf(request, index)} size={28} />
               <span class="who">
                 <span class="name">{request.name}</span>
                 <Digits code={request.code} size={20} />
@@ -134,7 +134,7 @@
       {@const busy = decision?.action.busy === true}
       <details class="request" open data-testid="join-request">
         <summary>
-          <Face name={request.name} color={colorOf(0)} size={34} />
+          <Face name={request.name} color={colorOf(request, 0)} size={34} />
           <span class="name">{t.join.asks(request.name)}</span>
           <Icon name="turn" size={16} />
         </summary>

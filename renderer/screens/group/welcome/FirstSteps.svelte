@@ -9,7 +9,7 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { createNote } from '../../../state/new-notes.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { nextColor } from '../../../ui/people/person.ts';
+  import { colorOfJoiner } from '../../../ui/people/person.ts';
   import ImportOffer from './ImportOffer.svelte';
 
   let { cluster }: { cluster: ClusterStatus } = $props();
@@ -28,7 +28,11 @@
   const requests = $derived(app.member.status?.joinRequests ?? []);
   const people = $derived([
     ...app.member.people,
-    ...requests.map(({ member, name }, index) => ({ member, name, color: nextColor(app.member.people, index) })),
+    ...requests.map(({ member, name }, index) => ({
+      member,
+      name,
+      color: colorOfJoiner(name, app.member.laptops, index),
+    })),
   ]);
   const asking = $derived.by(() => {
     const [first, second] = requests;

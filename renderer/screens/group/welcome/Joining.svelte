@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { MemberStatus, Phase } from '../../../../src/api/contract.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { colorOfJoiner } from '../../../ui/people/person.ts';
   import CancelJoin from './CancelJoin.svelte';
   import Meeting from './Meeting.svelte';
 
@@ -10,7 +11,7 @@
 </script>
 
 <section data-testid="joining">
-  <Meeting name={self.name} people={[inviter]} total={1} />
+  <Meeting name={self.name} color={colorOfJoiner(self.name, [inviter])} people={[inviter]} total={1} />
   <h1 class="title">{t.invite.joining(phase.clusterName)}</h1>
   <p class="lead" role="status">{t.invite.joiningText(phase.inviter)}</p>
   {#if i18n.isTechnical}

@@ -3,13 +3,18 @@
   import Face from '../../../ui/people/Face.svelte';
   import Faces from '../../../ui/people/Faces.svelte';
   import type { Person } from '../../../ui/people/person.ts';
-  import { nextColor } from '../../../ui/people/person.ts';
 
-  let { name, people, total }: { name: string; people: readonly Omit<Person, 'offline'>[]; total: number } = $props();
+  interface Props {
+    name: string;
+    color: number;
+    people: readonly Omit<Person, 'offline'>[];
+    total: number;
+  }
+  let { name, color, people, total }: Props = $props();
 </script>
 
 <div class="meeting" aria-hidden="true">
-  <Face {name} color={nextColor(people)} size={56} />
+  <Face {name} {color} size={56} />
   <span class="way travelling"></span>
   <Faces {people} size={56} most={4} {total} />
 </div>
