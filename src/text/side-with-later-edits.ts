@@ -11,9 +11,10 @@ import { diffArrays } from 'diff';
 import { withoutCriticMarks } from '../notes/text/critic-marks.ts';
 import { hasWords, tokensOf, wouldJoinWords } from './tokens.ts';
 
-/** A merge warning, as the API and the state machine both have it. */
+/** The parts of a merge warning that the API lists. */
 export interface MergedPassage {
   readonly text: string;
+  readonly isAsMerged: boolean;
   readonly sides: readonly [{ readonly text: string | null }, { readonly text: string | null }];
 }
 
@@ -28,13 +29,13 @@ type Matches = ReadonlyMap<Token, Token>;
 
 /** If the passage has a separate copy of this share of each side's tokens, the merge has kept both. */
 const repeatedShare = 0.8;
-/** Someone who types this many words is unlikely to use only those of the sides. */
+/** Someone is unlikely to retype this many words of a side. */
 const longRunWords = 4;
 
 /** Returns what choosing a side leaves of the passage, without comments. Null means that the passage is removed. */
-export function sideWithLaterEdits({ text, sides }: MergedPassage, side: 0 | 1): string | null {
+export function sideWithLaterEdits({ text, isAsMerged, sides }: MergedPassage, side: 0 | 1): string | null {
   const [present, chosen, other] = [withoutCriticMarks(text), sides[side].text, sides[side === 0 ? 1 : 0].text];
-  if (present === chosen || present === other) return chosen;
+  if (isAsMerged || present === chosen || present === other) return chosen;
   const edits = new LaterEdits(tokenise(present), tokenise(chosen ?? ''), tokenise(other ?? ''));
   if (edits.isEmpty) return chosen;
   // Someone may be about to type the next word.
@@ -67,7 +68,7 @@ class LaterEdits {
     this.#withOther = copies === null ? match(other, present) : only(other, copies);
     const runs = runsOf(present, (token) => !this.#withChosen.has(token) && !this.#withOther.has(token));
     this.#typed = new Set(runs.filter((run) => !this.#isFromMerge(run)).flat());
-    this.#deleted = new Set(this.#findDeleted(runs.flat()));
+    this.#deleted = new Set(this.#findDeleted());
   }
 
   get isEmpty(): boolean {
@@ -122,23 +123,45 @@ class LaterEdits {
     const isMoved = ({ text }: Token): boolean =>
       lost.some((tokens) => tokens.some((each) => [text, `#${text}`].includes(each.text)));
     const isKnown = ({ text }: Token): boolean => [...this.#chosen, ...this.#other].some((each) => each.text === text);
+    const rivals = [
+      this.#lostAt(at, this.#chosen, this.#withChosen),
+      this.#lostAt(at, this.#other, this.#withOther),
+    ] as const;
     const isBlend = ({ text }: Token): boolean =>
-      lost[0].some((a) => lost[1].some((b) => isSpelledFrom(text, a.text + b.text)));
-    const isAlsoAt = (start: number): boolean => run.every(({ text }, i) => this.#present[start + i]?.text === text);
+      rivals[0].some((a) => rivals[1].some((b) => isSpelledFrom(text, a.text + b.text)));
+    const isAt = (tokens: readonly Token[], start: number): boolean =>
+      run.every(({ text }, i) => tokens[start + i]?.text === text);
+    const isCopy = [this.#chosen, this.#other].some((side) => side.some((_token, start) => isAt(side, start)));
+    const next = this.#present[at + run.length];
     const startsLine = at === 0 || this.#present[at - 1]?.text === '\n';
     const words = run.filter(({ text }) => hasWords(text));
     if (startsLine && /^\d+$/.test(run.reduce(append, '').trim()) && this.#present[at + 1]?.text === '.') return true;
-    if ((this.#isRepeated || words.length >= longRunWords) && words.length > 0 && words.every(isKnown)) return true;
-    if (isAlsoAt(at - run.length) || isAlsoAt(at + run.length)) return true;
-    return words.length === 0
-      ? at + run.length < this.#present.length
-      : words.every((it) => isMoved(it) || isBlend(it));
+    if (this.#isRepeated ? words.length > 0 && words.every(isKnown) : words.length >= longRunWords && isCopy)
+      return true;
+    if (next !== undefined && (isAt(this.#present, at - run.length) || isAt(this.#present, at + run.length)))
+      return true;
+    // A merge only adds punctuation and line syntax in front of words that one side alone wrote.
+    if (words.length === 0) return next !== undefined && !(this.#withChosen.has(next) && this.#withOther.has(next));
+    return words.every((it) => isMoved(it) || isBlend(it));
+  }
+
+  /** Returns the tokens that a side has, and the passage lacks, at the place of the passage's token `at`. */
+  #lostAt(at: number, side: readonly Token[], matches: Matches): readonly Token[] {
+    const previous = this.#present.slice(0, at).findLast((token) => matches.has(token));
+    const counterpart = previous && matches.get(previous);
+    const rest = side.slice(counterpart === undefined ? 0 : side.indexOf(counterpart) + 1);
+    const end = rest.findIndex((token) => matches.has(token));
+    return end < 0 ? rest : rest.slice(0, end);
   }
 
   /** Returns the words that both sides have and the passage lacks. Whole lines do not count, as a merge can lose those. */
-  #findDeleted(unexplained: readonly Token[]): Token[] {
+  #findDeleted(): Token[] {
     const shared = match(this.#chosen, this.#other);
-    const moved = new Set(unexplained.filter((token) => !this.#typed.has(token)).map(({ text }) => text));
+    const moved = new Set(
+      unmatched(this.#present, this.#withChosen)
+        .filter((token) => !this.#typed.has(token))
+        .map(({ text }) => text),
+    );
     const isDeleted = (token: Token): boolean => {
       const counterpart = shared.get(token);
       return counterpart !== undefined && !this.#withOther.has(counterpart) && !moved.has(token.text);

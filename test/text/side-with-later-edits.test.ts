@@ -5,7 +5,7 @@ const [own, theirs] = ['Start on Monday at 06:30 sharp, so bring a flas', 'Start
 const merged = 'Start on Tuesday at 07:00 sharp, so bring a flas';
 
 const choose = (text: string, chosen: string | null, other: string | null): string | null =>
-  sideWithLaterEdits({ text, sides: [{ text: chosen }, { text: other }] }, 0);
+  sideWithLaterEdits({ text, isAsMerged: false, sides: [{ text: chosen }, { text: other }] }, 0);
 
 it.each([
   ['a finished sentence', `${merged}k of tea.`, `${own}k of tea.`],
@@ -20,6 +20,26 @@ it.each([
   ['a new line', merged.replace(' sharp', '\nBoots too\n sharp'), own.replace(' sharp', '\nBoots too\n sharp')],
 ])('choosing a side keeps %s', (_name, present, expected) => {
   expect(choose(present, own, theirs)).toBe(expected);
+});
+
+it.each([
+  ['a word spelled from the disputed ones', 'We will not go north on Friday.', 'We will not go north on Monday.'],
+  ['a comma', 'We will, go north on Friday.', 'We will, go north on Monday.'],
+  [
+    'only words that the sides have too',
+    'We will go north on Friday. We will go on',
+    'We will go north on Monday. We will go on',
+  ],
+])('choosing a side keeps a later edit that is %s', (_name, present, expected) => {
+  expect(choose(present, 'We will go north on Monday.', 'We will go south on Friday.')).toBe(expected);
+});
+
+it('a word that the other side has moved does not count as deleted', () => {
+  expect(choose('pegs and rope too', 'rope and pegs', 'tent and stove, pegs and rope')).toBe('rope and pegs too');
+});
+
+it('choosing a side keeps a doubled Chinese character at the end', () => {
+  expect(choose('周二去北京看看', '周一去北京看', '周二去上海')).toBe('周一去北京看看');
 });
 
 it('choosing a side keeps later Chinese text', () => {
@@ -39,4 +59,10 @@ it.each([
   ['commented on', 'The {==inn==}{>>Why?<<} costs 95.', 'The inn costs 80.', 'The inn costs 95.'],
 ])('choosing a side restores it exactly if the passage was only %s', (_name, present, chosen, other) => {
   expect([choose(present, chosen, other), choose(present, other, chosen)]).toEqual([chosen, other]);
+});
+
+it('choosing a side restores it exactly if the passage is known to be as the merge left it', () => {
+  const sides = [{ text: '- tent, rope and pegs' }, { text: '- rope and pegs' }] as const;
+  const text = '- tent, rope and pegs, rope and pegs #gear';
+  expect(sideWithLaterEdits({ text, isAsMerged: true, sides }, 0)).toBe('- tent, rope and pegs');
 });

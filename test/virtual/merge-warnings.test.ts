@@ -174,6 +174,17 @@ describe('resolving a merge warning', () => {
     await expect(again).rejects.toMatchObject({ code: 'unknown-doubt' });
   });
 
+  it('tells a passage that is as the merge left it from one that was edited since', async () => {
+    await mergeOnReturn();
+    await replace(chen, 'Rules', 'Camp\nrules');
+    await restart(chen);
+    expect(office.warningsIn(note, chen)).toMatchObject([{ text: guess, isAsMerged: true }]);
+    await replace(chen, 'gate', 'east gate');
+    expect(office.warningsIn(note, chen)).toMatchObject([{ isAsMerged: false }]);
+    await settle(chen, 0);
+    expect(await textOn(chen)).toContain('The east gate may be kept shut.');
+  });
+
   it('works without a majority, even across a restart', async () => {
     await begin({ laptops: 5 });
     await changeApart();

@@ -18,6 +18,7 @@ export const warningsEn = {
   property: 'This line was a property, but ended up outside the properties block.',
   tag: 'This line lost a tag because someone removed that tag from the note.',
   isCut: 'These versions are too long to show here. See the history for the full text.',
+  laterEdits: 'These versions include edits made since the merge.',
   unknown: 'Someone',
   withoutLine: 'Did not have this text',
   deletedIt: 'Deleted this text',

@@ -65,6 +65,8 @@ export interface DoubtLine {
   readonly line: number;
   /** The current text at `place`, as Markdown. */
   readonly text: string;
+  /** True if `text` is certainly what the merge wrote, so that choosing a side gives exactly that side's text. */
+  readonly isAsMerged: boolean;
   readonly sides: readonly [DoubtSideLine, DoubtSideLine];
   /** Whether any of the texts was truncated to 2,000 characters. The history has them in full. */
   readonly isCut: boolean;

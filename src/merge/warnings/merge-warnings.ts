@@ -1,10 +1,10 @@
 /** Turns suspect places and repeated text into persistent merge warnings, which record each side's text and author. */
 import type { Stamp } from '../../notes/stamps/version-vector.ts';
 import { derivedId, type EditRef, type LineId } from '../../notes/stamps/lines.ts';
-import type { DraftWarning, StampedNote } from '../../notes/stamps/stamped-note.ts';
+import { linesOf, type DraftWarning, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { withoutCriticMarks } from '../../notes/text/critic-marks.ts';
-import { warningId } from '../../text/warning-reasons.ts';
-import { warningLimits, truncateWarning } from '../../notes/text/merge-warnings.ts';
+import { reasonOf, warningId } from '../../text/warning-reasons.ts';
+import { warningLimits, truncateWarning, type MergeWarning } from '../../notes/text/merge-warnings.ts';
 import type { Passage } from '../passages/passages.ts';
 import type { AlignedLines, LinePlace } from '../places/places.ts';
 import { DiffBudget } from '../words/diff-budget.ts';
@@ -55,9 +55,33 @@ export function warningOf(
     return { editor: edit?.editor ?? null, atMs: edit?.atMs ?? 0, text: text && withoutCriticMarks(text) };
   });
   const text = merged.text.sliceString(from, to);
-  // If two people choose opposite sides, the same texts merge into another result, which needs a warning of its own.
-  const hash = derivedId(line, withoutCriticMarks(text), ...sides.map((side) => side.text ?? '').sort());
-  return truncateWarning({ id: warningId(reason, hash), from, text, sides, isCut: false, stamp });
+  return truncateWarning({
+    id: warningId(reason, hashOf(line, { text, sides })),
+    from,
+    text,
+    sides,
+    isCut: false,
+    stamp,
+  });
+}
+
+/** If two people choose opposite sides, the same texts merge into another result, which needs a warning of its own. */
+function hashOf(line: LineId, { text, sides }: Pick<MergeWarning, 'text' | 'sides'>): number {
+  return derivedId(line, withoutCriticMarks(text), ...sides.map((side) => side.text ?? '').sort());
+}
+
+/** A repetition's warning can be derived from the line of the other copy. */
+const nearbyLines = 20;
+
+/**
+ * Whether the flagged text is certainly what the merge wrote. That text is not stored, but the warning's ID is a hash of
+ * it. `line` is the 1-based number of the line where it starts.
+ */
+export function isAsMerged(warning: MergeWarning, note: StampedNote, line: number): boolean {
+  const to = Math.min(note.text.lines, line + nearbyLines);
+  return linesOf(note, Math.max(0, Math.min(line, to) - 1 - nearbyLines), to).some(
+    ({ id }) => warningId(reasonOf(warning.id), hashOf(id, warning)) === warning.id,
+  );
 }
 
 /** Returns a side's edit at a place, or else its nearest edit. Null if the side only deleted lines in the log. */

@@ -38,6 +38,7 @@
       return { name: by?.name ?? t.unknown, label: labels?.[side], atMs, text, answer };
     }),
   );
+  const hasLaterEdits = $derived(sides.some(({ text }, side) => text !== warning.sides[side]?.text));
   let isSettling = false;
 
   /** Choosing a side is a single undo step in the editor. */
@@ -62,7 +63,7 @@
   key={card.key}
   {isActive}
   title={t.title}
-  hints={[explanation.summary, ...(warning.isCut ? [t.isCut] : [])]}
+  hints={[explanation.summary, ...(warning.isCut ? [t.isCut] : []), ...(hasLaterEdits ? [t.laterEdits] : [])]}
   {sides}
   absence={explanation.absence}
   neither={{ label: t.keep, testId: 'keep-result', choose: () => void settle() }}

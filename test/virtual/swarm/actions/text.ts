@@ -97,13 +97,13 @@ export const conflicts = {
   },
   async settleWarning(turn) {
     const { doubts: warnings } = await turn.call('doubts.list', {});
-    const { note, doubt: warning, place, sides, text } = turn.choose(warnings, (each) => each.text);
+    const { note, doubt: warning, place, sides, text, isAsMerged } = turn.choose(warnings, (each) => each.text);
     const seen = await SeenNote.read(turn, note);
     const take = seen.text.slice(...place) === text ? turn.random.pick([null, 0, 1] as const) : null;
     const splices =
       take === null
         ? []
-        : takeSide(Text.of(seen.text.split('\n')), ...place, sideWithLaterEdits({ text, sides }, take));
+        : takeSide(Text.of(seen.text.split('\n')), ...place, sideWithLaterEdits({ text, sides, isAsMerged }, take));
     seen.say(splices.map((splice) => seen.describe(splice)).join());
     turn.ledger.record(note, 'merge reviewed');
     turn.ledger.revisits(text, ...sides.flatMap((side) => side.text ?? []));
