@@ -70,6 +70,21 @@ it('a review by several people is readable in the default window and in a small 
     await ana.page.locator('[data-testid=editor]:focus').waitFor();
   });
 
+  await step('the list rejects or accepts all suggestions in one undo step, and leaves the comment', async () => {
+    const before = await ana.text();
+    const comment = thread('Chen', 'dddddd', 'Why', 'Please explain');
+    for (const [item, words] of [
+      ['reject-all-listed', 'Paper and dear and again'],
+      ['accept-all-listed', 'Card and costly and anew'],
+    ] as const) {
+      await ana.get('review-button').click();
+      await ana.get(item).click();
+      await ana.untilText(`${words} and ${comment}.\n\ncopies.`);
+      await ana.page.keyboard.press('ControlOrMeta+z');
+      await ana.untilText(before);
+    }
+  });
+
   await step('the busiest header has eight controls', async () => {
     for (const member of [bo, chen]) {
       const { epoch, version } = await member.call('notes.open', { note });

@@ -220,7 +220,7 @@
   {/if}
 {/snippet}
 
-<ReviewMenu {view} {open} {isCompact} mayReopen={mayEdit} />
+<ReviewMenu {view} {open} {isCompact} mayDecide={mayEdit} />
 {#if mayEdit}<ModeSwitch {view} isOn={suggests} {isCompact} />{/if}
 
 <!-- Svelte unmounts a component by removing everything between its first and last node, so moved elements need a wrapper. -->

@@ -9,6 +9,7 @@
   import Menu from '../../../ui/menus/Menu.svelte';
   import ClosedThreads from './ClosedThreads.svelte';
   import { useCommentHost } from './comment-host.ts';
+  import { acceptAllIn, rejectAllIn } from './decide-all.ts';
   import type { OpenCards } from './open-cards.ts';
   import ReviewItem from './ReviewItem.svelte';
 
@@ -16,9 +17,9 @@
     view: EditorView;
     open: OpenCards;
     isCompact: boolean;
-    mayReopen: boolean;
+    mayDecide: boolean;
   }
-  let { view, open, isCompact, mayReopen }: Props = $props();
+  let { view, open, isCompact, mayDecide }: Props = $props();
 
   const pageLength = 20;
   const host = useCommentHost();
@@ -107,6 +108,14 @@
       {@render section(open.suggestions, t.comments.suggestions.next(suggestions), 'suggestion', host.keys?.next, () =>
         nextSuggestion(view),
       )}
+      {#if mayDecide && suggestions > 1}
+        <button type="button" role="menuitem" data-testid="accept-all-listed" onclick={() => acceptAllIn(view, host)}
+          ><Icon name="check" />{t.comments.suggestions.acceptAll}</button
+        >
+        <button type="button" role="menuitem" data-testid="reject-all-listed" onclick={() => rejectAllIn(view, host)}
+          ><Icon name="close" />{t.comments.suggestions.rejectAll}</button
+        >
+      {/if}
       {@render section(open.comments, t.comments.next(comments), 'comment', host.keys?.nextComment, () =>
         nextCard(view, open.comments),
       )}
@@ -120,7 +129,7 @@
     {#if changes !== undefined}<span class="dot" data-testid="unseen-changes"></span>{/if}
   </div>
 {/if}
-<ClosedThreads bind:this={closed} {view} openCount={suggestions + comments} {mayReopen} />
+<ClosedThreads bind:this={closed} {view} openCount={suggestions + comments} mayReopen={mayDecide} />
 
 <style>
   div {

@@ -1,16 +1,11 @@
 <!-- Accepts or rejects the suggestion of a card. -->
 <script lang="ts">
   import type { EditorView } from '@codemirror/view';
-  import {
-    acceptableKeys,
-    acceptAll,
-    decideSuggestionByKey,
-    decisionOf,
-    type Decision,
-  } from '../../../editor/comments/decisions.ts';
+  import { decideSuggestionByKey, decisionOf, type Decision } from '../../../editor/comments/decisions.ts';
   import { sendPendingReplies } from '../../../editor/comments/send-pending-replies.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useCommentHost } from './comment-host.ts';
+  import { acceptAllIn } from './decide-all.ts';
 
   interface Props {
     view: EditorView;
@@ -25,13 +20,6 @@
   function choose(decision: Decision): void {
     sendPendingReplies(view, decisionOf(view.state, key)?.keys ?? [], host);
     if (decideSuggestionByKey(view, key, decision)) host.announceStep(t[decision]);
-    view.focus();
-  }
-
-  function chooseAll(): void {
-    sendPendingReplies(view, acceptableKeys(view.state), host);
-    const { accepted, remaining, leftAlone } = acceptAll(view);
-    if (accepted > 0) host.announceStep(t.acceptedAll(accepted, remaining - leftAlone, leftAlone));
     view.focus();
   }
 </script>
@@ -54,7 +42,9 @@
     onclick={() => choose('rejected')}>{t.reject}</button
   >
   {#if offersAll && !isOutdated}
-    <button type="button" class="button quiet" data-testid="accept-all" onclick={chooseAll}>{t.acceptAll}</button>
+    <button type="button" class="button quiet" data-testid="accept-all" onclick={() => acceptAllIn(view, host)}
+      >{t.acceptAll}</button
+    >
   {/if}
 </div>
 
