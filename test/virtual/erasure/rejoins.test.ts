@@ -113,6 +113,30 @@ describe('When Ana continues alone, and Chen’s side writes in the note that sh
   });
 });
 
+it.each(['in the bin', 'restored'])(
+  'a laptop that missed the erasure adds no erased text to a spared note that is %s',
+  async (state) => {
+    const group = await SplitGroup.open({ laptops: 5 });
+    const [ana, bo, chen] = group.laptops;
+    const note = await group.office.createNote('Router\n\nPrinter\n');
+    await group.arrange('ABDE');
+    await group.recover(chen);
+    await group.replace(chen, note, 'Printer', 'Scanner');
+    await group.replace(bo, note, 'Router', '{==Router==}{>>PIN tulip<<}');
+    await group.replace(bo, note, '{==Router==}{>>PIN tulip<<}', 'Router password tulip');
+    await group.arrange('ABDE');
+    await group.arrange('BDE');
+    await group.purge(bo, note);
+    await group.arrange('BC');
+    await group.rejoin(bo);
+    if (state === 'restored') await group.call(chen, 'bin.restore', { note });
+    await group.arrange('ABC');
+    await group.rejoin(ana);
+    expect([...textsOn(chen), ...binOn(chen)]).toEqual(['Router\n\nScanner\n']);
+    expect(await foldersWith('tulip', chen.disk)).toEqual([]);
+  },
+);
+
 it('“was not erased” stays in the eraser’s inbox after a restart and a restore, until the note is erased', async () => {
   const group = await SplitGroup.open({ laptops: 3 });
   const [ana, , chen] = group.laptops;
