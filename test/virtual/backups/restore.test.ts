@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { GreetingEndpoint } from '../support/greeting-endpoint.ts';
 import type { Laptop } from '../support/laptop.ts';
 import { BackupOffice, dayMs, folder, paceMs, pollMs } from './support.ts';
 
@@ -101,6 +102,19 @@ describe('restoring an automatic backup', () => {
     const fresh = await o.newLaptop();
     await o.call('backup.restore', { path: await o.proposedOn(fresh) }, fresh);
     expect(await o.call('bin.read', { note: o.note }, fresh)).toMatchObject({ text: '37 nests 0' });
+  });
+
+  it('gives a guest nothing that was deleted before they joined', async () => {
+    await o.setUp(1, { choose: false });
+    await o.call('notes.delete', { note: o.note });
+    const guest = await o.office.addLaptop(GreetingEndpoint);
+    o.office.arrange('AB');
+    await o.call('joinByInvite', { link: (await o.call('createInvite', { room: true })).link }, guest);
+    await o.pass(pollMs);
+    await o.choose(guest);
+    const fresh = await o.newLaptop(guest);
+    await o.call('backup.restore', { path: await o.proposedOn(fresh) }, fresh);
+    expect((await o.call('bin.list', {}, fresh)).notes).toEqual([]);
   });
 
   it.each(['has no group', 'has started another group'])(
