@@ -3,7 +3,7 @@
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import Banner from '../../ui/feedback/Banner.svelte';
-  import { BackupChoice } from '../files/backups/backup-choice.svelte.ts';
+  import { BackupChoice } from '../backups/backup-choice.svelte.ts';
 
   /** Rounded up to the next midnight, so the offer appears on the fourth day. */
   const offerAfterMs = 2 * 24 * 3_600_000;
@@ -22,7 +22,7 @@
 
 <div role="status">
   {#if restore.isShown && member.cluster !== null}
-    {#await import('../files/restore/RestoreBanner.svelte') then { default: RestoreBanner }}<RestoreBanner />{/await}
+    {#await import('../backups/RestoreBanner.svelte') then { default: RestoreBanner }}<RestoreBanner />{/await}
   {:else if overdue[0] !== undefined}
     <Banner
       title={t.overdue(i18n.list(overdue.map(({ name }) => name)))}

@@ -8,7 +8,7 @@
   import type { FaultItem } from '../../lab/inspector/fault-items.ts';
   import LabBar from './LabBar.svelte';
   import { useApp } from '../../state/app-state.svelte.ts';
-  import { backupName } from '../files/backups/backup-name.ts';
+  import { backupName } from '../backups/backup-name.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { DelayedFlag } from '../../ui/delayed-flag.svelte.ts';
   import Page from './Page.svelte';

@@ -5,10 +5,10 @@
   import { SvelteMap } from 'svelte/reactivity';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
-  import { BackupChoice } from '../files/backups/backup-choice.svelte.ts';
-  import BackupActions from '../files/backups/BackupActions.svelte';
+  import { BackupChoice } from '../backups/backup-choice.svelte.ts';
+  import BackupActions from '../backups/BackupActions.svelte';
   import FolderCard from '../files/FolderCard.svelte';
-  import RestoreFromFolder from '../files/restore/RestoreFromFolder.svelte';
+  import RestoreFromFolder from '../backups/RestoreFromFolder.svelte';
 
   type Result = 'running' | 'saved' | BackupFailure['reason'];
 

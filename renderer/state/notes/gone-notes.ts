@@ -142,7 +142,7 @@ export class GoneNotes {
     const { openNotes, notes, unsent, notices, search, bin, toast } = this.#window;
     const isOwnErasure = bin.erasing?.includes(note) === true;
     // The dialog shows the title of a single note.
-    if (isOwnErasure && bin.erasing.length === 1) bin.erasing = null;
+    if (isOwnErasure && bin.erasing?.length === 1) bin.erasing = null;
     if (notes.panes.shows(note) && !isOwnErasure) toast.show(i18n.messages.bin.gone.erased(erasedBy));
     // The focus stays out of the other pane, where the user's next keystrokes do not belong.
     notes.panes.close(note);

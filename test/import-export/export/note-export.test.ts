@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { backupName } from '../../../renderer/screens/files/backups/backup-name.ts';
+import { backupName } from '../../../renderer/screens/backups/backup-name.ts';
 import { proposedFileName, safeFileName } from '../../../src/api/files/file-names.ts';
 import { exportNotes, type ExportedNote } from '../../../src/import-export/export/note-export.ts';
 import { iconAddress, markdownIn } from '../../member/support/folders.ts';

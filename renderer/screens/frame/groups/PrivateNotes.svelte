@@ -1,7 +1,7 @@
 <!-- Replaces the people, laptops and network pages, which do not apply to private notes, and offers a backup. -->
 <script lang="ts">
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import BackupActions from '../../files/backups/BackupActions.svelte';
+  import BackupActions from '../../backups/BackupActions.svelte';
 
   const words = $derived(i18n.messages.groups);
 </script>

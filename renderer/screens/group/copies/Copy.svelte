@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { CopyLine, CopyState } from '../../../../src/api/notes/copies.ts';
   import { onMount } from 'svelte';
-  import BackupActions from '../../files/backups/BackupActions.svelte';
+  import BackupActions from '../../backups/BackupActions.svelte';
   import Details from '../../../ui/Details.svelte';
   import SoloScreen from '../../shared/SoloScreen.svelte';
   import Spinner from '../../../ui/feedback/Spinner.svelte';

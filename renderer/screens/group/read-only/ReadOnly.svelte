@@ -4,8 +4,8 @@
 -->
 <script lang="ts">
   import type { Phase } from '../../../../src/api/contract.ts';
-  import BackupActions from '../../files/backups/BackupActions.svelte';
-  import BackupProgress from '../../files/backups/BackupProgress.svelte';
+  import BackupActions from '../../backups/BackupActions.svelte';
+  import BackupProgress from '../../backups/BackupProgress.svelte';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import Details from '../../../ui/Details.svelte';
   import SoloScreen from '../../shared/SoloScreen.svelte';

@@ -1,7 +1,7 @@
 <script lang="ts">
-  import BackupProgress from '../../files/backups/BackupProgress.svelte';
+  import BackupProgress from '../../backups/BackupProgress.svelte';
   import Icon from '../../../ui/Icon.svelte';
-  import RestoreDialog from '../../files/backups/RestoreDialog.svelte';
+  import RestoreDialog from '../../backups/RestoreDialog.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';

@@ -7,12 +7,12 @@
   import { command } from '../../commands/commands.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import RestoreFromFolder from '../../files/restore/RestoreFromFolder.svelte';
+  import RestoreFromFolder from '../../backups/RestoreFromFolder.svelte';
   import Fold from './Fold.svelte';
   import FormerGroups from './FormerGroups.svelte';
   import JoinByAddress from './JoinByAddress.svelte';
   import Nearby from './Nearby.svelte';
-  import { nextColor } from '../../../ui/people/person.ts';
+  import { colorOfJoiner } from '../../../ui/people/person.ts';
   import RestoreBackup from './RestoreBackup.svelte';
   import StartCluster from './StartCluster.svelte';
 
@@ -33,7 +33,7 @@
 
   let isStarting = $state(false);
   const hasGroupNearby = $derived((app.member.nearby?.clusters.length ?? 0) > 0);
-  const color = $derived(nextColor(app.member.nearby?.clusters[0]?.people ?? []));
+  const color = $derived(colorOfJoiner(laptopName, app.member.nearby?.clusters[0]?.people ?? []));
 </script>
 
 <div data-testid="welcome">

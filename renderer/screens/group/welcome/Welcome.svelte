@@ -32,7 +32,7 @@
   {:else if phase.type === 'refused' || phase.type === 'join-failed' || phase.type === 'invite-failed' || ('copy' in phase && phase.copy === null)}
     <Outcome {phase} />
   {:else if app.restore.isShown}
-    {#await import('../../files/restore/RestoreSteps.svelte') then { default: RestoreSteps }}<RestoreSteps />{/await}
+    {#await import('./RestoreSteps.svelte') then { default: RestoreSteps }}<RestoreSteps />{/await}
   {:else}
     <Start self={status.self} />
   {/if}

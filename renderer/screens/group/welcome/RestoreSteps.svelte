@@ -2,9 +2,9 @@
 <script lang="ts">
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import JoinByAddress from '../../group/welcome/JoinByAddress.svelte';
+  import JoinByAddress from './JoinByAddress.svelte';
   import StepRow from './StepRow.svelte';
-  import { nearbyGroupsOf } from './restore-choices.ts';
+  import { nearbyGroupsOf } from '../../backups/restore-choices.ts';
 
   const app = useApp();
   const words = $derived(i18n.messages.restore);

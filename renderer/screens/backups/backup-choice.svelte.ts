@@ -1,6 +1,6 @@
-import type { BackupFolderChoice, Shell } from '../../../../src/api/shell/shell.ts';
-import { i18n } from '../../../i18n/i18n.svelte.ts';
-import { Action } from '../../../ui/action.svelte.ts';
+import type { BackupFolderChoice, Shell } from '../../../src/api/shell/shell.ts';
+import { i18n } from '../../i18n/i18n.svelte.ts';
+import { Action } from '../../ui/action.svelte.ts';
 
 /** The user's decision about automatic backups, and why it did not take effect. */
 export class BackupChoice {

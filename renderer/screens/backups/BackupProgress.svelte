@@ -1,10 +1,10 @@
 <!-- The progress of a backup that is being saved or read. Hidden at first, because most take only a moment. -->
 <script lang="ts">
-  import type { BackupWork } from '../../../../src/api/contract.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { DelayedFlag } from '../../../ui/delayed-flag.svelte.ts';
-  import Spinner from '../../../ui/feedback/Spinner.svelte';
+  import type { BackupWork } from '../../../src/api/contract.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { DelayedFlag } from '../../ui/delayed-flag.svelte.ts';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
 
   const app = useApp();
   const t = $derived(i18n.messages);

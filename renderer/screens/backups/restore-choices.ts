@@ -1,7 +1,7 @@
-import type { BackupLine, NearbyStatus } from '../../../../src/api/contract.ts';
-import type { RestoreAction, RestoreChoice, RestoreStep } from '../../../../src/api/shell/guided-restore.ts';
-import { i18n } from '../../../i18n/i18n.svelte.ts';
-import type { AppState } from '../../../state/app-state.svelte.ts';
+import type { BackupLine, NearbyStatus } from '../../../src/api/contract.ts';
+import type { RestoreAction, RestoreChoice, RestoreStep } from '../../../src/api/shell/guided-restore.ts';
+import { i18n } from '../../i18n/i18n.svelte.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
 
 /** A group that may still exist is joined, because starting it from a backup would split it. */
 export function actionFor(app: AppState, { clusterId, isPrivate, members }: BackupLine): RestoreAction {

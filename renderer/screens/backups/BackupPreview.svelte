@@ -1,15 +1,16 @@
 <!-- A note in a backup, formatted, and compared with the group's version if there is one. -->
 <script lang="ts">
-  import type { BackupNoteLine } from '../../../../src/api/import-export/backups.ts';
-  import { failureCode } from '../../../client/failure.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import Spinner from '../../../ui/feedback/Spinner.svelte';
-  import VersionText from '../../notes/history/VersionText.svelte';
+  import type { BackupNoteLine } from '../../../src/api/import-export/backups.ts';
+  import { failureCode } from '../../client/failure.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
+  import { savedNoteView } from './saved-note-view.ts';
 
   let { ticket, line, title }: { ticket: string; line: BackupNoteLine; title: string } = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
+  const openLink = (address: string): void => void app.shell.openLink(address);
 
   async function read({ note, differsFrom }: BackupNoteLine): Promise<{ saved: string; present: string }> {
     const saved = await app.connection.call('backup.read', { path: ticket, note });
@@ -27,7 +28,7 @@
     {#if saved === '' && present === ''}
       <p class="hint">{t.backup.list.empty}</p>
     {:else}
-      <VersionText note={line.note} {title} shown={{ text: saved, other: present }} />
+      <div {@attach savedNoteView({ saved, present, label: title, openLink })}></div>
     {/if}
   {:catch error}
     <p class="error" role="alert">{t.failures[failureCode(error)]}</p>
@@ -42,8 +43,12 @@
     box-shadow: inset 0 0 0 1px var(--line);
     user-select: text;
   }
-  /* The row above has the title. */
-  .preview :global(h1) {
-    display: none;
+  /* The list scrolls instead. */
+  .preview :global(.cm-editor .cm-scroller) {
+    overflow: visible;
+  }
+  .preview :global(.cm-editor .cm-content) {
+    min-width: 0;
+    padding: 0;
   }
 </style>

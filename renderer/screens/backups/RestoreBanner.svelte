@@ -1,8 +1,8 @@
 <!-- Keeps a guided restore in view while the window shows a group. -->
 <script lang="ts">
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import Banner from '../../../ui/feedback/Banner.svelte';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import Banner from '../../ui/feedback/Banner.svelte';
   import { failureOfStep, nameOfChoice } from './restore-choices.ts';
 
   const { restore, groups } = useApp();

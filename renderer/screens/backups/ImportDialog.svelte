@@ -2,15 +2,15 @@
 <script lang="ts">
   import { onMount } from 'svelte';
   import { SvelteSet } from 'svelte/reactivity';
-  import type { BackupNoteLine } from '../../../../src/api/import-export/backups.ts';
-  import { Action } from '../../../ui/action.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import type { ChosenBackup } from '../../../state/files/opened-files-state.svelte.ts';
-  import { whatStaysBehind } from '../../../state/notes/stays-behind.ts';
+  import type { BackupNoteLine } from '../../../src/api/import-export/backups.ts';
+  import { Action } from '../../ui/action.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import type { ChosenBackup } from '../../state/files/opened-files-state.svelte.ts';
+  import { whatStaysBehind } from '../../state/notes/stays-behind.ts';
   import BackupNotes from './BackupNotes.svelte';
   import BackupProgress from './BackupProgress.svelte';
-  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
 
   interface Props {
     file: ChosenBackup;

@@ -1,11 +1,11 @@
 <!-- The notes that a backup could add, each with a checkbox and a preview. -->
 <script lang="ts">
   import type { SvelteSet } from 'svelte/reactivity';
-  import type { BackupNoteLine } from '../../../../src/api/import-export/backups.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { gridKeys } from '../../../ui/input/grid-keys.ts';
-  import { leadsToResults } from '../../../ui/input/list-keys.ts';
-  import { VirtualList } from '../../../ui/virtual-list.svelte.ts';
+  import type { BackupNoteLine } from '../../../src/api/import-export/backups.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { gridKeys } from '../../ui/input/grid-keys.ts';
+  import { leadsToResults } from '../../ui/input/list-keys.ts';
+  import { VirtualList } from '../../ui/virtual-list.svelte.ts';
   import BackupPreview from './BackupPreview.svelte';
 
   interface Props {

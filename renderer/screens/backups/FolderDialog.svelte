@@ -1,16 +1,16 @@
 <!-- Asks whose backups to restore from a folder, and which of their groups. -->
 <script lang="ts">
   import { SvelteMap } from 'svelte/reactivity';
-  import type { Results } from '../../../../src/api/contract.ts';
-  import type { LatestBackupLine } from '../../../../src/api/import-export/backups.ts';
-  import { restoreActions } from '../../../../src/api/shell/guided-restore.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import { Action } from '../../../ui/action.svelte.ts';
-  import Choices from '../../../ui/Choices.svelte';
-  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
-  import { BackupChoice } from '../backups/backup-choice.svelte.ts';
-  import BackupProgress from '../backups/BackupProgress.svelte';
+  import type { Results } from '../../../src/api/contract.ts';
+  import type { LatestBackupLine } from '../../../src/api/import-export/backups.ts';
+  import { restoreActions } from '../../../src/api/shell/guided-restore.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { Action } from '../../ui/action.svelte.ts';
+  import Choices from '../../ui/Choices.svelte';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
+  import { BackupChoice } from './backup-choice.svelte.ts';
+  import BackupProgress from './BackupProgress.svelte';
   import { actionFor, choiceFor, nameOfChoice } from './restore-choices.ts';
 
   let { ticket, found, onclose }: { ticket: string; found: Results['backup.scan']; onclose: () => void } = $props();

@@ -1,10 +1,10 @@
 <!-- The button that starts the guided restore, by asking for the backup folder. -->
 <script lang="ts">
-  import type { Results } from '../../../../src/api/contract.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import { Action } from '../../../ui/action.svelte.ts';
-  import Icon from '../../../ui/Icon.svelte';
+  import type { Results } from '../../../src/api/contract.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { Action } from '../../ui/action.svelte.ts';
+  import Icon from '../../ui/Icon.svelte';
 
   /** `isRow` is for the welcome screen. */
   let { isRow = false }: { isRow?: boolean } = $props();

@@ -1,15 +1,15 @@
 <!-- Asks whether to restore a backup, as a new group or as this laptop's private notes. Offers to join a group that may still exist. -->
 <script lang="ts">
-  import { privateFolder } from '../../../../src/api/shell/groups.ts';
-  import { Action } from '../../../ui/action.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import type { ChosenBackup } from '../../../state/files/opened-files-state.svelte.ts';
-  import { actionFor, choiceFor } from '../restore/restore-choices.ts';
+  import { privateFolder } from '../../../src/api/shell/groups.ts';
+  import { Action } from '../../ui/action.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import type { ChosenBackup } from '../../state/files/opened-files-state.svelte.ts';
+  import { actionFor, choiceFor } from './restore-choices.ts';
   import BackupFacts from './BackupFacts.svelte';
   import BackupProgress from './BackupProgress.svelte';
-  import Choices from '../../../ui/Choices.svelte';
-  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import Choices from '../../ui/Choices.svelte';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
 
   type Audience = 'private' | 'group';
 
@@ -72,47 +72,47 @@
     </p>
   </ConfirmDialog>
 {:else}
-<ConfirmDialog
-  title={file.backup.isPrivate === true ? t.restorePrivate.title : t.restoreAsk(file.backup.clusterName)}
-  confirmLabel={isPrivate ? t.restorePrivate.action : t.restoreAction}
-  action={restoring}
-  danger={false}
-  disabled={!isPrivate && clusterName.trim() === ''}
-  onconfirm={() => void restore()}
-  {onclose}
->
-  <BackupFacts backup={file.backup} />
-  {#if mayStillExist}
-    <p><b>{i18n.messages.restore.anew.text}</b></p>
-  {:else if file.backup.isPrivate === null}
-    <Choices
-      label={t.restorePrivate.question}
-      choices={[
-        { value: 'private', name: t.restorePrivate.asPrivate, description: groups.onlyHere },
-        { value: 'group', name: t.restorePrivate.asGroup, description: t.restorePrivate.othersJoin },
-      ]}
-      current={audience}
-      columns={2}
-      testId="restore-as"
-      onchoose={(chosen: Audience) => (audience = chosen)}
-    />
-  {/if}
-  {#if isPrivate}
-    <p>{t.restorePrivate.text}</p>
-  {:else}
-    <p>{t.restoreText}</p>
-    <div class="field">
-      <label for="restored-name">{t.restoreName}</label>
-      <input
-        id="restored-name"
-        class="input"
-        maxlength="80"
-        autocomplete="off"
-        data-testid="restored-name"
-        bind:value={clusterName}
+  <ConfirmDialog
+    title={file.backup.isPrivate === true ? t.restorePrivate.title : t.restoreAsk(file.backup.clusterName)}
+    confirmLabel={isPrivate ? t.restorePrivate.action : t.restoreAction}
+    action={restoring}
+    danger={false}
+    disabled={!isPrivate && clusterName.trim() === ''}
+    onconfirm={() => void restore()}
+    {onclose}
+  >
+    <BackupFacts backup={file.backup} />
+    {#if mayStillExist}
+      <p><b>{i18n.messages.restore.anew.text}</b></p>
+    {:else if file.backup.isPrivate === null}
+      <Choices
+        label={t.restorePrivate.question}
+        choices={[
+          { value: 'private', name: t.restorePrivate.asPrivate, description: groups.onlyHere },
+          { value: 'group', name: t.restorePrivate.asGroup, description: t.restorePrivate.othersJoin },
+        ]}
+        current={audience}
+        columns={2}
+        testId="restore-as"
+        onchoose={(chosen: Audience) => (audience = chosen)}
       />
-    </div>
-  {/if}
-  <BackupProgress />
-</ConfirmDialog>
+    {/if}
+    {#if isPrivate}
+      <p>{t.restorePrivate.text}</p>
+    {:else}
+      <p>{t.restoreText}</p>
+      <div class="field">
+        <label for="restored-name">{t.restoreName}</label>
+        <input
+          id="restored-name"
+          class="input"
+          maxlength="80"
+          autocomplete="off"
+          data-testid="restored-name"
+          bind:value={clusterName}
+        />
+      </div>
+    {/if}
+    <BackupProgress />
+  </ConfirmDialog>
 {/if}

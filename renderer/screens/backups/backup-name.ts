@@ -1,4 +1,4 @@
-import { safeFileName } from '../../../../src/api/files/file-names.ts';
+import { safeFileName } from '../../../src/api/files/file-names.ts';
 
 /** Leaves room for the date, which tells the files of a group apart. */
 const maxGroupBytes = 100;

@@ -1,7 +1,7 @@
 <!-- The details that identify a backup. -->
 <script lang="ts">
-  import type { BackupLine } from '../../../../src/api/contract.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import type { BackupLine } from '../../../src/api/contract.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
 
   let { backup }: { backup: BackupLine } = $props();
   const t = $derived(i18n.messages);

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { BackupSeries } from '../../../src/import-export/automatic-backups/backup-series.ts';
+import { BackupSeries } from '../../../src/import-export/shared/backup-series.ts';
 
 const group = { id: 'a'.repeat(32), name: 'Café: team' };
 const series = new BackupSeries('Ana', group);
@@ -36,7 +36,11 @@ it('a backup in the wrong year costs one daily and one weekly backup', () => {
 it('several backups of one day count as one, and expire together', () => {
   const [first, third] = [1, 3].map((day) => series.nameAt(noon(day), 2)) as [string, string];
   const names = [first, ...namesOn(1, 2, 3), third];
-  expect([1, 2, 4].map((day) => series.filesAt(names, noon(day)).map(({ number }) => number))).toEqual([[1, 2], [1], []]);
+  expect([1, 2, 4].map((day) => series.filesAt(names, noon(day)).map(({ number }) => number))).toEqual([
+    [1, 2],
+    [1],
+    [],
+  ]);
   expect(series.expired(names, noon(3))).toEqual([]);
   expect(series.expired([...names, ...namesOn(4)], noon(4))).toEqual([first, ...namesOn(1)]);
 });

@@ -1,8 +1,8 @@
 <!-- A backup that the user opened. Imports it into the group, or restores it if there is none or its notes are private. -->
 <script lang="ts">
-  import type { MemberStatus } from '../../../../src/api/contract.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import type { ChosenBackup } from '../../../state/files/opened-files-state.svelte.ts';
+  import type { MemberStatus } from '../../../src/api/contract.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import type { ChosenBackup } from '../../state/files/opened-files-state.svelte.ts';
   import ImportDialog from './ImportDialog.svelte';
   import RestoreDialog from './RestoreDialog.svelte';
 

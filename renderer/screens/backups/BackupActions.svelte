@@ -1,13 +1,13 @@
 <!-- Saves a backup, imports from one, and exports text files. -->
 <script lang="ts">
-  import type { Results } from '../../../../src/api/contract.ts';
-  import { MemberError } from '../../../client/rpc.ts';
-  import { Action } from '../../../ui/action.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
+  import type { Results } from '../../../src/api/contract.ts';
+  import { MemberError } from '../../client/rpc.ts';
+  import { Action } from '../../ui/action.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
   import { backupName } from './backup-name.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import type { ChosenBackup } from '../../../state/files/opened-files-state.svelte.ts';
-  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import type { ChosenBackup } from '../../state/files/opened-files-state.svelte.ts';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import BackupProgress from './BackupProgress.svelte';
   import OpenedBackup from './OpenedBackup.svelte';
 
