@@ -236,7 +236,7 @@ it.each(['writer', 'deleter'])(
     await group.office.time.pass(1_000);
     await group.arrange();
     await group.recover(dee);
-    await group.call(dee, 'bin.empty', {});
+    await group.call(dee, 'bin.erase', { notes: [note] });
     await group.replace(ana, note, 'Monday', '{==Monday==}{>>When?<<}');
     await group.replace(ana, note, '{==Monday==}{>>When?<<}', 'Monday');
     await group.arrange('ABC');
