@@ -3,6 +3,7 @@ import { decodeAdmissions, encodeAdmissions } from '../../network/codec/frame-co
 import type { SignedAdmission } from '../../network/types.ts';
 import { ownRegisters } from '../../notes/state/registers.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
+import type { NoteId } from '../../notes/types.ts';
 import type { MemberId } from '../../raft/types.ts';
 import { required } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
@@ -17,9 +18,10 @@ export interface RecordedAdmissions {
   readonly guests: readonly Guest[];
   /** See removals.ts. */
   readonly removals: readonly string[];
-  /** See rejoin-record.ts for this field and the next. */
+  /** See rejoin-record.ts for this field and the next two. */
   readonly mergedEpochs: readonly MergedEpoch[];
   readonly carriedRemovals: readonly CarriedRemoval[];
+  readonly sparedNotes: readonly SparedNote[];
 }
 
 /** How much of an abandoned epoch's log has been merged. */
@@ -40,6 +42,14 @@ export interface CarriedRemoval {
   readonly proposedBy?: MemberId;
 }
 
+/** A note that was erased in an abandoned epoch, and that a rejoin has kept because of changes that its eraser had not seen. */
+export interface SparedNote {
+  readonly epoch: number;
+  readonly note: NoteId;
+  /** Empty if the erasure does not name its author. */
+  readonly erasedBy: string;
+}
+
 export interface Guest {
   readonly member: MemberId;
   readonly invite: string;
@@ -54,7 +64,14 @@ export interface Guest {
 type RecordEdit = (before: RecordedAdmissions) => RecordedAdmissions;
 
 const name = ownRegisters.admissions;
-const empty: RecordedAdmissions = { signed: [], guests: [], removals: [], mergedEpochs: [], carriedRemovals: [] };
+const empty: RecordedAdmissions = {
+  signed: [],
+  guests: [],
+  removals: [],
+  mergedEpochs: [],
+  carriedRemovals: [],
+  sparedNotes: [],
+};
 const writeTimeoutMs = 15_000;
 
 /** The register that records how each laptop was admitted, and which ones were removed. */
@@ -109,7 +126,14 @@ export function admissionsIn(notes: Pick<NotesState, 'register'>): RecordedAdmis
   return bytes === null ? empty : decode(bytes);
 }
 
-function encode({ signed, guests, removals, mergedEpochs, carriedRemovals }: RecordedAdmissions): Uint8Array {
+function encode({
+  signed,
+  guests,
+  removals,
+  mergedEpochs,
+  carriedRemovals,
+  sparedNotes,
+}: RecordedAdmissions): Uint8Array {
   const wire = guests.map((guest) => ({
     ...guest,
     invite: Buffer.from(guest.invite, 'hex'),
@@ -124,6 +148,7 @@ function encode({ signed, guests, removals, mergedEpochs, carriedRemovals }: Rec
       removals: [...removals],
       mergedEpochs: [...mergedEpochs],
       carriedRemovals: [...carriedRemovals],
+      sparedNotes: [...sparedNotes],
     }),
   ]);
 }
@@ -149,7 +174,9 @@ function decode(bytes: Uint8Array): RecordedAdmissions {
       member: memberId(member, 'removal.member'),
       ...(proposedBy !== undefined && { proposedBy: memberId(proposedBy, 'removal.proposedBy') }),
     }));
-    return { signed: decodeAdmissions(bytes), guests, removals: wire.removals, mergedEpochs, carriedRemovals };
+    const sparedNotes = wire.sparedNotes.map(({ epoch = 0, note = '', erasedBy = '' }) => ({ epoch, note, erasedBy }));
+    const { removals } = wire;
+    return { signed: decodeAdmissions(bytes), guests, removals, mergedEpochs, carriedRemovals, sparedNotes };
   } catch {
     return empty; // any member can write to a register
   }

@@ -27,7 +27,14 @@ async function laptop(): Promise<Laptop> {
 
 /** A log that only contains admissions. */
 class Log {
-  record: RecordedAdmissions = { signed: [], guests: [], removals: [], mergedEpochs: [], carriedRemovals: [] };
+  record: RecordedAdmissions = {
+    signed: [],
+    guests: [],
+    removals: [],
+    mergedEpochs: [],
+    carriedRemovals: [],
+    sparedNotes: [],
+  };
 
   admit(approver: Laptop, member: Laptop, index: number, as = approver.id): Promise<void> {
     return this.sign(approver, { member: member.id, approver: as, index: asLogIndex(index) });

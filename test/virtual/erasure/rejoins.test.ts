@@ -137,6 +137,31 @@ it.each(['in the bin', 'restored'])(
   },
 );
 
+it.each(['in the bin', 'restored'])(
+  'a laptop that missed the erasure keeps its unsent change to itself, if the spared note is %s',
+  async (state) => {
+    const group = await SplitGroup.open({ laptops: 5 });
+    const [ana, bo, chen] = group.laptops;
+    const note = await group.office.createNote('Router\n\nPrinter\n\nPhone\n');
+    await group.arrange('ABDE');
+    await group.recover(chen);
+    await group.replace(chen, note, 'Printer', 'Scanner');
+    await group.replace(bo, note, 'Router', 'Router password tulip');
+    await group.arrange('BDE');
+    await group.purge(bo, note);
+    await group.replace(ana, note, 'Phone', 'Fax');
+    await group.arrange('BC');
+    await group.rejoin(bo);
+    if (state !== 'in the bin') await group.call(chen, 'bin.restore', { note });
+    await group.arrange('ABC');
+    await group.rejoin(ana);
+    expect([...textsOn(chen), ...binOn(chen)]).toEqual(['Router\n\nScanner\n\nPhone\n']);
+    expect(await foldersWith('tulip', chen.disk)).toEqual([]);
+    expect(await group.recovered(ana)).toEqual(['Router password tulip\n\nPrinter\n\nFax\n']);
+    expect((await group.call(ana, 'found.list', {})).texts).toMatchObject([{ excerpt: '', erasedBy: 'Bo' }]);
+  },
+);
+
 it('“was not erased” stays in the eraser’s inbox after a restart and a restore, until the note is erased', async () => {
   const group = await SplitGroup.open({ laptops: 3 });
   const [ana, , chen] = group.laptops;

@@ -1,6 +1,6 @@
 /** Reproduces the rejoin bugs in docs/reference/known-issues.md. See test/virtual/known-issues.test.ts. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { SplitGroup, textsOn } from './split-group.ts';
+import { SplitGroup } from './split-group.ts';
 
 describe('a known issue', () => {
   let texts: string[];
@@ -20,26 +20,4 @@ describe('a known issue', () => {
     texts = await group.recovered(chen);
   });
   it.fails('a rejoin keeps no recovered text for a restore that its deleter had seen', () => expect(texts).toEqual([]));
-});
-
-describe('a known issue', () => {
-  let texts: string[];
-  beforeEach(async () => {
-    const group = await SplitGroup.open({ laptops: 5 });
-    const [ana, bo, chen] = group.laptops;
-    const note = await group.office.createNote('Router\n\nPrinter\n\nPhone\n');
-    await group.arrange('ABDE');
-    await group.recover(chen);
-    await group.replace(chen, note, 'Printer', 'Scanner');
-    await group.replace(bo, note, 'Router', 'Router password tulip');
-    await group.arrange('BDE');
-    await group.purge(bo, note);
-    await group.replace(ana, note, 'Phone', 'Fax');
-    await group.arrange('BC');
-    await group.rejoin(bo);
-    await group.arrange('ABC');
-    await group.rejoin(ana);
-    texts = textsOn(chen);
-  });
-  it.fails('an unsent change adds no erased text to a spared note', () => expect(texts.join()).not.toContain('tulip'));
 });

@@ -187,9 +187,10 @@ describe.each(['Ana', 'Bo'])('When Ana and Bo bring different logs from one epoc
       const [ana, , chen] = group.laptops;
       await group.replace(writer === 'Ana' ? ana : chen, note, 'Monday', 'Friday');
       const kept = ['We leave on Friday.\n\nThe bus costs 15 euros.\nBring a tent.\n'];
-      // Nothing proves to Ana that Bo had seen her unconfirmed change, so it takes the note out of the bin again.
-      const isBack = writer === 'Chen' && first === 'Bo';
-      expect(await keptAfterReunion()).toEqual(isBack ? { notes: kept, aside: [] } : { notes: [], aside: kept });
+      // The group gets none of the erased text. Nothing proves to Ana that Bo had seen her change, so she keeps it.
+      const apart = ['We leave on Friday.\n\nThe bus costs 10 euros.\n', kept[0]!.replace('Friday', 'Monday')];
+      const isSpared = writer === 'Chen' && first === 'Bo';
+      expect(await keptAfterReunion()).toEqual({ notes: [], aside: isSpared ? apart : kept });
     });
   });
 });
