@@ -56,6 +56,11 @@ it('an insertion is not applied again if its words are already there', () => {
   expect(accepted(`${suggested('is', 'is an')} answer`)).toBe('is an answer');
 });
 
+it('a suggested space or comma does not cut a word that has grown since', () => {
+  expect(accepted(`An ${suggested('o', 'o,')}ak tree`)).toBe('An oak, tree');
+  expect(accepted(`An ${suggested('o', 'o ')}ak.`)).toBe('An oak .');
+});
+
 it('a comment inside an accepted suggestion stays attached to its text', () => {
   const inner = (words: string): string => `{==${words}==}${comment('b', 'Why?')}`;
   expect(accepted(suggested('at nine', 'by nine', `at ${inner('nine')}`))).toBe(`by ${inner('nine')}`);
