@@ -5,9 +5,11 @@ import type { Attachment } from 'svelte/attachments';
 import { inlineCommentsAsMarkdown } from '../../../src/markdown/readable-comments.ts';
 import { formattedText } from '../../editor/editor.ts';
 import { attachmentHost, type AttachmentHost } from '../../editor/preview/attachments.ts';
+import { diagrams } from '../../editor/preview/diagrams.ts';
 import { fileChips } from '../../editor/preview/file-chips.ts';
 import { pictureStyle } from '../../editor/preview/images.ts';
 import Icon from '../../ui/Icon.svelte';
+import { diagramHost } from '../notes/images/enlarge.ts';
 import { highlightDifferences } from '../shared/differences/differences.ts';
 
 /** The attachments are still in the backup, so each is only an icon and its label. */
@@ -35,7 +37,7 @@ export function savedNoteView({ saved, present, label, openLink }: SavedNote): A
     const doc = Text.of(inlineCommentsAsMarkdown(saved).split('\n'));
     const extensions = [
       formattedText(openLink),
-      [attachmentHost.of(iconsOnly), pictureStyle, fileChips],
+      [attachmentHost.of(iconsOnly), pictureStyle, fileChips, diagrams(diagramHost)],
       highlightDifferences(inlineCommentsAsMarkdown(present), doc).marks,
       EditorState.readOnly.of(true),
       EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
