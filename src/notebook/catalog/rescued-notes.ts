@@ -4,6 +4,8 @@ import type { MemberId } from '../../raft/types.ts';
 import { asHeldId } from '../../sync/drafts/held-rescue.ts';
 import { derivedNoteId } from '../editing/notes-driver.ts';
 
+type WatchedNotes = Pick<NotesState, 'document' | 'roster' | 'purgedNotes' | 'tombstone'>;
+
 /** Each costs one hash per member. */
 const maxWatchedErasures = 1_000;
 
@@ -13,39 +15,53 @@ const maxWatchedErasures = 1_000;
  */
 export class RescuedNotes {
   readonly #self: MemberId;
-  readonly #notes: Pick<NotesState, 'document' | 'roster' | 'purgedNotes' | 'tombstone'>;
+  readonly #notes: WatchedNotes;
+  /** Returns the notes that the user has erased, but that a rejoin has spared. */
+  readonly #spared: () => NoteId[];
   /** The erased notes whose IDs have been derived for all of `#laptops`. */
   readonly #watched = new Set<NoteId>();
   #laptops: readonly string[] = [];
   /** Maps each ID that a rescue may use to the erased note. */
   readonly #formerOf = new Map<NoteId, NoteId>();
 
-  constructor(self: MemberId, notes: Pick<NotesState, 'document' | 'roster' | 'purgedNotes' | 'tombstone'>) {
+  constructor(self: MemberId, notes: WatchedNotes, spared: () => NoteId[]) {
     this.#self = self;
     this.#notes = notes;
+    this.#spared = spared;
   }
 
-  /** True if a laptop has joined since the last update. It may bring recovered text from a rejoin or a backup. */
-  get hasNewLaptop(): boolean {
+  /** True if a laptop has joined, or a note has been spared, since the last update. */
+  get isOutdated(): boolean {
+    return this.#hasNewLaptop || this.#spared().some((note) => !this.#watched.has(note));
+  }
+
+  /** A new laptop may bring recovered text from a rejoin or a backup. */
+  get #hasNewLaptop(): boolean {
     return this.#notes.roster().some(({ member }) => !this.#laptops.includes(member));
   }
 
   /** Starts watching the user's new erasures, and any new laptops. */
   *update(): Generator<void, void> {
-    if (this.hasNewLaptop) {
+    if (this.#hasNewLaptop) {
       this.#laptops = this.#notes.roster().map(({ member }) => member);
       this.#watched.clear();
     }
     const own = this.#notes.purgedNotes().filter((note) => this.#notes.tombstone(note).erasure?.by === this.#self);
-    for (const former of own.slice(-maxWatchedErasures)) {
+    const spared = this.#spared();
+    for (const former of [...spared, ...own.slice(-maxWatchedErasures)]) {
       if (this.#watched.has(former)) continue;
       this.#watched.add(former);
       // Each laptop adds its recovered text as a separate note.
       const seeds = [former, ...this.#laptops.map((member) => `${former} ${member}`)];
       for (const note of [asHeldId(derivedNoteId(former)), ...seeds.map(derivedNoteId)])
-        this.#formerOf.set(note, former);
+        this.#formerOf.set(note, spared.includes(former) ? standInFor(former) : former);
       yield;
     }
+  }
+
+  /** Returns the IDs by which `all` names the spared notes. */
+  standIns(): NoteId[] {
+    return this.#spared().map(standInFor);
   }
 
   isRescue(note: NoteId): boolean {
@@ -58,4 +74,9 @@ export class RescuedNotes {
     for (const [note, former] of this.#formerOf) if (this.#notes.document(note) !== null) rescued.set(former, note);
     return rescued;
   }
+}
+
+/** A spared note still exists, and may have its own line in the inbox, so its erasure needs another ID. */
+function standInFor(spared: NoteId): NoteId {
+  return derivedNoteId(`${spared} spared`);
 }

@@ -158,9 +158,41 @@ it.each(['in the bin', 'restored'])(
     expect([...textsOn(chen), ...binOn(chen)]).toEqual(['Router\n\nScanner\n\nPhone\n']);
     expect(await foldersWith('tulip', chen.disk)).toEqual([]);
     expect(await group.recovered(ana)).toEqual(['Router password tulip\n\nPrinter\n\nFax\n']);
-    expect((await group.call(ana, 'found.list', {})).texts).toMatchObject([{ excerpt: '', erasedBy: 'Bo' }]);
+    const { texts } = await group.call(ana, 'found.list', {});
+    expect(texts).toMatchObject([{ excerpt: '', erasedBy: 'Bo' }]);
+
+    await group.call(ana, 'found.add', { id: texts[0]!.id });
+    await group.office.time.pass(1_000);
+    const rescued = async () =>
+      (await group.call(bo, 'inbox.list', {})).deletions.lines.filter((line) => line.type === 'rescued');
+    const [line] = await rescued();
+    expect(line).toMatchObject({ isNew: true });
+    await group.call(bo, 'inbox.dismiss', { notes: [...line!.notes] });
+    await group.restart(bo);
+    expect(await rescued()).toEqual([]);
   },
 );
+
+it('a laptop that missed the erasure keeps its version of a spared note that it has restored', async () => {
+  const group = await SplitGroup.open({ laptops: 5 });
+  const [ana, bo, chen] = group.laptops;
+  const note = await group.office.createNote('Router\n\nPrinter\n');
+  await group.arrange('ABDE');
+  await group.recover(chen);
+  await group.replace(chen, note, 'Printer', 'Scanner');
+  await group.replace(bo, note, 'Router', 'Router report');
+  await group.call(bo, 'notes.delete', { note });
+  await group.arrange('ABDE');
+  await group.arrange('BDE');
+  await group.call(bo, 'bin.erase', { notes: [note] });
+  await group.call(ana, 'bin.restore', { note });
+  await group.arrange('BC');
+  await group.rejoin(bo);
+  await group.arrange('ABC');
+  await group.rejoin(ana);
+  expect(await foldersWith('report', chen.disk)).toEqual([]);
+  expect(await group.recovered(ana)).toEqual(['Router report\n\nPrinter\n']);
+});
 
 it('“was not erased” stays in the eraser’s inbox after a restart and a restore, until the note is erased', async () => {
   const group = await SplitGroup.open({ laptops: 3 });
