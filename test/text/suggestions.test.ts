@@ -59,6 +59,7 @@ it('an insertion is not applied again if its words are already there', () => {
 it('a suggested space or comma does not cut a word that has grown since', () => {
   expect(accepted(`An ${suggested('o', 'o,')}ak tree`)).toBe('An oak, tree');
   expect(accepted(`An ${suggested('o', 'o ')}ak.`)).toBe('An oak .');
+  expect(accepted(`I ${suggested('don', 'don,')}'t go`)).toBe("I don't, go");
 });
 
 it('a comment inside an accepted suggestion stays attached to its text', () => {
