@@ -21,6 +21,8 @@ export class RescuedNotes {
   /** The erased notes whose IDs have been derived for all of `#laptops`. */
   readonly #watched = new Set<NoteId>();
   #laptops: readonly string[] = [];
+  /** The stand-ins in `#formerOf`, which outlive the rejoin's record. */
+  readonly #standIns = new Set<NoteId>();
   /** Maps each ID that a rescue may use to the erased note. */
   readonly #formerOf = new Map<NoteId, NoteId>();
 
@@ -51,24 +53,25 @@ export class RescuedNotes {
     for (const former of [...spared, ...own.slice(-maxWatchedErasures)]) {
       if (this.#watched.has(former)) continue;
       this.#watched.add(former);
+      const key = spared.includes(former) ? standInFor(former) : former;
+      if (key !== former) this.#standIns.add(key);
       // Each laptop adds its recovered text as a separate note.
       const seeds = [former, ...this.#laptops.map((member) => `${former} ${member}`)];
-      for (const note of [asHeldId(derivedNoteId(former)), ...seeds.map(derivedNoteId)])
-        this.#formerOf.set(note, spared.includes(former) ? standInFor(former) : former);
+      for (const note of [asHeldId(derivedNoteId(former)), ...seeds.map(derivedNoteId)]) this.#formerOf.set(note, key);
       yield;
     }
   }
 
   /** Returns the IDs by which `all` names the spared notes. */
   standIns(): NoteId[] {
-    return this.#spared().map(standInFor);
+    return [...this.#standIns, ...this.#spared().map(standInFor)];
   }
 
   isRescue(note: NoteId): boolean {
     return this.#formerOf.has(note);
   }
 
-  /** Maps each rescued note's former ID to its current one. Skips those in the bin. */
+  /** Maps each rescued note's former ID, or its stand-in, to its current one. Skips those in the bin. */
   all(): Map<NoteId, NoteId> {
     const rescued = new Map<NoteId, NoteId>();
     for (const [note, former] of this.#formerOf) if (this.#notes.document(note) !== null) rescued.set(former, note);
