@@ -195,6 +195,11 @@ async function startAnew(): Promise<void> {
   const bo = await lan.add('Bo');
   await bo.member.call('joinByInvite', { link: await shelf.output('raftpad invite') });
   await everyoneVotes([bo.member], 2);
+  await bo.member.call('setName', { name: 'Shelf' });
+  await expect.poll(() => shelf.output('raftpad mine')).toMatch(/^Shelf .*: not answered$/);
+  expect(await shelf.output('raftpad mine Shelf')).toMatch(/: yours$/);
+  await bo.member.call('setName', { name: 'Bo' });
+  await expect.poll(() => shelf.output('raftpad mine')).toMatch(/^Bo /);
   expect(await shelf.run('raftpad remove bo')).toMatchObject(failure(77, '--yes'));
   await shelf.output('raftpad remove bo --yes');
   await bo.member.until('it is removed', ({ phase }) => phase.type === 'removed');
