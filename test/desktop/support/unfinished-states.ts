@@ -254,7 +254,8 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
     finish: (scene) => scene.press('Enter').then(() => untilNoteHas(scene, '{==socks==}')),
   },
   'a suggestion being typed': {
-    shownAs: (text) => text.replace(/\{==socks==\}\{>>[^<]*→ "bo"<<\}/, 'bo'),
+    // What Bo appends directly after the open run is withheld until the run ends.
+    shownAs: (text) => text.replace(/\{==socks==\}\{>>[^<]*→ "bo"<<\}.*/s, 'bo'),
     async begin(scene) {
       await selectWord(scene);
       await scene.press('ControlOrMeta+Shift+s');
