@@ -21,6 +21,6 @@
   <ReviewImport source={task.source} note={task.note} {onclose} />
 {:else if task.type === 'export'}
   <ExportDialog notes={task.notes} format={task.format} {onclose} />
-{:else if task.type === 'print'}
+{:else}
   <PrintJob notes={task.notes} {onclose} />
 {/if}
