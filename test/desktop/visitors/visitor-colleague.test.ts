@@ -87,7 +87,8 @@ describe('a visitor whose phone has no WebSockets', { tags: ['browser', 'linux']
     await step('a file that only claims to be an image is rejected with an explanation', async () => {
       await choose('choose-photo', 'Bill.jpg', Buffer.from('%PDF-1.7'));
       await mia.page
-        .getByRole('alert')
+        .getByRole('status')
+        .getByTestId('photo-problems')
         .filter({ hasText: /Bill.jpg.*isn’t a supported image/ })
         .waitFor();
       await screenshot(mia, 'photo-refused');
