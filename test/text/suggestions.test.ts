@@ -62,6 +62,10 @@ it('a suggested space or comma does not cut a word that has grown since', () => 
   expect(accepted(`I ${suggested('don', 'don,')}'t go`)).toBe("I don't, go");
 });
 
+it('a suggested item gets one bullet if the item above has been emptied', () => {
+  expect(accepted(`- ${suggested('Tea', 'Tea\n- Milk', '')}`)).toBe('- Milk');
+});
+
 it('a comment inside an accepted suggestion stays attached to its text', () => {
   const inner = (words: string): string => `{==${words}==}${comment('b', 'Why?')}`;
   expect(accepted(suggested('at nine', 'by nine', `at ${inner('nine')}`))).toBe(`by ${inner('nine')}`);
