@@ -18,7 +18,8 @@ class RestoreError extends Error {
 }
 
 /** Anything but a member's own error means that it has stopped. */
-export const failureOf = (error: unknown): RestoreFailure => (error instanceof RestoreError ? error.code : 'disconnected');
+export const failureOf = (error: unknown): RestoreFailure =>
+  error instanceof RestoreError ? error.code : 'disconnected';
 
 /** Has the app's members read one backup each. All methods throw errors for `failureOf`. */
 export class BackupRestorer {
@@ -60,7 +61,10 @@ export class BackupRestorer {
   ): Promise<{ readonly folder: GroupFolder; readonly recovered: number }> {
     const started = await this.#groups.withFreeFolder(async (folder, member) => {
       onStart(folder);
-      return { folder, recovered: await restore(member, { path: await member.allow(file, 'read'), clusterName, name }) };
+      return {
+        folder,
+        recovered: await restore(member, { path: await member.allow(file, 'read'), clusterName, name }),
+      };
     });
     if (started === null) throw new RestoreError('no-free-folder');
     return started;

@@ -115,7 +115,8 @@ export class GuidedRestore {
     try {
       // The group may also have been joined in the ordinary way, or be this laptop's own.
       const joined = this.#restorer.folderOf(choice.clusterId);
-      if (joined !== undefined) return { type: 'done', folder: joined, recovered: await this.#restorer.recover(joined, file) };
+      if (joined !== undefined)
+        return { type: 'done', folder: joined, recovered: await this.#restorer.recover(joined, file) };
       if (choice.action !== 'start')
         return { type: 'done', folder: privateFolder, recovered: await this.#restorer.restorePrivately(choice, file) };
       // The app may have quit just after the group was started.

@@ -33,7 +33,15 @@ function runWithDialogs(code: string, userFolder: string | null = null): string[
 }
 
 it('every file dialog names its first folder, even without Documents and Downloads', () => {
-  const purposes = ['save-backup', 'open-backup', 'open-backup-folder', 'import-notes', 'import-folder', 'import-word', 'export-notes'];
+  const purposes = [
+    'save-backup',
+    'open-backup',
+    'open-backup-folder',
+    'import-notes',
+    'import-folder',
+    'import-word',
+    'export-notes',
+  ];
   const lines = runWithDialogs(`
     const { askForFile, askForBackupFolder } = await load('file-dialogs.ts');
     for (const purpose of ${JSON.stringify(purposes)}) console.log(await askForFile(null, { purpose, name: 'Camp' }, {}));

@@ -85,7 +85,11 @@ describe('An import from a backup', () => {
     const path = await saveBackup(ana);
     await ana.call('notes.delete', { note: plan });
 
-    for (const [member, history] of [[bo, false], [ana, true], [own, true]] as const) {
+    for (const [member, history] of [
+      [bo, false],
+      [ana, true],
+      [own, true],
+    ] as const) {
       expect(await member.call('backup.compare', { path })).toMatchObject({ history });
       await member.call('backup.import', { path });
       expect(JSON.stringify(await wholeNotes(member)).includes('Salaries')).toBe(history);
@@ -135,12 +139,18 @@ describe('A backup of private notes', () => {
   it('loses its bin when it is shared', async () => {
     const backupFolder = await laptops.folder();
     const old = await laptops.start({ name: 'Old', listen: 'none', backupFolder });
-    const [fresh, bo] = await Promise.all([laptops.start({ name: 'New', listen: 'none' }), laptops.start({ name: 'Bo' })]);
+    const [fresh, bo] = await Promise.all([
+      laptops.start({ name: 'New', listen: 'none' }),
+      laptops.start({ name: 'Bo' }),
+    ]);
     await old.call('create', { clusterName: 'Private' });
     await old.call('notes.delete', { note: await writeNote(old, 'Appraisals', 'A raise') });
     await old.call('backup.now', {});
     const path = join(backupFolder, (await bo.call('backup.scan', { path: backupFolder })).backups[0]!.file);
-    for (const [member, binned] of [[fresh, 1], [bo, 0]] as const) {
+    for (const [member, binned] of [
+      [fresh, 1],
+      [bo, 0],
+    ] as const) {
       await member.call('backup.restore', { path, share: true });
       expect((await member.call('bin.list', {})).notes).toHaveLength(binned);
     }

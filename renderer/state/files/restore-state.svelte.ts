@@ -1,4 +1,9 @@
-import type { RestoreAction, RestoreChoice, RestoreProgress, RestoreStep } from '../../../src/api/shell/guided-restore.ts';
+import type {
+  RestoreAction,
+  RestoreChoice,
+  RestoreProgress,
+  RestoreStep,
+} from '../../../src/api/shell/guided-restore.ts';
 import type { Shell } from '../../../src/api/shell/shell.ts';
 import type { ClosingState } from '../closing-state.svelte.ts';
 import type { GroupsState } from '../group/groups-state.svelte.ts';
@@ -57,7 +62,9 @@ export class RestoreState {
   /** Leaves the steps for the notes that are back, if there are any. */
   async leave(): Promise<void> {
     const { groups, closing } = this.#window;
-    const [folder = groups.openOthers[0]] = this.steps.flatMap(({ state }) => (state.type === 'done' ? state.folder : []));
+    const [folder = groups.openOthers[0]] = this.steps.flatMap(({ state }) =>
+      state.type === 'done' ? state.folder : [],
+    );
     await this.postpone();
     if (folder !== undefined) await closing.switchTo(folder);
   }
