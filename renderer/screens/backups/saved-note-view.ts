@@ -9,7 +9,7 @@ import { diagrams } from '../../editor/preview/diagrams.ts';
 import { fileChips } from '../../editor/preview/file-chips.ts';
 import { pictureStyle } from '../../editor/preview/images.ts';
 import Icon from '../../ui/Icon.svelte';
-import { diagramHost } from '../notes/images/enlarge.ts';
+import { diagramHost } from '../shared/enlarge.ts';
 import { highlightDifferences } from '../shared/differences/differences.ts';
 
 /** The attachments are still in the backup, so each is only an icon and its label. */

@@ -6,7 +6,7 @@ import { fileChips } from '../../editor/preview/file-chips.ts';
 import { pictureStyle } from '../../editor/preview/images.ts';
 import { pictureSizes } from '../../editor/preview/picture-size.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
-import { enlarge } from '../../screens/notes/images/enlarge.ts';
+import { enlarge } from '../../screens/shared/enlarge.ts';
 import Picture from '../../screens/notes/images/Picture.svelte';
 import Icon from '../../ui/Icon.svelte';
 import type { VisitState } from '../state/visit-state.svelte.ts';

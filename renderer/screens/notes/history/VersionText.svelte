@@ -8,7 +8,7 @@
   import { formattedText } from '../../../editor/editor.ts';
   import { carriedReferences } from '../../../editor/paste/references/carried-references.ts';
   import { clipboardEvents } from '../../../editor/paste/references/clipboard-events.ts';
-  import { diagramHost } from '../images/enlarge.ts';
+  import { diagramHost } from '../../shared/enlarge.ts';
   import { noteImages } from '../images/note-images.ts';
   import { referenceHost } from '../images/reference-host.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';

@@ -7,7 +7,7 @@ import { pictureSizes } from '../../../editor/preview/picture-size.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import Icon from '../../../ui/Icon.svelte';
-import { enlarge } from './enlarge.ts';
+import { enlarge } from '../../shared/enlarge.ts';
 import { actOnFile } from './file-actions.ts';
 import FileDetails from './FileDetails.svelte';
 import Picture from './Picture.svelte';

@@ -1,7 +1,7 @@
 import { mount, unmount } from 'svelte';
-import type { DiagramHost } from '../../../editor/diagrams/diagram-box.ts';
-import { i18n } from '../../../i18n/i18n.svelte.ts';
-import type { PictureSource } from '../../../state/files/attachments-state.ts';
+import type { DiagramHost } from '../../editor/diagrams/diagram-box.ts';
+import { i18n } from '../../i18n/i18n.svelte.ts';
+import type { PictureSource } from '../../state/files/attachments-state.ts';
 import EnlargedPicture from './EnlargedPicture.svelte';
 
 /** Opens an image in the lightbox. Returns false if it has not been downloaded yet. */

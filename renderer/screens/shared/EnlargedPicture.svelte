@@ -4,11 +4,11 @@
 -->
 <script lang="ts">
   import { tick } from 'svelte';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import Dialog from '../../../ui/dialogs/Dialog.svelte';
-  import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
-  import Icon from '../../../ui/Icon.svelte';
-  import { isShortcut } from '../../../ui/input/shortcuts.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import Dialog from '../../ui/dialogs/Dialog.svelte';
+  import { closeDialog } from '../../ui/dialogs/close-dialog.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { isShortcut } from '../../ui/input/shortcuts.ts';
 
   interface Props {
     address: string;
