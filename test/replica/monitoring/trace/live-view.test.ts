@@ -55,23 +55,25 @@ describe('the live view', () => {
       const { lastIndex } = viewer.stateOf(leader)!;
       await writeNote(followers[0]!, 'Camp', secret);
       await expectAgreement();
-      const later = viewer.live.filter(({ event }) => event.type !== 'heartbeat' && event.type !== 'state');
       const find = (member: MemberProcess, type: string, index: number): number =>
-        later.findIndex(
+        viewer.live.findIndex(
           ({ member: id, event }) =>
             id === idOf(member) &&
             event.type === type &&
             (('index' in event && event.index) || ('to' in event && event.to)) === index,
         );
       const index = lastIndex + 1;
-      const order = [
-        find(leader, 'appended', index),
-        find(followers[1]!, 'appended', index),
-        find(followers[1]!, 'stored', index),
-        find(followers[1]!, 'committed', index),
-      ];
-      expect(order).not.toContain(-1);
-      expect(order).toEqual([...order].sort((a, b) => a - b));
+      // The other two are a majority, so a follower with a slow disk learns of the commit before it has stored the entry.
+      for (const last of ['stored', 'committed']) {
+        await expect.poll(() => find(followers[1]!, last, index)).not.toBe(-1);
+        const order = [
+          find(leader, 'appended', index),
+          find(followers[1]!, 'appended', index),
+          find(followers[1]!, last, index),
+        ];
+        expect(order).not.toContain(-1);
+        expect(order).toEqual([...order].sort((a, b) => a - b));
+      }
     });
 
     await step('the events show the leader crashing, the election and the old leader returning', async () => {
