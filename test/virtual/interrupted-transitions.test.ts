@@ -1,6 +1,7 @@
 /** Joining, removal, recovery and rejoining take many steps, and anything can happen between two of them. */
 import { describe, expect, it } from 'vitest';
 import { isMember } from '../../src/raft/configuration.ts';
+import { readMemberFile } from '../../src/storage/identity/member-file.ts';
 import { clusterOf, phaseOf, SplitGroup } from './rejoin/split-group.ts';
 import type { Laptop } from './support/laptop.ts';
 
@@ -272,4 +273,17 @@ it('a rejoin that loses its majority while merging resumes when the others are b
   group.office.arrange('ABC');
   await group.rejoined(bo);
   expect(await group.read(ana, note)).toBe('Trip');
+});
+
+it('a laptop saves at once that it is no longer one of two voters, who skip the repair of a restored copy', async () => {
+  const group = await SplitGroup.open({ laptops: 2 });
+  const [ana, bo] = group.laptops;
+  const chen = await group.addLaptop();
+  await group.arrange('ABC');
+  const joined = chen.call('joinByInvite', { link: (await group.call(ana, 'createInvite', {})).link });
+  await group.until('Chen votes', () => bo.member.lifecycle.requireCluster().voters().length === 3, 1);
+  await group.office.time.pass(50);
+  const saved = await group.office.time.finish(readMemberFile('/data/member.json', bo.disk));
+  expect(saved?.voters).toHaveLength(3);
+  await group.office.time.finish(joined);
 });

@@ -16,6 +16,10 @@ async function copyOf({ dataDirectory }: MemberProcess): Promise<string> {
   return copy;
 }
 
+async function savedVoters({ dataDirectory }: MemberProcess, count: number): Promise<void> {
+  await expect.poll(async () => (await readMemberFile(join(dataDirectory, 'member.json')))?.voters).toHaveLength(count);
+}
+
 /** Restores a copy like a sync tool: the files keep their identity and get older contents. */
 function restore(copy: string, directory: string): void {
   for (const each of readdirSync(copy, { recursive: true, withFileTypes: true })) {
@@ -35,6 +39,7 @@ async function restartRestored(member: MemberProcess, copy: string): Promise<Mem
 describe('A member with an older copy of its data directory', () => {
   it('does not take part until it has received the entries that it had acknowledged', { tags: 'posix' }, async () => {
     const [ana, bo, chen] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as Cluster;
+    await savedVoters(chen, 3);
     // Backup tools copy while the app runs. The process is paused, so that no file disappears during the copy.
     chen.child.kill('SIGSTOP');
     const copy = await copyOf(chen);
@@ -74,9 +79,7 @@ describe('A member with an older copy of its data directory', () => {
   it('continues immediately in a cluster of two, because the other member has every committed entry', async () => {
     const [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
     // An even older copy would not know that the cluster has two members.
-    await expect
-      .poll(async () => (await readMemberFile(join(bo.dataDirectory, 'member.json')))?.voters)
-      .toHaveLength(2);
+    await savedVoters(bo, 2);
     await bo.end('SIGKILL');
     const copy = await copyOf(bo);
     const boAgain = await laptops.restart(bo);
