@@ -4,6 +4,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Notice } from '../../../src/api/contract.ts';
+import { AdmissionRecord } from '../../../src/membership/joining/admission-record.ts';
 import { foldersWith } from '../support/decoded-files.ts';
 import type { Laptop } from '../support/laptop.ts';
 import { binOn, mergeBasesOn, notesOn, SplitGroup, textsOn } from '../rejoin/split-group.ts';
@@ -113,9 +114,21 @@ describe('When Ana continues alone, and Chen’s side writes in the note that sh
   });
 });
 
-it.each(['in the bin', 'restored'])(
-  'a laptop that missed the erasure adds no erased text to a spared note that is %s',
-  async (state) => {
+/** Does what a laptop on release 0.9 does when it rewrites the admissions. */
+function dropSparedNotes(group: SplitGroup, { member }: Laptop): Promise<void> {
+  const { notes, consensus } = member.lifecycle.requireCluster().parts;
+  const dropped = new AdmissionRecord(notes, consensus).change((record) => ({ ...record, sparedNotes: [] }));
+  return group.office.time.finish(dropped);
+}
+
+it.each([
+  ['in the bin', 'kept'],
+  ['restored', 'kept'],
+  ['in the bin', 'dropped'],
+  ['restored', 'dropped'],
+])(
+  'a laptop that missed the erasure adds no erased text to a spared note that is %s, and whose record was %s',
+  async (state, record) => {
     const group = await SplitGroup.open({ laptops: 5 });
     const [ana, bo, chen] = group.laptops;
     const note = await group.office.createNote('Router\n\nPrinter\n');
@@ -129,6 +142,7 @@ it.each(['in the bin', 'restored'])(
     await group.purge(bo, note);
     await group.arrange('BC');
     await group.rejoin(bo);
+    if (record === 'dropped') await dropSparedNotes(group, chen);
     if (state === 'restored') await group.call(chen, 'bin.restore', { note });
     await group.arrange('ABC');
     await group.rejoin(ana);
@@ -172,6 +186,66 @@ it.each(['in the bin', 'restored'])(
     expect(await rescued()).toEqual([]);
   },
 );
+
+describe('When Ana misses Bo’s erasure, edits offline and rejoins after him, her version stays private', () => {
+  async function apart() {
+    const group = await SplitGroup.open({ laptops: 5 });
+    const [ana, bo, chen] = group.laptops;
+    const note = await group.office.createNote('Router\n\nPrinter\n\nPhone\n');
+    await group.arrange('ABDE');
+    await group.recover(chen);
+    await group.replace(chen, note, 'Printer', 'Scanner');
+    await group.replace(bo, note, 'Router', 'Router password tulip');
+    await group.arrange('BDE');
+    await group.purge(bo, note);
+    await group.replace(ana, note, 'Phone', 'Fax');
+    const expectPrivate = async () => {
+      await group.arrange('ABC');
+      await group.rejoin(ana);
+      expect(await foldersWith('tulip', chen.disk)).toEqual([]);
+      expect(await group.recovered(ana)).toEqual(['Router password tulip\n\nPrinter\n\nFax\n']);
+      return (await group.call(ana, 'found.list', {})).texts[0];
+    };
+    return { group, bo, chen, note, expectPrivate };
+  }
+
+  it.each(['in the bin', 'restored'])('without a record of the spared note, which is %s', async (state) => {
+    const { group, bo, chen, note, expectPrivate } = await apart();
+    await group.arrange('BC');
+    await group.rejoin(bo);
+    await dropSparedNotes(group, chen);
+    if (state === 'restored') await group.call(chen, 'bin.restore', { note });
+    expect(await expectPrivate()).toMatchObject({ excerpt: '' });
+  });
+
+  it('without a record of the spared note, which an offline edit has taken out of the bin', async () => {
+    const { group, bo, chen, note, expectPrivate } = await apart();
+    const newcomer = await group.addLaptop();
+    await group.arrange('CF');
+    await group.call(newcomer, 'joinByInvite', { link: (await group.call(chen, 'createInvite', {})).link });
+    await group.arrange('CF');
+    await group.office.time.finish(newcomer.quit());
+    await group.arrange('BC');
+    await group.rejoin(bo);
+    await dropSparedNotes(group, chen);
+    await group.office.time.finish(newcomer.start());
+    await group.replace(newcomer, note, 'Scanner', 'Copier');
+    await group.arrange('BCF');
+    expect(textsOn(chen)).toEqual(['Router\n\nCopier\n\nPhone\n']);
+    await expectPrivate();
+  });
+
+  it('if Bo had been removed, and so could only move the note to the bin', async () => {
+    const { group, bo, chen, expectPrivate } = await apart();
+    await group.remove(chen, bo);
+    await group.arrange('BC');
+    await group.beginRejoin(bo);
+    await group.arrange('BC');
+    await group.call(chen, 'approve', { members: [bo.member.self] });
+    await group.rejoined(bo);
+    expect(await expectPrivate()).toMatchObject({ excerpt: '', erasedBy: 'Bo' });
+  });
+});
 
 it('a laptop that missed the erasure keeps its version of a spared note that it has restored', async () => {
   const group = await SplitGroup.open({ laptops: 5 });
