@@ -18,12 +18,12 @@ import type { OpenedBackup } from '../../lifecycle/open-backup.ts';
  * cluster has edited, deleted or erased that note since.
  */
 export function unsentWorkIn(
-  { unsent, description }: OpenedBackup,
+  { unsent, committedAlone, description }: OpenedBackup,
   saved: NotesState,
   { id, parts }: Cluster,
 ): RecoveredTextRecord[] {
   const { clusterName, savedAtMs: atMs } = description;
-  const stranded = id === description.clusterId ? strandedNotes(saved, parts.notes) : [];
+  const stranded = id === description.clusterId ? strandedNotes(saved, parts.notes) : committedAlone;
   return [...new Set([...unsent, ...stranded])].flatMap((note): RecoveredTextRecord[] => {
     const own = saved.document(note);
     const present = parts.documents.local(note) ?? parts.notes.document(note) ?? parts.notes.deletedDocument(note);

@@ -1,6 +1,9 @@
+import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import type { ArchivedCopies } from '../../lifecycle/copies/archived-copies.ts';
 import type { Lifecycle } from '../../lifecycle/lifecycle.ts';
 import type { BackupSource } from '../../lifecycle/save-backup.ts';
+import type { NoteId } from '../../notes/types.ts';
+import { fullMembersOf, votersOf } from '../../raft/configuration.ts';
 
 export interface NotesSources {
   readonly lifecycle: Lifecycle;
@@ -24,5 +27,16 @@ export async function notesSource({ lifecycle, archivedCopies }: NotesSources, c
     // Other people's drafts are not in `waitingCount`, but are missing from the backup too.
     waiting: Math.max(documents.waitingCount(), noteList.lines(({ note }) => documents.isWaiting(note)).length),
     missing: null,
+    committedAlone: committedAlone(cluster.parts),
   };
+}
+
+/** In a group of two, one laptop keeps the only vote after the other has quit, and its changes reach nobody. */
+function committedAlone({ self, consensus, notes }: Pick<ClusterParts, 'self' | 'consensus' | 'notes'>): NoteId[] {
+  const { configuration, configurationIndex } = consensus.status();
+  const hasOnlyVote = votersOf(configuration).every((voter) => voter === self);
+  if (!hasOnlyVote || fullMembersOf(configuration).length < 2) return [];
+  return notes
+    .texts()
+    .flatMap(({ note }) => ((notes.captureOf(note)?.changedIndex ?? 0) > configurationIndex ? note : []));
 }

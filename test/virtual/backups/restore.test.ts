@@ -142,6 +142,20 @@ describe('restoring an automatic backup', () => {
   );
 });
 
+it('someone who cannot join the group again keeps the work that the lost laptop committed alone', async () => {
+  await o.setUp(2);
+  await o.office.createNote('Bo has this too', 'Shared');
+  await o.office.time.finish(o.office.laptops[1]!.quit());
+  await o.call('notes.append', { note: o.note, text: '37 nests', committed: true });
+  await o.pass(paceMs);
+  o.ana.cutPower();
+
+  const fresh = await o.newLaptop();
+  await o.call('create', { clusterName: 'Private notes' }, fresh);
+  await o.call('backup.recover', { path: await o.proposedOn(fresh) }, fresh);
+  expect(await o.recoveredTextsOn(fresh)).toEqual(['0\n37 nests\n']);
+});
+
 describe('after joining the group of a lost laptop', () => {
   /** Ana is backed up offline, and loses her laptop. Returns her new one, once the others have run `meanwhile`. */
   async function loseLaptop(offline: () => Promise<unknown>, meanwhile: (bo: Laptop) => Promise<unknown>) {
