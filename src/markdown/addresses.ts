@@ -1,32 +1,77 @@
+/**
+ * Decides what the address of a Markdown link means, for the editor, imports, exports and renames. Which note a title
+ * opens is decided in `src/text/link-owners.ts`.
+ */
 import type { NoteLink } from '../notes/text/tags-and-links.ts';
 import { decodeUrl } from './places.ts';
 
-/** Matches `plan.md#dates` and `trips/map.pdf`, but not `example.com/plan.md`. */
-const relativeFile =
-  /^(?!www\.)(?:[^/:?#]+|[^./:?#]+\/[^?#]+)\.(?:md|markdown|txt|csv|pdf|docx?|xlsx?|pptx?|od[tsp]|png|jpe?g|gif|svg|webp)(?:[?#]|$)/i;
+/** The title is empty for a place in the same note. */
+export type NotePlace = Pick<NoteLink, 'title' | 'heading'>;
 
-/** Adds a missing URL scheme: `example.com` becomes a web link, and `ana@example.com` a mail link. */
-export function addUrlScheme(text: string): string {
-  const address = text.trim();
-  if (/^(?:mailto:)?[^\s:/?#]+@[^\s:/?#]+$/i.test(address)) return address.replace(/^(?:mailto:)?/i, 'mailto:');
-  // Don't mistake the host in `localhost:3000` for a scheme. Relative URLs point into the same note or folder.
-  const isComplete = /^[a-z][a-z\d+.-]*:(?!\d)/i.test(address);
-  const isRelative = /^(?:[./?#]|attachments\/)/.test(address) || relativeFile.test(address);
-  return address === '' || isComplete || isRelative ? address : `https://${address}`;
+/** A colon alone makes no scheme, because `Re:%20offer.md` is a file. Only these schemes come without a slash. */
+const opaqueSchemes =
+  'about|blob|callto|cid|data|doi|facetime|file|geo|javascript|magnet|mailto|message|ms-[a-z-]+|onenote|sip|skype|sms|spotify|tel|urn|vbscript|xmpp';
+const scheme = new RegExp(String.raw`^(?:[a-z][a-z\d+.-]+:/|(?:${opaqueSchemes}):(?! |%20)|//)`, 'i');
+
+/** A dot alone makes no host name, because `Node.js` is a title and `v1.2/` a folder. */
+const commonDomains = 'com|org|net|edu|gov|int|info|biz|app|dev|blog|cloud|online|shop|site|tech|wiki|xyz|local';
+const countryDomain = '(?!cs|db|go|gz|js|md|ps|py|rb|rs|sh|ts|xz)[a-z]{2}';
+const domainName = String.raw`(?:[A-Za-z\d-]{1,63}\.){1,8}(?:${commonDomains}|${countryDomain})`;
+const host = new RegExp(
+  String.raw`^(?:[Ww]{3}\.|(?:${domainName}|localhost|\d{1,3}(?:\.\d{1,3}){3})(?::\d+)?(?:[/?#]|$))`,
+);
+const mailbox = /^[\w.+-]+@[a-z\d-]+(?:\.[a-z\d-]+)+$/i;
+
+const noteExtension = /\.(?:md|markdown)$/i;
+const fileExtension =
+  /\.(?:txt|csv|pdf|html?|docx?|xlsx?|pptx?|od[tsp]|zip|png|jpe?g|gif|svg|webp|bmp|tiff?|heic|avif|mp[34]|m4a|mov|wav)$/i;
+
+/** Whether an address is a complete URL, and so cannot be a path. */
+export const hasScheme = (address: string): boolean => scheme.test(address);
+
+/** Returns the URL that an address stands for, as in `example.com` or `ana@example.com`, or null for a path. */
+export function urlAtAddress(written: string): string | null {
+  const address = written.trim();
+  if (hasScheme(address)) return address;
+  if (mailbox.test(address) && !fileExtension.test(address)) return `mailto:${address}`;
+  return host.test(address) ? `https://${address}` : null;
+}
+
+/** Like `urlAtAddress`, but null unless the URL may be opened. */
+export function openableUrlAt(address: string): string | null {
+  const url = urlAtAddress(address);
+  return url !== null && isOpenableUrl(url) ? url : null;
 }
 
 /**
- * Returns the note that the address of a Markdown link names, as in `Trips/Day%201.md#dates`, or null. Notes have no folders, so only
- * the file name counts. The title is empty for a heading of the same note.
+ * Returns the note that an address names, as in `Trips/Day%201.md#dates` or `Plan`, or null. Notes have no folders, so
+ * only the file name counts.
  */
-export function noteAtAddress(written: string): Pick<NoteLink, 'title' | 'heading'> | null {
-  const [path = '', fragment] = addUrlScheme(written).split(/#(.*)/s);
+export function noteAtAddress(written: string): NotePlace | null {
+  if (urlAtAddress(written) !== null) return null;
+  const [path = '', fragment] = written.trim().split(/#(.*)/s);
   const heading = fragment === undefined ? null : decodeUrl(fragment);
   if (path === '') return heading === null ? null : { title: '', heading };
-  const isElsewhere = /^(?:[a-z][a-z\d+.-]*:|\/\/|attachments\/)/i.test(path);
-  const name = path.slice(path.lastIndexOf('/') + 1);
-  if (isElsewhere || !/.\.(?:md|markdown)$/i.test(name)) return null;
-  return { title: decodeUrl(name.slice(0, name.lastIndexOf('.'))), heading: heading || null };
+  const name = fileNameIn(path);
+  if (path.startsWith('attachments/') || fileExtension.test(name) || /^\.*$/.test(name)) return null;
+  const title = decodeUrl(name.replace(noteExtension, ''));
+  return title.trim() === '' ? null : { title, heading: heading || null };
+}
+
+/** The inverse of `noteAtAddress`. The result is safe in a link, a definition and a table cell. */
+export function addressOfNote({ title, heading }: NotePlace): string {
+  const encoded = (text: string): string => text.replace(/[\s"#$%&()/:<>?@[\\\]^`{|}]/g, percentEncoded);
+  const file = `${encoded(title)}.md`;
+  return `${urlAtAddress(file) === null ? '' : './'}${file}${heading === null ? '' : `#${encoded(heading)}`}`;
+}
+
+/** Completes what was entered as a link's URL. There, a host name need not be a familiar one. */
+export function addUrlScheme(text: string): string {
+  const address = text.trim();
+  const [start = ''] = address.split(/[/?#]/);
+  const isFile = noteExtension.test(start) || fileExtension.test(start);
+  const isHost = !isFile && /^\S+(?:\.\p{L}{2,}|:\d+)$/u.test(start);
+  return urlAtAddress(address) ?? (isHost ? `${start.includes('@') ? 'mailto:' : 'https://'}${address}` : address);
 }
 
 /** Only web and mail links may be opened, never schemes such as `javascript:` and `file:`. */
@@ -36,5 +81,12 @@ export const isOpenableUrl = (address: string): boolean => /^(?:https?:\/\/|mail
 export const isUrl = (text: string): boolean => /^(?:https?:\/\/|mailto:|www\.)\S+$/i.test(text);
 
 /** Percent-encodes the characters that would end a Markdown link destination or a table cell. */
-export const escapeUrl = (address: string): string =>
-  address.replace(/[\s<>()|\\]/g, (char) => ({ '(': '%28', ')': '%29' })[char] ?? encodeURI(char));
+export const escapeUrl = (address: string): string => address.replace(/[\s<>()|\\]/g, percentEncoded);
+
+const percentEncoded = (sign: string): string => ({ '(': '%28', ')': '%29' })[sign] ?? encodeURIComponent(sign);
+
+/** Drops the folders and a query such as `?raw=true`. Any other `?` belongs to the name. */
+function fileNameIn(path: string): string {
+  const [bare = ''] = path.split(/\?\w+=/, 1);
+  return bare.slice(bare.lastIndexOf('/') + 1);
+}

@@ -1,6 +1,6 @@
 /** Renders a note as HTML. All note text is escaped, so the result needs no sanitising. */
 import type { SyntaxNode } from '@lezer/common';
-import type { NoteLink } from '../notes/text/tags-and-links.ts';
+import { noteAtAddress, type NotePlace } from './addresses.ts';
 import { calloutToneOf, showsCalloutType } from './callouts.ts';
 import { directionOf, hasRightToLeft, type Direction } from './direction.ts';
 import {
@@ -26,7 +26,7 @@ import {
 import { OpenElements } from './open-elements.ts';
 import { isFirstBlock, isTag, type ParsedNote, type SourceRange } from './parsed-note.ts';
 import { diagramSourceOf } from './diagrams.ts';
-import { urlFragmentOf, linkAnchorsOf, type LinkAnchor } from './places.ts';
+import { linkAnchorsOf, type LinkAnchor } from './places.ts';
 import { VisibleText } from './visible-text.ts';
 import { columnsOf, type TableColumn } from './table-columns.ts';
 import { isFileName } from './captions.ts';
@@ -37,7 +37,7 @@ export interface HtmlTarget {
   /** Returns the `href` for an external URL, or null if it must not be opened. */
   linkTo(address: string): string | null;
   /** Returns the `href` for a note link, or null if it has no target. An empty title refers to the current note. */
-  linkToNote(link: Pick<NoteLink, 'title' | 'heading'>): string | null;
+  linkToNote(link: NotePlace): string | null;
   /** Returns false for an image that appears as a link. */
   showsImage(address: string): boolean;
   /** Renders a formula. The result is inserted unescaped, so it must be safe HTML. */
@@ -353,8 +353,8 @@ class HtmlWriter {
       if (isFileName(description)) return `${image}<span class="caption"></span>`;
       return [`${image}<span class="caption">`, '</span>'];
     }
-    const heading = urlFragmentOf(address);
-    if (heading !== null) return this.#link(node, this.#target.linkToNote({ title: '', heading }), title);
+    const place = noteAtAddress(address);
+    if (place !== null) return this.#link(node, this.#target.linkToNote(place), title);
     return this.#link(node, this.#target.linkTo(address), `${title} rel="noreferrer"`);
   }
 

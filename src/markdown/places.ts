@@ -69,11 +69,6 @@ function indexOf(places: readonly LinkAnchor[]): Map<string, LinkAnchor[]> {
   return index;
 }
 
-/** Returns the decoded fragment of a URL such as `#day-2`, or null if it points outside the note. */
-export function urlFragmentOf(address: string): string | null {
-  return address.startsWith('#') ? decodeUrl(address.slice(1)) : null;
-}
-
 export function decodeUrl(text: string): string {
   try {
     return decodeURIComponent(text);

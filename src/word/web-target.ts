@@ -1,4 +1,4 @@
-import { addUrlScheme, isOpenableUrl } from '../markdown/addresses.ts';
+import { openableUrlAt } from '../markdown/addresses.ts';
 
 /** Word cannot open longer URLs. */
 const longestAddress = 2_000;
@@ -8,8 +8,8 @@ const longestAddress = 2_000;
  * backslash would start a switch, so these are percent-encoded along with all other invalid characters.
  */
 export function webTarget(written: string): { readonly address: string } | null {
-  const complete = addUrlScheme(written);
-  if (!isOpenableUrl(complete)) return null;
+  const complete = openableUrlAt(written);
+  if (complete === null) return null;
   try {
     const address = new URL(complete).href.replace(/["\\<>^`{|} ]|%(?![\da-f]{2})/gi, (sign) => encodeURI(sign));
     return address.length > longestAddress ? null : { address };

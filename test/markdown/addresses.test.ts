@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { noteAtAddress } from '../../src/markdown/addresses.ts';
+import { addressOfNote, noteAtAddress, openableUrlAt } from '../../src/markdown/addresses.ts';
 
 describe('the address of a Markdown link', () => {
   it.each([
@@ -12,7 +12,19 @@ describe('the address of a Markdown link', () => {
     ['100% sure.md', '100% sure', null],
     ['读书笔记.md#第三章', '读书笔记', '第三章'],
     ['#dates', '', 'dates'],
+    ['v1.2/Plan.md', 'Plan', null],
+    ['Node.js/Intro.md', 'Intro', null],
+    ['Re:%20offer.md', 'Re: offer', null],
+    ['Q1:plans.md', 'Q1:plans', null],
+    ['Meetings/Monday%2010:30.md', 'Monday 10:30', null],
+    ['Who%20comes?.md', 'Who comes?', null],
+    ['Plan.md?plain=1', 'Plan', null],
+    ['amazon.com.md', 'amazon.com', null],
+    ['Plan', 'Plan', null],
+    ['Trips/Day%201#Costs', 'Day 1', 'Costs'],
+    ['Node.js', 'Node.js', null],
   ])('%s names a note', (address, title, heading) => {
+    expect(openableUrlAt(address)).toBeNull();
     expect(noteAtAddress(address)).toEqual({ title, heading });
   });
 
@@ -29,4 +41,29 @@ describe('the address of a Markdown link', () => {
   ])('“%s” names no note', (address) => {
     expect(noteAtAddress(address)).toBeNull();
   });
+
+  it.each(['v1.2/map.png', 'logo@2x.png', 'Trips/', '..', 'javascript:alert(1)', 'obsidian://open?file=Plan.md'])(
+    '“%s” opens nothing',
+    (address) => {
+      expect([noteAtAddress(address), openableUrlAt(address)]).toEqual([null, null]);
+    },
+  );
+
+  it.each([
+    ['example.com', 'https://example.com'],
+    ['docs.example.hu/a?b', 'https://docs.example.hu/a?b'],
+    ['www.example.museum', 'https://www.example.museum'],
+    ['192.168.1.4:8080/', 'https://192.168.1.4:8080/'],
+    ['ana@example.org', 'mailto:ana@example.org'],
+  ])('“%s” opens %s', (address, url) => {
+    expect(openableUrlAt(address)).toBe(url);
+  });
+
+  it.each(['Q1/Q2 (draft)', 'tel:1', 'www.example', 'ana@example', 'C# | 100%41?a=b', 'map.png', 'R&amp;D\\'])(
+    'can name the title “%s”',
+    (title) => {
+      const place = { title, heading: 'Open points' };
+      expect(noteAtAddress(addressOfNote(place))).toEqual(place);
+    },
+  );
 });

@@ -90,11 +90,17 @@ describe('a Word file', () => {
 
   it('links to the web, and to the notes and headings in the file', async () => {
     const { body, paragraphs, addresses, losses } = await exported({
-      Plan: '[site](example.org/a) [[budget#Food]] [[Budget#Gone]] [[Elsewhere]]',
+      Plan: '[site](example.org/a) [[budget#Food]] [[Budget#Gone]] [[Elsewhere]] [food](v1.2/Budget.md#food)',
       Budget: '## Food',
     });
     const placeOf = (anchor: string): string => textIn(paragraphs.find((each) => each.includes(`w:name="${anchor}"`))!);
-    expect(valuesIn(body, 'w:hyperlink', 'w:anchor').map(placeOf)).toEqual(['Plan', 'Budget', 'Food', 'Budget']);
+    expect(valuesIn(body, 'w:hyperlink', 'w:anchor').map(placeOf)).toEqual([
+      'Plan',
+      'Budget',
+      'Food',
+      'Budget',
+      'Food',
+    ]);
     expect(addresses).toEqual(['https://example.org/a']);
     expect(elementsIn(body, 'w:pageBreakBefore')).toHaveLength(2);
     expect(losses).toEqual([{ kind: 'links', count: 1, notes: ['Plan'] }]);

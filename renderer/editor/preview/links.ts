@@ -1,7 +1,7 @@
 import type { EditorState, Extension } from '@codemirror/state';
 import { Decoration, EditorView, keymap } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import { addUrlScheme, isOpenableUrl, noteAtAddress } from '../../../src/markdown/addresses.ts';
+import { noteAtAddress, openableUrlAt, urlAtAddress } from '../../../src/markdown/addresses.ts';
 import { imageNodes, isOneOf } from '../../../src/markdown/node-kinds.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { isMiddleClick } from '../../ui/input/middle-clicks.ts';
@@ -17,7 +17,7 @@ import type { Preview } from './preview.ts';
 export function decorateLink(node: SyntaxNode, preview: Preview): undefined {
   const destination = preview.note.destinationOf(node);
   if (destination === null || decorateFile(node, preview)) return;
-  const address = addUrlScheme(destination.address);
+  const address = urlAtAddress(destination.address) ?? destination.address;
   const title = [destination.title, address].join('\n').trim();
   const link = Decoration.mark({
     class: noteAtAddress(address) === null ? 'cm-link' : 'cm-link cm-note-link',
@@ -45,7 +45,7 @@ export function linkAt(state: EditorState, position: number): string | null {
     (a, b) => Number(isOneOf(a.name, imageNodes)) - Number(isOneOf(b.name, imageNodes)),
   );
   const addresses = nodes.map((node) => parsedNoteOf(state).destinationOf(node)?.address ?? '');
-  return addresses.map(addUrlScheme).find(isOpenableUrl) ?? null;
+  return addresses.map(openableUrlAt).find((url) => url !== null) ?? null;
 }
 
 const clickableText = '.cm-link, .cm-note-link, .cm-tag, .cm-file';

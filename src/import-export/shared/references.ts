@@ -1,6 +1,7 @@
 /** Finds the places where a Markdown file refers to other files. */
 import type { SyntaxNode } from '@lezer/common';
 import { decodeHTMLAttribute } from 'entities/decode';
+import { hasScheme } from '../../markdown/addresses.ts';
 import { frontMatterOf } from '../../markdown/grammar/front-matter.ts';
 import { isInTable } from '../../markdown/hidden-marks.ts';
 import { headingNodes, isOneOf } from '../../markdown/node-kinds.ts';
@@ -37,7 +38,7 @@ export interface FileReference extends SourceRange {
 export const imageExtension = /\.(?:png|jpe?g|gif|webp|svg|bmp|tiff?|heic|avif)$/i;
 
 /**
- * Returns the references in document order, skipping code, web URLs and links within the file. They can only nest
+ * Returns the references in document order, skipping code, complete URLs and links within the file. They can only nest
  * inside the outer one's `content`.
  */
 export function referencesIn(text: string, note = ParsedNote.of(text)): FileReference[] {
@@ -146,10 +147,7 @@ function fileAt(
 ): ReferenceTarget | null {
   // Logseq writes `[label]([[Page]])`.
   const [path = '', heading = ''] = meant.replace(/^\[\[(.+)\]\]$/, '$1').split('#');
-  if (
-    !meant.startsWith('[[') &&
-    /^(?!file:|bear:\/\/x-callback-url\/open-note)(?:[a-z][a-z\d+.-]+:|\/\/|www\.)/i.test(path)
-  )
+  if (!meant.startsWith('[[') && hasScheme(path) && !/^(?:file:|bear:\/\/x-callback-url\/open-note)/i.test(path))
     return null;
   return {
     syntax,

@@ -2,6 +2,7 @@
  * The intermediate representation for converting pasted HTML or a Word file to Markdown. It covers only what a note can
  * show.
  */
+import { isOpenableUrl } from '../addresses.ts';
 
 export type Mark = 'bold' | 'italic' | 'struck' | 'highlighted' | 'raised' | 'lowered';
 
@@ -70,7 +71,7 @@ export interface Content {
 
 /** Returns the URL escaped for Markdown, or null if the app cannot open it. */
 export function toOpenableUrl(address: string): string | null {
-  if (!/^\s*(?:https?:\/\/|mailto:)/i.test(address)) return null;
+  if (!isOpenableUrl(address.trim())) return null;
   const encoded = (sign: string): string =>
     /[()]/.test(sign) ? `%${sign.charCodeAt(0).toString(16)}` : encodeURIComponent(sign);
   return address.trim().replace(/[\s()<>|\\`]/g, encoded);

@@ -10,7 +10,7 @@ import { elementOfTag } from '../../markdown/grammar/html-tags.ts';
 import { imageNodes, isOneOf, isPlacedAt, nameOf, type NodeNameAt } from '../../markdown/node-kinds.ts';
 import { isCriticMark } from '../../markdown/note-comments.ts';
 import { isTag, linkTextOf, type SourceRange } from '../../markdown/parsed-note.ts';
-import { urlFragmentOf } from '../../markdown/places.ts';
+import { noteAtAddress } from '../../markdown/addresses.ts';
 import type { VisibleText } from '../../markdown/visible-text.ts';
 import { equationOf } from './equations/equation.ts';
 import type { OfficeMath } from './equations/omml.ts';
@@ -256,8 +256,8 @@ export class InlineWriter {
     if (image !== null) return this.#picture(node, image);
     const file = attachmentAt(address);
     if (file !== null) return this.#file(node, file);
-    const heading = urlFragmentOf(address);
-    if (heading !== null) return this.#link(links.toNote({ title: '', heading }));
+    const place = noteAtAddress(address);
+    if (place !== null) return this.#link(links.toNote(place));
     const target = links.toAddress(address);
     // Word would load a remote picture, which lets its server track the reader.
     if (isImage && target !== null) lose('web-pictures');

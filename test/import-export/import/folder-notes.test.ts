@@ -56,6 +56,29 @@ describe('An imported folder', () => {
     });
   });
 
+  it('tells relative paths from web addresses, whatever their names contain', { tags: 'posix' }, async () => {
+    const web = '[e](example.com/Plan.md) [f](www.example.org) [g](tel:112)';
+    const { notes, remarks } = await convert({
+      'Home.md': `[a](Re:%20offer.md) [b](v1.2/Plan) [c](www.example.com.md) ![d](Q1:map.png) ${web}`,
+      'Re: offer.md': '',
+      'v1.2/Plan.md': '',
+      'www.example.com.md': '',
+      'Q1:map.png': icon,
+    });
+    expect(notes['Home']).toBe(`[[Re: offer|a]] [[Plan|b]] [[www.example.com|c]] ![d](${iconAddress}) ${web}`);
+    expect(remarks).toEqual(['converted Home.md']);
+  });
+
+  it.each([
+    ['', { 'logseq/config.edn': '{}', 'pages/assets/map.png': 'another file' }],
+    ['Graphs/Work/', { 'Graphs/Work/logseq/config.edn': '{}', 'assets/map.png': 'another file' }],
+    ['', {}],
+  ])('from Logseq finds the assets of a page in a subfolder, with the root “%s” and %o', async (root, others) => {
+    const page = { [`${root}pages/old/Hike.md`]: '- ![map](../assets/map.png)' };
+    const { notes } = await convert({ ...page, [`${root}assets/map.png`]: icon, ...others });
+    expect(notes['Hike']).toBe(`- ![map](${iconAddress})`);
+  });
+
   it('resolves the notes and images that its properties refer to', async () => {
     const properties = (cover: string, banner: string, up: string): string =>
       `---\ncover: "${cover}"\nbanner: ${banner}\nup: "[[${up}]]"\nfile: lost.png\n---\n`;

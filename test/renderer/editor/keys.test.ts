@@ -364,6 +364,9 @@ describe("a link's URL", () => {
     ['files/Budget.XLSX', 'files/Budget.XLSX'],
     ['example.com/report.pdf', 'https://example.com/report.pdf'],
     ['www.example.md', 'https://www.example.md'],
+    ['example.museum', 'https://example.museum'],
+    ['Plan', 'Plan'],
+    ['v1.2/Plan.md', 'v1.2/Plan.md'],
     ['', ''],
   ])('“%s” becomes “%s”', (typed, expected) => {
     expect(addUrlScheme(typed)).toBe(expected);

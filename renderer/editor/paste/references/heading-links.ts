@@ -1,7 +1,8 @@
 /** Links to a heading or block of the same note: `[[#Costs]]` and `[the costs](#costs)`. */
 import type { ChangeSpec } from '@codemirror/state';
+import { noteAtAddress } from '../../../../src/markdown/addresses.ts';
 import { linkTextOf, type ParsedNote, type SourceRange } from '../../../../src/markdown/parsed-note.ts';
-import { findLinkAnchor, urlFragmentOf, linkAnchorsOf } from '../../../../src/markdown/places.ts';
+import { findLinkAnchor, linkAnchorsOf } from '../../../../src/markdown/places.ts';
 import { VisibleText } from '../../../../src/markdown/visible-text.ts';
 import { mayHaveCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
 import { titleInLink } from '../../../../src/notes/text/tags-and-links.ts';
@@ -25,7 +26,8 @@ export function retargetHeadingLinks(
         if (link?.title === '' && isLeftBehind(link.heading))
           changes.push({ from: link.from + '[['.length, insert: titleInLink(title) });
       } else if ((name === 'Link' || name === 'Reference') && isPasted(node)) {
-        const place = urlFragmentOf(note.destinationOf(node)?.address ?? '');
+        const link = noteAtAddress(note.destinationOf(node)?.address ?? '');
+        const place = link?.title === '' ? link.heading : null;
         const text = note.textOf(linkTextOf(node));
         // The label of a link to a note cannot hold an image or a comment.
         if (!isLeftBehind(place) || /[[\]\n]/.test(text) || mayHaveCriticMarks(text)) return;

@@ -10,21 +10,40 @@ import { asStandardMarkdown } from './logseq-syntax.ts';
 export interface LogseqGraph {
   /** The date format for journal titles. */
   readonly dayFormat: string;
+  /** The folders that contain a `logseq/config.edn`, deepest first. Each ends with `/`, unless it is the top one. */
+  readonly roots: readonly string[];
 }
 
 const defaultDayFormat = 'MMM do, yyyy';
+const configFile = 'logseq/config.edn';
 const maxConfigBytes = 1_000_000;
 const journalName = /^(\d{4})[_-](\d\d)[_-](\d\d)$/;
 
 /** Detects a Logseq graph, or returns null. A `pages` folder alone is not enough, since other apps have one too. */
 export async function findLogseqGraph({ files }: SourceFiles): Promise<LogseqGraph | null> {
   const paths = [...files.keys()];
-  const config = files.get(paths.find((file) => /(?:^|\/)logseq\/config\.edn$/.test(file)) ?? '');
+  const configs = paths.filter((file) => `/${file}`.endsWith(`/${configFile}`));
+  const config = files.get(configs[0] ?? '');
   const isTypical = (file: string): boolean =>
     /(?:^|\/)(?:journals\/\d{4}_\d\d_\d\d\.|pages\/[^/]*(?:___|%[2-7][\dA-F]))/.test(file);
   if (config === undefined && !paths.some(isTypical)) return null;
   const settings = String(await config?.read(maxConfigBytes).catch(() => null));
-  return { dayFormat: /^[ \t{]*:journal\/page-title-format\s+"([^"]{1,40})"/m.exec(settings)?.[1] ?? defaultDayFormat };
+  return {
+    dayFormat: /^[ \t{]*:journal\/page-title-format\s+"([^"]{1,40})"/m.exec(settings)?.[1] ?? defaultDayFormat,
+    roots: configs.map((file) => file.slice(0, -configFile.length)).reverse(),
+  };
+}
+
+/**
+ * Returns the paths to try for a link in the file `from`. Logseq writes `../assets/` however deep the page is, and reads
+ * it from the graph's root. If this may not be a graph, that is only the second guess.
+ */
+export function logseqPaths(from: string, path: string, graph: LogseqGraph | null): string[] {
+  const asset = /^(?:\.{0,2}\/)*((?:assets|draws)\/.+)/.exec(path)?.[1];
+  const root = graph?.roots.find((each) => from.startsWith(each)) ?? /^(|.*?\/)(?:pages|journals)\//.exec(from)?.[1];
+  if (asset === undefined || root === undefined) return [path];
+  const fromRoot = posix.relative(`/${posix.dirname(from)}`, `/${root}${asset}`);
+  return graph === null ? [path, fromRoot] : [fromRoot, path];
 }
 
 export function isLogseqBackup(file: string): boolean {
