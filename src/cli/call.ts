@@ -1,6 +1,6 @@
 import { findMember, memberOptions } from './members/find-member.ts';
 import { CommandFailure } from './shared/failure.ts';
-import { fileOption, isTextGiven, readInput } from './shared/input.ts';
+import { inputOptions, isTextGiven, readInput, type InputOptions } from './shared/input.ts';
 import { subcommand } from './shared/subcommand.ts';
 
 export const call = subcommand({
@@ -9,18 +9,18 @@ export const call = subcommand({
     'Calls an API method (see docs/api.md) with JSON parameters and prints the result as JSON.\n' +
     'Use - in place of JSON to read the parameters from standard input.',
   examples: ['raftpad call tags.list', `raftpad call tags.notes '{"tag":"travel"}'`],
-  options: { ...fileOption, ...memberOptions },
+  options: { ...inputOptions, ...memberOptions },
   async run({ operands: [method = '', ...words], options, terminal }) {
-    const params = parsed(await jsonOf(words, options.file));
+    const params = parsed(await jsonOf(words, options));
     const { member } = await findMember(options);
     terminal.json(await member.request(method, params));
     return 'done';
   },
 });
 
-async function jsonOf(words: readonly string[], file: string | undefined): Promise<string> {
-  if (isTextGiven(words, file)) return words.join(' ');
-  return words.length === 0 && file === undefined ? '{}' : await readInput(file);
+async function jsonOf(words: readonly string[], input: InputOptions): Promise<string> {
+  if (isTextGiven(words, input.file)) return words.join(' ');
+  return words.length === 0 && input.file === undefined ? '{}' : await readInput(input);
 }
 
 function parsed(json: string): unknown {

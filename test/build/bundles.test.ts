@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { runInNewContext } from 'node:vm';
 import { expect, it, vi } from 'vitest';
@@ -9,6 +9,20 @@ import { outputDirectory } from '../../build/project.ts';
 it('the member bundle contains only ASCII', () => {
   const lines = readFileSync(path.join(outputDirectory, 'member.cjs'), 'utf8').split('\n');
   expect(lines.filter((line) => /\P{ASCII}/u.test(line))).toEqual([]);
+});
+
+// Every group has its own member, which keeps the whole source in memory. Move what is rarely needed to its own bundle.
+it('the member bundle stays within its size budget', () => {
+  expect(statSync(path.join(outputDirectory, 'member.cjs')).size).toBeLessThan(5_750_000);
+});
+
+it('the member and the CLI load the encoding tables only on demand', () => {
+  const bundles = globSync('{member,command*}.cjs', { cwd: outputDirectory });
+  const lines = bundles.flatMap((name) => readFileSync(path.join(outputDirectory, name), 'utf8').split('\n'));
+  const loads = lines.filter((line) => line.includes('./text-encoding.cjs'));
+  expect(loads).not.toEqual([]);
+  // Top-level statements are not indented.
+  expect(loads.filter((line) => /^\S/.test(line))).toEqual([]);
 });
 
 // The fallback runtime still exposes `Buffer` and some Node modules to sandboxed preload scripts.

@@ -44,6 +44,41 @@ describe("the CLI's note commands", () => {
     expect(JSON.parse(await shell.output('call', 'notes.list', ...file('json'))).notes).toHaveLength(1);
   });
 
+  it('input with a NUL is refused by every command that reads text', async () => {
+    const unmarked = Buffer.from('ok\n', 'utf16le');
+    const folder = await writeFolder(await laptops.folder(), { 'out.txt': unmarked });
+    const file = path.join(folder, 'out.txt');
+    const note = await writeNote(shelf, 'Output');
+    const refusal = failure(64, '--encoding utf-16le');
+    expect(await shell.run('new', 'Refused', '--file', file)).toMatchObject(refusal);
+    expect(await shell.feed(unmarked, 'append', note)).toMatchObject(refusal);
+    expect(await shell.feed('a\0b', 'append', note, '--encoding', 'cp850')).toMatchObject(refusal);
+    expect(await shell.run('import', file)).toMatchObject({ status: 64, stderr: expect.stringContaining('NUL') });
+    expect([await readText(shelf, note), await shell.output('search', 'Refused')]).toEqual(['', '']);
+    await shell.output('import', file, '--encoding', 'utf-16le');
+    expect(await shell.output('cat', 'out')).toBe('ok\n');
+  });
+
+  it('--encoding names the encoding of a file or pipe, unless a byte order mark does', async () => {
+    const price = Buffer.from('3 \x80\n', 'latin1');
+    const file = path.join(await writeFolder(await laptops.folder(), { 'Fare.txt': price }), 'Fare.txt');
+    expect(await shell.run('new', 'Prices', '--file', file)).toMatchObject(
+      failure(64, 'another encoding, or a damaged byte'),
+    );
+    for (const command of [['new', 'Prices', '--file'], ['import']])
+      expect(await shell.run(...command, file, '--encoding', 'ansi')).toMatchObject(
+        failure(64, 'not a known encoding'),
+      );
+    await shell.output('new', 'Prices', '--file', file, '--encoding', 'windows-1252');
+    await shell.feed(Buffer.from('d6d0cec40a', 'hex'), 'append', 'Prices', '--encoding', 'gbk');
+    await shell.feed(Buffer.from('\ufeffß\n', 'utf16le').swap16(), 'append', 'Prices', '--encoding', 'gbk');
+    expect(await shell.feed(Buffer.of(0xd6), 'append', 'Prices', '--encoding', 'gbk')).toMatchObject(
+      failure(64, 'GBK'),
+    );
+    expect(await shell.output('cat', 'Prices')).toBe('3 €\n中文\nß\n');
+    expect(await shell.run('import', file)).toMatchObject({ status: 0, stderr: expect.stringContaining('--encoding') });
+  });
+
   it('a command either works or gives advice when PowerShell has stripped -- or quotes', async () => {
     await writeNote(shelf, 'Small', 'tents');
     await writeNote(shelf, 'Large', 'tents draft');

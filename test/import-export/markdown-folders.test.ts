@@ -45,6 +45,36 @@ describe('A member', () => {
     await expect.poll(async () => (await list())[0]?.title).toBe('Old');
   });
 
+  it('previews a line of each ambiguous file, and reads only those files in the chosen encoding', async () => {
+    const path = await folderOf({
+      'Tea.md': Buffer.from('Menu\r\n\xd7\xe0\xe9\r\nend', 'latin1'),
+      'Plain.md': 'Größe',
+      'Marked.md': Buffer.from('\ufeffGröße', 'utf16le'),
+    });
+    const samples = async (encoding?: string) => (await ana.call('notes.previewImport', { path, encoding })).samples;
+    expect(await samples()).toMatchObject([{ file: 'Tea.md' }]);
+    expect(await samples('Windows-1251')).toEqual([{ file: 'Tea.md', encoding: 'windows-1251', line: 'Чай' }]);
+    await expect(samples('ansi')).rejects.toMatchObject({ code: 'invalid-request' });
+    await ana.call('notes.import', { path, encoding: 'windows-1251' });
+    const texts = ['Tea', 'Plain', 'Marked'].map(async (title) => readText(ana, await idOf(title)));
+    expect(await Promise.all(texts)).toEqual(['Menu\nЧай\nend', 'Größe', 'Größe']);
+  });
+
+  it('imports a misread file again if its encoding is chosen, but only once', async () => {
+    const path = await folderOf({
+      'Torn.md': Buffer.concat([Buffer.from('Größe '), Buffer.of(0xe4), Buffer.from(' für zwei')]),
+    });
+    const imported = async (encoding?: string) =>
+      (await ana.call('notes.import', { path, mark: ' 2', encoding })).imported;
+    expect([await imported(), await imported('utf-8'), await imported('utf-8'), await imported()]).toEqual([
+      ['Torn'],
+      ['Torn 2'],
+      [],
+      [],
+    ]);
+    expect(await readText(ana, await idOf('Torn 2'))).toBe('Größe \ufffd für zwei');
+  });
+
   it('previews an import, and reports the folders or turns them into tags', async () => {
     const path = await folderOf({ 'Harbour/Q1 plans/Offer.md': '500', '2024/Code.md': '```\nopen', 'a.pdf': '' });
     const before = await list();
@@ -53,6 +83,7 @@ describe('A member', () => {
       otherFiles: 1,
       folderTags: ['Harbour/Q1-plans', '_2024'],
       remarks: [],
+      samples: [],
     });
     expect(await list()).toHaveLength(before.length);
     await ana.call('notes.import', { path, folderTags: true });

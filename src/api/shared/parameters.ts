@@ -34,3 +34,6 @@ export const tag = z.string().max(400);
 export const path = z.string().min(1).max(4_096);
 
 export const offset = z.number().int().min(0).max(10_000_000);
+
+/** The name of a text encoding, such as `windows-1252`. */
+export const encoding = z.string().max(40).toLowerCase().optional();

@@ -2,7 +2,7 @@
 import { limits } from '../../notes/types.ts';
 import { findMember, memberOptions, warnOfProblems } from '../members/find-member.ts';
 import { CommandFailure } from '../shared/failure.ts';
-import { fileOption, isTextGiven, readInput, readInputLines } from '../shared/input.ts';
+import { inputOptions, isTextGiven, readInput, readInputLines, type InputOptions } from '../shared/input.ts';
 import { isSameName } from '../shared/names.ts';
 import { subcommand } from '../shared/subcommand.ts';
 import type { Terminal } from '../shared/terminal.ts';
@@ -17,10 +17,10 @@ export const create = subcommand({
   operands: 'TITLE [TEXT…]',
   description: 'Creates a note and prints its ID. Without TEXT, the text comes from --file, or from a pipe.',
   examples: ['raftpad new "Fridge log" "Degrees in the lab"', 'raftpad new Minutes --file minutes.md'],
-  options: { ...fileOption, ...committedOption, ...memberOptions },
+  options: { ...inputOptions, ...committedOption, ...memberOptions },
   async run({ operands: [title = '', ...words], options, terminal }) {
     const { member, status } = await findMember(options);
-    const text = await textOfNewNote(words, options.file);
+    const text = await textOfNewNote(words, options);
     if (text.length > limits.noteLength)
       throw new CommandFailure('refused', 'A note can have at most a million characters. Nothing was created.');
     const { notes } = await member.call('notes.list', {});
@@ -47,14 +47,14 @@ export const append = subcommand({
     'Adds whole lines to the end of a note, even while others are editing it. NOTE is its title or ID.\n' +
     'Without TEXT, the lines come from --file, or from standard input as they arrive.',
   examples: ['raftpad append Shopping "- [ ] Milk"', 'tail -f sensor.log | raftpad append "Fridge log"'],
-  options: { ...fileOption, ...committedOption, ...memberOptions },
+  options: { ...inputOptions, ...committedOption, ...memberOptions },
   async run({ operands: [wanted = '', ...words], options, terminal }) {
     const { member, status } = await findMember(options);
     const note = await findNote(member, wanted);
     warnOfProblems(status, terminal);
     let index: number | null = null;
     let shared: readonly string[] | undefined;
-    for await (const text of linesToAppend(words, options.file, terminal)) {
+    for await (const text of linesToAppend(words, options, terminal)) {
       const result = await member.call('notes.append', { note, text, committed: options.committed });
       await reportNewlyShared(member, terminal, result.shared);
       index = result.index;
@@ -65,24 +65,24 @@ export const append = subcommand({
   },
 });
 
-async function textOfNewNote(words: readonly string[], file: string | undefined): Promise<string> {
-  if (isTextGiven(words, file)) return `${words.join(' ')}\n`;
-  const isEmptyNote = words.length === 0 && file === undefined && process.stdin.isTTY;
-  return isEmptyNote ? '' : await readInput(file);
+async function textOfNewNote(words: readonly string[], input: InputOptions): Promise<string> {
+  if (isTextGiven(words, input.file)) return `${words.join(' ')}\n`;
+  const isEmptyNote = words.length === 0 && input.file === undefined && process.stdin.isTTY;
+  return isEmptyNote ? '' : await readInput(input);
 }
 
 async function* linesToAppend(
   words: readonly string[],
-  file: string | undefined,
+  input: InputOptions,
   terminal: Terminal,
 ): AsyncGenerator<string> {
-  if (isTextGiven(words, file)) {
+  if (isTextGiven(words, input.file)) {
     yield words.join(' ');
-  } else if (file !== undefined) {
-    const text = await readInput(file);
+  } else if (input.file !== undefined) {
+    const text = await readInput(input);
     if (text !== '') yield text;
   } else {
     if (process.stdin.isTTY) terminal.remark('Type the lines to add, then press Ctrl+D (Ctrl+Z on Windows).');
-    yield* readInputLines();
+    yield* readInputLines(input.encoding);
   }
 }

@@ -1,6 +1,8 @@
 import { createReadStream } from 'node:fs';
 import { setTimeout } from 'node:timers/promises';
+import { declaredEncodingOf, unknownEncodingMessage } from '../../api/files/encodings.ts';
 import { CommandFailure } from './failure.ts';
+import type { OptionValues } from './subcommand.ts';
 
 /** The maximum size of a request to a member, in bytes. */
 const maxLength = 8 * 1024 * 1024;
@@ -8,10 +10,21 @@ const maxLength = 8 * 1024 * 1024;
 const gatherMs = 250;
 
 /**
- * An alternative to standard input for PowerShell, which has no `<`, and whose pipes replace non-ASCII characters with
+ * `--file` is an alternative to standard input for PowerShell, which has no `<`, and whose pipes replace non-ASCII characters with
  * `?` in version 5.
  */
-export const fileOption = { file: { value: 'FILE', help: 'read this file instead of standard input' } } as const;
+export const inputOptions = {
+  file: { value: 'FILE', help: 'read this file instead of standard input' },
+  encoding: {
+    value: 'NAME',
+    help: 'the encoding of the file or standard input, such as windows-1252 (default: utf-8)',
+  },
+} as const;
+
+export type InputOptions = OptionValues<typeof inputOptions>;
+
+export const nulAdvice =
+  'Either it is not text, or it is UTF-16 without a byte order mark, which needs --encoding utf-16le.';
 
 /**
  * Whether the text was passed as operands (a lone `-` means standard input instead). Throws CommandFailure if `--file`
@@ -25,15 +38,16 @@ export function isTextGiven(operands: readonly string[], file: string | undefine
 }
 
 /** Reads all of `file`, or of standard input by default. Throws CommandFailure. */
-export async function readInput(file?: string): Promise<string> {
+export async function readInput({ file, encoding }: InputOptions): Promise<string> {
   let text = '';
-  for await (const part of decoded(file === undefined ? process.stdin : bytesOf(file))) text = withinLimit(text + part);
+  for await (const part of decoded(file === undefined ? process.stdin : bytesOf(file), encoding))
+    text = withinLimit(text + part);
   return text;
 }
 
 /** Yields batches of complete lines from standard input soon after they arrive. Throws CommandFailure. */
-export async function* readInputLines(): AsyncGenerator<string> {
-  const parts = decoded(process.stdin);
+export async function* readInputLines(encoding: string | undefined): AsyncGenerator<string> {
+  const parts = decoded(process.stdin, encoding);
   let next = parts.next();
   let pending = '';
   let due: Promise<'due'> | null = null;
@@ -71,20 +85,48 @@ async function* bytesOf(file: string): AsyncGenerator<Buffer> {
   }
 }
 
-async function* decoded(input: AsyncIterable<Buffer>): AsyncGenerator<string> {
-  let decoder: InstanceType<typeof TextDecoder> | undefined;
-  const decode = (bytes?: Buffer): string => {
-    // Windows programs start UTF-16 output with this byte order mark.
-    decoder ??= new TextDecoder(bytes?.[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8', { fatal: true });
+type Decoder = (bytes?: Buffer) => string;
+
+async function* decoded(input: AsyncIterable<Buffer>, chosen: string | undefined): AsyncGenerator<string> {
+  const ofChoice = chosen === undefined ? null : await chosenDecoder(chosen);
+  let decode: Decoder | undefined;
+  for await (const bytes of input) {
+    const declared = decode === undefined ? declaredEncodingOf(bytes) : null;
+    decode ??= declared === null && ofChoice !== null ? ofChoice : unicodeDecoder(declared ?? 'utf-8');
+    yield decode(bytes);
+  }
+  yield decode?.() ?? '';
+}
+
+/** The runtime's own decoder, which spares most commands from loading the encoding tables. */
+function unicodeDecoder(encoding: string): Decoder {
+  const decoder = new TextDecoder(encoding, { fatal: true });
+  return explained(encoding, (bytes) => decoder.decode(bytes, { stream: bytes !== undefined }));
+}
+
+async function chosenDecoder(encoding: string): Promise<Decoder> {
+  const { isEncoding, strictDecoder } = await import('../../api/files/text-encoding.ts');
+  if (!isEncoding(encoding)) throw new CommandFailure('usage', unknownEncodingMessage(encoding));
+  return explained(encoding, strictDecoder(encoding));
+}
+
+/** Makes a decoder throw CommandFailure for input that is not text in its encoding. */
+function explained(encoding: string, decode: Decoder): Decoder {
+  return (bytes) => {
+    let text: string;
     try {
-      return decoder.decode(bytes, { stream: bytes !== undefined });
+      text = decode(bytes);
     } catch {
-      const advice = '“raftpad import” reads files in other encodings.';
-      throw new CommandFailure('usage', `The input is not valid UTF-8. Nothing more was written. ${advice}`);
+      throw new CommandFailure(
+        'usage',
+        `The input is not valid ${encoding.toUpperCase()}: it has another encoding, or a damaged byte. Nothing more was written.\n` +
+          'Name its encoding, as in --encoding windows-1252. To keep a file despite damaged bytes, use “raftpad import”.',
+      );
     }
+    if (text.includes('\0'))
+      throw new CommandFailure('usage', `The input contains a NUL. Nothing more was written.\n${nulAdvice}`);
+    return text;
   };
-  for await (const bytes of input) yield decode(bytes);
-  yield decode();
 }
 
 function withinLimit(text: string): string {

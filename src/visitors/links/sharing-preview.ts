@@ -79,7 +79,7 @@ async function notesAfter(parts: SharingPreviewParts, step: SharingStep): Promis
       return added(parts, fromBackup(parts, step.path, step.notes));
     case 'import': {
       const { readFolder } = await import('../../import-export/import/note-import.ts');
-      return added(parts, readFolder(step.path, step.folderTags ?? false));
+      return added(parts, readFolder(step.path, step));
     }
   }
 }

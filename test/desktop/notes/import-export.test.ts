@@ -131,6 +131,22 @@ describe('notes as files', () => {
     }
   });
 
+  it('are imported in the encoding that is chosen in the preview', async () => {
+    const tea = Buffer.from('Menu\n\xd7\xe0\xe9: 2\n', 'latin1');
+    await ana.chooseInDialogs(join(await writeFolder(desktop.file('Old'), { 'Tea.txt': tea }), 'Tea.txt'));
+    await runCommand('Import…');
+    for (const [encoding, line] of Object.entries({ 'windows-1252': '×àé: 2', 'windows-1251': 'Чай: 2' })) {
+      await ana.get('encoding-select').selectOption(encoding);
+      await ana.get('encoding-sample').getByText(line).waitFor();
+    }
+    await checkScreen(ana, 'import-encoding');
+    await ana.get('import-preview').getByRole('button', { name: 'Import', exact: true }).press('Enter');
+    await ana.get('import-report').getByText('Imported 1 note').waitFor();
+    await ana.page.keyboard.press('Escape');
+    await ana.openNote('Tea');
+    await ana.untilText('Menu\nЧай: 2\n');
+  });
+
   it('can be imported from a folder and exported in every format', story, async () => {
     await step('are imported with a report, and only once', async () => {
       const others = {

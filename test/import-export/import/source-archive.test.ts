@@ -89,8 +89,18 @@ describe('A ZIP file', () => {
     ]);
   });
 
-  it('is refused with the advice to extract it if a file is compressed with Deflate64', async () => {
+  it('loses only the files that are compressed with Deflate64, however large they are', async () => {
     const zip = await zipOf({ 'a.md': 'a', 'b.md': 'b' });
+    recordOf(zip, 'b.md').writeUInt16LE(9, 10);
+    recordOf(zip, 'b.md').writeUInt32LE(2 ** 31, 24);
+    expect(await convert(zip)).toEqual({ notes: { a: 'a' }, images: 0, remarks: ['unsupported-compression b.md'] });
+    const parts = await zipOf({ '1.zip': await zipOf({ 'a.md': 'a' }), '2.zip': await zipOf({ 'b.md': 'b' }) });
+    recordOf(parts, '2.zip').writeUInt16LE(9, 10);
+    expect(await convert(parts)).toEqual({ notes: { a: 'a' }, images: 0, remarks: ['unsupported-compression 2.zip'] });
+  });
+
+  it('is refused with the advice to extract it if all its files are compressed with Deflate64', async () => {
+    const zip = await zipOf({ 'b.md': 'b' });
     recordOf(zip, 'b.md').writeUInt16LE(9, 10);
     await expect(convert(zip)).rejects.toMatchObject({ code: 'zip-unsupported' });
     await expect(convert(await zipOf({ 'part.zip': zip }))).rejects.toThrow('Extract it first');

@@ -1,7 +1,7 @@
 <!-- Imports a folder, a ZIP file or a Word file: the preview, the progress below the notes, and then the report. -->
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import type { ImportReport } from '../../../../src/api/contract.ts';
+  import type { ImportReport, Params } from '../../../../src/api/contract.ts';
   import type { ChosenFile } from '../../../../src/api/shell/shell.ts';
   import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
@@ -21,13 +21,13 @@
   let step = $state<'preview' | 'progress' | 'report'>('preview');
   let report = $state.raw<ImportReport | null>(null);
   const isComplete = $derived(importing.failure === null && report?.cancelled !== true);
-  let folderTags = false;
+  let choices: Pick<Params<'notes.import'>, 'folderTags' | 'encoding'> = {};
   /** Whether the user has resumed working, in which case the report must not steal focus. */
   let isWorking = false;
   let isReplaced = false;
 
   async function run(): Promise<void> {
-    const params = { path: source.ticket, mark: t.backup.mark, folderTags };
+    const params = { path: source.ticket, mark: t.backup.mark, ...choices };
     const earlier = report?.imported ?? [];
     step = 'progress';
     isWorking = false;
@@ -69,8 +69,8 @@
   <ImportPreview
     {source}
     {onclose}
-    onconfirm={(isChosen: boolean) => {
-      folderTags = isChosen;
+    onconfirm={(chosen: typeof choices) => {
+      choices = chosen;
       void run();
     }}
   />

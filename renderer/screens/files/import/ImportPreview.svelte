@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onMount, tick } from 'svelte';
   import { isArchiveName } from '../../../../src/api/files/import-extensions.ts';
+  import type { Params } from '../../../../src/api/contract.ts';
   import type { ChosenFile } from '../../../../src/api/shell/shell.ts';
   import { Action } from '../../../ui/action.svelte.ts';
   import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
@@ -11,19 +12,28 @@
   import { templateTagsAmong } from '../../../state/organizing/templates.ts';
   import { Query } from '../../../state/query.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import EncodingChoice from './EncodingChoice.svelte';
   import ImportLists from './ImportLists.svelte';
 
   interface Props {
     source: ChosenFile;
-    onconfirm: (folderTags: boolean) => void;
+    onconfirm: (choices: Pick<Params<'notes.import'>, 'folderTags' | 'encoding'>) => void;
     onclose: () => void;
   }
   let { source, onconfirm, onclose }: Props = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
-  const query = new Query(() => app.connection.call('notes.previewImport', { path: source.ticket }));
+  let encoding = $state<string>();
+  const query = new Query(async () => {
+    const asked = encoding;
+    const answer = await app.connection.call('notes.previewImport', { path: source.ticket, encoding });
+    // The arrow keys choose one encoding after another, and the answers can overtake each other.
+    return asked === encoding ? answer : null;
+  });
   const preview = $derived(query.answer);
   const hasNotes = $derived((preview?.titles.length ?? 0) > 0);
+  /** The guess misses a short UTF-16 file without a byte order mark. */
+  const hasOnlyNuls = $derived(!hasNotes && preview?.remarks.some(({ kind }) => kind === 'not-text') === true);
   const templateTags = $derived(templateTagsAmong(preview?.folderTags ?? []));
   const checking = new Action();
   const shownTags = 3;
@@ -45,7 +55,13 @@
   }
 
   async function confirm(): Promise<void> {
-    if (await app.shares.allows({ type: 'import', path: source.ticket, folderTags })) onconfirm(folderTags);
+    const choices = { folderTags, encoding };
+    if (await app.shares.allows({ type: 'import', path: source.ticket, ...choices })) onconfirm(choices);
+  }
+
+  function choose(chosen: string | undefined): void {
+    encoding = chosen;
+    void query.load();
   }
 
   onMount(async () => {
@@ -66,6 +82,9 @@
       {#if preview.otherFiles > 0}<p>
           {hasNotes ? t.files.previewFiles(preview.otherFiles) : t.files.convertFirst}
         </p>{/if}
+      {#if preview.samples.length > 0 || encoding !== undefined || hasOnlyNuls}
+        <EncodingChoice samples={preview.samples} {encoding} onchoose={choose} />
+      {/if}
       <ImportLists label={t.files.previewNotes} titles={preview.titles} remarks={preview.remarks} />
       {#if preview.folderTags.length > 0}
         <label>
@@ -87,7 +106,7 @@
         data-testid="confirm-button"
         bind:this={confirmButton}
         aria-busy={checking.busy}
-        onclick={() => void checking.run(confirm)}>{t.backup.importAction}</button
+        onclick={() => void checking.run(confirm)}>{t.backup.importAction(0)}</button
       >
     {/if}
   </div>
