@@ -1,17 +1,23 @@
-import { covers } from '../../notes/stamps/version-vector.ts';
+import { mergedPartIn } from '../../membership/joining/rejoin-record.ts';
+import { hasSeen } from '../../notes/stamps/version-vector.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { NoteId } from '../../notes/types.ts';
 import type { AbandonedEpoch } from './abandoned-epoch.ts';
+import { branchesOf } from './fork-point.ts';
 import { lastUserEditIndex } from './last-user-edit.ts';
-import { loggedVersion, translateVersion } from './stamp-translation.ts';
+import { logVector } from './stamp-translation.ts';
 
 /**
- * Whether an earlier rejoin from the abandoned side had that side's changes to a note, and did not bring them. That
- * side may have erased them without this laptop's knowledge, so no later rejoin may bring them either.
+ * Whether an earlier rejoin from the abandoned side had that side's last change to a note, and did not bring it. That
+ * side may have erased the note without this laptop's knowledge, so no later rejoin may bring the change either.
  */
 export function wasLeftBehind(note: NoteId, abandoned: AbandonedEpoch, surviving: NotesState): boolean {
   const { delivered, commonIndex } = abandoned;
-  if (delivered.notes === null || lastUserEditIndex(delivered.notes, note) <= commonIndex) return false;
-  const [own, theirs] = [loggedVersion(note, abandoned, delivered.notes), surviving.vector(note)];
-  return own !== null && theirs !== null && !covers(theirs, translateVersion(note, own, abandoned, surviving).vector);
+  const index = delivered.notes === null ? 0 : lastUserEditIndex(delivered.notes, note);
+  // Only an entry that the earlier laptop knew to be committed has a stamp that this one can predict.
+  const wasCommitted = branchesOf(abandoned).some(({ from }) => index <= mergedPartIn(surviving, from).index);
+  if (index <= commonIndex || !wasCommitted) return false;
+  const [aliases, theirs] = [logVector(abandoned, index), surviving.vector(note)];
+  if (aliases === null || theirs === null) return false;
+  return ![...aliases].some(([writer, step]) => step > commonIndex && hasSeen(theirs, { writer, step }));
 }
