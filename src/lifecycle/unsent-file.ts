@@ -17,10 +17,16 @@ export class UnsentFile {
   readonly #parts: Pick<MemberParts, 'directory' | 'record'>;
   readonly #path: string;
   readonly #writes = new SerialQueue();
+  #revision = 0;
 
   constructor(parts: Pick<MemberParts, 'directory' | 'record'>) {
     this.#parts = parts;
     this.#path = join(parts.directory.outboxPath, 'unsent.json');
+  }
+
+  /** Grows with every write. */
+  get revision(): number {
+    return this.#revision;
   }
 
   /** Throws ApiError `file-unreadable`. */
@@ -47,6 +53,7 @@ export class UnsentFile {
       await writeFileDurably(this.#path, bytes, this.#parts.directory.files).catch((error: unknown) => {
         throw new ApiError('file-unwritable', `The unsent text was not saved: ${messageOf(error)}`);
       });
+      this.#revision += 1;
     });
   }
 

@@ -1,4 +1,5 @@
 import type { ErasedNote } from '../../../src/api/contract.ts';
+import { joinUnsentText } from '../../../src/api/notes/unsent-text.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import type { OpenNotes, UnsavedText } from '../../session/open-notes.ts';
@@ -8,7 +9,7 @@ import type { NoticesState } from '../notices-state.svelte.ts';
 import type { BinState } from './bin-state.svelte.ts';
 import type { NoteListState } from './note-list-state.svelte.ts';
 import type { SearchState } from './search-state.svelte.ts';
-import { joinUnsentText, placeholderNoteId, type UnsentInput } from './unsent-input.ts';
+import { placeholderNoteId, type UnsentInput } from './unsent-input.ts';
 
 interface NoteWindow {
   readonly connection: Pick<MemberConnection, 'call' | 'on' | 'onConnected'>;

@@ -126,9 +126,3 @@ export function memberBackedStorage(member: Member, presentCluster: () => string
     },
   };
 }
-
-/** Joins a note's unsent text, for the clipboard. */
-export function joinUnsentText({ typedTitle, comments }: UnsentInNote): string {
-  const texts = [typedTitle, ...comments.flatMap(({ edit, text }) => [edit?.text, text])];
-  return texts.filter(Boolean).join('\n\n');
-}

@@ -1,7 +1,8 @@
 import type { NoteLine } from '../../../src/api/contract.ts';
 import type { UnsentInNote } from '../../../src/api/notes/unsent.ts';
+import { joinUnsentText } from '../../../src/api/notes/unsent-text.ts';
 import type { NoteListState } from '../../state/notes/note-list-state.svelte.ts';
-import { joinUnsentText, UnsentInput } from '../../state/notes/unsent-input.ts';
+import { UnsentInput } from '../../state/notes/unsent-input.ts';
 import type { VisitorNotes, TextToCopy } from './visitor-notes.svelte.ts';
 import { HostStorage, type LinkStorage } from './link-storage.ts';
 

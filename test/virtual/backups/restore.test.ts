@@ -229,6 +229,23 @@ describe('after joining the group of a lost laptop', () => {
     expect((await o.recoveredTextsOn(fresh)).sort()).toEqual(['0\n37 nests\n', '12 eggs\n']);
   });
 
+  it('a comment that was never sent becomes recovered text, even if nothing else has changed', async () => {
+    await o.setUp(3);
+    const edge = { before: '', after: '0', line: 1, column: 0 };
+    const passage = { start: edge, end: edge, length: 0 };
+    const comments = [{ thread: 'a', text: 'Count them again', edit: null, earlier: [], passage }];
+    const fresh = await loseLaptop(
+      async () => {
+        await o.pass(2 * paceMs);
+        const notes = [{ note: o.note, knownTitle: 'Plan', typedTitle: null, comments }];
+        await o.call('unsent.write', { clusterId: o.ana.member.lifecycle.requireCluster().id, notes });
+        await o.pass(pollMs);
+      },
+      () => Promise.resolve(),
+    );
+    expect(await o.recoveredTextsOn(fresh)).toEqual(['Count them again']);
+  });
+
   it('unsent work in an erased note stays hidden, and names the eraser', async () => {
     await o.setUp(3);
     const fresh = await loseLaptop(
