@@ -52,7 +52,7 @@ export function noteAtAddress(written: string): NotePlace | null {
   const [path = '', fragment] = written.trim().split(/#(.*)/s);
   const heading = fragment === undefined ? null : decodeUrl(fragment);
   if (path === '') return heading === null ? null : { title: '', heading };
-  const name = fileNameIn(path);
+  const [, name] = splitPath(path);
   if (path.startsWith('attachments/') || fileExtension.test(name) || /^\.*$/.test(name)) return null;
   const title = decodeUrl(name.replace(noteExtension, ''));
   return title.trim() === '' ? null : { title, heading: heading || null };
@@ -63,6 +63,13 @@ export function addressOfNote({ title, heading }: NotePlace): string {
   const encoded = (text: string): string => text.replace(/[\s"#$%&()/:<>?@[\\\]^`{|}]/g, percentEncoded);
   const file = `${encoded(title)}.md`;
   return `${urlAtAddress(file) === null ? '' : './'}${file}${heading === null ? '' : `#${encoded(heading)}`}`;
+}
+
+/** Replaces the file name in an address that names a note, and keeps its folders and heading. */
+export function withNoteTitle(written: string, title: string): string {
+  const [path = '', fragment] = written.trim().split(/(#.*)/s);
+  const [folders] = splitPath(path);
+  return escapeUrl(folders) + addressOfNote({ title, heading: null }) + escapeUrl(fragment ?? '');
 }
 
 /** Completes what was entered as a link's URL. There, a host name need not be a familiar one. */
@@ -85,8 +92,9 @@ export const escapeUrl = (address: string): string => address.replace(/[\s<>()|\
 
 const percentEncoded = (sign: string): string => ({ '(': '%28', ')': '%29' })[sign] ?? encodeURIComponent(sign);
 
-/** Drops the folders and a query such as `?raw=true`. Any other `?` belongs to the name. */
-function fileNameIn(path: string): string {
+/** Returns the folders and the file name, without a query such as `?raw=true`. Any other `?` belongs to the name. */
+function splitPath(path: string): [folders: string, name: string] {
   const [bare = ''] = path.split(/\?\w+=/, 1);
-  return bare.slice(bare.lastIndexOf('/') + 1);
+  const nameFrom = bare.lastIndexOf('/') + 1;
+  return [bare.slice(0, nameFrom), bare.slice(nameFrom)];
 }

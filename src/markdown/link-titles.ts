@@ -1,5 +1,8 @@
+import type { Splice } from '../notes/text/splices.ts';
 import { toFullWidth, titleInLink } from '../notes/text/tags-and-links.ts';
+import { withNoteTitle } from './addresses.ts';
 import { frontMatterOf } from './grammar/front-matter.ts';
+import type { WrittenLink } from './note-contents.ts';
 
 /**
  * Returns a function that escapes a title for the link at a given position in `text`. In front matter, characters that
@@ -16,5 +19,20 @@ export function linkTitlesIn(text: string): (title: string, linkFrom: number) =>
     // character.
     const signs = before === '"' ? /"/g : before === "'" ? /'/g : /["':#{}@*&!%`>]|^-/g;
     return titleInLink(title).replace(signs, toFullWidth);
+  };
+}
+
+/**
+ * Returns a function that points a link in `text` at another title. The change spans the marks around the title, so that
+ * it no longer fits once `[[Plan]]` has become `[[Plan B]]`.
+ */
+export function retitlerOf(text: string): (link: WrittenLink, title: string) => Splice {
+  const titleAt = linkTitlesIn(text);
+  return ({ from, title: written, address }, title) => {
+    const [start, end] =
+      address === undefined ? [from, from + '[['.length + written.length] : [address.from, address.to];
+    const link = address === undefined ? `[[${titleAt(title, from)}` : withNoteTitle(address.text, title);
+    const next = text.charAt(end);
+    return { from: start, to: end + next.length, insert: link + next };
   };
 }

@@ -1,52 +1,64 @@
-import type { TitleRecord, NoteId } from '../notes/types.ts';
+/** Decides which note a title opens, for the editor, renames, imports, exports and visitors. */
+import type { NoteId, NoteTitles } from '../notes/types.ts';
 import { titleKey } from '../notes/text/tags-and-links.ts';
 
-/** `titles` is oldest first, ending with the current title. */
-export interface NoteTitles {
+export interface LinkOwner {
   readonly note: NoteId;
-  readonly titles: readonly TitleRecord[];
-  readonly isDeleted?: boolean;
+  readonly isDeleted: boolean;
 }
 
-interface TitleClaim {
-  readonly note: NoteId;
+/** A note has held a title from one log index until another. */
+interface TitleClaim extends LinkOwner {
   readonly key: string;
+  readonly index: number;
+  readonly untilIndex: number;
+}
+
+/** The rename at the log index `index`, which took a title away from `note`. */
+interface PastRename {
+  readonly note: NoteId;
   readonly index: number;
 }
 
 /**
- * Maps each title key to the note that a link with that title opens:
+ * Maps each title key to the note that a link with that title leads to:
  *
  * - The note that has had the title longest. A note whose title belongs to another can't have its links updated, so it
  *   also keeps its previous title.
- * - Otherwise none, if a note in the bin has the title.
- * - Otherwise the last note to have had the title, for links written before their author knew of the rename.
+ * - Otherwise the last note to give up the title, by being renamed or moved to the bin.
  *
- * Ties go to the first note in the list.
+ * Ties between current titles go to the first note in the list.
  */
-export function linkOwners(notes: readonly NoteTitles[]): Map<string, NoteId> {
+export function linkTargets(notes: readonly NoteTitles[]): Map<string, LinkOwner> {
   const claims = new Map<string, TitleClaim>();
-  const renamed: TitleClaim[][] = [];
-  const inBin = new Set<string>();
   const keepOlder = (claim: TitleClaim | undefined): void => {
-    if (claim === undefined || claim.key === '') return;
-    if (claim.index < (claims.get(claim.key)?.index ?? Infinity)) claims.set(claim.key, claim);
+    if (claim !== undefined && claim.index < (claims.get(claim.key)?.index ?? Infinity)) claims.set(claim.key, claim);
   };
-  for (const note of notes) {
-    if (note.isDeleted === true) inBin.add(presentKey(note));
-    const own = note.isDeleted === true ? [] : claimsOf(note);
-    keepOlder(own.at(-1));
-    if (own.length > 1) renamed.push(own);
-  }
-  const displaced = renamed.filter((own) => own.slice(-1).some((claim) => claims.get(claim.key) !== claim));
-  for (const own of displaced) keepOlder(own.at(-2));
-  for (const claim of newestFirst(renamed.flat()))
-    if (!claims.has(claim.key) && !inBin.has(claim.key)) claims.set(claim.key, claim);
+  const all = notes.map(claimsOf);
+  const existing = all.filter((own) => own[0]?.isDeleted === false);
+  for (const own of existing) keepOlder(own.at(-1));
   // No link can refer to an empty title.
   claims.delete('');
+  const displaced = existing.filter((own) => own.slice(-1).some((claim) => claims.get(claim.key) !== claim));
+  for (const own of displaced) keepOlder(own.at(-2));
+  for (const claim of endedClaims(all.flat()).reverse()) if (!claims.has(claim.key)) claims.set(claim.key, claim);
+  claims.delete('');
+  return claims;
+}
+
+/** Like `linkTargets`, without the titles that lead to the bin. */
+export function linkOwners(notes: readonly NoteTitles[]): Map<string, NoteId> {
   const owners = new Map<string, NoteId>();
-  claims.forEach(({ note }, key) => owners.set(key, note));
+  for (const [key, { note, isDeleted }] of linkTargets(notes)) if (!isDeleted) owners.set(key, note);
   return owners;
+}
+
+/** Returns the note that a link in `source` opens, given the result of `links.targets`. An empty title means `source`. */
+export function linkResolver(
+  targets: readonly { readonly title: string; readonly note: NoteId }[],
+): (title: string, source: NoteId) => NoteId | undefined {
+  const owners = new Map(targets.map(({ title, note }) => [titleKey(title), note]));
+  return (title, source) => (titleKey(title) === '' ? source : owners.get(titleKey(title)));
 }
 
 /**
@@ -54,18 +66,46 @@ export function linkOwners(notes: readonly NoteTitles[]): Map<string, NoteId> {
  * to the note whose current title should replace it in links.
  */
 export function outdatedTitles(notes: readonly NoteTitles[], renamed: NoteId | null): Map<string, NoteId> {
-  const after = linkOwners(notes);
+  const after = linkTargets(notes);
   const withoutNewTitle = (each: NoteTitles): NoteTitles =>
     each.note === renamed && each.titles.length > 1 ? { ...each, titles: each.titles.slice(0, -1) } : each;
-  const before = renamed === null ? after : linkOwners(notes.map(withoutNewTitle));
+  const before = renamed === null ? after : linkTargets(notes.map(withoutNewTitle));
   const keys = new Map(notes.map((each) => [each.note, presentKey(each)]));
-  return new Map(
-    [...before].filter(([key, note]) => {
+  const outdated = [...before].filter(([key, { note }]) => {
+    const present = keys.get(note) ?? '';
+    const isConcerned = renamed === null || note === renamed || before.get(present)?.note !== note;
+    return isConcerned && key !== present && after.get(present)?.note === note;
+  });
+  return new Map(outdated.map(([key, { note }]) => [key, note]));
+}
+
+/**
+ * Maps each title key to the renames that took it from the note that its links opened, oldest first. A link that was
+ * written before one of them still means that note, whichever has the title now.
+ */
+export function pastRenames(notes: readonly NoteTitles[]): Map<string, PastRename[]> {
+  const targets = linkTargets(notes);
+  const keys = new Map(notes.map((each) => [each.note, presentKey(each)]));
+  const byKey = new Map<string, TitleClaim[]>();
+  for (const claim of notes.flatMap(claimsOf)) {
+    const namesakes = byKey.get(claim.key) ?? [];
+    byKey.set(claim.key, namesakes);
+    namesakes.push(claim);
+  }
+  const renames = new Map<string, PastRename[]>();
+  for (const [key, claims] of byKey) {
+    const own: PastRename[] = [];
+    let heldUntil = -1;
+    for (const { note, index, untilIndex } of claims.sort((a, b) => a.index - b.index)) {
+      // Links never opened a note that gave up the title while an older namesake still had it.
+      const wasOwner = untilIndex > Math.max(heldUntil, index);
+      heldUntil = Math.max(heldUntil, untilIndex);
       const present = keys.get(note) ?? '';
-      const isConcerned = renamed === null || note === renamed || before.get(present) !== note;
-      return isConcerned && key !== present && after.get(present) === note;
-    }),
-  );
+      if (wasOwner && present !== key && targets.get(present)?.note === note) own.push({ note, index: untilIndex });
+    }
+    if (key !== '' && own.length > 0) renames.set(key, own);
+  }
+  return renames;
 }
 
 function presentKey({ titles }: NoteTitles): string {
@@ -73,12 +113,22 @@ function presentKey({ titles }: NoteTitles): string {
 }
 
 /** Returns a note's claims on titles. Renaming it to a title with the same key keeps the existing claim. */
-function claimsOf({ note, titles }: NoteTitles): TitleClaim[] {
+function claimsOf({ note, titles, deletedIndex }: NoteTitles): TitleClaim[] {
+  const isDeleted = deletedIndex !== null;
   return titles
-    .map(({ title, index }) => ({ note, key: titleKey(title), index }))
-    .filter(({ key }, i, all) => key !== all[i - 1]?.key);
+    .map(({ title, index }) => ({ key: titleKey(title), index }))
+    .filter(({ key }, i, all) => key !== all[i - 1]?.key)
+    .map(({ key, index }, i, all) => ({
+      note,
+      isDeleted,
+      key,
+      index,
+      untilIndex: all[i + 1]?.index ?? deletedIndex ?? Infinity,
+    }));
 }
 
-function newestFirst(claims: TitleClaim[]): TitleClaim[] {
-  return claims.sort((a, b) => a.index - b.index).reverse();
+/** Returns the claims that have ended, in the order in which they did. */
+function endedClaims(claims: readonly TitleClaim[]): TitleClaim[] {
+  const ended = claims.filter(({ untilIndex }) => untilIndex !== Infinity);
+  return ended.sort((a, b) => a.untilIndex - b.untilIndex || a.index - b.index);
 }

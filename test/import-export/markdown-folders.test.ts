@@ -106,6 +106,26 @@ describe('A member', () => {
     expect(Object.keys(files)).toEqual(expect.arrayContaining(['Plan (2).md', 'C# [1].md', 'Meeting 3 May.md']));
   });
 
+  it('exports each link to the file of the note that it opens', async () => {
+    const older = await writeNote(ana, 'Rota', 'older');
+    await writeNote(ana, 'Rota', 'newer');
+    await ana.call('notes.rename', { note: await writeNote(ana, 'Draft', 'text'), title: 'Offer?' });
+    await writeNote(ana, 'Index', '[[Rota]] [a](Old/Rota.md#Day) [[Draft]] [b][1]\n\n[1]: Draft.md');
+    const files = await markdownIn((await ana.call('notes.export', { path: await laptops.folder() })).folder);
+    expect(files['Rota (2).md']).toBe(await readText(ana, older));
+    expect(files['Index.md']).toBe(
+      '[[Rota (2)|Rota]] [a](Rota%20%282%29.md#Day) [[Offer|Draft]] [b][1]\n\n[1]: Offer.md',
+    );
+  });
+
+  it('keeps old and imported links apart when an import reuses a former title', async () => {
+    await ana.call('notes.rename', { note: await writeNote(ana, 'Minutes', 'text'), title: 'March' });
+    const roof = await writeNote(ana, 'Roof', '[[Minutes]]');
+    await ana.call('notes.import', { path: await folderOf({ 'Agenda.md': '[[Minutes]]', 'Minutes.md': 'April' }) });
+    await expect.poll(() => readText(ana, roof)).toBe('[[March]]');
+    expect(await readText(ana, await idOf('Agenda'))).toBe('[[Minutes]]');
+  });
+
   it('removes the hidden folder of an export that was killed', async () => {
     const files = Array.from({ length: 100 }, (_, count) => [`${count}.md`, 'text'] as const);
     await ana.call('notes.import', { path: await folderOf(Object.fromEntries(files)) });

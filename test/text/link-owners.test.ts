@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
-import { linkOwners, outdatedTitles, type NoteTitles } from '../../src/text/link-owners.ts';
+import { linkOwners, outdatedTitles, linkTargets, pastRenames } from '../../src/text/link-owners.ts';
+import type { NoteTitles } from '../../src/notes/types.ts';
 
-/** `a:Plan b:Plan` gives the title “Plan” to the note `a`, and then to `b`. The note `bin` is deleted. */
+/** `a:Plan b:Plan` gives the title “Plan” to the note `a`, and then to `b`. The note `bin` is deleted after its last title. */
 function notesAfter(events: string): NoteTitles[] {
   const all = events
     .split(' ')
@@ -9,7 +10,7 @@ function notesAfter(events: string): NoteTitles[] {
   return [...new Set(all.map(({ note }) => note))].map((note) => ({
     note,
     titles: all.filter((each) => each.note === note),
-    isDeleted: note === 'bin',
+    deletedIndex: note === 'bin' ? all.findLast((each) => each.note === note)!.index : null,
   }));
 }
 
@@ -19,6 +20,7 @@ it.each([
   ['a former title', 'a:Plan a:Trip a:Tour', 'a'],
   ['a former title that another note has now', 'a:Plan a:Trip b:Plan', 'b'],
   ['a former title whose links could not be updated', 'c:Trip a:Plan a:Trip b:Plan', 'a'],
+  ['a former title that a note had before it was deleted', 'bin:Plan a:Plan a:Trip', 'a'],
   ['a former title that a deleted note has', 'a:Plan a:Trip bin:Plan', undefined],
 ])('[[Plan]] resolves correctly given %s', (_name, events, owner) => {
   expect(linkOwners(notesAfter(events)).get('plan')).toBe(owner);
@@ -32,4 +34,21 @@ it.each([
   ['a rename of the newer of two notes with the same title', 'b:Plan a:Plan a:Trip', {}],
 ])('identifies the links to update given %s', (_name, events, outdated) => {
   expect(Object.fromEntries(outdatedTitles(notesAfter(events), 'a'))).toEqual(outdated);
+});
+
+it.each(['bin:Plan', 'bin:Plan bin:Trip', 'a:Plan a:Tour bin:Plan'])('[[Plan]] leads to the bin after %s', (events) => {
+  expect(linkTargets(notesAfter(events)).get('plan')).toMatchObject({ note: 'bin', isDeleted: true });
+});
+
+it.each([
+  ['a title that passes from note to note', 'a:Plan a:March b:Plan b:April c:Plan', ['a', 'b']],
+  ['a namesake that links never opened', 'a:Plan b:Plan b:Trip', undefined],
+  ['a note that takes its title back', 'a:Plan a:Trip a:Plan', undefined],
+  ['a new title that opens another note', 'b:Trip a:Plan a:Trip', undefined],
+])('lists the renames that links to [[Plan]] may have missed, given %s', (_name, events, notes) => {
+  expect(
+    pastRenames(notesAfter(events))
+      .get('plan')
+      ?.map(({ note }) => note),
+  ).toEqual(notes);
 });

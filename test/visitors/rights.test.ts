@@ -45,6 +45,7 @@ describe.each(transports)('over %s', (transport) => {
       'notes.list',
       'notes.open',
       'notes.close',
+      'links.targets',
       'images.list',
       'files.list',
       'files.read',
@@ -73,6 +74,7 @@ describe.each(transports)('over %s', (transport) => {
         const probes: Record<string, unknown[]> = {
           'notes.list': [{}, { named: 'Zebra' }, { named: hidden }],
           'notes.open': [{ note: hidden }],
+          'links.targets': [{}, { title: 'Open' }],
           'threads.closed': [{ note: hidden }],
           'notes.close': [{ note: hidden }],
           'notes.push': [insertion(state, 0, 'x')],

@@ -2,10 +2,10 @@
 import type { EditorState, Extension } from '@codemirror/state';
 import { Decoration, EditorView, keymap } from '@codemirror/view';
 import type { SyntaxNode } from '@lezer/common';
-import { noteAtAddress } from '../../../src/markdown/addresses.ts';
+import { noteAtAddress, type NotePlace } from '../../../src/markdown/addresses.ts';
 import type { GroupNames } from '../../../src/markdown/agenda/mentions.ts';
 import { isTag } from '../../../src/markdown/parsed-note.ts';
-import { tagKey, type NoteLink } from '../../../src/notes/text/tags-and-links.ts';
+import { tagKey } from '../../../src/notes/text/tags-and-links.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { opensToSide, hasModKey, isPrimaryClick } from '../../ui/input/shortcuts.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
@@ -21,7 +21,7 @@ export interface LinkTargets {
   tags(): Promise<readonly string[]>;
   people(): readonly string[];
   names(): GroupNames;
-  openLink(link: Pick<NoteLink, 'title' | 'heading'>, isBeside: boolean): void;
+  openLink(link: NotePlace, isBeside: boolean): void;
   openTag(tag: string): void;
 }
 
@@ -74,7 +74,7 @@ function nodeAt(state: EditorState, position: number): SyntaxNode | undefined {
   );
 }
 
-function linkOf(state: EditorState, node: SyntaxNode): Pick<NoteLink, 'title' | 'heading'> | null {
+function linkOf(state: EditorState, node: SyntaxNode): NotePlace | null {
   const note = parsedNoteOf(state);
   if (node.name === 'NoteLink') return note.noteLinkOf(node);
   const isFootnote = node.name === 'FootnoteReference' && note.definitionOf(node) !== null;

@@ -3,9 +3,10 @@ import { EditorView } from '@codemirror/view';
 import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
 import { findLinkAnchor, linkAnchorsOf } from '../../../src/markdown/places.ts';
 import { titleKey } from '../../../src/notes/text/tags-and-links.ts';
+import { failureCode } from '../../client/failure.ts';
 import { linkAt } from '../../editor/preview/links.ts';
 import type { LinkTargets } from '../../editor/preview/note-links.ts';
-import { isOpenableUrl } from '../../../src/markdown/addresses.ts';
+import { isOpenableUrl, type NotePlace } from '../../../src/markdown/addresses.ts';
 import { sharedTextOf } from '../../editor/suggesting/mode-state.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import { revealRange, type Range } from '../../session/editor-positions.ts';
@@ -18,18 +19,25 @@ export function linkTargets(visit: VisitState, source: string): LinkTargets {
     tags: () => Promise.resolve([]),
     people: () => visit.member.mentionable,
     names: () => visit.member.names,
-    openLink({ title, heading }) {
-      const key = titleKey(title);
-      const note = key === '' ? source : visit.notes.notes?.find((line) => titleKey(line.title) === key)?.note;
-      if (note === undefined) visit.toast.show(i18n.messages.visitorPage.linkNotShared(title.trim()));
-      else visit.show(note, heading);
-    },
+    openLink: (link) => void openLink(visit, source, link),
     openTag(tag) {
       if (!visit.hasList) return;
       visit.query = `tag:${tag}`;
       visit.show(null);
     },
   };
+}
+
+/** Only the host knows which note a title opens, because an older namesake may not be shared. */
+async function openLink(visit: VisitState, source: string, { title, heading }: NotePlace): Promise<void> {
+  if (titleKey(title) === '') return visit.show(source, heading);
+  try {
+    const [target] = (await visit.connection.call('links.targets', { title })).targets;
+    if (target === undefined) visit.toast.show(i18n.messages.visitorPage.linkNotShared(title.trim()));
+    else visit.show(target.note, heading);
+  } catch (error) {
+    visit.toast.show(i18n.messages.failures[failureCode(error)]);
+  }
 }
 
 /** Scrolls to a range or heading without focusing the editor, which would open the keyboard. */

@@ -1,39 +1,44 @@
+import { ChangeSet, Text } from '@codemirror/state';
+import { addressOfNote } from '../../markdown/addresses.ts';
+import { isInTable } from '../../markdown/hidden-marks.ts';
+import { linksIn, mayHaveNoteLinks, type WrittenLink } from '../../markdown/note-contents.ts';
+import { decodeUrl } from '../../markdown/places.ts';
 import { ParsedNote } from '../../markdown/parsed-note.ts';
+import type { Splice } from '../../notes/text/splices.ts';
 import { systemClock } from '../../system/clock.ts';
 import { runInSlices } from '../../replica/shared/time-slices.ts';
-import { referencesIn, type FileReference } from '../shared/references.ts';
 
 const sliceMs = 5;
 
 /**
- * Points each `[[link]]` at its note's exported file, because other apps resolve links by file name. The link text is
+ * Points each link at its note's exported file, because other apps resolve links by file name. The link text is
  * unchanged. `stemOf` returns the file name without its extension, or undefined if the note is not exported.
  */
 export async function withFileLinks(text: string, stemOf: (title: string) => string | undefined): Promise<string> {
-  if (!text.includes('[[')) return text;
-  const note = await parseInSlices(text);
-  let result = '';
-  let end = 0;
-  for (const reference of referencesIn(text, note ?? undefined)) {
-    const stem = reference.syntax === 'wiki' ? stemOf(reference.path) : undefined;
-    if (stem === undefined || stem.toLowerCase() === reference.path.normalize('NFC').toLowerCase()) continue;
-    result += text.slice(end, reference.from) + linkToFile(reference, stem);
-    end = reference.to;
-  }
-  return result + text.slice(end);
+  const note = mayHaveNoteLinks(text) ? await parseInSlices(text) : null;
+  if (note === null) return text;
+  const splices = linksIn(note).flatMap((link): Splice | [] => {
+    const stem = stemOf(link.title);
+    if (stem === undefined) return [];
+    const { address, heading } = link;
+    const named = address === undefined ? `${link.title.trim()}.md` : decodeUrl(address.text.split('#', 1).join());
+    if (named.normalize('NFC').toLowerCase() === `${stem}.md`.toLowerCase()) return [];
+    if (address === undefined) return { from: link.from, to: link.to, insert: linkToFile(link, stem, note) };
+    return { from: address.from, to: address.to, insert: addressOfNote({ title: stem, heading }) };
+  });
+  return ChangeSet.of(splices, text.length, '\n')
+    .apply(Text.of(text.split('\n')))
+    .toString();
 }
 
 export function parseInSlices(text: string): Promise<ParsedNote | null> {
   return runInSlices(systemClock, ParsedNote.inSteps(text), sliceMs, {});
 }
 
-function linkToFile({ path, heading, label, place, isEmbedded }: FileReference, stem: string): string {
-  const mark = isEmbedded ? '!' : '';
-  const section = heading === null ? '' : `#${heading}`;
-  const shown = label === '' ? path : label;
-  if (!/[[\]#^]/.test(stem)) return `${mark}[[${stem}${section}${place === 'table' ? '\\|' : '|'}${shown}]]`;
+function linkToFile({ from, title, heading, label }: WrittenLink, stem: string, note: ParsedNote): string {
+  const shown = label || title.trim();
   // These characters would end the name in a `[[link]]`.
-  const encoded = (part: string): string =>
-    part.replace(/[ %#^()<>[\]|\\]/g, (each) => `%${each.charCodeAt(0).toString(16).toUpperCase()}`);
-  return `${mark}[${shown}](${encoded(stem)}.md${heading === null ? '' : `#${encoded(heading)}`})`;
+  if (/[[\]#^]/.test(stem)) return `[${shown}](${addressOfNote({ title: stem, heading })})`;
+  const bar = isInTable(note.tree.resolveInner(from, 1)) ? '\\|' : '|';
+  return `[[${stem}${heading === null ? '' : `#${heading}`}${bar}${shown}]]`;
 }

@@ -5,7 +5,7 @@
 import { isLogWriter, type Stamp } from '../../notes/stamps/version-vector.ts';
 import { orderOf } from '../../notes/stamps/draft-versions.ts';
 import type { EarlierLine } from '../../notes/stamps/earlier-lines.ts';
-import { sameEdit, type EditRef, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
+import { isMechanical, sameEdit, type EditRef, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
 import { alignLines, type AlignedLine } from '../../notes/stamps/merge.ts';
 import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
@@ -223,12 +223,16 @@ function continuesTyping(line: StampedLine | null, step: Stamp | undefined): boo
   return step !== undefined && !isLogWriter(step.writer) && line?.stamp.writer === step.writer;
 }
 
+/** The parts of a line that a link update can change: a `[[link]]`'s title, or a Markdown link's address. */
+export const linkTitles = /\[\[[^[\]|]*|\][(:] ?(?:<[^<>]*>|[^\s#)[\]][^\s)[\]]*)/g;
+
 /**
  * Whether a line's only change is an automatic link update. When a note is renamed, the log changes `[[Plan]]` to
- * `[[Trip]]` without changing the line's edit reference.
+ * `[[Trip]]` without changing the line's edit reference. Other links are updated by a mechanical edit.
  */
 function isLinkUpdate(base: StampedLine, line: StampedLine | null): boolean {
-  const withoutTitles = (text: string): string => text.replace(/\[\[[^[\]|]*/g, '[[');
-  if (line === null || line.text === base.text || !sameEdit(line.edit, base.edit)) return false;
-  return withoutTitles(line.text) === withoutTitles(base.text);
+  if (line === null || line.text === base.text) return false;
+  const withoutTitles = (text: string): string => text.replace(linkTitles, '[[');
+  const isAutomatic = sameEdit(line.edit, base.edit) || isMechanical(line.edit);
+  return isAutomatic && withoutTitles(line.text) === withoutTitles(base.text);
 }

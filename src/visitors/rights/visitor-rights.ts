@@ -7,6 +7,7 @@ import { methodTraits, type MethodWith, type VisitorAudience } from '../../api/m
 import { mayHaveRemarks, suggestsRemark, titleBeforeRemark } from '../../markdown/remarks.ts';
 import { withoutCriticMarks } from '../../notes/text/critic-marks.ts';
 import { runToCompletion } from '../../notes/text/run-to-completion.ts';
+import { titleKey } from '../../notes/text/tags-and-links.ts';
 import { listClosedThreads } from '../../notebook/catalog/closed-thread-lines.ts';
 import { ApiError, missingAttachmentError } from '../../replica/errors.ts';
 import type { Handlers } from '../../lifecycle/server/rpc.ts';
@@ -75,6 +76,11 @@ function allHandlers(view: VisitorView, events: VisitorEvents): Pick<Handlers, V
           return { ...hit, line, titleMatches: hit.titleMatches.filter(([, to]) => to <= line.title.length) };
         }),
       };
+    },
+
+    'links.targets': async ({ title = '' }) => {
+      const note = await host.searches.run(() => view.linkTarget(title));
+      return { targets: note === null ? [] : [{ title: titleKey(title), note }] };
     },
 
     'notes.open': async ({ note }) => {

@@ -1,8 +1,9 @@
 import { Bookmark } from 'docx';
+import type { NotePlace } from '../../markdown/addresses.ts';
 import { maxTotalUrlLength } from '../../markdown/exported-parts.ts';
 import type { ParsedNote } from '../../markdown/parsed-note.ts';
 import { findLinkAnchor, linkAnchorsOf, type LinkAnchor } from '../../markdown/places.ts';
-import { titleKey, type NoteLink } from '../../notes/text/tags-and-links.ts';
+import { linkResolver } from '../../text/link-owners.ts';
 import type { WordSource } from '../types.ts';
 import { webTarget } from '../web-target.ts';
 import type { HyperlinkTarget } from './runs.ts';
@@ -10,7 +11,7 @@ import type { HyperlinkTarget } from './runs.ts';
 /** A note's outgoing links, and the link targets within it. */
 export interface NoteHyperlinks {
   /** Returns null if the note is not part of the export. An empty title means this note. */
-  toNote(link: Pick<NoteLink, 'title' | 'heading'>): HyperlinkTarget | null;
+  toNote(link: NotePlace): HyperlinkTarget | null;
   /** Returns null if the URL is unsafe to open, or exceeds the length limits. */
   toAddress(written: string): HyperlinkTarget | null;
   /** Returns the bookmark for the link target at a position, the first time it is requested. */
@@ -20,14 +21,14 @@ export interface NoteHyperlinks {
 /** Links to notes and headings point to bookmarks, whose names are built from numbers, never from note text. */
 export class DocumentLinks {
   readonly #notes: ReadonlyMap<string, { readonly index: number; readonly places: readonly LinkAnchor[] }>;
-  readonly #notesByTitle: ReadonlyMap<string, string>;
+  readonly #resolve: ReturnType<typeof linkResolver>;
 
   constructor(
     notes: readonly { readonly note: string; readonly parsed: ParsedNote }[],
     targets: WordSource['targets'],
   ) {
     this.#notes = new Map(notes.map(({ note, parsed }, index) => [note, { index, places: linkAnchorsOf(parsed) }]));
-    this.#notesByTitle = new Map(targets.map(({ title, note }) => [titleKey(title), note]));
+    this.#resolve = linkResolver(targets);
   }
 
   /** Without `position`, the target is the title. */
@@ -44,8 +45,7 @@ export class DocumentLinks {
     const unmarked = new Set(this.#notes.get(note)?.places.map(({ from }) => from));
     let addressesLength = 0;
     return {
-      toNote: ({ title, heading }) =>
-        this.#placeIn(titleKey(title) === '' ? note : this.#notesByTitle.get(titleKey(title)), heading),
+      toNote: ({ title, heading }) => this.#placeIn(this.#resolve(title, note), heading),
       toAddress(written) {
         addressesLength += written.length;
         return addressesLength > maxTotalUrlLength ? null : webTarget(written);

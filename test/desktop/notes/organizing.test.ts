@@ -119,6 +119,17 @@ describe('two people organising their notes', () => {
     await openTitle().toBe('Menu');
   });
 
+  it('are offered to restore a linked note that is in the bin', async () => {
+    const tents = await writeNote(chen, 'Tents', 'Twelve');
+    await chen.call('notes.delete', { note: tents });
+    await write('Gear', 'See\n\n[[Tents]]\n\nEnd');
+    await ana.openNote('Gear');
+    await ana.page.locator('.cm-note-link', { hasText: 'Tents' }).click({ modifiers: ['ControlOrMeta'] });
+    const toast = ana.get('toast').filter({ hasText: '“Tents” is in the bin' });
+    await toast.getByRole('button', { name: 'Restore' }).click();
+    await ana.untilText('Twelve');
+  });
+
   it('get a conflict for a line that they both changed offline, and resolve it', async () => {
     const base = 'Bring tents.\n\nIt may rain. We meet at ';
     const hotel = await writeNote(chen, 'Hotel', 'Prices\nThe Lisbon hotel costs 80');

@@ -60,7 +60,13 @@ describe('Exported notes', () => {
   });
   afterEach(() => rm(parent, { recursive: true, force: true }));
   const attachments = { read: () => Promise.resolve(null) };
-  const options = { attachments, name: 'Field team', untitled: 'Untitled', progress: () => undefined };
+  const options = {
+    attachments,
+    owners: new Map<string, string>(),
+    name: 'Field team',
+    untitled: 'Untitled',
+    progress: () => undefined,
+  };
 
   it('keep their exact text, and get file names that are distinct on every platform', async () => {
     const notes = notesOf(['Camp', 'tents\n帐篷'], ['camp', 'two'], ['CAMP (2)', 'three'], ['', 'four'], ['?', '']);

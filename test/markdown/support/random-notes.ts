@@ -82,7 +82,7 @@ const commented = (inner: NotePart): fc.Arbitrary<NotePart> =>
     .map(([start, end]) => joined([marks(start), inner, marks(end)]));
 
 const pairs = ['**', '_', '~~', '=='];
-const linkEnds = ['](https://example.org "Title")', '](<a b>)', '][site]'];
+const linkEnds = ['](https://example.org "Title")', '](<a b.pdf>)', '][site]'];
 
 /**
  * Generates inline content. It starts with a word, so that it cannot open a block. `unused` lists the formatting marks

@@ -41,6 +41,8 @@ export function clusterOfOne(notes: NotesState, refuse: (command: Command) => Ap
       // Histories need a real member: see backup-import.test.ts.
       consensus: { read: () => Promise.resolve(), run: () => Promise.resolve({ outcome: { type: 'applied' } }) },
       attachments: { addFile: identifyFile },
+      // So do link updates: see markdown-folders.test.ts.
+      linkUpdates: { release: () => Promise.resolve() },
       documents: {
         isWaiting: () => false,
         use: (note: string) => notes.document(note),

@@ -83,7 +83,5 @@ it('feature level 1 rejects link updates, and existing links keep their targets 
   log.run({ type: 'create-note', note: otherNote, title: 'Map' });
   expect(log.run(renamed().update)).toEqual(noEffect('bad-command'));
   raiseLevel(log);
-  expect(linkOwners([note, otherNote].map((id) => ({ note: id, titles: log.titlesOf(id) }))).get('map')).toBe(
-    otherNote,
-  );
+  expect(linkOwners(log.allTitles()).get('map')).toBe(otherNote);
 });

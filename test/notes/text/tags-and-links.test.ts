@@ -24,7 +24,7 @@ it.each([
   '````md\n```\n#no [[no]]\n```\n````',
   '- ~~~\n  #no\n  ~~~\n$$\n#no\n$$',
   'text\n\n    #include [[no]]',
-  'https://example.org/#no https://example.org/中国#历史 [a](#no) [b](中国#历史) <a style="color: #fff">',
+  'https://example.org/#no https://example.org/中国#历史 [a](#no) [b](/wiki/中国.html#历史) <a style="color: #fff">',
   'tags: no',
 ])('%j has no tags and no links', (text) => {
   expect(tagsAndLinksOf(text)).toEqual({ tags: [], tagNames: [], links: [] });

@@ -6,7 +6,7 @@ import { directionControls } from '../../../../src/markdown/direction.ts';
 import { escapeHtml, noteHtml } from '../../../../src/markdown/html.ts';
 import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
 import { findLinkAnchor, linkAnchorsOf, type LinkAnchor } from '../../../../src/markdown/places.ts';
-import { titleKey } from '../../../../src/notes/text/tags-and-links.ts';
+import { linkResolver } from '../../../../src/text/link-owners.ts';
 import { prepareTex, katexOptions } from '../../../../src/markdown/formulas.ts';
 import { exportedComments, type CommentStrings } from './exported-comments.ts';
 import type { NoteDiagrams } from './note-diagrams.ts';
@@ -22,7 +22,7 @@ const pending = '\0';
 
 /** An HTML page with one note, or with several notes and a table of contents. */
 export class NotePage {
-  readonly #notesByTitle = new Map<string, string>();
+  readonly #resolve: ReturnType<typeof linkResolver>;
   readonly #places = new Map<string, readonly LinkAnchor[]>();
   readonly #links: { readonly note: string; readonly heading: string }[] = [];
   readonly #isSingle: boolean;
@@ -33,11 +33,11 @@ export class NotePage {
   #hasFormulas = false;
 
   /**
-   * @param notes the possible targets of `[[links]]`, most recently changed first
+   * @param notes the result of `links.targets`, limited to the notes on this page
    * @param formulaWidth measures the widest unbreakable part of a formula, in ems
    */
   constructor(notes: readonly TitledNote[], formulaWidth: (tex: string) => number = () => 0, diagrams?: NoteDiagrams) {
-    for (const { note, title } of [...notes].reverse()) this.#notesByTitle.set(titleKey(title), note);
+    this.#resolve = linkResolver(notes);
     this.#isSingle = notes.length === 1;
     this.#formulaWidth = formulaWidth;
     this.#diagrams = diagrams;
@@ -65,8 +65,7 @@ export class NotePage {
       {
         ...standaloneHtml,
         linkTo: (address) => (attachmentAt(address) === null ? standaloneHtml.linkTo(address) : address),
-        linkToNote: (link) =>
-          this.#linkTo(titleKey(link.title) === '' ? note : this.#notesByTitle.get(titleKey(link.title)), link.heading),
+        linkToNote: (link) => this.#linkTo(this.#resolve(link.title, note), link.heading),
         formula: (tex, isBlock) => this.#formula(tex, isBlock),
         diagram: (source, code) => this.#diagrams?.html(source, code) ?? code,
         ...(comments && { comment: comments.comment }),

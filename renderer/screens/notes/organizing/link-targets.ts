@@ -1,6 +1,8 @@
+import type { NotePlace } from '../../../../src/markdown/addresses.ts';
 import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
 import { findLinkAnchor, linkAnchorsOf } from '../../../../src/markdown/places.ts';
-import { titleKey, type NoteLink } from '../../../../src/notes/text/tags-and-links.ts';
+import { titleKey } from '../../../../src/notes/text/tags-and-links.ts';
+import type { BinLine } from '../../../../src/api/contract.ts';
 import type { LinkTargets } from '../../../editor/preview/note-links.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import { createNote } from '../../../state/new-notes.ts';
@@ -35,22 +37,30 @@ async function textOf({ connection }: AppState, title: string): Promise<string |
 async function openLink(
   app: AppState,
   source: string,
-  { title, heading }: Pick<NoteLink, 'title' | 'heading'>,
+  { title, heading }: NotePlace,
   isBeside: boolean,
 ): Promise<void> {
-  const note =
-    titleKey(title) === '' ? source : (await app.connection.call('links.targets', { title })).targets[0]?.note;
-  if (note === undefined) return explainMissingNote(app, title.trim(), isBeside);
+  const found = titleKey(title) === '' ? null : await app.connection.call('links.targets', { title });
+  const note = found === null ? source : found.targets[0]?.note;
+  if (note === undefined) {
+    const deleted = found?.inBin === undefined ? undefined : await binLineOf(app, found.inBin);
+    return deleted === undefined ? offerNewNote(app, title.trim(), isBeside) : explainDeletedNote(app, deleted);
+  }
   if (heading === null) return app.openNote(note, undefined, { isBeside });
   const { text } = await app.connection.call('notes.read', { note, local: true });
   app.openNote(note, placeOf(heading, text), { isBeside });
 }
 
-async function explainMissingNote(app: AppState, title: string, isBeside: boolean): Promise<void> {
-  const { notes } = await app.connection.call('bin.list', {});
-  const deleted = notes.find((line) => titleKey(line.title) === titleKey(title));
-  if (deleted?.moved === true) app.toast.show(i18n.messages.groups.movedAway.link(deleted.title));
-  else offerNewNote(app, title, isBeside);
+/** Undefined if the bin hides the note from a guest. */
+async function binLineOf({ connection }: AppState, note: string): Promise<BinLine | undefined> {
+  return (await connection.call('bin.list', {})).notes.find((line) => line.note === note);
+}
+
+function explainDeletedNote(app: AppState, { note, title, moved }: BinLine): void {
+  const { groups, organizing, bin, notes } = i18n.messages;
+  const name = title || notes.untitled;
+  if (moved === true) app.toast.show(groups.movedAway.link(name));
+  else app.toast.show(organizing.noteInBin(name), { label: bin.restore, run: () => void app.restoreNote(note) });
 }
 
 function offerNewNote(app: AppState, title: string, isBeside: boolean): void {
