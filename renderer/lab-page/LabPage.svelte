@@ -22,14 +22,14 @@
   const ownTask = $derived(
     practice.task?.isBorrowed === false ? `${practice.task.lesson} ${practice.task.task}` : null,
   );
-  /** The history state of an address that was only set to be copied. A reload returns to the student's task instead. */
-  const ownLink = 'own-link';
+  /** The history state of an address that this tab has already shown. A reload returns to the student's work instead. */
+  const shownLink = 'shown-link';
 
   i18n.use(
     languages.find((each) => each === remembered('lab.language')) ?? i18n.language,
     remembered('lab.words') === 'raft' ? 'raft' : 'plain',
   );
-  if (history.state !== ownLink) openAddress();
+  if (history.state !== shownLink || !practice.hasWorkInTab) openAddress();
 
   // A link in the address bar is out of date once the student has moved on to a task of their own.
   $effect(() => {
@@ -43,7 +43,14 @@
   }
 
   function openAddress(): void {
-    if (location.hash !== '' && !practice.openMoment(location.hash)) toast.show(t.lab.openMoment.invalid);
+    if (location.hash === '') return;
+    if (practice.openMoment(location.hash)) markAddress();
+    else toast.show(t.lab.openMoment.invalid);
+  }
+
+  /** A run of a student's program is kept only in its address. */
+  function markAddress(address = location.href): void {
+    history.replaceState(practice.openedRun === null ? shownLink : null, '', address);
   }
 
   /**
@@ -52,7 +59,7 @@
    * both accept it.
    */
   function copyLink(moment: string): Promise<void> {
-    history.replaceState(ownTask !== null && practice.openedRun === null ? ownLink : null, '', `#${moment}`);
+    markAddress(`#${moment}`);
     return navigator.clipboard.writeText(location.protocol === 'file:' ? `${practiceUrl}#${moment}` : location.href);
   }
 </script>

@@ -16,3 +16,10 @@ export function hitTest<Item>(items: readonly Item[], distanceOf: (item: Item) =
   const reach = matchMedia('(pointer: coarse)').matches ? 22 : 11;
   return items.filter((item) => distanceOf(item) <= reach).sort((a, b) => distanceOf(a) - distanceOf(b))[0];
 }
+
+/** For a button that appears in the place of another: the second click of a double click was meant for that one. */
+export function unlessDoubleClick(run: () => void): (event: MouseEvent) => void {
+  return ({ detail }) => {
+    if (detail <= 1) run();
+  };
+}

@@ -420,7 +420,7 @@ export const lessonsEn: Readonly<Record<string, LessonWords>> = {
         question: 'Does she become leader again?',
         solve: 'Add Ana',
         statements: {
-          'learns-first': 'She starts with an empty disk and without a vote',
+          'learns-first': 'She starts with an empty log and no vote. The leader has only told her the current term',
           'votes-again': 'She has caught up, so the leader gives her a vote',
         },
       },

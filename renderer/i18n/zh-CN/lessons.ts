@@ -391,7 +391,7 @@ export const lessonsZhCN: AllLessonStrings = {
         question: '她会重新成为领导者吗？',
         solve: '让安娜加入',
         statements: {
-          'learns-first': '她从空磁盘开始，也没有投票权',
+          'learns-first': '她的日志是空的，也没有投票权。领导者只告诉了她当前的任期',
           'votes-again': '她补齐了日志，领导者给了她投票权',
         },
       },

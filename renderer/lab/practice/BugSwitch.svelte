@@ -6,7 +6,8 @@
   import { labBugIds, type LabBugId } from '../../../src/simulation/lab/bugs.ts';
   import Segments from '../../ui/Segments.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
-  import type { BugExample, PracticeState } from './practice-state.svelte.ts';
+  import type { BugExample } from './kept-run.ts';
+  import type { PracticeState } from './practice-state.svelte.ts';
   import { violationSentence } from '../sentence.ts';
 
   let { practice, example, oncopy }: { practice: PracticeState; example: BugExample; oncopy: () => void } = $props();

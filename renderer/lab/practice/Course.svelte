@@ -6,6 +6,7 @@
   import LessonCard from '../lessons/LessonCard.svelte';
   import LessonName from '../lessons/LessonName.svelte';
   import Tick from '../lessons/Tick.svelte';
+  import { unlessDoubleClick } from '../pointer.ts';
   import BugSwitch from './BugSwitch.svelte';
   import FreePractice from './FreePractice.svelte';
   import type { PracticeState } from './practice-state.svelte.ts';
@@ -30,7 +31,7 @@
       </li>
     {:else}
       <li>
-        <LessonName data-testid="lesson-{id}" onclick={() => practice.begin(id)}>
+        <LessonName data-testid="lesson-{id}" onclick={unlessDoubleClick(() => practice.begin(id))}>
           <Tick state={isPassed ? 'yes' : 'open'} />{words?.title}
           {#if isPassed}<span class="visually-hidden">({t.passed})</span>{/if}
         </LessonName>

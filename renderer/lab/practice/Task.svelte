@@ -6,6 +6,7 @@
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import Prediction from '../lessons/Prediction.svelte';
   import Tick from '../lessons/Tick.svelte';
+  import { unlessDoubleClick } from '../pointer.ts';
   import Differences from './Differences.svelte';
   import type { PracticeState } from './practice-state.svelte.ts';
   import type { TaskState } from './session.ts';
@@ -17,8 +18,7 @@
   const task = $derived(tasks[current.task]);
   const words = $derived(t.lessons[current.lesson]?.tasks[task?.id ?? '']);
   const isDone = $derived(task?.statements.length === current.ticked);
-  /** A run that contradicts the task's answer is known to be stuck without looking ahead. */
-  const isStuck = $derived(current.isStuck || (current.answer !== null && current.answer !== task?.prediction));
+  const { isStuck } = $derived(current);
   const isLast = $derived(current.task === tasks.length - 1);
   /** The statements would give away the answer to a question. */
   const statements = $derived(
@@ -32,19 +32,22 @@
       : number === current.ticked;
   const extensions = $derived(extensionIds.filter((id) => practice.extensions[id]).map((id) => t.extensions.each[id]));
 
-  function next(): void {
+  /** Some solutions work at once, and Continue then takes the place of their button. */
+  let wasSolvePressedLast = false;
+
+  function solve(): void {
+    wasSolvePressedLast = true;
+    practice.solve();
+  }
+
+  function next({ detail }: MouseEvent): void {
+    if (wasSolvePressedLast && detail > 1) return;
+    wasSolvePressedLast = false;
     const following = lessons[position + 1];
     if (!isDone) practice.play();
     else if (!isLast) practice.nextTask();
     else if (following === undefined) practice.beginFreely(5);
     else practice.begin(following.id);
-  }
-
-  /** The second click of a double click was meant for the button that was here before. */
-  function unlessDoubleClick(run: () => void): (event: MouseEvent) => void {
-    return ({ detail }) => {
-      if (detail <= 1) run();
-    };
   }
 </script>
 
@@ -110,11 +113,8 @@
   {:else if current.isSolving && practice.isPlaying}
     <p class="now-watch">{t.nowWatch}</p>
   {:else}
-    <button
-      type="button"
-      class="button soft"
-      data-testid="lesson-solve"
-      onclick={unlessDoubleClick(() => practice.solve())}>{current.isWaiting ? t.chooseForMe : words?.solve}</button
+    <button type="button" class="button soft" data-testid="lesson-solve" onclick={unlessDoubleClick(solve)}
+      >{current.isWaiting ? t.chooseForMe : words?.solve}</button
     >
     {#if isStuck}
       <button

@@ -22,13 +22,17 @@ export class CourseProgress {
     return [...ids, ...this.#passedHere.filter((id) => !ids.includes(id))];
   }
 
+  get placeInTab(): CoursePlace | null {
+    return placeFrom(rememberedInTab(placeKey));
+  }
+
   /** Where to continue: this tab's task, else any tab's latest task in an open lesson, else the first open lesson. */
   get place(): CoursePlace | null {
     const open = lessons.map(({ id }) => id).filter((id) => !this.passed.includes(id));
     const latest = placeFrom(remembered(placeKey));
     const [lesson] = open;
     const inOpenLesson = latest !== null && open.includes(latest.lesson) ? latest : null;
-    return placeFrom(rememberedInTab(placeKey)) ?? inOpenLesson ?? (lesson === undefined ? null : { lesson, task: 0 });
+    return this.placeInTab ?? inOpenLesson ?? (lesson === undefined ? null : { lesson, task: 0 });
   }
 
   record({ lesson, task, done, isBorrowed }: TaskState): void {

@@ -1,11 +1,11 @@
 import { prefersReducedMotion } from 'svelte/motion';
 import type { runLinkPrefix } from '../../../src/api/checked-run/run-link.ts';
-import type { LabBugId } from '../../../src/simulation/lab/bugs.ts';
 import { lessons } from '../../../src/simulation/lab/lessons/lessons.ts';
 import { decodeLink, encodeLink } from '../../../src/simulation/lab/link.ts';
 import {
   allExtensions,
   decodeMoment,
+  encodeMoment,
   exampleMoment,
   isInExample,
   type Extensions,
@@ -23,6 +23,7 @@ import { i18n } from '../../i18n/i18n.svelte.ts';
 import type { OpenedRun } from '../checked/read-run.ts';
 import { repairActions, restartLeaderActions, splitAction } from './composed-actions.ts';
 import { CourseProgress } from './course-progress.svelte.ts';
+import { keepRun, keptRun, type BugExample } from './kept-run.ts';
 import { LabWorker } from './lab-worker.ts';
 import { openingSentence, sentenceFor, type NarrationStrings } from '../sentence.ts';
 import { applyFrame, type LabFrame, type LabRequest, type TaskState } from './session.ts';
@@ -39,12 +40,6 @@ const timelineEveryMs = 100;
 const longestFrameMs = 60;
 /** The logs of most lessons already contain the first three. */
 const exampleWords = ['bread', 'rope', 'map', 'tent', 'cup', 'jam', 'rice', 'pen', 'ink', 'hat'];
-
-/** A bug's example: with the bug `on` or `off`, `changed` by the user, or as a `challenge` to trigger the failure. */
-export interface BugExample {
-  readonly bug: LabBugId;
-  readonly mode: 'on' | 'off' | 'changed' | 'challenge';
-}
 
 type BeginOptions = Omit<Extract<LabRequest, { type: 'begin' }>, 'type' | 'from'>;
 
@@ -143,6 +138,10 @@ export class PracticeState {
   get passed(): readonly string[] {
     return this.#progress.passed;
   }
+  /** Whether this tab has a run or a task to return to after a reload. */
+  get hasWorkInTab(): boolean {
+    return keptRun() !== null || this.#progress.placeInTab !== null;
+  }
   /** Whether a task has paused the simulation until the user acts. */
   get isWaiting(): boolean {
     return this.#task?.isWaiting === true;
@@ -175,9 +174,10 @@ export class PracticeState {
     return this.#task?.isUntouched === true ? openingSentence(view, words) : sentenceFor(view, words);
   }
 
-  /** Shows the lab, and resumes it if it was running. The first call continues the course, or starts free practice. */
+  /** Shows the lab, and resumes it if it was running. The first call returns to this tab's run or the course, or starts free practice. */
   enter(): void {
     if (this.#worker !== null) return this.release();
+    if (this.#reopenKeptRun()) return;
     const { place } = this.#progress;
     if (place === null) this.beginFreely(5);
     else this.begin(place.lesson, { position: place.task });
@@ -204,7 +204,7 @@ export class PracticeState {
     this.#worker ??= new LabWorker(new this.#Thread(), (frame) => this.#take(frame));
     this.#beginning = task?.lesson ?? from;
     this.#example = isLesson || from.bug === undefined ? null : { bug: from.bug, mode: 'challenge' };
-    this.#written = isLesson ? 3 : 0;
+    this.#written = isLesson ? 3 : from.actions.filter(({ action }) => action.type === 'write').length;
     this.prediction = this.openedRun = null;
     if (isLesson) this.#pauseForLesson();
     else this.play();
@@ -343,6 +343,27 @@ export class PracticeState {
     this.#request({ type: 'return' });
   }
 
+  /** Returns false if this tab has kept no run. */
+  #reopenKeptRun(): boolean {
+    const kept = keptRun();
+    const link = kept && decodeLink(kept.link);
+    if (kept === null || link === null) return false;
+    this.begin(link.moment, { task: link.task, shownMs: kept.shownMs });
+    this.#beginning = decodeMoment(kept.beginning ?? '') ?? this.#beginning;
+    this.#example = kept.example;
+    if (link.task === undefined) this.pause();
+    return true;
+  }
+
+  #keepRun(recording: string, shownMs: number): void {
+    const task = this.#task;
+    const moment = decodeMoment(recording);
+    if (moment === null || task?.isBorrowed === false) return keepRun(null);
+    const link = encodeLink(task === null ? { moment } : { moment, task });
+    const beginning = typeof this.#beginning === 'string' ? null : encodeMoment(this.#beginning);
+    keepRun({ link, shownMs, beginning, example: this.#example });
+  }
+
   #pauseForLesson(): void {
     this.pause();
     this.#isPausedByLesson = true;
@@ -396,6 +417,7 @@ export class PracticeState {
     if (frame.timeline !== null) this.#timeline = frame.timeline;
     if (frame.moment !== null) this.#moment = frame.moment;
     this.#takeTask(frame.task);
+    if (frame.recording !== null) this.#keepRun(frame.recording, this.#view.atMs);
     if (frame.needsLookAhead) this.#request({ type: 'look-ahead' });
     if (this.#view.broken !== null && !this.isPast) this.pause();
     // Round up: links use whole milliseconds, and the one for a solved challenge must include the failure.

@@ -37,6 +37,7 @@ export type LabRequest = Readonly<
   | { type: 'continue' }
   /** Restores the most recently discarded run. */
   | { type: 'return' }
+  /** Ignored unless the current task is complete, so that a repeated request skips nothing. */
   | { type: 'next-task' }
   | { type: 'restart-task' }
   /** Finds out whether the task can still be finished. This is a separate request, so that it delays no other frame. */
@@ -57,6 +58,8 @@ export interface LabFrame {
   readonly task: TaskState | null;
   /** The encoded current moment, or null if the frame has no timeline. */
   readonly moment: string | null;
+  /** Like `moment`, but for the end of the recording. */
+  readonly recording: string | null;
   /** Whether the example's own actions are enough to cause this run's failure. */
   readonly isExampleViolation: boolean;
   /** True if an action was impossible. */
@@ -127,6 +130,7 @@ export class LabSession {
       setUp: this.lab.setUp,
       task: this.taskState(),
       moment: isRunning ? null : encodeMoment(this.lab.moment(this.shownMs)),
+      recording: isRunning ? null : encodeMoment(this.lab.moment()),
       isExampleViolation: this.isExampleViolation(),
       isRefused: !isPossible,
       hasForked,
@@ -235,7 +239,7 @@ export class LabSession {
   private startNextTask(): void {
     const { progress } = this;
     const task = progress?.lesson.tasks[progress.position + 1];
-    if (progress === null || task === undefined) return;
+    if (progress?.isComplete !== true || task === undefined) return;
     this.finishMillisecond();
     const { lab, tasks, wasReset } = this;
     const next = new TaskProgress(progress.lesson, progress.position + 1, lab);
@@ -342,7 +346,9 @@ export class LabSession {
       isWaiting,
       isUntouched,
       wasReset: this.wasReset && progress === this.tasks[0],
-      isStuck: !isSolving && shownMs >= this.lab.nowMs && this.stuckWatch.isStuck(progress),
+      isStuck:
+        progress.hasStrayedAt(shownMs) ||
+        (!isSolving && shownMs >= this.lab.nowMs && this.stuckWatch.isStuck(progress)),
       isBorrowed: this.isBorrowed,
     };
   }

@@ -119,6 +119,46 @@ describe("the lab's web page in an ordinary browser", { tags: 'browser' }, () =>
       expect(await task(await openTab(profile))).toBe('The network splits 0');
     });
 
+    /** Describes what a paused lab shows. */
+    const shown = async (page: Page) => ({
+      card: await page.locator('[data-testid=lessons] > [aria-current=step] h2').textContent(),
+      roles: await page.getByTestId('lab-member').evaluateAll((all) => all.map((each) => each.dataset['role'])),
+      sentence: await page.getByTestId('lab-sentence').textContent(),
+    });
+
+    it.each([
+      ['a linked run', '3;7;900', 'Free play'],
+      ['a challenge', 'double-vote;3;7;900', 'Break this Raft'],
+      ['a classmate’s lesson', 'lesson,first-election,0,0,0;paper;5;42;100', 'Choosing a leader'],
+    ])('includes what was done in %s, after a reload', async (_, link, card) => {
+      const page = await openTab(await newProfile(), `${onDisk}#${link}`);
+      await page.getByTestId('lab-slower').click({ clickCount: 8 });
+      await page.getByTestId('lab-member').nth(2).press('Enter');
+      await page.getByTestId('fault-stop').click();
+      await page.locator('[data-testid=lab-member][data-role=off]').waitFor();
+      await page.reload();
+      await expect.poll(() => shown(page)).toMatchObject({ card, roles: expect.arrayContaining(['off']) });
+      expect(await page.getByTestId('lab-play').getAttribute('data-playing')).toBe('false');
+    });
+
+    it('includes a rewound run in free play, until the student returns to a lesson', async () => {
+      const page = await openTab(await newProfile());
+      await page.getByTestId('lesson-free').click();
+      await page.getByTestId('laptops-3').click();
+      await expect.poll(async () => (await shown(page)).roles.sort()).toEqual(['follower', 'follower', 'leader']);
+      await page.keyboard.press('ArrowLeft');
+      await page.getByTestId('lab-continue').waitFor();
+      const before = await shown(page);
+      await page.reload();
+      await page.getByTestId('lab-continue').waitFor();
+      expect(await shown(page)).toEqual(before);
+
+      await page.getByTestId('lesson-partition').click();
+      await page.getByTestId('lesson').waitFor();
+      await page.reload();
+      expect(await task(page)).toBe('The network splits 0');
+    });
+
     it('gains nothing from a classmate’s link to a finished lesson', async () => {
       const classmate = await openTab(await newProfile());
       await solve(classmate, 3);
@@ -130,11 +170,18 @@ describe("the lab's web page in an ordinary browser", { tags: 'browser' }, () =>
     });
   });
 
-  it('does not solve a task with the second click of a double click, and splits the network in free play', async () => {
+  it('does not solve or leave a task with the second click of a double click, and splits the network in free play', async () => {
     const page = await open(onDisk, { locale: 'en' });
     await page.getByTestId('lesson-leader-crash').click();
     await page.getByTestId('lesson-solve').dispatchEvent('click', { detail: 2 });
     expect(await page.getByTestId('lab-play').getAttribute('data-playing')).toBe('false');
+    await page.getByTestId('lesson-latest-text').click();
+    await page.getByTestId('lesson-question').waitFor();
+    await page.getByTestId('lesson-solve').click();
+    await page.getByTestId('lesson-next').dispatchEvent('click', { detail: 2 });
+    await page.getByTestId('lesson-snapshot').dispatchEvent('click', { detail: 2 });
+    await page.getByTestId('lesson-next').click();
+    await page.locator('[data-testid=lesson][data-task="1"]').filter({ hasText: 'Ask Ana again' }).waitFor();
     await page.getByTestId('lesson-free').click();
     await page.getByTestId('free-split').click();
     await expect.poll(() => page.locator('[data-testid=lab-link].cut').count()).toBe(6);

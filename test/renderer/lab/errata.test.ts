@@ -23,8 +23,8 @@ function taskAfter(lesson: string, ...actions: readonly LabAction[]): TaskState 
 }
 
 describe('a run that strays from its lesson', () => {
-  it('answers that “soup” is committed if Bo crashes after he has sent it', () => {
-    expect(taskAfter('resending', { type: 'stop', member: 1 })).toMatchObject({ done: 0, answer: 'yes' });
+  it('gives no answer if Bo crashes after he has sent “soup”', () => {
+    expect(taskAfter('resending', { type: 'stop', member: 1 })).toMatchObject({ done: 0, answer: null, isStuck: true });
   });
 
   it('gives no answer while the message with “soup” is only held', () => {
@@ -38,7 +38,7 @@ describe('a run that strays from its lesson', () => {
 
   it('does not complete the Figure 8 task if Eli wins after Bo has committed “rope”', () => {
     const task = taskAfter('older-term', { type: 'time-out', member: 1 }, { type: 'time-out', member: 4 });
-    expect(task).toMatchObject({ done: 0, answer: 'no' });
+    expect(task).toMatchObject({ done: 0, answer: null, isStuck: true });
   });
 });
 

@@ -174,6 +174,11 @@ describe('a lesson', () => {
     expect(dones).toEqual([1, 2, 3]);
   });
 
+  it.each(lessons.filter(({ tasks }) => tasks.length > 1))('$id moves on only from a complete task', ({ id }) => {
+    expect(play(id, next).task).toMatchObject({ task: 0 });
+    expect(play(id, solve, wait, next, next).task).toMatchObject({ task: 1, done: 0 });
+  });
+
   it('tells the user if it resets the laptops for a task', () => {
     expect(play('partition', solve, 100, heal, 300, next).task).toMatchObject({ task: 1, done: 0, wasReset: true });
   });

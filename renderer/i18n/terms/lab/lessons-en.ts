@@ -374,7 +374,7 @@ export const lessonTermsEn: Terms<AllLessonStrings> = {
         text: 'Click Ana and add her again.',
         solve: 'Add Ana',
         statements: {
-          'learns-first': 'She starts with an empty disk, and the leader adds her as a learner',
+          'learns-first': 'The leader admits her as a learner. She starts in its term, with an empty log',
           'votes-again': 'She has caught up, so the leader promotes her',
         },
       },

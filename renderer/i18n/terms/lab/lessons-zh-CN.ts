@@ -365,7 +365,7 @@ export const lessonTermsZhCN: Terms<AllLessonStrings> = {
         text: '点击安娜，重新添加她。',
         solve: '添加安娜',
         statements: {
-          'learns-first': '她从空磁盘开始，领导者把她添加为学习者',
+          'learns-first': '领导者把她添加为学习者。她从领导者的任期开始，日志是空的',
           'votes-again': '她追上之后，领导者把她提升为投票者',
         },
       },

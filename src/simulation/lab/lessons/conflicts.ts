@@ -18,7 +18,7 @@ import {
 import { isRequestingVotes, isWonWith, rejectsStaleLog, displayedElectionWin } from './election-conditions.ts';
 import { ana, anaLeads, bo, chen, cuts, dee, eli, fay, gus, moment } from './set-ups.ts';
 import { memberAction, healLinks } from './solutions.ts';
-import type { Answer, Lesson, TaskHistory } from './lesson.ts';
+import type { Lesson, TaskHistory } from './lesson.ts';
 import type { LabMoment } from '../moment.ts';
 import type { LabView } from '../view/view.ts';
 
@@ -83,7 +83,7 @@ export const differentLogs = {
       id: 'long-log-asks',
       begin: figure7,
       prediction: 'no',
-      answer: (task) => (hasEvent(task, 'elected', gus) ? 'yes' : null),
+      strays: (task) => hasEvent(task, 'elected', gus),
       solution: memberAction(gus, 'time-out'),
       statements: [
         {
@@ -101,11 +101,12 @@ export const differentLogs = {
       id: 'top-log-asks',
       begin: figure7,
       prediction: 'yes',
-      answer: isAnaElectedFirst,
+      strays: (task) => (eventsOf(task, 'elected')[0]?.member ?? ana) !== ana,
       solution: memberAction(ana, 'time-out'),
       statements: [
         {
           id: 'majority-is-enough',
+          isAnswer: true,
           isTrue: (task) => {
             const victory = displayedElectionWin(task);
             const isWon = victory?.member === ana && victory.term === 8 && isWonWith(victory, 4, 7);
@@ -137,7 +138,7 @@ export const olderTerm = {
       id: 'replace-entry',
       begin: withoutAna(123),
       prediction: 'yes',
-      answer: isRopeReplaced,
+      strays: ({ now }) => isAppliedAnywhere(now, 'rope'),
       solution: memberAction(eli, 'time-out'),
       statements: [
         { id: 'newer-log-wins', isTrue: hasEliWonWithMap },
@@ -168,7 +169,7 @@ export const olderTerm = {
       id: 'fail-to-replace',
       begin: withoutAna(215),
       prediction: 'no',
-      answer: (task) => (hasEvent(task, 'elected', eli) ? 'yes' : null),
+      strays: (task) => hasEvent(task, 'elected', eli),
       solution: memberAction(eli, 'time-out'),
       statements: [
         {
@@ -186,17 +187,6 @@ export const olderTerm = {
 function areBothLeading(view: LabView): boolean {
   const [own, other] = [entryAt(view, ana, 6), entryAt(view, chen, 6)];
   return isLeader(view, ana) && isLeader(view, chen) && own?.text === 'soup' && other !== undefined && other !== own;
-}
-
-function isRopeReplaced({ now }: TaskHistory): Answer | null {
-  if (isAppliedAnywhere(now, 'rope')) return 'no';
-  return isAppliedAnywhere(now, 'map') ? 'yes' : null;
-}
-
-function isAnaElectedFirst(task: TaskHistory): Answer | null {
-  const [first] = eventsOf(task, 'elected');
-  if (first === undefined) return null;
-  return first.member === ana ? 'yes' : 'no';
 }
 
 /** True while Ana's nextIndex for Gus is several entries lower than before one of his refusals. */

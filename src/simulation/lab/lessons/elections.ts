@@ -107,7 +107,7 @@ export const leaderCrash = {
       id: 'restart-old-leader',
       fits: ({ members }) => members[ana]?.term === 2,
       prediction: 'no',
-      answer: (task) => (hasEvent(task, 'elected', ana) ? 'yes' : null),
+      strays: (task) => hasEvent(task, 'elected', ana),
       solution: memberAction(ana, 'start'),
       statements: [
         { id: 'follows-new-leader', isTrue: ({ now }) => leaderIn(now) !== ana && followsLeader(now, ana) },
@@ -130,7 +130,7 @@ export const quickReturn = {
       id: 'wake-leader',
       begin: anaLeads('paper', 3, 540, 'pause,0@470'),
       prediction: 'yes',
-      answer: (task) => (hasEvent(task, 'elected') ? 'no' : null),
+      strays: (task) => hasEvent(task, 'elected'),
       solution: memberAction(ana, 'resume'),
       statements: [{ id: 'nobody-noticed', isTrue: hasReachedAllInHerTerm }],
     },

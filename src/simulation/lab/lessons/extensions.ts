@@ -14,7 +14,7 @@ import { areTimersChangedAfter, isRequestingVotes, displayedElectionWin, splitVo
 import { ana, anaLeads, bo, eli } from './set-ups.ts';
 import { cutOff, healLinks } from './solutions.ts';
 import type { LabAction } from '../actions.ts';
-import type { Answer, Lesson, TaskHistory } from './lesson.ts';
+import type { Lesson, TaskHistory } from './lesson.ts';
 import type { LabView, MessageView } from '../view/view.ts';
 
 // Each lesson plays the same run twice: once as in the paper, and once with an extension.
@@ -38,7 +38,6 @@ export const preVote = {
       id: 'heal-without',
       fits: (start) => start.members.every(({ leader }, member) => member === eli || leader === ana),
       prediction: 'no',
-      answer: hasAnaKeptLeading,
       solution: healLinks,
       statements: [{ id: 'leader-deposed', isTrue: isDeposedByEli }],
     },
@@ -61,7 +60,7 @@ export const preVote = {
       id: 'heal-links',
       fits: ({ members }) => members[eli]?.leader === null,
       prediction: 'yes',
-      answer: hasAnaKeptLeading,
+      strays: ({ now }) => !isLeader(now, ana),
       solution: healLinks,
       statements: [
         {
@@ -138,7 +137,7 @@ export const resending = {
       id: 'lose-without',
       begin: anaLeads('paper', 2, 457, 'write,1,soup@450'),
       prediction: 'no',
-      answer: ({ now }) => (isAppliedAnywhere(now, 'soup') ? 'yes' : null),
+      strays: ({ now }) => isAppliedAnywhere(now, 'soup'),
       solution: loseCommand,
       statements: [
         {
@@ -165,10 +164,6 @@ export const resending = {
     },
   ],
 } as const satisfies Lesson;
-
-function hasAnaKeptLeading({ now }: TaskHistory): Answer | null {
-  return isLeader(now, ana) ? null : 'no';
-}
 
 /** Whether Ana has stepped down because of a term that only Eli could have started. */
 function isDeposedByEli(task: TaskHistory): boolean {

@@ -23,13 +23,13 @@ export interface LessonTask {
    * well.
    */
   readonly fits?: (start: LabView) => boolean;
-  /** The answer to the task's question in a run in which all statements become true. */
-  readonly prediction?: Answer;
   /**
-   * Returns the answer that the run has given so far, or null. Once it contradicts `prediction`, no more statements are
-   * ticked off.
+   * The answer to the task's question. Only the statements show that the question's premise has happened, so no other run
+   * answers it.
    */
-  readonly answer?: (since: TaskHistory) => Answer | null;
+  readonly prediction?: Answer;
+  /** Whether the run has taken a course that the question does not describe. From then on, nothing is ticked off. */
+  readonly strays?: (since: TaskHistory) => boolean;
   /**
    * The actions behind the task's solution button. The user may find others. Omitted if the task only involves
    * watching.
@@ -50,6 +50,8 @@ export interface Statement {
    * says.
    */
   readonly isTrue: (since: TaskHistory) => boolean;
+  /** Set if this statement already answers the task's question. Otherwise the last one does. */
+  readonly isAnswer?: true;
 }
 
 /** Everything that has happened since a task started. */
@@ -80,7 +82,7 @@ export class TaskProgress {
   /** The time of the first event of the task. */
   firstEventMs = Infinity;
   private doneAtMs: number[] = [];
-  private answered: { readonly answer: Answer; readonly atMs: number } | null = null;
+  private strayedAtMs = Infinity;
   private begun: { readonly view: LabView; readonly earlierActions: number; readonly earlierEvents: number };
 
   /** `lab` must be at a whole millisecond. */
@@ -108,9 +110,8 @@ export class TaskProgress {
     return this.done === this.task.statements.length;
   }
 
-  /** Whether the run has answered the question in a way that contradicts the statements. */
-  private get hasStrayed(): boolean {
-    return this.answered !== null && this.answered.answer !== this.task.prediction;
+  hasStrayedAt(atMs: number): boolean {
+    return this.strayedAtMs <= atMs;
   }
 
   /** Returns the number of statements that were done at this time. */
@@ -125,7 +126,9 @@ export class TaskProgress {
 
   /** Returns the answer that the run had given to the task's question at this time. */
   answerAt(atMs: number): Answer | null {
-    return this.answered !== null && this.answered.atMs <= atMs ? this.answered.answer : null;
+    const { statements, prediction = null } = this.task;
+    const ticked = statements.slice(0, this.doneAt(atMs));
+    return ticked.length === statements.length || ticked.some(({ isAnswer }) => isAnswer) ? prediction : null;
   }
 
   /** Returns the progress for a lab returned by `Lab.rewound`, or null if the task had not started by then. */
@@ -133,7 +136,7 @@ export class TaskProgress {
     if (lab.nowMs < this.start.atMs) return null;
     const progress = new TaskProgress(this.lesson, this.position, lab);
     progress.doneAtMs = this.doneAtMs.filter((atMs) => atMs <= lab.nowMs);
-    progress.answered = this.answerAt(lab.nowMs) === null ? null : this.answered;
+    if (this.hasStrayedAt(lab.nowMs)) progress.strayedAtMs = this.strayedAtMs;
     progress.begun = this.begun;
     progress.update(lab);
     return progress;
@@ -152,16 +155,11 @@ export class TaskProgress {
       messages: () => (messages ??= lab.messagesBetween(start.atMs, lab.nowMs)),
       at: (atMs) => lab.view(atMs),
     };
-    this.noteAnswer(task.answer?.(history) ?? null, lab);
-    while (!this.hasStrayed && task.statements[this.done]?.isTrue(history) === true) this.doneAtMs.push(lab.nowMs);
-    if (this.isComplete) this.noteAnswer(task.prediction ?? null, lab);
+    if (!this.isComplete && task.strays?.(history) === true) this.strayedAtMs = Math.min(this.strayedAtMs, lab.nowMs);
+    while (!this.hasStrayedAt(lab.nowMs) && task.statements[this.done]?.isTrue(history) === true)
+      this.doneAtMs.push(lab.nowMs);
     this.holdsTime = this.done === 0 && task.holdsTime?.(history) === true;
     this.firstEventMs = events[0]?.atMs ?? Infinity;
-  }
-
-  /** Only the first answer is kept. */
-  private noteAnswer(answer: Answer | null, { nowMs }: Lab): void {
-    if (answer !== null) this.answered ??= { answer, atMs: nowMs };
   }
 
   /**
@@ -170,7 +168,7 @@ export class TaskProgress {
    */
   advance(lab: Lab, toMs: number): void {
     const { done } = this;
-    if (this.isComplete || this.hasStrayed) return lab.advance(toMs);
+    if (this.isComplete || this.hasStrayedAt(lab.nowMs)) return lab.advance(toMs);
     while (lab.nowMs < toMs && !lab.hasEnded && !this.holdsTime && this.done === done) {
       lab.advance(Math.min(toMs, Math.floor(lab.nowMs) + 1));
       this.#updateAtFullMs(lab);

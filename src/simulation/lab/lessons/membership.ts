@@ -68,10 +68,13 @@ export const removedLeader = {
     {
       id: 'add-again',
       prediction: 'no',
-      answer: (task) => (hasEvent(task, 'elected', ana) ? 'yes' : null),
+      strays: (task) => hasEvent(task, 'elected', ana),
       solution: memberAction(ana, 'add'),
       statements: [
-        { id: 'learns-first', isTrue: ({ now }) => isEmptyLearner(now, ana) },
+        {
+          id: 'learns-first',
+          isTrue: ({ now }) => isEmptyLearner(now, ana) && now.members[ana]?.term === leaderState(now)?.term,
+        },
         {
           id: 'votes-again',
           isTrue: ({ now }) => knowsOfVote(now, ana),

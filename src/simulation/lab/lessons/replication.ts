@@ -2,7 +2,7 @@ import { leaderIn } from '../view/view.ts';
 import { eventsOf, hasEvent, hasLeadersLog, hasOutcome, isOff, isLeader, receivedBy } from './conditions.ts';
 import { ana, anaLeads, bo, cuts, dee, eli } from './set-ups.ts';
 import { memberAction } from './solutions.ts';
-import type { Answer, Lesson, TaskHistory } from './lesson.ts';
+import type { Lesson, TaskHistory } from './lesson.ts';
 import type { LabMoment } from '../moment.ts';
 import type { ClientRequest } from '../view/view.ts';
 
@@ -94,7 +94,7 @@ export const snapshot = {
     {
       id: 'start-lagging-member',
       prediction: 'no',
-      answer: hasCaughtUpByEntries,
+      strays: hasCaughtUpByEntries,
       solution: memberAction(eli, 'start'),
       statements: [
         { id: 'snapshot-sent', isTrue: (task) => eventsOf(task, 'snapshot-sent', ana).some(({ to }) => to === eli) },
@@ -126,7 +126,7 @@ export const latestText = {
       id: 'ask-careless-leader',
       begin: deposedAna('unconfirmed-read;paper'),
       prediction: 'no',
-      answer: hasAnaAnsweredSoup,
+      strays: (task) => eventsOf(task, 'answered', ana)[0]?.text === 'soup',
       solution: memberAction(ana, 'read'),
       statements: [
         { id: 'old-answer', isTrue: (task) => eventsOf(task, 'answered', ana).some(({ text }) => text === 'bread') },
@@ -173,15 +173,8 @@ function answeredCommits(task: TaskHistory): number[] {
 }
 
 /** Another leader may still have the entries that Ana has deleted. */
-function hasCaughtUpByEntries(task: TaskHistory): Answer | null {
-  if (hasEvent(task, 'snapshot-installed', eli)) return 'no';
-  return hasLeadersLog(task.now, eli) ? 'yes' : null;
-}
-
-function hasAnaAnsweredSoup(task: TaskHistory): Answer | null {
-  const [first] = eventsOf(task, 'answered', ana);
-  if (first === undefined) return null;
-  return first.text === 'soup' ? 'yes' : 'no';
+function hasCaughtUpByEntries(task: TaskHistory): boolean {
+  return hasLeadersLog(task.now, eli) && !hasEvent(task, 'snapshot-installed', eli);
 }
 
 /** Returns the oldest read at this leader that has waited longer than this time. */

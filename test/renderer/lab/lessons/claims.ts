@@ -230,7 +230,7 @@ export const claims: Claims = {
     'leads-without-vote': (s) => s.leader === ana && !s.of(ana).group.voters.includes(ana),
     'successor-leads-at-once': (s) =>
       s.messages.some(({ kind, from, to }) => kind === 'campaign-now' && from === ana && to === s.leader),
-    'learns-first': (s) => isLearner(s, ana),
+    'learns-first': (s) => isLearner(s, ana) && s.of(ana).term === s.of(s.leader).term,
     'votes-again': (s) => s.of(s.leader).group.voters.includes(ana) && s.endsLike(ana, s.leader),
   },
 };

@@ -78,6 +78,32 @@ describe('a task says that it is stuck', () => {
   });
 });
 
+describe('a prediction', () => {
+  const questions = lessons.flatMap(({ id, tasks }) =>
+    tasks.flatMap((task, position) => (task.prediction === undefined ? [] : [{ id, position, task }])),
+  );
+
+  it.each(questions)('in $id, $task.id is judged after the steps that it asks about', ({ id, position, task }) => {
+    const attempt = new Attempt(id, position);
+    expect(attempt.act(...task.solution!(attempt.view)).wait(1_200).task.answer).toBe(task.prediction);
+  });
+
+  // In figure 8, Eli times out even without help.
+  it.each(questions.filter(({ task }) => task.id !== 'replace-entry'))(
+    'in $id, $task.id is not judged if the student only presses Play',
+    ({ id, position }) => expect(new Attempt(id, position).wait(1_200).task.answer).toBeNull(),
+  );
+
+  it.each<[string, number, LabAction]>([
+    ['pre-vote', 1, stop(ana)],
+    ['pre-vote', 3, stop(ana)],
+    ['different-logs', 1, { type: 'time-out', member: dee }],
+    ['older-term', 0, { type: 'time-out', member: bo }],
+  ])('in %s, task %i, is not judged after %j instead', (lesson, position, action) => {
+    expect(new Attempt(lesson, position).act(action).wait(400).task.answer).toBeNull();
+  });
+});
+
 describe('a task is never called stuck', () => {
   it.each(lessons)('while a student follows the text of lesson $id, one action at a time', ({ id, tasks }) => {
     for (const [position, { solution, statements }] of tasks.entries()) {
