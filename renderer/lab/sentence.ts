@@ -7,31 +7,34 @@ import type {
   LabView,
   MemberView,
 } from '../../src/simulation/lab/view/view.ts';
+import { currentEvent } from './current-event.ts';
 import type { Messages } from '../i18n/en/index.ts';
 
 /** The live view replaces `names` with those of the real laptops. */
 export type NarrationStrings = Messages['lab'];
 export type DisplayRole = keyof NarrationStrings['role'];
 
-/** Returns one sentence about the latest event. */
-export function sentenceFor({ event, members, broken }: LabView, words: NarrationStrings): string {
+/** Returns one sentence about the latest event or, once the cluster has moved on without another, about the situation. */
+export function sentenceFor(view: LabView, words: NarrationStrings): string {
+  const { event, members, broken } = view;
   if (broken !== null) return broken.harm === null ? words.safety.stopped : violationSentence(broken.harm, words);
-  if (event?.type === 'pre-vote-failed') {
-    // No event is emitted when a rejected pre-candidate hears from the leader again.
-    const leader = members[event.member]?.leader ?? event.leader;
-    return eventSentence({ ...event, leader }, words);
-  }
-  return event === null ? words.begin(members.length, members[0]?.term ?? 0) : eventSentence(event, words);
+  if (event === null && leaderIn(view) === null) return words.begin(members.length, members[0]?.term ?? 0);
+  const current = event && currentEvent(event, view);
+  return current === null ? situationSentence(view, words) : eventSentence(current, words);
 }
 
 /** Describes the situation at the start of a task, where the preceding event would be confusing. */
 export function openingSentence(view: LabView, words: NarrationStrings): string {
+  const isBeginning = view.event === null && leaderIn(view) === null;
+  return isBeginning ? sentenceFor(view, words) : words.yourTurn(situationSentence(view, words));
+}
+
+function situationSentence(view: LabView, words: NarrationStrings): string {
   const leader = leaderIn(view);
-  if (leader === null) return view.event === null ? sentenceFor(view, words) : words.nobodyLeads;
+  if (leader === null) return words.nobodyLeads;
   const deposed = view.members.findIndex(({ role }, member) => role === 'leader' && member !== leader);
-  return deposed === -1
-    ? words.yourTurn(nameOf(leader, words))
-    : words.twoLead(nameOf(leader, words), nameOf(deposed, words));
+  const name = nameOf(leader, words);
+  return deposed === -1 ? words.leads(name) : words.twoLead(name, nameOf(deposed, words));
 }
 
 export function violationSentence(harm: SafetyViolation, words: NarrationStrings): string {

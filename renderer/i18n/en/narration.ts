@@ -52,10 +52,10 @@ export const narrationEn = {
     laptops: number,
     term: number,
   ) => string,
-  nobodyLeads: 'There is no leader. Your turn.',
-  yourTurn: (leader: string): string => `${leader} leads. Your turn.`,
-  twoLead: (leader: string, deposed: string): string =>
-    `${leader} leads, and ${deposed} still leads an earlier term. Your turn.`,
+  nobodyLeads: 'There is no leader.',
+  leads: (leader: string): string => `${leader} leads.`,
+  twoLead: (leader: string, deposed: string): string => `${leader} leads, and ${deposed} still leads an earlier term.`,
+  yourTurn: (situation: string): string => `${situation} Your turn.`,
 
   /** One sentence for each event. */
   event: {

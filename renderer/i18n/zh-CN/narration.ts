@@ -19,9 +19,10 @@ export const narrationZhCN: typeof narrationEn = {
   },
 
   begin: (laptops) => `${laptops} 台电脑刚刚开机，还没有领导者。`,
-  nobodyLeads: '现在没有领导者。轮到你了。',
-  yourTurn: (leader) => `${leader}是领导者。轮到你了。`,
-  twoLead: (leader, deposed) => `${leader}是领导者，${deposed}仍是较早任期的领导者。轮到你了。`,
+  nobodyLeads: '现在没有领导者。',
+  leads: (leader) => `${leader}是领导者。`,
+  twoLead: (leader, deposed) => `${leader}是领导者，${deposed}仍是较早任期的领导者。`,
+  yourTurn: (situation) => `${situation}轮到你了。`,
 
   event: {
     preVote: (name) => `${name}等待超时，先询问其他电脑是否愿意投票。`,

@@ -40,7 +40,7 @@ export class Narrator {
     return [...(isNews ? [told] : []), ...this.splitVotes(member, happening, members)];
   }
 
-  /** A vote is split only once no member can get a quorum in its term. */
+  /** A vote is split only once no member can get a quorum in its term. That is no news after a later term has begun. */
   private splitVotes(member: number, happening: CoreEvent, members: readonly NarratedMember[]): NarratedEvent[] {
     if (happening.type !== 'role' && happening.type !== 'vote') return [];
     const { elections } = this;
@@ -57,7 +57,10 @@ export class Narrator {
       if (now.some((_, candidate) => canWin(candidate, electionTerm, ballots, now))) return [];
       elections.delete(electionTerm);
       const candidates = [...ballots.keys()].filter((voter) => ballots.get(voter) === voter).sort((a, b) => a - b);
-      return candidates.length > 1 ? [{ type: 'not-elected', member, term: electionTerm, candidates } as const] : [];
+      const isLatest = now.every((each) => each.term <= electionTerm);
+      return candidates.length > 1 && isLatest
+        ? [{ type: 'not-elected', member, term: electionTerm, candidates } as const]
+        : [];
     });
   }
 }
