@@ -1,5 +1,6 @@
 /** Only a member can store and name an attachment. Until then, the address of a picture is its index in `pendingPictures`. */
 import { attachmentAddress, isImageName } from '../api/attachments/attachments.ts';
+import type { Turn } from '../api/files/orientation.ts';
 
 const pendingPicture = /!\[([^[\]]*)\]\(attachments\/pending:(\d+)\)/g;
 
@@ -10,10 +11,14 @@ export interface PendingPicture {
   readonly path: string;
   /** The crop to apply. A Word file stores the whole picture even if it only shows part of it. */
   readonly crop: PictureCrop | null;
+  /** Applied after the crop. */
+  readonly turn: Turn;
+  /** Whether its frame, before the turn, is higher than it is wide. Null if it is square or unknown. */
+  readonly isTall: boolean | null;
 }
 
-/** Whether a picture is a PNG or JPEG. Word's screenshot tool saves PNGs with a `.tmp` extension. */
-export const isCroppable = (path: string): boolean => /\.(?:png|jpe?g|jfif|tmp)$/i.test(path);
+/** Whether a picture is a PNG or JPEG, which we can crop and turn. Word's screenshot tool saves PNGs with a `.tmp` extension. */
+export const isEditable = (path: string): boolean => /\.(?:png|jpe?g|jfif|tmp)$/i.test(path);
 
 export const pendingAddress = (index: number): string => `attachments/pending:${index}`;
 

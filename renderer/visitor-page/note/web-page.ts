@@ -1,10 +1,12 @@
 /** Exports a note as a self-contained web page. Only import this module on demand. */
-import { attachmentTypes, imageAt, typeOfAttachment } from '../../../src/api/attachments/attachments.ts';
+import { imageAt } from '../../../src/api/attachments/attachments.ts';
 import { withoutLocation } from '../../../src/api/files/photo-location.ts';
 import { addressInPage, linkToFile, pagePreamble } from '../../../src/api/files/saved-page.ts';
+import { uprightImage } from '../../../src/api/files/upright-image.ts';
 import { failureCode } from '../../client/failure.ts';
 import type { TitledNote } from '../../screens/files/export/note-page.ts';
 import { PageWriter } from '../../screens/files/export/page-writer.ts';
+import { dataAddressOf } from '../state/data-address.ts';
 import type { VisitFiles } from '../state/visit-files.svelte.ts';
 
 export interface WebPage {
@@ -30,20 +32,11 @@ export async function webPageOf(note: TitledNote, text: string, files: VisitFile
 
 /** Returns a `data:` address, or null if the host lacks the picture. */
 async function embeddedPicture(name: string, files: VisitFiles): Promise<string | null> {
-  const type = attachmentTypes[typeOfAttachment(name)] ?? '';
   try {
-    const bytes = new Uint8Array(await (await files.read(name, type)).arrayBuffer());
-    return await dataAddress(new Blob([withoutLocation(bytes)], { type }));
+    const bytes = new Uint8Array(await (await files.read(name)).arrayBuffer());
+    return await dataAddressOf(await uprightImage(name, withoutLocation(bytes), dataAddressOf));
   } catch (error) {
     if (failureCode(error) === 'disconnected') throw error;
     return null;
   }
-}
-
-function dataAddress(content: Blob): Promise<string | null> {
-  return new Promise((resolve) => {
-    const reader = new FileReader();
-    reader.onloadend = () => resolve(typeof reader.result === 'string' ? reader.result : null);
-    reader.readAsDataURL(content);
-  });
 }

@@ -1,9 +1,11 @@
 import { SvelteMap } from 'svelte/reactivity';
-import { attachmentTypes, savedFileName, typeOfAttachment } from '../../../src/api/attachments/attachments.ts';
+import { savedFileName } from '../../../src/api/attachments/attachments.ts';
 import type { FileLine, ImageLine } from '../../../src/api/attachments/images.ts';
 import { withoutLocation } from '../../../src/api/files/photo-location.ts';
+import { uprightImage } from '../../../src/api/files/upright-image.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 import { AttachmentsState, type PictureSource } from '../../state/files/attachments-state.ts';
+import { dataAddressOf } from './data-address.ts';
 import { download } from './download.ts';
 import { fromBase64 } from './link-storage.ts';
 import { sendPhoto } from './send-photo.ts';
@@ -57,7 +59,8 @@ export class VisitFiles implements PictureSource {
     const send = async (): Promise<string> => {
       const photo = withoutLocation(original);
       const name = await sendPhoto(this.#connection, photo);
-      this.#keepPicture(name, photo);
+      // Saves downloading it again.
+      await this.#keepPicture(name, photo);
       return name;
     };
     const sent = this.#lines.track(this.#lastPhoto.then(send));
@@ -74,32 +77,29 @@ export class VisitFiles implements PictureSource {
     download([await this.read(name)], savedFileName(name, label));
   }
 
-  /** Caches an uploaded photo, to avoid downloading it again. */
-  #keepPicture(name: string, content: Uint8Array<ArrayBuffer>): void {
-    if (this.#addresses.has(name)) return;
-    const type = attachmentTypes[typeOfAttachment(name)] ?? '';
-    this.#addresses.set(name, URL.createObjectURL(new Blob([content], { type })));
+  async #keepPicture(name: string, content: Uint8Array<ArrayBuffer>): Promise<void> {
+    const { type, bytes } = await uprightImage(name, content, dataAddressOf);
+    if (!this.#addresses.has(name)) this.#addresses.set(name, URL.createObjectURL(new Blob([bytes], { type })));
   }
 
   /** Loads images one at a time, so that keystrokes don't queue behind them. */
   #queue(name: string): void {
     const load = async (): Promise<void> => {
       if (this.#addresses.has(name)) return;
-      const picture = await this.read(name, attachmentTypes[typeOfAttachment(name)] ?? '');
-      this.#addresses.set(name, URL.createObjectURL(picture));
+      await this.#keepPicture(name, new Uint8Array(await (await this.read(name)).arrayBuffer()));
     };
     this.#pictures = this.#pictures.then(load).catch(() => undefined); // the next connection tries again
   }
 
   /** Throws MemberError. */
-  async read(name: string, type = ''): Promise<Blob> {
+  async read(name: string): Promise<Blob> {
     const parts: Uint8Array<ArrayBuffer>[] = [];
     for (let offset = 0; ;) {
       const { content, bytes } = await this.#connection.call('files.read', { name, offset });
       const part = fromBase64(content);
       parts.push(part);
       offset += part.length;
-      if (offset >= bytes || part.length === 0) return new Blob(parts, { type });
+      if (offset >= bytes || part.length === 0) return new Blob(parts);
     }
   }
 }

@@ -54,7 +54,7 @@ export function exifIn({ kind, data }: PhotoBlock): ExifData | null {
   return isExif ? new ExifData(data.subarray(isNamed ? 6 : 0)) : null;
 }
 
-/** Returns the Exif orientation, from 1 (as stored) to 8. Values of 5 and above involve a 90° rotation. */
+/** Returns the Exif orientation, from 1 (as stored) to 8. `turnOf` says what it means. */
 export function orientationOf(bytes: Uint8Array): number {
   const [exif] = blocksOf(bytes).flatMap((block) => exifIn(block) ?? []);
   return exif?.orientation ?? 1;
@@ -80,7 +80,9 @@ export class ExifData {
 
   get orientation(): number {
     const entry = this.#entriesAt(this.#long(4)).find((at) => this.#short(at) === orientationTag);
-    const value = entry === undefined ? 1 : this.#short(entry + 8);
+    // Browsers only accept a single 16-bit value.
+    const isValid = entry !== undefined && this.#short(entry + 2) === 3 && this.#long(entry + 4) === 1;
+    const value = isValid ? this.#short(entry + 8) : 1;
     return value >= 1 && value <= 8 ? value : 1;
   }
 

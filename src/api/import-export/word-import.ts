@@ -58,6 +58,7 @@ export type WordSimplification =
   | 'faint-text'
   | 'cropped-images'
   | 'covered-images'
+  | 'image-effects'
   | 'fields'
   | 'unknown-content'
   | 'renumbering'

@@ -6,7 +6,7 @@ import {
   typeOfAttachment,
   typeOfFile,
 } from '../../api/attachments/attachments.ts';
-import { orientationOf } from '../../api/files/photo-blocks.ts';
+import { turnedSize, turnOf } from '../../api/files/orientation.ts';
 import { nextTurn, systemClock } from '../../system/clock.ts';
 import { ApiError } from '../../replica/errors.ts';
 
@@ -88,10 +88,10 @@ async function readHeader(content: Uint8Array): Promise<{ type: string; width: n
   const { imageSize, disableTypes, types } = await import('image-size');
   disableTypes(types.filter((type) => !isImageType(type)));
   try {
-    const { type = '', width, height, orientation = 1 } = imageSize(headOf(content));
-    // The library only reads the orientation of JPEGs.
-    const isTurned = (type === 'jpg' ? orientation : orientationOf(content)) >= 5;
-    return isTurned ? { type, width: height, height: width } : { type, width, height };
+    const head = headOf(content);
+    const { type = '', ...size } = imageSize(head);
+    // PNG and WebP files can have their Exif data at the end.
+    return { type, ...turnedSize(size, turnOf(type === 'jpg' ? head : content)) };
   } catch {
     return null;
   }

@@ -1,12 +1,24 @@
 /** Lists what a drawing contains. Word writes drawings as DrawingML, as the older VML, or as both. */
-import type { PictureCrop } from '../pending-pictures.ts';
+import { inSequence, isTurned, noTurn } from '../../api/files/orientation.ts';
+import type { PendingPicture } from '../pending-pictures.ts';
 import { shapeFill, type Fill } from './fills.ts';
+import {
+  cropOf,
+  isRecoloured,
+  isRotatedInSpace,
+  isTallShape,
+  isTrue,
+  styleOf,
+  transformOf,
+  turnOfShape,
+} from './shape-properties.ts';
 import { childAt, findAll, type WordElement } from './xml.ts';
 
-export interface DrawnPicture {
+export interface DrawnPicture extends Omit<PendingPicture, 'path'> {
   readonly type: 'picture';
   readonly relationship: string | undefined;
-  readonly crop: PictureCrop | null;
+  /** Whether it is recoloured, or rotated in three dimensions. */
+  readonly hasEffects: boolean;
   /** Whether its outline, or another member of its group, conceals a part of it. */
   readonly isCovered?: boolean;
 }
@@ -27,9 +39,11 @@ export function drawingParts(element: WordElement, parent?: WordElement): Drawin
   if (name === 'blip' || name === 'imagedata') {
     const relationship = attributes.embed ?? attributes.link ?? attributes.id;
     // WPS Office gives every shape an empty `imagedata`.
-    return relationship === undefined ? [] : [{ type: 'picture', relationship, crop: cropOf(element, parent) }];
+    if (relationship === undefined) return [];
+    const crop = cropOf(element, parent);
+    return [{ type: 'picture', relationship, crop, turn: noTurn, isTall: null, hasEffects: isRecoloured(element) }];
   }
-  const parts = stackedParts(element);
+  const parts = stackedParts(element).map((part) => (part.type === 'picture' ? placedIn(element, part) : part));
   if (name === 'object' || (parts.length === 0 && objects.includes(name))) parts.push({ type: 'object' });
   if (parts.some(isPicture)) return hasOwnOutline(element) ? parts.map(covered) : parts;
   const fill = closedShapes.includes(name) ? shapeFill(element) : undefined;
@@ -40,10 +54,6 @@ export function drawingParts(element: WordElement, parent?: WordElement): Drawin
 /** Of several versions of the same content, we read the last, which is meant for programs other than Word. */
 export const shownChildren = ({ name, children }: WordElement): readonly WordElement[] =>
   name === 'AlternateContent' ? children.slice(-1) : children;
-
-/** Reads a property from the CSS of a VML shape. */
-export const styleOf = ({ attributes: { style } }: WordElement, property: string): string | undefined =>
-  style && new RegExp(`(?:^|;) *${property}: *([^;]*)`).exec(style)?.[1];
 
 export const isOpaquePart = (part: DrawingPart): boolean => isPicture(part) || part.type === 'filled';
 
@@ -66,16 +76,26 @@ function stackedParts(element: WordElement): DrawingPart[] {
   return fromTop.reverse().flat();
 }
 
+/** Applies the transform of the picture's own shape, or of a group around it. */
+function placedIn(shape: WordElement, picture: DrawnPicture): DrawnPicture {
+  return {
+    ...picture,
+    turn: inSequence(picture.turn, turnOfShape(shape)),
+    isTall: picture.isTall ?? (isTurned(picture.turn) ? null : isTallShape(shape)),
+    hasEffects: picture.hasEffects || isRotatedInSpace(shape),
+  };
+}
+
 type Bounds = Readonly<Record<'left' | 'top' | 'width' | 'height', number>>;
 
 /** Returns a shape's place in its group, or null if it is rotated or unknown. */
 function boundsOf(shape: WordElement): Bounds | null {
-  const transform = childAt(shape, 'spPr', 'xfrm') ?? childAt(shape, 'grpSpPr', 'xfrm');
+  const transform = transformOf(shape);
   const { x = styleOf(shape, 'left') ?? 0, y = styleOf(shape, 'top') ?? 0 } =
     childAt(transform, 'off')?.attributes ?? {};
   const { cx = styleOf(shape, 'width'), cy = styleOf(shape, 'height') } = childAt(transform, 'ext')?.attributes ?? {};
   const bounds = { left: Number(x), top: Number(y), width: Number(cx), height: Number(cy) };
-  const isRotated = Number(transform?.attributes.rot ?? styleOf(shape, 'rotation') ?? 0) !== 0;
+  const isRotated = turnOfShape(shape).degrees % 180 !== 0;
   return isRotated || Object.values(bounds).some(Number.isNaN) ? null : bounds;
 }
 
@@ -93,18 +113,5 @@ function hasOwnOutline(element: WordElement): boolean {
 function isHidden(element: WordElement): boolean {
   const properties = childAt(element, 'docPr') ?? childAt(element, 'nvPicPr', 'cNvPr') ?? childAt(element, 'cNvPr');
   const { hidden } = properties?.attributes ?? {};
-  return hidden === '1' || hidden === 'true' || styleOf(element, 'visibility') === 'hidden';
-}
-
-function cropOf({ name, attributes }: WordElement, parent: WordElement | undefined): PictureCrop | null {
-  const rectangle = childAt(parent, 'srcRect')?.attributes;
-  const share = (side: keyof PictureCrop): number => {
-    const value = (name === 'blip' ? rectangle?.[side.charAt(0)] : attributes[`crop${side}`]) ?? '';
-    const defaultUnit = name === 'blip' ? 100_000 : 1;
-    const unit = value.endsWith('%') ? 100 : value.endsWith('f') ? 65_536 : defaultUnit;
-    // Ignore negative crop values, which add a margin.
-    return Math.max(0, Number.parseFloat(value) / unit) || 0;
-  };
-  const crop = { left: share('left'), top: share('top'), right: share('right'), bottom: share('bottom') };
-  return Object.values(crop).some((each) => each > 0) ? crop : null;
+  return isTrue(hidden) || styleOf(element, 'visibility') === 'hidden';
 }

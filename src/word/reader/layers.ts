@@ -2,7 +2,8 @@
  * Finds the drawings that others may cover. We do not lay out pages, so a drawing that floats in front of the text
  * counts as covering everything beneath it on its page.
  */
-import { drawingParts, isOpaquePart, shownChildren, styleOf } from './drawings.ts';
+import { drawingParts, isOpaquePart, shownChildren } from './drawings.ts';
+import { styleOf } from './shape-properties.ts';
 import { childAt, findAll, isOn, type WordElement } from './xml.ts';
 
 interface PlacedDrawing {

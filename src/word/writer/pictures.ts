@@ -1,5 +1,5 @@
 import { ImageRun, type IMediaTransformation } from 'docx';
-import { blocksOf, exifIn, orientationOf, withoutBlocks } from '../../api/files/photo-blocks.ts';
+import { turnedSize, turnOf, withoutExif } from '../../api/files/orientation.ts';
 import { withoutLocation } from '../../api/files/photo-location.ts';
 import type { WordPicture, WordSource } from '../types.ts';
 import { xmlText } from './runs.ts';
@@ -8,17 +8,6 @@ import type { DocumentSize } from './size.ts';
 const twipsPerPixel = 15;
 /** 220 mm, which leaves room for a title and a caption on the page. */
 const maxHeightPixels = 830;
-
-/** The transforms for Exif orientations 2 to 8. Word flips a picture first, and then rotates it clockwise. */
-const turns: readonly Pick<IMediaTransformation, 'flip' | 'rotation'>[] = [
-  { flip: { horizontal: true } },
-  { rotation: 180 },
-  { flip: { vertical: true } },
-  { flip: { vertical: true }, rotation: 90 },
-  { rotation: 90 },
-  { flip: { horizontal: true }, rotation: 90 },
-  { rotation: 270 },
-];
 
 export interface PicturePlacement {
   readonly description: string;
@@ -63,16 +52,8 @@ export class DocumentPictures {
 function transformationOf({ bytes, width, height }: WordPicture, place: PicturePlacement): IMediaTransformation {
   const shownWidth = Math.min(place.width ?? width, place.roomTwips / twipsPerPixel);
   const scale = Math.min(shownWidth / width, maxHeightPixels / height);
-  const orientation = orientationOf(bytes);
-  // Word expects the size before rotation.
-  const [storedWidth, storedHeight] = orientation >= 5 ? [height, width] : [width, height];
-  return { width: storedWidth * scale, height: storedHeight * scale, ...turns[orientation - 2] };
-}
-
-/** Some programs apply the Exif orientation themselves, and would rotate the picture twice. */
-function withoutExif(bytes: Uint8Array): Uint8Array {
-  return withoutBlocks(
-    bytes,
-    blocksOf(bytes).filter((block) => exifIn(block) !== null),
-  );
+  const turn = turnOf(bytes);
+  // Word expects the size before rotation. It also flips a picture first, and then rotates it clockwise.
+  const size = turnedSize({ width: width * scale, height: height * scale }, turn);
+  return { ...size, rotation: turn.degrees, ...(turn.isFlipped && { flip: { horizontal: true } }) };
 }

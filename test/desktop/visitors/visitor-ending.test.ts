@@ -1,6 +1,7 @@
-import { readFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
 import { attachmentMarkdown } from '../../../src/api/attachments/attachments.ts';
+import { withExif } from '../../member/support/photos.ts';
 import { step, story } from '../../support/story.ts';
 import { lanAddress, type Phone } from '../support/phone.ts';
 import { setUpDesktop } from '../support/set-up.ts';
@@ -20,6 +21,41 @@ const upright = { width: 360, height: 740 };
 describe('the end of a visit', { tags: ['browser', 'linux'] }, () => {
   const desktop = setUpDesktop();
   const startPhone = setUpPhones();
+
+  it('leaves the visitor with a copy whose photos are upright, as they were on the page', async () => {
+    const ana = (await desktop.members.clusterOf([{ name: 'Ana', listen: `${lanAddress}:0` }]))[0]!;
+    const mia = await startPhone();
+    // Black in the top left corner. Browsers ignore a WebP image's own orientation.
+    const webp = await mia.page.evaluate<string>(`{
+      const canvas = Object.assign(document.createElement('canvas'), { width: 80, height: 40 });
+      canvas.getContext('2d').fillRect(0, 0, 20, 20);
+      canvas.toDataURL('image/webp').split(',')[1];
+    }`);
+    const photos: string[] = [];
+    for (const orientation of [2, 5, 6, 7]) {
+      const path = desktop.file(`${orientation}.webp`);
+      await writeFile(path, withExif(Buffer.from(webp, 'base64'), orientation));
+      photos.push(attachmentMarkdown((await ana.call('images.add', { path })).name, ''));
+    }
+    const note = await addNote(ana, 'Photos', `Look\n\n${photos.join('\n')}`);
+    await mia.scan((await share(ana, { scope: { type: 'note', note }, access: 'write' })).url, 'Mia');
+    const blackCorners = (images: string) =>
+      mia.page.evaluate(`[...document.querySelectorAll('${images}')].map((image) => {
+        const { naturalWidth: width, naturalHeight: height } = image;
+        const context = new OffscreenCanvas(80, 80).getContext('2d');
+        context.drawImage(image, 0, 0);
+        const corners = { topLeft: [5, 5], topRight: [width - 5, 5], bottomRight: [width - 5, height - 5] };
+        return width + ' ' + Object.keys(corners).filter((name) => context.getImageData(...corners[name], 1, 1).data[3] > 200);
+      })`);
+    const shown = ['80 topRight', '40 topLeft', '40 topRight', '40 bottomRight'];
+    await expect.poll(() => blackCorners('[data-testid=picture] img')).toEqual(shown);
+    await mia.get('save-copy').tap();
+    await mia.get('copy-format-html').tap();
+    const [download] = await Promise.all([mia.page.waitForEvent('download'), mia.get('confirm-copy').tap()]);
+    await mia.page.goto('about:blank');
+    await mia.page.setContent(await readFile(await download.path(), 'utf8'));
+    await expect.poll(() => blackCorners('img')).toEqual(shown);
+  });
 
   it('is announced, can be postponed, and loses no typed text', story, async () => {
     let ana = (await desktop.members.clusterOf([{ name: 'Ana', listen: `${lanAddress}:0` }]))[0]!;

@@ -1,13 +1,12 @@
 /**
- * Cuts off the parts of a picture that its author has cropped in Word. Only the colour space and the orientation are carried
+ * Cuts off the parts of a picture that its author has cropped in Word. Only the colour space is carried
  * over, because other metadata can contain a thumbnail of the whole picture.
  */
-import crc32 from 'crc-32';
 import { imageSize } from 'image-size';
 import jpeg from 'jpeg-js';
 import { PNG } from 'pngjs';
 import { attachmentLimits } from '../../../api/attachments/attachments.ts';
-import { blocksOf, orientationOf, textOf, type PhotoBlock } from '../../../api/files/photo-blocks.ts';
+import { blocksOf, textOf, type PhotoBlock } from '../../../api/files/photo-blocks.ts';
 import type { PictureCrop } from '../../../word/pending-pictures.ts';
 
 interface RgbaImage {
@@ -40,8 +39,7 @@ function cropPng(bytes: Buffer, crop: PictureCrop): Buffer {
   const colorType = whole.color ? (whole.alpha ? 6 : 2) : whole.alpha ? 4 : 0;
   const part = PNG.sync.write(Object.assign(new PNG(), cropped(whole, crop)), { colorType });
   const colours = blocks.filter(({ kind }) => pngColourChunks.includes(kind)).map((block) => bytesOf(block, bytes));
-  const orientation = orientationOf(bytes);
-  return withBlocks(part, orientation === 1 ? colours : [...colours, pngChunk('eXIf', exifWith(orientation))]);
+  return withBlocks(part, colours);
 }
 
 function cropJpeg(bytes: Buffer, crop: PictureCrop): Buffer {
@@ -51,8 +49,7 @@ function cropJpeg(bytes: Buffer, crop: PictureCrop): Buffer {
     maxMemoryUsageInMB: maxDecodingMegabytes,
     ...(isRgbCoded(blocks) && { colorTransform: false }),
   });
-  const exifBuffer = Buffer.concat([Buffer.from('Exif\0\0'), exifWith(orientationOf(bytes))]);
-  const photo = { ...cropped(whole, crop), exifBuffer };
+  const photo = cropped(whole, crop);
   const profile = rgbProfileIn(blocks).map((block) => bytesOf(block, bytes));
   for (const quality of jpegQualities) {
     const part = withBlocks(jpeg.encode(photo, quality).data, profile);
@@ -97,21 +94,8 @@ function cropped(image: RgbaImage, crop: PictureCrop): RgbaImage {
 
 const bytesOf = ({ from, to }: PhotoBlock, file: Buffer): Buffer => file.subarray(from, to);
 
-/** Inserts blocks after a PNG's header, or after a JPEG's Exif data. */
+/** Inserts blocks after a PNG's header, or after a JPEG's JFIF segment. */
 function withBlocks(file: Buffer, blocks: readonly Buffer[]): Buffer {
-  const at = blocksOf(file).find(({ kind }) => kind === 'IHDR' || kind === 'e1')?.to;
+  const at = blocksOf(file).find(({ kind }) => kind === 'IHDR' || kind === 'e0')?.to;
   return Buffer.concat([file.subarray(0, at), ...blocks, file.subarray(at)]);
-}
-
-function pngChunk(kind: string, data: Buffer): Buffer {
-  const chunk = Buffer.concat([Buffer.alloc(4), Buffer.from(kind), data, Buffer.alloc(4)]);
-  chunk.writeUInt32BE(data.length);
-  chunk.writeInt32BE(crc32.buf(chunk.subarray(4, -4)), chunk.length - 4);
-  return chunk;
-}
-
-/** A big-endian TIFF header, and a directory whose only entry is the orientation (tag 0x112). */
-function exifWith(orientation: number): Buffer {
-  const entry = [0x01, 0x12, 0, 3, 0, 0, 0, 1, 0, orientation, 0, 0];
-  return Buffer.from([...Buffer.from('MM'), 0, 42, 0, 0, 0, 8, 0, 1, ...entry, 0, 0, 0, 0]);
 }
