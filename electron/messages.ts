@@ -1,6 +1,7 @@
 /** Strings for menus, file dialogs, notifications and member errors. The page's strings are in renderer/i18n. */
 import { appCommands } from '../src/api/shell/app-commands.ts';
 import type { Language } from '../src/api/shell/languages.ts';
+import { isolatingValues } from '../src/api/shared/isolation.ts';
 
 const english = {
   file: 'File',
@@ -159,7 +160,7 @@ const chinese: Messages = {
   updateAdvice: '更新不会影响你的笔记。',
 };
 
-const catalogues: Record<Language, Messages> = { en: english, 'zh-CN': chinese };
+const catalogues: Record<Language, Messages> = isolatingValues({ en: english, 'zh-CN': chinese });
 
 export function messagesFor(language: Language): Messages {
   return catalogues[language];

@@ -19,6 +19,7 @@ import { lastCopyMemory } from './editor/paste/references/copied-passage.ts';
 import { runMenuCommand } from './screens/commands/commands.ts';
 import { guardDoubleClicks } from './ui/input/double-clicks.ts';
 import { keepFocus } from './ui/input/keep-focus.ts';
+import { copyWithoutIsolation } from './ui/input/plain-copies.ts';
 import { guardMiddleClicks } from './ui/input/middle-clicks.ts';
 import { keepAcrossReload } from './ui/keep-across-reload.ts';
 
@@ -27,6 +28,7 @@ if (target === null) throw new Error('index.html has no #app element');
 
 guardDoubleClicks();
 guardMiddleClicks();
+copyWithoutIsolation();
 keepFocus(target);
 // No top-level `await`: the lazily loaded translations import this script, so it would deadlock.
 void loadTranslations(i18n.language, 'plain').then(() => start(target));

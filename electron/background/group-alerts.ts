@@ -1,4 +1,5 @@
 import { privateFolder, type GroupFolder, type GroupList } from '../../src/api/shell/groups.ts';
+import { isolate } from '../../src/api/shared/isolation.ts';
 import type { Messages } from '../messages.ts';
 import { Alerts } from './alerts.ts';
 import { Notifications } from './notifications.ts';
@@ -55,6 +56,6 @@ export class GroupAlerts {
       folder === privateFolder
         ? this.#options.messages().privateNotes
         : lines.find((line) => line.folder === folder)?.name;
-    return lines.length > 1 && typeof name === 'string' ? `${title} · ${name}` : title;
+    return lines.length > 1 && typeof name === 'string' ? `${title} · ${isolate(name)}` : title;
   }
 }

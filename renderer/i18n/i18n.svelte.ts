@@ -1,5 +1,6 @@
 import type { Language } from '../../src/api/shell/languages.ts';
 import type { Settings } from '../../src/api/shell/shell.ts';
+import { isolate, isolatingValues } from '../../src/api/shared/isolation.ts';
 import * as grammarEn from './en/grammar.ts';
 import type { Messages } from './en/index.ts';
 import * as grammarZhCN from './zh-CN/grammar.ts';
@@ -82,7 +83,7 @@ class I18n {
 
   /** Registers a catalogue for `use`. The visitor page loads only one language. */
   learn(language: Language, words: Settings['words'], messages: Messages): void {
-    catalogues[words][language] = messages;
+    catalogues[words][language] = isolatingValues(messages);
   }
 
   use(language: Language, words: Settings['words']): void {
@@ -160,11 +161,11 @@ class I18n {
 
   /** Names a few people, and counts the others. */
   list(names: readonly string[]): string {
-    return grammars[this.#language].list(names);
+    return grammars[this.#language].list(names.map(isolate));
   }
 
   fullList(items: readonly string[]): string {
-    return grammars[this.#language].fullList(items);
+    return grammars[this.#language].fullList(items.map(isolate));
   }
 }
 

@@ -1,3 +1,4 @@
+import { withoutIsolation } from '../../../src/api/shared/isolation.ts';
 import type { DiagramProblem } from './drawing.ts';
 
 export interface DiagramStrings {
@@ -16,5 +17,5 @@ export function describeDiagramProblem(problem: DiagramProblem, words: DiagramSt
 
 /** Strips Mermaid's `%%` comments, which must stay out of exported pages just like a note's remarks. */
 export function descriptionOf(source: string, words: DiagramStrings): string {
-  return words.description(source.replace(/%%.*/g, '').trim());
+  return withoutIsolation(words.description(source.replace(/%%.*/g, '').trim()));
 }

@@ -1,5 +1,6 @@
 /** The inspector's contents. In every language, the names are those in figure 2 of the Raft paper. */
 import type { EntryView, GroupView, MemberView, MessageView, RpcField } from '../../../src/simulation/lab/view/view.ts';
+import { isolate } from '../../../src/api/shared/isolation.ts';
 import type { Messages } from '../../i18n/en/index.ts';
 import { nameOf, type NarrationStrings } from '../sentence.ts';
 
@@ -23,7 +24,7 @@ export function memberFacts(member: MemberView, t: NarrationStrings, words: Fact
     commitIndex: isLogKnown && commitIndex,
     lastApplied: appliedIndex,
     [reported ? words.appliedCommands : words.stateMachine]:
-      applied && (applied.length > 4 ? '… ' : '') + (applied.slice(-4).join(' · ') || words.empty),
+      applied && (applied.length > 4 ? '… ' : '') + (applied.slice(-4).map(isolate).join(' · ') || words.empty),
     [words.store]: reported?.values && (reported.values.join('\n') || words.empty),
     [words.clients]: reported?.clients && (reported.clients.join('\n') || words.empty),
     [words.configuration]: !reported && describeGroup(member.group, t, words),

@@ -3,6 +3,7 @@
   import type { EditorView } from '@codemirror/view';
   import type { Snippet } from 'svelte';
   import { tagsAndLinksOf } from '../../../src/markdown/note-contents.ts';
+  import { isolate } from '../../../src/api/shared/isolation.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { isOwnChange } from '../../state/notes/own-change.ts';
@@ -42,7 +43,7 @@
   let isMenuOpen = $state(false);
   /** Only read the text while the menu is open. */
   const text = $derived(isMenuOpen ? view?.state.doc.toString() : undefined);
-  const tags = $derived(text === undefined ? '' : tagsAndLinksOf(text).tags.join(', '));
+  const tags = $derived(text === undefined ? '' : tagsAndLinksOf(text).tags.map(isolate).join(', '));
 
   async function describeLength(counted: string): Promise<string> {
     const { lengthOf } = await import('./note-length.ts');

@@ -1,4 +1,5 @@
 import type { MemberLine } from '../../../src/api/contract.ts';
+import { withoutIsolation } from '../../../src/api/shared/isolation.ts';
 
 const segmenter = new Intl.Segmenter();
 /** Splits text into grapheme clusters, such as a letter with its accent. */
@@ -10,7 +11,7 @@ const wide = /[\p{Script=Han}\p{Script=Hangul}\p{Script=Hiragana}\p{Script=Katak
 const formOfAddress = /^[小老阿](?=\p{Script=Han})/u;
 
 export const initialOf = (name: string): string =>
-  charactersOf(name.trim().replace(formOfAddress, ''))[0]?.toLocaleUpperCase() ?? '?';
+  charactersOf(withoutIsolation(name).trim().replace(formOfAddress, ''))[0]?.toLocaleUpperCase() ?? '?';
 
 /** Returns unique initials for each name, in order, for avatars that have no colour. */
 export function initialsOfNames(names: readonly string[]): string[] {

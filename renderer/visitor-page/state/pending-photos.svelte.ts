@@ -1,3 +1,4 @@
+import { isolate } from '../../../src/api/shared/isolation.ts';
 import type { FileReporter } from '../../editor/paste/dropped-files.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import type { LinkStorage } from './link-storage.ts';
@@ -45,7 +46,10 @@ export class PendingPhotos implements FileReporter {
   #store(): void {
     const { editor, visitorPage } = i18n.messages;
     const interrupted = this.#batches.map((names) =>
-      visitorPage.sentences(editor.droppedFiles.notInserted(names.join(', ')), visitorPage.photo.interrupted),
+      visitorPage.sentences(
+        editor.droppedFiles.notInserted(names.map(isolate).join(', ')),
+        visitorPage.photo.interrupted,
+      ),
     );
     this.#storage.setItem('photo-problems', JSON.stringify([...this.#problems, ...interrupted]));
   }

@@ -26,7 +26,9 @@ describe('the end of a visit', { tags: ['browser', 'linux'] }, () => {
     const ana = (await desktop.members.clusterOf([{ name: 'Ana', listen: `${lanAddress}:0` }]))[0]!;
     const mia = await startPhone();
     // Black in the top left corner. Browsers ignore a WebP image's own orientation.
-    const webp = await mia.page.evaluate<string>(`{
+    const webp = await (
+      await mia.context.newPage()
+    ).evaluate<string>(`{
       const canvas = Object.assign(document.createElement('canvas'), { width: 80, height: 40 });
       canvas.getContext('2d').fillRect(0, 0, 20, 20);
       canvas.toDataURL('image/webp').split(',')[1];

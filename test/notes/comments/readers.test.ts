@@ -76,6 +76,17 @@ it('an exported page includes comments only on request', () => {
   );
 });
 
+it("an exported page isolates a commenter's right-to-left name from the date", () => {
+  const page = new NotePage([]);
+  page.add({ note: 'a', title: 'Plan' }, source.replaceAll('Ana', 'דנה'), {
+    heading: 'Comments',
+    time: () => '14 March',
+  });
+  expect(page.html({ title: 'Plan', language: 'en', style: '' })).toContain(
+    '<strong dir="auto">דנה</strong> <small>14',
+  );
+});
+
 it("comment hashes cover only other people's signed comments, and do not depend on position", () => {
   const hashes = (text: string, own: string): number[] => commentHashes(textOf(text), () => own);
   expect(hashes(`${source}{>>imported<<}`, 'Chen')).toHaveLength(2);

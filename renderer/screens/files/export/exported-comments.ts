@@ -1,3 +1,4 @@
+import { hasRightToLeft } from '../../../../src/markdown/direction.ts';
 import { escapeHtml } from '../../../../src/markdown/html.ts';
 import {
   criticMarksOf,
@@ -45,7 +46,9 @@ export function exportedComments(note: ParsedNote, words: CommentStrings): Expor
 function paragraphOf({ signature, text }: NoteComment, words: CommentStrings): string {
   const atMs = Date.parse(signature?.time ?? '');
   const time = atMs > 0 ? ` <small>${escapeHtml(words.time(atMs))}</small>` : '';
-  const head = signature === null ? '' : `<strong>${escapeHtml(signature.name)}</strong>${time}<br>`;
+  // A `dir` attribute isolates the name, which would otherwise reorder the date.
+  const direction = hasRightToLeft(signature?.name ?? '') ? ' dir="auto"' : '';
+  const head = signature === null ? '' : `<strong${direction}>${escapeHtml(signature.name)}</strong>${time}<br>`;
   return `<p>${head}${partsOfComment(readableComment(text)).map(htmlOf).join('')}</p>`;
 }
 

@@ -1,6 +1,7 @@
 <!-- The notes of an import, and its remarks by kind. -->
 <script lang="ts">
   import type { ImportRemark } from '../../../../src/api/contract.ts';
+  import { isolate } from '../../../../src/api/shared/isolation.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import ImportList from './ImportList.svelte';
 
@@ -13,7 +14,7 @@
   function itemsOf(kind: string): string[] {
     const ofKind = remarks.filter((remark) => remark.kind === kind);
     if (kind !== 'simplified')
-      return ofKind.map(({ file, detail }) => (detail === undefined ? file : `${file} → ${detail}`));
+      return ofKind.map(({ file, detail }) => (detail === undefined ? file : `${isolate(file)} → ${isolate(detail)}`));
     // The messages list the most serious losses first.
     return Object.entries(i18n.messages.files.simplified)
       .filter(([name]) => ofKind.some(({ detail }) => detail === name))

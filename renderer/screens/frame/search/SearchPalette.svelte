@@ -2,6 +2,7 @@
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import type { SearchHit } from '../../../../src/api/contract.ts';
+  import { isolate } from '../../../../src/api/shared/isolation.ts';
   import { CrossGroupSearch } from '../../../state/group/cross-group-search.svelte.ts';
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
   import Icon from '../../../ui/Icon.svelte';
@@ -247,7 +248,9 @@
       {@const outcome =
         failure !== null ? t.failures[failure] : hits === null ? t.groups.searching : t.groups.nothingFound}
       <div role="group" aria-labelledby="{id}-{folder}" data-testid="hits-elsewhere">
-        <div class="caption" id="{id}-{folder}">{app.groups.nameOf(folder)}{hits?.length ? '' : ` · ${outcome}`}</div>
+        <div class="caption" id="{id}-{folder}">
+          {isolate(app.groups.nameOf(folder))}{hits?.length ? '' : ` · ${outcome}`}
+        </div>
         {#each hits ?? [] as hit, position (hit.line.note)}
           {@render noteOption(hit, first + position)}
         {/each}

@@ -1,6 +1,7 @@
 <!-- The laptops that joined with room invites. -->
 <script lang="ts">
   import type { InviteLine } from '../../../../src/api/contract.ts';
+  import { isolate } from '../../../../src/api/shared/isolation.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { guestsOf } from '../../../state/group/guests.ts';
@@ -21,7 +22,7 @@
 <ul tabindex="0" aria-label={t.guests.list} data-testid="guest-list">
   {#each guests as { member, name, fingerprint } (member)}
     {@const { color = 0, offline = false, initials } = people.get(member) ?? {}}
-    <li title={i18n.isTechnical ? `${name} · ${fingerprint}` : name}>
+    <li title={i18n.isTechnical ? `${isolate(name)} · ${fingerprint}` : name}>
       <Face {name} {color} {initials} {offline} size={22} />
       <span class:one-line={names.get(member) === name} dir="auto">{names.get(member)}</span>
       {#if offline}<span class="visually-hidden">{t.people.away}</span>{/if}

@@ -1,6 +1,7 @@
 <!-- A compact stand-in for a card when the margin is too narrow. Shows as much of its text as fits. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
+  import { isolate } from '../../../../src/api/shared/isolation.ts';
 
   interface Props {
     label: string;
@@ -21,7 +22,7 @@
   type="button"
   aria-expanded={isOpen}
   aria-label={label}
-  title={author === '' ? words : `${author}: ${words}`}
+  title={author === '' ? words : `${isolate(author)}: ${isolate(words)}`}
   style:--ring={color}
   data-testid={testId}
   {onclick}
