@@ -6,6 +6,11 @@ import { ana, bo, chen, SceneDirector } from '../../src/check/scenes/director.ts
 import { Trial } from '../../src/check/runs/trial.ts';
 import { checkProgram, type CheckVerdict } from '../../src/check/search/check-program.ts';
 import { csvRow, reportLines, stageLine } from '../../src/cli/check/report.ts';
+import { reportEn } from '../../src/cli/check/words/en.ts';
+import { handlerHints } from '../../src/api/checked-run/handler-hints.ts';
+import { playScenes } from '../../src/check/scenes/play-scenes.ts';
+import { playRuns } from '../../src/check/search/play-runs.ts';
+import { recordOf } from '../../src/check/search/record.ts';
 import { checkMistake, modelProgram } from './support/model-program.ts';
 
 const elections = { seed: 1, stages: ['elections'], runs: null } as const;
@@ -29,6 +34,52 @@ describe('a program with two mistakes', () => {
     const marked = [...report.matchAll(/^(\d+) !/gm)].map(([, step]) => Number(step));
     expect(new Set(marked)).toEqual(new Set(breachesOf(verdict.failure!.run).map(({ step }) => step)));
     expect(csvRow('ana', verdict, null)).toContain('Also broken: Candidates 1');
+  });
+});
+
+describe('a report about a lack of progress', () => {
+  const replication = { seed: 1, stages: ['replication'], runs: 0 } as const;
+
+  it('names the handler for replies to AppendEntries if it is empty', async () => {
+    const launch = (): RaftProgram => {
+      const program = modelProgram([]);
+      const states = new Map<number, unknown>();
+      const ask: RaftProgram['ask'] = async (event) => {
+        if (event.event === 'AppendEntriesReply') return { state: states.get(event.me) };
+        const answer = (await program.ask(event)) as { state: unknown };
+        states.set(event.me, answer.state);
+        return answer;
+      };
+      return { ...program, ask };
+    };
+    const lines = reportLines(
+      await checkProgram(launch, replication),
+      { link: null, file: null },
+      reportEn,
+      'python3 raft.py',
+    );
+    expect(lines.filter((line) => line.startsWith('Hint'))).toEqual([
+      expect.stringContaining('Write the on_append_entries_reply handler.'),
+    ]);
+  });
+
+  it('tells a leader that never commits to raise commitIndex', async () => {
+    const launch = () =>
+      modelProgram([], (answer) => {
+        const { state, send = [] } = answer as { state: object; send?: { args: object }[] };
+        const sent = send.map((each) => ({ ...each, args: { ...each.args, leaderCommit: 0 } }));
+        return { ...answer, state: { ...state, commitIndex: 0 }, send: sent, apply: [] };
+      });
+    const report = reportOf(await checkProgram(launch, replication));
+    expect(report).toMatch(/does not commit it\.\n +The rule: Once a majority .* raise commitIndex/);
+    expect(report).toContain('Raise commitIndex in AppendEntriesReply.');
+  });
+
+  it('has no hint to give about a correct program', async () => {
+    for await (const { scene, trial } of playScenes(modelProgram([]), 'snapshots'))
+      expect(handlerHints(recordOf(trial, 1)), scene).toEqual([]);
+    for await (const { trial } of playRuns(modelProgram([]), { stage: 'persistence', seed: 1, runs: 20 }))
+      expect(handlerHints(recordOf(trial, 1))).toEqual([]);
   });
 });
 

@@ -17,7 +17,7 @@ beforeAll(async () => {
     files: new Map([['', { type: 'text/html', body: 'the page' }]]),
     async answer(request) {
       received.push(request);
-      return { command: 'raft', stages: [], run: exampleRun, remark: null };
+      return { command: 'raft', stages: [], run: exampleRun, codeVersion: '', remark: null };
     },
     playScenes: async () => ({ stages: null, scenes: [] }),
     codeVersion: async () => '',

@@ -18,6 +18,7 @@ class Student {
   run!: CheckedRun;
   remark: PlayRemark | null = null;
   launches = 0;
+  savedVersion = 'first';
   readonly #session: PlaySession;
 
   private constructor(code: () => RaftProgram) {
@@ -26,7 +27,7 @@ class Student {
       this.launches += 1;
       return this.code();
     };
-    this.#session = new PlaySession(launch, { command: 'raft', stage: null, seed: 1 });
+    this.#session = new PlaySession(launch, { command: 'raft', stage: null, seed: 1 }, async () => this.savedVersion);
   }
 
   static async with(code: (() => RaftProgram) | readonly (Style | Mistake)[] = []): Promise<Student> {
@@ -94,6 +95,14 @@ it('playing figure 8 by hand breaks a rule and loses an entry, and a replay conf
   expect(await student.replay(['does not save its vote'], failed)).toMatchObject({ verdict: 'other' });
   expect(await student.replay([], failed)).toEqual({ type: 'replayed', verdict: 'gone', changedSteps: 0 });
   expect([student.run.faults, student.stateOf('Chen'), student.launches]).toEqual([failed.faults, 'leader 4', 4]);
+});
+
+it('a step runs the code that was saved last, even without a replay', async () => {
+  const student = await Student.with(['stays follower when it campaigns']);
+  student.code = () => modelProgram([]);
+  student.savedVersion = 'second';
+  await student.play(...election);
+  expect([student.stateOf('Ana'), student.launches]).toEqual(['leader 1', 2]);
 });
 
 describe('the network', () => {

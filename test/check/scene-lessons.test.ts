@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, utimesSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
@@ -73,4 +73,8 @@ it('the code version depends on the sources, not on files that the program write
     if ((await version()) !== before) noticed.push(file);
   }
   expect(noticed).toEqual(['raft', 'raft.py', 'src/log/store.go']);
+
+  const before = await version();
+  utimesSync(join(folder, 'raft.py'), 0, 0);
+  expect(await version()).toBe(before);
 });

@@ -1,3 +1,4 @@
+import { hintsEn } from '../../../src/api/checked-run/handler-hints.ts';
 import type { SceneName } from '../../../src/api/checked-run/scenes.ts';
 import { count } from './grammar.ts';
 
@@ -13,6 +14,8 @@ export const playedEn = {
   replay: 'Replay with the new code',
   replayHint: 'Restarts your program and repeats the same steps',
   replaying: 'Replaying…',
+  outdated: 'Your code has changed since this run.',
+  outdatedText: 'Choose “Replay with the new code” to see what it does now.',
   openFailed: 'Open the failed run',
   save: 'Save this run as a file',
   notCopied: 'The browser does not allow copying. Save the run as a file instead.',
@@ -30,6 +33,7 @@ export const playedEn = {
     continueByHand: 'Continue by hand',
     results: {
       passed: 'Your program passes this scene.',
+      fixed: 'Your program now passes this scene.',
       failed: 'Your program fails this scene. Fix it and save.',
       playing: 'Playing with the new code…',
       'not run': 'Your program exited in an earlier scene.',
@@ -74,21 +78,20 @@ export const playedEn = {
     heal: (a: string, b: string): string => `Restore the link between ${a} and ${b}`,
   },
   verdicts: {
-    gone: 'The failure is gone.',
+    gone: 'These steps now pass.',
     same: 'The failure is still there.',
     other: 'These steps now fail in a different way.',
     new: 'These steps now fail.',
     none: 'These steps still break no rules.',
     unknown: 'These steps alone cannot show if the failure is gone. Run raftpad check again.',
   },
-  unanswered: (handler: string): string => `Unanswered. Write the ${handler} handler so that it returns a reply.`,
-  ignored: (handler: string): string => `Nothing happened. Write the ${handler} handler.`,
+  hints: hintsEn,
   checkAgain: 'This is only one run. Use raftpad check to try the others.',
   changedSteps: (steps: number): string =>
     `${count(steps, 'step was', 'steps were')} no longer possible or delivered a different message.`,
   differs: (step: number): string =>
     `Your program now answers differently in step ${step}, so your action was skipped.`,
-  differsText: 'If the code is the same, look for a clock, random numbers or global state.',
+  differsText: 'If you haven’t changed the code, look for a clock, random numbers or global state.',
   refusals: {
     impossible: 'That is not possible right now.',
     full: 'This run has reached the step limit. Go back or start a new run.',

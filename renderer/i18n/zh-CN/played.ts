@@ -1,3 +1,4 @@
+import { hintsZhCN } from '../../../src/api/checked-run/zh-CN/handler-hints.ts';
 import { sceneTitlesZhCN } from '../../../src/api/checked-run/zh-CN/scenes.ts';
 import type { playedEn } from '../en/played.ts';
 
@@ -12,6 +13,8 @@ export const playedZhCN: typeof playedEn = {
   replay: '用新代码重放',
   replayHint: '重新启动你的程序，并重复同样的步骤',
   replaying: '正在重放…',
+  outdated: '这次运行之后，你的代码有了改动。',
+  outdatedText: '选择“用新代码重放”，看看它现在的表现。',
   openFailed: '打开失败的运行',
   save: '把这次运行存为文件',
   notCopied: '浏览器不允许复制。请改为把这次运行存为文件。',
@@ -29,6 +32,7 @@ export const playedZhCN: typeof playedEn = {
     continueByHand: '手动继续',
     results: {
       passed: '你的程序通过了这个场景。',
+      fixed: '你的程序现在通过了这个场景。',
       failed: '你的程序没有通过。请修改后保存。',
       playing: '正在用新代码运行…',
       'not run': '你的程序在之前的场景里就结束了。',
@@ -73,15 +77,14 @@ export const playedZhCN: typeof playedEn = {
     heal: (a, b) => `接通 ${a} 和 ${b} 之间的线路`,
   },
   verdicts: {
-    gone: '故障消失了。',
+    gone: '这些步骤现在通过了。',
     same: '故障还在。',
     other: '这些步骤现在以另一种方式失败。',
     new: '这些步骤现在会失败。',
     none: '和之前一样，这些步骤没有违反任何规则。',
     unknown: '仅凭这些步骤看不出故障是否消失。请重新运行 raftpad check。',
   },
-  unanswered: (handler) => `没有响应。请编写 ${handler} 处理函数，让它返回响应。`,
-  ignored: (handler) => `什么都没有发生。请编写 ${handler} 处理函数。`,
+  hints: hintsZhCN,
   checkAgain: '这只是一次运行。请让 raftpad check 再试试别的。',
   changedSteps: (steps) => `有 ${steps} 步已无法进行，或换用了另一条消息。`,
   differs: (step) => `你的程序现在在第 ${step} 步给出了不同的输出，所以没有执行你的操作。`,

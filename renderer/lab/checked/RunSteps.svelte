@@ -2,7 +2,7 @@
 <script lang="ts">
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
-  import { handlerName, isUnanswered } from './ignored-events.ts';
+  import { handlerHints, handlerName } from '../../../src/api/checked-run/handler-hints.ts';
   import type { RunPlayer } from './run-player.svelte.ts';
   import { describeCause, describeEffect, describeFaultsAfter, findingsOf } from './step-sentences.ts';
 
@@ -18,6 +18,7 @@
   const t = $derived(i18n.messages.lab.checked);
   const { run, steps } = $derived(player.replay);
   const findings = $derived(findingsOf(run, t));
+  const hints = $derived(handlerHints(run));
   const shown = $derived(player.shownStep);
   const servers = $derived(Array.from({ length: run.servers }, (_, server) => `${t.name(server)} = ${server}`));
   let list: HTMLOListElement;
@@ -53,7 +54,7 @@
     {#each steps as step, position (position)}
       {@const { number, received, prints } = step}
       {@const isLastOfNumber = steps[position + 1]?.number !== number}
-      {@const ignored = player.replay.ignoredIn(step)}
+      {@const hint = hints.find((each) => each.step === number)}
       <li class:later={number > shown} data-testid="run-step">
         <button type="button" aria-current={number === shown ? 'step' : undefined} onclick={() => player.show(number)}>
           <span class="number">{number}</span>
@@ -62,9 +63,9 @@
             {#if received !== null && received.step < number - 1}<small>{t.sentIn(received.step)}</small>{/if}
           </span>
         </button>
-        {#if command !== undefined && ignored !== null}
-          {@const say = i18n.messages.lab.played[isUnanswered(step) ? 'unanswered' : 'ignored']}
-          <p class="note ignored" data-testid="run-ignored">{say(handlerName(ignored, command))}</p>
+        {#if command !== undefined && hint !== undefined}
+          {@const say = i18n.messages.lab.played.hints[hint.type]}
+          <p class="note ignored" data-testid="run-ignored">{say(handlerName(hint.event, command))}</p>
         {/if}
         {#if prints !== ''}<pre data-testid="run-prints">{prints.trimEnd()}</pre>{/if}
         {#each isLastOfNumber ? findings.filter((each) => each.step === number) : [] as finding (finding)}

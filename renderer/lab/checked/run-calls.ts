@@ -1,6 +1,6 @@
 /** The client calls in a checked run. Retries count as part of the original call. */
 import type { CheckedRequest, CheckedRun } from '../../../src/api/checked-run/checked-run.ts';
-import type { ReplayedStep } from './run-steps.ts';
+import type { ReplayedStep } from '../../../src/api/checked-run/run-steps.ts';
 
 export interface RunCall {
   readonly request: CheckedRequest;

@@ -1,7 +1,7 @@
 import type { CheckedState } from '../../../src/api/checked-run/checked-run.ts';
 import { maxVisibleEntries, type MemberView, type PeerView } from '../../../src/simulation/lab/view/view.ts';
 import { entryViews } from './run-messages.ts';
-import type { ReplayedStep } from './run-steps.ts';
+import type { ReplayedStep } from '../../../src/api/checked-run/run-steps.ts';
 
 export function unstartedMember(servers: number): MemberView {
   return {

@@ -14,11 +14,11 @@ import type {
   PastMessage,
 } from '../../../src/simulation/lab/view/view.ts';
 import type { Legend } from '../legend.ts';
-import { ignoredEvent, isUnanswered, type IgnoredEvent } from './ignored-events.ts';
+import { isUnanswered } from '../../../src/api/checked-run/handler-hints.ts';
 import { callLabels, callsUntil, callText, withLabels } from './run-calls.ts';
 import { describeCheckedMessage } from './run-messages.ts';
 import { crashedMember, memberAfter, unstartedMember } from './run-members.ts';
-import { replayedSteps, type ReplayedStep } from './run-steps.ts';
+import { replayedSteps, type ReplayedStep } from '../../../src/api/checked-run/run-steps.ts';
 
 /** The checker has no clock, so every step gets the same duration. */
 export const stepMs = 20;
@@ -86,10 +86,6 @@ export class RunReplay {
   networkAt(step: number): RunNetwork {
     if (this.#network?.step !== step) this.#network = { step, value: new RunNetwork(this.run, step) };
     return this.#network.value;
-  }
-
-  ignoredIn(step: ReplayedStep): IgnoredEvent | null {
-    return ignoredEvent(step, this.#members.members[step.me]?.at(step.number * stepMs));
   }
 
   /** Maps a message's ID in a view to its ID in the run. */

@@ -7,9 +7,9 @@ import {
   type RunFault,
 } from '../../../src/api/checked-run/checked-run.ts';
 import type { Messages } from '../../i18n/en/index.ts';
-import { isUnanswered } from './ignored-events.ts';
+import { isUnanswered } from '../../../src/api/checked-run/handler-hints.ts';
 import { callText } from './run-calls.ts';
-import type { ReplayedStep } from './run-steps.ts';
+import type { ReplayedStep } from '../../../src/api/checked-run/run-steps.ts';
 
 type RunWords = Messages['lab']['checked'];
 

@@ -1,6 +1,6 @@
 <!-- The lab, connected to a student's running program. -->
 <script lang="ts">
-  import type { Snippet } from 'svelte';
+  import { untrack, type Snippet } from 'svelte';
   import {
     encodeRunFile,
     encodeRunLink,
@@ -56,6 +56,8 @@
   let hasFailedRun = $state(false);
 
   void findFailedRun();
+  // The lessons watch the code themselves.
+  $effect(() => (isByHand ? untrack(() => play.watch()) : undefined));
 
   function show(next: typeof view): void {
     shown.player.pause();

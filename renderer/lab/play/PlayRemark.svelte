@@ -13,6 +13,8 @@
 <div role="status">
   {#if !play.isConnected}
     <Banner title={words.ended} text={words.endedText} isGrave testId="play-ended" />
+  {:else if play.isOutdated}
+    <Banner title={words.outdated} text={words.outdatedText} testId="play-outdated" />
   {:else if remark?.type === 'differs'}
     <Banner title={words.differs(remark.step)} text={words.differsText} testId="play-differs" />
   {:else if remark !== null}

@@ -7,6 +7,7 @@
   import { sceneLessonsZhCN } from '../../i18n/zh-CN/scene-lessons.ts';
   import LessonCard from '../lessons/LessonCard.svelte';
   import Prediction from '../lessons/Prediction.svelte';
+  import { unlessDoubleClick } from '../pointer.ts';
   import type { SceneCourse, SceneLesson } from './scene-course.svelte.ts';
 
   let { course, lesson }: { course: SceneCourse; lesson: SceneLesson } = $props();
@@ -38,7 +39,7 @@
   <Prediction
     {question}
     labels={words.answer}
-    prediction={course.prediction}
+    prediction={isDecided && lesson.steps === null ? null : course.prediction}
     answer={isDecided ? sceneLessonsEn[lesson.name].answer : null}
     onpredict={(answer: Answer) => (course.prediction = answer)}
   >
@@ -46,7 +47,7 @@
   </Prediction>
   <div role="status">
     {#if isDecided}<p class="result" data-testid="lesson-result" data-result={lesson.result}>
-        {words.results[lesson.result]}
+        {words.results[course.isFixed(lesson) ? 'fixed' : lesson.result]}
       </p>{/if}
   </div>
   <div class="buttons">
@@ -54,7 +55,7 @@
       >{t.checked.close}</button
     >
     {#if mainAction !== undefined}
-      <button type="button" class="button primary" data-testid="lesson-next" onclick={mainAction.run}
+      <button type="button" class="button primary" data-testid="lesson-next" onclick={unlessDoubleClick(mainAction.run)}
         >{mainAction.label}</button
       >
     {/if}

@@ -12,6 +12,13 @@ export async function fetchCodeVersion(): Promise<string | null> {
   return (await (await fetchBody(playPaths.codeVersion))?.text()) ?? null;
 }
 
+/** Calls `look` now and then every second, until the returned function is called. */
+export function pollCode(look: () => Promise<void>): () => void {
+  const timer = setInterval(() => void look(), 1_000);
+  void look();
+  return () => clearInterval(timer);
+}
+
 /** Returns the file that the last failed check wrote to the CLI's working directory, or null. */
 export const fetchFailedRun = (): Promise<Blob | null> => fetchBody(playPaths.failedRun);
 

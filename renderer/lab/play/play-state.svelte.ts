@@ -12,7 +12,8 @@ import type { ToastState } from '../../ui/feedback/toast-state.svelte.ts';
 import { readRun, type OpenedRun } from '../checked/read-run.ts';
 import { callsUntil, type RunCall } from '../checked/run-calls.ts';
 import { RunPlayer, type RunExtender } from '../checked/run-player.svelte.ts';
-import { sendPlayRequest } from './play-connection.ts';
+import { fetchCodeVersion, pollCode, sendPlayRequest } from './play-connection.ts';
+import { verdictSince } from './replay-verdict.ts';
 
 /** A run as the page shows it. */
 interface Version {
@@ -22,6 +23,7 @@ interface Version {
    * steps.
    */
   readonly original: CheckedRun;
+  readonly codeVersion: string;
   /** Shown until the next change. */
   readonly remark: Exclude<PlayRemark, { type: 'refused' }> | null;
 }
@@ -36,16 +38,19 @@ export class PlayState implements RunExtender {
   #stages: readonly CheckStage[];
   #version: Version;
   #earlier = $state.raw<readonly { readonly version: Version; readonly step: number }[]>([]);
+  /** The newest version of the student's code that has played a run here. */
+  #codeVersion: string;
   #isReplaying = $state(false);
   #isConnected = $state(true);
   /** Serialises changes, so that each sees the result of the previous one. */
   #queue: Promise<unknown> = Promise.resolve();
 
-  constructor({ command, stages, run }: PlayAnswer, toast: ToastState) {
+  constructor({ command, stages, run, codeVersion }: PlayAnswer, toast: ToastState) {
     this.command = command;
     this.#toast = toast;
     this.#stages = $state.raw(stages);
-    this.#version = $state.raw({ run, original: run, remark: null });
+    this.#version = $state.raw({ run, original: run, codeVersion, remark: null });
+    this.#codeVersion = $state(codeVersion);
     this.player = new RunPlayer(run, this);
     // The student knows the steps, and need not read each sentence.
     this.player.changeSpeed(2);
@@ -95,6 +100,10 @@ export class PlayState implements RunExtender {
   get isReplaying(): boolean {
     return this.#isReplaying;
   }
+  /** True if Undo has brought back a run of older code. */
+  get isOutdated(): boolean {
+    return this.#version.codeVersion !== this.#codeVersion;
+  }
   get isConnected(): boolean {
     return this.#isConnected;
   }
@@ -134,6 +143,18 @@ export class PlayState implements RunExtender {
     if (!this.#isReplaying) void this.#inTurn(() => this.#replay(run ?? this.#version.original));
   }
 
+  /** Replays the run whenever the student saves, until the returned function is called. */
+  watch(): () => void {
+    return pollCode(async () => {
+      if (this.#isReplaying) return;
+      await this.#inTurn(async () => {
+        const saved = await fetchCodeVersion();
+        this.#isConnected = saved !== null;
+        if (saved !== null && saved !== this.#codeVersion) await this.#replay(this.#version.original);
+      });
+    });
+  }
+
   /** Replays the steps from a link or file against the program. */
   async open(opened: OpenedRun): Promise<void> {
     const run = await readRun(opened);
@@ -164,14 +185,23 @@ export class PlayState implements RunExtender {
     const answer = await sendPlayRequest(request);
     this.#isConnected = answer !== null;
     if (answer === null) return false;
-    const { run, remark, stages } = answer;
+    const { run, stages, codeVersion } = answer;
+    let { remark } = answer;
+    if (remark?.type === 'replayed' && request.type === 'replay' && request.run === this.#version.original)
+      remark = { ...remark, verdict: verdictSince(this.run, run, remark.verdict) };
     const isRefusal = remark?.type === 'refused';
     if (isRefusal) this.#toast.show(i18n.messages.lab.played.refusals[remark.reason]);
     if (isRefusal && request.type === 'act' && run.steps.length === request.step) return false;
 
     this.#stages = stages;
+    this.#codeVersion = codeVersion;
     this.#earlier = [...this.#earlier, { version: this.#version, step: this.player.shownStep }].slice(-maxUndos);
-    this.#show({ run, original: request.type === 'replay' ? request.run : run, remark: isRefusal ? null : remark });
+    this.#show({
+      run,
+      original: request.type === 'replay' ? request.run : run,
+      codeVersion,
+      remark: isRefusal ? null : remark,
+    });
     return true;
   }
 

@@ -2,7 +2,7 @@ import { failingStep, type CheckStage } from '../../../src/api/checked-run/check
 import type { LessonSteps, PlayAnswer, PlayedScene } from '../../../src/api/checked-run/play.ts';
 import type { Answer } from '../../../src/simulation/lab/lessons/lesson.ts';
 import { RunPlayer } from '../checked/run-player.svelte.ts';
-import { fetchScenes, fetchCodeVersion } from './play-connection.ts';
+import { fetchScenes, fetchCodeVersion, pollCode } from './play-connection.ts';
 
 export interface SceneLesson extends PlayedScene {
   readonly stage: CheckStage;
@@ -11,8 +11,6 @@ export interface SceneLesson extends PlayedScene {
 }
 
 type LessonId = Pick<SceneLesson, 'stage' | 'name'>;
-
-const watchEveryMs = 1_000;
 
 /** Runs the prepared scenes against the student's program as lessons, and reruns them whenever the code changes. */
 export class SceneCourse {
@@ -24,6 +22,8 @@ export class SceneCourse {
   #scenes = $state.raw<Partial<Record<CheckStage, readonly PlayedScene[]>>>({});
   /** The stages that were played with the newest code. */
   #current = $state.raw<readonly CheckStage[]>([]);
+  /** The lessons that the previous version of the code did not pass. */
+  #failed = $state.raw<readonly LessonId[]>([]);
   #opened = $state.raw<LessonId | null>(null);
   #closed: LessonId | null = null;
   #isDecided = $state(false);
@@ -77,6 +77,10 @@ export class SceneCourse {
     return !this.#current.includes(stage);
   }
 
+  isFixed(lesson: SceneLesson): boolean {
+    return lesson.result === 'passed' && this.#failed.some((each) => isSame(lesson, each));
+  }
+
   wasOpenLast(lesson: LessonId): boolean {
     return isSame(lesson, this.#closed);
   }
@@ -100,9 +104,7 @@ export class SceneCourse {
 
   /** Polls for code changes until the returned function is called. */
   watch(): () => void {
-    const timer = setInterval(() => void this.#update(), watchEveryMs);
-    void this.#update();
-    return () => clearInterval(timer);
+    return pollCode(() => this.#update());
   }
 
   /** Forces a rerun, for changes that the CLI cannot detect, such as one in a library. */
@@ -147,6 +149,11 @@ export class SceneCourse {
     if (stage === undefined) return false;
     const answer = await fetchScenes(stage, signal);
     if (answer === null || signal.aborted) return false;
+    const failed = (this.#scenes[stage] ?? []).filter((scene) => resultOf(scene) !== 'passed');
+    this.#failed = [
+      ...this.#failed.filter((each) => each.stage !== stage),
+      ...failed.map(({ name }) => ({ stage, name })),
+    ];
     this.#stages = answer.stages ?? this.#stages;
     this.#scenes = { ...this.#scenes, [stage]: answer.scenes };
     this.#current = [...this.#current, stage];

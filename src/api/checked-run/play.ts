@@ -67,6 +67,8 @@ export interface PlayAnswer {
   /** The stages that the program supports. */
   readonly stages: readonly CheckStage[];
   readonly run: CheckedRun;
+  /** The version of the student's code that played the run. */
+  readonly codeVersion: string;
   readonly remark: PlayRemark | null;
 }
 

@@ -23,21 +23,21 @@ export const figure2Rules = {
     title: 'RequestVote arguments',
     text: 'A candidate sends its own term and id, and the index and term of its last entry.',
   },
-  'request-vote-results': { title: 'RequestVote results', text: 'The reply carries currentTerm.' },
+  'request-vote-results': { title: 'RequestVote results', text: 'Return a reply, which carries currentTerm.' },
   'request-vote-1': { title: 'RequestVote 1', text: 'Refuse a request of an older term.' },
   'request-vote-2': {
     title: 'RequestVote 2',
-    text: 'Vote for one candidate in each term, and only if its log is at least as up-to-date as yours.',
+    text: 'In each term, vote for the first candidate whose log is at least as up-to-date as yours, and for no other.',
   },
   'append-entries-arguments': {
     title: 'AppendEntries arguments',
     text: 'A leader sends its own term, id and commitIndex, a part of its log, and the index and term of the entry before it.',
   },
-  'append-entries-results': { title: 'AppendEntries results', text: 'The reply carries currentTerm.' },
+  'append-entries-results': { title: 'AppendEntries results', text: 'Return a reply, which carries currentTerm.' },
   'append-entries-1': { title: 'AppendEntries 1', text: 'Refuse a request of an older term.' },
   'append-entries-2': {
     title: 'AppendEntries 2',
-    text: 'Refuse unless your log has an entry of prevLogTerm at prevLogIndex.',
+    text: 'Accept if your log has an entry of prevLogTerm at prevLogIndex, and refuse otherwise.',
   },
   'append-entries-3': {
     title: 'AppendEntries 3',
@@ -51,9 +51,12 @@ export const figure2Rules = {
   'all-servers-1': { title: 'All Servers 1', text: 'Apply each committed entry once, in the order of the log.' },
   'all-servers-2': {
     title: 'All Servers 2',
-    text: 'After a request or reply with a higher term, take that term and become a follower.',
+    text: 'After a request or reply with a higher term, take that term and become a follower. An equal or lower term is no reason to do so.',
   },
-  followers: { title: 'Followers', text: 'A server starts as a follower, and campaigns when its election timer ends.' },
+  followers: {
+    title: 'Followers',
+    text: 'A server starts as a follower, resets its election timer when it hears from the leader, and campaigns when that timer ends.',
+  },
   'candidates-1': {
     title: 'Candidates 1',
     text: 'To campaign, raise currentTerm, vote for yourself, reset the election timer, and ask all others.',
@@ -69,7 +72,10 @@ export const figure2Rules = {
     title: 'Leaders 3',
     text: 'Send each follower its missing entries until it has them. After a success, set matchIndex to the last entry of that request. After a refusal, lower nextIndex and retry.',
   },
-  'leaders-4': { title: 'Leaders 4', text: 'Commit an entry only when a majority is known to have stored it.' },
+  'leaders-4': {
+    title: 'Leaders 4',
+    text: 'Once a majority is known to have stored an entry of currentTerm, raise commitIndex to it. Never commit with fewer copies.',
+  },
   'leaders-4-term': {
     title: 'Leaders 4 (figure 8)',
     text: 'Count copies only for an entry of currentTerm. Older entries are committed with it.',
@@ -93,7 +99,7 @@ const snapshotRules = {
     title: 'InstallSnapshot arguments',
     text: 'A leader sends its own term and id, and its snapshot with the index and term of the last entry in it.',
   },
-  'install-snapshot-results': { title: 'InstallSnapshot results', text: 'The reply carries currentTerm.' },
+  'install-snapshot-results': { title: 'InstallSnapshot results', text: 'Return a reply, which carries currentTerm.' },
   'install-snapshot-1': { title: 'InstallSnapshot 1', text: 'Install nothing from a request of an older term.' },
   'install-snapshot-5': {
     title: 'InstallSnapshot 5',

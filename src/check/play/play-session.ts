@@ -30,79 +30,101 @@ interface PlayOutcome {
   readonly remark: PlayRemark | null;
 }
 
+interface RunningProgram {
+  readonly program: RaftProgram;
+  readonly codeVersion: string;
+}
+
 const usualServers = 3;
 
 export class PlaySession {
   readonly #launch: () => RaftProgram;
   readonly #options: PlayOptions;
-  #program: RaftProgram;
+  readonly #savedVersion: () => Promise<string>;
+  #running: RunningProgram | null = null;
   /** The trial whose final state the program's servers are currently in. */
   #latest: InteractiveTrial | null = null;
   #queue: Promise<unknown> = Promise.resolve();
 
-  /** `launch` starts the program in a new process. */
-  constructor(launch: () => RaftProgram, options: PlayOptions) {
+  /** `launch` starts the program in a new process. `savedVersion` changes with the student's code. */
+  constructor(launch: () => RaftProgram, options: PlayOptions, savedVersion = () => Promise.resolve('')) {
     this.#launch = launch;
     this.#options = options;
-    this.#program = launch();
+    this.#savedVersion = savedVersion;
   }
 
   /** The program has a single state, so requests from multiple pages are serialised. */
   answer(request: PlayRequest): Promise<PlayAnswer> {
     const answer = this.#queue.then(async (): Promise<PlayAnswer> => {
-      const { played, remark } = await this.#handle(request);
+      const { program, codeVersion } = await this.#programFor(request);
+      const { played, remark } = await this.#handle(program, request);
       this.#latest = played;
       const { command, stage } = this.#options;
       const known = [...basicStages, ...played.trial.announcedStages, stage, played.run.stage];
-      return { command, stages: checkStages.filter((each) => known.includes(each)), run: played.run, remark };
+      return {
+        command,
+        stages: checkStages.filter((each) => known.includes(each)),
+        run: played.run,
+        codeVersion,
+        remark,
+      };
     });
     this.#queue = answer.catch(() => (this.#latest = null));
     return answer;
   }
 
-  async #handle(request: PlayRequest): Promise<PlayOutcome> {
-    if (request.type === 'resume') return { played: this.#latest ?? (await this.#beginFirstRun()), remark: null };
-    if (request.type === 'replay' || this.#latest?.trial.hasProgramEnded) await this.#relaunch();
+  /** Every new step runs the saved code. Only `resume` may return an old run, so that the page can replay it. */
+  async #programFor({ type }: PlayRequest): Promise<RunningProgram> {
+    const running = this.#running;
+    if (running !== null && type === 'resume' && this.#latest !== null) return running;
+    const codeVersion = await this.#savedVersion();
+    if (running?.codeVersion === codeVersion && type !== 'replay' && !this.#latest?.trial.hasProgramEnded)
+      return running;
+    await running?.program.close();
+    this.#latest = null;
+    return (this.#running = { program: this.#launch(), codeVersion });
+  }
+
+  async #handle(program: RaftProgram, request: PlayRequest): Promise<PlayOutcome> {
     switch (request.type) {
+      case 'resume':
+        return { played: this.#latest ?? (await this.#beginFirstRun(program)), remark: null };
       case 'begin':
-        return { played: await this.#begin({ stage: request.stage, servers: request.servers }), remark: null };
+        return { played: await this.#begin(program, { stage: request.stage, servers: request.servers }), remark: null };
       case 'act':
-        return await this.#act(request.run, request.step, request.actions);
+        return await this.#act(program, request);
       case 'replay': {
-        const { played, ...result } = await replayRun(this.#program, request.run);
+        const { played, ...result } = await replayRun(program, request.run);
         return { played, remark: { type: 'replayed', ...result } };
       }
     }
   }
 
-  async #relaunch(): Promise<void> {
-    await this.#program.close();
-    this.#program = this.#launch();
-    this.#latest = null;
-  }
-
-  async #begin(setUp: TrialSetup): Promise<InteractiveTrial> {
-    return new InteractiveTrial(await Trial.begin(this.#program, setUp), this.#options.seed, []);
+  async #begin(program: RaftProgram, setUp: TrialSetup): Promise<InteractiveTrial> {
+    return new InteractiveTrial(await Trial.begin(program, setUp), this.#options.seed, []);
   }
 
   /**
    * Probes for a suitable stage, so that a student who has not implemented persistence yet does not break its rule on
    * every first step.
    */
-  async #beginFirstRun(): Promise<InteractiveTrial> {
+  async #beginFirstRun(program: RaftProgram): Promise<InteractiveTrial> {
     const { stage } = this.#options;
-    if (stage !== null) return await this.#begin({ stage, servers: usualServers });
-    const probe = await this.#begin({ stage: 'persistence', servers: usualServers });
+    if (stage !== null) return await this.#begin(program, { stage, servers: usualServers });
+    const probe = await this.#begin(program, { stage: 'persistence', servers: usualServers });
     await probe.perform({ type: 'electionTimeout', me: 0 });
     if (probe.trial.hasProgramEnded) return probe;
     const saves = probe.trial.facts.server(0).saved !== null;
     const latestStage = probe.trial.announcedStages.at(-1) ?? (saves ? 'persistence' : 'replication');
-    return await this.#begin({ stage: latestStage, servers: usualServers });
+    return await this.#begin(program, { stage: latestStage, servers: usualServers });
   }
 
-  async #act(given: CheckedRun, step: number, actions: readonly PlayAction[]): Promise<PlayOutcome> {
+  async #act(
+    program: RaftProgram,
+    { run: given, step, actions }: Extract<PlayRequest, { type: 'act' }>,
+  ): Promise<PlayOutcome> {
     const run = { ...given, stage: stageFor(actions, given.stage) };
-    const played = this.#latestAt(run, step) ?? (await repeatSteps(this.#program, run, step)).played;
+    const played = this.#latestAt(run, step) ?? (await repeatSteps(program, run, step)).played;
     const differsAt = firstDifference(run, step, played.run);
     if (differsAt !== null) return { played, remark: { type: 'differs', step: differsAt } };
     for (const action of actions) {

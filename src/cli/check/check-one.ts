@@ -13,13 +13,15 @@ interface ReportOutput {
   readonly t: ReportStrings;
   /** Interactive users see a failed scene's report immediately. Scripts get the stages in order, and a single report. */
   readonly isForPerson: boolean;
+  /** The command that starts the program. */
+  readonly command: string;
   /** Where to save the failed run. */
   readonly file: string;
 }
 
 /** Returns true if the program passes. */
 export async function checkOne(launch: () => RaftProgram, plan: CheckPlan, output: ReportOutput): Promise<boolean> {
-  const { terminal, t, isForPerson } = output;
+  const { terminal, t, isForPerson, command } = output;
   const reported = new Set<FailedRun | null>();
   const print = (...lines: string[]): void => {
     if (!terminal.isJson) terminal.result(null, lines);
@@ -33,7 +35,12 @@ export async function checkOne(launch: () => RaftProgram, plan: CheckPlan, outpu
     async failedEarly(outcome, failure) {
       const { run } = failure;
       if (isForPerson) {
-        print(stageLine(outcome, t), ...failureLines(failure, await keep(run, output), t), '', t.earlierStagesFollow);
+        print(
+          stageLine(outcome, t),
+          ...failureLines(failure, await keep(run, output), t, command),
+          '',
+          t.earlierStagesFollow,
+        );
         reported.add(failure);
       } else if (!terminal.isJson) terminal.remark(t.foundEarly(t.finding((run.breach ?? run.damage)?.text ?? '')));
     },
@@ -43,7 +50,7 @@ export async function checkOne(launch: () => RaftProgram, plan: CheckPlan, outpu
   if (reported.has(verdict.failure)) print(...adviceLines(verdict, t));
   else {
     const places = await keep(verdict.failure?.run, output);
-    terminal.result(reportJson(verdict, places), reportLines(verdict, places, t));
+    terminal.result(reportJson(verdict, places), reportLines(verdict, places, t, command));
   }
   return verdict.failure === null;
 }

@@ -146,7 +146,8 @@ async function runCheck(
 
   const launch = () => launchProgram({ command, folder: '.', patienceMs, limitMs: Infinity });
   const file = options.out ?? defaultFile;
-  if (!options.play) return (await checkOne(launch, plan, { terminal, t, isForPerson, file })) ? 'done' : 'failed';
+  const output = { terminal, t, isForPerson, command: command.join(' '), file };
+  if (!options.play) return (await checkOne(launch, plan, output)) ? 'done' : 'failed';
   const stage = plan.addsAnnouncedStages ? null : (plan.stages.at(-1) ?? null);
   await playProgram(launch, { command, stage, seed: plan.seed, failedFile: file, language }, terminal);
   return 'done';

@@ -1,5 +1,6 @@
 /** Formats a check's result as text or JSON. It includes no timings, so that the same seed always gives the same report. */
 import { breachesOf, type CheckedBreach, type CheckedRun } from '../../api/checked-run/checked-run.ts';
+import { handlerHints, handlerName } from '../../api/checked-run/handler-hints.ts';
 import { checkedRules, damageTitles } from '../../api/checked-run/rules.ts';
 import { encodeRunLink } from '../../api/checked-run/run-link.ts';
 import { serverNameOf } from '../../check/protocol/protocol.ts';
@@ -32,21 +33,31 @@ export function stageLine({ stage, result, runs, scene }: StageOutcome, t = repo
   return `${stage.padEnd(12)} ${result === 'failed' ? failed : t.passed(runs)}`;
 }
 
-export function reportLines(verdict: CheckVerdict, places: RunLocations, t = reportEn): string[] {
+/** `command` starts the program, and decides how its handlers are named. */
+export function reportLines(verdict: CheckVerdict, places: RunLocations, t = reportEn, command = ''): string[] {
   const { seed, failure } = verdict;
-  return [...adviceLines(verdict, t), ...(failure === null ? [t.noFault(seed)] : failureLines(failure, places, t))];
+  return [
+    ...adviceLines(verdict, t),
+    ...(failure === null ? [t.noFault(seed)] : failureLines(failure, places, t, command)),
+  ];
 }
 
 export function adviceLines({ advice }: CheckVerdict, t: ReportStrings): string[] {
   return advice.map((each) => t.advice(t.finding(each)));
 }
 
-export function failureLines(failure: FailedRun, { link, file }: RunLocations, t: ReportStrings): string[] {
+export function failureLines(
+  failure: FailedRun,
+  { link, file }: RunLocations,
+  t: ReportStrings,
+  command: string,
+): string[] {
   const { run } = failure;
   return [
     '',
     ...runLines(run, t),
     ...findingLines(failure, t),
+    ...hintLines(run, command, t),
     '',
     ...(run.stage === 'elections' ? [] : [t.skipStages(run.stage, run.seed)]),
     ...(file === null ? [] : [t.continueByHand, t.seeInLab(`raftpad ${/\s/.test(file) ? `"${file}"` : file}`)]),
@@ -71,6 +82,14 @@ function findingLines({ run, differsAtStep }: FailedRun, t: ReportStrings): stri
   if (broken.length > 1) lines.push(t.severalRules(broken.length, run.damage !== null), `  ${t.correctFirst}`);
   if (differsAtStep !== null) lines.push(t.differs(differsAtStep), `  ${t.beRepeatable}`);
   return lines;
+}
+
+/** A program may do less or act later, so a hint only helps to explain a lack of progress. */
+function hintLines(run: CheckedRun, command: string, t: ReportStrings): string[] {
+  if (run.damage?.kind !== 'progress') return [];
+  return handlerHints(run)
+    .filter((hint, position, all) => all.findIndex(({ event }) => event === hint.event) === position)
+    .map(({ type, event, step }) => t.hintAt(step, t.hints[type](handlerName(event, command))));
 }
 
 function damageLines({ damage, omittedSteps }: CheckedRun, t: ReportStrings): string[] {

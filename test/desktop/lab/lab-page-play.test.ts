@@ -58,7 +58,7 @@ it('a lesson in Chinese reveals a bug, and picks up the fixed code', { tags: 'br
   await expectAccessible({ page }, 'play-lesson-zh-CN');
 
   writeFileSync(program, sourceWith());
-  await get('lesson').locator('[data-result=passed]').waitFor();
+  await get('lesson').locator('[data-result=passed]').filter({ hasText: '现在通过' }).waitFor();
   await get('lesson-close').click();
   await expect.poll(() => scene('passed').count()).toBe(3);
   expect(await page.pageErrors()).toEqual([]);
@@ -101,12 +101,12 @@ it('a student reproduces Figure 8 by hand, fixes the program, and replays the ru
   await expectAccessible({ page }, 'play-failed');
 
   writeFileSync(program, 'half a change');
-  await page.getByTestId('play-replay').click();
   await verdict('other');
   expect(await page.getByTestId('run-prints').innerText()).toContain('SyntaxError');
   writeFileSync(program, sourceWith());
-  await page.keyboard.press('p');
   await verdict('gone');
+  await page.keyboard.press('p');
+  await verdict('none');
   expect(await page.getByTestId('lab-sentence').innerText()).toContain('Chen leads term 4');
 
   await page.emulateMedia({ colorScheme: 'dark' });
@@ -117,21 +117,35 @@ it('a student reproduces Figure 8 by hand, fixes the program, and replays the ru
   expect(await page.pageErrors()).toEqual([]);
 });
 
-it('names the handler to write when a program ignores a timer or a request', { tags: 'browser' }, async () => {
-  const starter = readFileSync(join(projectDirectory, 'src', 'cli', 'check', 'starters', 'raft.mjs'), 'utf8');
-  const asksForVotes = `onElectionTimeout() {
+it(
+  'names the handler to write when a program ignores a timer or a request, until it is saved',
+  { tags: 'browser' },
+  async () => {
+    const starter = readFileSync(join(projectDirectory, 'src', 'cli', 'check', 'starters', 'raft.mjs'), 'utf8');
+    const asksForVotes = `onElectionTimeout() {
     if (this.me === 0) return;
     Object.assign(this, { role: 'candidate', currentTerm: 1, votedFor: this.me });
     this.out.send(0, 'RequestVote', { term: 1, candidateId: this.me, lastLogIndex: 0, lastLogTerm: 0 });
   }`;
-  const { page } = await openPlay(starter.replace('onElectionTimeout() {}', asksForVotes), '--stage', 'elections');
-  for (const move of ['time-out Ana', 'time-out Bo', 'Bo>Ana']) await perform(page, move);
-  expect(await page.getByTestId('run-ignored').allInnerTexts()).toEqual([
-    'Nothing happened. Write the onElectionTimeout handler.',
-    'Unanswered. Write the onRequestVote handler so that it returns a reply.',
-  ]);
-  await expectAccessible({ page }, 'play-unanswered');
-});
+    const { page, program } = await openPlay(
+      starter.replace('onElectionTimeout() {}', asksForVotes),
+      '--stage',
+      'elections',
+    );
+    for (const move of ['time-out Ana', 'time-out Bo', 'Bo>Ana']) await perform(page, move);
+    expect(await page.getByTestId('run-ignored').allInnerTexts()).toEqual([
+      'Nothing happened. Write the onElectionTimeout handler.',
+      'Unanswered. Write the onRequestVote handler so that it returns a reply.',
+    ]);
+    await expectAccessible({ page }, 'play-unanswered');
+
+    writeFileSync(program, sourceWith());
+    await page.getByTestId('play-verdict').filter({ hasText: 'These steps now pass.' }).waitFor();
+    expect(await page.getByTestId('run-ignored').count()).toBe(0);
+    await page.getByTestId('play-undo').click();
+    await page.getByTestId('play-outdated').waitFor();
+  },
+);
 
 /** Performs a move, and waits until it appears in the list of steps. */
 async function perform(page: Page, move: string): Promise<void> {

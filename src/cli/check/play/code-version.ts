@@ -3,7 +3,7 @@
  * likely files.
  */
 import { createHash } from 'node:crypto';
-import { readdir, stat } from 'node:fs/promises';
+import { readdir, readFile, stat } from 'node:fs/promises';
 import path from 'node:path';
 
 /** Only source files are watched. Otherwise a program that writes a log file would appear to change on every run. */
@@ -11,7 +11,7 @@ const sourceFile =
   /\.(py|[cm]?[jt]s|go|rs|java|jar|kts?|scala|clj|[ch](pp|xx)?|cc|[cf]s|rb|php|pl|lua|swift|dart|zig|nim|jl|hs|ml|exs?|erl|rkt|sh|ps1)$/i;
 const generatedFolder = /^(\.|(node_modules|__pycache__|venv|target|build|dist|out|obj)$)/;
 /** Limits the scan, because the page polls every second and the folder could be an entire home directory. */
-const limits = { folders: 100, files: 500 };
+const limits = { folders: 100, files: 500, bytesToRead: 100_000 };
 
 /**
  * Returns a hash that changes whenever the executable changes, or any source file in `folder` or next to a file named
@@ -23,10 +23,15 @@ export async function codeVersion(command: readonly string[], folder: string): P
   const nearby = await sourceFilesIn([...named.map((file) => path.dirname(file)), path.resolve(folder)]);
   const hash = createHash('sha256');
   for (const file of [...words.slice(0, 1), ...named, ...nearby]) {
-    const found = await stat(file).catch(() => null);
-    hash.update(JSON.stringify([file, found?.mtimeMs, found?.size]));
+    hash.update(`${file}\0`).update(await fingerprintOf(file).catch(() => ''));
   }
   return hash.digest('hex');
+}
+
+/** Prefers the content, because a command that generates source files rewrites them whenever it starts. */
+async function fingerprintOf(file: string): Promise<Buffer | string> {
+  const found = await stat(file);
+  return found.isFile() && found.size <= limits.bytesToRead ? await readFile(file) : `${found.mtimeMs} ${found.size}`;
 }
 
 /** Returns the nearest files first. */

@@ -29,13 +29,14 @@ export async function playProgram(
   // The lab's folder is next to the CLI bundle, both in a checkout and in the npm package.
   const files = await readPlayPage(path.join(__dirname, 'lab'), language);
   const options = { command: command.join(' '), stage, seed };
-  const session = new PlaySession(launch, options);
+  const savedVersion = () => codeVersion(command, '.');
+  const session = new PlaySession(launch, options, savedVersion);
   const lessons = new SceneLessons(launch, options);
   const { address, server } = await servePlay({
     files,
     answer: (request) => session.answer(request),
     playScenes: (wanted, signal) => lessons.play(wanted, signal),
-    codeVersion: () => codeVersion(command, '.'),
+    codeVersion: savedVersion,
     failedRun: () => readRunFile(failedFile),
   });
   terminal.result({ address }, [address]);

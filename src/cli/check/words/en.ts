@@ -1,3 +1,4 @@
+import { hintsEn } from '../../../api/checked-run/handler-hints.ts';
 import {
   checkedRules,
   damageTitles,
@@ -39,6 +40,8 @@ export const reportEn = {
   brokenRule: (rule: CheckedRule, step: number): string =>
     `Broken rule ${rule in figure2Rules ? 'of figure 2 ' : ''}at step ${step}: ${checkedRules[rule].title}`,
   theRule: (rule: CheckedRule): string => `The rule: ${checkedRules[rule].text}`,
+  hints: hintsEn,
+  hintAt: (step: number, hint: string): string => `Hint for step ${step}: ${hint}`,
   noDamage: 'This has not caused damage in any run yet, but the rule must still hold.',
   limit: (step: number): string => `At step ${step}: ${limitTitle}`,
   programError: (step: number): string => `Program error at step ${step}`,

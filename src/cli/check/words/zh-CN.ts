@@ -1,3 +1,4 @@
+import { hintsZhCN } from '../../../api/checked-run/zh-CN/handler-hints.ts';
 import { findingInChinese } from '../../../api/checked-run/zh-CN/findings.ts';
 import { checkedRules, damageTitles, figure2Rules } from '../../../api/checked-run/rules.ts';
 import { damagesZhCN, limitTitleZhCN, rulesZhCN } from '../../../api/checked-run/zh-CN/rules.ts';
@@ -28,6 +29,8 @@ export const reportZhCN: ReportStrings = {
   brokenRule: (rule, step) =>
     `第 ${step} 步违反了${rule in figure2Rules ? '图 2 的' : ''}规则：${checkedRules[rule].title}`,
   theRule: (rule) => `规则：${rulesZhCN[rule].text}`,
+  hints: hintsZhCN,
+  hintAt: (step, hint) => `第 ${step} 步的提示：${hint}`,
   noDamage: '还没有哪次运行因此出现损害，但这条规则仍然必须遵守。',
   limit: (step) => `第 ${step} 步：${limitTitleZhCN}`,
   programError: (step) => `第 ${step} 步程序出错`,

@@ -1,10 +1,4 @@
-import type {
-  CheckedMessage,
-  CheckedRun,
-  CheckedState,
-  CheckedStep,
-  RunFault,
-} from '../../../src/api/checked-run/checked-run.ts';
+import type { CheckedMessage, CheckedRun, CheckedState, CheckedStep, RunFault } from './checked-run.ts';
 
 interface ReceivedMessage {
   readonly message: CheckedMessage;
