@@ -25,6 +25,7 @@ it.each([
     terminal,
     t: reportEn,
     isForPerson,
+    command: 'raft',
     file: devNull,
   });
   expect(lines.flatMap((line) => /^(?:run|elections|replication|Broken rule|A scene)/.exec(line) ?? [])).toEqual(order);
