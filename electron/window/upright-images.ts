@@ -2,7 +2,7 @@
 import { typeOfAttachment } from '../../src/api/attachments/attachments.ts';
 import { turnOf } from '../../src/api/files/orientation.ts';
 import { blocksOf, withoutBlocks } from '../../src/api/files/photo-blocks.ts';
-import { turnedImage, uprightImage, type Embed, type ServedImage } from '../../src/api/files/upright-image.ts';
+import { turnedImage, uprightImage, type Embed, type ServedImage } from '../../src/api/attachments/upright-image.ts';
 
 const embed: Embed = ({ type, bytes }) =>
   Promise.resolve(

@@ -2,7 +2,7 @@
 import { imageAt } from '../../../src/api/attachments/attachments.ts';
 import { withoutLocation } from '../../../src/api/files/photo-location.ts';
 import { addressInPage, linkToFile, pagePreamble } from '../../../src/api/files/saved-page.ts';
-import { uprightImage } from '../../../src/api/files/upright-image.ts';
+import { uprightImage } from '../../../src/api/attachments/upright-image.ts';
 import { failureCode } from '../../client/failure.ts';
 import type { TitledNote } from '../../screens/files/export/note-page.ts';
 import { PageWriter } from '../../screens/files/export/page-writer.ts';

@@ -1,4 +1,4 @@
-import type { Embed } from '../../../src/api/files/upright-image.ts';
+import type { Embed } from '../../../src/api/attachments/upright-image.ts';
 
 export const dataAddressOf: Embed = ({ type, bytes }) =>
   new Promise((resolve, reject) => {

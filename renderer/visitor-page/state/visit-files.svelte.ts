@@ -2,7 +2,7 @@ import { SvelteMap } from 'svelte/reactivity';
 import { savedFileName } from '../../../src/api/attachments/attachments.ts';
 import type { FileLine, ImageLine } from '../../../src/api/attachments/images.ts';
 import { withoutLocation } from '../../../src/api/files/photo-location.ts';
-import { uprightImage } from '../../../src/api/files/upright-image.ts';
+import { uprightImage } from '../../../src/api/attachments/upright-image.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 import { AttachmentsState, type PictureSource } from '../../state/files/attachments-state.ts';
 import { dataAddressOf } from './data-address.ts';

@@ -34,7 +34,7 @@
     <select
       class="input"
       data-testid="encoding-select"
-      bind:value={() => encoding ?? '', (chosen) => onchoose(chosen || undefined)}
+      bind:value={() => encoding ?? '', (chosen: string) => onchoose(chosen || undefined)}
     >
       <option value="">{t.guess}</option>
       {#each systems as system (system)}

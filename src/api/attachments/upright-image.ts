@@ -1,6 +1,6 @@
 /** Makes a browser show a picture upright, losslessly and without decoding it. */
-import { attachmentTypes, isImageType, typeOfAttachment } from '../attachments/attachments.ts';
-import { isTurned, noTurn, turnedSize, turnOf, withoutExif, type PixelSize, type Turn } from './orientation.ts';
+import { attachmentTypes, isImageType, typeOfAttachment } from './attachments.ts';
+import { isTurned, noTurn, turnedSize, turnOf, withoutExif, type PixelSize, type Turn } from '../files/orientation.ts';
 
 export interface ServedImage {
   /** The media type. */
