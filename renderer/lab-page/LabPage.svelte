@@ -68,7 +68,7 @@
 <svelte:head><title>{t.lab.pageTitle} · Raftpad</title></svelte:head>
 
 <div>
-  <Practice {practice} {toast} {copyLink}>
+  <Practice {practice} {toast} {copyLink} isHeaderMinor>
     <header>
       <h1>{t.lab.pageTitle} <small>Raftpad</small></h1>
       <WordsSwitch onchoose={(words: Settings['words']) => choose(i18n.language, words)} />
@@ -105,18 +105,17 @@
     color: var(--ink-3);
     font-weight: 500;
   }
-  @media (max-width: 700px) {
+  @media (max-width: 700px), (max-height: 500px) {
     header {
+      position: relative;
       justify-content: space-between;
       gap: 6px;
       padding: 4px 0;
     }
-    /* A toast takes the header's place, so that it covers neither the ring nor the lesson. */
-    div:has(:global(.toast)) header {
-      visibility: hidden;
-    }
+    /* A toast takes the headline's place, so that it covers neither the ring nor the lesson. */
     div > :global(.toasts) {
       inset: 2px 6px auto;
+      width: auto;
       max-width: none;
       translate: none;
     }
@@ -129,6 +128,7 @@
     }
     div :global(.toast > span) {
       flex: 1;
+      padding-block: 5px;
       white-space: normal;
     }
     h1 {
@@ -137,6 +137,11 @@
       height: 1px;
       overflow: hidden;
       clip-path: inset(50%);
+    }
+  }
+  @media (max-height: 500px) and (min-width: 600px) {
+    div > :global(.toasts) {
+      right: 56%;
     }
   }
 </style>

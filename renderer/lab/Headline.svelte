@@ -42,7 +42,7 @@
   }
   @container (min-width: 480px) and (max-width: 719px) {
     p {
-      --lines: 4;
+      --lines: var(--headline-lines, 4);
     }
   }
   @keyframes rise {

@@ -13,6 +13,7 @@
   import Segments from '../ui/Segments.svelte';
   import { i18n } from '../i18n/i18n.svelte.ts';
   import Clients from './Clients.svelte';
+  import CompactStage from './CompactStage.svelte';
   import Diagram from './time/Diagram.svelte';
   import type { FaultPage } from './inspector/fault-items.ts';
   import Inspected from './inspector/Inspected.svelte';
@@ -20,6 +21,8 @@
   import Headline from './Headline.svelte';
   import { messageStylesIn, tracedLegend, type Legend } from './legend.ts';
   import Logs from './logs/Logs.svelte';
+  import { conflictingIndexes } from './logs/log-rows.ts';
+  import LogsLegend from './logs/LogsLegend.svelte';
   import './marks.css';
   import { shapeOf } from './message-styles.ts';
   import Outcome from './inspector/Outcome.svelte';
@@ -51,6 +54,8 @@
     pageOf: (target: Selection) => FaultPage | null;
     menuItems: Snippet;
     belowLogs?: Snippet;
+    /** For a simulation that shares a small screen with a lesson. See `CompactStage`. */
+    compact?: 'portrait' | 'landscape' | undefined;
     time: Snippet;
   }
   let {
@@ -64,6 +69,7 @@
     legend = tracedLegend,
     stepMs,
     isStill,
+    compact,
     ...rest
   }: Props = $props();
   const words = $derived(i18n.messages.stage);
@@ -78,7 +84,6 @@
   const outcomeMs = 150;
 
   let stage: HTMLElement;
-  let pane: HTMLElement;
   let picture = $state<'ring' | 'diagram'>('ring');
   let zoom = $state(3);
   let selected = $state.raw<{ target: Selection; spared: readonly Box[] } | null>(null);
@@ -90,7 +95,9 @@
   const isCrowd = $derived(members.length > smallClusterSize);
   const target = $derived(selected?.target ?? null);
   const followed = $derived(rest.history.find((message) => isSame(message, inspected)));
-  const requests = $derived(view.requests ?? []);
+  const requests = $derived(source === 'simulation' ? (view.requests ?? []) : []);
+  const showsClients = $derived(requests.some(({ state }) => !isStill || state === 'unanswered'));
+  const shownHint = $derived(picture === 'ring' ? hint : words.diagramHint);
 
   $effect(() => rest.onhistory(picture === 'diagram' ? spanMs : inspected !== null && !isTraced ? outcomeMs : 0));
   $effect(() => {
@@ -101,7 +108,10 @@
   const isSame = (a: PastMessage, b: PastMessage | null): boolean => a.id === b?.id && a.sentAtMs === b.sentAtMs;
 
   function select(object: Selection, event: MouseEvent | KeyboardEvent): void {
-    const boxes: Box[] = [stage, pane, event.currentTarget as Element].map((each) => each.getBoundingClientRect());
+    const element = event.currentTarget as Element;
+    const boxes: Box[] = [stage, element.closest('.picture') ?? element, element].map((each) =>
+      each.getBoundingClientRect(),
+    );
     // Add the click position, if there is one: the bounding box of a link or of the messages is much larger.
     if (event instanceof MouseEvent && object.type !== 'member')
       boxes.push(new DOMRect(event.clientX - 8, event.clientY - 8, 16, 16));
@@ -123,101 +133,128 @@
   }
 </script>
 
-<div class="stage" bind:this={stage}>
-  <div
-    class="grid"
-    style:--height="{members.length <= 5 ? 385 : isCrowd ? 420 : 455}px"
-    class:simulated={source === 'simulation'}
-    class:wide={picture === 'diagram' || isCrowd}
-  >
-    <div class="top">
-      <Headline {sentence} {event} />
-      <Segments
-        label={words.picture}
-        choices={[
-          { value: 'ring', name: words.ring },
-          { value: 'diagram', name: words.diagram },
-        ]}
-        current={picture}
-        testId="lab-picture"
-        onchoose={choosePicture}
-      />
-      <Menu label={t.more}>{@render rest.menuItems()}</Menu>
-    </div>
-    <section class="pane picture" bind:this={pane}>
-      <ul class="legend">
-        {#each messageStylesIn(legend) as look (look)}
-          <li>
-            <svg aria-hidden="true"
-              ><path class="message {look}" d={shapeOf(look, { x: 7, y: 6 }, look === 'snapshot' ? 0.7 : 0.9)} /></svg
-            >
-            {words.legend[look]}
-          </li>
-        {/each}
-      </ul>
-      {#if picture === 'ring'}
-        <Ring
-          view={isStill ? { ...view, messages: [] } : view}
-          {t}
-          {roles}
-          hasFaults={source === 'simulation' || source === 'played'}
-          selected={target}
-          onselect={select}
-        />
-      {:else}
-        <Diagram
-          {view}
-          {t}
-          {roles}
-          history={rest.history}
-          periods={rest.periods}
-          {spanMs}
-          {stepMs}
-          selected={target}
-          onselect={select}
-        />
-      {/if}
-      <footer class:short={isTraced}>
-        <div>
-          {#if selected === null && followed?.end && view.atMs - followed.end.atMs < outcomeMs && !inspected?.end}
-            <div class="outcome" role="status">
-              <Outcome
-                caption={words.facts.at(nameOf(followed.to, t))}
-                outcome={followed.end.outcome}
-                isTermAdopted={followed.end.isTermAdopted}
-              />
-            </div>
-          {/if}
-          {#if source === 'simulation' && requests.some(({ state }) => !isStill || state === 'unanswered')}
-            <Clients {requests} {t} />
-          {:else}
-            <p class="hint">{picture === 'ring' ? hint : words.diagramHint}</p>
-          {/if}
-        </div>
-        {#if picture === 'diagram'}
-          {#each [1, -1] as step (step)}
-            <button
-              type="button"
-              class="button quiet square"
-              aria-label={step > 0 ? words.zoomOut : words.zoomIn}
-              title={step > 0 ? words.zoomOut : words.zoomIn}
-              disabled={spansMs[zoom + step] === undefined}
-              data-testid={step > 0 ? 'lab-zoom-out' : 'lab-zoom-in'}
-              onclick={() => (zoom += step)}>{step > 0 ? '−' : '+'}</button
-            >
-          {/each}
-        {/if}
-      </footer>
-    </section>
-    <Logs
-      {members}
+{#snippet headline()}<Headline {sentence} {event} />{/snippet}
+
+{#snippet menu()}<Menu label={t.more}>{@render rest.menuItems()}</Menu>{/snippet}
+
+{#snippet pictureSwitch()}
+  <Segments
+    label={words.picture}
+    choices={[
+      { value: 'ring', name: words.ring },
+      { value: 'diagram', name: words.diagram },
+    ]}
+    current={picture}
+    testId="lab-picture"
+    onchoose={choosePicture}
+  />
+{/snippet}
+
+{#snippet messageLegend()}
+  <ul class="legend">
+    {#each messageStylesIn(legend) as look (look)}
+      <li>
+        <svg aria-hidden="true"
+          ><path class="message {look}" d={shapeOf(look, { x: 7, y: 6 }, look === 'snapshot' ? 0.7 : 0.9)} /></svg
+        >
+        {words.legend[look]}
+      </li>
+    {/each}
+  </ul>
+{/snippet}
+
+{#snippet drawing()}
+  {#if picture === 'ring'}
+    <Ring
+      view={isStill ? { ...view, messages: [] } : view}
       {t}
-      {legend}
-      selected={target?.type === 'member' ? target.member : null}
-      children={rest.belowLogs}
+      {roles}
+      hasFaults={source === 'simulation' || source === 'played'}
+      isFlat={compact !== undefined}
+      selected={target}
+      onselect={select}
     />
-    <section class="pane time">{@render rest.time()}</section>
-  </div>
+  {:else}
+    <Diagram
+      {view}
+      {t}
+      {roles}
+      history={rest.history}
+      periods={rest.periods}
+      {spanMs}
+      {stepMs}
+      selected={target}
+      onselect={select}
+    />
+  {/if}
+{/snippet}
+
+{#snippet footer()}
+  <footer class:short={isTraced || (compact !== undefined && requests.length === 0)}>
+    <div>
+      {#if selected === null && followed?.end && view.atMs - followed.end.atMs < outcomeMs && !inspected?.end}
+        <div class="outcome" role="status">
+          <Outcome
+            caption={words.facts.at(nameOf(followed.to, t))}
+            outcome={followed.end.outcome}
+            isTermAdopted={followed.end.isTermAdopted}
+          />
+        </div>
+      {/if}
+      {#if showsClients}
+        <Clients {requests} {t} />
+      {:else if compact === undefined}
+        <p class="hint">{shownHint}</p>
+      {/if}
+    </div>
+    {#if picture === 'diagram'}
+      {#each [1, -1] as step (step)}
+        <button
+          type="button"
+          class="button quiet square"
+          aria-label={step > 0 ? words.zoomOut : words.zoomIn}
+          title={step > 0 ? words.zoomOut : words.zoomIn}
+          disabled={spansMs[zoom + step] === undefined}
+          data-testid={step > 0 ? 'lab-zoom-out' : 'lab-zoom-in'}
+          onclick={() => (zoom += step)}>{step > 0 ? '−' : '+'}</button
+        >
+      {/each}
+    {/if}
+  </footer>
+{/snippet}
+
+{#snippet logs()}
+  <Logs
+    {members}
+    {t}
+    legend={compact === undefined ? legend : null}
+    selected={target?.type === 'member' ? target.member : null}
+    children={rest.belowLogs}
+  />
+{/snippet}
+
+<div class="stage" bind:this={stage}>
+  {#if compact === undefined}
+    <div
+      class="grid"
+      style:--height="{members.length <= 5 ? 385 : isCrowd ? 420 : 455}px"
+      class:wide={picture === 'diagram' || isCrowd}
+    >
+      <div class="top">{@render headline()}{@render pictureSwitch()}{@render menu()}</div>
+      <section class="pane picture">{@render messageLegend()}{@render drawing()}{@render footer()}</section>
+      {@render logs()}
+      <section class="pane time">{@render rest.time()}</section>
+    </div>
+  {:else}
+    <CompactStage orientation={compact} {headline} {menu} {drawing} {footer} {logs}>
+      <section class="pane time">{@render rest.time()}</section>
+      {@render pictureSwitch()}
+      <p class="hint">{shownHint}</p>
+      {@render messageLegend()}
+      <p class="hint">{words.logs.hint}</p>
+      <LogsLegend {legend} hasContradiction={conflictingIndexes(members).size > 0} />
+    </CompactStage>
+  {/if}
   {#if selected !== null}
     {@const { spared } = selected}
     <Inspected
@@ -292,10 +329,12 @@
     font-size: 12px;
   }
   .time {
-    grid-area: time;
     min-width: 0;
-    margin-top: 12px;
     padding: 8px 14px 8px;
+  }
+  .grid > .time {
+    grid-area: time;
+    margin-top: 12px;
   }
   @container (max-width: 719px) {
     .grid {
@@ -318,41 +357,6 @@
       background: var(--paper);
       gap: 4px;
       padding-bottom: 6px;
-    }
-  }
-  /* On a phone, a lesson shares the screen, so the headline, ring and logs come first and have no frames. */
-  @media (max-width: 700px) {
-    .grid.simulated {
-      --ring: clamp(236px, 37dvh, var(--height));
-      grid-template-areas: 'sentence menu' 'ring ring' 'footer footer' 'logs logs' 'legend legend' 'switch switch' 'time time';
-      grid-template-rows: auto var(--ring) repeat(5, auto);
-      grid-template-columns: minmax(0, 1fr) auto;
-      align-content: start;
-      gap: 0 4px;
-    }
-    .simulated > :is(.top, .picture) {
-      display: contents;
-    }
-    .simulated > .top > :global(*) {
-      grid-area: menu;
-    }
-    .simulated > .top > :global([role='status']) {
-      grid-area: sentence;
-    }
-    .simulated > .top > :global([role='group']) {
-      grid-area: switch;
-      margin-top: 10px;
-    }
-    .simulated > .picture > :global(*) {
-      grid-area: ring;
-    }
-    .simulated > .picture > .legend {
-      grid-area: legend;
-      margin-top: 8px;
-    }
-    .simulated > .picture > footer {
-      grid-area: footer;
-      align-items: center;
     }
   }
 </style>

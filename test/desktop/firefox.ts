@@ -37,6 +37,7 @@ async function passLesson(): Promise<void> {
   await ask('POST', '/url', { url: pathToFileURL(join(outputDirectory, 'lab', 'index.html')).href });
   while ((await find(`${lessonPassed}, ${lessonButtons}`)) && !(await exists(lessonPassed))) await goOn();
   await pointAndClick('[data-testid=lab-member][data-role=leader] .disc');
+  await click('[data-testid=lab-details]');
   await find('[data-testid=lab-progress]');
   await screenshot('inspector');
   await click('[data-testid=inspector-close]');

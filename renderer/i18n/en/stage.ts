@@ -22,6 +22,7 @@ export const stageEn = {
   refused: (name: string): string => `refused ${name}`,
   unknownRole: 'not recorded',
   lessons: 'Lessons',
+  showControls: 'Show the controls and legends',
 
   legend: {
     change: 'change',
@@ -73,6 +74,7 @@ export const stageEn = {
   },
 
   facts: {
+    details: 'Technical details',
     votes: 'Votes',
     preVotes: 'Would be elected by',
     stateMachine: 'Result',

@@ -21,6 +21,7 @@ export const stageZhCN: typeof stageEn = {
   refused: (name) => `拒绝了${name}`,
   unknownRole: '没有记录',
   lessons: '课程',
+  showControls: '显示播放控件和图例',
 
   legend: {
     change: '修改',
@@ -69,6 +70,7 @@ export const stageZhCN: typeof stageEn = {
   },
 
   facts: {
+    details: '技术细节',
     votes: '得票',
     preVotes: '支持者',
     stateMachine: '结果',

@@ -1,12 +1,10 @@
 <!-- The state of a member or the fields of a message, in the inspector. -->
 <script lang="ts">
-  import type { MemberView } from '../../../src/simulation/lab/view/view.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import type { Fact } from './facts.ts';
-  import { nameOf, type NarrationStrings } from '../sentence.ts';
   import { termColor } from '../terms.ts';
 
-  let { facts, peers = [], t }: { facts: readonly Fact[]; peers?: MemberView['peers']; t: NarrationStrings } = $props();
+  let { facts }: { facts: readonly Fact[] } = $props();
   const words = $derived(i18n.messages.stage);
   const shownEntries = 6;
 </script>
@@ -28,18 +26,6 @@
     </dd>
   {/each}
 </dl>
-{#if peers.length > 0}
-  <table data-testid="lab-progress">
-    <thead>
-      <tr><td></td><th scope="col">nextIndex</th><th scope="col">matchIndex</th></tr>
-    </thead>
-    <tbody>
-      {#each peers as { member, nextIndex, matchIndex } (member)}
-        <tr><th scope="row">{nameOf(member, t)}</th><td>{nextIndex}</td><td>{matchIndex}</td></tr>
-      {/each}
-    </tbody>
-  </table>
-{/if}
 
 <style>
   dl {
@@ -47,13 +33,11 @@
     grid-template-columns: auto minmax(0, 1fr);
     gap: 3px 14px;
   }
-  dt,
-  th {
+  dt {
     color: var(--ink-2);
     font-weight: 450;
   }
-  dd,
-  td {
+  dd {
     font-weight: 600;
     font-variant-numeric: tabular-nums;
     overflow-wrap: anywhere;
@@ -68,18 +52,5 @@
     background: color-mix(in srgb, var(--term) 22%, var(--raised));
     font-size: 12px;
     font-weight: 500;
-  }
-  table {
-    width: 100%;
-    padding-top: 6px;
-    border-top: 1px solid var(--hair);
-    border-spacing: 0;
-    text-align: end;
-  }
-  th {
-    text-align: end;
-  }
-  tbody th {
-    text-align: start;
   }
 </style>

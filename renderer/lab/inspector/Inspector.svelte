@@ -14,11 +14,12 @@
     spared: readonly Box[];
     /** Puts the menu below the facts, so that both fit beside the stage. */
     isNarrow: boolean;
+    startsWithActions: boolean;
     facts: Snippet | undefined;
     onturn: (target: FaultTarget) => void;
     onclose: () => void;
   }
-  let { target, page, spared, isNarrow, facts, onturn, onclose }: Props = $props();
+  let { target, page, spared, isNarrow, startsWithActions, facts, onturn, onclose }: Props = $props();
   let popover: HTMLDivElement;
 
   $effect(() => popover.showPopover());
@@ -27,12 +28,16 @@
   $effect(() => {
     void target;
     void tick().then(() => {
-      const size = { width: popover.offsetWidth, height: popover.offsetHeight };
-      const { left = 0, top = 0 } = placeBeside(spared, size, { width: innerWidth, height: innerHeight }) ?? {};
-      Object.assign(popover.style, { left: `${left}px`, top: `${top}px` });
+      place();
       (menuItems(popover)[0] ?? popover).focus({ preventScroll: true });
     });
   });
+
+  function place(): void {
+    const size = { width: popover.offsetWidth, height: popover.offsetHeight };
+    const { left = 0, top = 0 } = placeBeside(spared, size, { width: innerWidth, height: innerHeight }) ?? {};
+    Object.assign(popover.style, { left: `${left}px`, top: `${top}px` });
+  }
 
   function choose({ leadsTo }: FaultItem): void {
     if (typeof leadsTo !== 'function') return onturn(leadsTo);
@@ -43,6 +48,10 @@
   /** Only the width matters: a phone's viewport height changes whenever its address bar moves. */
   const widthAtOpening = innerWidth;
 </script>
+
+{#snippet contents()}
+  {#if facts !== undefined}<div class="contents">{@render facts()}</div>{/if}
+{/snippet}
 
 <svelte:window onresize={() => innerWidth !== widthAtOpening && popover.hidePopover()} />
 
@@ -67,8 +76,9 @@
       onclick={() => popover.hidePopover()}><Icon name="close" size={16} /></button
     >
   </div>
-  <div class="columns" class:narrow={isNarrow}>
-    {#if facts !== undefined}<div class="contents">{@render facts()}</div>{/if}
+  <!-- A disclosure among the facts changes the size. -->
+  <div class="columns" class:narrow={isNarrow} ontogglecapture={place}>
+    {#if !startsWithActions}{@render contents()}{/if}
     {#if page.items.length > 0}
       <div class="menu items" role="menu" aria-label={page.title}>
         {#each page.items as item, position (position)}
@@ -81,6 +91,7 @@
         {/each}
       </div>
     {/if}
+    {#if startsWithActions}{@render contents()}{/if}
   </div>
 </div>
 
@@ -126,7 +137,12 @@
     padding-inline-start: 6px;
     border-inline-start: 1px solid var(--hair);
   }
-  @media (min-width: 701px) {
+  .items + .contents {
+    margin-inline-start: 6px;
+    padding-inline-start: 14px;
+    border-inline-start: 1px solid var(--hair);
+  }
+  @media (min-width: 701px) and (min-height: 501px) {
     .narrow {
       display: block;
       max-width: 350px;
@@ -142,7 +158,7 @@
     }
   }
   /* On a phone, use a bottom sheet, so that the menu is within thumb's reach. */
-  @media (max-width: 700px) {
+  @media (max-width: 700px), (max-height: 500px) {
     .menu.inspector {
       inset: auto 8px 8px !important;
       width: auto;
@@ -157,7 +173,7 @@
     }
     .items {
       display: grid;
-      grid-template-columns: 1fr 1fr;
+      grid-template-columns: repeat(auto-fit, minmax(140px, 1fr));
       width: auto;
       line-height: 1.25;
     }
@@ -165,6 +181,12 @@
       position: sticky;
       bottom: -6px;
       padding: 4px 0;
+      border: 0;
+      border-top: 1px solid var(--hair);
+    }
+    .items + .contents {
+      margin: 4px 0 0;
+      padding: 8px 8px 0;
       border: 0;
       border-top: 1px solid var(--hair);
     }

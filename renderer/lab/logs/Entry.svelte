@@ -22,7 +22,9 @@
 
   /** A hexagon is narrower at the height of the word. */
   const padding = $derived(entry.kind === 'configuration' ? 10 : 3);
-  const wordSize = $derived(fontSizeToFit(word, width - padding, 8.5, Math.min(12, width / 2.7, height / 2.8)));
+  const wordSize = $derived(
+    fontSizeToFit(word, width - padding, 8.5, Math.min(12, Math.max(9.5, width / 2.7), height / 2.4)),
+  );
   const hasWord = $derived(word !== '' && height >= 22);
   const termSize = $derived(Math.min(hasWord ? 14 : 15, height * (hasWord ? 0.44 : 0.7)));
   const cut = $derived(Math.min(7, height / 4));
@@ -46,7 +48,9 @@
     >{String(entry.term).slice(-3)}</text
   >
   {#if hasWord}
-    <text x={width / 2} y={height / 2 + wordSize} font-size={wordSize}>{truncateToWidth(word, width, wordSize)}</text>
+    <text x={width / 2} y={height / 2 + Math.min(wordSize, height / 2 - 2.5)} font-size={wordSize}
+      >{truncateToWidth(word, width + 2, wordSize)}</text
+    >
   {/if}
 </g>
 

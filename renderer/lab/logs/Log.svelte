@@ -20,12 +20,14 @@
     end: number;
     cellWidth: number;
     height: number;
+    /** The distance of the leader's markers from the boxes. */
+    markerGap: number;
   }
-  let { t, member, progress, contradicted, hasWords, origin, end, cellWidth, height }: Props = $props();
+  let { t, member, progress, contradicted, hasWords, origin, end, cellWidth, height, markerGap }: Props = $props();
   const { logs: words, facts } = $derived(i18n.messages.stage);
   const { log, snapshot, snapshotIndex, commitIndex, durableIndex, lastIndex } = $derived(member);
 
-  const gap = $derived(cellWidth < 36 ? 3 : 5);
+  const gap = $derived(cellWidth < 28 ? 2 : cellWidth < 36 ? 3 : 5);
   const xOf = (index: number): number => (index - origin) * cellWidth;
   const middleOf = (index: number): number => xOf(index) + (cellWidth - gap) / 2;
   const isVisible = (index: number): boolean => index >= origin && index <= end;
@@ -84,10 +86,17 @@
   <path class="commit" d="M{xOf(commitIndex + 1) - gap / 2} -2v{height + 4}" data-testid="lab-commit" />
 {/if}
 {#if progress !== undefined && isVisible(progress.matchIndex)}
-  <circle class="match" cx={middleOf(progress.matchIndex)} cy={height + 4.5} r="2.75" data-testid="lab-match" />
+  <circle
+    class="match"
+    cx={middleOf(progress.matchIndex)}
+    cy={height + markerGap + 3}
+    r="2.75"
+    data-testid="lab-match"
+  />
 {/if}
-{#if progress !== undefined && isVisible(progress.nextIndex)}
-  <path class="next" d="M{middleOf(progress.nextIndex)} {height + 1.5}l4 6h-8z" data-testid="lab-next" />
+{#if progress !== undefined && progress.nextIndex >= origin && progress.nextIndex <= end + 1}
+  {@const x = progress.nextIndex <= end ? middleOf(progress.nextIndex) : xOf(end + 1)}
+  <path class="next" d="M{x} {height + markerGap}l4 6h-8z" data-testid="lab-next" />
 {/if}
 
 <style>

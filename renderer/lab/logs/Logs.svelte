@@ -5,7 +5,7 @@
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import type { Legend } from '../legend.ts';
   import Log from './Log.svelte';
-  import { cellWidthFor, conflictingIndexes, logRows, type LogRow } from './log-rows.ts';
+  import { cellWidthFor, conflictingIndexes, fitsWhole, logRows, type LogRow } from './log-rows.ts';
   import LogsLegend from './LogsLegend.svelte';
   import { columnWidth, truncateToWidth, shortenName, fontSizeToFit } from '../names.ts';
   import { nameOf, type NarrationStrings } from '../sentence.ts';
@@ -15,7 +15,8 @@
     t: NarrationStrings;
     /** The member being inspected. If it is a leader, its progress markers are shown. */
     selected: number | null;
-    legend: Legend;
+    /** Null for only the rows, without a frame, title or legend. */
+    legend: Legend | null;
     children?: Snippet | undefined;
   }
   let { members, t, selected, legend, children }: Props = $props();
@@ -23,7 +24,11 @@
 
   /** People can scroll back this many entries. */
   const longestRuler = 60;
-  const rulerHeight = 22;
+  const isBare = $derived(legend === null);
+  const rulerHeight = $derived(isBare ? 16 : 22);
+  const rulerBaseline = $derived(isBare ? 12 : 14);
+  /** The least height in which a box shows both its term and its word. */
+  const lowestRow = 29;
   let width = $state(400);
   let height = $state(300);
   let scroller: HTMLElement;
@@ -45,17 +50,30 @@
     return (inspected?.role === 'leader' ? inspected : members[leaderIn({ members }) ?? -1])?.peers ?? [];
   });
 
-  const nameWidth = $derived(Math.min(width * 0.3, Math.max(isGrouped ? 88 : 0, columnWidth(t.names, 13))));
-  const valueWidth = $derived(hasWords ? (width < 420 ? 54 : 66) * (valueKind === 'store' ? 1.8 : 1) : 0);
+  const longest = $derived(Math.max(0, ...members.map(({ lastIndex }) => lastIndex)));
+  const nameWidth = $derived(
+    Math.min(width * 0.3, Math.max(isGrouped ? 88 : 0, columnWidth(t.names, 13) - (width < 420 ? 4 : 0))),
+  );
+  /** The lab's results make way for the logs, if these then fit without scrolling. */
+  const valueWidth = $derived.by(() => {
+    const wanted = hasWords ? (width < 420 ? 50 : 66) * (valueKind === 'store' ? 1.8 : 1) : 0;
+    const isInTheWay = fitsWhole(longest, width - nameWidth) && !fitsWhole(longest, width - nameWidth - wanted);
+    return valueKind === 'value' && isInTheWay ? 0 : wanted;
+  });
   const logsWidth = $derived(width - nameWidth - valueWidth);
-  const rowHeight = $derived(Math.max(isGrouped ? 36 : 24, Math.min(64, (height - rulerHeight - 1) / rows.length)));
+  const rowHeight = $derived(
+    Math.max(isGrouped ? 36 : lowestRow, Math.min(64, (height - rulerHeight - 1) / rows.length)),
+  );
   /** Only allow a vertical scrollbar when it is needed, because two scrollbars can keep each other on screen. */
   const isTooTall = $derived(rulerHeight + rowHeight * rows.length > height);
-  const boxHeight = $derived(Math.round(Math.min(46, rowHeight - (rowHeight < 36 ? 8 : 11))));
+  const boxHeight = $derived(Math.round(Math.min(46, rowHeight - Math.min(11, rowHeight - 23, rowHeight / 4))));
 
-  const longest = $derived(Math.max(0, ...members.map(({ lastIndex }) => lastIndex)));
   /** Leaves room for the nextIndex marker, but not for an incorrect one far beyond the logs. */
-  const last = $derived(Math.max(1, peers.some(({ nextIndex }) => nextIndex > longest) ? longest + 1 : longest));
+  const hasNextColumn = $derived(
+    peers.some(({ nextIndex }) => nextIndex > longest) &&
+      !(fitsWhole(longest, logsWidth) && !fitsWhole(longest + 1, logsWidth)),
+  );
+  const last = $derived(Math.max(1, hasNextColumn ? longest + 1 : longest));
   const first = $derived(Math.max(1, last - longestRuler + 1));
   const cellWidth = $derived(cellWidthFor(last - first + 1, logsWidth, hasWords));
   const cells = $derived(Math.max(1, Math.floor(logsWidth / cellWidth)));
@@ -82,10 +100,14 @@
   const namesOf = (row: LogRow): string[] => row.members.map((member) => nameOf(member, t));
 </script>
 
-<section class="pane" style:--rows={Math.min(rows.length, 9)}>
-  <header>
+<section
+  class={isBare ? 'bare' : 'pane'}
+  style:--rows={Math.min(rows.length, 9)}
+  style:--least="{rulerHeight + lowestRow * rows.length + 1}px"
+>
+  <header class:visually-hidden={isBare && latestOrigin === first}>
     <h2>{words.title}</h2>
-    <span>{words.hint}</span>
+    <span>{isBare ? '' : words.hint}</span>
     {#if origin > first}
       <button
         type="button"
@@ -118,13 +140,13 @@
   >
     <svg {width} height={Math.floor(rulerHeight + rowHeight * rows.length)} role="group">
       <g class="ruler" aria-hidden="true" data-testid="lab-ruler">
-        <text class="caption" y="14">{words.index}</text>
+        <text class="caption" y={rulerBaseline}>{words.index}</text>
         {#each { length: cells }, column}
           {#if (origin + column) % rulerStep === 0}
-            <text x={nameWidth + (column + 0.5) * cellWidth - 2} y="14">{origin + column}</text>
+            <text x={nameWidth + (column + 0.5) * cellWidth - 2} y={rulerBaseline}>{origin + column}</text>
           {/if}
         {/each}
-        {#if hasWords}<text class="caption end" x={width} y="14">{words[valueKind]}</text>{/if}
+        {#if valueWidth > 0}<text class="caption end" x={width} y={rulerBaseline}>{words[valueKind]}</text>{/if}
       </g>
       {#each rows as row, position (position)}
         {@const { log, power, commitIndex, lastIndex, applied } = row.shown}
@@ -143,7 +165,7 @@
           data-texts={log.flatMap(({ text }) => (text === '' ? [] : [text])).join(' · ')}
         >
           <text class="name" y={middle - (names.length > 1 ? 7 : 0)}
-            >{truncateToWidth(shortenName(names[0] ?? ''), nameWidth - 4, 13)}</text
+            >{truncateToWidth(shortenName(names[0] ?? ''), nameWidth - 3, 13)}</text
           >
           {#if names.length > 1}<text class="others" y={middle + 8}>{words.others(names.length - 1)}</text>{/if}
           <g transform="translate({nameWidth})">
@@ -157,9 +179,10 @@
               {end}
               {cellWidth}
               height={boxHeight}
+              markerGap={Math.min(1.5, rowHeight - boxHeight - 7)}
             />
           </g>
-          {#if applied !== undefined}
+          {#if applied !== undefined && valueWidth > 0}
             {@const size = fontSizeToFit(value ?? '–', valueWidth - 14, 9, 12.5)}
             {@const pill = Math.min(24, boxHeight)}
             <g class="value" class:empty={value === undefined} transform="translate({width - valueWidth + 6})">
@@ -173,7 +196,7 @@
       {/each}
     </svg>
   </div>
-  <LogsLegend {legend} hasContradiction={contradicted.size > 0} />
+  {#if legend !== null}<LogsLegend {legend} hasContradiction={contradicted.size > 0} />{/if}
   {@render children?.()}
 </section>
 
@@ -219,19 +242,18 @@
     grid-area: 1 / 1;
   }
   @container (max-width: 719px) {
-    section {
+    .pane {
       grid-template-rows: auto calc(34px + var(--rows) * 35px);
     }
   }
-  /* In a lesson on a phone, the logs must fit between the ring and the lesson's card. */
-  @media (max-width: 700px) {
-    :global(.simulated) > section {
-      grid-template-rows: calc(24px + var(--rows) * 26px);
-      padding: 0 8px 8px;
-    }
-    :global(.simulated) header {
-      order: 1;
-    }
+  .bare {
+    grid-template-rows: minmax(var(--least), 1fr);
+    gap: 0;
+    padding: 0;
+    overflow: visible;
+  }
+  .bare > header {
+    order: 1;
   }
   svg {
     position: sticky;
@@ -239,7 +261,7 @@
     grid-area: 1 / 1;
   }
   .off {
-    opacity: 0.55;
+    opacity: 0.7;
   }
   text {
     fill: var(--ink-3);
@@ -277,7 +299,8 @@
   }
   @keyframes applied {
     from {
-      fill: color-mix(in srgb, var(--accent) 55%, var(--raised));
+      fill: var(--accent);
+      fill-opacity: 0.55;
     }
   }
 </style>

@@ -37,9 +37,19 @@ export function conflictingIndexes(members: readonly MemberView[]): Set<number> 
   return indexes;
 }
 
+/** The narrowest box, including its gap, in which a word of five letters is legible. */
+const narrowestCell = 25;
+/** A longer log scrolls. */
+const longestFittedLog = 14;
+
+/** Whether a log can be shown whole in this width. */
+export function fitsWhole(entries: number, width: number): boolean {
+  return entries <= longestFittedLog && entries * narrowestCell <= width;
+}
+
 /** Returns the width of a box, including its gap. Short logs shrink to fit, and longer ones scroll. */
 export function cellWidthFor(entries: number, width: number, hasWords: boolean): number {
   const [widest, scrolling] = hasWords ? [62, 50] : [44, 36];
   const fitting = width / entries;
-  return Math.floor(Math.min(widest, entries <= 14 && fitting >= 26 ? fitting : Math.max(fitting, scrolling)));
+  return Math.floor(Math.min(widest, fitsWhole(entries, width) ? fitting : Math.max(fitting, scrolling)));
 }

@@ -33,8 +33,10 @@
     copyLink: (moment: string) => Promise<void>;
     /** The header of the app or the web page. */
     children: Snippet;
+    /** Whether the header has only settings, which a phone shows below the stage. */
+    isHeaderMinor?: boolean;
   }
-  let { practice, toast, copyLink, children }: Props = $props();
+  let { practice, toast, copyLink, children, isHeaderMinor = false }: Props = $props();
   const t = $derived(i18n.messages.lab);
   const view = $derived(practice.view);
   const members = $derived(view?.members ?? []);
@@ -55,7 +57,17 @@
   let player = $state.raw<RunPlayer | null>(null);
   const commands = $derived(player === null ? labCommands(practice, t) : playerCommands(player, t));
   const requested = $derived(commands.filter((each) => isRequested(each, practice)));
-  const isPhone = new MediaQuery('max-width: 700px');
+  /** The styles of the lab use the same queries. */
+  const isPhone = new MediaQuery('(max-width: 700px), (max-height: 500px)');
+  const isLandscape = new MediaQuery('(max-height: 500px) and (min-width: 600px)');
+  /** The widths that the full and the compact stage need to show the ring beside the logs. */
+  const leastWidth = { full: 734, landscape: 590 };
+  let stageWidth = $state(leastWidth.full);
+  const compact = $derived.by(() => {
+    if (isLandscape.current && stageWidth >= leastWidth.landscape) return 'landscape';
+    return stageWidth < leastWidth.full ? 'portrait' : undefined;
+  });
+  const isHeaderBelow = $derived(isHeaderMinor && isPhone.current && player === null);
   /** Changes whenever a lesson has something new to show. */
   const lessonStep = $derived(`${practice.task?.lesson} ${practice.task?.task} ${practice.task?.done}`);
 
@@ -95,10 +107,10 @@
     else if (document.querySelector(':popover-open') === null) practice.release();
   }
 
-  /** On a phone, the user may have scrolled down to the logs or the controls. */
+  /** On a small screen, the user may have scrolled down to the controls. */
   function returnToRing(pictures: HTMLElement): void {
     void lessonStep;
-    if (isPhone.current) pictures.scrollTop = 0;
+    if (compact !== undefined) pictures.scrollTop = 0;
   }
 
   function foldLessons({ target }: MouseEvent): void {
@@ -140,7 +152,7 @@
 <main data-testid="practice" ontogglecapture={menuToggled}>
   <Scaled width={1200} height={memberCount <= 5 ? 720 : 770}
     ><div class="page" class:checked={player !== null}>
-      {@render children()}
+      {#if !isHeaderBelow}{@render children()}{/if}
       {#if player !== null}
         <div class="course"><RunSteps {player} onclose={() => (practice.openedRun = null)} /></div>
         <div class="pictures">
@@ -154,7 +166,12 @@
           </RunStage>
         </div>
       {:else if practice.openedRun === null}
-        <div class="course" class:open={showsLessons} onclickcapture={foldLessons}>
+        <div
+          class="course"
+          class:open={showsLessons}
+          class:lesson={practice.task !== null}
+          onclickcapture={foldLessons}
+        >
           <button
             type="button"
             class="button unfold"
@@ -166,12 +183,13 @@
           <Course {practice} oncopy={() => void copyMoment()} />
         </div>
         {#if view !== null}
-          <div class="pictures" {@attach returnToRing}>
+          <div class="pictures" class:compact bind:offsetWidth={stageWidth} {@attach returnToRing}>
             <Stage
               {view}
               {t}
               {roles}
               source="simulation"
+              {compact}
               legend={{ ...tracedLegend, hasPreVotes: practice.extensions.preVote, hasProgress: true }}
               isStill={practice.isStill}
               history={practice.history}
@@ -209,7 +227,7 @@
                       onclick={() => practice.continueFromHere()}>{t.continue}</button
                     >
                   {/if}
-                  {#if !isPhone.current}{@render requestedButtons()}{/if}
+                  {#if compact === undefined}{@render requestedButtons()}{/if}
                   {#snippet end()}<Safety {view} />{/snippet}
                 </Controls>
                 <Timeline
@@ -222,8 +240,11 @@
                 />
               {/snippet}
             </Stage>
+            {#if isHeaderBelow}{@render children()}{/if}
           </div>
-          {#if isPhone.current && requested.length > 0}<div class="requested">{@render requestedButtons()}</div>{/if}
+          {#if compact !== undefined && requested.length > 0}
+            <div class="requested">{@render requestedButtons()}</div>
+          {/if}
         {/if}
       {/if}
     </div></Scaled
@@ -248,7 +269,7 @@
   }
   .page {
     display: grid;
-    grid-template: minmax(56px, auto) minmax(0, 1fr) / 264px minmax(0, 1fr);
+    grid-template: minmax(56px, auto) minmax(0, 1fr) auto / 264px minmax(0, 1fr);
     gap: 0 16px;
     padding: 0 18px 0 24px;
   }
@@ -267,6 +288,22 @@
     padding-inline: 2px 12px;
     overflow-y: auto;
   }
+  .course {
+    grid-row: 2 / 4;
+  }
+  .pictures.compact {
+    grid-auto-rows: max-content;
+    grid-template-rows: none;
+    gap: 8px;
+    padding-bottom: 2px;
+    container-type: size;
+  }
+  .requested {
+    display: flex;
+    grid-area: 3 / -2;
+    justify-content: center;
+    padding: 2px 0 4px;
+  }
   .unfold {
     display: none;
   }
@@ -283,37 +320,32 @@
     }
   }
   /* On a phone, the stage scrolls above the lesson. */
-  @media (max-width: 700px) {
+  @media (max-width: 700px), (max-height: 500px) {
     .page {
       grid-template: auto minmax(0, 1fr) auto auto / minmax(0, 1fr);
-      padding: 0 10px;
+      padding: 0 8px;
     }
     .pictures {
       grid-row: 2;
-      margin-inline: -10px;
-      padding: 0 10px 10px;
-    }
-    .requested {
-      display: flex;
-      grid-row: 3;
-      justify-content: center;
-      padding: 4px 0;
+      margin-inline: -8px;
+      padding: 0 8px 10px;
     }
     .course {
       position: relative;
       grid-row: 4;
-      max-height: 48dvh;
-      margin-inline: -10px;
+      max-height: 36dvh;
+      margin-inline: -8px;
       padding: 0 10px;
       background: var(--raised);
       box-shadow: 0 -1px var(--line);
     }
-    .checked > .course {
-      max-height: 36dvh;
+    .course.lesson {
+      max-height: 48dvh;
     }
     .unfold {
       position: absolute;
       top: 3px;
+      z-index: 1;
       right: 10px;
       display: flex;
       min-height: 32px;
@@ -347,15 +379,23 @@
     }
     .course > :global(ol > li > .pane .text) {
       margin-top: 2px;
-      font-size: 13.5px;
-      line-height: 18px;
+      font-size: 13px;
+      line-height: 17px;
+    }
+    /* The task's first line is a subtitle. */
+    .lesson > :global(ol > li > .pane h2) {
+      min-height: 21px;
+      padding-top: 4px;
+    }
+    .lesson:not(.open) :global(details) {
+      display: none;
     }
     /* The collapsed list is just the current card, whose title and buttons stay in place while its text scrolls. */
     .course:not(.open) > :global(ol > li:not([aria-current])) {
       display: none;
     }
     .course:not(.open) > :global(ol) {
-      padding-top: 0;
+      padding-block: 0 6px;
     }
     .course:not(.open) > :global(ol),
     .course:not(.open) > :global(ol > li[aria-current]),
@@ -368,6 +408,27 @@
       margin-inline: -2px;
       padding-inline: 2px;
       overflow-y: auto;
+    }
+  }
+  /* In landscape, the lesson's buttons are beside its text. */
+  @media (max-height: 500px) and (min-width: 600px) {
+    .requested {
+      justify-content: end;
+      padding-inline-end: 12%;
+    }
+    .course.lesson:not(.open) > :global(ol > li > .pane) {
+      display: grid;
+      grid-template: auto minmax(0, 1fr) / minmax(0, 1fr) 140px;
+      column-gap: 10px;
+    }
+    .course.lesson:not(.open) > :global(ol > li > .pane > .actions) {
+      grid-area: 1 / 2 / 3;
+      grid-template: 36px 36px / minmax(0, 1fr);
+      gap: 3px;
+      margin-top: 38px;
+    }
+    .course.lesson:not(.open) > :global(ol > li > .pane > .actions > .onward) {
+      grid-area: 2 / 1;
     }
   }
 </style>

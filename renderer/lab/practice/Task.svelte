@@ -173,7 +173,7 @@
     font-size: 12.5px;
   }
   /* On a phone, show only what matters now, and leave the rest of the screen to the ring and the logs. */
-  @media (max-width: 700px) {
+  @media (max-width: 700px), (max-height: 500px) {
     .task {
       min-height: 0;
       overflow-y: auto;
@@ -181,10 +181,23 @@
     .caption,
     li:not(.current),
     .stuck li,
-    .begun > .setting,
+    .begun > .setting > .warning,
     .begun:not(.stuck) > .text,
     .begun.undecided > :global(.question) {
       display: none;
+    }
+    .setting {
+      display: flex;
+      flex-wrap: wrap;
+      column-gap: 8px;
+      line-height: 15px;
+    }
+    /* The button for the list of lessons is beside it. */
+    .note {
+      max-width: calc(100% - 100px);
+    }
+    .setting > :global(details) {
+      width: 100%;
     }
     .warning {
       margin: 0;
@@ -205,8 +218,8 @@
     /* Solving and moving on have separate places, so that a double tap cannot do both. */
     .actions {
       flex: none;
-      grid-template: minmax(42px, auto) / 1fr 1fr;
-      margin-top: 6px;
+      grid-template: minmax(40px, auto) / 1fr 1fr;
+      margin-top: 5px;
     }
     .actions > .button {
       padding: 2px 8px;

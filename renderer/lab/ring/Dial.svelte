@@ -5,7 +5,8 @@
   import { nameOf, type NarrationStrings } from '../sentence.ts';
   import type { VoterCount, Tally } from './tally.ts';
 
-  let { tally, t }: { tally: Tally; t: NarrationStrings } = $props();
+  /** `room` is the radius of the space in the centre. */
+  let { tally, t, room }: { tally: Tally; t: NarrationStrings; room: number } = $props();
   const words = $derived(i18n.messages.stage.dial);
   const { share, old } = $derived(tally);
 
@@ -14,6 +15,10 @@
       ? words[tally.type](tally.index < 10_000 ? String(tally.index) : `…${String(tally.index).slice(-3)}`)
       : words[tally.type](tally.candidate === null ? null : truncateToWidth(nameOf(tally.candidate, t), 52, 10.5)),
   );
+  const scale = $derived(Math.min(1, room / 56));
+  /** A small dial has only its numbers, in larger type. */
+  const isSmall = $derived(scale < 0.78);
+  const lines = $derived(isSmall ? [] : label.split('\n'));
   const hasMajority = ({ count, voters }: VoterCount): boolean => 2 * count > voters;
 
   function arc(position: number, count: number, radius: number): string {
@@ -31,22 +36,22 @@
   {/each}
 {/snippet}
 
-<g class={tally.type}>
+<g class={tally.type} class:small={isSmall} transform="scale({scale})">
   <circle r={old === null ? 46 : 54} />
   {#if old === null}
     {@render arcs(share, 45)}
-    <text class="count" y="-1" data-testid="lab-dial">{share.count}/{share.voters}</text>
-    {#each label.split('\n') as line, row (row)}<text y={13 + 11.5 * row}>{line}</text>{/each}
+    <text class="count" y={isSmall ? 11 : -1} data-testid="lab-dial">{share.count}/{share.voters}</text>
+    {#each lines as line, row (row)}<text y={13 + 11.5 * row}>{line}</text>{/each}
   {:else}
     {@render arcs(share, 52)}
     {@render arcs(old, 45)}
-    <text class="joint" class:short={!hasMajority(old)} y="-13" data-testid="lab-dial"
+    <text class="joint" class:short={!hasMajority(old)} y={isSmall ? -4 : -13} data-testid="lab-dial"
       >{`${words.old} ${old.count}/${old.voters} `}</text
     >
-    <text class="joint" class:short={!hasMajority(share)} y="2" data-testid="lab-dial"
+    <text class="joint" class:short={!hasMajority(share)} y={isSmall ? 17 : 2} data-testid="lab-dial"
       >{`${words.new} ${share.count}/${share.voters} `}</text
     >
-    {#each label.split('\n') as line, row (row)}<text y={15 + 11.5 * row}>{line}</text>{/each}
+    {#each lines as line, row (row)}<text y={15 + 11.5 * row}>{line}</text>{/each}
   {/if}
 </g>
 
@@ -94,6 +99,12 @@
     fill: var(--ink);
     font-size: 13px;
     font-weight: 700;
+  }
+  .small > .count {
+    font-size: 31px;
+  }
+  .small > .joint {
+    font-size: 18px;
   }
   .short {
     fill: var(--warn);

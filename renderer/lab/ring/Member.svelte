@@ -42,7 +42,8 @@
   }: Props = $props();
   const t = $derived(i18n.messages.stage);
   const label = $derived(seat.label);
-  const corner = $derived(radius * 0.76);
+  /** Where the badges are. They stay clear of a name inside the member. */
+  const corner = $derived(radius * (label.type === 'role' ? 0.9 : 0.76));
 
   const waiting = $derived.by(() => {
     const timer = member.electionTimer;
@@ -94,9 +95,14 @@
     >
     {#if role === 'leader'}<path class="star" d={star} transform="scale({radius / 10})" />{/if}
   {:else}
-    <text aria-hidden="true" y={member.term === 0 ? 5.5 : -0.5}>{initials}</text>
-    <text class="name" x={label.x} y={label.y + 12}>{`${truncateToWidth(name, label.width, 13)} `}</text>
-    <text class="role" x={label.x} y={label.y + 26}>{roleName}</text>
+    {#if label.type === 'role'}
+      <text class="name inside" y={member.term === 0 ? 4.5 : 0.5}>{`${name} `}</text>
+      <text class="role" x={label.x} y={label.y + 10}>{roleName}</text>
+    {:else}
+      <text aria-hidden="true" y={member.term === 0 ? 5.5 : -0.5}>{initials}</text>
+      <text class="name" x={label.x} y={label.y + 12}>{`${truncateToWidth(name, label.width, 13)} `}</text>
+      <text class="role" x={label.x} y={label.y + 26}>{roleName}</text>
+    {/if}
     {#if way !== undefined}
       <text class="role" x={label.x} y={label.y + 39} data-testid="lab-way"
         >{` ${truncateToWidth(way, label.width, 11.5)}`}</text
@@ -159,8 +165,13 @@
     stroke-width: 1.75;
     transition: fill 0.2s;
   }
-  .member:is(:hover, .selected) .disc {
+  .member.selected .disc {
     fill: var(--paper-3);
+  }
+  @media (hover: hover) {
+    .member:hover .disc {
+      fill: var(--paper-3);
+    }
   }
   text {
     fill: var(--ink);
@@ -180,6 +191,11 @@
     fill: var(--ink-3);
     font-size: 11.5px;
     font-weight: 500;
+  }
+  .inside {
+    stroke: none;
+    font-size: 12px;
+    font-weight: 650;
   }
   .term {
     fill: var(--ink-2);

@@ -7,7 +7,7 @@
   import Member from './Member.svelte';
   import { joinPaths, messageStyleOf, shapeOf } from '../message-styles.ts';
   import { hitTest, pointerPositionIn, type Select } from '../pointer.ts';
-  import { pointOnCurve, centreOf, curve, layOutRing, type Point } from '../ring-layout.ts';
+  import { pointOnCurve, centreOf, curve, layOutFlatRing, layOutRing, type Point } from '../ring-layout.ts';
   import type { Role, Selection } from '../inspector/selection.ts';
   import { nameOf, type NarrationStrings } from '../sentence.ts';
   import { shownRequests } from '../shown-requests.ts';
@@ -20,10 +20,11 @@
     roles: readonly Role[];
     /** True if links have a menu. */
     hasFaults: boolean;
+    isFlat: boolean;
     selected: Selection | null;
     onselect: Select;
   }
-  let { view, t, roles, hasFaults, selected, onselect }: Props = $props();
+  let { view, t, roles, hasFaults, isFlat, selected, onselect }: Props = $props();
 
   let width = $state(360);
   let height = $state(380);
@@ -31,7 +32,7 @@
   const count = $derived(members.length);
   const isCrowd = $derived(count > smallClusterSize);
   const showsRelays = $derived(roles.some(({ way }) => way !== undefined));
-  const ring = $derived(layOutRing(count, width, height, showsRelays));
+  const ring = $derived(isFlat ? layOutFlatRing(count, width, height) : layOutRing(count, width, height, showsRelays));
   const centre = $derived({ x: width / 2, y: centreOf(ring, height) });
   const viewBox = $derived(`${-centre.x} ${-centre.y} ${width} ${height}`);
   const leader = $derived(leaderIn(view));
@@ -55,7 +56,7 @@
         return {
           a,
           b,
-          path: curve(placeOf(a), placeOf(b), ring.bulge),
+          path: curve(placeOf(a), placeOf(b), ring),
           isUsed,
           cuts,
           isPoor: faults.length > cuts.length,
@@ -85,7 +86,7 @@
     return {
       message,
       scale,
-      ...pointOnCurve(a, b, Math.min(end + (1 - 2 * end) * eased, isLost ? 0.45 : 1), ring.bulge),
+      ...pointOnCurve(a, b, Math.min(end + (1 - 2 * end) * eased, isLost ? 0.45 : 1), ring),
     };
   }
 
@@ -129,13 +130,13 @@
         <path class="wire" d={path} />
         {#each isCrowd ? [] : cuts as { from, to } (from)}
           <!-- A one-way cut is drawn near the sender. -->
-          {@const { x, y } = pointOnCurve(placeOf(from), placeOf(to), cuts.length === 2 ? 0.5 : 0.3, ring.bulge)}
+          {@const { x, y } = pointOnCurve(placeOf(from), placeOf(to), cuts.length === 2 ? 0.5 : 0.3, ring)}
           <path class="cross" d="M{x - 4.5} {y - 4.5}l9 9m0 -9l-9 9" />
         {/each}
       </g>
     {/each}
 
-    {#if tally !== null}<Dial {tally} {t} />{/if}
+    {#if tally !== null}<Dial {tally} {t} room={ring.freeRadius} />{/if}
 
     {#each ring.seats as seat, number (number)}
       {@const member = members[number]}
@@ -199,8 +200,13 @@
     stroke-width: 16;
     pointer-events: stroke;
   }
-  .link:is(:hover, :focus-visible, .selected) > .area {
+  .link:is(:focus-visible, .selected) > .area {
     stroke: var(--hover);
+  }
+  @media (hover: hover) {
+    .link:hover > .area {
+      stroke: var(--hover);
+    }
   }
   .wire {
     fill: none;

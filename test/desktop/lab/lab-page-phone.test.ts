@@ -12,10 +12,17 @@ import { byId, PhoneStudent } from '../support/phone-student.ts';
 
 const address = pathToFileURL(join(outputDirectory, 'lab', 'index.html')).href;
 const cores = await lessonCores();
-const ring = [`${byId('lab-member')} .disc`, `${byId('lab-member')} .name`, byId('lab-sentence')];
+const ring = ['.disc', '.name', '.role'].map((part) => `${byId('lab-member')} ${part}`);
+const logs = [byId('lab-ruler'), byId('lab-log')];
+const stage = [byId('lab-sentence'), ...ring, ...logs];
+/** What must also be in view if the lesson mentions it. */
+const mentions = [
+  [/client|客户端/i, byId('lab-request')],
+  [/result|state machine|结果|状态机/i, byId('lab-value')],
+] as const;
 const next = byId('lesson-next');
 
-describe('the lessons on a 375 × 667 phone', { tags: 'browser' }, () => {
+describe('the lessons on a small phone', { tags: 'browser' }, () => {
   let browser: Browser;
 
   beforeAll(async () => {
@@ -23,12 +30,20 @@ describe('the lessons on a 375 × 667 phone', { tags: 'browser' }, () => {
   });
   afterAll(() => browser.close());
 
-  async function open(locale: string): Promise<PhoneStudent> {
-    const viewport = { width: 375, height: 667 };
+  async function open(locale: string, viewport = { width: 360, height: 640 }): Promise<PhoneStudent> {
     const page = await browser.newPage({ viewport, isMobile: true, hasTouch: true, locale, reducedMotion: 'reduce' });
     onTestFinished(() => page.close());
     page.setDefaultTimeout(patienceMs);
     return PhoneStudent.open(page, address);
+  }
+
+  /** Looks for these parts of the lesson, and for everything that they can name. */
+  async function read(student: PhoneStudent, ...parts: string[]): Promise<void> {
+    const text = await student.get('lesson').innerText();
+    expect(text, student.step).not.toMatch(/click|点击/i);
+    const mentioned = mentions.flatMap(([word, selector]) => (word.test(text) ? [selector] : []));
+    await student.lookFor(...stage, ...mentioned, ...parts);
+    await student.readLogs();
   }
 
   /** Follows a task's text, and reads each statement. Ends by tapping Continue. */
@@ -36,7 +51,7 @@ describe('the lessons on a 375 × 667 phone', { tags: 'browser' }, () => {
     const task = lesson.tasks[position]!;
     const view = labForTask(cores, lesson, position).view();
     student.step = `${name}-0`;
-    await student.lookFor(...ring, byId('lesson-text'), ...(task.prediction ? [byId('lesson-question')] : []));
+    await read(student, byId('lesson-text'), ...(task.prediction ? [byId('lesson-question')] : []));
     if (task.prediction !== undefined) await student.tap(byId(`predict-${task.prediction}`));
 
     // One menu item cuts all of a laptop's links.
@@ -52,8 +67,8 @@ describe('the lessons on a 375 × 667 phone', { tags: 'browser' }, () => {
       done = Number(await student.get('lesson').getAttribute('data-done'));
       student.step = `${name}-${done}`;
       const isLast = done === task.statements.length;
-      await student.lookFor(
-        ...ring,
+      await read(
+        student,
         ...task.statements
           .slice(before, done)
           .map((_, at) => `${byId('lesson-statement')}:nth-child(${before + at + 1})`),
@@ -71,18 +86,52 @@ describe('the lessons on a 375 × 667 phone', { tags: 'browser' }, () => {
     }
   }
 
-  const wordings = ['en plain', 'zh-CN raft', ...(isThorough ? ['en raft', 'zh-CN plain'] : [])];
-  it.each(wordings)('keep the ring, each statement and each needed button in view (%s)', async (wording) => {
-    const [locale = '', words] = wording.split(' ');
-    const student = await open(locale);
-    await student.tap(byId(`lab-words-${words}`));
-    // Choosing the speed has scrolled the stage.
+  const portrait = { width: 360, height: 640 };
+  const landscape = { width: 640, height: 360 };
+  const runs = [
+    { locale: 'en', words: 'plain', ...portrait },
+    { locale: 'zh-CN', words: 'raft', ...portrait },
+    { locale: 'en', words: 'raft', ...landscape },
+    ...(isThorough
+      ? [
+          { locale: 'en', words: 'raft', ...portrait },
+          { locale: 'zh-CN', words: 'plain', ...portrait },
+          { locale: 'en', words: 'plain', ...landscape },
+          { locale: 'zh-CN', words: 'plain', ...landscape },
+          { locale: 'zh-CN', words: 'raft', ...landscape },
+        ]
+      : []),
+  ];
+  it.each(runs)('keep in view what each text names ($locale, $words, $width × $height)', async (run) => {
+    const { locale, words, width, height } = run;
+    const student = await open(locale, { width, height });
+    await student.get(`lab-words-${words}`).tap();
+    // The speed and the vocabulary are below the first screen.
     await student.get('lab-sentence').evaluate((sentence) => sentence.scrollIntoView());
     for (const [number, lesson] of lessons.entries())
       for (const position of lesson.tasks.keys())
-        await doTask(student, lesson, position, `${locale}-${words}-${number + 1}-${position + 1}`);
+        await doTask(student, lesson, position, `${width}-${locale}-${words}-${number + 1}-${position + 1}`);
     expect(student.problems).toEqual([]);
     expect(await student.page.pageErrors()).toEqual([]);
+  });
+
+  it('start a laptop’s sheet with its actions, and show nextIndex only on request or in Raft terms', async () => {
+    const student = await open('en');
+    await student.get('lessons-button').tap();
+    await student.get('lesson-replication').tap();
+    const leader = student.page.locator(`${byId('lab-member')}[data-role=leader] .disc`);
+    const sheet = (): Promise<string> => student.get('fault-menu').innerText();
+
+    await leader.tap();
+    await expect.poll(sheet).toMatch(/^Ana · leads\s+Switch off/);
+    expect(await sheet()).not.toContain('nextIndex');
+    await student.get('lab-details').tap();
+    await expect.poll(sheet).toContain('nextIndex');
+
+    await student.get('inspector-close').tap();
+    await student.get('lab-words-raft').tap();
+    await leader.tap();
+    await expect.poll(sheet).toMatch(/^Ana · leader\s+currentTerm[^]*nextIndex/);
   });
 
   it('say when a task is too late, restart it, and keep a toast off the lesson', async () => {
@@ -95,10 +144,11 @@ describe('the lessons on a 375 × 667 phone', { tags: 'browser' }, () => {
     await student.get('copy-moment').tap();
     await student.waitFor(byId('toast'));
     student.step = 'stuck';
-    await student.lookFor(...ring, ...['toast', 'lesson-text', 'lesson-stuck', 'lesson-restart'].map(byId));
+    await student.lookFor(...ring, ...logs, ...['toast', 'lesson-text', 'lesson-stuck', 'lesson-restart'].map(byId));
 
     await student.tap(byId('lesson-restart'));
     await student.waitFor(byId('lesson-reset'));
+    await student.waitFor(`body:not(:has(${byId('toast')}))`);
     await doTask(student, lessons[5]!, 0, 'restarted');
     expect(student.problems).toEqual([]);
   });

@@ -203,6 +203,7 @@ describe("the lab's web page in an ordinary browser", { tags: 'browser' }, () =>
 
     await get('lab-member').first().press('Enter');
     expect(await get('lab-facts').innerText()).toMatch(/votedFor\s+Ana\s+commitIndex\s+3\s+lastApplied\s+3/);
+    await get('lab-details').press('Enter');
     expect(await get('lab-progress').innerText()).toMatch(/Bo\s+4\s+3\s[^]*Dee\s+\d\s+2/);
     await page.keyboard.press('Escape');
 

@@ -213,6 +213,7 @@ describe('the practice lab', () => {
   it("labels the differences from Figure 2 in the leader's inspector", async () => {
     await open(`paper;${anaLeads}`);
     await member(0, '[data-role=leader]').click();
+    await app.get('lab-details').click();
     expect(await app.get('lab-differs').innerText()).toMatch(/figure 2, commitIndex.*figure 2, nextIndex/s);
     await press('Escape');
   });

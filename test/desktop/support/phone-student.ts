@@ -8,6 +8,9 @@ export const byId = (name: string): string => `[data-testid=${name}]`;
  * which delivers frames as fast as it can. No step of a test can then come too late.
  */
 const pageScript = `
+  const paint = window.requestAnimationFrame.bind(window);
+  // The drawings adapt to a new size in the next real frame.
+  const settled = () => new Promise((resolve) => paint(() => paint(resolve)));
   const frames = new Map();
   let [lastId, aheadMs] = [0, 0];
   window.requestAnimationFrame = (run) => (frames.set(++lastId, run), lastId);
@@ -23,19 +26,33 @@ const pageScript = `
     }
   };
 
-  window.findHidden = (selectors) => selectors.flatMap((selector) => {
+  window.findHidden = (selectors) => settled().then(() => selectors.flatMap((selector) => {
     const elements = [...document.querySelectorAll(selector)];
     if (elements.length === 0) return [selector + ' is missing'];
     return elements.flatMap((element) => {
       const { left, top, width, height } = element.getBoundingClientRect();
       const owner = element.closest('svg')?.parentElement ?? element;
-      const edges = [[width / 2, 1], [width / 2, height - 1], [1, height / 2], [width - 1, height / 2]];
-      const isSeen = height > 0 && edges.every(([x, y]) => owner.contains(document.elementFromPoint(left + x, top + y)));
+      const edges = [[width / 2, 2], [width / 2, height - 2], [2, height / 2], [width - 2, height / 2]];
+      const isClamped = element.matches('[data-testid=lab-sentence]') && element.firstElementChild.scrollHeight > height + 4;
+      const isSeen = height > 0 && !isClamped && edges.every(([x, y]) => owner.contains(document.elementFromPoint(left + x, top + y)));
       return isSeen ? [] : [selector + ' is hidden: ' + element.textContent];
     });
+  }));
+
+  window.findUndrawn = () => [...document.querySelectorAll('[data-testid=lab-log]')].flatMap((row) => {
+    const { last = 0, texts } = row.dataset;
+    const boxes = [...row.querySelectorAll('g[data-term]')];
+    const wordOf = (box) => box.querySelector('text:not(.term)')?.textContent;
+    const commands = boxes.filter((box) => box.matches('.command')).map(wordOf).join(' · ');
+    const isWhole = row.querySelector('[data-testid=lab-snapshot]')
+      ? texts.endsWith(commands)
+      : boxes.length === Number(last) && texts === commands;
+    const hasStars = boxes.every((box) => !box.matches('.no-op') || wordOf(box) === '★');
+    return isWhole && hasStars ? [] : [row.ariaLabel + ' It shows ' + boxes.map(wordOf)];
   });
 
-  window.centreOf = (selector, position) => {
+  window.centreOf = async (selector, position) => {
+    await settled();
     const { x, y, width, height } = document.querySelectorAll(selector)[position].getBoundingClientRect();
     return [x + width / 2, y + height / 2];
   };
@@ -78,6 +95,12 @@ export class PhoneStudent {
     this.problems.push(...hidden.map((problem) => `${this.step}: ${problem}`));
     if (process.env['RAFTPAD_SCREENS'] === 'all')
       await this.page.screenshot({ path: `test-results/screenshots/phone/${this.step}.png` });
+  }
+
+  /** Checks that each log is drawn from its first entry to its last, with every word and ★. */
+  async readLogs(): Promise<void> {
+    const undrawn = await this.#call<string[]>('findUndrawn');
+    this.problems.push(...undrawn.map((problem) => `${this.step}: ${problem}`));
   }
 
   /** Returns the point that was tapped. */

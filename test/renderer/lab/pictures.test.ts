@@ -5,7 +5,7 @@ import { arrowOf, distanceTo, lanesOf } from '../../../renderer/lab/time/diagram
 import { memberFacts } from '../../../renderer/lab/inspector/facts.ts';
 import { namedMembers } from '../../../renderer/lab/time/lanes.ts';
 import { cellWidthFor, conflictingIndexes, logRows } from '../../../renderer/lab/logs/log-rows.ts';
-import { centreOf, labelHeight, layOutRing } from '../../../renderer/lab/ring-layout.ts';
+import { centreOf, labelHeight, layOutFlatRing, layOutRing, roleHeight } from '../../../renderer/lab/ring-layout.ts';
 import { tallyOf } from '../../../renderer/lab/ring/tally.ts';
 import type { MemberView, PastMessage } from '../../../src/simulation/lab/view/view.ts';
 
@@ -114,6 +114,24 @@ describe('the ring', () => {
         expect(Math.max(-left, left + label.width)).toBeLessThanOrEqual(width / 2 + 0.01);
         expect(centreOf(ring, height) + top).toBeGreaterThan(-0.01);
         expect(centreOf(ring, height) + top + labelHeight).toBeLessThan(height + 0.01);
+      }
+    }
+  });
+
+  it.each([
+    [344, 150],
+    [272, 150],
+    [344, 400],
+  ])('keeps up to seven laptops apart and inside %i × %i pixels on a phone', (width, height) => {
+    for (const count of range(7).map((number) => number + 1)) {
+      const ring = layOutFlatRing(count, width, height);
+      for (const { x, y, label } of ring.seats) {
+        if (label.type !== 'role') throw new Error('A flat ring has labels with one line.');
+        const touching = ring.seats.filter((other) => Math.hypot(other.x - x, other.y - y) < 2 * ring.radius + 5);
+        expect(touching, `${count} laptops`).toHaveLength(1);
+        expect(Math.abs(x) + ring.radius).toBeLessThan(width / 2);
+        expect(centreOf(ring, height) + y + label.y).toBeGreaterThan(0);
+        expect(centreOf(ring, height) + y + label.y + roleHeight).toBeLessThan(height);
       }
     }
   });
