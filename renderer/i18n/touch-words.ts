@@ -10,5 +10,6 @@ function reworded<Part>(part: Part): Part {
   if (typeof part === 'string')
     return part.replaceAll('Click', 'Tap').replaceAll('click', 'tap').replaceAll('点击', '点按') as Part;
   if (typeof part !== 'object' || part === null || Array.isArray(part)) return part;
-  return Object.fromEntries(Object.entries<unknown>({ ...part }).map(([key, each]) => [key, reworded(each)])) as Part;
+  const entries = Object.entries(part as Record<string, unknown>);
+  return Object.fromEntries(entries.map(([key, each]) => [key, reworded(each)])) as Part;
 }
