@@ -162,6 +162,7 @@ export const benchmarks: ReadonlyMap<string, Benchmark> = new Map([
     summary: 'each feature at its usual size and at ten times that',
     options: featuresOptions,
     run: benchFeatures,
+    hasApps: true,
   }),
   entry('snapshot', {
     summary: 'snapshot sizes for typed and pasted text',

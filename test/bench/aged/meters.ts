@@ -36,17 +36,21 @@ async function readProbe(member: MemberProcess): Promise<number> {
   }
 }
 
-/** Returns how long a member's main thread has run, and how long it has waited for a core. */
-export function mainThreadTimes(member: MemberProcess): { readonly cpuMs: number; readonly waitedMs: number } {
-  const [cpuNs, waitedNs] = readFileSync(`/proc/${pidOf(member)}/schedstat`, 'utf8').split(' ');
+/** A member, or the ID of another process. */
+type Measured = MemberProcess | number;
+
+/** Returns how long a process's main thread has run, and how long it has waited for a core. */
+export function mainThreadTimes(measured: Measured): { readonly cpuMs: number; readonly waitedMs: number } {
+  const pid = typeof measured === 'number' ? measured : pidOf(measured);
+  const [cpuNs, waitedNs] = readFileSync(`/proc/${pid}/schedstat`, 'utf8').split(' ');
   return { cpuMs: Number(cpuNs) / 1e6, waitedMs: Number(waitedNs) / 1e6 };
 }
 
-export async function waitUntilIdle(member: MemberProcess): Promise<void> {
+export async function waitUntilIdle(measured: Measured): Promise<void> {
   for (;;) {
-    const before = mainThreadTimes(member);
+    const before = mainThreadTimes(measured);
     await sleep(0.5);
-    const { cpuMs, waitedMs } = mainThreadTimes(member);
+    const { cpuMs, waitedMs } = mainThreadTimes(measured);
     if (cpuMs - before.cpuMs < 20 && waitedMs - before.waitedMs < 250) return;
   }
 }

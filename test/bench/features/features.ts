@@ -12,15 +12,26 @@ import { Inputs } from './inputs.ts';
 import { peopleFeatures } from './people.ts';
 import { reunionFeatures } from './reunions.ts';
 import { settle, type Feature, type Trial } from './trial.ts';
+import { windowFeatures, type WindowCommand } from './window/commands.ts';
+import { WindowMeter } from './window/measure.ts';
 
 const features = { ...editingFeatures, ...reunionFeatures, ...fileFeatures, ...peopleFeatures };
 
 const largeScale = 10;
-const targets = { growth: 13, longestBlockMs: 300 };
+const memberTargets = { growth: 13, longestBlockMs: 300 };
+const windowTargets = { growth: 12, 'large.cpuMs': 1_000 };
+
+type Part = keyof typeof features | keyof typeof windowFeatures;
+
+interface Measurement {
+  readonly name: string;
+  readonly targets: BenchResults;
+  readonly run: () => Promise<BenchResults>;
+}
 
 export const featuresOptions = {
   parts: {
-    ...partsOption<keyof typeof features>({
+    ...partsOption<Part>({
       'accept-all': 'accepting a suggestion in every paragraph',
       'restore-scattered': 'restoring the version before scattered edits',
       'restore-paragraphs': 'restoring the version before a change to all paragraphs',
@@ -46,6 +57,13 @@ export const featuresOptions = {
       'backup-restore': 'restoring a backup',
       'backup-import': 'importing a backup',
       mirror: 'writing every file of a new mirror',
+      'window-replace': 'Replace all, with a match in every line',
+      'window-formats': 'inline and line formats on a whole note',
+      'window-paste': 'pasting a long note, as text and as HTML',
+      'window-undo': 'undoing a change to every line',
+      'window-indent': 'indenting and outdenting every line',
+      'window-tables': 'adding and removing the rows and columns of a long table',
+      'window-suggest': 'Replace all while suggesting',
     }),
     help: 'the parts to run; a shared prefix, such as merge, selects all that have it',
   },
@@ -61,10 +79,11 @@ export async function benchFeatures(options: Values<typeof featuresOptions>): Pr
   console.error(`Seed ${seed}`);
   const figures: Record<string, number> = {};
   const [misses, failures] = [new Array<string>(), new Array<string>()];
-  for (const name of options.parts) {
+  const meter = new WindowMeter();
+  for (const { name, targets, run } of options.parts.flatMap((part) => measurementsOf(part, meter, seed))) {
     try {
       const rounds: BenchResults[] = [];
-      while (rounds.length < options.rounds) rounds.push(await measureBothSizes(features[name], seed));
+      while (rounds.length < options.rounds) rounds.push(await run());
       const result = medians(rounds);
       console.error(name, JSON.stringify(result));
       Object.assign(figures, prefixKeys(`features.${name}`, result));
@@ -75,8 +94,27 @@ export async function benchFeatures(options: Values<typeof featuresOptions>): Pr
       failures.push(`Failed: ${name}.`);
     }
   }
+  await meter.close();
   const remarks = [...misses, ...failures, `Repeat these inputs with --seed ${seed}.`];
   return { figures, remarks, hasFailed: failures.length > 0 };
+}
+
+const isInWindow = (part: Part): part is keyof typeof windowFeatures => part in windowFeatures;
+
+function measurementsOf(part: Part, meter: WindowMeter, seed: number): Measurement[] {
+  if (!isInWindow(part))
+    return [{ name: part, targets: memberTargets, run: () => measureBothSizes(features[part], seed) }];
+  return Object.entries(windowFeatures[part]).map(([name, command]) => ({
+    name: `${part}.${name}`,
+    targets: windowTargets,
+    run: () => measureInWindow(command, meter, seed),
+  }));
+}
+
+async function measureInWindow(command: WindowCommand, meter: WindowMeter, seed: number): Promise<BenchResults> {
+  const usualMs = await meter.cpuMs(command, new Inputs(new Random(seed), 1));
+  const largeMs = await meter.cpuMs(command, new Inputs(new Random(seed), largeScale));
+  return { 'usual.cpuMs': usualMs, 'large.cpuMs': largeMs, growth: largeMs / usualMs };
 }
 
 async function measureBothSizes(feature: Feature, seed: number): Promise<BenchResults> {

@@ -53,8 +53,8 @@ export class Inputs {
   }
 
   /** Concatenates pieces until they fill a long note. */
-  longText(piece: (number: number) => string): string {
-    return repeatUntil(usualLongNoteLength * this.scale, piece);
+  longText(piece: (number: number) => string, usualLength = usualLongNoteLength): string {
+    return repeatUntil(usualLength * this.scale, piece);
   }
 
   #block(linkedTitle: string): string {
