@@ -3,6 +3,7 @@
  * concurrent typing.
  */
 import { ChangeSet, Text } from '@codemirror/state';
+import { applyChanges } from '../../notes/text/apply-changes.ts';
 import { splicesOf } from '../../text/allowed-part.ts';
 import { criticMarksIn } from '../../notes/text/critic-marks.ts';
 import type { Splice } from '../../notes/text/splices.ts';
@@ -64,9 +65,10 @@ export function* planTagEdit(text: Text, edit: TagEdit): Generator<void, TagEdit
   const tags = yield* findTagOccurrences(source);
   if (hasGoneElsewhere(tags, edit)) return null;
   const changes = ChangeSet.of(yield* splicesFor(source, tags, edit), text.length);
+  yield;
   const namesOf = (written: readonly TagOccurrence[]): string[] => written.map(({ name }) => name);
   const wanted = new Set(applyTagEdit(namesOf(tags), edit).map(tagKey));
-  const found = new Set(namesOf(yield* findTagOccurrences(changes.apply(text).toString())).map(tagKey));
+  const found = new Set(namesOf(yield* findTagOccurrences(applyChanges(changes, text).toString())).map(tagKey));
   const hasWantedTags = found.size === wanted.size && [...found].every((key) => wanted.has(key));
   return hasWantedTags ? { changes, steps: stepsOf(source, tags, edit, changes) } : null;
 }

@@ -53,9 +53,10 @@ export function appendEarlierLines(
   if (more.length === 0) return earlier;
   const all = earlier.concat(more);
   if (newestThatFit(all) === all.length) return all;
-  const ends = new Map<LineId, readonly [first: number, last: number]>();
-  for (const [i, { id }] of all.entries()) ends.set(id, [ends.get(id)?.[0] ?? i, i]);
-  const thinned = all.filter(({ id }, i) => ends.get(id)?.includes(i));
+  const lasts = new Map<LineId, number>();
+  const isFirst = all.map(({ id }, i) => lasts.size < lasts.set(id, i).size);
+  const thinned =
+    lasts.size === all.length ? all : all.filter(({ id }, i) => isFirst[i] === true || lasts.get(id) === i);
   return thinned.slice(thinned.length - newestThatFit(thinned));
 }
 
