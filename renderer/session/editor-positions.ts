@@ -1,6 +1,7 @@
 /** Converts positions between the member's text and an editor, which also has its unconfirmed changes. */
 import { ChangeSet, type EditorState, type Transaction } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
+import { IndexedChanges } from '../../src/text/indexed-changes.ts';
 import { mapSelection, type TextSelection } from '../../src/text/selections.ts';
 import { setRevealedRange } from '../editor/revealed-range-highlight.ts';
 import { changesFromShared } from '../editor/suggesting/held-text.ts';
@@ -44,12 +45,13 @@ export function pendingInEditor(state: EditorState, pending: readonly Range[], s
     (all, { changes }) => all.composeDesc(changes.desc),
     ChangeSet.empty(syncedLength).desc,
   );
-  const shown: Range[] = pending.map(([from, to]) => [unconfirmed.mapPos(from, 1), unconfirmed.mapPos(to, -1)]);
+  const indexed = IndexedChanges.of(unconfirmed);
+  const shown: Range[] = pending.map(([from, to]) => [indexed.mapPos(from, 1), indexed.mapPos(to, -1)]);
   unconfirmed.iterChangedRanges((_fromA, _toA, fromB, toB) => shown.push([fromB, toB]));
   const { length } = sharedTextOf(state);
   return shown
     .filter(([, to]) => to <= length)
-    .map((range) => inHeldText(state, range))
+    .map(toHeldText(state))
     .filter(([from, to]) => from < to);
 }
 
@@ -57,15 +59,15 @@ export function pendingInEditor(state: EditorState, pending: readonly Range[], s
 export function revealRange(state: EditorState, range: Range): Transaction {
   // Other people may have shortened the text since the search.
   const { length } = sharedTextOf(state);
-  const [from, to] = inHeldText(state, [Math.min(range[0], length), Math.min(range[1], length)]);
+  const [from, to] = toHeldText(state)([Math.min(range[0], length), Math.min(range[1], length)]);
   const effects = [EditorView.scrollIntoView(from, { y: 'center' }), setRevealedRange.of({ from, to })];
   return state.update({ selection: { anchor: to }, effects });
 }
 
-/** Converts a range of the shared text, which differs from the editor's while suggesting. */
-function inHeldText(state: EditorState, range: Range): Range {
+/** Returns a function that converts ranges of the shared text, which differs from the editor's while suggesting. */
+function toHeldText(state: EditorState): (range: Range) => Range {
   const held = heldTextOf(state);
-  if (held === null) return range;
-  const changes = changesFromShared(held);
-  return [changes.mapPos(range[0], 1), changes.mapPos(range[1], 1)];
+  if (held === null) return (range) => range;
+  const changes = IndexedChanges.of(changesFromShared(held));
+  return ([from, to]) => [changes.mapPos(from, 1), changes.mapPos(to, 1)];
 }

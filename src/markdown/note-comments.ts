@@ -8,14 +8,10 @@ import type { VisibleText } from './visible-text.ts';
 export const isCriticMark = (name: string): boolean => name === 'PassageMark' || name === 'CriticComment';
 
 /** Returns the marks that touch a range, in document order. */
-export function criticMarksBetween(note: ParsedNote, { from, to }: SourceRange): CriticMark[] {
+export function criticMarksBetween(note: ParsedNote, range: SourceRange): CriticMark[] {
   const marks: CriticMark[] = [];
-  note.tree.iterate({
-    from,
-    to,
-    enter(node) {
-      if (isCriticMark(node.name)) marks.push(criticMarkAt(node.from, note.textOf(node)));
-    },
+  note.visitTouching(range, (node) => {
+    if (isCriticMark(node.name)) marks.push(criticMarkAt(node.from, note.textOf(node)));
   });
   return marks;
 }

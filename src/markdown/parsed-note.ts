@@ -66,6 +66,21 @@ export class ParsedNote {
     return this.slice(from, to);
   }
 
+  /** Visits the nodes that touch a range, outer ones first. `Tree.iterate` would step through every row of a table. */
+  visitTouching({ from, to }: SourceRange, visit: (node: SyntaxNodeRef) => void): void {
+    const cursor = this.tree.cursor();
+    const visitChildren = (): void => {
+      if (!cursor.childAfter(from - 1)) return;
+      while (cursor.from <= to) {
+        visit(cursor);
+        visitChildren();
+        if (!cursor.nextSibling()) break;
+      }
+      cursor.parent();
+    };
+    visitChildren();
+  }
+
   /**
    * Returns the definition of a `Reference`, `ImageReference` or `FootnoteReference`, or null if the brackets are plain
    * text.

@@ -34,6 +34,15 @@ export class IndexedChanges<Range extends ChangedRange = ChangedRange> {
     return position === range.from || side < 0 ? range.newFrom : range.newTo;
   }
 
+  /** Maps a position of the new text to the old one. In or next to a change, it goes to the change's edge on that side. */
+  unmapPos(position: number, side: -1 | 1): number {
+    const at = firstIndex(this.ranges, ({ newFrom, newTo }) => (side < 0 ? newTo >= position : newFrom > position));
+    const range = this.ranges[side < 0 ? at : at - 1];
+    if (range === undefined || position < range.newFrom || position > range.newTo)
+      return position - this.growthBefore(at);
+    return side < 0 ? range.from : range.to;
+  }
+
   /** Returns the ranges that overlap or adjoin a range of the old text. */
   touching(from: number, to: number): Range[] {
     const start = firstIndex(this.ranges, (range) => range.to >= from);
@@ -49,8 +58,14 @@ export class IndexedChanges<Range extends ChangedRange = ChangedRange> {
   }
 }
 
-/** Composes successive changes. Each costs only as much as the ranges from its start on, so a series down a text is linear. */
-export class ComposedChanges extends IndexedChanges<ChangedRange & { readonly insert: string }> {
+interface ComposedRange extends ChangedRange {
+  readonly insert: string;
+  newFrom: number;
+  newTo: number;
+}
+
+/** Composes successive changes. Only the ranges that a change touches are composed again, and later ones are just moved. */
+export class ComposedChanges extends IndexedChanges<ComposedRange> {
   readonly #length: number;
 
   constructor(length: number) {
@@ -59,20 +74,31 @@ export class ComposedChanges extends IndexedChanges<ChangedRange & { readonly in
   }
 
   add(next: ChangeSet): void {
-    let start = Infinity;
-    next.iterChangedRanges((from) => (start = Math.min(start, from)));
-    let kept = firstIndex(this.ranges, ({ newTo }) => newTo >= start);
+    const { ranges } = this;
+    let [start, end] = [Infinity, Infinity];
+    next.iterChangedRanges((from, to) => ([start, end] = [Math.min(start, from), to]));
+    let first = firstIndex(ranges, ({ newTo }) => newTo >= start);
+    let last = firstIndex(ranges, ({ newFrom }) => newFrom > end);
     // Composing can join adjacent ranges.
-    while (kept > 0 && this.ranges[kept - 1]?.to === this.ranges[kept]?.from) kept -= 1;
-    const growth = this.growthBefore(kept);
-    const rest = this.ranges
-      .splice(kept)
+    while (first > 0 && ranges[first - 1]?.to === ranges[first]?.from) first -= 1;
+    while (last < ranges.length && ranges[last - 1]?.to === ranges[last]?.from) last += 1;
+    const growth = this.growthBefore(first);
+    const length = next.length - (this.growthBefore(last) - growth);
+    const touched = ranges
+      .slice(first, last)
       .map(({ from, to, insert }) => ({ from: from + growth, to: to + growth, insert }));
-    ChangeSet.of(rest, this.#length + growth, '\n')
+    const later = ranges.splice(first).slice(last - first);
+    ChangeSet.of(touched, length, '\n')
       .compose(next)
       .iterChanges((from, to, newFrom, newTo, inserted) => {
-        this.ranges.push({ from: from - growth, to: to - growth, newFrom, newTo, insert: inserted.toString() });
+        ranges.push({ from: from - growth, to: to - growth, newFrom, newTo, insert: inserted.toString() });
       }, true);
+    const shift = next.newLength - next.length;
+    for (const range of later) {
+      range.newFrom += shift;
+      range.newTo += shift;
+      ranges.push(range);
+    }
   }
 
   toChangeSet(): ChangeSet {

@@ -32,3 +32,19 @@ it('does not compose earlier ranges again for a change further down', () => {
   compose.mockRestore();
   expect(Math.max(...ranges)).toBe(1);
 });
+
+it('maps a position back to either edge of a change', () => {
+  const composed = new ComposedChanges(9);
+  composed.add(
+    ChangeSet.of(
+      [
+        { from: 2, to: 4, insert: 'xyz' },
+        { from: 6, to: 8 },
+      ],
+      9,
+    ),
+  );
+  const unmapped = (side: -1 | 1): number[] => [0, 1, 2, 3, 4, 5, 6, 7, 8].map((at) => composed.unmapPos(at, side));
+  expect(unmapped(-1)).toEqual([0, 1, 2, 2, 2, 2, 5, 6, 9]);
+  expect(unmapped(1)).toEqual([0, 1, 4, 4, 4, 4, 5, 8, 9]);
+});

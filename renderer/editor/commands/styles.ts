@@ -16,6 +16,7 @@ import {
 import type { Pair } from '../../../src/markdown/typing/pairs.ts';
 import { Rewrite } from '../../../src/markdown/typing/rewrite.ts';
 import { setStyles, typingState } from '../../../src/markdown/typing/typing-state.ts';
+import { IndexedChanges } from '../../../src/text/indexed-changes.ts';
 import { ignoringComments } from '../comments/comment-free-copy.ts';
 import { refuseFormat } from '../marks/refusal.ts';
 
@@ -169,7 +170,7 @@ function toggleIn(state: EditorState, range: SourceRange, marks: PairMarks): Tra
   const pairs = [...new Map(texts.flatMap((each) => each.pairs).map((pair) => [pair.from, pair])).values()];
   const rewrite = new Rewrite(state, pairs);
   const starts = new Set(texts.flatMap(({ styled }) => styled.map(({ from }) => from)));
-  const unwrapped = rewrite.unwrap(pairs.filter(({ from }) => starts.has(from)));
+  const unwrapped = IndexedChanges.of(rewrite.unwrap(pairs.filter(({ from }) => starts.has(from))));
   const parts = texts.flatMap(({ text, styled, all, pairs: near }) => {
     const others = near.filter((pair) => !isOf(pair, marks));
     const wanted = isRemoved ? styled.flatMap((pair) => subtractRanges(pair, [text])) : [all];

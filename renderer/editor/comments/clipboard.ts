@@ -5,7 +5,9 @@
 import { EditorState, Prec } from '@codemirror/state';
 import type { ChangeSpec, Extension, Transaction, TransactionSpec } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import { criticMarksBetween } from '../../../src/markdown/note-comments.ts';
+import { CommentFreeText } from '../../../src/text/comment-free-text.ts';
+import { firstIndex } from '../../../src/text/indexed-changes.ts';
+import { criticMarksBetween, criticMarksOf } from '../../../src/markdown/note-comments.ts';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { marksOfPlace, type ThreadOccurrence } from '../../../src/text/comment-threads.ts';
 import { withoutCriticMarks, type CriticMark } from '../../../src/notes/text/critic-marks.ts';
@@ -52,7 +54,12 @@ const withoutComments = EditorView.clipboardOutputFilter.of((text, state) => {
   const { main } = state.selection;
   const marks = runsInLines(state, main).flatMap((run) => run.marks);
   const copied = marks.filter(({ from, to }) => main.empty || (from >= main.from && to <= main.to));
-  const bare = copied.reduce((rest, { source }) => rest.replace(source, ''), text);
+  let [bare, done] = ['', 0];
+  for (const { source } of copied) {
+    const at = text.indexOf(source, done);
+    if (at >= 0) [bare, done] = [bare + text.slice(done, at), at + source.length];
+  }
+  bare += text.slice(done);
   copiedLetters = lettersOf(bare);
   return bare;
 });
@@ -105,29 +112,55 @@ function cut({ startState: state, changes }: Transaction): ChangeSpec {
       const texts = inlineTexts(state, place).flatMap((text) => subtractRanges(text, marksIn(text)));
       return texts.length > 0 && texts.every((text) => subtractRanges(text, removed).length === 0);
     });
-  cutThreads = places.map((place) => cutThread(state, place, removed[0]?.from ?? 0));
+  const anchorOf = anchorsFrom(state, removed[0]?.from ?? 0);
+  cutThreads = places.map((place) => cutThread(state, place, anchorOf));
   return places
     .flatMap(marksOfPlace)
     .flatMap((mark) => subtractRanges(mark, removed))
     .map(({ from, to }) => ({ from: changes.mapPos(from, 1), to: changes.mapPos(to, -1) }));
 }
 
-function cutThread(state: EditorState, place: ThreadOccurrence, cutFrom: number): CutThread {
-  const textOf = (from: number, to: number): string => withoutCriticMarks(state.sliceDoc(Math.min(from, to), to));
-  const anchorOf = ({ from, to }: SourceRange = place): Anchor => {
-    const words = textOf(from, to).trim();
-    return { words, earlier: textOf(cutFrom, from).split(words).length - 1 };
+/** Returns a function that describes a range of the text that is cut from `start` on. */
+function anchorsFrom(state: EditorState, start: number): (range: SourceRange) => Anchor {
+  const bare = new CommentFreeText(state.sliceDoc(), criticMarksOf(parsedNoteOf(state)));
+  const offset = bare.positionOf(start);
+  const occurrencesOf = occurrencesIn(bare.text.slice(offset));
+  return ({ from, to }) => {
+    const words = withoutCriticMarks(state.sliceDoc(from, to)).trim();
+    const end = bare.positionOf(from) - offset;
+    return { words, earlier: firstIndex(occurrencesOf(words), (at) => at + Math.max(1, words.length) > end) };
   };
+}
+
+/** Returns a function that finds all occurrences of some words, searching only once for the same ones. */
+function occurrencesIn(text: string): (words: string) => readonly number[] {
+  const known = new Map<string, number[]>();
+  return (words) => {
+    const found = known.get(words) ?? [];
+    if (known.has(words)) return found;
+    known.set(words, found);
+    for (let at = text.indexOf(words); at >= 0 && at < text.length; at = text.indexOf(words, at + (words.length || 1)))
+      found.push(at);
+    return found;
+  };
+}
+
+function cutThread(state: EditorState, place: ThreadOccurrence, anchorOf: (range: SourceRange) => Anchor): CutThread {
   const texts = inlineTexts(state, place);
   const tail = place.tail.map(({ source }) => source).join('');
-  return { start: place.start?.source ?? '', tail, first: anchorOf(texts[0]), last: anchorOf(texts.at(-1)) };
+  return {
+    start: place.start?.source ?? '',
+    tail,
+    first: anchorOf(texts[0] ?? place),
+    last: anchorOf(texts.at(-1) ?? place),
+  };
 }
 
 function pasted(state: EditorState, range: SourceRange, threads: readonly CutThread[]): ChangeSpec {
-  const text = state.sliceDoc(range.from, range.to);
+  const occurrencesOf = occurrencesIn(state.sliceDoc(range.from, range.to));
   const find = ({ words, earlier }: Anchor): number | null => {
-    const parts = text.split(words);
-    return parts.length <= earlier + 1 ? null : range.from + parts.slice(0, earlier + 1).join(words).length;
+    const at = occurrencesOf(words)[earlier];
+    return at === undefined ? null : range.from + at;
   };
   const found = threads.flatMap((thread) => {
     const [from, last] = [find(thread.first), find(thread.last)];

@@ -13,7 +13,6 @@
  * command needs to know the rule. Find uses `hiddenTextAt` to skip matches. Marks such as `**` are handled by
  * `keep-marks.ts`.
  */
-import { syntaxTree } from '@codemirror/language';
 import { EditorState, Prec, StateEffect, Transaction } from '@codemirror/state';
 import type { ChangeSet, Extension, StateEffectType } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
@@ -38,7 +37,7 @@ export interface HiddenText extends SourceRange {
 export function hiddenTextAt(state: EditorState, position: number): HiddenText[] {
   const note = parsedNoteOf(state);
   const found: HiddenText[] = [];
-  for (let node: SyntaxNode | null = syntaxTree(state).resolveInner(position); node !== null; node = node.parent) {
+  for (let node: SyntaxNode | null = note.tree.resolveInner(position); node !== null; node = node.parent) {
     const hidden = hiddenTextOf(node, note);
     if (hidden !== null && hidden.from < position && position < hidden.to) found.push(hidden);
   }

@@ -31,6 +31,7 @@ export function withoutClosedThreads(command: StateCommand): StateCommand {
 
 function cleanedUp(state: EditorState, steps: readonly Transaction[]): readonly Transaction[] {
   const closed = state.field(closedByOthers, false) ?? [];
+  if (closed.length === 0) return steps;
   const result = steps.at(-1)?.state ?? state;
   const changes = steps.reduce((all, step) => all.compose(step.changes), state.changes());
   const revivedMarks = removedThreads({ before: result.doc, after: state.doc, changes: changes.invertedDesc })

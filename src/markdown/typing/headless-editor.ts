@@ -1,5 +1,5 @@
 /** An editor state without a window. Its transactions pass through the same typing rules as those of the real editor. */
-import { EditorState, StateField, Text, type ChangeDesc } from '@codemirror/state';
+import { EditorState, StateField, Text, type ChangeDesc, type Extension } from '@codemirror/state';
 import { TreeFragment, type ChangedRange, type Input, type Tree } from '@lezer/common';
 import { bodyParser } from '../grammar/note-parser.ts';
 import { SectionedParser } from '../grammar/sectioned-parser.ts';
@@ -12,14 +12,16 @@ import { treeSource } from './syntax.ts';
 
 export const headlessParser = new SectionedParser(bodyParser);
 
+const typingRules: Extension = [dropHardBreaks, preserveNodeKinds, pairFences, keepDetails, keepMarks];
+
 /** Without a `tree`, the text is parsed when a rule first needs it. */
-export function headlessEditor(text: string, tree: Tree | null = null): EditorState {
+export function headlessEditor(text: string, tree: Tree | null = null, rules = typingRules): EditorState {
   return EditorState.create({
     doc: Text.of(text.split('\n')),
     extensions: [
       lazyTree.init(({ doc }) => new LazyTree(doc, [], tree)),
       treeSource.of((state) => state.field(lazyTree).tree),
-      [dropHardBreaks, preserveNodeKinds, pairFences, keepDetails, keepMarks],
+      rules,
     ],
   });
 }

@@ -171,7 +171,7 @@ function pairsNear(state: EditorState, range: SourceRange, edit: KeyEdit): Pair[
 }
 
 /** The search for neighbouring pairs skips at most this many spaces and punctuation marks. */
-const neighbourReach = 20;
+export const neighbourReach = 20;
 
 /** Returns the pairs around a position, and their neighbours up to the next letter. A pair depends on the character beside it. */
 function pairsBeside(state: EditorState, at: number): Pair[] {

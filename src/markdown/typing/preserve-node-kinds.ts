@@ -29,7 +29,7 @@ const blocks: NodeNames = [
 const fenced: NodeNames = ['BlockFormula', 'Comment'];
 
 /** The maximum number of lines checked below a change. */
-const reach = 100;
+export const checkedLines = 100;
 /** The maximum number of failed repairs, limited because each attempt reparses the text. */
 const maxFailures = 3;
 
@@ -106,7 +106,7 @@ function linesAfter(transaction: Transaction, { from, to, lines }: ChangedRange)
   let mayChangeParents = lines > 1 || (from <= textFrom && !isTypedInItem);
   let needsFirstLine = true;
   const found: Line[] = [];
-  const last = Math.min(doc.lines, first.number + reach);
+  const last = Math.min(doc.lines, first.number + checkedLines);
   for (let { number } = first; number <= last && (needsFirstLine || mayChangeParents); number += 1) {
     const line = doc.line(number);
     if (line.to <= to || isBlank(line)) continue;

@@ -1,5 +1,6 @@
 import { ChangeSet } from '@codemirror/state';
 import type { ChangeSpec, EditorState, Text, Transaction } from '@codemirror/state';
+import { IndexedChanges } from '../../text/indexed-changes.ts';
 import type { SourceRange } from '../parsed-note.ts';
 import { addedEscapes, mapEscapes } from './added-escapes.ts';
 import { contains, isParsed, nodeAround } from './nodes.ts';
@@ -7,6 +8,8 @@ import { marksOf, pairsAt, styleOf, textOf, type Pair } from './pairs.ts';
 
 /** Limits repair attempts, because each one reparses the text. */
 const repairAttempts = 6;
+/** So many styles are only refused in a paragraph with more marks than the parser matches, which no repair can help. */
+const maxRefusedStyles = 200;
 
 /**
  * Builds a change in several steps, tracking the surrounding pairs of marks and keeping them intact. `keep-marks.ts`
@@ -59,10 +62,11 @@ export class Rewrite {
     this.doc = changes.apply(this.doc);
     this.cursor = changes.mapPos(this.cursor, -1);
     this.escapes = mapEscapes(this.escapes, changes);
+    const indexed = IndexedChanges.of(changes);
     this.pairs = this.pairs.map((pair) => ({
       ...pair,
-      from: changes.mapPos(pair.from, 1),
-      to: changes.mapPos(pair.to, -1),
+      from: indexed.mapPos(pair.from, 1),
+      to: indexed.mapPos(pair.to, -1),
     }));
     return changes;
   }
@@ -173,9 +177,9 @@ export class Rewrite {
       const refused = this.#refusedStyles(state);
       const [first] = refused;
       if (first === undefined) return;
-      const isMoved =
-        attempt <= repairAttempts && refused.some((pair) => pair.kind === 'style' && this.#moveMark(pair, way));
-      if (!isMoved) this.unwrap(attempt <= repairAttempts ? [first] : refused);
+      const mayRepair = attempt <= repairAttempts && refused.length <= maxRefusedStyles;
+      const isMoved = mayRepair && refused.some((pair) => pair.kind === 'style' && this.#moveMark(pair, way));
+      if (!isMoved) this.unwrap(mayRepair ? [first] : refused);
       this.tidy();
     }
   }

@@ -4,7 +4,7 @@ import { isReviewer } from '../../../renderer/editor/comments/commands.ts';
 import { acceptAll, decideSuggestionByKey, nextSuggestion } from '../../../renderer/editor/comments/decisions.ts';
 import { persistCommentDrafts, unsentComments } from '../../../renderer/editor/comments/kept-drafts.ts';
 import { activeField, cardsOf } from '../../../renderer/editor/comments/threads.ts';
-import { excerptAround } from '../../../renderer/editor/suggesting/excerpt.ts';
+import { wholeBlocksAround } from '../../../renderer/editor/suggesting/whole-blocks.ts';
 import type { UnsentComment } from '../../../src/api/notes/unsent.ts';
 import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
 import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
@@ -106,7 +106,7 @@ it('Replace all makes one suggestion per match, and is refused beyond 1,000', ()
 it('a suggestion in a long table or list is checked against its neighbours only', () => {
   const excerpt = (note: string): string => {
     const [doc, at] = [Text.of(note.split('\n')), note.indexOf('x')];
-    const { head, from, to } = excerptAround(doc, ParsedNote.of(note).tree, { from: at, to: at + 1 });
+    const { head, from, to } = wholeBlocksAround(doc, ParsedNote.of(note).tree, { from: at, to: at + 1 });
     return head + note.slice(from, to);
   };
   expect(excerpt('Hi\n\n| h |\n| - |\n| 1 |\n| 2 |\n| x |\n| 4 |\n| 5 |')).toBe('| h |\n| - |\n| 2 |\n| x |\n| 4 |');

@@ -1,0 +1,48 @@
+import type { ChangeSet, EditorState } from '@codemirror/state';
+import { ExcerptEditor } from '../../../src/markdown/typing/excerpt-editor.ts';
+import { isHarmless } from '../../../src/markdown/typing/harmless-splices.ts';
+import { headlessEditor } from '../../../src/markdown/typing/headless-editor.ts';
+import type { Splice } from '../../../src/notes/text/splices.ts';
+import { IndexedChanges } from '../../../src/text/indexed-changes.ts';
+import { keepComments } from '../comments/keep-comments.ts';
+import { threadsField } from '../comments/threads.ts';
+import { editing } from '../editing.ts';
+
+/**
+ * Returns the change that comes from selecting each range and typing its text, from the last to the first. `note` must
+ * be fully parsed, and `splices` sorted.
+ */
+export function typeSplices(note: EditorState, splices: readonly Splice[]): ChangeSet {
+  const typed = new Set(adjoiningRuns(splices).flatMap((run) => (isHarmless(note, joined(run)) ? [] : run)));
+  const harmless = note.changes(splices.filter((splice) => !typed.has(splice)));
+  if (typed.size === 0) return harmless;
+  const rest = harmless.empty ? note : headlessEditor(harmless.apply(note.doc).toString());
+  const editor = new ExcerptEditor(rest, headlessEditor('', null, [editing, threadsField, keepComments]));
+  const moved = IndexedChanges.of(harmless);
+  for (const { insert, ...range } of [...typed].reverse()) {
+    const [from, to] = [moved.mapPos(range.from), moved.mapPos(range.to)];
+    editor.edit({ from, to }, (excerpt, original) => {
+      const anchor = original.mapPos(from, from < to ? 1 : -1);
+      const { state } = excerpt.update({
+        selection: { anchor, head: Math.max(anchor, original.mapPos(to, -1)) },
+        filter: false,
+      });
+      return state.update(state.replaceSelection(insert), { userEvent: 'input' });
+    });
+  }
+  return harmless.compose(editor.changes.toChangeSet());
+}
+
+/** Splices without a gap change each other's neighbours, so they can only be checked together. */
+function adjoiningRuns(splices: readonly Splice[]): Splice[][] {
+  const runs: Splice[][] = [];
+  for (const splice of splices) {
+    const run = runs.at(-1);
+    if (run?.at(-1)?.to === splice.from) run.push(splice);
+    else runs.push([splice]);
+  }
+  return runs;
+}
+
+const joined = (run: readonly Splice[]): Splice =>
+  run.reduce(({ from, insert }, next) => ({ from, to: next.to, insert: insert + next.insert }));

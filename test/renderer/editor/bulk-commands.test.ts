@@ -1,0 +1,123 @@
+/** A command on a whole note does work in proportion to its length. `bench features` times these commands in a window. */
+import { ChangeDesc } from '@codemirror/state';
+import { TreeCursor } from '@lezer/common';
+import { describe, expect, it, vi } from 'vitest';
+import { synchronization } from '../../../renderer/editor/synchronization.ts';
+import { runTableCommand } from '../../../renderer/editor/tables/table-commands.ts';
+import { pendingInEditor, type Range } from '../../../renderer/session/editor-positions.ts';
+import { SectionedParser } from '../../../src/markdown/grammar/sectioned-parser.ts';
+import { freezeTime, Keyboard } from './support/keyboard.ts';
+import { SuggestingEditor } from './support/suggesting.ts';
+
+freezeTime();
+
+const comment = (number: number): string => `{>>Bo · 2027-01-04T10:00:00Z · ${100_000 + number}: Why?<<}`;
+
+/** Each is a single block, with a start and a way to add one more piece of text. */
+const blocks: Record<string, readonly [string, (text: string, number: number) => string]> = {
+  list: ['- Plan\n', (text) => `- ${text}\n`],
+  'nested tasks': ['- Plan\n', (text, number) => `${number % 2 === 0 ? '  ' : '    '}- [ ] ${text}\n`],
+  quote: ['> Plan\n', (text) => `> ${text}\n`],
+  line: ['Plan. ', (text) => `${text}. `],
+  table: ['| What | Cost |\n| - | - |\n', (text, number) => `| ${text} | ${number} |\n`],
+  'commented list': ['- Plan\n', (text, number) => `- ${text} {==soon==}${comment(number)}\n`],
+};
+
+/** Prepares a command, and returns the step to measure, which returns the resulting text. */
+type Command = (text: string) => () => string;
+
+function pressing(...keys: readonly string[]): Command {
+  return (text) => {
+    const keyboard = new Keyboard(text, 0, text.length).press(...keys.slice(0, -1));
+    return () => keyboard.press(...keys.slice(-1)).state.doc.toString();
+  };
+}
+
+function workOf(step: () => unknown): Record<string, number> {
+  const spies = [
+    vi.spyOn(SectionedParser.prototype, 'createParse'),
+    vi.spyOn(ChangeDesc.prototype, 'mapPos'),
+    vi.spyOn(TreeCursor.prototype, 'nextSibling'),
+  ] as const;
+  try {
+    step();
+    const [parses, mappings, steps] = spies;
+    const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0);
+    return {
+      parsedCharacters: sum(parses.mock.calls.map(([input]) => input.length)),
+      scannedChanges: sum(mappings.mock.contexts.map((changes) => (changes as ChangeDesc).toJSON().length)),
+      visitedNodes: steps.mock.calls.length,
+    };
+  } finally {
+    for (const spy of spies) spy.mockRestore();
+  }
+}
+
+/** Four times the text would take sixteen times the work if the command were quadratic. */
+function expectLinear(block: string, command: Command, result: RegExp, label = 'TODO '): void {
+  const [start, piece] = blocks[block]!;
+  const [short, long] = [20, 80].map((count) => {
+    const pieces = Array.from({ length: count }, (_, number) =>
+      piece(`${label}order *paper* for room ${number}`, number),
+    );
+    const step = command(start + pieces.join(''));
+    return workOf(() => expect(step()).toMatch(result));
+  });
+  for (const [name, amount] of Object.entries(long!)) expect(amount, name).toBeLessThanOrEqual(6 * short![name]!);
+}
+
+const withoutLabel = /^(?![^]*(?:TODO|\*\*))/;
+
+describe.for(Object.keys(blocks))('a long %s takes linear work', (block) => {
+  it('to remove the first word of each piece', () =>
+    expectLinear(block, pressing('Find:"TODO "', 'ReplaceAll:""'), withoutLabel));
+
+  it('to remove a bold word with its marks', () =>
+    expectLinear(block, pressing('Find:"TODO"', 'ReplaceAll:""'), withoutLabel, '**TODO** '));
+
+  it('to become bold', () => expectLinear(block, pressing('Mod-b'), /\*\*.*room 19/));
+
+  it('to lose its bold', () => expectLinear(block, pressing('Mod-b', 'Mod-b'), /^(?![^]*\*\*)/));
+
+  it('to become code', () => expectLinear(block, pressing('Mod-e'), /\*`paper`\*/));
+
+  it('to undo a format', () => expectLinear(block, pressing('Mod-b', 'Mod-z'), /^(?![^]*\*\*)/));
+
+  it('to be cut and pasted', () => {
+    const cutAndPaste: Command = (text) => () => pressing('Cut', 'Paste')(text)();
+    expectLinear(block, cutAndPaste, /room 19/);
+  });
+
+  it('to suggest removing a word from each piece, and to accept that', () => {
+    const suggest: Command = (text) => {
+      const editor = new SuggestingEditor(`‸${text}`);
+      return () => editor.press('Find:"TODO"', 'ReplaceAll:""').textAfter('accept');
+    };
+    expectLinear(block, suggest, withoutLabel, '**TODO** ');
+  });
+});
+
+it('indents and outdents a long list with linear work', () => {
+  expectLinear('list', pressing('Tab'), /^ {2}- TODO/m);
+  expectLinear('nested tasks', pressing('Shift-Tab'), /^- \[ \] TODO/m);
+});
+
+it('adds a column to a long table with linear work', () => {
+  const addColumn: Command = (text) => {
+    const keyboard = new Keyboard(text, 3);
+    return () => (runTableCommand(keyboard.view, 'addColumn') ? keyboard.text : '');
+  };
+  expectLinear('table', addColumn, /room 19 \| {2}\| 19/);
+});
+
+it('shows which text is still pending with linear work', () => {
+  const showPending: Command = (text) => {
+    const { state } = new Keyboard(text, 0, text.length, synchronization(0)).press('Mod-b');
+    const pending = Array.from(text.matchAll(/paper/g), ({ index }): Range => [index, index + 'paper'.length]);
+    return () =>
+      pendingInEditor(state, pending, text.length)
+        .map((range) => state.sliceDoc(...range))
+        .join(' ');
+  };
+  expectLinear('list', showPending, /^(?:paper )+(?:\*\* ?)+$/);
+});
