@@ -57,10 +57,13 @@ export function keepsContextAt({ startState, state, changes }: ExcerptStep, posi
   return contextAt(startState, position) === contextAt(state, changes.mapPos(position, 1));
 }
 
-const contextAt = (state: EditorState, position: number): string =>
-  nodesAround(state, position)
-    .map((node) => (isOneOf(node.name, containers) ? marksOf(state.doc, node) : node.name))
+function contextAt(state: EditorState, position: number): string {
+  const line = state.doc.lineAt(position);
+  const isIndentedBy = (node: SyntaxNode): boolean => node.from < line.from && isOneOf(node.name, containers);
+  return nodesAround(state, position)
+    .map((node) => (isIndentedBy(node) ? marksOf(state.doc, node) : node.name))
     .join(' ');
+}
 
 /** Whether all lines after an edit keep their context, so that the heads from before it still fit them. */
 export function keepsLaterLines(step: ExcerptStep): boolean {

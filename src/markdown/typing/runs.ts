@@ -24,9 +24,13 @@ export function runsInLines(state: EditorState, { from, to }: SourceRange): Mark
 }
 
 export function runAt(state: EditorState, position: number): MarkRun | undefined {
-  return runsInLines(state, { from: position, to: position }).find(
-    ({ from, to }) => from <= position && position <= to,
-  );
+  for (let range = { from: position, to: position }; ;) {
+    const marks = criticMarksBetween(parsedNoteOf(state), range);
+    const [first, last] = [marks[0], marks.at(-1)];
+    if (first === undefined || last === undefined) return undefined;
+    if (first.from === range.from && last.to === range.to) return { ...range, marks };
+    range = { from: first.from, to: last.to };
+  }
 }
 
 /** Returns the position in a run after all passages that end there, and before those that start. */
