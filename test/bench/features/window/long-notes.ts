@@ -5,7 +5,7 @@ import type { Inputs } from '../inputs.ts';
 const usualLength = 20_000;
 
 /** Returns a note in which every line, or sentence, starts with `label`. */
-export type LongNote = (inputs: Inputs, label: string) => string;
+type LongNote = (inputs: Inputs, label: string) => string;
 
 const fill = (inputs: Inputs, piece: (number: number) => string): string => inputs.longText(piece, usualLength);
 
