@@ -57,7 +57,7 @@ export function linkOwners(notes: readonly NoteTitles[]): Map<string, NoteId> {
 export function linkResolver(
   targets: readonly { readonly title: string; readonly note: NoteId }[],
 ): (title: string, source: NoteId) => NoteId | undefined {
-  const owners = new Map(targets.map(({ title, note }) => [titleKey(title), note]));
+  const owners = new Map(targets.map(({ title, note }) => [titleKey(title), note] as const).reverse());
   return (title, source) => (titleKey(title) === '' ? source : owners.get(titleKey(title)));
 }
 
