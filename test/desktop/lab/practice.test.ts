@@ -26,6 +26,7 @@ describe('the practice lab', () => {
   beforeEach(async () => {
     await app.page.evaluate(`localStorage.removeItem('lab.task'); sessionStorage.removeItem('lab.task')`);
     await app.reload();
+    await app.page.evaluate(`sessionStorage.removeItem('lab.run')`);
     await app.get('practice-without-group').click();
     await app.get('lesson-start').waitFor();
   });
@@ -118,7 +119,8 @@ describe('the practice lab', () => {
     await press('.');
     await expect.poll(texts).toEqual(Array(5).fill('rope · bread'));
     await stepBackTo('rolled-back');
-    expect(await app.get('lab-sentence').innerText()).toBe('Ana drops “bread” from its log.');
+    // The resent word can return in the message that truncates the log, and is then not named.
+    expect(await app.get('lab-sentence').innerText()).toMatch(/^Ana drops (“bread” from|the end of) its log\.$/);
   });
 
   it('lets the user split a vote by keyboard, rewind, and try something else', async () => {
