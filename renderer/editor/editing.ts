@@ -21,6 +21,7 @@ import { dropHardBreaks } from '../../src/markdown/typing/hard-breaks.ts';
 import { preserveNodeKinds } from '../../src/markdown/typing/preserve-node-kinds.ts';
 import { keepMarks } from '../../src/markdown/typing/keep-marks.ts';
 import { closeRemarks } from '../../src/markdown/typing/remark-pairs.ts';
+import { typingFilters } from '../../src/markdown/typing/syntax.ts';
 import { formattingKeys } from './commands/formatting.ts';
 import { deleteFrame, deleteLineMark, enterKeys, skipMarksBeforeDelete, skipRemarkMark } from './commands/line-keys.ts';
 import { listKeys } from './commands/list-keys.ts';
@@ -75,7 +76,7 @@ const textFieldKeys: readonly KeyBinding[] = [
 ];
 
 /** Transaction filters run in reverse order. */
-export const editing: Extension = [
+const rules: Extension = [
   protectHiddenText,
   dropHardBreaks,
   preserveNodeKinds,
@@ -93,3 +94,5 @@ export const editing: Extension = [
   balancedClipboardMarks,
   keymap.of([...tableKeys, ...enterKeys, ...listKeys, ...edgeKeys, ...moveKeys, ...formattingKeys, ...textFieldKeys]),
 ];
+
+export const editing: Extension = [rules, typingFilters.of(rules)];

@@ -2,11 +2,11 @@ import type { ChangeSet, EditorState } from '@codemirror/state';
 import { ExcerptEditor } from '../../../src/markdown/typing/excerpt-editor.ts';
 import { isHarmless } from '../../../src/markdown/typing/harmless-splices.ts';
 import { headlessEditor } from '../../../src/markdown/typing/headless-editor.ts';
+import { typingFilters } from '../../../src/markdown/typing/syntax.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
 import { IndexedChanges } from '../../../src/text/indexed-changes.ts';
 import { keepComments } from '../comments/keep-comments.ts';
 import { threadsField } from '../comments/threads.ts';
-import { editing } from '../editing.ts';
 
 /**
  * Returns the change that comes from selecting each range and typing its text, from the last to the first. `note` must
@@ -17,7 +17,10 @@ export function typeSplices(note: EditorState, splices: readonly Splice[]): Chan
   const harmless = note.changes(splices.filter((splice) => !typed.has(splice)));
   if (typed.size === 0) return harmless;
   const rest = harmless.empty ? note : headlessEditor(harmless.apply(note.doc).toString());
-  const editor = new ExcerptEditor(rest, headlessEditor('', null, [editing, threadsField, keepComments]));
+  const editor = new ExcerptEditor(
+    rest,
+    headlessEditor('', null, [note.facet(typingFilters), threadsField, keepComments]),
+  );
   const moved = IndexedChanges.of(harmless);
   for (const { insert, ...range } of [...typed].reverse()) {
     const [from, to] = [moved.mapPos(range.from), moved.mapPos(range.to)];
