@@ -93,6 +93,20 @@ describe('a headless member', () => {
     expect((await shelf.now()).invites.map(({ state }) => state)).toEqual(['revoked', 'revoked']);
   });
 
+  it('revokes the room invite of a removed guest, unless it is asked to keep it', async () => {
+    const [shelf] = (await laptops.cluster('Shelf')) as [MemberProcess];
+    const shell = Shell.of(shelf);
+    const { invite, link } = await shelf.call('createInvite', { room: true, ...longTimeout });
+    for (const name of ['Bo', 'Chen']) await (await laptops.start({ name })).call('joinByInvite', { link });
+    await shelf.until('both are named', ({ cluster }) => cluster?.members.some(({ name }) => name === 'Chen') === true);
+    expect((await shell.run('remove', 'Bo', '--keep-invites', '--end-invites')).status).toBe(64);
+    expect(await shell.run('remove', 'Bo')).toMatchObject(failure(77, 'It also revokes 1 open invite'));
+    expect(JSON.parse((await shell.run('remove', 'Bo', '--yes', '--keep-invites', '--json')).stdout)).toMatchObject({
+      ended: [],
+    });
+    expect(JSON.parse(await shell.output('remove', 'Chen', '--yes', '--json'))).toMatchObject({ ended: [invite] });
+  });
+
   it('lists the laptops with its name, and answers whether they are its own', async () => {
     const [desk, travel] = (await laptops.cluster('Ana', 'Travel')) as [MemberProcess, MemberProcess];
     const shell = Shell.of(desk);

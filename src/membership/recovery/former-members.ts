@@ -41,6 +41,12 @@ export class FormerMembers {
     this.#options = options;
   }
 
+  /** The laptops that have neither returned nor been blocked. */
+  all(): MemberId[] {
+    const { former = [] } = this.#options.recovery.facts() ?? {};
+    return former.map(asMemberId).filter((peer) => !this.#isMember(peer));
+  }
+
   /** True for a laptop that has neither returned nor been blocked. */
   has(peer: MemberId): boolean {
     return this.#isListed(peer) && !this.#isMember(peer);
@@ -70,7 +76,7 @@ export class FormerMembers {
 
   /** The former members that joined with this room invite. */
   guestsOf(invite: string): MemberId[] {
-    return this.#all().filter((peer) => this.#options.guests.find(peer)?.invite === invite);
+    return this.all().filter((peer) => this.#options.guests.find(peer)?.invite === invite);
   }
 
   /** Called when an admission is committed. */
@@ -100,18 +106,13 @@ export class FormerMembers {
       by: facts.by === network.self ? directory.nameOf(facts.by) : facts.byName,
       bySelf: facts.by === network.self,
       atMs: facts.atMs,
-      former: this.#all().map((member) => ({
+      former: this.all().map((member) => ({
         ...laptop(member),
         seen: seen.includes(member),
         needsApproval: !this.mayReturn(member),
       })),
       returned: [...this.#returned].filter((member) => this.#isMember(member)).map(laptop),
     };
-  }
-
-  #all(): MemberId[] {
-    const { former = [] } = this.#options.recovery.facts() ?? {};
-    return former.map(asMemberId).filter((peer) => !this.#isMember(peer));
   }
 
   #isListed(peer: MemberId): boolean {

@@ -45,7 +45,7 @@ it('a removed guest cannot rejoin with any room invite that it has already used'
     links.push(link);
     await bo.call('joinByInvite', { link });
     await everyoneVotes([ana, bo]);
-    await ana.call('remove', { members: [idOf(bo)], timeoutMs: 60_000 });
+    await ana.call('remove', { members: [idOf(bo)], keepInvites: true, timeoutMs: 60_000 });
     await bo.until('it is removed', ({ phase }) => phase.type === 'removed');
   }
   for (const link of links)

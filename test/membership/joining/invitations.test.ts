@@ -74,7 +74,12 @@ class FakeCluster {
         admitInvited: ({ peer }) => this.admission?.(peer) ?? Promise.resolve(this.admit(peer)),
         hasRoomFor: () => true,
       },
-      guests: { of: () => [], invitesUsedBy: () => [], remove: () => Promise.resolve({ removed: [], staying: [] }) },
+      guests: {
+        find: () => undefined,
+        of: () => [],
+        invitesUsedBy: () => [],
+        remove: () => Promise.resolve({ removed: [], staying: [] }),
+      },
       removals: { excludes: () => false },
     };
     const invites = new Invitations(options);

@@ -42,6 +42,21 @@ const untilAsked = async (member: MemberProcess) =>
 const untilBack = (member: MemberProcess) =>
   member.until('it is back', ({ phase, cluster }) => phase.type === 'member' && (cluster?.recovery ?? null) !== null);
 
+it('two laptops that have each continued alone find each other again without mDNS', async () => {
+  let pair = await realLaptops.cluster('Ana', 'Bo');
+  await pair[1]!.end('SIGKILL');
+  for (const [index, last] of pair.entries()) {
+    const alone = index === 0 ? last : await realLaptops.restart(last);
+    await recoverWithout(realLaptops, alone, []);
+    await alone.end('SIGTERM');
+  }
+
+  pair = await Promise.all(pair.map((member) => realLaptops.restart(member)));
+
+  for (const member of pair)
+    await member.until('it hears of the other side', ({ cluster }) => cluster?.elsewhere.length === 1);
+});
+
 it('after a recovery, a guest needs approval or a new invite to rejoin, and everyone sees who came back', async () => {
   const [ana] = (await realLaptops.cluster('Ana')) as [MemberProcess];
   const guests = await Promise.all(['Bo', 'Chen'].map((name) => realLaptops.start({ name })));

@@ -154,7 +154,7 @@ export const recovery = {
 } satisfies Actions;
 
 async function remove(turn: Turn, leaver: Laptop): Promise<void> {
-  const removed = turn.call('remove', { members: [turn.world.ids.get(leaver)!] });
+  const removed = turn.call('remove', { members: [turn.world.ids.get(leaver)!], keepInvites: true });
   await removed;
   turn.ledger.removals.set(leaver, turn.attempt(removed));
 }
