@@ -34,7 +34,7 @@ export class SettingsStore {
       logger.warn(`The settings could not be read, so the defaults apply for now. ${found.reason}`);
     const schema = settingsSchema(schemaBuilders).partial();
     // A file written by another release may lack some settings, or contain unknown settings and values.
-    for (const [name, value] of found.type === 'read' ? Object.entries(found.value) : []) {
+    for (const [name, value] of found.type === 'read' ? Object.entries(fromFile(found.value)) : []) {
       this.#settings = withChanges(this.#settings, schema.safeParse({ [name]: value }).data ?? {});
     }
     if (found.type === 'damaged') {
@@ -50,7 +50,7 @@ export class SettingsStore {
   /** Saves the given settings and returns all of them. Changes nothing if the file cannot be read or written. */
   change(changes: Changes): ShellSettings {
     const next = this.#readError === null ? withChanges(this.#settings, changes) : this.#mergeWithFile(changes);
-    writeJsonFile(this.#file, next);
+    writeJsonFile(this.#file, toFile(next));
     this.#settings = next;
     return this.current;
   }
@@ -63,6 +63,15 @@ export class SettingsStore {
     const ownWords = [...this.#settings.ownWords, ...(changes.ownWords ?? [])].slice(-maxOwnWords);
     return withChanges(this.#settings, { ...changes, ownWords });
   }
+}
+
+/** Releases up to 0.9 saved `checkForUpdates: true` without asking, so only their `false` is an answer. */
+function fromFile({ checkForUpdates, mayCheckForUpdates, ...rest }: Record<string, unknown>): Record<string, unknown> {
+  return { ...rest, checkForUpdates: checkForUpdates === false ? false : mayCheckForUpdates };
+}
+
+function toFile({ checkForUpdates, ...rest }: Settings): Record<string, unknown> {
+  return { ...rest, mayCheckForUpdates: checkForUpdates };
 }
 
 function withChanges(settings: Settings, changes: Changes): Settings {

@@ -1,6 +1,7 @@
 /** Builds `.deb`, `.rpm` and `.tar.gz` packages with system tools, so nothing has to be downloaded. */
 import { chmod, mkdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import { architectureIn, installerName, type InstalledRelease } from '../../src/system/installers.ts';
 import { run, ScriptError } from '../project.ts';
 import { packagesByLibrary } from '../runtime/system-packages.ts';
 import { createLinuxTree, fillTemplate, sharedFiles } from './linux-tree.ts';
@@ -20,8 +21,6 @@ export interface PackageSource {
 const summary = 'A notepad that the laptops on one local network share';
 const description =
   'Every laptop has all notes. Several people can write in the same note at the same time, also without a server.';
-const debianArchitectures: Readonly<Record<string, string>> = { x64: 'amd64', arm64: 'arm64' };
-const redHatArchitectures: Readonly<Record<string, string>> = { x64: 'x86_64', arm64: 'aarch64' };
 
 /** Returns the `Depends` field. It lists alternatives, because Debian 13 and Ubuntu 24.04 renamed some packages. */
 export function debianDependencies(): string {
@@ -29,24 +28,19 @@ export function debianDependencies(): string {
   return [...libraries, 'xdg-utils'].sort().join(', ');
 }
 
-/** dpkg and rpm sort `1.0.0~beta` before `1.0.0`. With a hyphen, the release would count as a downgrade. */
+/**
+ * dpkg and rpm sort `1.0.0~beta` before `1.0.0`. With a hyphen, the release would count as a downgrade. File names keep
+ * the hyphen, because GitHub renames files with a `~`, and the release's checksums would then list a missing file.
+ */
 export function packageVersion(version: string): string {
   return version.replaceAll('-', '~');
 }
 
-/**
- * Avoids the `~` from `packageVersion`: GitHub renames such files, so the release's checksums would list a missing
- * file.
- */
-export function rpmFileName(version: string, architecture: string): string {
-  return `raftpad-${version}.${architecture}.rpm`;
-}
-
 /** Returns the path of the package, as do the functions below. */
 export async function buildDeb({ unpacked, version, arch, output, compression = 6 }: PackageSource): Promise<string> {
-  const architecture = debianArchitectures[arch] ?? arch;
+  const architecture = architectureIn('deb', arch);
   return inStaging(output, async (root) => {
-    await createPackageTree(unpacked, root);
+    await createPackageTree(unpacked, root, { version, format: 'deb' });
     const control = [
       'Package: raftpad',
       `Version: ${packageVersion(version)}`,
@@ -69,7 +63,7 @@ export async function buildDeb({ unpacked, version, arch, output, compression = 
     for (const [name, script] of Object.entries(scripts)) {
       await writeFile(path.join(folder, name), `#!/bin/sh\nset -e\n${script}\n`, { mode: 0o755 });
     }
-    const file = path.join(output, `raftpad_${version}_${architecture}.deb`);
+    const file = path.join(output, installerName('deb', version, arch));
     // gzip is several times faster than xz, at the cost of a 30% larger file.
     await execute('dpkg-deb', ['--root-owner-group', '-Zgzip', `-z${compression}`, '--build', root, file]);
     return file;
@@ -77,10 +71,10 @@ export async function buildDeb({ unpacked, version, arch, output, compression = 
 }
 
 export async function buildRpm({ unpacked, version, arch, output, compression = 6 }: PackageSource): Promise<string> {
-  const architecture = redHatArchitectures[arch] ?? arch;
+  const architecture = architectureIn('rpm', arch);
   return inStaging(output, async (staging) => {
     const root = path.join(staging, 'root');
-    await createPackageTree(unpacked, root);
+    await createPackageTree(unpacked, root, { version, format: 'rpm' });
     // Library names, unlike package names, are the same in every distribution.
     const libraries = Object.keys(packagesByLibrary).map((library) => `${library}()(64bit)`);
     const specification = [
@@ -111,7 +105,7 @@ export async function buildRpm({ unpacked, version, arch, output, compression = 
     ];
     const file = path.join(staging, 'raftpad.spec');
     await writeFile(file, `${specification.join('\n')}\n`);
-    const fileName = rpmFileName(version, architecture);
+    const fileName = installerName('rpm', version, arch);
     const defines = {
       _topdir: path.join(staging, 'work'),
       _rpmdir: output,
@@ -125,23 +119,24 @@ export async function buildRpm({ unpacked, version, arch, output, compression = 
 
 /** An archive with the scripts `install.sh` and `lib/raftpad/uninstall.sh`, for all other distributions. */
 export async function buildTarGz({ unpacked, version, arch, output, compression = 6 }: PackageSource): Promise<string> {
-  const name = `raftpad-${version}-${arch}`;
+  const fileName = installerName('tar.gz', version, arch);
+  const name = path.basename(fileName, '.tar.gz');
   return inStaging(output, async (staging) => {
     const root = path.join(staging, name);
-    await createLinuxTree(unpacked, root);
+    await createLinuxTree(unpacked, root, { version, format: 'tar.gz' });
     const files = Object.values(sharedFiles);
     const folders = [...new Set(files.map((file) => path.dirname(file)))];
     const uninstall = await fillTemplate('uninstall.sh', { FILES: files.join(' '), FOLDERS: folders.join(' ') });
     await writeFile(path.join(root, 'lib/raftpad/uninstall.sh'), uninstall, { mode: 0o755 });
     await writeFile(path.join(root, 'install.sh'), await fillTemplate('install.sh', {}), { mode: 0o755 });
-    const file = path.join(output, `${name}.tar.gz`);
+    const file = path.join(output, fileName);
     await execute('tar', ['--owner=0', '--group=0', '-I', `gzip -${compression}`, '-cf', file, '-C', staging, name]);
     return file;
   });
 }
 
-async function createPackageTree(unpacked: string, root: string): Promise<void> {
-  await createLinuxTree(unpacked, path.join(root, 'usr'));
+async function createPackageTree(unpacked: string, root: string, release: InstalledRelease): Promise<void> {
+  await createLinuxTree(unpacked, path.join(root, 'usr'), release);
   // The sandbox helper is setuid root, so that it can create the namespaces in which Chromium runs web pages.
   await chmod(path.join(root, 'usr/lib/raftpad/chrome-sandbox'), 0o4755);
 }

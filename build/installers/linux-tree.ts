@@ -1,8 +1,9 @@
 /** Creates the files that all Linux packages install, in the folders `bin`, `lib` and `share`. */
 import { chmod, copyFile, cp, mkdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import path from 'node:path';
+import type { InstalledRelease } from '../../src/system/installers.ts';
 import { projectDirectory } from '../project.ts';
-import { fileTypes, inviteScheme } from './configuration.ts';
+import { fileTypes, inviteScheme, writeReleaseFile } from './configuration.ts';
 
 export const templates = path.join(projectDirectory, 'build', 'installers', 'linux');
 
@@ -17,10 +18,11 @@ export const sharedFiles = {
 } as const;
 
 /** @param unpacked the folder that electron-builder created */
-export async function createLinuxTree(unpacked: string, prefix: string): Promise<void> {
+export async function createLinuxTree(unpacked: string, prefix: string, release: InstalledRelease): Promise<void> {
   await rm(prefix, { recursive: true, force: true });
   const app = path.join(prefix, 'lib', 'raftpad');
   await cp(unpacked, app, { recursive: true, verbatimSymlinks: true });
+  await writeReleaseFile(path.join(app, 'resources'), release);
   await copyFile(path.join(templates, 'integrate.sh'), path.join(app, 'integrate.sh'));
   await chmod(path.join(app, 'integrate.sh'), 0o755);
 

@@ -1,19 +1,22 @@
-/** Gives up this laptop's votes before the system sleeps or shuts down. */
+/** Gives up this laptop's votes before the system sleeps, and stops the members before it shuts down. */
 import { app, BaseWindow, powerMonitor, type Event } from 'electron';
 import { logger } from '../../src/system/logger.ts';
 import type { Groups } from '../member/groups.ts';
 
 /** The member usually needs a few milliseconds. Windows waits for at most two seconds. */
 const handOverMs = 1_000;
+/** Five seconds after announcing the end of the session, Windows offers to kill the app. */
+const stopLimitMs = 4_500;
+const exitPollMs = 20;
 
 /** Must run after the app is ready. */
-export function watchPower(groups: Pick<Groups, 'sleep' | 'wake'>): void {
+export function watchPower(groups: Pick<Groups, 'running' | 'sleep' | 'stop' | 'wake'>): void {
   const giveUpVote = (): void => {
     logger.info('The system is about to sleep or shut down.');
     groups.sleep();
     // The system continues as soon as this listener returns, so awaiting an answer would be too late. If the member is
     // too slow, the other members demote it a minute later.
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, handOverMs);
+    block(handOverMs);
   };
   powerMonitor.on('suspend', giveUpVote);
   powerMonitor.on('resume', () => {
@@ -32,7 +35,27 @@ export function watchPower(groups: Pick<Groups, 'sleep' | 'wake'>): void {
     // cancelled, the member soon asks for its vote back.
     const receiver = new BaseWindow({ show: false });
     receiver.on('query-session-end', giveUpVote);
+    receiver.on('session-end', () => stopAndBlock(groups));
     // Tools such as taskkill terminate an app by closing all its windows.
     receiver.once('closed', () => setImmediate(() => app.quit()));
   }
+}
+
+/** Windows kills the app as soon as the listener for `session-end` returns. */
+function stopAndBlock(groups: Pick<Groups, 'running' | 'stop'>): void {
+  const pids = [...groups.running.values()].flatMap(({ pid }) => pid ?? []);
+  void groups.stop();
+  for (let waitedMs = 0; waitedMs < stopLimitMs && pids.some(isAlive); waitedMs += exitPollMs) block(exitPollMs);
+}
+
+function isAlive(pid: number): boolean {
+  try {
+    return process.kill(pid, 0);
+  } catch {
+    return false;
+  }
+}
+
+function block(durationMs: number): void {
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, durationMs);
 }

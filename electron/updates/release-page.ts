@@ -1,5 +1,8 @@
 import { net } from 'electron';
+import type { ReleasePart } from '../../src/api/shell/shell.ts';
 import { logger } from '../../src/system/logger.ts';
+import { installerName } from '../../src/system/installers.ts';
+import { installedRelease } from './installed-release.ts';
 import type { Updates } from './updates.ts';
 
 /** Null in non-release builds, which never contact the internet. */
@@ -12,12 +15,12 @@ const intervalMs = 24 * 3_600_000;
 const retryMs = 3_600_000;
 const answerLimitMs = 30_000;
 
-/** Asks the release page for its newest version once a day. */
+/** Asks the release page for its newest version: once a day if the user has agreed, and whenever they ask. */
 export class ReleaseCheck {
-  readonly #updates: Pick<Updates, 'found'>;
+  readonly #updates: Pick<Updates, 'found' | 'current'>;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(updates: Pick<Updates, 'found'>) {
+  constructor(updates: Pick<Updates, 'found' | 'current'>) {
     this.#updates = updates;
   }
 
@@ -25,23 +28,42 @@ export class ReleaseCheck {
     if (!isEnabled) {
       clearTimeout(this.#timer);
       this.#timer = undefined;
-    } else if (this.#timer === undefined && releasePage !== null) this.#schedule(releasePage, firstCheckMs);
+    } else if (this.#timer === undefined && releasePage !== null) this.#schedule(firstCheckMs);
   }
 
-  #schedule(page: string, delayMs: number): void {
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => void this.#check(page), delayMs);
-  }
-
-  async #check(page: string): Promise<void> {
-    let delayMs = intervalMs;
+  /** Returns false if the page named no version. */
+  async checkNow(): Promise<boolean> {
+    if (releasePage === null) return false;
     try {
-      this.#updates.found(await latestVersion(page), null);
+      this.#updates.found(await latestVersion(releasePage), null);
+      return true;
     } catch (error) {
       logger.info(`The release page named no version: ${String(error)}`);
-      delayMs = retryMs;
+      return false;
     }
-    if (this.#timer !== undefined) this.#schedule(page, delayMs);
+  }
+
+  /** Returns the address of the update's installer or changes, or of the latest release if the update is unknown. */
+  async addressOf(part: ReleasePart): Promise<string | null> {
+    if (releasePage === null) return null;
+    // Data from a newer release does not name its version.
+    if ((this.#updates.current?.version ?? null) === null) await this.checkNow();
+    const version = this.#updates.current?.version ?? null;
+    if (version === null) return `${releasePage}/latest`;
+    const format = installedRelease()?.format;
+    return part === 'installer' && format !== undefined
+      ? `${releasePage}/download/v${version}/${installerName(format, version, process.arch)}`
+      : `${releasePage}/tag/v${version}`;
+  }
+
+  #schedule(delayMs: number): void {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => void this.#checkAndRepeat(), delayMs);
+  }
+
+  async #checkAndRepeat(): Promise<void> {
+    const isAnswered = await this.checkNow();
+    if (this.#timer !== undefined) this.#schedule(isAnswered ? intervalMs : retryMs);
   }
 }
 

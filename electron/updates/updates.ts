@@ -31,6 +31,11 @@ export class Updates {
     if (isNewest) this.#change({ version, laptop, isNew: this.#remember(version ?? `after ${this.#ownVersion}`) });
   }
 
+  /** Called when `version` has been installed over the running app. */
+  installed(version: string): void {
+    if (isNewer(version, this.#ownVersion)) this.#change({ version, laptop: null, isNew: true, isInstalled: true });
+  }
+
   dismiss(): void {
     if (this.#current !== null) this.#change({ ...this.#current, isNew: false });
   }
@@ -54,7 +59,8 @@ export class Updates {
   }
 }
 
-function isNewer(release: string, known: string): boolean {
+/** A pre-release or an invalid number is never newer. */
+export function isNewer(release: string, known: string): boolean {
   if (!/^\d{1,9}\.\d{1,9}\.\d{1,9}$/.test(release)) return false;
   const [numbers = '', preRelease] = known.split('-');
   const order = release.localeCompare(numbers, 'en', { numeric: true });

@@ -68,6 +68,9 @@ function recorder(): { calls: unknown[]; handlers: ShellHandlers } {
     eraseStorage: note('eraseStorage', undefined),
     flushStorage: note('flushStorage', undefined),
     dismissUpdate: note('dismissUpdate', undefined),
+    checkForUpdate: note('checkForUpdate', false),
+    openRelease: note('openRelease', undefined),
+    restartApp: note('restartApp', undefined),
   };
   return { calls, handlers };
 }

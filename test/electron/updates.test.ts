@@ -23,3 +23,14 @@ it('each version is announced once, even across restarts', () => {
   expect(announced('1.0.0', [null, null, '9.0.0', '9.0.0'], folder)).toEqual([null, '9.0.0']);
   expect(announced('1.0.0', [null, '1.1.0', '9.0.0'], folder)).toEqual(['1.1.0']);
 });
+
+it('a version that was installed over the running app is offered even if it was announced before', () => {
+  const updates = new Updates(path.join(temporaryFolder(), 'updates.json'), '1.0.0', () => undefined);
+  updates.installed('1.0.0');
+  expect(updates.current).toBeNull();
+  updates.found('1.1.0', 'Bo');
+  updates.dismiss();
+  updates.installed('1.1.0');
+  updates.found('1.1.0', 'Bo');
+  expect(updates.current).toMatchObject({ version: '1.1.0', isNew: true, isInstalled: true });
+});

@@ -120,6 +120,9 @@ Var pid
     DeleteRegKey HKCU "Software\Classes\CLSID\${RAFTPAD_NOTIFICATIONS}"
     SetShellVarContext current
     Delete "$SMPROGRAMS\${PRODUCT_NAME}.lnk"
+    ; electron-builder keeps a copy of the installer for an updater that Raftpad does not have.
+    Delete "$LOCALAPPDATA\raftpad-updater\installer.exe"
+    RMDir "$LOCALAPPDATA\raftpad-updater"
     ${if} $installMode == "all"
       SetShellVarContext all
     ${endIf}

@@ -10,6 +10,7 @@
   import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import BackupProgress from './BackupProgress.svelte';
   import OpenedBackup from './OpenedBackup.svelte';
+  import UpdateOffer from '../shared/UpdateOffer.svelte';
 
   type Done =
     | { readonly type: 'saved'; readonly name: string; readonly result: Results['backup.save'] }
@@ -107,7 +108,7 @@
 </div>
 {#if chosen === null}<BackupProgress />{/if}
 <div class="outcome" role="status" data-testid="backup-outcome">
-  {#if work.failure !== null}<span class="error">{t.failures[work.failure]}</span>
+  {#if work.failure !== null}<span class="error">{t.failures[work.failure]}</span> <UpdateOffer after={work.failure} />
   {:else if done !== null}{words(done)}{/if}
 </div>
 

@@ -5,6 +5,7 @@
   import { useApp } from '../../state/app-state.svelte.ts';
   import { Action } from '../../ui/action.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
+  import UpdateOffer from '../shared/UpdateOffer.svelte';
 
   /** `isRow` is for the welcome screen. */
   let { isRow = false }: { isRow?: boolean } = $props();
@@ -47,6 +48,7 @@
 </button>
 {#if choosing.failure !== null}
   <p class="error" role="alert" data-testid="restore-folder-error">{t.failures[choosing.failure]}</p>
+  <UpdateOffer after={choosing.failure} />
 {:else if chosen !== null && isEmpty}
   <p class="error" role="alert" data-testid="restore-folder-error">
     {chosen.found.unreadable.length > 0 ? t.restore.allDamaged : t.restore.noBackups}

@@ -5,6 +5,7 @@
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import Details from '../../ui/Details.svelte';
   import SoloScreen from '../shared/SoloScreen.svelte';
+  import UpdateOffer from '../shared/UpdateOffer.svelte';
 
   let { newer }: { newer: NewerVersion } = $props();
   const app = useApp();
@@ -15,6 +16,7 @@
   <section role="alert" data-testid="outdated" data-type={newer.type}>
     <h1 class="title">{words.title}</h1>
     <p class="lead">{words[newer.type]} {words.kept}</p>
+    <p class="offer"><UpdateOffer /></p>
     <Details>
       <dl class="facts">
         <dt>{words.version}</dt>
@@ -28,6 +30,9 @@
 
 <style>
   .lead {
-    margin: 8px 0 28px;
+    margin-top: 8px;
+  }
+  .offer {
+    margin: 20px 0 28px;
   }
 </style>

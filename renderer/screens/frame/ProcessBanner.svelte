@@ -5,6 +5,7 @@
   import { DelayedFlag } from '../../ui/delayed-flag.svelte.ts';
   import Banner from '../../ui/feedback/Banner.svelte';
   import ReportButton from './ReportButton.svelte';
+  import UpdateOffer from '../shared/UpdateOffer.svelte';
 
   const app = useApp();
   const t = $derived(i18n.messages);
@@ -20,7 +21,9 @@
 
 <div role="status">
   {#if outdated !== null}
-    <Banner title={t.outdated.title} text={t.outdated.kept} isGrave testId="outdated" type={outdated} />
+    <Banner title={t.outdated.title} text={t.outdated.kept} isGrave testId="outdated" type={outdated}
+      ><UpdateOffer /></Banner
+    >
   {:else if process.type === 'failed'}
     <Banner title={t.process.failed} text="{t.process.kept} {process.detail}" isGrave testId="process-banner">
       <ReportButton />

@@ -3,6 +3,8 @@
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import Banner from '../../ui/feedback/Banner.svelte';
+  import UpdateOffer from '../shared/UpdateOffer.svelte';
+  import UpdateQuestion from './UpdateQuestion.svelte';
 
   const { settings, shell } = useApp();
   const t = $derived(i18n.messages);
@@ -10,12 +12,14 @@
 
 <div role="status">
   {#if settings.update?.isNew === true}
-    {@const { version, laptop } = settings.update}
-    <Banner title={t.update.available(version)} text={t.update.source(laptop)} isNews testId="update">
-      {#if settings.releasePage !== null}
-        <button type="button" class="button" onclick={() => void settings.openReleasePage()}>{t.update.download}</button
-        >
-      {/if}
+    {@const { version, laptop, isInstalled = false } = settings.update}
+    <Banner
+      title={isInstalled ? t.update.installed(version) : t.update.available(version)}
+      text={isInstalled ? t.update.installedText : t.update.source(laptop)}
+      isNews
+      testId="update"
+    >
+      <UpdateOffer />
       <button
         type="button"
         class="button quiet"
@@ -25,5 +29,7 @@
         {t.app.close}
       </button>
     </Banner>
+  {:else if settings.releasePage !== null && settings.current?.checkForUpdates === null}
+    <UpdateQuestion />
   {/if}
 </div>

@@ -11,6 +11,7 @@
   import { Playback } from './playback.svelte.ts';
   import { decodeRecording, NewerRecordingError } from './replay/recording-file.ts';
   import Watched from './Watched.svelte';
+  import UpdateOffer from '../shared/UpdateOffer.svelte';
 
   let { file }: { file: RecordingFile } = $props();
   const app = useApp();
@@ -44,6 +45,7 @@
       <div role="alert" data-testid="recording-invalid">
         <h2 class="title">{t.live.file.invalid}</h2>
         <p class="lead">{t.live.file[problem]}</p>
+        {#if problem === 'newerText'}<UpdateOffer />{/if}
         <button type="button" class="button primary" data-testid="open-recording" onclick={open}
           >{command(app, 'recording').label}</button
         >

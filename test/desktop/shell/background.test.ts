@@ -28,7 +28,9 @@ const patiently = { timeout: patienceMs };
 describe('the app', () => {
   const desktop = setUpDesktop();
   let latestRelease = appVersion;
+  let releaseRequests = 0;
   const releasePage = createServer((request, response) => {
+    releaseRequests += 1;
     response.writeHead(request.url === '/releases/latest' ? 302 : 404, { location: `tag/v${latestRelease}` }).end();
   });
   let app: DesktopApp;
@@ -101,16 +103,32 @@ describe('the app', () => {
       },
     );
 
-    await step('announces a newer version on the release page', async () => {
-      latestRelease = '7.2.0';
+    await step('asks before it contacts the release page, and checks on request even after a no', async () => {
+      await app.get('update-question').waitFor();
+      await checkScreen(app, 'update-question');
+      await app.get('decline-update-checks').click();
+      await app.get('update-question').waitFor({ state: 'detached' });
       await app.get('nav-settings').click();
-      await app.get('check-for-updates').uncheck();
+      expect(releaseRequests).toBe(0);
+      await app.get('check-now').click();
+      await expect.poll(() => releaseRequests).toBe(1);
+    });
+
+    await step('announces a newer version on the release page, and links to it', async () => {
+      latestRelease = '7.2.0';
       // On other platforms, this would modify the user account running the tests.
       if (process.platform === 'linux') await app.get('start-at-login').check();
       await app.get('check-for-updates').check();
       await app.get('update').filter({ hasText: '7.2.0' }).waitFor();
       await app.page.evaluate(`document.querySelector('section:has([data-testid=keep-running])').scrollIntoView()`);
       await checkScreen(app, 'background-settings');
+      const opened = await app.electron.evaluateHandle(({ shell }) => {
+        const addresses: string[] = [];
+        shell.openExternal = (address) => Promise.resolve(void addresses.push(address));
+        return addresses;
+      });
+      await app.get('update').getByTestId('update-changes').click();
+      await expect.poll(() => opened.jsonValue()).toEqual([expect.stringMatching(/\/releases\/tag\/v7\.2\.0$/)]);
     });
 
     await step('lists the licences of its packages', async () => {

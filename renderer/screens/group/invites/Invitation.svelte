@@ -7,6 +7,7 @@
   import type { OpenedInvite } from '../../../state/group/invitations-state.svelte.ts';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import Face from '../../../ui/people/Face.svelte';
+  import UpdateOffer from '../../shared/UpdateOffer.svelte';
 
   let { opened, status }: { opened: OpenedInvite; status: MemberStatus } = $props();
   const app = useApp();
@@ -79,6 +80,7 @@
 >
   <div data-testid="invitation">
     <p>{words.text}</p>
+    {#if opened.type === 'unreadable'}<UpdateOffer after={opened.why} />{/if}
     {#if words.canJoin && opened.type === 'invitation' && !opened.says.rejoins}
       {#if isFurther}<p>{t.groups.joinsBeside}</p>{/if}
       {#if i18n.isTechnical}

@@ -6,6 +6,7 @@
   import CommandLine from './CommandLine.svelte';
   import Route from './Route.svelte';
   import { connectivityStatusOf } from './connectivity-status.ts';
+  import UpdateOffer from '../../shared/UpdateOffer.svelte';
 
   interface Props {
     report: NetworkReport;
@@ -48,6 +49,7 @@
     <div class="invite"><JoinByAddress laptopName={newcomer} /></div>
   {/if}
   <div class="actions">
+    {#if finding?.type === 'newer-peers'}<UpdateOffer colleague={finding.names[0]} />{/if}
     {#if canUseInvite && !usesInvite}
       <button type="button" class="button primary large" data-testid="use-invite" onclick={() => (usesInvite = true)}
         >{t.useInvite}</button

@@ -4,6 +4,7 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { looksLikeInvite } from '../../../state/group/invitations-state.svelte.ts';
+  import UpdateOffer from '../../shared/UpdateOffer.svelte';
 
   let { laptopName }: { laptopName: string } = $props();
   const app = useApp();
@@ -48,6 +49,7 @@
   <div {id} aria-live="polite">
     {#if ask.failure !== null}
       <p class="error" role="alert" data-testid="join-address-error">{t.failures[ask.failure]}</p>
+      <UpdateOffer after={ask.failure} />
     {:else if isInvite}
       <p class="hint">{words.invite}</p>
     {/if}

@@ -5,6 +5,7 @@
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import UpdateOffer from '../../shared/UpdateOffer.svelte';
 
   type Ended = Extract<Phase, { type: 'refused' | 'join-failed' | 'invite-failed' | 'removed' | 'copied' }>;
 
@@ -38,6 +39,9 @@
 <section role="alert" data-testid={phase.type}>
   <h1 class="title">{words.title}</h1>
   <p class="lead">{words.text}</p>
+  {#if phase.type === 'invite-failed' && phase.reason === 'other-version'}<p>
+      <UpdateOffer colleague={phase.inviter} />
+    </p>{/if}
   {#if dismiss.failure !== null}<p class="error" role="alert">{t.failures[dismiss.failure]}</p>{/if}
   <button
     type="button"

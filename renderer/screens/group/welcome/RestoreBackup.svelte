@@ -6,6 +6,7 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import type { ChosenBackup } from '../../../state/files/opened-files-state.svelte.ts';
+  import UpdateOffer from '../../shared/UpdateOffer.svelte';
 
   let { laptopName }: { laptopName: string } = $props();
   const app = useApp();
@@ -32,6 +33,7 @@
 >
 {#if choosing.failure !== null}
   <p class="error" role="alert" data-testid="restore-error">{t.failures[choosing.failure]}</p>
+  <UpdateOffer after={choosing.failure} />
 {/if}
 {#if chosen === null}
   <BackupProgress />
