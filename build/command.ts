@@ -1,21 +1,29 @@
 #!/usr/bin/env node
 /**
- * The entry point of the `raftpad` CLI in the npm package. It must run on Node 20, with no dependencies but the other
+ * The entry point of the `raftpad` CLI in the npm package and the Linux packages. It must run on Node 20, with no dependencies but the other
  * bundles. Keep top-level imports few: each one slows down every subcommand.
  */
 import { createRequire } from 'node:module';
-import { appOptions, appUsage, intentOf } from '../src/api/shell/app-usage.ts';
+import { appOptions, appUsage, intentOf, npmInstallation } from '../src/api/shell/app-usage.ts';
 import { defaultDataDirectory } from '../src/cli/members/data-directories.ts';
 import { exitStatus } from '../src/cli/shared/failure.ts';
 import { subcommands } from '../src/cli/subcommands.ts';
+
+const commands = [
+  { name: 'demo', summary: 'shows Raft at work in three throwaway members' },
+  { name: 'member', summary: 'runs a headless member' },
+  ...subcommands,
+];
+/** The Linux packages run this file inside Electron: see `electron/start/command.ts`. */
+const isInElectron = 'electron' in process.versions;
+/** These start other programs, or must outlive signals that Electron handles itself. */
+const unavailable = isInElectron ? ['check', 'demo', 'member'] : [];
 
 const usage = `${appUsage}
        raftpad COMMAND [ARGUMENTS]      see raftpad COMMAND --help
 
 Commands:
-  demo     shows Raft at work in three throwaway members
-  member   runs a headless member
-${subcommands.map(({ name, summary }) => `  ${name.padEnd(8)} ${summary}`).join('\n')}
+${commands.map(({ name, summary }) => `  ${name.padEnd(8)} ${summary}${unavailable.includes(name) ? ' (npm package only)' : ''}`).join('\n')}
 
 ${appOptions}`;
 
@@ -23,7 +31,10 @@ async function main(args: readonly string[]): Promise<void> {
   const [first = '', ...rest] = args;
   const listed = subcommands.find(({ name }) => name === first);
   const intent = intentOf(args);
-  if (listed !== undefined) {
+  if (unavailable.includes(first)) {
+    console.error(`Nothing was done: “raftpad ${first}” is only in the npm package, ${npmInstallation}`);
+    process.exitCode = exitStatus.usage;
+  } else if (listed !== undefined) {
     const run = await listed.load();
     process.exitCode = await run(first, rest);
   } else if (first === 'demo') {
@@ -59,4 +70,7 @@ async function openWindow(): Promise<void> {
   });
 }
 
-void main(process.argv.slice(2));
+void main(process.argv.slice(2)).then(() => {
+  // Electron never exits by itself.
+  if (isInElectron) process.stdout.write('', () => process.exit(process.exitCode ?? 0));
+});

@@ -2,7 +2,8 @@
  * `npm run test:desktop [-- VITEST-ARGUMENTS]`: runs the desktop tests with real Electron. On Linux, each run has a
  * virtual display (Xvfb) and a network namespace with only a loopback interface.
  *
- * - `--packaged` runs the tests in `test/desktop/packaged/` against the app that `npm run package` created.
+ * - `--packaged` runs the tests in `test/desktop/packaged/` against the app that `npm run package` created,
+ *   or against the executable in RAFTPAD_INSTALLED_APP.
  * - `--chromium` runs the editor tests in the system's browser instead of Electron.
  * - `--mac` does the same, and makes the pages believe that they are on a Mac.
  * - `--pictures` takes the manual's screenshots instead of running tests.
@@ -99,7 +100,9 @@ async function electronApp(packaged: boolean): Promise<App> {
   await ensureSystemPackages(runtime.executable, 'tests');
   if (packaged && process.getuid?.() === 0 && findAllOnPath('apt-get').length > 0)
     await ensureSystemPackages(runtime.executable, displayServer);
-  const { executable, args } = packaged ? { executable: packagedExecutable(), args: [] } : await prepareLaunch(runtime);
+  const { executable, args } = packaged
+    ? { executable: process.env['RAFTPAD_INSTALLED_APP'] ?? packagedExecutable(), args: [] }
+    : await prepareLaunch(runtime);
   // The tests run as root in their namespace, which Chromium only allows without its sandbox. Force X11, because on a
   // Wayland desktop Electron would ignore the virtual display.
   const forLinux = process.platform === 'linux' ? ['--no-sandbox', '--ozone-platform=x11'] : [];

@@ -80,7 +80,7 @@ const english = {
   windowCrashedAdvice: 'Your saved notes are safe. If this happens again, choose “Save a report” in Settings.',
   updateExists: (version: string | null) =>
     version === null ? 'A Raftpad update is available' : `Raftpad ${version} is available`,
-  updateAdvice: 'Updating won’t affect your notes.',
+  updateAdvice: 'It may not sync with this version until everyone has updated.',
 };
 
 export type Messages = typeof english;
@@ -157,7 +157,7 @@ const chinese: Messages = {
   windowOutOfMemory: 'Raftpad 的窗口内存不足',
   windowCrashedAdvice: '已保存的笔记不受影响。如果再次发生，请在设置中选择“保存报告”。',
   updateExists: (version) => (version === null ? 'Raftpad 有新版本' : `Raftpad 有新版本 ${version}`),
-  updateAdvice: '更新不会影响你的笔记。',
+  updateAdvice: '所有人都更新之前，新版本可能无法与当前版本同步。',
 };
 
 const catalogues: Record<Language, Messages> = isolatingValues({ en: english, 'zh-CN': chinese });

@@ -1,15 +1,11 @@
 /** The executable's behaviour in a terminal. Nothing here needs a display. */
-import { appOptions, appUsage, intentOf } from '../src/api/shell/app-usage.ts';
+import { appOptions, appUsage, intentOf, npmInstallation } from '../src/api/shell/app-usage.ts';
 
 /** EX_USAGE, as in the CLI. */
 const usageStatus = 64;
 
-const howToGetCli = `Commands such as backup, list and member belong to the Raftpad CLI, which is installed separately
-and needs Node 20.19 or newer:
-
-  npm install -g --install-links git+URL    (URL: the address of Raftpad's repository)
-
-If you already have it, put npm's global folder earlier in your PATH.`;
+const howToGetCli = `Commands such as backup and list belong to the Raftpad CLI. The Linux packages install it as “raftpad”, and the
+command comes first. Otherwise use the npm package, ${npmInstallation}`;
 
 /** Answers a command line that does not ask for the app, and returns the exit status. Returns null if the app should start. */
 export function handleTerminalArguments(): number | null {

@@ -46,12 +46,39 @@ jobs:
           AZURE_SIGNING_ACCOUNT: ${{ matrix.machine == 'windows-2025' && secrets.AZURE_SIGNING_ACCOUNT || '' }}
           AZURE_SIGNING_PROFILE: ${{ matrix.machine == 'windows-2025' && secrets.AZURE_SIGNING_PROFILE || '' }}
           AZURE_SIGNING_PUBLISHER: ${{ matrix.machine == 'windows-2025' && secrets.AZURE_SIGNING_PUBLISHER || '' }}
+      - if: runner.os == 'Windows'
+        name: Install the .exe
+        shell: pwsh
+        run: |
+          $folder = Join-Path $env:RUNNER_TEMP 'installed'
+          $installer = Start-Process (Get-Item dist/*.exe).FullName -ArgumentList '/S', "/D=$folder" -Wait -PassThru
+          if ($installer.ExitCode -ne 0) { exit $installer.ExitCode }
+          "RAFTPAD_INSTALLED_APP=$(Join-Path $folder 'Raftpad.exe')" >> $env:GITHUB_ENV
+      - if: runner.os == 'macOS'
+        name: Copy the app out of the .dmg
+        run: |
+          hdiutil attach dist/*.dmg -nobrowse -readonly -mountpoint "$RUNNER_TEMP/image"
+          ditto "$RUNNER_TEMP/image/Raftpad.app" "$RUNNER_TEMP/installed/Raftpad.app"
+          hdiutil detach "$RUNNER_TEMP/image"
+          echo "RAFTPAD_INSTALLED_APP=$RUNNER_TEMP/installed/Raftpad.app/Contents/MacOS/Raftpad" >> "$GITHUB_ENV"
+      - if: runner.os == 'Linux'
+        name: Run and unpack the AppImage
+        run: |
+          # The AppImage refuses to start without Chromium's sandbox.
+          sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
+          image=$(realpath dist/*.AppImage)
+          test "$("$image" --version)" = "$(node -p 'require("./package.json").version')"
+          (cd "$RUNNER_TEMP" && "$image" --appimage-extract > /dev/null && chmod -R a+rX squashfs-root)
+          echo "RAFTPAD_INSTALLED_APP=$RUNNER_TEMP/squashfs-root/raftpad" >> "$GITHUB_ENV"
       # Checks the fuses. On macOS and Windows, this also checks that the app rejects a changed archive.
       - if: runner.os != 'Linux'
         run: npm run test:desktop -- --packaged
+        env:
+          # The usual folder of Windows has a shortened name, which differs from the paths that the system reports.
+          TEMP: ${{ runner.temp }}
       # As root, the script installs the missing system packages.
       - if: runner.os == 'Linux'
-        run: sudo env "PATH=$PATH" npm run test:desktop -- --packaged
+        run: sudo env "PATH=$PATH" "RAFTPAD_INSTALLED_APP=$RAFTPAD_INSTALLED_APP" npm run test:desktop -- --packaged
       - uses: actions/upload-artifact@v7
         with:
           name: installers-${{ matrix.machine }}
@@ -79,7 +106,8 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install --yes debian-archive-keyring
       - run: sudo env "PATH=$PATH" CI=true npm test
       - run: sudo env "PATH=$PATH" CI=true npm run test:slow
-      - run: sudo env "PATH=$PATH" CI=true npm run test:thorough
+      # With fixed seeds, so that a new one cannot block a release. The weekly run tries new ones.
+      - run: sudo env "PATH=$PATH" CI=true RAFTPAD_SEED=1.. npm run test:thorough
 
   release:
     if: startsWith(github.ref, 'refs/tags/v')
@@ -96,7 +124,9 @@ jobs:
           merge-multiple: true
       - run: sha256sum -- * > SHA256SUMS
         working-directory: installers
-      - run: gh release create "$GITHUB_REF_NAME" --draft --verify-tag --generate-notes --prerelease="$IS_PRERELEASE" installers/*
+      # The app links to these notes. The changelog's first section is about updating, and its second is this release.
+      - run: awk '/^## / { section++ } section == 1 || section == 2' CHANGELOG.md > notes.md
+      - run: gh release create "$GITHUB_REF_NAME" --draft --verify-tag --notes-file notes.md --prerelease="$IS_PRERELEASE" installers/*
         env:
           # A tag such as v1.2.0-beta.1 must not become the latest release, which the apps announce.
           IS_PRERELEASE: ${{ contains(github.ref_name, '-') }}

@@ -18,6 +18,8 @@ export interface PackageSource {
   readonly compression?: number;
 }
 
+/** Up to this level, packages use gzip, which is several times faster than xz and makes a 30% larger file. */
+const quickCompression = 1;
 const summary = 'A notepad that the laptops on one local network share';
 const description =
   'Every laptop has all notes. Several people can write in the same note at the same time, also without a server.';
@@ -64,8 +66,8 @@ export async function buildDeb({ unpacked, version, arch, output, compression = 
       await writeFile(path.join(folder, name), `#!/bin/sh\nset -e\n${script}\n`, { mode: 0o755 });
     }
     const file = path.join(output, installerName('deb', version, arch));
-    // gzip is several times faster than xz, at the cost of a 30% larger file.
-    await execute('dpkg-deb', ['--root-owner-group', '-Zgzip', `-z${compression}`, '--build', root, file]);
+    const method = compression <= quickCompression ? 'gzip' : 'xz';
+    await execute('dpkg-deb', ['--root-owner-group', `-Z${method}`, `-z${compression}`, '--build', root, file]);
     return file;
   });
 }
@@ -88,7 +90,7 @@ export async function buildRpm({ unpacked, version, arch, output, compression = 
       // The files need no post-processing.
       '%define __os_install_post %{nil}',
       '%define _build_id_links none',
-      `%define _binary_payload w${compression}.gzdio`,
+      `%define _binary_payload w${compression}.${compression <= quickCompression ? 'gzdio' : 'xzdio'}`,
       '%description',
       description,
       '%post',

@@ -23,13 +23,15 @@ export async function createLinuxTree(unpacked: string, prefix: string, release:
   const app = path.join(prefix, 'lib', 'raftpad');
   await cp(unpacked, app, { recursive: true, verbatimSymlinks: true });
   await writeReleaseFile(path.join(app, 'resources'), release);
-  await copyFile(path.join(templates, 'integrate.sh'), path.join(app, 'integrate.sh'));
-  await chmod(path.join(app, 'integrate.sh'), 0o755);
+  for (const script of ['command.sh', 'integrate.sh']) {
+    await copyFile(path.join(templates, script), path.join(app, script));
+    await chmod(path.join(app, script), 0o755);
+  }
 
   const place = (file: keyof typeof sharedFiles): string => path.join(prefix, sharedFiles[file]);
   for (const file of Object.values(sharedFiles))
     await mkdir(path.dirname(path.join(prefix, file)), { recursive: true });
-  await symlink('../lib/raftpad/raftpad', place('command'));
+  await symlink('../lib/raftpad/command.sh', place('command'));
   const icons = path.join(projectDirectory, 'build', 'icons');
   await copyFile(path.join(icons, 'icon.png'), place('icon'));
   await copyFile(path.join(icons, 'icon.svg'), place('scalableIcon'));

@@ -12,7 +12,7 @@ rm -rf "$prefix/lib/raftpad"
 # Any folder in the prefix may be a symbolic link. cp -R refuses these, and a relative link would miss the app.
 mkdir -p "$prefix/bin" "$prefix/lib"
 cp -R "$here/lib/raftpad" "$prefix/lib/"
-ln -sf "$prefix/lib/raftpad/raftpad" "$prefix/bin/raftpad"
+ln -sf "$prefix/lib/raftpad/command.sh" "$prefix/bin/raftpad"
 (cd "$here" && find share -type f) | while read -r file; do install -D -m 644 "$here/$file" "$prefix/$file"; done
 # The menu entry needs an absolute path, because the PATH may lack the app, or find the CLI first.
 app=$(printf '%s\n' "$prefix/bin/raftpad" | sed 's/[&|\\]/\\&/g')

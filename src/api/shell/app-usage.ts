@@ -12,6 +12,13 @@ export const appOptions = `Options of the app:
   --quit            quit the running app
   --version         print the version`;
 
+/** Continues a sentence that names the npm package. */
+export const npmInstallation = `which needs Node 20.19 or newer:
+
+  npm install -g --install-links git+URL    (URL: the address of Raftpad's repository)
+
+If you already have it, put npm's global folder earlier in your PATH.`;
+
 const optionsWithValue = ['--profile', '--listen', '--metrics-port'];
 const cliOnlyOption = /^--(join|create|data-dir|group|json)(=|$)/;
 

@@ -1,6 +1,9 @@
 /** @module-tag debian-root */
 import { execFileSync } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtemp, rm } from 'node:fs/promises';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -9,11 +12,22 @@ import { appVersion } from '../../../build/project.ts';
 import { displayServer } from '../../../build/runtime/system-packages.ts';
 import { requireIsolatedNetwork } from '../../support/namespace.ts';
 import { step, story } from '../../support/story.ts';
+import { patienceMs } from '../support/desktop.ts';
 import { rendererPid } from '../support/renderer-pid.ts';
-import { ThrowawaySystem } from './support/throwaway-system.ts';
+import { execute, ThrowawaySystem } from './support/throwaway-system.ts';
 import { UserSession } from './support/user-session.ts';
 
+const patiently = { timeout: patienceMs };
+
 describe(`the installed .deb on ${displayServer}`, () => {
+  const unpacked = path.dirname(process.env['RAFTPAD_EXECUTABLE'] ?? '');
+  const buildVersion = (version: string, output: string) =>
+    buildDeb({ unpacked, version, arch: process.arch, output, compression: 0 });
+  let releaseRequests = 0;
+  const releasePage = createServer((_request, response) => {
+    releaseRequests += 1;
+    response.writeHead(302, { location: `tag/v${appVersion}` }).end();
+  });
   let scratch: string;
   let system: ThrowawaySystem;
   let ana: UserSession;
@@ -27,16 +41,18 @@ describe(`the installed .deb on ${displayServer}`, () => {
       'ip link add lan up type veth peer wall; ip link set wall up; ip address add 10.9.0.1/24 dev lan',
     ]);
     scratch = await mkdtemp(path.join(tmpdir(), 'raftpad-installed-'));
-    const unpacked = path.dirname(process.env['RAFTPAD_EXECUTABLE']!);
-    const deb = await buildDeb({ unpacked, version: appVersion, arch: process.arch, output: scratch, compression: 0 });
-    system = await ThrowawaySystem.boot(scratch, deb);
-    [ana, bo] = [new UserSession(system, 'ana'), new UserSession(system, 'bo')];
+    system = await ThrowawaySystem.boot(scratch, await buildVersion(appVersion, scratch));
+    await once(releasePage.listen(0, '127.0.0.1'), 'listening');
+    const { port } = releasePage.address() as AddressInfo;
+    ana = new UserSession(system, 'ana', `RAFTPAD_RELEASE_PAGE=http://127.0.0.1:${port}/releases`);
+    bo = new UserSession(system, 'bo');
     await ana.logIn();
     await bo.logIn();
   });
   afterAll(async () => {
     await Promise.all([ana.kill(), bo.kill()]);
     await system.shutDown();
+    releasePage.close();
     await rm(scratch, { recursive: true });
     execFileSync('ip', ['link', 'delete', 'lan']);
   });
@@ -44,11 +60,12 @@ describe(`the installed .deb on ${displayServer}`, () => {
   it('handles command-line options without a display', async () => {
     const raftpad = (...args: string[]) => ana.run('env', '--ignore-environment', '/usr/bin/raftpad', ...args);
     expect(await raftpad('--version')).toBe(`${appVersion}\n`);
-    expect(await raftpad('--help')).toContain('--profile NAME');
-    await expect(raftpad('backup', '.')).rejects.toMatchObject({
-      code: 64,
-      stderr: expect.stringContaining('CLI'),
-    });
+    expect(await raftpad('--help')).toMatch(/lists the notes[^]*--profile NAME/);
+    for (const command of ['check', 'member'])
+      await expect(raftpad(command)).rejects.toMatchObject({
+        code: 64,
+        stderr: expect.stringContaining('npm install'),
+      });
   });
 
   it('lets two ordinary users write a note together', story, async ({ onTestFailed }) => {
@@ -96,6 +113,14 @@ describe(`the installed .deb on ${displayServer}`, () => {
       await ana.untilText('We leave at nine, from the north gate.\n- [ ] Pack two tents and ');
     });
 
+    await step('the release page hears nothing before Ana agrees', async () => {
+      await ana.get('update-question').waitFor();
+      expect(releaseRequests).toBe(0);
+      await ana.activate('allow-update-checks');
+      await expect.poll(() => releaseRequests).toBe(1);
+      await ana.get('editor').focus();
+    });
+
     await step('text can be copied to and pasted from other programs', async () => {
       const text = 'We leave at nine, from the north gate.\n- [ ] Pack two tents and 睡袋';
       await ana.setClipboard('睡袋');
@@ -106,6 +131,13 @@ describe(`the installed .deb on ${displayServer}`, () => {
       await bo.press('c', 'ctrl');
       await expect.poll(() => bo.clipboard()).toBe(text);
       for (const user of [ana, bo]) await user.screenshot(`installed-${user.profile}`);
+    });
+
+    await step('the command reads and writes the notes of the running app', async () => {
+      expect(await ana.run('raftpad', 'list')).toContain('Field trip');
+      await ana.run('sh', '-c', 'echo 带水 | raftpad append "Field trip"');
+      await bo.get('editor').filter({ hasText: '带水' }).waitFor();
+      await expect(ana.run('raftpad', 'cat', 'Nothing')).rejects.toMatchObject({ code: 66 });
     });
 
     await step('a backup is saved in the native dialog, and opens from the file manager', async () => {
@@ -124,9 +156,33 @@ describe(`the installed .deb on ${displayServer}`, () => {
       await ana.activate('confirm-button');
     });
 
+    await step('after a newer package is installed, a restart keeps what Bo has just typed', async () => {
+      const deb = await buildVersion('99.0.0', path.join(system.root, 'home'));
+      await execute(system.asRoot('dpkg', '--install', path.join('/home', path.basename(deb))));
+      await bo.get('update').filter({ hasText: '99.0.0 is installed' }).waitFor();
+      await bo.screenshot('installed-restart');
+      await bo.get('editor').focus();
+      await bo.press('End', 'ctrl');
+      await bo.typeKeys('and a map');
+      await Promise.all([bo.ended(), bo.activate('restart-app')]);
+      const failure = (error: unknown) => String(error);
+      await expect.poll(() => bo.run('raftpad', 'cat', 'Field trip').catch(failure), patiently).toContain('and a map');
+      await expect.poll(() => bo.focusedTitle().catch(failure), patiently).toContain('Raftpad');
+    });
+
     await step('Ctrl+Q and --quit exit cleanly', async () => {
       await Promise.all([ana.ended(), ana.press('q', 'ctrl')]);
-      await Promise.all([bo.ended(), bo.run('raftpad', '--quit')]);
+      await bo.run('raftpad', '--quit');
+      await expect
+        .poll(
+          () =>
+            bo.run('raftpad', 'list').then(
+              () => 'running',
+              () => 'stopped',
+            ),
+          patiently,
+        )
+        .toBe('stopped');
     });
   });
 });

@@ -1,5 +1,6 @@
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -195,6 +196,21 @@ describe('the app', () => {
         await untilResting();
       },
     );
+
+    await stepWith('linux', 'gives way to a newer version that is launched', async () => {
+      await app.start();
+      const marker = desktop.file('newer version started');
+      const launch = btoa(JSON.stringify({ version: '7.2.0', execPath: '/usr/bin/touch', args: [marker] }));
+      await Promise.all([
+        app.electron.evaluate(
+          ({ app: electron }, data) =>
+            void setTimeout(() => electron.emit('second-instance', {}, ['raftpad'], '/', data)),
+          { launch },
+        ),
+        app.ended(),
+      ]);
+      await expect.poll(() => existsSync(marker), patiently).toBe(true);
+    });
 
     await stepWith('linux', 'starts at login without a window, and opens one when launched again', async () => {
       const home = path.dirname(app.dataFolder);

@@ -18,7 +18,7 @@ export class UserSession extends DesktopApp {
   readonly #home: string;
   readonly #variables: string[];
 
-  constructor(system: ThrowawaySystem, name: string) {
+  constructor(system: ThrowawaySystem, name: string, ...variables: readonly string[]) {
     super(system.root, name, []);
     this.#system = system;
     this.#account = `${name}.tester`;
@@ -29,6 +29,7 @@ export class UserSession extends DesktopApp {
       `XDG_SESSION_TYPE=${displayServer}`,
       'PATH=/usr/bin:/bin',
       'LANG=C.UTF-8',
+      ...variables,
     ];
   }
 
