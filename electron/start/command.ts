@@ -1,7 +1,6 @@
 /** Runs the CLI in Electron's main process, for the Linux packages. See `build/installers/linux/command.sh`. */
-import { mkdtempSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { tmpdir } from 'node:os';
+import { devNull } from 'node:os';
 import path from 'node:path';
 import { app } from 'electron';
 
@@ -15,10 +14,8 @@ export function commandArguments(): string[] | null {
 }
 
 export async function runCommand(args: readonly string[]): Promise<void> {
-  // Chromium needs a profile, and must not touch that of the running app.
-  const profile = mkdtempSync(path.join(tmpdir(), 'raftpad-command-'));
-  app.setPath('userData', profile);
-  process.on('exit', () => rmSync(profile, { recursive: true, force: true }));
+  // Chromium has nothing to keep, and must not touch the profile of the running app.
+  app.setPath('userData', devNull);
   // Electron would show a dialog for a crash, and exit with status 0 for a signal.
   process.on('uncaughtException', crash).on('unhandledRejection', crash);
   app.on('before-quit', () => app.exit(interruptedStatus));
