@@ -46,6 +46,10 @@
     if (saving.holds) return 'saving';
     return isHeldUp ? 'waiting' : 'safe';
   });
+  /** Only text that is committed has an entry. The Raft panel has its own commit index, which slow motion holds back. */
+  const namesEntry = $derived(
+    i18n.isTechnical && !app.member.isRecorded && standing === 'safe' && app.settings.current?.showRaftPanel !== true,
+  );
   const icons = {
     unkept: 'warning',
     typing: 'suggest',
@@ -113,7 +117,7 @@
   >
     <Icon name={icons[standing]} size={15} />
     <span class="words"
-      >{sentence(cluster)}{#if i18n.isTechnical && !app.member.isRecorded}{t.upToEntry(cluster.commitIndex)}{/if}</span
+      >{sentence(cluster)}{#if namesEntry}{t.upToEntry(cluster.commitIndex)}{/if}</span
     >
   </span>
 {/if}

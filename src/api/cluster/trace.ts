@@ -28,6 +28,11 @@ export interface TraceLine {
   readonly member: string;
   /** Unix time on this laptop's clock. Other members' times are corrected by the measured clock offset. */
   readonly atMs: number;
+  /**
+   * The time on the member's own clock, which is the same for every watcher, and how far ahead of this laptop's that clock
+   * is. Unlike `atMs`, it is not adjusted to keep the lines in order. Absent for `lost`.
+   */
+  readonly clock?: { readonly atMs: number; readonly offsetMs: number };
   readonly event: TracedEvent;
 }
 

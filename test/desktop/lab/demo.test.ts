@@ -7,7 +7,7 @@ import { DemoRun } from '../../cli/support/demo-run.ts';
 import { Shell } from '../../cli/support/shell.ts';
 import { step, story } from '../../support/story.ts';
 import { patienceMs } from '../support/desktop.ts';
-import { stepThroughReplay } from '../support/slow-motion.ts';
+import { stepThroughElection, stepThroughReplay, type ReplayFrame } from '../support/slow-motion.ts';
 
 const names = ['Ana', 'Bo', 'Chen'];
 
@@ -54,9 +54,23 @@ it('the demo behaves as the four steps in its note describe', { ...story, tags: 
     await untilAllShow('[data-testid=raft-entry][data-committed=true]', 'One');
   });
 
-  await step('a new leader is elected after a crash', async () => {
-    await crashLeader();
-    await demo.printed(/leader +term/);
+  await step("the election after a crash is replayed as the members' logs record it", async () => {
+    const roleOf = (name: string): Promise<string> => windows.get(name)!.getByTestId('raft-role').innerText();
+    const survivors: string[] = [];
+    for (const name of names) if ((await roleOf(name)) !== 'Leader') survivors.push(name);
+    const pages = survivors.map((name) => windows.get(name)!);
+    const oldTerm = Number(await pages[0]!.getByTestId('raft-term').innerText());
+    const replays = await stepThroughElection(pages, crashLeader);
+    for (const frames of replays) {
+      expect(frames[0]).toMatchObject({ term: oldTerm, sentence: expect.stringContaining('timer runs out') });
+      expect(frames.at(-1)).toMatchObject({ isCommitted: true, sentence: expect.stringMatching(/after [\d.,]+ ms/) });
+      for (const name of survivors)
+        await expect.poll(() => loggedBy(join(demo.folders[0]!, name), oldTerm)).toEqual(replayedOf(name, frames));
+    }
+    expect(replays.map((frames) => frames.at(-1)!.role).sort()).toEqual(['Follower', 'Leader']);
+  });
+
+  await step('writing continues under the new leader', async () => {
     await type('Two');
     await untilAllShow('[data-testid=editor]', 'Two One');
   });
@@ -66,6 +80,7 @@ it('the demo behaves as the four steps in its note describe', { ...story, tags: 
   await step('a second crash shows that the majority is lost', async () => {
     await crashLeader();
     await untilAllShow('[data-testid=raft-warning]');
+    await untilAllShow('[data-testid=raft-step]', 'has only 1 of 3 pre-votes');
     await type('Three');
   });
 
@@ -78,6 +93,30 @@ it('the demo behaves as the four steps in its note describe', { ...story, tags: 
 
   await step('Ctrl+C leaves nothing behind', () => demo.expectCleanExit(0, () => demo.child.kill('SIGINT')));
 });
+
+/** Returns what a member's log file says that it did in elections after `oldTerm`. */
+function loggedBy(profileFolder: string, oldTerm: number): string[] {
+  const log = readFileSync(join(profileFolder, 'logs', 'raftpad.log'), 'utf8');
+  return [...log.matchAll(/(?<!,) (candidate|leader|granted vote|rejected vote)(?: for \w+)? in term (\d+)/g)]
+    .filter(([, , term]) => Number(term) > oldTerm)
+    .map(([, deed, term]) => `${deed} ${term}`);
+}
+
+/** Returns the same according to a replay. */
+function replayedOf(name: string, frames: readonly ReplayFrame[]): string[] {
+  const deeds = {
+    candidate: `${name}, so it starts term`,
+    leader: `${name} has a majority of the votes, and becomes the leader of term`,
+    'granted vote': `${name} votes for \\w+ in term`,
+    'rejected vote': `${name} refuses to vote for \\w+ in term`,
+  };
+  return frames.flatMap(({ sentence }) =>
+    Object.entries(deeds).flatMap(([deed, words]) => {
+      const term = new RegExp(`${words} (\\d+)`).exec(sentence)?.[1];
+      return term === undefined ? [] : `${deed} ${term}`;
+    }),
+  );
+}
 
 async function windowOf(profileFolder: string): Promise<Page> {
   const port = parseInt(readFileSync(join(profileFolder, 'DevToolsActivePort'), 'utf8'));

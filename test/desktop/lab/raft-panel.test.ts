@@ -73,12 +73,21 @@ it("the Raft panel shows this laptop's state and log", story, async () => {
     // Keeps the majority lost even if the next steps outlast the disconnection.
     await bo.end('SIGKILL');
     await ana.get('raft-warning').waitFor();
+    await ana.get('raft-step').getByText('This round fails').waitFor();
     await ana.page.locator('[data-testid=raft-panel][data-settled=true]').waitFor();
     const commitIndex = await ana.get('raft-commit-index').innerText();
     await ana.type('z');
     await ana.untilPersisted('qz');
     expect(await ana.get('raft-warning').innerText()).toContain(`stopped at ${commitIndex}. Edits wait as a draft`);
     await checkScreen(ana, 'raft-panel-no-majority');
+  });
+
+  await step('the save status names no entry for text that is not committed', async () => {
+    await ana.page.evaluate(`window.raftpad.setSettings({ words: 'raft', showRaftPanel: false })`);
+    await ana.get('raft-panel').waitFor({ state: 'detached' });
+    await expect.poll(() => ana.get('saved').innerText()).toBe('Not committed: no majority');
+    await ana.page.evaluate(`window.raftpad.setSettings({ words: 'plain', showRaftPanel: true })`);
+    await ana.get('raft-panel').waitFor();
   });
 
   await step("the panel and the screens that it leads to fit the demo's narrow windows", async () => {

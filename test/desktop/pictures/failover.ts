@@ -1,16 +1,18 @@
 /**
- * Records the README's animation: three real apps commit a keystroke in slow motion, and another after their leader is
- * killed. A killed app's last frame is dimmed.
+ * Records the README's animation: three real apps commit a keystroke in slow motion. Their leader is killed, and the
+ * others replay their election and commit another. A killed app's last frame is dimmed.
  */
 import type { Desktop, DesktopApp } from '../support/desktop.ts';
 import { readPng, type Picture } from '../support/png.ts';
-import { stepThroughReplay } from '../support/slow-motion.ts';
+import { stepThroughElection, stepThroughReplay } from '../support/slow-motion.ts';
 import { savePng } from './camera.ts';
 import { animatedPng, type AnimationFrame } from './palette-png.ts';
 
 const size = { width: 480, height: 500, gap: 8 };
 const title = 'Field trip';
 const stepMs = 1_100;
+/** Long enough to read a step's sentence. */
+const electionStepMs = 2_400;
 const pauseMs = 1_800;
 
 export async function recordFailover(desktop: Desktop): Promise<void> {
@@ -45,9 +47,11 @@ export async function recordFailover(desktop: Desktop): Promise<void> {
   await write(leader!, 'We leave at nine');
   await typeSlowly(leader!, '!');
   latest.set(leader!, dimmed(latest.get(leader!)!));
-  await leader!.kill();
-  await second!.get('raft-entry').filter({ hasText: '★' }).waitFor();
-  await settle(pauseMs);
+  await stepThroughElection(
+    [second!.page, third!.page],
+    () => leader!.kill(),
+    () => capture(electionStepMs),
+  );
   await write(second!, '\nWho brings lunch');
   await typeSlowly(second!, '?');
   await leader!.start();

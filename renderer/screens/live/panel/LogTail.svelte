@@ -5,14 +5,12 @@
   import Entry from '../../../lab/logs/Entry.svelte';
   import { logTooltip } from '../../group/log-sentence.ts';
   import { entryLabel } from './entry-label.ts';
-  import { commitIndexOf } from './slow-motion.ts';
 
   const cell = { width: 58, height: 34, gap: 5 };
 
-  let { newestFirst }: { newestFirst: readonly LogLine[] } = $props();
+  let { newestFirst, commitIndex }: { newestFirst: readonly LogLine[]; commitIndex: number } = $props();
   const t = $derived(i18n.messages);
   let width = $state(0);
-  const commitIndex = $derived(commitIndexOf(newestFirst));
   const shown = $derived(newestFirst.slice(0, Math.floor(width / (cell.width + cell.gap))).reverse());
 </script>
 

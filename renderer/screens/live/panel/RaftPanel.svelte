@@ -1,4 +1,4 @@
-<!-- This laptop's Raft state, shown under the note. It uses Raft's terms in both vocabularies. -->
+<!-- This laptop's Raft state, shown under the note. All of it is drawn from one moment, in Raft's terms in both vocabularies. -->
 <script lang="ts">
   import type { ClusterStatus, MemberStatus } from '../../../../src/api/contract.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
@@ -6,24 +6,26 @@
   import Icon from '../../../ui/Icon.svelte';
   import { command } from '../../commands/commands.ts';
   import UnplugButton from '../UnplugButton.svelte';
-  import CommitReplay from './CommitReplay.svelte';
   import LogTail from './LogTail.svelte';
   import { SlowLog } from './slow-log.svelte.ts';
-  import { commitIndexOf } from './slow-motion.ts';
+  import SlowMotion from './SlowMotion.svelte';
+
+  const unknown = '–';
 
   let { status, cluster }: { status: MemberStatus; cluster: ClusterStatus } = $props();
   const app = useApp();
   const t = $derived(i18n.messages.live.panel);
-  const { role, term, leader, lostMajority } = $derived(cluster);
   const isSlow = $derived(app.settings.current?.slowMotion === true);
   let visibility = $state(document.visibilityState);
   const log = new SlowLog(app, () => isSlow && visibility === 'visible');
-  const { newestFirst, replayed } = $derived(log.frame);
-  const commitIndex = $derived(commitIndexOf(newestFirst) ?? cluster.commitIndex);
+  const frame = $derived(log.frame);
+  const { role, term, leader, commitIndex } = $derived(frame?.state ?? cluster);
   const hide = $derived(command(app, 'raft-panel'));
   const warning = $derived.by(() => {
     if (!app.member.connected) return t.outdated;
-    return lostMajority === null ? '' : t.noMajority(cluster.commitIndex);
+    // A replay may not have reached the loss of the majority yet.
+    const hasStopped = cluster.lostMajority !== null && leader === null && commitIndex === cluster.commitIndex;
+    return hasStopped ? t.noMajority(cluster.commitIndex) : '';
   });
 
   async function openRaftPage(): Promise<void> {
@@ -34,23 +36,27 @@
 
 <svelte:document bind:visibilityState={visibility} />
 
-<section aria-label={t.title} data-testid="raft-panel" data-settled={log.isSettled}>
+<section aria-label={t.title} data-testid="raft-panel" data-settled={log.isSettled} data-traced={log.tracedCommitIndex}>
   <div class="state">
     <strong class="one-line" dir="auto">{status.self.name}</strong>
-    <span class="role" data-role={role} data-testid="raft-role">{t.roles[role]}</span>
+    <span class="role" data-role={role} data-testid="raft-role">{role === null ? unknown : t.roles[role]}</span>
     <dl>
       <dt>{t.term}</dt>
-      <dd data-testid="raft-term">{term}</dd>
+      <dd data-testid="raft-term">{term ?? unknown}</dd>
       <dt>{t.commitIndex}</dt>
-      <dd data-testid="raft-commit-index">{commitIndex}</dd>
+      <dd data-testid="raft-commit-index">{commitIndex ?? unknown}</dd>
       <dt>{t.roles.leader}</dt>
       <dd class="one-line" dir="auto" data-testid="raft-leader">
-        {leader === null ? t.noLeader : app.member.distinctNameOf(leader)}
+        {role === null ? unknown : leader === null ? t.noLeader : app.member.distinctNameOf(leader)}
       </dd>
     </dl>
   </div>
-  <LogTail {newestFirst} />
-  <CommitReplay isOn={isSlow} {replayed} />
+  {#if commitIndex === null}
+    <p class="untraced" data-testid="raft-untraced">{t.untraced}</p>
+  {:else}
+    <LogTail newestFirst={frame?.state.newestFirst ?? []} {commitIndex} />
+  {/if}
+  <SlowMotion isOn={isSlow} replayed={frame?.replayed ?? null} />
   <div role="status">
     {#if warning !== ''}<p data-testid="raft-warning">{warning}</p>{/if}
   </div>
@@ -107,6 +113,7 @@
     background: var(--leader-soft);
     color: var(--leader);
   }
+  .role[data-role='pre-candidate'],
   .role[data-role='candidate'] {
     background: var(--candidate-soft);
     color: var(--candidate);
@@ -126,6 +133,13 @@
   p {
     margin-bottom: 4px;
     color: var(--warn);
+  }
+  .untraced {
+    display: flex;
+    align-items: center;
+    height: 54px;
+    margin: 0;
+    color: var(--ink-2);
   }
   .actions {
     display: flex;

@@ -1,39 +1,58 @@
+import { untrack } from 'svelte';
 import type { Events, LogLine } from '../../../../src/api/contract.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
+import { followerDelayMs, type PanelState } from './panel-state.ts';
 
-/** Lets the editor paint a keystroke before its entry is drawn, and limits redraws while someone types. */
+/** Lets the editor paint a keystroke before its entry is drawn. */
 const displayDelayMs = 150;
+/** Limits redraws while someone types. */
+const redrawMs = 100;
 
-/** The end of this laptop's log. Create it while a component is set up: the member sends entries only until that is destroyed. */
+/**
+ * This laptop's state and the end of its log, almost at present. Create it while a component is set up: the member sends
+ * entries only until that is destroyed.
+ */
 export class RecentLog {
-  #shown = $state.raw<readonly LogLine[]>([]);
-  #latest: readonly LogLine[] = [];
-  #isScheduled = false;
+  #entries = $state.raw<readonly LogLine[] | null>(null);
+  #shown = $state.raw<PanelState | null>(null);
+  #waiting: { readonly state: PanelState; readonly dueMs: number }[] = [];
+  #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor({ connection, member }: Pick<AppState, 'connection' | 'member'>) {
     $effect(() => {
       if (!member.connected) return undefined;
-      const take = ({ entries }: Events['log']): void => this.#showLater(entries);
+      const take = ({ entries }: Events['log']): void => void (this.#entries = entries);
       const unsubscribe = connection.on('log', take);
       // If this fails, the next event fills in the log.
       connection.call('log', {}).then(take, () => undefined);
       return unsubscribe;
     });
+    $effect(() => {
+      const newestFirst = this.#entries;
+      if (member.cluster === null || newestFirst === null) return;
+      const { role, term, leader } = member.cluster;
+      // The status and the log arrive separately, and no member has an entry from a term that it has not reached.
+      if ((newestFirst[0]?.term ?? 0) > term) return;
+      const commitIndex = newestFirst.find(({ committed }) => committed)?.index ?? member.cluster.commitIndex;
+      untrack(() => this.#showLater({ role, term, leader, commitIndex, newestFirst }));
+    });
   }
 
-  get newestFirst(): readonly LogLine[] {
+  /** Null until the log has arrived. */
+  get state(): PanelState | null {
     return this.#shown;
   }
 
-  #showLater(entries: readonly LogLine[]): void {
-    this.#latest = entries;
-    if (this.#isScheduled) return;
-    this.#isScheduled = true;
-    setTimeout(() => {
-      this.#isScheduled = false;
-      // Skipping straight to the latest state would hide the moment at which an entry is not yet committed.
-      this.#shown = entries;
-      if (this.#latest !== entries) this.#showLater(this.#latest);
-    }, displayDelayMs);
+  #showLater(state: PanelState): void {
+    const delayMs = displayDelayMs + (state.role === 'leader' ? 0 : followerDelayMs);
+    if (this.#shown === null) this.#shown = state;
+    this.#waiting.push({ state, dueMs: performance.now() + delayMs });
+    this.#timer ??= setTimeout(() => this.#showDue(), displayDelayMs);
+  }
+
+  #showDue(): void {
+    const due = this.#waiting.splice(0, this.#waiting.findLastIndex(({ dueMs }) => dueMs <= performance.now()) + 1);
+    this.#shown = due.at(-1)?.state ?? this.#shown;
+    this.#timer = this.#waiting.length === 0 ? undefined : setTimeout(() => this.#showDue(), redrawMs);
   }
 }

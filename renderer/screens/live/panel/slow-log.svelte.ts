@@ -2,18 +2,27 @@ import { untrack } from 'svelte';
 import { traceDelayMs } from '../../../../src/api/cluster/trace.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import { LiveRecorder } from '../live-recorder.svelte.ts';
+import { followerDelayMs, isSameState, type PanelState } from './panel-state.ts';
 import { RecentLog } from './recent-log.svelte.ts';
-import { SlowMotion, type SlowFrame } from './slow-motion.ts';
+import { slowFrameAt, type Replayed, type SlowFrame } from './slow-motion.ts';
+
+export interface PanelFrame {
+  readonly state: PanelState;
+  readonly replayed: Replayed | null;
+}
 
 const tickMs = 100;
 /** A small group's trace usually arrives within 300 ms. */
-const traceWaitMs = 1_500;
+const traceWaitMs = 600;
+/** A trace that stands still for this long while the laptop moves on is no use, as after the clock was set back. */
+const stalledMs = 5_000;
 
-/** The end of this laptop's log, in slow motion while `isSlow` holds. Create it while a component is set up. */
+/** What the panel shows, in slow motion while `isSlow` holds. Create it while a component is set up. */
 export class SlowLog {
   readonly #log: RecentLog;
-  #frame = $state.raw<SlowFrame | null>(null);
+  #frame = $state.raw<PanelFrame | null>(null);
   #isSettled = $state(false);
+  #tracedCommitIndex = $state(0);
 
   constructor({ connection, member }: Pick<AppState, 'connection' | 'member'>, isSlow: () => boolean) {
     this.#log = new RecentLog({ connection, member });
@@ -25,8 +34,11 @@ export class SlowLog {
     });
   }
 
-  get frame(): SlowFrame {
-    return this.#frame ?? { newestFirst: this.#log.newestFirst, replayed: null };
+  /** Null until the log has arrived. */
+  get frame(): PanelFrame | null {
+    if (this.#frame !== null) return this.#frame;
+    const { state } = this.#log;
+    return state === null ? null : { state, replayed: null };
   }
 
   /** Whether the trace is arriving, and all of it has been shown. */
@@ -34,21 +46,39 @@ export class SlowLog {
     return this.#isSettled;
   }
 
+  /** This laptop's commit index at the end of the trace that has arrived. */
+  get tracedCommitIndex(): number {
+    return this.#tracedCommitIndex;
+  }
+
   /** Plays until the returned function is called. */
   #play(recorder: LiveRecorder, member: AppState['member']): () => void {
-    const slowMotion = new SlowMotion(member.self ?? '');
+    let momentMs = -Infinity;
+    let shown = '';
+    let levelAtMs = performance.now();
     const tick = (): void => {
       const members = member.cluster?.members ?? [];
       recorder.takeMembers(members);
-      this.#frame = slowMotion.frameAt(performance.now(), {
-        newestFirst: this.#log.newestFirst,
-        commits: recorder.playback.replay.commits.latest,
-        traceWaitMs: recorder.isRecording ? traceWaitMs + traceDelayMs(members.length) : 0,
-      });
-      this.#isSettled = recorder.isRecording && this.#frame.newestFirst === this.#log.newestFirst;
+      if (!recorder.isRecording) return;
+      const { replay } = recorder.playback;
+      const delayMs = traceWaitMs + traceDelayMs(members.length);
+      const latestMs = Date.now() - delayMs;
+      const dueMs = latestMs - (this.#frame?.state.role === 'leader' ? 0 : followerDelayMs);
+      // A leader that steps down waits for the followers' moment instead of going back to it.
+      momentMs = Math.min(latestMs, Math.max(momentMs, dueMs));
+      const slow = slowFrameAt(replay, momentMs);
+      const frame = described(slow, recorder);
+      const content = JSON.stringify(frame);
+      const isLevel = this.#log.state !== null && isSameState(slow.state, this.#log.state);
+      if (isLevel || slow.isPlaying || content !== shown) levelAtMs = performance.now();
+      const isUsable = slow.isPlaying || slow.state.commitIndex !== null;
+      if (!isUsable || performance.now() - levelAtMs > stalledMs + delayMs) this.#frame = null;
+      else if (content !== shown || this.#frame === null) this.#frame = frame;
+      shown = content;
+      this.#isSettled = isLevel && !slow.isPlaying;
+      this.#tracedCommitIndex = replay.last.members[0]?.commitIndex ?? 0;
     };
     recorder.start();
-    tick();
     const timer = setInterval(tick, tickMs);
     return () => {
       clearInterval(timer);
@@ -57,4 +87,13 @@ export class SlowLog {
       this.#isSettled = false;
     };
   }
+}
+
+/** Adds what the entries hold, which is not in the trace. A compacted entry is left out. */
+function described({ state, replayed }: SlowFrame, recorder: LiveRecorder): PanelFrame {
+  const newestFirst = state.newestFirst.flatMap((entry) => {
+    const line = recorder.entry(entry);
+    return line === undefined ? [] : { ...line, committed: entry.index <= (state.commitIndex ?? 0) };
+  });
+  return { state: { ...state, newestFirst }, replayed };
 }

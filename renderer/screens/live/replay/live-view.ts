@@ -57,7 +57,7 @@ function supports(voter: ReplayedMember, { id, role, term, preVoters }: Replayed
 }
 
 /** Counts back from the last index, because a malicious member could report overlapping or unbounded ranges. */
-function entriesOf({ log, lastIndex }: ReplayedMember, textOf: EntryText): EntryView[] {
+export function entriesOf({ log, lastIndex }: ReplayedMember, textOf: EntryText = () => ''): EntryView[] {
   const entries: EntryView[] = [];
   let index = lastIndex;
   for (const { from, to, term, kind } of [...log].reverse()) {

@@ -29,7 +29,8 @@ export function encodeRecording({ recording, endMs }: SavedRecording): Promise<A
   const header = { format, endMs, laptops: [...recording.names], unwatchedMs: unwatchedMs.slice(-maxPauses) };
   // Short IDs halve the size, and other people need not know the real ones.
   const aliases = new Map<unknown, string>(header.laptops.map(([id], number) => [id, `m${number}`]));
-  const rows = [header, ...lines.filter((line) => !isUnwatched(line))].map(
+  const events = lines.filter((line) => !isUnwatched(line)).map(({ member, atMs, event }) => ({ member, atMs, event }));
+  const rows = [header, ...events].map(
     (row) => `${JSON.stringify(row, (_, value: unknown) => aliases.get(value) ?? value)}\n`,
   );
   return new Response(new Blob([rows.join('')]).stream().pipeThrough(new CompressionStream('gzip'))).arrayBuffer();

@@ -38,10 +38,12 @@ export class Recording {
     }
     const added = isPast ? this.#unknown(lines) : lines;
     const replay = this.#replay;
-    // A member's first state, and its state after an absence, also reveal its earlier role.
+    // A member's first state, and its state after an absence, also reveal its earlier role. This laptop's reveals the voters.
     const tellsRole = (member: string): boolean => {
       const contact = memberIn(replay.last, member)?.contact;
-      return contact === 'assumed' || contact === 'lost';
+      return (
+        contact === 'assumed' || contact === 'lost' || (contact === 'past' && member === replay.last.members[0]?.id)
+      );
     };
     const changesPast = ({ member, atMs, event }: RecordedLine): boolean =>
       isPast || atMs < replay.lastMs || (event.type === 'state' && tellsRole(member));

@@ -1,6 +1,7 @@
 import type { LabTimeline } from '../../../../src/simulation/lab/view/view.ts';
 import { initialState, stateAfter, type ClusterState, type RecordedLine } from './cluster-state.ts';
 import { CommitTimeline } from './commit-timeline.ts';
+import { ElectionTimeline } from './election-timeline.ts';
 import { countUntil } from './search.ts';
 import { MessageTimeline } from './message-timeline.ts';
 import { Measurements } from './measurements.ts';
@@ -18,6 +19,7 @@ export class Replay {
   readonly story: EventTimeline;
   readonly flights = new MessageTimeline();
   readonly commits = new CommitTimeline();
+  readonly elections = new ElectionTimeline();
   readonly measurements = new Measurements();
   readonly #checkpoints: ClusterState[];
   #last: ClusterState;
@@ -53,6 +55,7 @@ export class Replay {
     this.story.add(line, before, this.#last);
     this.flights.add(line, before);
     this.commits.add(line, before);
+    this.elections.add(line, before);
     this.measurements.add(line, before);
   }
 

@@ -77,6 +77,7 @@ export class FollowedMember {
       member: this.member,
       // A member with a wrong clock must not push everyone else's events into the future.
       atMs: Math.min(atMs - offsetMs, nowMs),
+      clock: { atMs, offsetMs },
       event,
     }));
   }

@@ -140,6 +140,7 @@ class ClusterWatch {
   }
 
   #ownLines(events: readonly RecordedEvent[]): TraceLine[] {
-    return events.map(({ atMs, event }) => ({ member: this.#options.network.self, atMs, event }));
+    const member = this.#options.network.self;
+    return events.map(({ atMs, event }) => ({ member, atMs, clock: { atMs, offsetMs: 0 }, event }));
   }
 }

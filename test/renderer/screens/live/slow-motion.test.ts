@@ -1,14 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { en } from '../../../../renderer/i18n/en/index.ts';
-import { commitSentence } from '../../../../renderer/screens/live/panel/commit-sentence.ts';
 import { entryLabel } from '../../../../renderer/screens/live/panel/entry-label.ts';
-import { commitIndexOf, SlowMotion, stepMs } from '../../../../renderer/screens/live/panel/slow-motion.ts';
-import { Recording } from '../../../../renderer/screens/live/replay/recording.ts';
 import type { LogLine, TraceLine } from '../../../../src/api/contract.ts';
-import { idOf, laptops, line, role, states } from './example-trace.ts';
+import { idOf, line, role, startMs, states } from './example-trace.ts';
+import { PanelWindow } from './panel-window.ts';
 
 const [ana, bo, chen] = [0, 1, 2];
-const traceWaitMs = 1_500;
 const t = en.live.panel;
 
 const appended = (ms: number, index: number): TraceLine =>
@@ -37,65 +34,40 @@ const edit = (inserted: string, deletedLength = 0): LogLine['what'] => ({
   deletedLength,
 });
 
-/** Bo's panel in a group that Ana leads, with one committed entry. */
-class Panel {
-  readonly #recording: Recording;
-  readonly #slowMotion = new SlowMotion(idOf(bo));
-  #newestFirst: LogLine[] = [];
-  #nowMs = 0;
-
-  constructor(trace = states(3, 0, ana, 1), members = 3) {
-    this.#recording = new Recording(laptops(members), trace);
-    this.log(1);
-    this.after(0);
-  }
-
-  log(index: number, { by = ana, term = 1, isCommitted = true } = {}): void {
-    const entry = { index, term, what: edit('x'), by: { member: idOf(by), name: '' }, committed: isCommitted };
-    this.#newestFirst = [entry, ...this.#newestFirst.filter((each) => each.index < index)];
-  }
-
-  trace(...lines: TraceLine[]): void {
-    this.#recording.add({ lines, isPast: false });
-  }
-
-  /** Returns the last index, the commit index and the sentence. */
-  after(ms: number): string {
-    this.#nowMs += ms;
-    const { names, replay } = this.#recording;
-    const present = { newestFirst: this.#newestFirst, commits: replay.commits.latest, traceWaitMs };
-    const { newestFirst, replayed } = this.#slowMotion.frameAt(this.#nowMs, present);
-    const sentence = replayed === null ? '' : commitSentence(t.slowMotion, replayed, (id) => names.get(id)!);
-    return `${newestFirst[0]!.index}/${commitIndexOf(newestFirst)} ${sentence}`.trim();
-  }
-
-  steps(count: number): string[] {
-    return Array.from({ length: count }, () => this.after(stepMs));
-  }
+/** Adds the events with which the followers keep up with Ana, who leads a group with one committed entry. */
+function traceOf(lines: readonly TraceLine[], start = states(3, 0, ana, 1)): TraceLine[] {
+  const followed = lines
+    .filter(({ member, event }) => member === idOf(ana) && (event.type === 'appended' || event.type === 'committed'))
+    .flatMap(({ atMs, event }) => [bo, chen].map((follower) => line(follower, atMs - startMs + 0.25, event)));
+  return [...start, ...lines, ...followed];
 }
 
+/** Returns the last index, the commit index and the sentence of each frame. */
+function framesOf(window: PanelWindow, toMs = 20_000): string[] {
+  return window.watch(0, toMs, (ms) => {
+    const { newestFirst, commitIndex } = window.frameAt(ms).state;
+    return `${newestFirst[0]!.index}/${commitIndex} ${window.sentenceAt(ms)}`.trim();
+  });
+}
+
+const bosFrames = (...lines: TraceLine[]): string[] => framesOf(new PanelWindow(bo, traceOf(lines)));
+/** Someone types a character every 200 ms for 20 seconds. */
+const typing = Array.from({ length: 100 }, (_, key) => usualCommit(10 + 200 * key, 2 + key)).flat();
+
 describe('slow motion', () => {
-  it('holds a committed entry back for its trace, and then shows one step at a time with the real times', () => {
-    const panel = new Panel();
-    panel.log(2);
-    expect(panel.after(100)).toBe('1/1');
-    panel.trace(...usualCommit(10, 2));
-    expect(panel.after(100)).toBe('2/1 Ana appended entry 2, not committed yet');
-    expect(panel.after(stepMs - 1)).toBe('2/1 Ana appended entry 2, not committed yet');
-    expect(panel.steps(3)).toEqual([
+  it('shows a commit one step at a time with the real times', () => {
+    expect(bosFrames(...usualCommit(10, 2))).toEqual([
+      '1/1',
+      '2/1 Ana appended entry 2, not committed yet',
       '2/1 Ana wrote it to disk after 1 ms (1 of 3)',
       '2/1 Bo acknowledged it after 2.5 ms (2 of 3)',
       '2/2 entry 2 committed on 2 of 3 after 3 ms',
     ]);
-    expect(panel.steps(9).at(-1)).toBe('2/2 entry 2 committed on 2 of 3 after 3 ms');
   });
 
   it("keeps the order of the trace if the followers are faster than the leader's disk", () => {
-    const panel = new Panel();
-    panel.log(2);
-    panel.trace(appended(10, 2), ...acknowledged(12, 2, chen), ...acknowledged(13, 2, bo), committed(13.5, 2));
-    panel.trace(stored(40, 2));
-    expect(panel.steps(4).slice(1)).toEqual([
+    const acknowledgements = [...acknowledged(12, 2, chen), ...acknowledged(13, 2, bo)];
+    expect(bosFrames(appended(10, 2), ...acknowledgements, committed(13.5, 2), stored(40, 2)).slice(2)).toEqual([
       '2/1 Chen acknowledged it after 2 ms (1 of 3)',
       '2/1 Bo acknowledged it after 3 ms (2 of 3)',
       '2/2 entry 2 committed on 2 of 3 after 3.5 ms',
@@ -103,75 +75,77 @@ describe('slow motion', () => {
   });
 
   it('leaves an entry without a majority uncommitted, and continues when an acknowledgement arrives', () => {
-    const panel = new Panel();
-    panel.log(2, { isCommitted: false });
-    panel.trace(appended(10, 2), stored(11, 2));
-    expect(panel.steps(9).at(-1)).toBe('2/1 Ana wrote it to disk after 1 ms (1 of 3)');
-    panel.log(2);
-    panel.trace(...acknowledged(5_010, 2, chen), committed(5_011, 2));
-    expect(panel.steps(2).at(-1)).toBe('2/2 entry 2 committed on 2 of 3 after 5,001 ms');
-  });
-
-  it('shows the entry of a new leader in place of the one that it replaced', () => {
-    const panel = new Panel();
-    panel.log(2, { isCommitted: false });
-    panel.trace(appended(10, 2), stored(11, 2));
-    panel.steps(2);
-    panel.log(2, { term: 2 });
-    panel.trace(line(ana, 900, role(ana, bo, 2)), stored(901, 2), committed(902, 2));
-    expect(new Set(panel.steps(4))).toEqual(new Set(['2/1 Ana wrote it to disk after 1 ms (1 of 3)', '2/2']));
+    const late = [...acknowledged(9_010, 2, chen), committed(9_011, 2)];
+    const window = new PanelWindow(bo, traceOf([appended(10, 2), stored(11, 2), ...late]));
+    expect(framesOf(window, 9_000).at(-1)).toBe('2/1 Ana wrote it to disk after 1 ms (1 of 3)');
+    expect(framesOf(window).at(-1)).toBe('2/2 entry 2 committed on 2 of 3 after 9,001 ms');
   });
 
   it('finishes the replay when typing outruns it, and then skips to the newest entry', () => {
-    const panel = new Panel();
-    panel.log(2);
-    panel.trace(...usualCommit(10, 2));
-    panel.steps(1);
-    for (let index = 3; index <= 40; index += 1) {
-      panel.log(index);
-      panel.trace(...usualCommit(10 * index, index));
-    }
-    expect(panel.steps(4).slice(2)).toEqual([
+    const burst = Array.from({ length: 39 }, (_, key) => usualCommit(10 + 10 * key, 2 + key));
+    expect(bosFrames(...burst.flat()).slice(4, 6)).toEqual([
       '2/2 entry 2 committed on 2 of 3 after 3 ms',
       '40/39 Ana appended entry 40, not committed yet',
     ]);
   });
 
-  it("replays the user's own edit before a newer one", () => {
-    const panel = new Panel();
-    panel.log(2, { by: bo });
-    panel.log(3);
-    panel.trace(...usualCommit(10, 2), ...usualCommit(20, 3));
-    expect(panel.after(100)).toBe('2/1 Ana appended entry 2, not committed yet');
-  });
-
   it('never moves the commit bar back for an entry that was appended before the previous commit', () => {
-    const panel = new Panel();
-    panel.log(2, { by: bo });
-    panel.log(3);
-    panel.trace(appended(10, 2), appended(11, 3), stored(12, 3), ...acknowledged(13, 2, bo), committed(14, 2));
-    expect(panel.steps(5).at(-1)).toBe('3/2 Ana appended entry 3, not committed yet');
+    const frames = bosFrames(
+      appended(10, 2),
+      appended(11, 3),
+      stored(12, 3),
+      ...acknowledged(13, 2, bo),
+      committed(14, 2),
+    );
+    expect(frames).toContain('3/2 Ana appended entry 3, not committed yet');
   });
 
   it.each([
-    ['has no trace', []],
     ['lacks the acknowledgement that committed it', [appended(10, 2), stored(11, 2), committed(13, 2)]],
-    ['was reported late by a large group', [appended(10, 2), stored(10.001, 2), ...acknowledged(12, 2, bo)]],
-  ])('skips an entry that %s', (_, trace) => {
-    const panel = new Panel();
-    panel.log(2);
-    panel.trace(...trace);
-    expect([panel.after(0), panel.after(traceWaitMs - 1), panel.after(1)]).toEqual(['1/1', '1/1', '2/2']);
+    ['was reported late by a large group', [appended(10, 2), stored(10.001, 2), committed(10.002, 2)]],
+  ])('does not replay an entry that %s', (_, trace) => {
+    expect(bosFrames(...trace)).toEqual(['1/1', '2/2']);
   });
 
   it('does not count the acknowledgement of a learner', () => {
     const dee = 3;
     const group = { voters: [ana, bo, chen].map(idOf), learners: [idOf(dee)] };
     const withLearner = states(4, 0, ana, 1).map((each) => ({ ...each, event: { ...each.event, ...group } }));
-    const panel = new Panel(withLearner, 4);
-    panel.log(2);
-    panel.trace(appended(10, 2), ...acknowledged(11, 2, dee), stored(12, 2));
-    expect(panel.steps(2).at(-1)).toBe('2/1 Ana wrote it to disk after 2 ms (1 of 3)');
+    const trace = traceOf([appended(10, 2), ...acknowledged(11, 2, dee), stored(12, 2)], withLearner);
+    expect(framesOf(new PanelWindow(bo, trace, { members: 4 })).at(-1)).toBe(
+      '2/1 Ana wrote it to disk after 2 ms (1 of 3)',
+    );
+    expect(new PanelWindow(dee, trace, { members: 4 }).frameAt(5).state.role).toBe('learner');
+  });
+
+  it('drops the sentence about an entry that a new leader has replaced', () => {
+    const replaced = [
+      line(bo, 9_000, role(bo, chen, 1)),
+      line(bo, 9_001, { type: 'truncated', from: 2 }),
+      line(bo, 9_002, { type: 'appended', from: 2, to: 2, term: 2, kind: 'no-op' }),
+    ];
+    expect(bosFrames(appended(10, 2), stored(11, 2), ...replaced).slice(-2)).toEqual([
+      '2/1 Ana wrote it to disk after 1 ms (1 of 3)',
+      '2/1',
+    ]);
+  });
+});
+
+describe('windows side by side', () => {
+  const shown = (window: PanelWindow, fromMs: number): string[] =>
+    window.watch(fromMs, 30_000, (ms) => `${ms} ${window.frameAt(ms).state.commitIndex} ${window.sentenceAt(ms)}`);
+  const leader = new PanelWindow(ana, traceOf(typing));
+
+  it('show the same step and commit index while someone types, whatever their clocks say', () => {
+    expect(shown(new PanelWindow(bo, traceOf(typing), { aheadMs: 61_234 }), 0)).toEqual(shown(leader, 0));
+    expect(framesOf(leader, 30_000).at(-1)).toBe('101/101 entry 101 committed on 2 of 3 after 3 ms');
+  });
+
+  it('fall into step if one starts watching in the middle of a sentence', () => {
+    const log = { commitIndex: 23, lastIndex: 23, log: [{ from: 1, to: 23, term: 1, kind: 'command' }] } as const;
+    const start = states(3, 4_300, ana, 1).map((each) => ({ ...each, event: { ...each.event, ...log } }));
+    const rest = typing.filter(({ atMs }) => atMs > startMs + 4_300);
+    expect(shown(new PanelWindow(bo, traceOf(rest, start)), 10_500)).toEqual(shown(leader, 10_500));
   });
 });
 
