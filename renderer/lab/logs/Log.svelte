@@ -33,7 +33,8 @@
   const isVisible = (index: number): boolean => index >= origin && index <= end;
   const initials = (members: readonly number[]): string => members.map((each) => initialsOf(each, t)).join('');
 
-  function wordOf({ kind, text, group }: EntryView): string {
+  function wordOf({ kind, text, label, group }: EntryView): string {
+    if (label !== undefined) return label;
     if (kind === 'configuration') return group === undefined ? '' : groupWord(group);
     return kind === 'no-op' ? '★' : hasWords ? text : '';
   }

@@ -24,6 +24,8 @@
 
   /** People can scroll back this many entries. */
   const longestRuler = 60;
+  /** A real entry's label has up to ten letters. */
+  const labelledCellWidth = 62;
   const isBare = $derived(legend === null);
   const rulerHeight = $derived(isBare ? 16 : 22);
   const rulerBaseline = $derived(isBare ? 12 : 14);
@@ -75,7 +77,8 @@
   );
   const last = $derived(Math.max(1, hasNextColumn ? longest + 1 : longest));
   const first = $derived(Math.max(1, last - longestRuler + 1));
-  const cellWidth = $derived(cellWidthFor(last - first + 1, logsWidth, hasWords));
+  const hasLabels = $derived(members.some(({ log }) => log.some(({ label }) => label !== undefined)));
+  const cellWidth = $derived(hasLabels ? labelledCellWidth : cellWidthFor(last - first + 1, logsWidth, hasWords));
   const cells = $derived(Math.max(1, Math.floor(logsWidth / cellWidth)));
   const latestOrigin = $derived(Math.max(first, last - cells + 1));
   const origin = $derived(Math.max(first, Math.min(chosenOrigin ?? latestOrigin, latestOrigin)));

@@ -3,7 +3,7 @@
   import { onMount, type Snippet } from 'svelte';
   import type { LogLine } from '../../../src/api/contract.ts';
   import { traceDelayMs } from '../../../src/api/cluster/trace.ts';
-  import type { LabView } from '../../../src/simulation/lab/view/view.ts';
+  import type { EntryView, LabView } from '../../../src/simulation/lab/view/view.ts';
   import { logSentence } from '../group/log-sentence.ts';
   import Icon from '../../ui/Icon.svelte';
   import Controls from '../../lab/time/Controls.svelte';
@@ -16,6 +16,7 @@
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import Entries from './Entries.svelte';
+  import { entryLabel } from './entry-label.ts';
   import { liveEventSentence, liveRoles, idleSentence } from './live-sentence.ts';
   import type { Playback } from './playback.svelte.ts';
   import { countUntil } from './replay/search.ts';
@@ -45,7 +46,7 @@
   const atMs = $derived(playback.atMs);
   const startMs = $derived(playback.replay.startMs);
   const cluster = $derived(playback.replay.stateAt(atMs));
-  const shown = $derived(liveMembers(cluster, textOf));
+  const shown = $derived(liveMembers(cluster, wordsOf));
   const messages = $derived(playback.isStill ? [] : playback.replay.flights.at(atMs, flightMs * playback.speed, shown));
   const view: LabView = $derived({ ...shown, atMs, messages, event: null, broken: null });
   const timeline = $derived(playback.replay.timeline(playback.endMs));
@@ -92,9 +93,10 @@
     return line?.through === undefined ? null : nameOf(line.through);
   }
 
-  function textOf(entry: EntryPosition): string {
+  function wordsOf(entry: EntryPosition): Pick<EntryView, 'text' | 'label'> {
     const line = lineOf?.(entry);
-    return line === undefined ? t.live.entry : logSentence(t, line);
+    if (line === undefined) return { text: t.live.entry };
+    return { text: logSentence(t, line), label: entryLabel(t.live.panel, line.what) };
   }
 
   function pageOf(target: FaultTarget): FaultPage | null {

@@ -65,7 +65,9 @@ it('the demo behaves as the four steps in its note describe', { ...story, tags: 
       expect(frames[0]).toMatchObject({ term: oldTerm, sentence: expect.stringContaining('timer runs out') });
       expect(frames.at(-1)).toMatchObject({ isCommitted: true, sentence: expect.stringMatching(/after [\d.,]+ ms/) });
       for (const name of survivors)
-        await expect.poll(() => loggedBy(join(demo.folders[0]!, name), oldTerm)).toEqual(replayedOf(name, frames));
+        await expect
+          .poll(() => loggedBy(join(demo.folders[0]!, name), oldTerm, frames.at(-1)!.term))
+          .toEqual(replayedOf(name, frames));
     }
     expect(replays.map((frames) => frames.at(-1)!.role).sort()).toEqual(['Follower', 'Leader']);
   });
@@ -94,11 +96,11 @@ it('the demo behaves as the four steps in its note describe', { ...story, tags: 
   await step('Ctrl+C leaves nothing behind', () => demo.expectCleanExit(0, () => demo.child.kill('SIGINT')));
 });
 
-/** Returns what a member's log file says that it did in elections after `oldTerm`. */
-function loggedBy(profileFolder: string, oldTerm: number): string[] {
+/** Returns what a member's log file says that it did in the elections between two terms. */
+function loggedBy(profileFolder: string, oldTerm: number, newTerm: number): string[] {
   const log = readFileSync(join(profileFolder, 'logs', 'raftpad.log'), 'utf8');
   return [...log.matchAll(/(?<!,) (candidate|leader|granted vote|rejected vote)(?: for \w+)? in term (\d+)/g)]
-    .filter(([, , term]) => Number(term) > oldTerm)
+    .filter(([, , term]) => Number(term) > oldTerm && Number(term) <= newTerm)
     .map(([, deed, term]) => `${deed} ${term}`);
 }
 

@@ -73,6 +73,8 @@ describe('the live view', { tags: 'linux' }, () => {
         await expect.poll(typeAndLook).toBeGreaterThan(0);
         await chen.type('We meet at the harbour');
         await ana.get('log-row').filter({ hasText: 'Offsite in Lisbon: “' }).first().waitFor();
+        // Each box has a label below its term.
+        await ana.get('lab-log').locator('.command > text:not(.term)').first().waitFor();
         await expectStateOf(ana, bo, chen);
       });
 

@@ -5,7 +5,6 @@
 import { isUnreachable, type ClusterState } from '../replay/cluster-state.ts';
 import type { ScheduledCommit, TracedCommit } from '../replay/commit-timeline.ts';
 import { electionSteps, type ElectionStep } from '../replay/election-steps.ts';
-import type { TracedElection } from '../replay/election-timeline.ts';
 import { localClockMs } from '../replay/line-times.ts';
 import type { Replay } from '../replay/replay.ts';
 import { countUntil } from '../replay/search.ts';
@@ -50,7 +49,7 @@ interface Showing<Step> {
 
 /** Returns the frame for `nowMs`. The trace must have arrived up to that time. */
 export function slowFrameAt(replay: Replay, nowMs: number): SlowFrame {
-  const election = electionAt(replay.elections.latest, nowMs);
+  const election = electionAt(replay, nowMs);
   const electedMs = stepsBy(election, nowMs).at(-1)?.happenedMs ?? -Infinity;
   const commits = replay.commits.latest.filter(({ appendedMs }) => appendedMs > electedMs);
   const commit = nowMs < election.endMs ? undefined : commits.findLast(({ startMs }) => startMs <= nowMs);
@@ -107,12 +106,14 @@ function electionFrame(replay: Replay, election: Showing<ElectionStep>, nowMs: n
 }
 
 /** A new election interrupts any other replay, unless it was a false alarm. */
-function electionAt(elections: readonly TracedElection[], nowMs: number): Showing<ElectionStep> {
+function electionAt({ elections, commits }: Replay, nowMs: number): Showing<ElectionStep> {
   let current: Showing<ElectionStep> = { timed: [], endMs: -Infinity };
-  for (const election of elections) {
+  for (const election of elections.latest) {
     const { timed, endMs } = schedule(electionSteps(election), -Infinity, durationOf);
     const startMs = timed[0]?.startMs ?? Infinity;
-    const isFalseAlarm = election.reunion !== undefined && localClockMs(election.reunion.line) < current.endMs;
+    const commitEndMs = commits.latest.findLast((commit) => commit.startMs <= startMs)?.endMs ?? -Infinity;
+    const busyUntilMs = Math.max(current.endMs, commitEndMs);
+    const isFalseAlarm = election.reunion !== undefined && localClockMs(election.reunion.line) < busyUntilMs;
     if (startMs > nowMs || isFalseAlarm) continue;
     // An undecided election pauses between its rounds.
     const next = timed.findIndex((each) => each.startMs > nowMs);

@@ -6,12 +6,14 @@ import { isUnreachable, type ClusterState, type ReplayedMember } from './cluster
 export type LiveMembers = Pick<LabView, 'members' | 'links'> & { readonly ids: readonly string[] };
 
 export type EntryPosition = Pick<EntryView, 'index' | 'term'>;
-type EntryText = (entry: EntryPosition) => string;
+type EntryWords = (entry: EntryPosition) => Pick<EntryView, 'text' | 'label'>;
+
+const noWords: EntryWords = () => ({ text: '' });
 
 /** A shared constant, so that the ring does not redraw its links. */
 const noLinks: LiveMembers['links'] = [];
 
-export function liveMembers(state: ClusterState, textOf: EntryText = () => ''): LiveMembers {
+export function liveMembers(state: ClusterState, wordsOf = noWords): LiveMembers {
   const { voters, votersOutgoing, learners } = state.group;
   const inGroup = new Set([...voters, ...votersOutgoing, ...learners]);
   const shown = state.members.filter(({ id }, position) => position === 0 || inGroup.has(id));
@@ -26,7 +28,7 @@ export function liveMembers(state: ClusterState, textOf: EntryText = () => ''): 
     votedFor: numberOf(member.votedFor),
     votes: shown.flatMap((voter, number) => (supports(voter, member) ? [number] : [])),
     electionTimer: null,
-    log: entriesOf(member, textOf),
+    log: entriesOf(member, wordsOf),
     group,
   }));
   const links = shown.flatMap((member, other) =>
@@ -57,12 +59,12 @@ function supports(voter: ReplayedMember, { id, role, term, preVoters }: Replayed
 }
 
 /** Counts back from the last index, because a malicious member could report overlapping or unbounded ranges. */
-export function entriesOf({ log, lastIndex }: ReplayedMember, textOf: EntryText = () => ''): EntryView[] {
+export function entriesOf({ log, lastIndex }: ReplayedMember, wordsOf = noWords): EntryView[] {
   const entries: EntryView[] = [];
   let index = lastIndex;
   for (const { from, to, term, kind } of [...log].reverse()) {
     for (; from <= index && index <= to && entries.length < tracedEntries; index -= 1) {
-      entries.push({ index, term, kind, text: textOf({ index, term }) });
+      entries.push({ index, term, kind, ...wordsOf({ index, term }) });
     }
   }
   return entries.reverse();

@@ -116,6 +116,8 @@ export interface EntryView {
   readonly kind: 'command' | 'no-op' | 'configuration';
   /** The written text. Empty for other kinds. */
   readonly text: string;
+  /** What the box of a real entry says. Its `text` is a whole sentence. */
+  readonly label?: string;
   /** Only in a configuration. */
   readonly group?: GroupView;
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { en } from '../../../../renderer/i18n/en/index.ts';
-import { entryLabel } from '../../../../renderer/screens/live/panel/entry-label.ts';
+import { entryLabel } from '../../../../renderer/screens/live/entry-label.ts';
 import type { LogLine, TraceLine } from '../../../../src/api/contract.ts';
 import { idOf, line, role, startMs, states } from './example-trace.ts';
 import { PanelWindow } from './panel-window.ts';
@@ -72,6 +72,12 @@ describe('slow motion', () => {
       '2/1 Bo acknowledged it after 3 ms (2 of 3)',
       '2/2 entry 2 committed on 2 of 3 after 3.5 ms',
     ]);
+  });
+
+  it('is not interrupted by a follower that briefly loses contact with its leader', () => {
+    const asks = line(chen, 700, { type: 'role', role: 'pre-candidate', term: 1, leader: null });
+    const follows = line(chen, 800, role(chen, ana, 1));
+    expect(bosFrames(...usualCommit(10, 2), asks, follows)).toEqual(bosFrames(...usualCommit(10, 2)));
   });
 
   it('leaves an entry without a majority uncommitted, and continues when an acknowledgement arrives', () => {
