@@ -16,7 +16,6 @@ export class RecentLog {
   #entries = $state.raw<readonly LogLine[] | null>(null);
   #shown = $state.raw<PanelState | null>(null);
   #waiting: { readonly state: PanelState; readonly dueMs: number }[] = [];
-  #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor({ connection, member }: Pick<AppState, 'connection' | 'member'>) {
     $effect(() => {
@@ -47,12 +46,12 @@ export class RecentLog {
     const delayMs = displayDelayMs + (state.role === 'leader' ? 0 : followerDelayMs);
     if (this.#shown === null) this.#shown = state;
     this.#waiting.push({ state, dueMs: performance.now() + delayMs });
-    this.#timer ??= setTimeout(() => this.#showDue(), displayDelayMs);
+    if (this.#waiting.length === 1) setTimeout(() => this.#showDue(), displayDelayMs);
   }
 
   #showDue(): void {
     const due = this.#waiting.splice(0, this.#waiting.findLastIndex(({ dueMs }) => dueMs <= performance.now()) + 1);
     this.#shown = due.at(-1)?.state ?? this.#shown;
-    this.#timer = this.#waiting.length === 0 ? undefined : setTimeout(() => this.#showDue(), redrawMs);
+    if (this.#waiting.length > 0) setTimeout(() => this.#showDue(), redrawMs);
   }
 }
