@@ -12,6 +12,8 @@ const varying =
  * be empty.
  */
 const loose = /^(network|metrics|trace)\.|\.(addresses|urls|disk|matchIndex|awaySinceMs|steps|missing\.sinceMs)$/;
+/** These fields describe work in the background, which may have finished earlier than in the recording. */
+const passing = /\.cluster\.purge$/;
 /** These lists have no fixed order, or may contain further items. */
 const unordered = /\.(members|people|missing|former|texts|entries)$|^notes\.notes$/;
 
@@ -61,7 +63,7 @@ export class ValueMatcher {
   }
 
   #compare(at: string, recorded: Json, live: Json | undefined): string | null {
-    if (live === undefined) return `${at} is missing`;
+    if (live === undefined) return passing.test(at) ? null : `${at} is missing`;
     if (this.#skipped.some((end) => at === end || at.endsWith(`.${end}`))) return null;
     if (loose.test(at)) return differenceInShape(at, recorded, live);
     if (isObject(recorded) && isObject(live))
