@@ -186,9 +186,11 @@ export class PlayState implements RunExtender {
     this.#isConnected = answer !== null;
     if (answer === null) return false;
     const { run, stages, codeVersion } = answer;
-    let { remark } = answer;
-    if (remark?.type === 'replayed' && request.type === 'replay' && request.run === this.#version.original)
-      remark = { ...remark, verdict: verdictSince(this.run, run, remark.verdict) };
+    const isOwnReplay = request.type === 'replay' && request.run === this.#version.original;
+    const remark =
+      isOwnReplay && answer.remark?.type === 'replayed'
+        ? { ...answer.remark, verdict: verdictSince(this.run, run, answer.remark.verdict) }
+        : answer.remark;
     const isRefusal = remark?.type === 'refused';
     if (isRefusal) this.#toast.show(i18n.messages.lab.played.refusals[remark.reason]);
     if (isRefusal && request.type === 'act' && run.steps.length === request.step) return false;
