@@ -7,6 +7,7 @@ import type { NodeNames } from '../../../src/markdown/node-kinds.ts';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { VisibleText } from '../../../src/markdown/visible-text.ts';
 import { isParsed, nodeAround } from '../../../src/markdown/typing/nodes.ts';
+import { commentMarksOf } from '../../../src/markdown/typing/pairs.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { hiddenTextAt } from '../marks/hidden-text.ts';
 import { fullSyntaxTree } from '../syntax/full-syntax-tree.ts';
@@ -135,8 +136,24 @@ function piecesIn(shown: VisibleText, { from, to }: SourceRange): SourceRange[] 
 /** Syntax that the editor renders, but that isn't part of the note's wording. */
 const signs: NodeNames = ['ListMark', 'TableDelimiter', 'CalloutMark', 'FootnoteReference'];
 
-/** Returns false for `signs`, attachment URLs, and parts of formula commands such as `\alpha`. */
+/**
+ * Replacing part of a remark's mark could expose the remark, so only whole marks are found.
+ *
+ *     '‸5% %%a 6%, b%%' Find:"%" ReplaceAll:"" → '‸5 %%a 6, b%%'
+ *     '‸a--b <!--c-->' Find:"--" ReplaceAll:"—" → '‸a—b <!--c-->'
+ *     '‸a! <!--b!-->' Find:"!" ReplaceAll:"" → '‸a <!--b-->'
+ *     '‸a %%b%%' Find:"%%" ReplaceAll:"" → '‸a b'
+ */
+function isInRemarkMark(state: EditorState, position: number): boolean {
+  const remark = nodeAround(state, position, 0, ['Comment']);
+  if (remark === null) return false;
+  const { open, close } = commentMarksOf(remark, parsedNoteOf(state));
+  return position < remark.from + open.length || position > remark.to - close.length;
+}
+
+/** Returns false for `signs`, attachment URLs, and parts of remarks' marks and of formula commands such as `\alpha`. */
 function isWritten(state: EditorState, { from, to }: SourceRange): boolean {
+  if (isInRemarkMark(state, from) || isInRemarkMark(state, to)) return false;
   if (from === to) return true;
   const sign = nodeAround(state, from, 1, signs) ?? nodeAround(state, to, -1, signs);
   if (sign !== null && (sign.name !== 'FootnoteReference' || parsedNoteOf(state).definitionOf(sign) !== null))

@@ -19,7 +19,7 @@ export function isHarmless(state: EditorState, splice: Splice): boolean {
   if (from < textFrom || farReaching.test(removed) || farReaching.test(insert)) return false;
   const edit = { before: state.sliceDoc(textFrom, from), removed, insert, after: line.text.slice(to - line.from) };
   const keepsBlock = tableOf(state, line) === null ? keepsLineKind(edit) : keepsCells(edit);
-  return keepsBlock && keepsNeighbours(edit) && keepsPairs(state, splice, edit);
+  return keepsBlock && keepsNeighbours(edit) && !completesRemarkMark(edit) && keepsPairs(state, splice, edit);
 }
 
 /** A line's text, split at a replacement. */
@@ -47,6 +47,16 @@ function keepsCells(edit: LineEdit): boolean {
   // The space next to a pipe is a mark.
   const removesPadding = before.endsWith('|') && removed.startsWith(' ');
   return isInBody && !removesPadding && (before.startsWith('|') || keepsLineKind(edit));
+}
+
+/**
+ * A hyphen is no markup by itself, but can complete a remark's mark.
+ *
+ *     '‸a <!--b -x-> c-->' Find:"x" ReplaceAll:"" → '‸a <!--b --\> c-->'
+ *     '‸a <!--b x-> c-->' Find:"x" ReplaceAll:"-" → '‸a <!--b --\> c-->'
+ */
+function completesRemarkMark({ before, insert, after }: LineEdit): boolean {
+  return /<!--|-->/.test(before.slice(-3) + insert + after.slice(0, 3));
 }
 
 /** What a mark means depends on the kind of character next to it. */
