@@ -181,6 +181,8 @@ function toggleIn(state: EditorState, range: SourceRange, marks: PairMarks): Tra
   rewrite.wrap(apart(moved), marks);
   rewrite.tidy();
   rewrite.repair('shrink');
+  // The new marks must not crowd out the styles that the text already has.
+  if (rewrite.exceedsParser && pairs.some(({ kind }) => kind === 'style')) return {};
 
   const { changes } = rewrite;
   const { main } = state.selection;

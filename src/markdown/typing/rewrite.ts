@@ -26,6 +26,8 @@ export class Rewrite {
    * typed.
    */
   readonly pendingStyles: string[] = [];
+  /** Whether `repair` has removed styles in bulk, because a paragraph had more marks than the parser matches. */
+  exceedsParser = false;
   readonly #start: EditorState;
   #changes: ChangeSet;
 
@@ -177,7 +179,8 @@ export class Rewrite {
       const refused = this.#refusedStyles(state);
       const [first] = refused;
       if (first === undefined) return;
-      const mayRepair = attempt <= repairAttempts && refused.length <= maxRefusedStyles;
+      this.exceedsParser ||= refused.length > maxRefusedStyles;
+      const mayRepair = attempt <= repairAttempts && !this.exceedsParser;
       const isMoved = mayRepair && refused.some((pair) => pair.kind === 'style' && this.#moveMark(pair, way));
       if (!isMoved) this.unwrap(mayRepair ? [first] : refused);
       this.tidy();

@@ -2,6 +2,7 @@
 import { ChangeDesc } from '@codemirror/state';
 import { TreeCursor } from '@lezer/common';
 import { describe, expect, it, vi } from 'vitest';
+import { onRefusedFormat } from '../../../renderer/editor/marks/refusal.ts';
 import { synchronization } from '../../../renderer/editor/synchronization.ts';
 import { runTableCommand } from '../../../renderer/editor/tables/table-commands.ts';
 import { pendingInEditor, type Range } from '../../../renderer/session/editor-positions.ts';
@@ -120,4 +121,12 @@ it('shows which text is still pending with linear work', () => {
         .join(' ');
   };
   expectLinear('list', showPending, /^(?:paper )+(?:\*\* ?)+$/);
+});
+
+it('refuses a format that would cost a very long paragraph the styles that it has', () => {
+  const text = 'we ~~agreed~~ on *this*\n'.repeat(1_000);
+  const refused = vi.fn();
+  const { state } = new Keyboard(text, 0, text.length, onRefusedFormat.of(refused)).press('Mod-b');
+  expect(state.doc.toString()).toBe(text);
+  expect(refused).toHaveBeenCalledOnce();
 });

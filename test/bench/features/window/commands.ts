@@ -28,7 +28,11 @@ export const windowFeatures = {
     ...inNotes('pipe', ['table'], replaceAll('TODO', 'to|do')),
   },
   'window-formats': {
-    ...inNotes('bold', allKinds, onAllText('ControlOrMeta+b', /\*\*TODO/)),
+    ...inNotes('bold', allKinds, {
+      ...onAllText('ControlOrMeta+b', /\*\*TODO/),
+      // Bold gives the quote more marks than a paragraph can have, and is refused if that would cost it its italics.
+      edit: (text) => (text.startsWith('> ') ? text.replaceAll('*', '') : text),
+    }),
     ...inNotes('unbold', ['list', 'table'], onAllText('ControlOrMeta+b', /^[^*]*TODO/, 'ControlOrMeta+b')),
     ...inNotes('code', ['list', 'line', 'table'], onAllText('ControlOrMeta+e', /`TODO/)),
     ...inNotes('numbers', ['paragraphs', 'tasks', 'quote'], onAllText('ControlOrMeta+Shift+7', /1\. TODO/)),
