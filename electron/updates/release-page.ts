@@ -3,7 +3,7 @@ import type { ReleasePart } from '../../src/api/shell/shell.ts';
 import { logger } from '../../src/system/logger.ts';
 import { installerName } from '../../src/system/installers.ts';
 import { installedRelease } from './installed-release.ts';
-import type { Updates } from './updates.ts';
+import { isNewer, type Updates } from './updates.ts';
 
 /** Null in non-release builds, which never contact the internet. */
 export const releasePage = process.env['RAFTPAD_RELEASE_PAGE'] ?? __RELEASE_PAGE__;
@@ -17,10 +17,12 @@ const answerLimitMs = 30_000;
 
 /** Asks the release page for its newest version: once a day if the user has agreed, and whenever they ask. */
 export class ReleaseCheck {
-  readonly #updates: Pick<Updates, 'found' | 'current'>;
+  readonly #updates: Pick<Updates, 'found'>;
+  /** The version that the page named last. */
+  #published: string | null = null;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(updates: Pick<Updates, 'found' | 'current'>) {
+  constructor(updates: Pick<Updates, 'found'>) {
     this.#updates = updates;
   }
 
@@ -35,7 +37,8 @@ export class ReleaseCheck {
   async checkNow(): Promise<boolean> {
     if (releasePage === null) return false;
     try {
-      this.#updates.found(await latestVersion(releasePage), null);
+      this.#published = await latestVersion(releasePage);
+      this.#updates.found(this.#published, null);
       return true;
     } catch (error) {
       logger.info(`The release page named no version: ${String(error)}`);
@@ -43,13 +46,13 @@ export class ReleaseCheck {
     }
   }
 
-  /** Returns the address of the update's installer or changes, or of the latest release if the update is unknown. */
+  /** Returns the address of the latest release's installer or changes, or of its page if it is not an update. */
   async addressOf(part: ReleasePart): Promise<string | null> {
     if (releasePage === null) return null;
-    // Data from a newer release does not name its version.
-    if ((this.#updates.current?.version ?? null) === null) await this.checkNow();
-    const version = this.#updates.current?.version ?? null;
-    if (version === null) return `${releasePage}/latest`;
+    // Only the page knows which files exist: a colleague may run a version that was never published.
+    await this.checkNow();
+    const version = this.#published;
+    if (version === null || !isNewer(version, __APP_VERSION__)) return `${releasePage}/latest`;
     const format = installedRelease()?.format;
     return part === 'installer' && format !== undefined
       ? `${releasePage}/download/v${version}/${installerName(format, version, process.arch)}`

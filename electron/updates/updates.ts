@@ -26,6 +26,8 @@ export class Updates {
 
   /** Ignores versions that are not newer, pre-releases and invalid numbers. The parameters are those of `AvailableUpdate`. */
   found(version: string | null, laptop: string | null): void {
+    // The offer to restart stays, and the new version announces any later one.
+    if (this.#current?.isInstalled === true) return;
     const isNewest =
       version === null ? this.#current === null : isNewer(version, this.#current?.version ?? this.#ownVersion);
     if (isNewest) this.#change({ version, laptop, isNew: this.#remember(version ?? `after ${this.#ownVersion}`) });

@@ -34,3 +34,11 @@ it('a version that was installed over the running app is offered even if it was 
   updates.found('1.1.0', 'Bo');
   expect(updates.current).toMatchObject({ version: '1.1.0', isNew: true, isInstalled: true });
 });
+
+it('the offer to restart stays while a colleague has an even newer version', () => {
+  const updates = new Updates(path.join(temporaryFolder(), 'updates.json'), '1.0.0', () => undefined);
+  updates.found('1.2.0', 'Bo');
+  updates.installed('1.1.0');
+  updates.found('1.2.0', 'Bo');
+  expect(updates.current).toMatchObject({ version: '1.1.0', isNew: true, isInstalled: true });
+});
