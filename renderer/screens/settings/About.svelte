@@ -28,7 +28,7 @@
   {#if info?.runtimeOutOfSupport === true}<p class="warn">{t.settings.runtimeOld}</p>{/if}
   <div role="status">
     {#if update !== null}
-      <p data-testid="about-update">
+      <p class="update" data-testid="about-update">
         {update.isInstalled === true ? t.update.installed(update.version) : t.update.available(update.version)}
         <UpdateOffer />
       </p>
@@ -61,6 +61,12 @@
 </section>
 
 <style>
+  .update {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: 8px 12px;
+  }
   .buttons {
     display: flex;
     flex-wrap: wrap;

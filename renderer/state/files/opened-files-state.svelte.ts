@@ -17,6 +17,7 @@ export class OpenedFilesState {
   readonly #shell: Shell;
   readonly #toast: ToastState;
   #backup = $state.raw<ChosenBackup | null>(null);
+  #isBackupNewer = $state(false);
   recording = $state.raw<RecordingFile | null>(null);
 
   constructor(connection: MemberConnection, shell: Shell, toast: ToastState) {
@@ -34,6 +35,11 @@ export class OpenedFilesState {
     return this.#backup;
   }
 
+  /** True if the file manager has opened a backup that only a newer version can read. */
+  get isBackupNewer(): boolean {
+    return this.#isBackupNewer;
+  }
+
   /** Throws MemberError. */
   async open(ticket: string): Promise<void> {
     this.#backup = { ticket, backup: await this.#connection.call('backup.inspect', { path: ticket }) };
@@ -41,6 +47,7 @@ export class OpenedFilesState {
 
   close(): void {
     this.#backup = null;
+    this.#isBackupNewer = false;
   }
 
   chooseRecording(): void {
@@ -65,7 +72,9 @@ export class OpenedFilesState {
       const file = await this.#shell.takeOpenedBackup();
       if (file !== null) await this.open(file.ticket);
     } catch (error) {
-      this.#toast.show(i18n.messages.failures[failureCode(error)]);
+      const code = failureCode(error);
+      if (code === 'backup-newer') this.#isBackupNewer = true;
+      else this.#toast.show(i18n.messages.failures[code]);
     }
   }
 }

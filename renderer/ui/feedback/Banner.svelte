@@ -20,14 +20,15 @@
 <div class="banner" class:grave={isGrave} class:news={isNews} data-testid={testId} data-type={type}>
   <Icon name={isNews ? 'info' : 'warning'} />
   <p><strong>{title}</strong> {text}</p>
-  {@render children?.()}
+  {#if children !== undefined}<div class="choices">{@render children()}</div>{/if}
 </div>
 
 <style>
   .banner {
     display: flex;
+    flex-wrap: wrap;
     align-items: center;
-    gap: 10px;
+    gap: 6px 10px;
     min-height: 44px;
     padding: 5px 10px 5px 16px;
     background: var(--warn-soft);
@@ -45,9 +46,20 @@
     color: var(--tone);
   }
   p {
-    flex: 1;
+    /* The buttons move to their own line, instead of squeezing the text any further. */
+    flex: 1 1 min(220px, 40%);
     min-width: 0;
     overflow-wrap: anywhere;
+  }
+  .choices {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: inherit;
+    margin-inline-start: auto;
+  }
+  .choices:empty {
+    display: none;
   }
   strong {
     margin-inline-end: 8px;

@@ -1,6 +1,7 @@
 import { mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { crc32c } from '../../../src/storage/files/crc32c.ts';
 import { writeNote } from '../../member/support/notes.ts';
 import { checkScreen } from '../support/appearance.ts';
 import type { DesktopApp } from '../support/desktop.ts';
@@ -115,6 +116,21 @@ describe('a backup', () => {
     }, file);
     await ana.get('confirm-dialog').filter({ hasText: 'Field team' }).waitFor();
     await ana.get('nothing-to-import').waitFor();
+  });
+
+  it('from a newer version offers the update when the file manager opens it', async () => {
+    const newer = desktop.file('newer.raftpad');
+    const bytes = await readFile(file);
+    bytes.writeUInt32LE(99, 8);
+    bytes.writeUInt32LE(crc32c(bytes.subarray(0, 12)), 12);
+    await writeFile(newer, bytes);
+    await ana.electron.evaluate(({ app }, path) => {
+      app.emit('second-instance', {}, ['/usr/bin/raftpad', path], '/');
+    }, newer);
+    await ana.get('confirm-dialog').getByTestId('update-offer').filter({ hasText: 'for the installer' }).waitFor();
+    await checkScreen(ana, 'newer-backup');
+    await ana.get('confirm-button').click();
+    await ana.get('confirm-dialog').waitFor({ state: 'detached' });
   });
 
   it('is offered after a few days, and then made of every group in the chosen folder', async () => {

@@ -3,6 +3,7 @@
   import type { PeerTestLine, PeerTestStepLine } from '../../../../src/api/cluster/network.ts';
   import Icon from '../../../ui/Icon.svelte';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import UpdateOffer from '../../shared/UpdateOffer.svelte';
 
   let { test }: { test: PeerTestLine } = $props();
   const t = $derived(i18n.messages.network);
@@ -78,6 +79,7 @@
 
 <div class="test" aria-live="polite" data-testid="test" data-verdict={test.verdict}>
   {#if test.verdict !== null}<p class="verdict">{t.verdict[test.verdict]}</p>{/if}
+  {#if test.verdict === 'newer'}<UpdateOffer />{/if}
   <ol aria-label={t.steps.progress}>
     {#each lines as { mark, text }, at (at)}
       <li class={mark ?? 'running'}>
