@@ -1,5 +1,6 @@
 import path from 'node:path';
 import { app } from 'electron';
+import { appExecutable } from '../app-executable.ts';
 import { profileFolder, type CommandLine } from '../profile.ts';
 import { AutostartFile } from './autostart-file.ts';
 
@@ -23,9 +24,7 @@ export function loginItem({ profile, memberArguments }: CommandLine): LoginItem 
   ];
   if (process.platform === 'linux') {
     const file = path.join(app.getPath('appData'), 'autostart', `${profileFolder(profile)}.desktop`);
-    // The executable of an AppImage is in a temporary folder.
-    const appImage = process.defaultApp ? undefined : process.env['APPIMAGE'];
-    return new AutostartFile(file, appImage ?? process.execPath, args);
+    return new AutostartFile(file, appExecutable(), args);
   }
   const isOn = (): boolean => app.getLoginItemSettings({ args }).openAtLogin && !isDisabledInTaskManager();
   return {
