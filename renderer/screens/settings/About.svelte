@@ -26,21 +26,9 @@
   <p>Raftpad {info?.versions.app ?? self.appVersion} · {t.settings.licence}</p>
   {#if info?.isFallbackRuntime === true}<p class="warn">{t.settings.runtimeFallback(info.versions.electron)}</p>{/if}
   {#if info?.runtimeOutOfSupport === true}<p class="warn">{t.settings.runtimeOld}</p>{/if}
-  <div role="status">
-    {#if update !== null}
-      <p class="update" data-testid="about-update">
-        {update.isInstalled === true ? t.update.installed(update.version) : t.update.available(update.version)}
-        <UpdateOffer />
-      </p>
-    {:else if check === 'current' || check === 'failed'}
-      <p data-testid="update-check" data-type={check}>{t.update.checked[check]}</p>
-    {/if}
-  </div>
-  <div class="buttons">
-    <button type="button" class="button" data-testid="show-help" onclick={() => (app.help = 'guide')}
-      >{t.help.title}</button
-    >
-    {#if app.settings.releasePage !== null}
+  {#if app.settings.releasePage !== null}
+    <p class="update">
+      {t.update.checkPrompt}
       <button
         type="button"
         class="button"
@@ -50,7 +38,23 @@
       >
         {t.update.checkNow}
       </button>
+    </p>
+  {/if}
+  <div role="status">
+    {#if update !== null}
+      <p class="update" data-testid="about-update">
+        {update.isInstalled === true ? t.update.installed(update.version) : t.update.available(update.version)}
+        <UpdateOffer />
+      </p>
     {/if}
+    {#if check === 'failed' || (check === 'current' && update === null)}
+      <p data-testid="update-check" data-type={check}>{t.update.checked[check]}</p>
+    {/if}
+  </div>
+  <div class="buttons">
+    <button type="button" class="button" data-testid="show-help" onclick={() => (app.help = 'guide')}
+      >{t.help.title}</button
+    >
     <ReportButton />
     <button type="button" class="button" data-testid="show-licences" onclick={() => (showsLicences = true)}>
       {t.licences.title}
