@@ -3,6 +3,7 @@
  * opens is decided in `src/text/link-owners.ts`.
  */
 import type { NoteLink } from '../notes/text/tags-and-links.ts';
+import { startsWithHost } from './host-names.ts';
 import { decodeUrl } from './places.ts';
 
 /** The title is empty for a place in the same note. */
@@ -13,13 +14,6 @@ const opaqueSchemes =
   'about|blob|callto|cid|data|doi|facetime|file|geo|javascript|magnet|mailto|message|ms-[a-z-]+|onenote|sip|skype|sms|spotify|tel|urn|vbscript|xmpp';
 const scheme = new RegExp(String.raw`^(?:[a-z][a-z\d+.-]+:/|(?:${opaqueSchemes}):(?! |%20)|//)`, 'i');
 
-/** A dot alone makes no host name, because `Node.js` is a title and `v1.2/` a folder. */
-const commonDomains = 'com|org|net|edu|gov|int|info|biz|app|dev|blog|cloud|online|shop|site|tech|wiki|xyz|local';
-const countryDomain = '(?!cs|db|go|gz|js|md|ps|py|rb|rs|sh|ts|xz)[a-z]{2}';
-const domainName = String.raw`(?:[A-Za-z\d-]{1,63}\.){1,8}(?:${commonDomains}|${countryDomain})`;
-const host = new RegExp(
-  String.raw`^(?:[Ww]{3}\.|(?:${domainName}|localhost|\d{1,3}(?:\.\d{1,3}){3})(?::\d+)?(?:[/?#]|$))`,
-);
 const mailbox = /^[\w.+-]+@[a-z\d-]+(?:\.[a-z\d-]+)+$/i;
 
 const noteExtension = /\.(?:md|markdown)$/i;
@@ -34,7 +28,8 @@ export function urlAtAddress(written: string): string | null {
   const address = written.trim();
   if (hasScheme(address)) return address;
   if (mailbox.test(address) && !fileExtension.test(address)) return `mailto:${address}`;
-  return host.test(address) ? `https://${address}` : null;
+  const isMarkdownFile = noteExtension.test(address.split(/[?#]/, 1).join());
+  return startsWithHost(address, isMarkdownFile) ? `https://${address}` : null;
 }
 
 /** Like `urlAtAddress`, but null unless the URL may be opened. */

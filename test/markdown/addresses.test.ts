@@ -23,6 +23,12 @@ describe('the address of a Markdown link', () => {
     ['Plan', 'Plan', null],
     ['Trips/Day%201#Costs', 'Day 1', 'Costs'],
     ['Node.js', 'Node.js', null],
+    ['main.rs', 'main.rs', null],
+    ['README.zh', 'README.zh', null],
+    ['docs.en/Plan.md', 'Plan', null],
+    ['notes.old/plan', 'plan', null],
+    ['my.app/Plan.md', 'Plan', null],
+    ['lib.rs/Intro.md', 'Intro', null],
   ])('%s names a note', (address, title, heading) => {
     expect(openableUrlAt(address)).toBeNull();
     expect(noteAtAddress(address)).toEqual({ title, heading });
@@ -52,6 +58,10 @@ describe('the address of a Markdown link', () => {
   it.each([
     ['example.com', 'https://example.com'],
     ['docs.example.hu/a?b', 'https://docs.example.hu/a?b'],
+    ['example.museum/x', 'https://example.museum/x'],
+    ['docs.rs/serde', 'https://docs.rs/serde'],
+    ['bücher.de', 'https://bücher.de'],
+    ['wiki.lan:8080', 'https://wiki.lan:8080'],
     ['www.example.museum', 'https://www.example.museum'],
     ['192.168.1.4:8080/', 'https://192.168.1.4:8080/'],
     ['ana@example.org', 'mailto:ana@example.org'],
