@@ -1,6 +1,7 @@
 <!-- The inspector for the selected object, filled in from the view. -->
 <script lang="ts">
   import type { LabView, MemberView, PastMessage } from '../../../src/simulation/lab/view/view.ts';
+  import { isolate } from '../../../src/api/shared/isolation.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { memberFacts, messageFacts } from './facts.ts';
   import Facts from './Facts.svelte';
@@ -35,7 +36,9 @@
   const title = $derived.by(() => {
     if (target.type === 'member') {
       const role = roles[target.member];
-      return [nameOf(target.member, t), role?.name, role?.way].filter((part) => part !== undefined).join(' · ');
+      return [isolate(nameOf(target.member, t)), role?.name, role?.way]
+        .filter((part) => part !== undefined)
+        .join(' · ');
     }
     if (message === null) return page?.title ?? '';
     return t.message(t.kind[message.kind], nameOf(message.from, t), nameOf(message.to, t));

@@ -1,6 +1,7 @@
 <!-- One member of the ring. The arc around it is the time until its election timeout. -->
 <script lang="ts">
   import type { ClientRequest, MemberView } from '../../../src/simulation/lab/view/view.ts';
+  import { isolate } from '../../../src/api/shared/isolation.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { truncateToWidth } from '../names.ts';
   import type { Seat } from '../ring-layout.ts';
@@ -85,7 +86,7 @@
     />
   {/if}
   {#if label.type === 'spoke'}
-    <title>{name}: {way === undefined ? roleName : `${roleName} · ${way}`}</title>
+    <title>{isolate(name)}: {way === undefined ? roleName : `${roleName} · ${way}`}</title>
     <text
       class="name"
       class:left={label.isLeft}
