@@ -79,6 +79,16 @@ export function outdatedTitles(notes: readonly NoteTitles[], renamed: NoteId | n
   return new Map(outdated.map(([key, { note }]) => [key, note]));
 }
 
+/** Returns the title keys that have passed to another note, each with the note that its links used to open. */
+export function displacedTitles(before: readonly NoteTitles[], after: readonly NoteTitles[]): Map<string, NoteId> {
+  const targets = linkTargets(after);
+  const keys = new Map(after.map((each) => [each.note, presentKey(each)]));
+  const displaced = [...linkTargets(before)].filter(
+    ([key, { note }]) => targets.get(key)?.note !== note && targets.get(keys.get(note) ?? '')?.note === note,
+  );
+  return new Map(displaced.map(([key, { note }]) => [key, note]));
+}
+
 /**
  * Maps each title key to the renames that took it from the note that its links opened, oldest first. A link that was
  * written before one of them still means that note, whichever has the title now.
@@ -106,6 +116,10 @@ export function pastRenames(notes: readonly NoteTitles[]): Map<string, PastRenam
     if (key !== '' && own.length > 0) renames.set(key, own);
   }
   return renames;
+}
+
+export function formerKeys(notes: readonly NoteTitles[]): Set<string> {
+  return new Set(notes.flatMap(({ titles }) => titles.slice(0, -1).map(({ title }) => titleKey(title))));
 }
 
 function presentKey({ titles }: NoteTitles): string {

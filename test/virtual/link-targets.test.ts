@@ -1,11 +1,11 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Method, Params, Results } from '../../src/api/contract.ts';
 import type { Laptop } from './support/laptop.ts';
-import { Office } from './support/office.ts';
+import { Office, type OfficeOptions } from './support/office.ts';
 
 /** “Roof” links to “Minutes”, which is about to be renamed. */
-async function minutes(text = 'See [[Minutes]].') {
-  const office = await Office.open({ laptops: 3 });
+async function minutes(text = 'See [[Minutes]].', options: Partial<OfficeOptions> = {}) {
+  const office = await Office.open({ laptops: 3, ...options });
   onTestFinished(() => office.close());
   const [ana, bo] = office.laptops as [Laptop, Laptop];
   const call = <M extends Method>(laptop: Laptop, method: M, params: Params<M>): Promise<Results[M]> =>
@@ -26,6 +26,8 @@ async function minutes(text = 'See [[Minutes]].') {
     },
   };
 }
+
+type Scene = Awaited<ReturnType<typeof minutes>>;
 
 describe('A Markdown link', () => {
   it.each([
@@ -89,8 +91,6 @@ describe('A link that a rename skipped because visitors could see it', () => {
 });
 
 describe('A link with a former title', () => {
-  type Scene = Awaited<ReturnType<typeof minutes>>;
-
   it.each<[string, (scene: Scene, other: string) => Promise<unknown>]>([
     ['a new note', ({ bo, reuse }) => reuse(bo)],
     ['a renamed note', ({ bo, call }, note) => call(bo, 'notes.rename', { note, title: 'ＭＩＮＵＴＥＳ' })],
@@ -103,6 +103,15 @@ describe('A link with a former title', () => {
     await scene.settled();
     await take(scene, other);
     expect(await scene.settled()).toContain('[[March#Roof]] [m](March.md)');
+  });
+
+  it('is updated only once if two members take that title at the same moment', async () => {
+    const { office, ana, bo, call, roof, rename, settled } = await minutes('');
+    await rename();
+    await call(ana, 'notes.append', { note: roof, text: '[[Minutes]] [m](Minutes.md)' });
+    await settled();
+    await office.time.finish(Promise.all([ana, bo].map((each) => each.call('notes.create', { title: 'Minutes' }))));
+    expect(await settled()).toBe('[[March]] [m](March.md)\n');
   });
 
   it('is updated before a note with that title is restored', async () => {
@@ -138,25 +147,71 @@ describe('A link with a former title', () => {
 });
 
 describe('Offline', () => {
-  it('old and new links keep their notes when Ana renames a note and reuses its title', async () => {
-    const { office, ana, call, roof, rename, reuse, isolateAna, settled } = await minutes();
-    const agenda = await office.createNote('Agenda', 'Agenda');
+  it.each([
+    ['reuses a title', false, false],
+    ['reuses a title and restarts', false, true],
+    ['creates a namesake and renames the older note', true, false],
+  ])('old and new links keep their notes when Ana %s', async (_name, createsFirst, restarts) => {
+    const { office, ana, call, march, roof, rename, reuse, isolateAna, settled } = await minutes();
+    // Drafts are merged in any order, so that some of these arrive before the new note.
+    const agendas: string[] = [];
+    for (let day = 1; day <= 6; day++) agendas.push(await office.createNote('Agenda', `Day ${day}`));
+    const append = async (text: string): Promise<void> => {
+      for (const note of agendas) await call(ana, 'notes.append', { note, text });
+    };
     await isolateAna();
-    await call(ana, 'notes.append', { note: agenda, text: 'Today:' });
-    await rename();
-    await reuse();
+    await append('Today:');
+    for (const step of createsFirst ? [reuse, rename] : [rename, reuse]) await step();
+    await office.time.pass(1_000);
     expect((await call(ana, 'notes.read', { note: roof, local: true })).text).toBe('See [[March]].');
-    await call(ana, 'notes.append', { note: agenda, text: '[[Minutes]]' });
+    await append('[[Minutes]]');
+    await office.time.pass(1_000);
+    await call(ana, 'notes.append', { note: march, text: 'Closed.' });
+    if (restarts) await office.time.finish(ana.quit().then(() => ana.start()));
     expect(await settled()).toBe('See [[March]].');
-    expect(await settled(agenda)).toContain('[[Minutes]]');
+    for (const note of agendas) expect(await settled(note)).toContain('[[Minutes]]');
   });
 
-  it('Bo’s new link keeps its note although the others rename it and reuse its title', async () => {
-    const { bo, call, roof, rename, reuse, isolateBo, settled } = await minutes('See [[Minutes]].\n');
-    await isolateBo();
-    await call(bo, 'notes.append', { note: roof, text: 'And [[Minutes]].' });
+  const renameAndReuse = ({ rename, reuse }: Scene) => rename().then(() => reuse());
+
+  it.each<[string, (scene: Scene) => Promise<unknown>, Partial<OfficeOptions>?]>([
+    ['the others rename it and reuse its title', renameAndReuse],
+    ['the others create a namesake and then rename it', ({ rename, reuse }) => reuse().then(() => rename())],
+    [
+      'Ana renames it and reuses its title offline',
+      async (scene) => {
+        scene.office.arrange();
+        await scene.office.time.pass(15_000);
+        await renameAndReuse(scene);
+        await scene.isolateBo();
+      },
+    ],
+    [
+      'he learns of the reuse from a snapshot',
+      async (scene) => {
+        await renameAndReuse(scene);
+        for (let i = 0; i < 30; i++) await scene.call(scene.ana, 'notes.create', { title: `Day ${i}` });
+      },
+      { snapshots: { everyEntries: 10, everyBytes: Infinity, trailingEntries: 0 } },
+    ],
+  ])('Bo’s new link keeps its note although %s', async (_name, change, options) => {
+    const scene = await minutes('See [[Minutes]].\n', options);
+    await scene.isolateBo();
+    await scene.call(scene.bo, 'notes.append', { note: scene.roof, text: 'And [[Minutes]].' });
+    await change(scene);
+    expect(await scene.settled()).toMatch(/^See \[\[March\]\]\.\n+And \[\[March\]\]\.\n?$/);
+  });
+
+  it('Bo’s new link means the new note if he shares the draft that reuses the title', async () => {
+    const { office, bo, call, rename, reuse, settled } = await minutes('', { laptops: 5 });
+    const agenda = await office.createNote('Agenda', 'Agenda');
+    office.arrange('AB', 'CDE');
+    await office.time.pass(15_000);
+    await call(bo, 'notes.append', { note: agenda, text: 'Today:' });
     await rename();
     await reuse();
-    expect(await settled()).toMatch(/^See \[\[March\]\]\.\n+And \[\[March\]\]\.\n?$/);
+    await office.time.pass(5_000);
+    await call(bo, 'notes.append', { note: agenda, text: '[[Minutes]]' });
+    expect(await settled(agenda)).toContain('[[Minutes]]');
   });
 });

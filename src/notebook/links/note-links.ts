@@ -15,7 +15,7 @@ export interface NoteLinksOptions {
 }
 
 /** Stands for the log index of a change that is not committed yet. */
-const uncommitted = Number.MAX_SAFE_INTEGER;
+export const uncommitted = Number.MAX_SAFE_INTEGER;
 
 /** Resolves links between the notes that this laptop shows, including its drafts and pending changes. */
 export class NoteLinks {
@@ -58,6 +58,13 @@ export class NoteLinks {
     });
     const binned = notes.allTitles().filter((each) => each.deletedIndex !== null && !documents.isArriving(each.note));
     return [...texts.map((each) => this.#titlesOf(each)), ...deleting, ...binned];
+  }
+
+  /** Returns the titles of one note, or null if it is new or in the bin. */
+  titlesOf(note: NoteId): NoteTitles | null {
+    const { notes, documents } = this.#options;
+    const title = documents.local(note)?.title ?? notes.document(note)?.title;
+    return title === undefined ? null : this.#titlesOf({ note, title });
   }
 
   /** A quick test for whether any note has given up one of these title keys. */
