@@ -46,7 +46,8 @@ export const pairFences: Extension = EditorState.transactionFilter.of((transacti
  *     '> ‸a' "$$" → '> $$‸⏎> $$⏎> a'
  *     '‸⏎# a' Paste:"~~~⏎b" → '~~~⏎b‸⏎~~~⏎# a'
  */
-function closeNewBlock({ startState, state, changes }: Transaction, changed: SourceRange): ChangeSpec | null {
+function closeNewBlock(transaction: Transaction, changed: SourceRange): ChangeSpec | null {
+  const { startState, state, changes } = transaction;
   const lines = linesBetween(state, changed.from, changed.to);
   const last = state.doc.lineAt(changed.to);
   // Leave a paste alone if there is nothing below it to affect.
@@ -54,12 +55,29 @@ function closeNewBlock({ startState, state, changes }: Transaction, changed: Sou
   const block = lines
     .flatMap((line) => blockBeginning(state, line) ?? [])
     .find(({ closing }) => closing === null || closing.from > last.to);
-  if (block === undefined) return null;
+  if (block === undefined || continuesRemark(transaction, block)) return null;
   const earlier = blockBeginning(startState, startState.doc.lineAt(changes.invertedDesc.mapPos(block.from, 1)));
   if (earlier !== null && changes.mapPos(earlier.from, 1) === block.from) return null;
   const { fence, lineBreak } = block;
   const hasRest = !isRemark(fence) && changed.to >= block.from + fence.length && changed.to < last.to;
   return { from: hasRest ? changed.to : last.to, insert: lineBreak + partnerOf(fence) + (hasRest ? lineBreak : '') };
+}
+
+/**
+ * Whether a block is an existing remark, or the rest of one, that now starts a line. Closing it again would expose its
+ * later lines.
+ *
+ *     'a‸%%b⏎c%% d' Backspace → '‸%%b⏎c%% d'
+ *     '‸a <!--b⏎c--> d' Find:"a " ReplaceAll:"" → '‸<!--b⏎c--> d'
+ *     'a %%b‸ c⏎d%%' Enter → 'a %%b%%⏎%%‸c⏎d%%'
+ *     '‸⏎<!--a-->' "<!--" → '<!--‸⏎-->⏎<!--a-->'
+ */
+function continuesRemark({ startState, changes }: Transaction, { from, closing }: FencedBlock): boolean {
+  if (closing === null) return false;
+  const back = changes.invertedDesc;
+  const end = back.mapPos(closing.to, -1);
+  const remark = nodeAround(startState, end, -1, ['Comment']);
+  return remark?.to === end && remark.from <= back.mapPos(from + 1, -1) - 1;
 }
 
 /** Repairs a block that was closed before the edit. `oldBlock` and `oldRange` refer to the old text. */
