@@ -42,6 +42,7 @@ export function currentEvent(event: LabEvent, view: LabView): LabEvent | null {
     case 'unanswered':
     case 'group-changed':
     case 'transfer':
+    case 'transfer-aborted':
     case 'snapshot-sent':
     case 'snapshot-taken':
     case 'snapshot-installed':

@@ -83,6 +83,8 @@ export function eventSentence(event: LabEvent, words: NarrationStrings): string 
     }
     case 'transfer':
       return say.transfer(name, nameOf(event.to, words));
+    case 'transfer-aborted':
+      return say.transferAborted(name, nameOf(event.to, words));
     case 'snapshot-sent':
       return say.snapshotSent(name, nameOf(event.to, words), event.index);
     case 'snapshot-taken':

@@ -26,6 +26,7 @@ interface EventWords {
   readonly groupChanges: string;
   readonly groupChanged: (voters: number, learners: number) => string;
   readonly transfer: (name: string, to: string) => string;
+  readonly transferAborted: (name: string, to: string) => string;
   readonly snapshotSent: (name: string, to: string, index: number) => string;
   readonly snapshotTaken: (name: string, index: number) => string;
   readonly snapshotInstalled: (name: string, index: number) => string;
@@ -87,6 +88,7 @@ export const narrationEn = {
     groupChanged: (voters, learners) =>
       `The group now has ${count(voters, 'laptop', 'laptops')} with a vote${learners > 0 ? `, and ${learners} without` : ''}.`,
     transfer: (name, to) => `${name} wants ${to} to lead.`,
+    transferAborted: (name, to) => `${name} stops waiting for ${to} to take over.`,
     snapshotSent: (name, to) => `${to} missed too much: ${name} sends a full copy of the notes.`,
     snapshotTaken: (name) => `${name} saves a full copy of the notes and can discard old changes.`,
     snapshotInstalled: (name) => `${name} installs the full copy of the notes.`,

@@ -50,6 +50,7 @@ export const narrationZhCN: typeof narrationEn = {
     groupChanged: (voters, learners) =>
       `小组现在有 ${voters} 台电脑有投票权${learners > 0 ? `，另有 ${learners} 台没有` : ''}。`,
     transfer: (name, to) => `${name}想让${to}来领导。`,
+    transferAborted: (name, to) => `${name}不再等${to}来接任。`,
     snapshotSent: (name, to) => `${to}错过太多：${name}一次发送全部笔记。`,
     snapshotTaken: (name) => `${name}把全部笔记存成一份，可以删除旧的修改了。`,
     snapshotInstalled: (name) => `${name}一次接收了整份笔记。`,

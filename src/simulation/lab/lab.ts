@@ -156,6 +156,9 @@ export class Lab {
     if (!isPossible && this.recording.events.last === told) this.recording.events.removeLast();
     // A laptop that is off reports no change by itself.
     if ('member' in action && action.member < this.recording.members.length) this.record(action.member);
+    // Nor does one whose clock has jumped.
+    if (action.type === 'align-timers' || action.type === 'spread-timers')
+      for (const number of this.recording.members.keys()) this.record(number);
     // Show the immediate consequences, even while time is paused.
     this.advance(this.nowMs);
     return isPossible;

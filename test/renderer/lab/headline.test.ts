@@ -121,6 +121,7 @@ const meanings: readonly (readonly [RegExp, (reading: Reading) => boolean])[] = 
       ),
   ],
   [/wants \w+ to lead/, (r) => r.a.role === 'leader' && r.b.role !== 'leader'],
+  [/stops waiting for \w+ to take over/, (r) => r.a.role === 'leader'],
   [/missed too much/, (r) => r.b.role === 'leader' && r.b.snapshotIndex > 0],
   [/saves a full copy|installs the full copy/, (r) => r.a.snapshotIndex > 0],
 
@@ -210,4 +211,34 @@ it('a term that nobody can win any more is not announced during the next electio
   lab.advance(lab.nowMs + 60);
   const elections = lab.events(0).flatMap((event) => ('term' in event ? `${event.type} ${event.term}` : []));
   expect(elections).toEqual(['campaign 2', 'campaign 2', 'campaign 2', 'campaign 3', 'elected 3']);
+});
+
+it('a leader no longer wants a successor once it has aborted the transfer', () => {
+  const lab = new Lab(correctCore, { seed: 1, members: 5, extensions: allExtensions, actions: [], atMs: 600 });
+  const leader = lab.view().members.findIndex(({ role }) => role === 'leader');
+  const successor = (leader + 1) % 5;
+  const headlineAfter = (ms: number): string => {
+    lab.advance(lab.nowMs + ms);
+    return sentenceFor(lab.view(), en.lab);
+  };
+  lab.act({ type: 'stop', member: successor });
+  lab.act({ type: 'transfer', member: successor });
+  expect(headlineAfter(10)).toBe(`${names[leader]} wants ${names[successor]} to lead.`);
+  expect(headlineAfter(600)).toBe(`${names[leader]} stops waiting for ${names[successor]} to take over.`);
+});
+
+it.each([
+  ['align-timers', 1],
+  ['spread-timers', 4],
+] as const)('after %s, the rings show the new timeouts and the headline explains them', (type, deadlines) => {
+  const lab = labForTask(cores, lessons[1]!, 0);
+  lab.act({ type: 'stop', member: 0 });
+  lab.act({ type });
+  const view = lab.view();
+  const shownMs = view.members.flatMap(({ electionTimer }) => electionTimer?.dueMs.toFixed(3) ?? []);
+  expect(new Set(shownMs).size).toBe(deadlines);
+  expect(sentenceFor(view, en.lab)).toBe(en.lab.did[type]);
+  lab.advance(view.atMs + 400);
+  const first = lab.events(view.atMs).find((event) => event.type === 'campaign');
+  expect(first?.atMs).toBeCloseTo(Math.min(...shownMs.map(Number)), 0);
 });

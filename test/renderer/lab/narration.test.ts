@@ -134,6 +134,7 @@ function isTrue(event: LabEvent, lab: Lab): boolean | null {
       return isNamed && now.snapshot?.lastIndex === first;
     case 'snapshot-sent':
     case 'transfer':
+    case 'transfer-aborted':
       return isNamed && before.role === 'leader';
     case 'resent':
       return isNamed && lab.setUp.extensions!.resending && event.texts.every((text) => sentence.includes(text));

@@ -89,6 +89,7 @@ export const labTermsEn: Terms<Messages['lab']> = {
     groupChanged: (voters, learners) =>
       `The leader appends a configuration with ${count(voters, 'voter', 'voters')}${learners > 0 ? ` and ${count(learners, 'learner', 'learners')}` : ''}.`,
     transfer: (name, to) => `${name} begins to transfer its leadership to ${to}.`,
+    transferAborted: (name, to) => `${name} aborts the leadership transfer to ${to}.`,
     snapshotSent: (name, to, index) =>
       `${name} has compacted what ${to} needs and sends the snapshot up to entry ${index}.`,
     snapshotTaken: (name, index) => `${name} takes a snapshot up to entry ${index}.`,

@@ -90,6 +90,7 @@ export const labTermsZhCN: Terms<Messages['lab']> = {
     groupChanged: (voters, learners) =>
       `领导者追加集群配置：${voters} 个投票者${learners > 0 ? `，${learners} 个学习者` : ''}。`,
     transfer: (name, to) => `${name}开始把领导权转给${to}。`,
+    transferAborted: (name, to) => `${name}放弃把领导权转给${to}。`,
     snapshotSent: (name, to, index) => `${name}已压缩${to}需要的日志条目，发送截至索引 ${index} 的快照。`,
     snapshotTaken: (name, index) => `${name}生成截至索引 ${index} 的快照。`,
     snapshotInstalled: (name, index) => `${name}安装截至索引 ${index} 的快照。`,

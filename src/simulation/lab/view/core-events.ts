@@ -41,7 +41,8 @@ export function coreEventsOf(event: TraceEvent, before: MemberView, raft: Raft):
     case 'configuration':
       return [{ type: 'group', group: viewGroup(event.configuration) }];
     case 'transfer':
-      return event.phase === 'begun' ? [{ type: 'transfer', to: memberNumber(event.to) }] : [];
+      if (event.phase === 'told') return [];
+      return [{ type: event.phase === 'begun' ? 'transfer' : 'transfer-aborted', to: memberNumber(event.to) }];
     case 'snapshot': {
       const { index } = event;
       if (event.phase === 'sending') return [{ type: 'snapshot-sent', to: memberNumber(event.to), index }];

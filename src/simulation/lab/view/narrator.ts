@@ -20,7 +20,7 @@ export type CoreEvent = Readonly<
   | { type: 'committed'; index: number; text: string; stored?: number }
   | { type: 'truncated'; from: number; texts: readonly string[] }
   | { type: 'group'; group: GroupView }
-  | { type: 'transfer'; to: number }
+  | { type: 'transfer' | 'transfer-aborted'; to: number }
   | { type: 'snapshot-sent'; to: number; index: number }
   | { type: 'snapshot-taken' | 'snapshot-installed'; index: number }
 >;
@@ -116,6 +116,7 @@ function toldOf(member: number, happening: CoreEvent, before: NarratedMember): N
     case 'group':
       return isLeader ? { type: 'group-changed', member, group: happening.group } : null;
     case 'transfer':
+    case 'transfer-aborted':
     case 'snapshot-sent':
     case 'snapshot-taken':
     case 'snapshot-installed':

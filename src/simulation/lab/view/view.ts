@@ -268,7 +268,7 @@ export type LabEvent = { readonly atMs: number } & Readonly<
   /** The member truncated its log, removing the commands in `texts`. */
   | { type: 'rolled-back'; member: number; fromIndex: number; texts: readonly string[] }
   | { type: 'group-changed'; member: number; group: GroupView }
-  | { type: 'transfer'; member: number; to: number }
+  | { type: 'transfer' | 'transfer-aborted'; member: number; to: number }
   /** The leader no longer has the entries that `to` needs. */
   | { type: 'snapshot-sent'; member: number; to: number; index: number }
   | { type: 'snapshot-taken'; member: number; index: number }
