@@ -172,14 +172,26 @@
           class:lesson={practice.task !== null}
           onclickcapture={foldLessons}
         >
-          <button
-            type="button"
-            class="button unfold"
-            aria-expanded={showsLessons}
-            data-testid="lessons-button"
-            onclick={() => (showsLessons = !showsLessons)}
-            ><Icon name="list" size={16} />{i18n.messages.stage.lessons}</button
-          >
+          <div class="corner">
+            <!-- The playback controls are below the first screen, and only lessons have their own way to continue. -->
+            {#if practice.task === null && view !== null && !practice.isPlaying}
+              <button
+                type="button"
+                class="button primary square"
+                aria-label={t.start}
+                data-testid="lab-resume"
+                onclick={() => practice.play()}><Icon name="play" /></button
+              >
+            {/if}
+            <button
+              type="button"
+              class="button"
+              aria-expanded={showsLessons}
+              data-testid="lessons-button"
+              onclick={() => (showsLessons = !showsLessons)}
+              ><Icon name="list" size={16} />{i18n.messages.stage.lessons}</button
+            >
+          </div>
           <Course {practice} oncopy={() => void copyMoment()} />
         </div>
         {#if view !== null}
@@ -304,7 +316,7 @@
     justify-content: center;
     padding: 2px 0 4px;
   }
-  .unfold {
+  .corner {
     display: none;
   }
   @media (min-width: 1160px) {
@@ -342,20 +354,25 @@
     .course.lesson {
       max-height: 48dvh;
     }
-    .unfold {
+    .corner {
       position: absolute;
       top: 3px;
       z-index: 1;
       right: 10px;
       display: flex;
+      gap: 6px;
+    }
+    .corner > .button {
       min-height: 32px;
-      margin: 0;
+    }
+    .corner > .square > :global(svg) {
+      fill: currentcolor;
     }
     .course.open {
       grid-template-rows: auto minmax(0, 1fr);
       max-height: 70dvh;
     }
-    .open > .unfold {
+    .open > .corner {
       position: static;
       justify-self: end;
       margin-block: 3px;
@@ -373,7 +390,7 @@
       flex: none;
       align-items: center;
       min-height: 38px;
-      padding-inline-end: 104px;
+      padding-inline-end: 144px;
       font-size: 14.5px;
       line-height: 1.15;
     }
@@ -385,6 +402,7 @@
     /* The task's first line is a subtitle. */
     .lesson > :global(ol > li > .pane h2) {
       min-height: 21px;
+      padding-inline-end: 104px;
       padding-top: 4px;
     }
     .lesson:not(.open) :global(details) {

@@ -54,6 +54,7 @@
 <div
   class="task"
   class:begun={current.ticked > 0 || isStuck}
+  class:followed={current.isFollowed}
   class:stuck={isStuck}
   class:undecided={current.answer === null}
 >
@@ -110,7 +111,7 @@
     <button type="button" class="button primary onward" data-testid="lesson-start" onclick={() => practice.play()}
       >{t.startLesson}</button
     >
-  {:else if current.isSolving && practice.isPlaying}
+  {:else if (current.isSolving || current.isFollowed) && practice.isPlaying}
     <p class="now-watch">{t.nowWatch}</p>
   {:else}
     <button type="button" class="button soft" data-testid="lesson-solve" onclick={unlessDoubleClick(solve)}
@@ -183,6 +184,7 @@
     .stuck li,
     .begun > .setting > .warning,
     .begun:not(.stuck) > .text,
+    .followed > .text,
     .begun.undecided > :global(.question) {
       display: none;
     }

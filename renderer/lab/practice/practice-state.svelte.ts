@@ -114,10 +114,10 @@ export class PracticeState {
   get task(): TaskState | null {
     return this.#task;
   }
-  /** The actions that solve the current task, until it is complete. */
+  /** The actions that solve the current task, until the user has performed them or it is complete. */
   get requestedActions(): readonly LabAction[] {
     const current = this.#task;
-    if (current === null || this.#view === null) return [];
+    if (current === null || current.isFollowed || this.#view === null) return [];
     const task = lessons.find(({ id }) => id === current.lesson)?.tasks[current.task];
     return task?.solution === undefined || current.ticked === task.statements.length ? [] : task.solution(this.#view);
   }

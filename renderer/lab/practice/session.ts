@@ -89,6 +89,8 @@ export interface TaskState extends LinkedTask {
   readonly wasReset: boolean;
   /** True if the task's text no longer leads to its end from here. */
   readonly isStuck: boolean;
+  /** True once the user has done the steps in the task's text, and only has to watch. */
+  readonly isFollowed: boolean;
   /** True if a link did part of the lesson for the user, so that finishing it does not count. */
   readonly isBorrowed: boolean;
 }
@@ -334,6 +336,9 @@ export class LabSession {
     const [ticked, answer] = [progress.doneAt(shownMs), progress.answerAt(shownMs)];
     const isWaiting = progress.holdsTime && shownMs >= this.lab.nowMs;
     const isUntouched = shownMs >= start.atMs && shownMs < progress.firstEventMs;
+    const isStuck =
+      progress.hasStrayedAt(shownMs) || (!isSolving && shownMs >= this.lab.nowMs && this.stuckWatch.isStuck(progress));
+    const hasSteps = progress.task.solution !== undefined;
     return {
       lesson: lesson.id,
       task: position,
@@ -346,9 +351,8 @@ export class LabSession {
       isWaiting,
       isUntouched,
       wasReset: this.wasReset && progress === this.tasks[0],
-      isStuck:
-        progress.hasStrayedAt(shownMs) ||
-        (!isSolving && shownMs >= this.lab.nowMs && this.stuckWatch.isStuck(progress)),
+      isStuck,
+      isFollowed: hasSteps && !isWaiting && !isStuck && progress.isFollowedAt(this.lab, shownMs),
       isBorrowed: this.isBorrowed,
     };
   }

@@ -134,6 +134,33 @@ describe('the lessons on a small phone', { tags: 'browser' }, () => {
     await expect.poll(sheet).toMatch(/^Ana · leader\s+currentTerm[^]*nextIndex/);
   });
 
+  it('stop saying that Ana leads, and offering to switch her off, once the student has done that', async () => {
+    const student = await open('en');
+    await student.get('lessons-button').tap();
+    await student.get('lesson-split-vote').tap();
+    await student.waitFor(byId('requested-align'));
+    await student.perform({ type: 'stop', member: 0 }, 5);
+    await student.playUntil(`${byId('requested-align')}.primary`);
+    await student.perform({ type: 'align-timers' }, 5);
+    await expect.poll(() => student.get('lesson').innerText()).toContain('Now watch');
+    expect(await student.get('lesson').innerText()).not.toContain('Ana');
+    expect(await student.get('requested-align').count()).toBe(0);
+  });
+
+  it('let free play continue from the first screen after a reload', async () => {
+    const student = await open('en');
+    await student.get('lessons-button').tap();
+    await student.get('lesson-free').tap();
+    await student.waitFor(byId('free-practice'));
+    await student.page.reload();
+    await student.waitFor(byId('free-practice'));
+    await student.lookFor(...ring, byId('lab-resume'));
+    expect(student.problems).toEqual([]);
+    await student.tap(byId('lab-resume'));
+    await student.playUntil(`${byId('lab-member')}[data-role=leader]`);
+    expect(await student.get('lab-resume').count()).toBe(0);
+  });
+
   it('say when a task is too late, restart it, and keep a toast off the lesson', async () => {
     const student = await open('en');
     await student.get('lessons-button').tap();

@@ -114,6 +114,14 @@ export class TaskProgress {
     return this.strayedAtMs <= atMs;
   }
 
+  /** Whether the user had performed all the actions of the task's solution by this time, in any order. */
+  isFollowedAt(lab: Lab, atMs: number): boolean {
+    const { view, earlierActions } = this.begun;
+    const actions = lab.moment(atMs).actions.slice(earlierActions);
+    const performed = new Set(actions.map(({ action }) => withoutText(action)));
+    return (this.task.solution?.(view) ?? []).every((action) => performed.has(withoutText(action)));
+  }
+
   /** Returns the number of statements that were done at this time. */
   doneAt(atMs: number): number {
     return this.doneAtMs.filter((doneMs) => doneMs <= atMs).length;
@@ -197,6 +205,10 @@ export class TaskProgress {
     const copy = lab.rewound(lab.nowMs);
     return this.rewound(copy)?.solve(copy) === true;
   }
+}
+
+function withoutText(action: LabAction): string {
+  return JSON.stringify(action, ['type', 'member', 'from', 'to', 'message']);
 }
 
 /** Returns the lab at the start of a task, as if the earlier tasks had been solved with their solution buttons. */

@@ -1,5 +1,4 @@
 import { patienceMs, type TaskProgress } from './lesson.ts';
-import type { LabAction } from '../actions.ts';
 import type { Lab } from '../lab.ts';
 
 /**
@@ -19,23 +18,8 @@ export function outlookOf(progress: TaskProgress, lab: Lab): Outlook {
     copy?.run(copiedLab, copiedLab.nowMs + delayMs);
     return copy !== null && finish(copy, copiedLab);
   };
-  const hasStepsLeft = progress.holdsTime || !hasFollowedText(progress, lab);
+  const hasStepsLeft = progress.holdsTime || !progress.isFollowedAt(lab, lab.nowMs);
   if (hasStepsLeft && delaysMs.some((delayMs) => tryAfter(delayMs, (copy, copiedLab) => copy.solve(copiedLab))))
     return 'act';
   return tryAfter(patienceMs, ({ isComplete }) => isComplete) ? 'watch' : 'stuck';
-}
-
-/** Whether the user has performed all the actions of the task's solution, in any order. */
-function hasFollowedText({ task, start }: TaskProgress, lab: Lab): boolean {
-  const performed = new Set(
-    lab
-      .moment()
-      .actions.slice(start.earlierActions)
-      .map(({ action }) => withoutText(action)),
-  );
-  return (task.solution?.(lab.view(start.atMs)) ?? []).every((action) => performed.has(withoutText(action)));
-}
-
-function withoutText(action: LabAction): string {
-  return JSON.stringify(action, ['type', 'member', 'from', 'to', 'message']);
 }

@@ -104,6 +104,22 @@ describe('a prediction', () => {
   });
 });
 
+describe('a task stops asking for its steps', () => {
+  it('once the student has done them all, but not at an earlier moment', () => {
+    const attempt = new Attempt('split-vote', 0).act(stop(ana)).wait(50);
+    const { atMs } = attempt.view;
+    expect(attempt.task.isFollowed).toBe(false);
+    expect(attempt.act({ type: 'align-timers' }).wait(20).task).toMatchObject({ isFollowed: true, done: 0 });
+    expect(attempt.request({ type: 'show', atMs: atMs - 1, withTimeline: true }).task.isFollowed).toBe(false);
+  });
+
+  it('unless it only involves watching, or their order was wrong', () => {
+    expect(new Attempt('older-term', 1).task.isFollowed).toBe(false);
+    expect(new Attempt('split-vote', 0).act({ type: 'align-timers' }, stop(ana)).wait(50).task.isFollowed).toBe(false);
+    expect(new Attempt('replication', 1).act(write(ana)).wait(200).act(stop(dee)).task.isFollowed).toBe(false);
+  });
+});
+
 describe('a task is never called stuck', () => {
   it.each(lessons)('while a student follows the text of lesson $id, one action at a time', ({ id, tasks }) => {
     for (const [position, { solution, statements }] of tasks.entries()) {
