@@ -6,7 +6,7 @@
   import ElectionReplay from './ElectionReplay.svelte';
   import type { Replayed } from './slow-motion.ts';
 
-  let { isOn, replayed }: { isOn: boolean; replayed: Replayed | null } = $props();
+  let { isOn, hasLeader, replayed }: { isOn: boolean; hasLeader: boolean; replayed: Replayed | null } = $props();
   const app = useApp();
   const t = $derived(i18n.messages.live.panel.slowMotion);
   const stepNumber = $derived(replayed?.type === 'election' ? replayed.stepNumber : replayed?.steps.length);
@@ -31,7 +31,7 @@
     <ElectionReplay election={replayed} />
   {:else if replayed?.type === 'commit'}
     <CommitReplay commit={replayed} />
-  {:else if isOn}
+  {:else if isOn && hasLeader}
     <p class="one-line" title={t.idle} data-testid="raft-step">{t.idle}</p>
   {/if}
 </div>

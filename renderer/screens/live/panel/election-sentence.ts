@@ -33,7 +33,7 @@ export function electionSentence(
     case 'first-commit':
       return t.firstCommit(step.index, time);
     case 'reunion':
-      return t.reunion(name, nameOf(step.leader));
+      return step.isNewLeader ? t.catchesUp(name, nameOf(step.leader), term) : t.reunion(name, nameOf(step.leader));
     case 'missing':
       return t.missing[step.part](name, term);
   }

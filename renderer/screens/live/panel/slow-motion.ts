@@ -57,9 +57,13 @@ export function slowFrameAt(replay: Replay, nowMs: number): SlowFrame {
   const waiting = commits.find(({ startMs, skipsFromMs }) => skipsFromMs <= nowMs && nowMs < startMs);
   if (last !== null && (last.isPlaying || waiting !== undefined)) return { ...last, isPlaying: true };
   const state = ownState(stateAt(replay, waiting === undefined ? nowMs : waiting.skipsFromMs - instantMs));
-  // The last step stays on screen for as long as it describes the state.
-  const replayed = last !== null && isSameState(last.state, state) ? last.replayed : null;
-  return { state, replayed, isPlaying: false };
+  return { state, replayed: last !== null && stillDescribes(last, state) ? last.replayed : null, isPlaying: false };
+}
+
+/** The last step stays on screen for as long as it describes the state. A reunion says nothing about the log. */
+function stillDescribes({ state, replayed }: SlowFrame, present: TracedPanelState): boolean {
+  const isReunion = replayed?.type === 'election' && replayed.step.type === 'reunion';
+  return isReunion ? state.term === present.term && state.leader === present.leader : isSameState(state, present);
 }
 
 function commitFrame(replay: Replay, commit: ScheduledCommit, nowMs: number): SlowFrame | null {

@@ -24,7 +24,7 @@ type Happening = Timing &
     | { readonly type: 'candidacy'; readonly cause: 'pre-votes' | 'handover' | 'pre-votes-missing' }
     | { readonly type: 'failure' | 'win' }
     | { readonly type: 'first-entry' | 'first-commit'; readonly index: number; readonly commitIndex: number }
-    | { readonly type: 'reunion'; readonly leader: string }
+    | { readonly type: 'reunion'; readonly leader: string; readonly isNewLeader: boolean }
     | { readonly type: 'missing'; readonly part: 'candidacy' | 'election' | 'first-entry' }
   );
 
@@ -56,10 +56,13 @@ const clockErrorMs = 5;
  * members' clocks, because the order of the trace also depends on when each report reached this laptop.
  */
 export function electionSteps({ rounds, reunion }: TracedElection): ElectionStep[] {
-  const steps = rounds.filter(({ isShown }) => isShown).flatMap((round) => withStandings(round, happeningsOf(round)));
+  const steps = rounds
+    // A sole voter elects itself at every start, without asking anyone.
+    .filter(({ isShown, group }) => isShown && votersIn(group).length > 1)
+    .flatMap((round) => withStandings(round, happeningsOf(round)));
   if (reunion !== undefined) {
-    const { round, line, leader } = reunion;
-    steps.push(...withStandings(round, [{ type: 'reunion', leader, ...timingOf(round, line) }]));
+    const { round, line, leader, isNewLeader } = reunion;
+    steps.push(...withStandings(round, [{ type: 'reunion', leader, isNewLeader, ...timingOf(round, line) }]));
   }
   return steps.sort(byTime);
 }

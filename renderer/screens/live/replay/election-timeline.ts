@@ -6,8 +6,16 @@ import { votersIn } from './majority.ts';
 /** The attempts to replace a leader, until one succeeds or the leader turns out to be alive. */
 export interface TracedElection {
   readonly rounds: Round[];
-  /** A member that campaigned hears from the leader of its term again. */
-  reunion?: { readonly line: RecordedLine; readonly leader: string; readonly round: Round };
+  reunion?: Reunion;
+}
+
+/** A member that campaigned hears from a leader again. */
+interface Reunion {
+  readonly line: RecordedLine;
+  readonly leader: string;
+  /** Whether the others elected that leader while the member was cut off. */
+  readonly isNewLeader: boolean;
+  readonly round: Round;
 }
 
 /** One member's attempt to lead `term`. A part is absent if it has not happened, or is missing from the trace. */
@@ -57,6 +65,8 @@ export class ElectionTimeline {
   /** The round that won that term. */
   #won: Round | undefined;
   #successor: string | null = null;
+  /** The latest timeout of each member that keeps asking for a term that already has a leader. */
+  readonly #leftBehind = new Map<string, LineTimes>();
   /** Each voter's latest answer to each candidate, until it arrives. */
   readonly #underway = new Map<string, Answer>();
 
@@ -105,16 +115,37 @@ export class ElectionTimeline {
     if (leader !== null) {
       const open = this.#open;
       const isReunion = open !== undefined && round !== undefined && term === (this.#ledTerm ?? round.term - 1);
-      if (isReunion) open.reunion = { line, leader, round };
+      if (isReunion) open.reunion = { line, leader, isNewLeader: false, round };
+      else if (open === undefined && term === this.#ledTerm) this.#catchUp(leader, term, line, before);
+      this.#leftBehind.delete(member);
       return this.#findLeader(leader, term, line, before);
     }
-    if (role === 'follower' || (continued === undefined && !this.#isUndecided(wantedTerm))) return;
+    if (role === 'follower') return;
+    if (continued === undefined && !this.#isUndecided(wantedTerm)) {
+      // A rival that asks only once has merely not heard from the winner yet.
+      if (memberIn(before, member)?.role === 'pre-candidate') this.#leftBehind.set(member, line);
+      return;
+    }
+    this.#leftBehind.delete(member);
     const campaign = continued ?? this.#begin(member, wantedTerm, before);
     if (role === 'pre-candidate') campaign.timeout = { line, formerLeader: memberIn(before, member)?.leader ?? null };
     else {
       campaign.candidacy = { line, isHandover: campaign.timeout === undefined && this.#successor === member };
       campaign.isShown = true;
     }
+  }
+
+  /** The replay of the election that a member missed may be long over when it returns, so its return gets a step. */
+  #catchUp(leader: string, term: number, line: RecordedLine, { group }: ClusterState): void {
+    const timedOut = this.#leftBehind.get(line.member);
+    if (timedOut === undefined) return;
+    const timeout = { line: timedOut, formerLeader: null };
+    const round = { candidate: line.member, term, group, isRetry: true, isShown: false, timeout, answers: [] };
+    this.#keep({ rounds: [], reunion: { line, leader, isNewLeader: true, round } });
+  }
+
+  #keep(election: TracedElection): void {
+    this.#elections = [...this.#elections.slice(1 - maxElections), election];
   }
 
   #addAnswer({ candidate, term, granted, isPreVote }: EventOf<'vote'>, line: RecordedLine, before: ClusterState): void {
@@ -156,7 +187,7 @@ export class ElectionTimeline {
 
   #begin(candidate: string, term: number, { group }: ClusterState): Round {
     const election = this.#open ?? { rounds: [] };
-    if (election.rounds.length === 0) this.#elections = [...this.#elections.slice(1 - maxElections), election];
+    if (election.rounds.length === 0) this.#keep(election);
     const { rounds } = election;
     const isRetry = rounds.some((round) => round.candidate === candidate);
     const askers = traceDelayMs(votersIn(group).length) > 0 ? 1 : maxAskers;

@@ -151,6 +151,16 @@ describe('an election', () => {
   });
 });
 
+it('a sole voter has nobody to ask, so its start is not replayed, and its log appears at once', () => {
+  const start = [
+    become(ana, 100, 'pre-candidate', 1),
+    become(ana, 101, 'candidate', 2),
+    line(ana, 105, role(ana, ana, 2)),
+  ];
+  const window = new PanelWindow(ana, [...start, ...states(1, 500, ana, 2)], { members: 1 });
+  expect(window.frameAt(600)).toMatchObject({ state: { role: 'leader', commitIndex: 1 }, replayed: null });
+});
+
 it('an election from before the window opened does not count learners as voters', () => {
   const recording = new Recording(laptops(4));
   recording.add({ lines: [line(ana, 0, role(ana, ana, 1)), ...boWins(100, 2)], isPast: true });
@@ -182,6 +192,18 @@ describe('a failed round', () => {
       failure,
       'Bo hears from the leader, Ana, and follows it. No new leader was needed.',
     ]);
+  });
+
+  it('of a laptop that was cut off ends with the leader that the others have elected', () => {
+    const asking = Array.from({ length: 18 }, (_, round) => become(ana, 2_000 + 1_000 * round, 'pre-candidate', 1));
+    const back = [become(ana, 20_000, 'follower', 2), line(ana, 20_001, role(ana, bo, 2))];
+    const trace = [...states(3, 0, ana, 1), ...boWins(100, 2), become(ana, 1_500, 'follower', 1), ...asking, ...back];
+    const news = 'Ana learns that the others have elected Bo for term 2 in the meantime, and follows it.';
+    for (const self of [ana, chen]) expect(sentencesOf(trace, self)).toEqual([...usualElection, news]);
+    expect(new PanelWindow(ana, trace).frameAt(20_100).state).toMatchObject({ role: 'follower', term: 2 });
+    // The sentence is still true when the laptop has caught up.
+    const caughtUp = line(ana, 20_050, { type: 'appended', from: 2, to: 2, term: 2, kind: 'no-op' });
+    expect(new PanelWindow(ana, [...trace, caughtUp]).sentenceAt(30_000)).toBe(news);
   });
 
   it('can be a split vote', () => {
