@@ -98,7 +98,8 @@ function electionFrame(replay: Replay, election: Showing<ElectionStep>, nowMs: n
     ?.step.line;
   const reachedMs = Math.max(tracePositionOf(replay, step.happenedMs), ...done.map(({ atMs }) => atMs));
   const cluster = replay.stateAt(Math.min(reachedMs, (next?.atMs ?? Infinity) - instantMs));
-  const unreachable = cluster.members.filter(isUnreachable).map(({ id }) => id);
+  // Raft resumes before the trace does, so a member that is back may still seem unreachable.
+  const unreachable = step.type === 'reunion' ? [] : cluster.members.filter(isUnreachable).map(({ id }) => id);
   const replayed = { type: 'election', step, stepNumber: steps.length, unreachable } as const;
   const entry = steps.findLast((each) => 'index' in each);
   if (entry === undefined) return { state: ownState(cluster), replayed, isPlaying };

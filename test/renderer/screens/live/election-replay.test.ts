@@ -201,6 +201,8 @@ describe('a failed round', () => {
     const news = 'Ana learns that the others have elected Bo for term 2 in the meantime, and follows it.';
     for (const self of [ana, chen]) expect(sentencesOf(trace, self)).toEqual([...usualElection, news]);
     expect(new PanelWindow(ana, trace).frameAt(20_100).state).toMatchObject({ role: 'follower', term: 2 });
+    const reconnecting = new PanelWindow(ana, [...trace, line(bo, 19_500, { type: 'lost' })]);
+    expect(reconnecting.frameAt(20_100).replayed).toMatchObject({ unreachable: [] });
     // The sentence is still true when the laptop has caught up.
     const caughtUp = line(ana, 20_050, { type: 'appended', from: 2, to: 2, term: 2, kind: 'no-op' });
     expect(new PanelWindow(ana, [...trace, caughtUp]).sentenceAt(30_000)).toBe(news);
