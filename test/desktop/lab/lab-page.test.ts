@@ -180,6 +180,13 @@ describe("the lab's web page in an ordinary browser", { tags: 'browser' }, () =>
     await page.getByTestId('lesson-solve').click();
     await page.getByTestId('lesson-next').dispatchEvent('click', { detail: 2 });
     await page.getByTestId('lesson-snapshot').dispatchEvent('click', { detail: 2 });
+    // The simulation answers in order, so it has handled both clicks once it has stepped back.
+    const shownMs = () => page.getByTestId('lab-time').getAttribute('data-ms');
+    const before = await shownMs();
+    await page.keyboard.press('ArrowLeft');
+    await expect.poll(shownMs).not.toBe(before);
+    expect(await page.getByTestId('lesson').getAttribute('data-task')).toBe('0');
+    await page.getByTestId('lab-step').click();
     await page.getByTestId('lesson-next').click();
     await page.locator('[data-testid=lesson][data-task="1"]').filter({ hasText: 'Ask Ana again' }).waitFor();
     await page.getByTestId('lesson-free').click();
