@@ -151,19 +151,32 @@ it.each([
   },
 );
 
+/** Chen continues alone. On the other side, Bo erases a note while Ana edits it offline. */
+async function missedErasure() {
+  const group = await SplitGroup.open({ laptops: 5 });
+  const [ana, bo, chen] = group.laptops;
+  const note = await group.office.createNote('Router\n\nPrinter\n\nPhone\n');
+  await group.arrange('ABDE');
+  await group.recover(chen);
+  await group.replace(chen, note, 'Printer', 'Scanner');
+  await group.replace(bo, note, 'Router', 'Router password tulip');
+  await group.arrange('BDE');
+  await group.purge(bo, note);
+  await group.replace(ana, note, 'Phone', 'Fax');
+  const expectPrivate = async () => {
+    await group.arrange('ABC');
+    await group.rejoin(ana);
+    expect(await foldersWith('tulip', chen.disk)).toEqual([]);
+    expect(await group.recovered(ana)).toEqual(['Router password tulip\n\nPrinter\n\nFax\n']);
+    return (await group.call(ana, 'found.list', {})).texts[0];
+  };
+  return { group, ana, bo, chen, note, expectPrivate };
+}
+
 it.each(['in the bin', 'restored'])(
   'a laptop that missed the erasure keeps its unsent change to itself, if the spared note is %s',
   async (state) => {
-    const group = await SplitGroup.open({ laptops: 5 });
-    const [ana, bo, chen] = group.laptops;
-    const note = await group.office.createNote('Router\n\nPrinter\n\nPhone\n');
-    await group.arrange('ABDE');
-    await group.recover(chen);
-    await group.replace(chen, note, 'Printer', 'Scanner');
-    await group.replace(bo, note, 'Router', 'Router password tulip');
-    await group.arrange('BDE');
-    await group.purge(bo, note);
-    await group.replace(ana, note, 'Phone', 'Fax');
+    const { group, ana, bo, chen, note } = await missedErasure();
     await group.arrange('BC');
     await group.rejoin(bo);
     if (state !== 'in the bin') await group.call(chen, 'bin.restore', { note });
@@ -188,29 +201,8 @@ it.each(['in the bin', 'restored'])(
 );
 
 describe('When Ana misses Bo’s erasure, edits offline and rejoins after him, her version stays private', () => {
-  async function apart() {
-    const group = await SplitGroup.open({ laptops: 5 });
-    const [ana, bo, chen] = group.laptops;
-    const note = await group.office.createNote('Router\n\nPrinter\n\nPhone\n');
-    await group.arrange('ABDE');
-    await group.recover(chen);
-    await group.replace(chen, note, 'Printer', 'Scanner');
-    await group.replace(bo, note, 'Router', 'Router password tulip');
-    await group.arrange('BDE');
-    await group.purge(bo, note);
-    await group.replace(ana, note, 'Phone', 'Fax');
-    const expectPrivate = async () => {
-      await group.arrange('ABC');
-      await group.rejoin(ana);
-      expect(await foldersWith('tulip', chen.disk)).toEqual([]);
-      expect(await group.recovered(ana)).toEqual(['Router password tulip\n\nPrinter\n\nFax\n']);
-      return (await group.call(ana, 'found.list', {})).texts[0];
-    };
-    return { group, bo, chen, note, expectPrivate };
-  }
-
   it.each(['in the bin', 'restored'])('without a record of the spared note, which is %s', async (state) => {
-    const { group, bo, chen, note, expectPrivate } = await apart();
+    const { group, bo, chen, note, expectPrivate } = await missedErasure();
     await group.arrange('BC');
     await group.rejoin(bo);
     await dropSparedNotes(group, chen);
@@ -219,7 +211,7 @@ describe('When Ana misses Bo’s erasure, edits offline and rejoins after him, h
   });
 
   it('without a record of the spared note, which an offline edit has taken out of the bin', async () => {
-    const { group, bo, chen, note, expectPrivate } = await apart();
+    const { group, bo, chen, note, expectPrivate } = await missedErasure();
     const newcomer = await group.addLaptop();
     await group.arrange('CF');
     await group.call(newcomer, 'joinByInvite', { link: (await group.call(chen, 'createInvite', {})).link });
@@ -236,7 +228,7 @@ describe('When Ana misses Bo’s erasure, edits offline and rejoins after him, h
   });
 
   it('if Bo had been removed, and so could only move the note to the bin', async () => {
-    const { group, bo, chen, expectPrivate } = await apart();
+    const { group, bo, chen, expectPrivate } = await missedErasure();
     await group.remove(chen, bo);
     await group.arrange('BC');
     await group.beginRejoin(bo);
