@@ -152,9 +152,14 @@ describe('the visitor port rejects', () => {
     expect((await post(`${'0'.repeat(32)}/receive`)).status).toBe(404);
     const open = async (): Promise<string> => (await post(link.visit)).text();
     const [large, fast] = [await open(), await open()];
-    const endOfLarge = post(`${large}/receive`);
+    // The member pings by answering a poll without content.
+    const receive = async (): Promise<string> => {
+      const response = await post(`${large}/receive`);
+      return response.status === 204 ? await receive() : await response.text();
+    };
+    const endOfLarge = receive();
     await post(`${large}/send`, { body: Buffer.alloc(maxPieceBytes + 1) }).catch(() => undefined);
-    expect(await (await endOfLarge).text()).toBe(String(visitRefusals['too-large']));
+    expect(await endOfLarge).toBe(String(visitRefusals['too-large']));
 
     const { host, origin, hostname, port } = new URL(link.url);
     const poll = `POST ${channelPath}${fast}/receive HTTP/1.1\r\nHost: ${host}\r\nOrigin: ${origin}\r\nContent-Length: 0\r\n\r\n`;
