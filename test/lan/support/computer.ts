@@ -130,7 +130,7 @@ export class Computer {
     await chmod(this.#folder, 0o755);
     for (const name of ['home', 'raftpad-files', 'node']) await mkdir(at(name), { mode: 0o700 });
     const bundles = (await readdir(outputDirectory)).filter((name) =>
-      /^(command.*|member|\w+-worker)\.cjs$/.test(name),
+      /^(command.*|member|text-encoding|\w+-worker)\.cjs$/.test(name),
     );
     for (const name of bundles) await cp(path.join(outputDirectory, name), at('package', 'out', name));
     await cp(path.join(outputDirectory, '..', 'package.json'), at('package', 'package.json'));
