@@ -46,7 +46,10 @@ export default defineConfig({
       globals: { TextEncoder: 'readonly', TextDecoder: 'readonly' },
     },
     {
-      files: ['src/{cluster,notebook,membership,replica/raft,replica/shared}/**/*.ts'],
+      files: [
+        'src/{cluster,notebook,membership,replica/raft,replica/shared}/**/*.ts',
+        'src/system/{emitter,serial-queue,time-slices,paced-batches}.ts',
+      ],
       rules: {
         'no-restricted-globals': [
           'error',

@@ -4,9 +4,9 @@ import { isMember, isObserver, isVoter, membersOf } from '../raft/configuration.
 import { limits } from '../raft/limits.ts';
 import type { MemberId, RaftStatus } from '../raft/types.ts';
 import { fingerprint } from '../replica/shared/names.ts';
-import { appVersion } from '../replica/shared/version.ts';
 import type { ClusterParts } from './cluster-parts.ts';
 import { outdatedMembers } from '../membership/peers/outdated-members.ts';
+import { appVersion } from '../system/version.ts';
 import { appVersions } from './nearby-status.ts';
 
 type StatusParts = Pick<

@@ -1,7 +1,7 @@
 import type { PeerFrame } from '../network/types.ts';
 import { quorumOf, votersOf } from '../raft/configuration.ts';
 import type { MemberId, Message } from '../raft/types.ts';
-import { Emitter } from '../replica/shared/emitter.ts';
+import { Emitter } from '../system/emitter.ts';
 import { checkLeader, conditionFrame } from './run-parts.ts';
 import type { ClusterParts } from './cluster-parts.ts';
 

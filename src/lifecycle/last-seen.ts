@@ -11,7 +11,7 @@ import { logger } from '../system/logger.ts';
 import type { ClusterParts } from '../cluster/cluster-parts.ts';
 import { messageOf } from '../replica/errors.ts';
 import type { MemberEvents } from '../replica/shared/member-events.ts';
-import { SerialQueue } from '../replica/shared/serial-queue.ts';
+import { SerialQueue } from '../system/serial-queue.ts';
 import type { CurrentCluster } from './current-cluster.ts';
 
 const fileName = 'seen.json';

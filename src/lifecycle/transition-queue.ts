@@ -1,7 +1,7 @@
 import type { DiskRetry } from '../replica/disk/disk-retry.ts';
 import { ApiError } from '../replica/errors.ts';
 import type { MemberEvents } from '../replica/shared/member-events.ts';
-import { SerialQueue } from '../replica/shared/serial-queue.ts';
+import { SerialQueue } from '../system/serial-queue.ts';
 
 /** Serialises entering and leaving clusters. */
 export class TransitionQueue extends SerialQueue {

@@ -4,8 +4,8 @@ import { writeFileDurably } from '../storage/files/durable-file.ts';
 import { readOptionalJson } from '../storage/files/optional-json.ts';
 import { ApiError, messageOf } from '../replica/errors.ts';
 import type { MemberParts } from './current-cluster.ts';
-import { SerialQueue } from '../replica/shared/serial-queue.ts';
 import { fileError } from '../replica/shared/file-errors.ts';
+import { SerialQueue } from '../system/serial-queue.ts';
 
 const maxBytes = 8 * 1024 * 1024;
 

@@ -9,7 +9,7 @@ import { readOptionalJson } from '../storage/files/optional-json.ts';
 import { logger } from '../system/logger.ts';
 import { messageOf } from '../replica/errors.ts';
 import { fileError } from '../replica/shared/file-errors.ts';
-import { SerialQueue } from '../replica/shared/serial-queue.ts';
+import { SerialQueue } from '../system/serial-queue.ts';
 import type { MemberParts } from './current-cluster.ts';
 import type { Lifecycle } from './lifecycle.ts';
 

@@ -3,8 +3,8 @@ import { wasLeftBehind } from '../api/cluster/left-behind.ts';
 import type { MemberStatus, Phase } from '../api/contract.ts';
 import type { MemberSummary } from '../api/shell/member-summary.ts';
 import { systemClock } from '../system/clock.ts';
+import { Throttle } from '../system/emitter.ts';
 import type { Member } from './member.ts';
-import { Throttle } from '../replica/shared/emitter.ts';
 
 const intervalMs = 1_000;
 

@@ -7,8 +7,8 @@ import { handlersFor } from '../../src/member/handlers/handlers.ts';
 import { defaultDigestPolicy } from '../../src/membership/divergence/divergence.ts';
 import { defaultSnapshotPolicy } from '../../src/replica/disk/snapshots.ts';
 import { Member } from '../../src/member/member.ts';
-import { appVersion } from '../../src/replica/shared/version.ts';
 import { readLastAnswers } from '../../src/storage/last-answers-file.ts';
+import { appVersion } from '../../src/system/version.ts';
 import { memoryFolder } from '../support/memory-folder.ts';
 
 const timeoutMs = 45_000;

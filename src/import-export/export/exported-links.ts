@@ -6,7 +6,7 @@ import { decodeUrl } from '../../markdown/places.ts';
 import { ParsedNote } from '../../markdown/parsed-note.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import { systemClock } from '../../system/clock.ts';
-import { runInSlices } from '../../replica/shared/time-slices.ts';
+import { runInSlices } from '../../system/time-slices.ts';
 
 const sliceMs = 5;
 

@@ -1,4 +1,4 @@
-import { SerialQueue } from '../../replica/shared/serial-queue.ts';
+import { SerialQueue } from '../../system/serial-queue.ts';
 
 /**
  * The most text that heartbeats and keystrokes may queue behind. A 1 Mbit/s link carries this within an election

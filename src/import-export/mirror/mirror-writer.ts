@@ -4,7 +4,7 @@ import type { Cluster } from '../../cluster/cluster.ts';
 import { collectReferences, referencesIn, referencesInHistory } from '../../notebook/attachments/references.ts';
 import { lastPurgedNote } from '../../replica/disk/purge-record.ts';
 import type { Lifecycle } from '../../lifecycle/lifecycle.ts';
-import { SerialQueue } from '../../replica/shared/serial-queue.ts';
+import { SerialQueue } from '../../system/serial-queue.ts';
 import { noteFileStem } from '../shared/file-names.ts';
 import { MirrorFiles } from './mirror-files.ts';
 import type { MirrorLedger, MirrorSettings } from './mirror-ledger.ts';

@@ -1,6 +1,6 @@
 import type { BackupWork } from '../../api/contract.ts';
 import type { MemberEvents } from '../../replica/shared/member-events.ts';
-import { SerialQueue } from '../../replica/shared/serial-queue.ts';
+import { SerialQueue } from '../../system/serial-queue.ts';
 
 /** Runs one backup, export or import at a time, and shows its progress in the status. */
 export class FileTaskRunner {

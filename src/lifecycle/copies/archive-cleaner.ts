@@ -4,7 +4,7 @@ import { readMemberFile } from '../../storage/identity/member-file.ts';
 import type { Timer } from '../../system/clock.ts';
 import { logger } from '../../system/logger.ts';
 import { messageOf } from '../../replica/errors.ts';
-import { SerialQueue } from '../../replica/shared/serial-queue.ts';
+import { SerialQueue } from '../../system/serial-queue.ts';
 import type { MemberParts } from '../current-cluster.ts';
 import type { Lifecycle } from '../lifecycle.ts';
 import { isInUse } from './archived-copy-deletion.ts';

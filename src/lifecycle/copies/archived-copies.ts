@@ -18,11 +18,11 @@ import { ApiError, messageOf } from '../../replica/errors.ts';
 import { fingerprint } from '../../replica/shared/names.ts';
 import type { MemberEvents } from '../../replica/shared/member-events.ts';
 import type { MemberRecord } from '../../replica/shared/member-record.ts';
-import { SerialQueue } from '../../replica/shared/serial-queue.ts';
 import { noteLine } from '../../notebook/catalog/note-list.ts';
 import type { ReadableNotes } from '../../replica/disk/salvage-notes.ts';
 import { savedSessions } from '../../sync/session/outbox-records.ts';
 import type { Clock, Timer } from '../../system/clock.ts';
+import { SerialQueue } from '../../system/serial-queue.ts';
 
 export interface ArchivedCopiesOptions {
   readonly clock: Clock;

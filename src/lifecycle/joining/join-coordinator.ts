@@ -7,7 +7,7 @@ import { ApiError } from '../../replica/errors.ts';
 import type { MemberEvents } from '../../replica/shared/member-events.ts';
 import type { MemberRecord } from '../../replica/shared/member-record.ts';
 import { requireName } from '../../replica/shared/names.ts';
-import type { SerialQueue } from '../../replica/shared/serial-queue.ts';
+import type { SerialQueue } from '../../system/serial-queue.ts';
 import { invitationLine, JoinByInvite, joiningError, readInvitation } from './join-by-invite.ts';
 import {
   findCluster,

@@ -21,7 +21,7 @@ import { sliceMs } from '../../notebook/catalog/local-texts.ts';
 import { requireTextHash } from '../../notebook/editing/script-edits.ts';
 import { ApiError } from '../../replica/errors.ts';
 import type { Handlers, ValidatedParams } from '../../lifecycle/server/rpc.ts';
-import { runInSlices } from '../../replica/shared/time-slices.ts';
+import { runInSlices } from '../../system/time-slices.ts';
 import type { HandlerContext } from './handler-context.ts';
 
 /** Parsing a long note takes several event loop turns, and is retried if someone types in the meantime. */

@@ -9,8 +9,8 @@ import type { MemberDirectory } from '../peers/member-directory.ts';
 import type { DigestCommand } from '../../replica/raft/command-codec.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
 import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
-import { Emitter } from '../../replica/shared/emitter.ts';
-import { runInSlices } from '../../replica/shared/time-slices.ts';
+import { Emitter } from '../../system/emitter.ts';
+import { runInSlices } from '../../system/time-slices.ts';
 import { DigestTally, type DigestVerdict } from './digest-tally.ts';
 
 export interface DigestPolicy {

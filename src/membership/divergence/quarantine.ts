@@ -5,8 +5,8 @@ import type { StoredSnapshot } from '../../storage/types.ts';
 import { backgroundDelay, type Clock, type Timer } from '../../system/clock.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
-import { Emitter } from '../../replica/shared/emitter.ts';
 import type { Snapshots } from '../../replica/disk/snapshots.ts';
+import { Emitter } from '../../system/emitter.ts';
 import type { Divergence, DigestMismatch } from './divergence.ts';
 
 export interface QuarantineOptions {

@@ -8,7 +8,7 @@ import type { MemberId } from '../../raft/types.ts';
 import { required } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 import type { Consensus } from '../../replica/raft/consensus.ts';
-import { SerialQueue } from '../../replica/shared/serial-queue.ts';
+import { SerialQueue } from '../../system/serial-queue.ts';
 
 /** Each list holds the latest entry per laptop, oldest first. */
 export interface RecordedAdmissions {

@@ -4,7 +4,7 @@ import type { NotesState } from '../../notes/state/state-machine.ts';
 import { limits } from '../../notes/types.ts';
 import type { Clock } from '../../system/clock.ts';
 import { Stopwatch, timeSince, captureTime, type SavedTime } from '../../system/durations.ts';
-import { Emitter } from '../../replica/shared/emitter.ts';
+import { Emitter } from '../../system/emitter.ts';
 
 /** The invites' ages, together with this laptop's clock readings at that moment. */
 export interface SavedAges extends SavedTime {

@@ -13,8 +13,8 @@ import type { TrustedPeers } from '../peers/trusted-peers.ts';
 import type { MajorityRecovery } from '../recovery/majority-recovery.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
 import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
-import { Emitter } from '../../replica/shared/emitter.ts';
 import { fingerprint } from '../../replica/shared/names.ts';
+import { Emitter } from '../../system/emitter.ts';
 import { additionOf, type Guests, type Room } from './guests.ts';
 import { JoinRequests } from './join-requests.ts';
 

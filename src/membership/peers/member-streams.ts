@@ -3,7 +3,7 @@ import type { MemberId } from '../../raft/types.ts';
 import type { Clock, Timer } from '../../system/clock.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
 import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
-import { Emitter } from '../../replica/shared/emitter.ts';
+import { Emitter } from '../../system/emitter.ts';
 import type { ConnectedPeers } from './connected-peers.ts';
 import type { MemberDirectory } from './member-directory.ts';
 import type { ReplicationProgress } from './replication-progress.ts';

@@ -5,7 +5,7 @@ import { asLogIndex, type MemberId, type RaftStatus } from '../../raft/types.ts'
 import type { Clock } from '../../system/clock.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
 import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
-import { Throttle } from '../../replica/shared/emitter.ts';
+import { Throttle } from '../../system/emitter.ts';
 import type { ConnectedPeers } from './connected-peers.ts';
 
 type ProgressFrame = Extract<PeerFrame, { type: 'progress' }>;

@@ -4,9 +4,9 @@ import { networkLimits } from '../../network/protocols.ts';
 import type { PeerFrame } from '../../network/types.ts';
 import type { MemberId } from '../../raft/types.ts';
 import type { Clock } from '../../system/clock.ts';
+import { Emitter, Throttle } from '../../system/emitter.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import { isWithinLimits, type Attachment } from './identify-image.ts';
-import { Emitter, Throttle } from '../../replica/shared/emitter.ts';
 
 /** Throttles attachment announcements to 200 kB/s per member, because they share the raft stream. */
 const frameIntervalMs = 50;

@@ -8,8 +8,8 @@ import { nodeFiles, readWholeFile, type FileLayer } from '../../storage/files/fi
 import { systemClock, type Clock, type Timer } from '../../system/clock.ts';
 import { logger } from '../../system/logger.ts';
 import { ApiError, messageOf } from '../../replica/errors.ts';
-import { Emitter } from '../../replica/shared/emitter.ts';
-import { SerialQueue } from '../../replica/shared/serial-queue.ts';
+import { Emitter } from '../../system/emitter.ts';
+import { SerialQueue } from '../../system/serial-queue.ts';
 import { readIndex, writeIndex, type AttachmentMarks, type StoredAttachment } from './attachment-index.ts';
 import { hashChunkBytes, hashOf, identifyAs, identifyImage, type Attachment } from './identify-image.ts';
 

@@ -17,7 +17,6 @@ import {
 import type { NoteListChanges } from '../editing/note-list-changes.ts';
 import type { ConnectedPeers } from '../../membership/peers/connected-peers.ts';
 import { ApiError, missingAttachmentError } from '../../replica/errors.ts';
-import { Emitter, Throttle } from '../../replica/shared/emitter.ts';
 import type { MemberEvents } from '../../replica/shared/member-events.ts';
 import { fileError } from '../../replica/shared/file-errors.ts';
 import { AttachmentCleanup, type AttachmentCleanupOptions } from './attachment-cleanup.ts';
@@ -28,6 +27,7 @@ import { AttachmentUsage, type AttachmentUsageOptions } from './attachment-usage
 import { largestFiles } from './largest-files.ts';
 import { MissingAttachments } from './missing-attachments.ts';
 import { scheduleTimeout, ProgressClock } from '../../replica/shared/time-limits.ts';
+import { Emitter, Throttle } from '../../system/emitter.ts';
 
 export type AttachmentsOptions = AttachmentFetcherOptions &
   AttachmentUsageOptions &

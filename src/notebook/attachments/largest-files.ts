@@ -1,7 +1,7 @@
 import type { Text } from '@codemirror/state';
 import { attachmentAddress } from '../../api/attachments/attachments.ts';
 import type { LargeFileLine } from '../../api/attachments/files.ts';
-import { runInSlices } from '../../replica/shared/time-slices.ts';
+import { runInSlices } from '../../system/time-slices.ts';
 import { localTexts, sliceMs } from '../catalog/local-texts.ts';
 import type { Attachment } from './identify-image.ts';
 import type { AttachmentUsageOptions } from './attachment-usage.ts';

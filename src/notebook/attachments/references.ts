@@ -5,7 +5,7 @@ import { earlierPassages, type VersionHistory } from '../../notes/revisions/vers
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { NoteId } from '../../notes/types.ts';
 import type { Clock } from '../../system/clock.ts';
-import { runInSlices } from '../../replica/shared/time-slices.ts';
+import { runInSlices } from '../../system/time-slices.ts';
 
 /** An incremental scan, which yields the attachment names found in each short step. */
 export type ReferenceScan = Generator<readonly string[], void>;

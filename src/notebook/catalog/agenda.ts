@@ -19,7 +19,6 @@ import { createUniqueNamer } from '../../text/comment-threads.ts';
 import type { ClosedThread, NoteId } from '../../notes/types.ts';
 import type { Clock } from '../../system/clock.ts';
 import { ApiError } from '../../replica/errors.ts';
-import { runInSlices } from '../../replica/shared/time-slices.ts';
 import type { Documents } from '../editing/documents.ts';
 import type { MemberDirectory } from '../../membership/peers/member-directory.ts';
 import type { ComparedLine } from './changed-lines.ts';
@@ -28,6 +27,7 @@ import { TopItems } from './top-items.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 import { DeadlineNoteIterator } from './deadline-note-iterator.ts';
 import type { TimeLimit } from '../../replica/shared/time-limits.ts';
+import { runInSlices } from '../../system/time-slices.ts';
 
 export interface AgendaOptions extends TextSources {
   readonly clock: Clock;

@@ -4,7 +4,7 @@ import type { SearchableNote } from '../../search/search-notes.ts';
 import type { NoteId } from '../../notes/types.ts';
 import type { Clock } from '../../system/clock.ts';
 import { ApiError } from '../../replica/errors.ts';
-import { runInSlices } from '../../replica/shared/time-slices.ts';
+import { runInSlices } from '../../system/time-slices.ts';
 import type { Agenda, InboxItem } from './agenda.ts';
 import type { ChangeTimes } from './change-times.ts';
 import type { DeletionWatcher } from './deletion-watcher.ts';

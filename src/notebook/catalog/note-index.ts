@@ -7,7 +7,7 @@ import { hasTag } from '../../markdown/tags/tag-names.ts';
 import { tagKey, titleKey, withParentTags } from '../../notes/text/tags-and-links.ts';
 import type { NoteId } from '../../notes/types.ts';
 import type { Clock } from '../../system/clock.ts';
-import { runInSlices } from '../../replica/shared/time-slices.ts';
+import { runInSlices } from '../../system/time-slices.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 import { DeadlineNoteIterator } from './deadline-note-iterator.ts';
 

@@ -4,7 +4,7 @@ import type { MemberId } from '../../raft/types.ts';
 import { DecodeError } from '../../wire/checks.ts';
 import type { Clock } from '../../system/clock.ts';
 import type { Disk } from '../../replica/disk/disk.ts';
-import { Emitter } from '../../replica/shared/emitter.ts';
+import { Emitter } from '../../system/emitter.ts';
 import { decodeDraftMessage, encodeDraftMessage } from './draft-codec.ts';
 import { PartChannel, type PartFrame } from './part-channel.ts';
 

@@ -4,7 +4,7 @@ import { Worker } from 'node:worker_threads';
 import type { Job, JobResult } from '../../sync/jobs/jobs.ts';
 import { fromPortable, toPortable, type Portable } from '../../sync/jobs/portable.ts';
 import { nextTurn, systemClock, type Timer } from '../../system/clock.ts';
-import { SerialQueue } from '../../replica/shared/serial-queue.ts';
+import { SerialQueue } from '../../system/serial-queue.ts';
 
 export interface JobPort {
   /** Resolves to the result of `performJob`, without blocking the caller's thread. */

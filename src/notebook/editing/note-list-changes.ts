@@ -1,7 +1,7 @@
 import type { NoteId } from '../../notes/types.ts';
 import type { Clock } from '../../system/clock.ts';
-import { Emitter, Throttle } from '../../replica/shared/emitter.ts';
 import type { MemberEvents, NoteListChange } from '../../replica/shared/member-events.ts';
+import { Emitter, Throttle } from '../../system/emitter.ts';
 
 const intervalMs = 250;
 const notesPerChange = 500;

@@ -10,8 +10,8 @@ import type { Clock } from '../../system/clock.ts';
 import { ApiError } from '../../replica/errors.ts';
 import type { ConnectedPeers } from '../../membership/peers/connected-peers.ts';
 import type { OwnLaptops } from '../../membership/peers/own-laptops.ts';
-import { Emitter, Throttle } from '../../replica/shared/emitter.ts';
 import type { MemberEvents } from '../../replica/shared/member-events.ts';
+import { Emitter, Throttle } from '../../system/emitter.ts';
 import { SelectionMapper, type SelectionMapperOptions } from './selection-mapper.ts';
 
 export interface PresenceOptions extends SelectionMapperOptions {

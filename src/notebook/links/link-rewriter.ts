@@ -9,9 +9,9 @@ import { limits, type NoteId, type TitleRecord } from '../../notes/types.ts';
 import type { Clock } from '../../system/clock.ts';
 import { ApiError } from '../../replica/errors.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
-import { inPacedBatches } from '../../replica/shared/paced-batches.ts';
 import type { ProgressClock } from '../../replica/shared/time-limits.ts';
-import { runInSlices } from '../../replica/shared/time-slices.ts';
+import { inPacedBatches } from '../../system/paced-batches.ts';
+import { runInSlices } from '../../system/time-slices.ts';
 import { sliceMs } from '../catalog/local-texts.ts';
 import type { Documents } from '../editing/documents.ts';
 

@@ -1,6 +1,6 @@
 import type { SharingDecision } from '../../network/types.ts';
 import { limits, type NoteId } from '../../notes/types.ts';
-import { Emitter } from '../../replica/shared/emitter.ts';
+import { Emitter } from '../../system/emitter.ts';
 import type { TagLink } from './group-links.ts';
 
 type LinkName = Pick<TagLink, 'visit'>;

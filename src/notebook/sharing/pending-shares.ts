@@ -8,13 +8,13 @@ import type { NoteId } from '../../notes/types.ts';
 import { asMemberId, type MemberId } from '../../raft/types.ts';
 import type { Clock } from '../../system/clock.ts';
 import { ApiError } from '../../replica/errors.ts';
-import { runInSlices } from '../../replica/shared/time-slices.ts';
 import { sliceMs } from '../catalog/local-texts.ts';
 import type { NoteList } from '../catalog/note-list.ts';
 import type { NoteVersions } from '../catalog/note-versions.ts';
 import type { Presence } from '../editing/presence.ts';
 import type { ConnectedPeers } from '../../membership/peers/connected-peers.ts';
 import type { MemberDirectory } from '../../membership/peers/member-directory.ts';
+import { runInSlices } from '../../system/time-slices.ts';
 import type { Decisions } from './decisions.ts';
 import type { GroupLinks, TagLink } from './group-links.ts';
 

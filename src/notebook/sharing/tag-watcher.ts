@@ -2,7 +2,7 @@ import type { Text } from '@codemirror/state';
 import type { SearchableNote } from '../../search/search-notes.ts';
 import type { NoteId } from '../../notes/types.ts';
 import type { Timer } from '../../system/clock.ts';
-import { Throttle } from '../../replica/shared/emitter.ts';
+import { Throttle } from '../../system/emitter.ts';
 import type { TagLink } from './group-links.ts';
 import type { HeldNotes } from './held-notes.ts';
 import type { TaggedNotes } from './tagged-notes.ts';

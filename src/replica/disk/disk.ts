@@ -3,7 +3,7 @@ import { errorCode } from '../../storage/errors.ts';
 import type { FileLayer } from '../../storage/files/file-layer.ts';
 import type { SpaceState } from '../../storage/types.ts';
 import type { Clock, Timer } from '../../system/clock.ts';
-import { Emitter } from '../shared/emitter.ts';
+import { Emitter } from '../../system/emitter.ts';
 import { ApiError, obstacles, type Obstacle } from '../errors.ts';
 
 /** Below this, the user is warned while there is still time to free up space. */

@@ -17,7 +17,7 @@ import {
 import { DiskFullError, SnapshotDamagedError } from '../../storage/errors.ts';
 import type { SnapshotStore, StoredSnapshot } from '../../storage/types.ts';
 import { backgroundDelay, nextTurn, type Clock } from '../../system/clock.ts';
-import { Emitter } from '../shared/emitter.ts';
+import { Emitter } from '../../system/emitter.ts';
 import { TypingPauseWatcher } from './typing-pause-watcher.ts';
 import { decodeSnapshotMetadata, encodeSnapshotMetadata, interruptible, StateRestoration } from './restore-state.ts';
 

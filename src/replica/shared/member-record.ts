@@ -5,7 +5,7 @@ import type { FileLayer } from '../../storage/files/file-layer.ts';
 import { startSession, writeMemberFile } from '../../storage/identity/member-file.ts';
 import type { MemberFile } from '../../storage/types.ts';
 import type { RestoreDetector } from '../../storage/restore-detector.ts';
-import { SerialQueue } from './serial-queue.ts';
+import { SerialQueue } from '../../system/serial-queue.ts';
 
 const fallbackName = 'Laptop';
 

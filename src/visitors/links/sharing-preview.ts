@@ -9,7 +9,7 @@ import { nextTurn } from '../../system/clock.ts';
 import { sliceMs } from '../../notebook/catalog/local-texts.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import { notesIn, openBackup } from '../../lifecycle/open-backup.ts';
-import { runInSlices } from '../../replica/shared/time-slices.ts';
+import { runInSlices } from '../../system/time-slices.ts';
 import { groupLines } from './group-lines.ts';
 
 export type SharingPreviewParts = Pick<

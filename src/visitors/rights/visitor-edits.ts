@@ -11,8 +11,8 @@ import { refusalError, type LocalNote } from '../../notebook/editing/documents.t
 import { localClosedThreads } from '../../notebook/editing/thread-records.ts';
 import { ApiError, messageOf } from '../../replica/errors.ts';
 import type { ValidatedParams } from '../../lifecycle/server/rpc.ts';
-import { SerialQueue } from '../../replica/shared/serial-queue.ts';
-import { runInSlices } from '../../replica/shared/time-slices.ts';
+import { SerialQueue } from '../../system/serial-queue.ts';
+import { runInSlices } from '../../system/time-slices.ts';
 import type { ShareLink } from '../links/links-file.ts';
 import { attachmentHashes, hashInName, reviewEdit, type EditReview } from './edit-review.ts';
 import { Corrections, reviewTyping, type TypedEdit, type TypingReview } from './unfinished-words.ts';

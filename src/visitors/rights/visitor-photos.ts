@@ -2,7 +2,7 @@ import { visitLimits } from '../../api/visits/visitor.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import { ImageAssembler, type ImageChunk } from '../../notebook/attachments/image-assembler.ts';
 import { ApiError } from '../../replica/errors.ts';
-import { SerialQueue } from '../../replica/shared/serial-queue.ts';
+import { SerialQueue } from '../../system/serial-queue.ts';
 import type { ShareLink } from '../links/links-file.ts';
 
 /** The parts of a visitor that uploading needs. */

@@ -8,7 +8,7 @@ import { visitPorts } from '../../api/visits/visits.ts';
 import { logger } from '../../system/logger.ts';
 import { channelPath, maxPieceBytes } from '../../visit/channel.ts';
 import { ApiError, messageOf } from '../../replica/errors.ts';
-import type { Emitter } from '../../replica/shared/emitter.ts';
+import type { Emitter } from '../../system/emitter.ts';
 import type { ShareLink } from '../links/links-file.ts';
 import { AddressLimits, connectionLimits } from './address-limits.ts';
 import { GuardedSocket, type HostSocket } from './guarded-socket.ts';

@@ -1,6 +1,6 @@
 import { delay, nextTurn, type Clock } from '../../system/clock.ts';
 import { sliceMs } from '../../notebook/catalog/local-texts.ts';
-import { SerialQueue } from '../../replica/shared/serial-queue.ts';
+import { SerialQueue } from '../../system/serial-queue.ts';
 
 /** The length of a scheduling round. Edits in the same round share a disk write and a commit. */
 const roundMs = 50;

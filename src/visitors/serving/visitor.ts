@@ -5,7 +5,7 @@ import type { Lifetime } from '../../system/durations.ts';
 import { logger } from '../../system/logger.ts';
 import type { ChannelCloseReason, ChannelMessage, VisitorBatch } from '../../visit/channel.ts';
 import { handleRequest, type Handlers } from '../../lifecycle/server/rpc.ts';
-import { SerialQueue } from '../../replica/shared/serial-queue.ts';
+import { SerialQueue } from '../../system/serial-queue.ts';
 import type { ShareLink } from '../links/links-file.ts';
 import { VisitorEvents } from '../rights/visitor-events.ts';
 import { visitorHandlers } from '../rights/visitor-rights.ts';

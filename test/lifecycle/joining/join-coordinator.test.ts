@@ -3,11 +3,11 @@ import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
 import { findCluster } from '../../../src/lifecycle/joining/join-by-request.ts';
 import { JoinCoordinator, type ClusterEntry } from '../../../src/lifecycle/joining/join-coordinator.ts';
 import { MemberEvents } from '../../../src/replica/shared/member-events.ts';
-import { SerialQueue } from '../../../src/replica/shared/serial-queue.ts';
 import type { JoinAnswer, NearbyPeer } from '../../../src/network/types.ts';
 import { asLogIndex, asMemberId, asTerm } from '../../../src/raft/types.ts';
 import { systemClock } from '../../../src/system/clock.ts';
 import { systemRandomness } from '../../../src/system/randomness.ts';
+import { SerialQueue } from '../../../src/system/serial-queue.ts';
 
 const ana: NearbyPeer = {
   peer: asMemberId('12D3KooWAnaAnaAna'),

@@ -4,8 +4,6 @@ import type { Method, Params, Results, SharedScope, VisitAccess } from '../../..
 import type { ImageLine } from '../../../src/api/attachments/images.ts';
 import { visitLimits } from '../../../src/api/visits/visitor.ts';
 import { handleRequest } from '../../../src/lifecycle/server/rpc.ts';
-import { Emitter } from '../../../src/replica/shared/emitter.ts';
-import { SerialQueue } from '../../../src/replica/shared/serial-queue.ts';
 import type { ShareLink } from '../../../src/visitors/links/links-file.ts';
 import { SharedNotes } from '../../../src/visitors/links/shared-notes.ts';
 import { VisitorEdits } from '../../../src/visitors/rights/visitor-edits.ts';
@@ -16,6 +14,8 @@ import { VisitorStatus } from '../../../src/visitors/rights/visitor-status.ts';
 import { VisitorView } from '../../../src/visitors/rights/visitor-view.ts';
 import type { MemberFile } from '../../../src/storage/types.ts';
 import { Lifetime, Stopwatch } from '../../../src/system/durations.ts';
+import { Emitter } from '../../../src/system/emitter.ts';
+import { SerialQueue } from '../../../src/system/serial-queue.ts';
 import type { LinkKeys } from '../../../src/visit/link-keys.ts';
 import { png } from '../../member/support/images.ts';
 import { insertion } from '../../visitors/support.ts';

@@ -5,7 +5,7 @@ import { Worker } from 'node:worker_threads';
 import { errorCode } from '../../../storage/errors.ts';
 import { descriptorShortage } from '../../../storage/files/descriptor-shortage.ts';
 import { ApiError } from '../../../replica/errors.ts';
-import { SerialQueue } from '../../../replica/shared/serial-queue.ts';
+import { SerialQueue } from '../../../system/serial-queue.ts';
 import { wordError, type WordJobResponse, type WordJob, type WordResults } from './jobs.ts';
 
 /** Decoding the largest accepted photo takes a heap object for each of its 3 million blocks. */

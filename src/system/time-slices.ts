@@ -1,4 +1,4 @@
-import { nextTurn, type Clock } from '../../system/clock.ts';
+import { nextTurn, type Clock } from './clock.ts';
 
 /**
  * Runs `steps`, yielding to the event loop every `sliceMs` so that heartbeats and keystrokes are not delayed. Returns

@@ -1,4 +1,4 @@
-import type { Clock, Timer } from '../../system/clock.ts';
+import type { Clock, Timer } from './clock.ts';
 
 /** Calls all listeners of one event. If a listener throws, the others still run, and the process reports the error. */
 export class Emitter<T> {

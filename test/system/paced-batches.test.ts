@@ -1,8 +1,8 @@
 import { EventEmitter, once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
-import { inPacedBatches } from '../../../src/replica/shared/paced-batches.ts';
-import { systemClock } from '../../../src/system/clock.ts';
+import { systemClock } from '../../src/system/clock.ts';
+import { inPacedBatches } from '../../src/system/paced-batches.ts';
 
 /** Runs a job whose items take `costsMs` each to start, and returns the sizes of its batches. */
 async function batchSizes(costsMs: readonly number[]): Promise<number[]> {

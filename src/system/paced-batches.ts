@@ -1,5 +1,5 @@
 /** Paces a job that changes hundreds of notes, so that it finishes quickly without holding up keystrokes. */
-import { nextTurn, type Clock } from '../../system/clock.ts';
+import { nextTurn, type Clock } from './clock.ts';
 
 /** The target time for starting a batch. Each member later applies it in one turn, which takes about as long. */
 const batchMs = 10;
