@@ -5,7 +5,7 @@ import { bootstrapFromNotes } from '../lifecycle/cluster-bootstrap.ts';
 import type { RecoveredTexts } from '../lifecycle/recovered-text/recovered-texts.ts';
 import { notesIn, openBackup } from '../lifecycle/open-backup.ts';
 import { saveBackup } from '../lifecycle/save-backup.ts';
-import type { MemberRecord } from '../replica/shared/member-record.ts';
+import type { MemberRecord } from '../replica/disk/member-record.ts';
 import { requireName } from '../replica/shared/names.ts';
 import { withLocalChanges } from './local-backup.ts';
 import { notesSource, type NotesSources } from './shared/notes-source.ts';

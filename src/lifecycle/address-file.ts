@@ -1,6 +1,6 @@
 import type { AddressStore, RememberedMember } from '../network/types.ts';
+import type { MemberRecord } from '../replica/disk/member-record.ts';
 import type { Clock, Timer } from '../system/clock.ts';
-import type { MemberRecord } from '../replica/shared/member-record.ts';
 import { addressesFile, ClusterFile, type ClusterFileOptions } from './cluster-file.ts';
 
 /** The minimum interval between writes, since a whole room of laptops may connect at once. */

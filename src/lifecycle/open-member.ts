@@ -3,6 +3,7 @@ import { basename, join } from 'node:path';
 import { generateKeyPair, privateKeyFromProtobuf, privateKeyToProtobuf } from '@libp2p/crypto/keys';
 import { peerIdFromPrivateKey } from '@libp2p/peer-id';
 import { asMemberId, type MemberId } from '../raft/types.ts';
+import { MemberRecord } from '../replica/disk/member-record.ts';
 import { openDataDirectory, type DataDirectory, type DataDirectoryOptions } from '../storage/data-directory.ts';
 import { hasLegacyFiles } from '../storage/legacy-files.ts';
 import { MemberFileDamagedError } from '../storage/errors.ts';
@@ -11,7 +12,6 @@ import { readMemberFile } from '../storage/identity/member-file.ts';
 import { hashedMachineId } from '../storage/identity/machine-id.ts';
 import { archiveCopiedMember, hasClusterFiles } from '../storage/archive.ts';
 import { RestoreDetector } from '../storage/restore-detector.ts';
-import { MemberRecord } from '../replica/shared/member-record.ts';
 import { migrationFile, writeClusterFile } from './cluster-file.ts';
 import { listCopiedDirectories } from './copies/copied-directories.ts';
 

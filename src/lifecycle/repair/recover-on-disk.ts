@@ -4,8 +4,8 @@ import type { EntryRun, LogEntry } from '../../raft/types.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import type { Fork, RecoveryFacts } from '../../storage/types.ts';
 import { openCluster } from '../../replica/disk/open-cluster.ts';
-import type { MemberRecord } from '../../replica/shared/member-record.ts';
 import type { RecoveryPlan } from '../../membership/recovery/recovery-facts.ts';
+import type { MemberRecord } from '../../replica/disk/member-record.ts';
 
 const maxFormer = 64;
 const maxForks = 8;

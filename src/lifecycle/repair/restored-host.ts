@@ -5,8 +5,8 @@ import type { DataDirectory } from '../../storage/data-directory.ts';
 import type { Clock } from '../../system/clock.ts';
 import type { Randomness } from '../../system/randomness.ts';
 import { isDamageError } from '../../replica/disk/diagnose-damage.ts';
+import type { MemberRecord } from '../../replica/disk/member-record.ts';
 import { openCluster } from '../../replica/disk/open-cluster.ts';
-import type { MemberRecord } from '../../replica/shared/member-record.ts';
 import { recoverOnDisk } from './recover-on-disk.ts';
 
 interface RestoredHost {

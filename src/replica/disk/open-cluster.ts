@@ -11,7 +11,7 @@ import { logger } from '../../system/logger.ts';
 import { withAppliedMarks } from './applied-mark.ts';
 import { Disk } from './disk.ts';
 import { diagnoseDamage, type DamageDiagnosis } from './diagnose-damage.ts';
-import type { MemberRecord } from '../shared/member-record.ts';
+import type { MemberRecord } from './member-record.ts';
 import { PurgeRecord } from './purge-record.ts';
 import { restoreNewest, type RestoredState } from './restore-state.ts';
 

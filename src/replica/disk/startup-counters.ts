@@ -2,7 +2,7 @@ import { createHmac } from 'node:crypto';
 import type { PeerFrame, StartupId } from '../../network/types.ts';
 import type { MemberId } from '../../raft/types.ts';
 import type { KnownStartup } from '../../storage/types.ts';
-import type { MemberRecord } from '../shared/member-record.ts';
+import type { MemberRecord } from './member-record.ts';
 
 type StartKnownFrame = Extract<PeerFrame, { type: 'start-known' }>;
 

@@ -9,7 +9,7 @@ import { Member, type MemberOptions } from '../../../src/member/member.ts';
 import { asInWorker } from '../../sync/routing/support/as-in-worker.ts';
 import type { MemberPorts } from '../../../src/member/ports.ts';
 import { handleRequest, type Client, type Handlers } from '../../../src/lifecycle/server/rpc.ts';
-import { MemberRecord } from '../../../src/replica/shared/member-record.ts';
+import { MemberRecord } from '../../../src/replica/disk/member-record.ts';
 import type { Random } from '../../../src/simulation/shared/random.ts';
 import { pathsIn, type DataDirectory } from '../../../src/storage/data-directory.ts';
 import { localTime, delay } from '../../../src/system/clock.ts';

@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { MemberRecord } from '../../../src/replica/shared/member-record.ts';
+import { MemberRecord } from '../../../src/replica/disk/member-record.ts';
 import { nodeFiles } from '../../../src/storage/files/file-layer.ts';
 import { startSession } from '../../../src/storage/identity/member-file.ts';
 
