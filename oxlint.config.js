@@ -47,7 +47,8 @@ export default defineConfig({
     },
     {
       files: [
-        'src/{cluster,notebook,membership,replica/raft,replica/shared}/**/*.ts',
+        'src/{cluster,notebook,membership,replica/raft}/**/*.ts',
+        'src/rpc/*.ts',
         'src/system/{emitter,serial-queue,time-slices,paced-batches}.ts',
       ],
       rules: {

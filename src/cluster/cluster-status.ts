@@ -3,9 +3,9 @@ import { supportedFeatureLevel } from '../notes/supported-level.ts';
 import { isMember, isObserver, isVoter, membersOf } from '../raft/configuration.ts';
 import { limits } from '../raft/limits.ts';
 import type { MemberId, RaftStatus } from '../raft/types.ts';
-import { fingerprint } from '../replica/shared/names.ts';
 import type { ClusterParts } from './cluster-parts.ts';
 import { outdatedMembers } from '../membership/peers/outdated-members.ts';
+import { fingerprint } from '../rpc/names.ts';
 import { appVersion } from '../system/version.ts';
 import { appVersions } from './nearby-status.ts';
 

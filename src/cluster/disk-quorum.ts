@@ -1,10 +1,10 @@
 import type { DiskState } from '../network/types.ts';
 import { isVoter, quorumOf } from '../raft/configuration.ts';
 import type { MemberId } from '../raft/types.ts';
-import { obstacles, SavingPausedError, type ApiError } from '../replica/errors.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
 import type { Consensus } from '../replica/raft/consensus.ts';
 import type { Disk } from '../replica/disk/disk.ts';
+import { obstacles, SavingPausedError, type ApiError } from '../rpc/errors.ts';
 
 export interface DiskQuorumOptions {
   readonly self: MemberId;

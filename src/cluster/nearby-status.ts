@@ -2,7 +2,7 @@ import type { NearbyStatus } from '../api/contract.ts';
 import { isBlank, type NearbyPeer } from '../network/types.ts';
 import { sanitizeName } from '../notes/text/names.ts';
 import { limits } from '../notes/types.ts';
-import { fingerprint } from '../replica/shared/names.ts';
+import { fingerprint } from '../rpc/names.ts';
 
 type Laptop = NearbyStatus['alone'][number];
 type ClusterWithLaptops = Omit<NearbyStatus['clusters'][number], 'laptops'> & { readonly laptops: Laptop[] };

@@ -1,8 +1,8 @@
 /** Connects, starts and stops the parts that `createParts` has created. */
 import type { PeerFrame } from '../network/types.ts';
 import { quorumOf } from '../raft/configuration.ts';
+import { ApiError, divergedError, messageOf, SavingPausedError } from '../rpc/errors.ts';
 import { backgroundDelay } from '../system/clock.ts';
-import { ApiError, divergedError, messageOf, SavingPausedError } from '../replica/errors.ts';
 import type { ClusterParts } from './cluster-parts.ts';
 
 /** How long shutdown waits for the commit index to be persisted. */

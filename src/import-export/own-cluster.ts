@@ -6,7 +6,7 @@ import type { RecoveredTexts } from '../lifecycle/recovered-text/recovered-texts
 import { notesIn, openBackup } from '../lifecycle/open-backup.ts';
 import { saveBackup } from '../lifecycle/save-backup.ts';
 import type { MemberRecord } from '../replica/disk/member-record.ts';
-import { requireName } from '../replica/shared/names.ts';
+import { requireName } from '../rpc/names.ts';
 import { withLocalChanges } from './local-backup.ts';
 import { notesSource, type NotesSources } from './shared/notes-source.ts';
 

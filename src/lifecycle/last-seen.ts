@@ -9,8 +9,8 @@ import type { Clock } from '../system/clock.ts';
 import { ClockJumpDetector } from '../system/durations.ts';
 import { logger } from '../system/logger.ts';
 import type { ClusterParts } from '../cluster/cluster-parts.ts';
-import { messageOf } from '../replica/errors.ts';
-import type { MemberEvents } from '../replica/shared/member-events.ts';
+import { messageOf } from '../rpc/errors.ts';
+import type { MemberEvents } from '../rpc/member-events.ts';
 import { SerialQueue } from '../system/serial-queue.ts';
 import type { CurrentCluster } from './current-cluster.ts';
 

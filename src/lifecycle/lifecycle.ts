@@ -3,14 +3,7 @@ import { basename } from 'node:path';
 import type { ClusterStatus, InvitationLine, Phase } from '../api/contract.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { requireDiskSpace } from '../replica/disk/disk-trial.ts';
-import {
-  ApiError,
-  damagedError,
-  noClusterError,
-  observerError,
-  readOnlyError,
-  rejoiningError,
-} from '../replica/errors.ts';
+import { ApiError, damagedError, noClusterError, observerError, readOnlyError, rejoiningError } from '../rpc/errors.ts';
 import { readInvitation } from './joining/join-by-invite.ts';
 import type { Approval } from './joining/join-by-request.ts';
 import { JoinCoordinator, type ClusterEntry } from './joining/join-coordinator.ts';

@@ -3,7 +3,7 @@ import type { MemberId } from '../raft/types.ts';
 import { parseArchiveFolderName } from '../storage/archive.ts';
 import { logger } from '../system/logger.ts';
 import type { Cluster } from '../cluster/cluster.ts';
-import { messageOf } from '../replica/errors.ts';
+import { messageOf } from '../rpc/errors.ts';
 import { ClusterFile, migrationFile } from './cluster-file.ts';
 import type { CurrentCluster, MemberParts } from './current-cluster.ts';
 import { mergeAbandonedEpoch } from './rejoin/merge-abandoned-epoch.ts';

@@ -1,5 +1,5 @@
 import type { BackupLine } from '../api/contract.ts';
-import { ApiError } from '../replica/errors.ts';
+import { ApiError } from '../rpc/errors.ts';
 
 /** The names that the app gave to private notes up to release 0.8, whose backups have no other mark. */
 const privateNames = ['Private', '私人笔记'];

@@ -1,6 +1,6 @@
 import type { Invitation } from '../network/types.ts';
 import { requireDiskSpace } from '../replica/disk/disk-trial.ts';
-import { ApiError } from '../replica/errors.ts';
+import { ApiError } from '../rpc/errors.ts';
 import type { CurrentCluster, MemberParts } from './current-cluster.ts';
 import { JoinByInvite, joiningError } from './joining/join-by-invite.ts';
 import type { Approval } from './joining/join-by-request.ts';

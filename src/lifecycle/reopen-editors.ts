@@ -1,5 +1,5 @@
 import type { NoteId } from '../notes/types.ts';
-import type { MemberEvents } from '../replica/shared/member-events.ts';
+import type { MemberEvents } from '../rpc/member-events.ts';
 import type { Lifecycle } from './lifecycle.ts';
 
 /** Makes every editor reopen its note as soon as a stopped cluster has a successor: after a recovery, a repair or a rejoin. */

@@ -1,7 +1,7 @@
 import { logger } from '../system/logger.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { requireDiskSpace, nothingChangedError } from '../replica/disk/disk-trial.ts';
-import { damagedError, messageOf, noClusterError } from '../replica/errors.ts';
+import { damagedError, messageOf, noClusterError } from '../rpc/errors.ts';
 import { recoverOnDisk } from './repair/recover-on-disk.ts';
 import type { CurrentCluster, MemberParts } from './current-cluster.ts';
 

@@ -9,7 +9,7 @@ import { pathsIn, type DataDirectory } from '../storage/data-directory.ts';
 import { makeDirectoryDurably } from '../storage/files/durable-file.ts';
 import { logger } from '../system/logger.ts';
 import { requireDiskSpace, nothingChangedError } from '../replica/disk/disk-trial.ts';
-import { messageOf } from '../replica/errors.ts';
+import { messageOf } from '../rpc/errors.ts';
 import type { ClusterBootstrap } from './cluster-bootstrap.ts';
 
 const stagedPath = ({ path }: DataDirectory): string => join(path, 'staged');

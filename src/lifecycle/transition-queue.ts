@@ -1,6 +1,6 @@
 import type { DiskRetry } from '../replica/disk/disk-retry.ts';
-import { ApiError } from '../replica/errors.ts';
-import type { MemberEvents } from '../replica/shared/member-events.ts';
+import { ApiError } from '../rpc/errors.ts';
+import type { MemberEvents } from '../rpc/member-events.ts';
 import { SerialQueue } from '../system/serial-queue.ts';
 
 /** Serialises entering and leaving clusters. */

@@ -1,10 +1,10 @@
 import { join } from 'node:path';
 import { unsentInNotes, type UnsentInNote, type UnsentResults } from '../api/notes/unsent.ts';
+import { ApiError, messageOf } from '../rpc/errors.ts';
+import { fileError } from '../rpc/file-errors.ts';
 import { writeFileDurably } from '../storage/files/durable-file.ts';
 import { readOptionalJson } from '../storage/files/optional-json.ts';
-import { ApiError, messageOf } from '../replica/errors.ts';
 import type { MemberParts } from './current-cluster.ts';
-import { fileError } from '../replica/shared/file-errors.ts';
 import { SerialQueue } from '../system/serial-queue.ts';
 
 const maxBytes = 8 * 1024 * 1024;

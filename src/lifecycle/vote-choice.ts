@@ -1,7 +1,7 @@
 import type { VoteRule } from '../raft/types.ts';
 import type { ClusterParts } from '../cluster/cluster-parts.ts';
-import { ApiError } from '../replica/errors.ts';
-import type { MemberEvents } from '../replica/shared/member-events.ts';
+import { ApiError } from '../rpc/errors.ts';
+import type { MemberEvents } from '../rpc/member-events.ts';
 import type { CurrentCluster } from './current-cluster.ts';
 
 type VoteChoiceParts = Pick<ClusterParts, 'consensus' | 'self' | 'trusted'>;

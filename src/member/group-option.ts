@@ -3,8 +3,8 @@ import type { ErrorCode } from '../api/contract.ts';
 import { inviteIdOf, inviteKey } from '../network/invite/invite-proof.ts';
 import type { Invitation } from '../network/types.ts';
 import { limits } from '../notes/types.ts';
-import { ApiError } from '../replica/errors.ts';
 import { readInvitation } from '../lifecycle/joining/join-by-invite.ts';
+import { ApiError } from '../rpc/errors.ts';
 import type { Member } from './member.ts';
 
 /** The `--join` or `--create` option. A service passes it on every run, so it only takes effect the first time. */

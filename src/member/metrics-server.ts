@@ -1,8 +1,8 @@
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { MetricsReport } from '../api/cluster/metrics.ts';
-import { messageOf } from '../replica/errors.ts';
 import { prometheusText } from '../replica/monitoring/metrics/prometheus.ts';
+import { messageOf } from '../rpc/errors.ts';
 
 const host = '127.0.0.1';
 const maxConnections = 16;

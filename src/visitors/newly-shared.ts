@@ -3,7 +3,7 @@ import type { NewlyShared } from '../api/contract.ts';
 import type { NoteId } from '../notes/types.ts';
 import type { Sharing } from '../notebook/sharing/sharing.ts';
 import type { Lifecycle } from '../lifecycle/lifecycle.ts';
-import type { Client, Handlers } from '../lifecycle/server/rpc.ts';
+import type { Client, Handlers } from '../rpc/server/rpc.ts';
 
 type SharingHandler<Parameters, Result> = (params: Parameters, client: Client) => Result | Promise<Result>;
 

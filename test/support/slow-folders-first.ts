@@ -11,6 +11,7 @@ const slowFolders = [
   'notebook',
   'membership',
   'replica',
+  'rpc',
   'compatibility',
   'crash',
   'bench',

@@ -11,8 +11,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { RunningMember } from '../../src/cli/members/running-member.ts';
-import { serveControlSocket } from '../../src/lifecycle/server/control-socket.ts';
-import type { Handlers } from '../../src/lifecycle/server/rpc.ts';
+import { serveControlSocket } from '../../src/rpc/server/control-socket.ts';
+import type { Handlers } from '../../src/rpc/server/rpc.ts';
 import { controlSocketPath } from '../../src/system/control-socket-path.ts';
 
 const usual = { platform: process.platform, folder: process.cwd() };

@@ -1,5 +1,5 @@
 import type { AutomaticBackupStatus } from '../../api/contract.ts';
-import { ApiError } from '../../replica/errors.ts';
+import { ApiError } from '../../rpc/errors.ts';
 import { BackupSchedule, type BackupScheduleParts } from './backup-schedule.ts';
 
 /** Lets the window load its notes first. */

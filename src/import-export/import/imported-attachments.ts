@@ -1,7 +1,7 @@
 import type { ImportRemarkKind, ImportReport } from '../../api/contract.ts';
 import { attachmentLimits, isImageName } from '../../api/attachments/attachments.ts';
 import type { ErrorCode } from '../../api/errors.ts';
-import { ApiError } from '../../replica/errors.ts';
+import { ApiError } from '../../rpc/errors.ts';
 import type { EmbeddedFiles } from './embedded-files.ts';
 import type { ImportRemarks } from './import-remarks.ts';
 import { imageExtension } from '../shared/references.ts';

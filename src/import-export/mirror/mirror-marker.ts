@@ -7,9 +7,9 @@ import { createHash, randomUUID } from 'node:crypto';
 import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { ApiError } from '../../rpc/errors.ts';
 import { errorCode } from '../../storage/errors.ts';
 import { nodeFiles } from '../../storage/files/file-layer.ts';
-import { ApiError } from '../../replica/errors.ts';
 import type { MirrorLedger } from './mirror-ledger.ts';
 import { readUserFile } from '../shared/user-files.ts';
 

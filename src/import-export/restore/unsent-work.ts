@@ -8,10 +8,10 @@ import type { RecoveredTextRecord } from '../../storage/recovered-text-store.ts'
 import type { Cluster } from '../../cluster/cluster.ts';
 import { eraserOf } from '../../notebook/catalog/bin-list.ts';
 import { recoveredTextIdOf } from '../../notebook/editing/rejected-texts.ts';
-import { fileError } from '../../replica/shared/file-errors.ts';
 import { restoreAttachments } from '../../lifecycle/cluster-bootstrap.ts';
 import type { MemberParts } from '../../lifecycle/current-cluster.ts';
 import type { OpenedBackup } from '../../lifecycle/open-backup.ts';
+import { fileError } from '../../rpc/file-errors.ts';
 
 /**
  * Returns the notes with unsent work whose text or title the cluster does not have. Any other difference is no loss: the

@@ -1,5 +1,5 @@
 import type { BackupWork } from '../../api/contract.ts';
-import type { MemberEvents } from '../../replica/shared/member-events.ts';
+import type { MemberEvents } from '../../rpc/member-events.ts';
 import { SerialQueue } from '../../system/serial-queue.ts';
 
 /** Runs one backup, export or import at a time, and shows its progress in the status. */

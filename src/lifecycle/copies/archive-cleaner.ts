@@ -1,9 +1,9 @@
 import { basename, join } from 'node:path';
+import { messageOf } from '../../rpc/errors.ts';
 import { listArchiveFolders, parseArchiveFolderName } from '../../storage/archive.ts';
 import { readMemberFile } from '../../storage/identity/member-file.ts';
 import type { Timer } from '../../system/clock.ts';
 import { logger } from '../../system/logger.ts';
-import { messageOf } from '../../replica/errors.ts';
 import { SerialQueue } from '../../system/serial-queue.ts';
 import type { MemberParts } from '../current-cluster.ts';
 import type { Lifecycle } from '../lifecycle.ts';

@@ -1,5 +1,6 @@
 import { basename, join } from 'node:path';
 import type { MemberRecord } from '../../replica/disk/member-record.ts';
+import { ApiError, messageOf } from '../../rpc/errors.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import {
   emptyDeletedFolder,
@@ -10,7 +11,6 @@ import {
 } from '../../storage/archive.ts';
 import type { ArchivedCopyRecord, MemberFile } from '../../storage/types.ts';
 import { logger } from '../../system/logger.ts';
-import { ApiError, messageOf } from '../../replica/errors.ts';
 
 /**
  * Deletes `left/<folder>` and its entry in `member.json`. Renaming the folder is the commit point: a crash before it

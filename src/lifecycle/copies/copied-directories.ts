@@ -1,11 +1,11 @@
 import { basename, join } from 'node:path';
 import type { MemberRecord } from '../../replica/disk/member-record.ts';
+import { messageOf } from '../../rpc/errors.ts';
 import { copiedFolders, parseArchiveFolderName, exists } from '../../storage/archive.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import { readMemberFile } from '../../storage/identity/member-file.ts';
 import type { ArchivedCopyRecord } from '../../storage/types.ts';
 import { logger } from '../../system/logger.ts';
-import { messageOf } from '../../replica/errors.ts';
 import { archivedCopyOfRejoin, maxArchivedCopies } from '../repair/self-repair.ts';
 
 /**

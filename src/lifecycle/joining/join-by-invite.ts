@@ -6,11 +6,11 @@ import type { Invitation, InviteAnswer, KnownMember } from '../../network/types.
 import { sanitizeName } from '../../notes/text/names.ts';
 import { supportedFeatureLevel } from '../../notes/supported-level.ts';
 import type { MemberId } from '../../raft/types.ts';
+import { ApiError } from '../../rpc/errors.ts';
+import { fingerprint } from '../../rpc/names.ts';
 import type { Clock } from '../../system/clock.ts';
 import type { Randomness } from '../../system/randomness.ts';
 import { pause, type Approval } from './join-by-request.ts';
-import { ApiError } from '../../replica/errors.ts';
-import { fingerprint } from '../../replica/shared/names.ts';
 
 export type JoinByInviteOutcome =
   | { readonly type: 'approved'; readonly approval: Approval }

@@ -8,8 +8,8 @@ import { supportedFeatureLevel } from '../../notes/supported-level.ts';
 import type { Clock } from '../../system/clock.ts';
 import type { Randomness } from '../../system/randomness.ts';
 import { isOutdated } from '../../membership/peers/outdated-members.ts';
-import { ApiError } from '../../replica/errors.ts';
-import { fingerprint } from '../../replica/shared/names.ts';
+import { ApiError } from '../../rpc/errors.ts';
+import { fingerprint } from '../../rpc/names.ts';
 
 type Failure = Extract<Phase, { type: 'join-failed' }>['reason'];
 type RequestNetwork = Pick<Network, 'join' | 'hello' | 'nearby'>;

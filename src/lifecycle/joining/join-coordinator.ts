@@ -2,11 +2,11 @@ import type { InvitationLine, Phase } from '../../api/contract.ts';
 import type { Network } from '../../network/network.ts';
 import type { NearbyPeer } from '../../network/types.ts';
 import type { MemberRecord } from '../../replica/disk/member-record.ts';
+import { ApiError } from '../../rpc/errors.ts';
+import type { MemberEvents } from '../../rpc/member-events.ts';
+import { requireName } from '../../rpc/names.ts';
 import type { Clock } from '../../system/clock.ts';
 import type { Randomness } from '../../system/randomness.ts';
-import { ApiError } from '../../replica/errors.ts';
-import type { MemberEvents } from '../../replica/shared/member-events.ts';
-import { requireName } from '../../replica/shared/names.ts';
 import type { SerialQueue } from '../../system/serial-queue.ts';
 import { invitationLine, JoinByInvite, joiningError, readInvitation } from './join-by-invite.ts';
 import {

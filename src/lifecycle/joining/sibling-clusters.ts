@@ -1,5 +1,5 @@
 import { siblingsSchema, type Siblings } from '../../api/shell/member-summary.ts';
-import { ApiError } from '../../replica/errors.ts';
+import { ApiError } from '../../rpc/errors.ts';
 
 /**
  * The clusters that the app's other members on this laptop are in. Joining one of them would put two votes on one disk,

@@ -1,6 +1,6 @@
 import { backgroundDelay, nextTurn } from '../../system/clock.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
-import { noClusterError } from '../../replica/errors.ts';
+import { noClusterError } from '../../rpc/errors.ts';
 
 const checkIntervalMs = 50;
 

@@ -2,9 +2,9 @@ import type { RepairStep } from '../../api/contract.ts';
 import type { Network } from '../../network/network.ts';
 import type { JoinAnswer, KnownMember, RemovalRecord } from '../../network/types.ts';
 import { sanitizeName } from '../../notes/text/names.ts';
+import { fingerprint } from '../../rpc/names.ts';
 import type { Clock } from '../../system/clock.ts';
 import { type Approval, pause } from '../joining/join-by-request.ts';
-import { fingerprint } from '../../replica/shared/names.ts';
 
 export type RepairOutcome =
   { readonly type: 'approved'; readonly approval: Approval } | RemovalRecord | { readonly type: 'cancelled' };

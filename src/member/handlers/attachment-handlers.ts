@@ -1,7 +1,7 @@
 import type { FileResults } from '../../api/attachments/files.ts';
 import type { ImageResults } from '../../api/attachments/images.ts';
 import { ImageAssembler } from '../../notebook/attachments/image-assembler.ts';
-import type { Client, Handlers } from '../../lifecycle/server/rpc.ts';
+import type { Client, Handlers } from '../../rpc/server/rpc.ts';
 import type { HandlerContext } from './handler-context.ts';
 
 /** Implements the methods for images and other files. */

@@ -1,5 +1,5 @@
 import type { Events, EventTopic } from '../../api/contract.ts';
-import type { Client } from '../../lifecycle/server/rpc.ts';
+import type { Client } from '../../rpc/server/rpc.ts';
 import type { Member } from '../member.ts';
 
 export const logLinesInEvents = 50;

@@ -1,4 +1,4 @@
-import type { Handlers } from '../../lifecycle/server/rpc.ts';
+import type { Handlers } from '../../rpc/server/rpc.ts';
 import { withSharedNoteReporting } from '../../visitors/newly-shared.ts';
 import type { Member } from '../member.ts';
 import { handlerContextOf } from './handler-context.ts';

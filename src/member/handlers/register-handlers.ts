@@ -1,6 +1,6 @@
 import type { RegisterResults } from '../../api/notes/registers.ts';
 import { committedIndex } from '../../replica/raft/proposals.ts';
-import type { Handlers } from '../../lifecycle/server/rpc.ts';
+import type { Handlers } from '../../rpc/server/rpc.ts';
 import type { HandlerContext } from './handler-context.ts';
 
 /** Implements the methods of `src/api/notes/registers.ts`. */

@@ -19,8 +19,8 @@ import type { NoteId } from '../../notes/types.ts';
 import { rebaseReview } from '../../word/review/review-edit.ts';
 import { sliceMs } from '../../notebook/catalog/local-texts.ts';
 import { requireTextHash } from '../../notebook/editing/script-edits.ts';
-import { ApiError } from '../../replica/errors.ts';
-import type { Handlers, ValidatedParams } from '../../lifecycle/server/rpc.ts';
+import { ApiError } from '../../rpc/errors.ts';
+import type { Handlers, ValidatedParams } from '../../rpc/server/rpc.ts';
 import { runInSlices } from '../../system/time-slices.ts';
 import type { HandlerContext } from './handler-context.ts';
 

@@ -1,7 +1,7 @@
 import type { TagProgress, TagResults } from '../../api/contract.ts';
 import type { ColourTagPredicate } from '../../notebook/catalog/note-index.ts';
-import { ApiError } from '../../replica/errors.ts';
-import type { Client, Handlers } from '../../lifecycle/server/rpc.ts';
+import { ApiError } from '../../rpc/errors.ts';
+import type { Client, Handlers } from '../../rpc/server/rpc.ts';
 import { previewStep } from '../../visitors/links/sharing-preview.ts';
 import type { HandlerContext } from './handler-context.ts';
 

@@ -1,6 +1,6 @@
 import type { JoinAnswer, JoinRequest } from '../../network/types.ts';
 import type { MemberId } from '../../raft/types.ts';
-import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
+import type { ClusterEvents } from '../../rpc/cluster-events.ts';
 
 /** The maximum number of pending requests, so that fake identities cannot bury real ones in a long list. */
 const maxRequests = 16;

@@ -1,8 +1,8 @@
 import { isOpen, isOpenOrReopenable } from '../../notes/state/invite-table.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { MemberId } from '../../raft/types.ts';
-import { ApiError } from '../../replica/errors.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
+import { ApiError } from '../../rpc/errors.ts';
 import type { AdmissionRecord } from './admission-record.ts';
 
 export interface RemovalsOptions {

@@ -2,7 +2,7 @@ import type { Network } from '../../network/network.ts';
 import type { MemberId } from '../../raft/types.ts';
 import type { Clock, Timer } from '../../system/clock.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
-import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
+import type { ClusterEvents } from '../../rpc/cluster-events.ts';
 import { Emitter } from '../../system/emitter.ts';
 import type { ConnectedPeers } from './connected-peers.ts';
 import type { MemberDirectory } from './member-directory.ts';

@@ -3,7 +3,7 @@ import { MemberColors } from '../../notes/state/member-colors.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { sanitizeName } from '../../notes/text/names.ts';
 import type { MemberId } from '../../raft/types.ts';
-import { fingerprint } from '../../replica/shared/names.ts';
+import { fingerprint } from '../../rpc/names.ts';
 import { Emitter } from '../../system/emitter.ts';
 import { maxIntroduced, type TrustedPeers } from './trusted-peers.ts';
 

@@ -4,7 +4,7 @@ import { membersOf } from '../../raft/configuration.ts';
 import { asLogIndex, type MemberId, type RaftStatus } from '../../raft/types.ts';
 import type { Clock } from '../../system/clock.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
-import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
+import type { ClusterEvents } from '../../rpc/cluster-events.ts';
 import { Throttle } from '../../system/emitter.ts';
 import type { ConnectedPeers } from './connected-peers.ts';
 

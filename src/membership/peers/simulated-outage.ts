@@ -1,6 +1,6 @@
 import type { Network } from '../../network/network.ts';
+import type { MemberEvents } from '../../rpc/member-events.ts';
 import type { Clock, Timer } from '../../system/clock.ts';
-import type { MemberEvents } from '../../replica/shared/member-events.ts';
 
 const unpluggedMs = 20_000;
 

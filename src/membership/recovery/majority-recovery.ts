@@ -9,7 +9,6 @@ import { fullMembersOf, isMember, isObserver, membersOf, quorumOf } from '../../
 import { asMemberId, type MemberId } from '../../raft/types.ts';
 import type { RecoveryFacts } from '../../storage/types.ts';
 import type { Clock } from '../../system/clock.ts';
-import { ApiError } from '../../replica/errors.ts';
 import type { AbsenceTracker } from './absence-tracker.ts';
 import type { NeighboursWithLeader } from './neighbours-with-leader.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
@@ -17,7 +16,8 @@ import type { ClusterIdentity, MemberDirectory } from '../peers/member-directory
 import { isOutdated, outdatedMembers } from '../peers/outdated-members.ts';
 import type { Introduction, TrustedPeers } from '../peers/trusted-peers.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
-import { fingerprint } from '../../replica/shared/names.ts';
+import { ApiError } from '../../rpc/errors.ts';
+import { fingerprint } from '../../rpc/names.ts';
 import { decodeFacts, encodeFacts, type RecoveryPlan } from './recovery-facts.ts';
 
 export interface MajorityRecoveryOptions {

@@ -2,7 +2,7 @@ import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { MemberId } from '../../raft/types.ts';
 import { delay, type Clock } from '../../system/clock.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
-import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
+import type { ClusterEvents } from '../../rpc/cluster-events.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
 
 export interface NeighboursWithLeaderOptions {

@@ -1,11 +1,11 @@
 import type { JoinAnswer, JoinRequest } from '../../network/types.ts';
 import type { ConfigurationChange, MemberId } from '../../raft/types.ts';
 import type { Clock } from '../../system/clock.ts';
-import { ApiError } from '../../replica/errors.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
 import type { MemberDirectory } from '../peers/member-directory.ts';
 import type { TrustedPeers } from '../peers/trusted-peers.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
+import { ApiError } from '../../rpc/errors.ts';
 import type { FormerMembers } from './former-members.ts';
 import type { SuspendedInvites } from './suspended-invites.ts';
 

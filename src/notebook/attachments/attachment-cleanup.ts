@@ -3,10 +3,10 @@ import { ClockJumpDetector, maxAgeingWhileOffMs } from '../../system/durations.t
 import { logger } from '../../system/logger.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import type { Divergence } from '../../membership/divergence/divergence.ts';
-import { ApiError, messageOf } from '../../replica/errors.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
-import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
 import type { MajorityRecovery } from '../../membership/recovery/majority-recovery.ts';
+import type { ClusterEvents } from '../../rpc/cluster-events.ts';
+import { ApiError, messageOf } from '../../rpc/errors.ts';
 import type { AttachmentUsage } from './attachment-usage.ts';
 
 export interface AttachmentCleanupOptions {

@@ -5,10 +5,10 @@ import type { Clock } from '../../system/clock.ts';
 import { logger } from '../../system/logger.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import type { Attachment } from './identify-image.ts';
-import { messageOf } from '../../replica/errors.ts';
 import type { ConnectedPeers } from '../../membership/peers/connected-peers.ts';
-import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
 import type { Disk } from '../../replica/disk/disk.ts';
+import type { ClusterEvents } from '../../rpc/cluster-events.ts';
+import { messageOf } from '../../rpc/errors.ts';
 import type { AttachmentHolders } from './attachment-holders.ts';
 import { AttachmentReceiver } from './attachment-transfer.ts';
 

@@ -1,13 +1,13 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { attachmentLimits, isAttachmentName, typeOfAttachment } from '../../api/attachments/attachments.ts';
+import { ApiError, messageOf } from '../../rpc/errors.ts';
 import { listIfPresent } from '../../storage/archive.ts';
 import { isDiskFull, nullIfMissing } from '../../storage/errors.ts';
 import { makeDirectoryDurably, writeFileDurably } from '../../storage/files/durable-file.ts';
 import { nodeFiles, readWholeFile, type FileLayer } from '../../storage/files/file-layer.ts';
 import { systemClock, type Clock, type Timer } from '../../system/clock.ts';
 import { logger } from '../../system/logger.ts';
-import { ApiError, messageOf } from '../../replica/errors.ts';
 import { Emitter } from '../../system/emitter.ts';
 import { SerialQueue } from '../../system/serial-queue.ts';
 import { readIndex, writeIndex, type AttachmentMarks, type StoredAttachment } from './attachment-index.ts';

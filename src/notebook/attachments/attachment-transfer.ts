@@ -3,6 +3,7 @@ import { typeOfAttachment } from '../../api/attachments/attachments.ts';
 import { ProtocolError, UnreachableError } from '../../network/errors.ts';
 import { networkLimits } from '../../network/protocols.ts';
 import type { RequestResponder, RequestStream } from '../../network/types.ts';
+import type { ProgressClock } from '../../rpc/time-limits.ts';
 import { DecodeError, guardDecode, required, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 import { delay, type Clock } from '../../system/clock.ts';
@@ -14,7 +15,6 @@ import {
   type ReleaseResponse,
   type ReleaseRequest,
 } from './release-request.ts';
-import type { ProgressClock } from '../../replica/shared/time-limits.ts';
 
 type NeedsOfLaptop = (question: ReleaseRequest) => Promise<ReleaseResponse>;
 

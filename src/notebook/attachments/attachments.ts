@@ -16,9 +16,10 @@ import {
 } from './identify-image.ts';
 import type { NoteListChanges } from '../editing/note-list-changes.ts';
 import type { ConnectedPeers } from '../../membership/peers/connected-peers.ts';
-import { ApiError, missingAttachmentError } from '../../replica/errors.ts';
-import type { MemberEvents } from '../../replica/shared/member-events.ts';
-import { fileError } from '../../replica/shared/file-errors.ts';
+import { ApiError, missingAttachmentError } from '../../rpc/errors.ts';
+import { fileError } from '../../rpc/file-errors.ts';
+import type { MemberEvents } from '../../rpc/member-events.ts';
+import { scheduleTimeout, ProgressClock } from '../../rpc/time-limits.ts';
 import { AttachmentCleanup, type AttachmentCleanupOptions } from './attachment-cleanup.ts';
 import { AttachmentFetcher, type AttachmentFetcherOptions } from './attachment-fetcher.ts';
 import { AttachmentHolders } from './attachment-holders.ts';
@@ -26,7 +27,6 @@ import { AttachmentRelease, type AttachmentReleaseOptions } from './attachment-r
 import { AttachmentUsage, type AttachmentUsageOptions } from './attachment-usage.ts';
 import { largestFiles } from './largest-files.ts';
 import { MissingAttachments } from './missing-attachments.ts';
-import { scheduleTimeout, ProgressClock } from '../../replica/shared/time-limits.ts';
 import { Emitter, Throttle } from '../../system/emitter.ts';
 
 export type AttachmentsOptions = AttachmentFetcherOptions &

@@ -7,8 +7,8 @@ import {
   typeOfFile,
 } from '../../api/attachments/attachments.ts';
 import { turnedSize, turnOf } from '../../api/files/orientation.ts';
+import { ApiError } from '../../rpc/errors.ts';
 import { nextTurn, systemClock } from '../../system/clock.ts';
-import { ApiError } from '../../replica/errors.ts';
 
 export interface Attachment {
   readonly name: string;

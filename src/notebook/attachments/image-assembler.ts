@@ -1,6 +1,6 @@
 import { attachmentLimits } from '../../api/attachments/attachments.ts';
 import type { Params } from '../../api/contract.ts';
-import { ApiError } from '../../replica/errors.ts';
+import { ApiError } from '../../rpc/errors.ts';
 import { imageTooLargeError } from './identify-image.ts';
 
 export type ImageChunk = Params<'images.addPiece'>;

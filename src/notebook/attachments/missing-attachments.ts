@@ -1,7 +1,7 @@
+import { messageOf } from '../../rpc/errors.ts';
 import type { Clock } from '../../system/clock.ts';
 import { logger } from '../../system/logger.ts';
 import type { AttachmentStore } from './attachment-store.ts';
-import { messageOf } from '../../replica/errors.ts';
 import type { AttachmentFetcher } from './attachment-fetcher.ts';
 import type { AttachmentHolders } from './attachment-holders.ts';
 import type { AttachmentUsage } from './attachment-usage.ts';

@@ -18,15 +18,15 @@ import type { NotesState } from '../../notes/state/state-machine.ts';
 import { createUniqueNamer } from '../../text/comment-threads.ts';
 import type { ClosedThread, NoteId } from '../../notes/types.ts';
 import type { Clock } from '../../system/clock.ts';
-import { ApiError } from '../../replica/errors.ts';
 import type { Documents } from '../editing/documents.ts';
 import type { MemberDirectory } from '../../membership/peers/member-directory.ts';
+import { ApiError } from '../../rpc/errors.ts';
+import type { TimeLimit } from '../../rpc/time-limits.ts';
 import type { ComparedLine } from './changed-lines.ts';
 import { outcomeLines } from './closed-thread-lines.ts';
 import { TopItems } from './top-items.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 import { DeadlineNoteIterator } from './deadline-note-iterator.ts';
-import type { TimeLimit } from '../../replica/shared/time-limits.ts';
 import { runInSlices } from '../../system/time-slices.ts';
 
 export interface AgendaOptions extends TextSources {

@@ -1,6 +1,6 @@
 import type { LineOrigin } from '../../api/notes/inbox.ts';
 import type { NoteId } from '../../notes/types.ts';
-import { fileError } from '../../replica/shared/file-errors.ts';
+import { fileError } from '../../rpc/file-errors.ts';
 
 /** The local state of an inbox line. */
 export interface InboxMark {

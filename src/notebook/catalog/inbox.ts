@@ -2,8 +2,8 @@ import { compareMentions, compareTasks, inboxRows } from '../../api/notes/inbox-
 import type { InboxMention, InboxResults, InboxTask, LineOrigin, PartialList } from '../../api/notes/inbox.ts';
 import type { SearchableNote } from '../../search/search-notes.ts';
 import type { NoteId } from '../../notes/types.ts';
+import { ApiError } from '../../rpc/errors.ts';
 import type { Clock } from '../../system/clock.ts';
-import { ApiError } from '../../replica/errors.ts';
 import { runInSlices } from '../../system/time-slices.ts';
 import type { Agenda, InboxItem } from './agenda.ts';
 import type { ChangeTimes } from './change-times.ts';

@@ -1,7 +1,7 @@
 import type { NoteId } from '../../notes/types.ts';
+import type { ApiError } from '../../rpc/errors.ts';
+import { scheduleTimeout, type TimeLimit } from '../../rpc/time-limits.ts';
 import type { Clock } from '../../system/clock.ts';
-import type { ApiError } from '../../replica/errors.ts';
-import { scheduleTimeout, type TimeLimit } from '../../replica/shared/time-limits.ts';
 
 interface CommitWaiter {
   /** The command's number within its note's session. */

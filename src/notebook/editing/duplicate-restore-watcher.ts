@@ -3,9 +3,9 @@ import type { Events } from '../../api/contract.ts';
 import { remoteClientId } from '../../sync/session/local-document.ts';
 import { DuplicateRestores, type EditSource } from '../../text/duplicate-restores.ts';
 import type { NoteId } from '../../notes/types.ts';
+import { ApiError } from '../../rpc/errors.ts';
+import type { MemberEvents } from '../../rpc/member-events.ts';
 import type { Clock } from '../../system/clock.ts';
-import { ApiError } from '../../replica/errors.ts';
-import type { MemberEvents } from '../../replica/shared/member-events.ts';
 import type { Documents, LocalNote } from './documents.ts';
 
 export interface DuplicateRestoreWatcherOptions {

@@ -1,6 +1,6 @@
 import type { NoteId } from '../../notes/types.ts';
+import type { MemberEvents, NoteListChange } from '../../rpc/member-events.ts';
 import type { Clock } from '../../system/clock.ts';
-import type { MemberEvents, NoteListChange } from '../../replica/shared/member-events.ts';
 import { Emitter, Throttle } from '../../system/emitter.ts';
 
 const intervalMs = 250;

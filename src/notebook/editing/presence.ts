@@ -7,10 +7,10 @@ import { sanitizeName } from '../../notes/text/names.ts';
 import type { TextSelection } from '../../text/selections.ts';
 import type { MemberId } from '../../raft/types.ts';
 import type { Clock } from '../../system/clock.ts';
-import { ApiError } from '../../replica/errors.ts';
 import type { ConnectedPeers } from '../../membership/peers/connected-peers.ts';
 import type { OwnLaptops } from '../../membership/peers/own-laptops.ts';
-import type { MemberEvents } from '../../replica/shared/member-events.ts';
+import { ApiError } from '../../rpc/errors.ts';
+import type { MemberEvents } from '../../rpc/member-events.ts';
 import { Emitter, Throttle } from '../../system/emitter.ts';
 import { SelectionMapper, type SelectionMapperOptions } from './selection-mapper.ts';
 

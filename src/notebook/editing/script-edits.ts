@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import type { Text } from '@codemirror/state';
 import type { Splice } from '../../notes/text/splices.ts';
-import { ApiError } from '../../replica/errors.ts';
+import { ApiError } from '../../rpc/errors.ts';
 
 /** Returns the hash for conditional edits. It depends only on the text, so it survives a restart and needs no majority. */
 export function textHashOf(text: string): string {

@@ -1,10 +1,10 @@
 import type { WithheldLines } from '../../sync/routing/host.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { NoteId } from '../../notes/types.ts';
+import type { ClusterEvents } from '../../rpc/cluster-events.ts';
+import { messageOf } from '../../rpc/errors.ts';
 import type { RecoveredTextStore } from '../../storage/recovered-text-store.ts';
 import { logger } from '../../system/logger.ts';
-import { messageOf } from '../../replica/errors.ts';
-import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
 import { recoveredTextIdOf, type RejectedTexts } from './rejected-texts.ts';
 
 export interface WithheldTextsOptions {

@@ -5,9 +5,9 @@ import type { AppliedFile } from '../../storage/applied-file.ts';
 import type { EditOutbox } from '../../storage/types.ts';
 import type { Clock } from '../../system/clock.ts';
 import { diskAdvice, type Disk } from '../../replica/disk/disk.ts';
-import { ApiError, messageOf } from '../../replica/errors.ts';
 import type { Consensus } from '../../replica/raft/consensus.ts';
-import type { ClusterEvents } from '../../replica/shared/cluster-events.ts';
+import type { ClusterEvents } from '../../rpc/cluster-events.ts';
+import { ApiError, messageOf } from '../../rpc/errors.ts';
 import type { RejectedTexts } from './rejected-texts.ts';
 
 export interface WriteLoopOptions {

@@ -1,13 +1,13 @@
 import type { Damage } from '../../api/contract.ts';
 import { fullMembersOf } from '../../raft/configuration.ts';
 import { asLogIndex, type Configuration, type MemberId } from '../../raft/types.ts';
+import { messageOf } from '../../rpc/errors.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import { isIoError, LogDamagedError, SnapshotDamagedError } from '../../storage/errors.ts';
 import { salvageLog, type SalvagedLog } from '../../storage/log/log-salvage.ts';
 import { openSnapshotStore } from '../../storage/snapshot/snapshot-store.ts';
 import type { MemberAddress, MemberFile, SnapshotStore } from '../../storage/types.ts';
 import { decodeCommand } from '../raft/command-codec.ts';
-import { messageOf } from '../errors.ts';
 import { decodeSnapshotMetadata, SnapshotMissingError } from './restore-state.ts';
 
 /**

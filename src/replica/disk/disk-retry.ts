@@ -1,8 +1,8 @@
+import { messageOf, PostponedError } from '../../rpc/errors.ts';
 import { errorCode, isDiskFull, isOutOfDescriptors } from '../../storage/errors.ts';
 import { delay, type Clock, type Timer } from '../../system/clock.ts';
 import { Emitter } from '../../system/emitter.ts';
 import { logger } from '../../system/logger.ts';
-import { messageOf, PostponedError } from '../errors.ts';
 
 const retryMs = 1_000;
 

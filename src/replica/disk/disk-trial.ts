@@ -1,10 +1,10 @@
 /** Checks that the disk is writable before an irreversible step, such as leaving a cluster. */
 import { join } from 'node:path';
+import { ApiError, messageOf } from '../../rpc/errors.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import { isDiskFull } from '../../storage/errors.ts';
 import { writeTemporary } from '../../storage/files/durable-file.ts';
 import { defaultSpareBytes } from '../../storage/log/log-store.ts';
-import { ApiError, messageOf } from '../errors.ts';
 
 /**
  * Writes and deletes a test file, because free space says nothing about quotas, permissions or read-only disks.

@@ -1,10 +1,10 @@
 import type { DiskStatus } from '../../api/contract.ts';
+import { ApiError, obstacles, type Obstacle } from '../../rpc/errors.ts';
 import { errorCode } from '../../storage/errors.ts';
 import type { FileLayer } from '../../storage/files/file-layer.ts';
 import type { SpaceState } from '../../storage/types.ts';
 import type { Clock, Timer } from '../../system/clock.ts';
 import { Emitter } from '../../system/emitter.ts';
-import { ApiError, obstacles, type Obstacle } from '../errors.ts';
 
 /** Below this, the user is warned while there is still time to free up space. */
 const lowBytes = 500 * 1024 * 1024;

@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { isAttachmentName } from '../../api/attachments/attachments.ts';
+import { messageOf } from '../../rpc/errors.ts';
 import { listIfPresent } from '../../storage/archive.ts';
 import { errorCode } from '../../storage/errors.ts';
 import { makeDirectoryDurably, writeFileDurably } from '../../storage/files/durable-file.ts';
 import { readWholeFile, type FileLayer } from '../../storage/files/file-layer.ts';
 import { logger } from '../../system/logger.ts';
-import { messageOf } from '../errors.ts';
 
 /**
  * Hard-links or copies the attachments in `from` into `to`, so that either folder can be deleted. Links use no extra

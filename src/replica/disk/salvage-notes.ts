@@ -1,5 +1,6 @@
 import { NotesState } from '../../notes/state/state-machine.ts';
 import { asLogIndex, type LogEntry, type LogIndex, type SnapshotMetadata } from '../../raft/types.ts';
+import { messageOf } from '../../rpc/errors.ts';
 import { exists } from '../../storage/archive.ts';
 import type { SalvagedLog } from '../../storage/log/log-salvage.ts';
 import { openSnapshotStore } from '../../storage/snapshot/snapshot-store.ts';
@@ -7,7 +8,6 @@ import type { StoragePorts } from '../../storage/data-directory.ts';
 import type { SnapshotStore } from '../../storage/types.ts';
 import type { Clock } from '../../system/clock.ts';
 import { isIoError } from '../../storage/errors.ts';
-import { messageOf } from '../errors.ts';
 import { decodeSnapshotMetadata, restoreState } from './restore-state.ts';
 import { LogReplay } from './log-replay.ts';
 

@@ -11,10 +11,11 @@ import type {
   RaftStatus,
   SnapshotMetadata,
 } from '../../raft/types.ts';
+import type { ApiError } from '../../rpc/errors.ts';
+import type { TimeLimit } from '../../rpc/time-limits.ts';
 import type { AppliedMark } from '../../storage/applied-file.ts';
 import type { LogStore } from '../../storage/types.ts';
 import type { Clock } from '../../system/clock.ts';
-import type { ApiError } from '../errors.ts';
 import type { DurationHistogram } from '../monitoring/metrics/duration-histogram.ts';
 import { TraceRecorder } from '../monitoring/trace/trace-recorder.ts';
 import type { LogCommand } from './command-codec.ts';
@@ -22,7 +23,6 @@ import { LeadershipTransfer } from './leadership-transfer.ts';
 import { MembershipChanges } from './membership-changes.ts';
 import { Proposals, type AppliedCommand } from './proposals.ts';
 import { RaftDriver, type Replica } from './raft-driver.ts';
-import type { TimeLimit } from '../shared/time-limits.ts';
 
 /** The most that non-essential traffic is slowed down by. At this factor, cursors still update twice a second. */
 const maxSlowness = 5;

@@ -1,7 +1,7 @@
 import type { MemberId, TransferOutcome } from '../../raft/types.ts';
+import { ApiError, busyError, noMajorityError, observerError } from '../../rpc/errors.ts';
+import { timeoutError } from '../../rpc/time-limits.ts';
 import { delay, type Clock } from '../../system/clock.ts';
-import { ApiError, busyError, noMajorityError, observerError } from '../errors.ts';
-import { timeoutError } from '../shared/time-limits.ts';
 import { isRetryable, type RetryableReason } from './retryable-refusals.ts';
 
 type TransferRefusalReason = Extract<TransferOutcome, { type: 'refused' }>['reason'];

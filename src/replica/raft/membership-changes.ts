@@ -1,8 +1,8 @@
 import { limits } from '../../raft/limits.ts';
 import type { ChangeOutcome, ConfigurationChange } from '../../raft/types.ts';
+import { ApiError, busyError, noMajorityError, observerError } from '../../rpc/errors.ts';
+import { timeoutError } from '../../rpc/time-limits.ts';
 import { delay, type Clock } from '../../system/clock.ts';
-import { ApiError, busyError, noMajorityError, observerError } from '../errors.ts';
-import { timeoutError } from '../shared/time-limits.ts';
 import { isRetryable, type RetryableReason } from './retryable-refusals.ts';
 
 type ChangeRefusalReason = Extract<ChangeOutcome, { type: 'refused' }>['reason'];

@@ -1,9 +1,9 @@
 import { limits, type Command, type NoEffectReason, type Outcome } from '../../notes/types.ts';
 import type { Sequence } from '../../raft/types.ts';
+import { ApiError } from '../../rpc/errors.ts';
+import { deadlineOf, timeoutError, type TimeLimit } from '../../rpc/time-limits.ts';
 import type { Clock, Timer } from '../../system/clock.ts';
 import { encodeCommand, type LogCommand } from './command-codec.ts';
-import { ApiError } from '../errors.ts';
-import { deadlineOf, timeoutError, type TimeLimit } from '../shared/time-limits.ts';
 
 /** The outcome and log index of one of this member's commands. */
 export interface AppliedCommand {

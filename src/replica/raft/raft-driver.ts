@@ -19,11 +19,11 @@ import {
   type TraceEvent,
   type TransferOutcome,
 } from '../../raft/types.ts';
+import { ApiError } from '../../rpc/errors.ts';
+import { scheduleTimeout, ReadTimeoutError, timeoutError, type TimeLimit } from '../../rpc/time-limits.ts';
 import type { AppliedMark } from '../../storage/applied-file.ts';
 import type { LogStore } from '../../storage/types.ts';
 import type { Clock, Timer } from '../../system/clock.ts';
-import { ApiError } from '../errors.ts';
-import { scheduleTimeout, ReadTimeoutError, timeoutError, type TimeLimit } from '../shared/time-limits.ts';
 import type { DurationHistogram } from '../monitoring/metrics/duration-histogram.ts';
 import type { TraceRecorder } from '../monitoring/trace/trace-recorder.ts';
 import { DeadlineTimer } from './deadline-timer.ts';

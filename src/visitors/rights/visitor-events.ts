@@ -2,9 +2,9 @@ import { isImageName } from '../../api/attachments/attachments.ts';
 import type { FileLine } from '../../api/attachments/images.ts';
 import type { Events, EventTopic, RpcNotification } from '../../api/contract.ts';
 import type { NoteId } from '../../notes/types.ts';
-import { ApiError } from '../../replica/errors.ts';
-import { notification } from '../../lifecycle/server/rpc.ts';
-import type { NoteListChange } from '../../replica/shared/member-events.ts';
+import { ApiError } from '../../rpc/errors.ts';
+import type { NoteListChange } from '../../rpc/member-events.ts';
+import { notification } from '../../rpc/server/rpc.ts';
 import type { VisitorView } from './visitor-view.ts';
 
 /** The changes since the last batch. */

@@ -3,7 +3,7 @@ import { diffText } from '../../text/text-diff.ts';
 import type { NoteId } from '../../notes/types.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import type { LocalNote } from '../../notebook/editing/documents.ts';
-import type { ValidatedParams } from '../../lifecycle/server/rpc.ts';
+import type { ValidatedParams } from '../../rpc/server/rpc.ts';
 import type { ShareLink } from '../links/links-file.ts';
 
 /** What follows from a visitor's account of what they typed. Both changes still need the checks of an edit. */

@@ -1,7 +1,7 @@
 import { visitLimits } from '../../api/visits/visitor.ts';
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import { ImageAssembler, type ImageChunk } from '../../notebook/attachments/image-assembler.ts';
-import { ApiError } from '../../replica/errors.ts';
+import { ApiError } from '../../rpc/errors.ts';
 import { SerialQueue } from '../../system/serial-queue.ts';
 import type { ShareLink } from '../links/links-file.ts';
 

@@ -6,7 +6,7 @@ import { sanitizeName } from '../../notes/text/names.ts';
 import { surrogateSafeLength } from '../../notes/text/unicode.ts';
 import type { Clock, Timer } from '../../system/clock.ts';
 import { crowdThresholds } from '../../notebook/editing/presence.ts';
-import type { MemberEvents } from '../../replica/shared/member-events.ts';
+import type { MemberEvents } from '../../rpc/member-events.ts';
 import { Emitter } from '../../system/emitter.ts';
 import { SerialQueue } from '../../system/serial-queue.ts';
 import type { ShareLink } from '../links/links-file.ts';

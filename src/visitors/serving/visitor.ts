@@ -1,10 +1,10 @@
 import type { ErrorCode, RpcResponse, VisitorLine } from '../../api/contract.ts';
 import { visitHeartbeatMs, visitLimits, type VisitorWelcome } from '../../api/visits/visitor.ts';
+import { handleRequest, type Handlers } from '../../rpc/server/rpc.ts';
 import { delay } from '../../system/clock.ts';
 import type { Lifetime } from '../../system/durations.ts';
 import { logger } from '../../system/logger.ts';
 import type { ChannelCloseReason, ChannelMessage, VisitorBatch } from '../../visit/channel.ts';
-import { handleRequest, type Handlers } from '../../lifecycle/server/rpc.ts';
 import { SerialQueue } from '../../system/serial-queue.ts';
 import type { ShareLink } from '../links/links-file.ts';
 import { VisitorEvents } from '../rights/visitor-events.ts';

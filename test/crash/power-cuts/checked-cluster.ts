@@ -1,5 +1,5 @@
 import type { Cluster } from '../../../src/cluster/cluster.ts';
-import { ApiError } from '../../../src/replica/errors.ts';
+import { ApiError } from '../../../src/rpc/errors.ts';
 import { readLog } from '../../../src/storage/log/log-reader.ts';
 import { findWordErrors } from '../written-words.ts';
 import type { CrashRunner } from './crash-runner.ts';

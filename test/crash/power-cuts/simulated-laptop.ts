@@ -1,6 +1,5 @@
 import type { Cluster } from '../../../src/cluster/cluster.ts';
 import { defaultDigestPolicy } from '../../../src/membership/divergence/divergence.ts';
-import { MemberEvents } from '../../../src/replica/shared/member-events.ts';
 import { DiskRetry } from '../../../src/replica/disk/disk-retry.ts';
 import { StartupCounters } from '../../../src/replica/disk/startup-counters.ts';
 import { Lifecycle } from '../../../src/lifecycle/lifecycle.ts';
@@ -8,6 +7,7 @@ import { MemberMetrics } from '../../../src/replica/monitoring/metrics/member-me
 import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
 import type { MemberId } from '../../../src/raft/types.ts';
 import { MemberRecord } from '../../../src/replica/disk/member-record.ts';
+import { MemberEvents } from '../../../src/rpc/member-events.ts';
 import { pathsIn, type DataDirectory } from '../../../src/storage/data-directory.ts';
 import { RecoveredTextStore } from '../../../src/storage/recovered-text-store.ts';
 import { systemClock } from '../../../src/system/clock.ts';

@@ -4,9 +4,9 @@ import { mkdtemp, rm, symlink, truncate } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { ApiError } from '../../../src/replica/errors.ts';
 import { referencesIn } from '../../../src/import-export/shared/references.ts';
 import { tagsAndLinksOf } from '../../../src/markdown/note-contents.ts';
+import { ApiError } from '../../../src/rpc/errors.ts';
 import { convertedNotes } from '../../member/support/converted-notes.ts';
 import { icon, iconAddress, writeFolder, type FolderContents } from '../../member/support/folders.ts';
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { noMajorityError, obstacles, SavingPausedError, type ApiError } from '../../../src/replica/errors.ts';
 import { addNotes } from '../../../src/import-export/import/add-notes.ts';
 import { originOf } from '../../../src/import-export/import/imported-ids.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
+import { noMajorityError, obstacles, SavingPausedError, type ApiError } from '../../../src/rpc/errors.ts';
 import { clusterOfOne } from '../../member/support/cluster-of-one.ts';
 
 const fullDisk = "This laptop's disk is full. Free some disk space, then repeat the import.";

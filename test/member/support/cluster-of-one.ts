@@ -2,11 +2,11 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { ChangeSet } from '@codemirror/state';
 import type { Cluster } from '../../../src/cluster/cluster.ts';
 import { identifyFile } from '../../../src/notebook/attachments/identify-image.ts';
-import type { ApiError } from '../../../src/replica/errors.ts';
 import type { NotesState } from '../../../src/notes/state/state-machine.ts';
 import { changesToJson } from '../../../src/notes/text/change-json.ts';
 import type { Splice } from '../../../src/notes/text/splices.ts';
 import { limits, type Command } from '../../../src/notes/types.ts';
+import type { ApiError } from '../../../src/rpc/errors.ts';
 import { systemClock } from '../../../src/system/clock.ts';
 import { systemRandomness } from '../../../src/system/randomness.ts';
 

@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { InviteAges } from '../../../src/membership/joining/invite-ages.ts';
 import { Invitations } from '../../../src/membership/joining/invitations.ts';
-import { ApiError } from '../../../src/replica/errors.ts';
 import { readInvitation } from '../../../src/lifecycle/joining/join-by-invite.ts';
 import { inviteIdOf, inviteKey } from '../../../src/network/invite/invite-proof.ts';
 import type { JoinAnswer } from '../../../src/network/types.ts';
@@ -9,6 +8,7 @@ import type { Invite } from '../../../src/notes/state/invite-table.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
 import { asLogIndex, asMemberId, asTerm, type MemberId, type RaftStatus } from '../../../src/raft/types.ts';
+import { ApiError } from '../../../src/rpc/errors.ts';
 import { newKey } from '../../network/support/apps.ts';
 import { privateKeyFromProtobuf } from '@libp2p/crypto/keys';
 import { peerIdFromPrivateKey } from '@libp2p/peer-id';

@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import { ApiError, noMajorityError } from '../../../src/replica/errors.ts';
 import { minIntervalMs, Readmissions } from '../../../src/membership/recovery/readmissions.ts';
 import type { JoinAnswer, JoinRequest, RemovalRecord } from '../../../src/network/types.ts';
 import { asLogIndex, asMemberId, asTerm, type ConfigurationChange, type MemberId } from '../../../src/raft/types.ts';
+import { ApiError, noMajorityError } from '../../../src/rpc/errors.ts';
 import { systemClock } from '../../../src/system/clock.ts';
 
 const ana = asMemberId('12D3KooWAnaAnaAna');

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { Events } from '../../../src/api/contract.ts';
 import { NoteListChanges } from '../../../src/notebook/editing/note-list-changes.ts';
-import { MemberEvents, type NoteListChange } from '../../../src/replica/shared/member-events.ts';
+import { MemberEvents, type NoteListChange } from '../../../src/rpc/member-events.ts';
 import { systemClock } from '../../../src/system/clock.ts';
 import { Laptops, type MemberProcess } from '../../member/support/harness.ts';
 

@@ -1,8 +1,8 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
-import { ApiError } from '../../../src/replica/errors.ts';
 import { limits } from '../../../src/notes/types.ts';
 import type { Command } from '../../../src/notes/types.ts';
+import { ApiError } from '../../../src/rpc/errors.ts';
 import { Machine, machineWithNote, note } from '../../notes/support/commands.ts';
 import { testDocuments } from '../../member/support/documents.ts';
 

@@ -3,10 +3,10 @@ import type { DocumentState, Events, PersonLine } from '../../../src/api/contrac
 import type { LocalNote } from '../../../src/notebook/editing/documents.ts';
 import { Presence } from '../../../src/notebook/editing/presence.ts';
 import { ConnectedPeers } from '../../../src/membership/peers/connected-peers.ts';
-import { MemberEvents } from '../../../src/replica/shared/member-events.ts';
 import type { SharedSelection, PeerFrame } from '../../../src/network/types.ts';
 import { NoteSession } from '../../../src/sync/session/note-session.ts';
 import { asMemberId, type MemberId } from '../../../src/raft/types.ts';
+import { MemberEvents } from '../../../src/rpc/member-events.ts';
 import { systemClock } from '../../../src/system/clock.ts';
 import { machineWithNote, note } from '../../notes/support/commands.ts';
 import { step, story } from '../../support/story.ts';

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { LogLine } from '../../../src/api/contract.ts';
-import { ApiError } from '../../../src/replica/errors.ts';
 import { MembershipChanges } from '../../../src/replica/raft/membership-changes.ts';
 import { asLogIndex, asMemberId, type ChangeOutcome, type ConfigurationChange } from '../../../src/raft/types.ts';
+import { ApiError } from '../../../src/rpc/errors.ts';
 import { systemClock } from '../../../src/system/clock.ts';
 import {
   requestJoinAt,

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { ApiError } from '../../../src/replica/errors.ts';
 import { Proposals, type AppliedCommand } from '../../../src/replica/raft/proposals.ts';
-import { ProgressClock, type TimeLimit } from '../../../src/replica/shared/time-limits.ts';
 import { asSequence } from '../../../src/raft/types.ts';
+import { ApiError } from '../../../src/rpc/errors.ts';
+import { ProgressClock, type TimeLimit } from '../../../src/rpc/time-limits.ts';
 import { systemClock, type Clock, type Timer } from '../../../src/system/clock.ts';
 
 const command = { type: 'name-cluster', name: 'Room 4' } as const;

@@ -1,5 +1,5 @@
 /** Runs the drafts property test over many seeds, and prints the counts. A replay also prints the texts. */
-import { messageOf } from '../../../src/replica/errors.ts';
+import { messageOf } from '../../../src/rpc/errors.ts';
 import { readCommandLine } from '../../fuzz/command-line.ts';
 import { kinds, maxDuplicateRate, runDay } from './support/office-day.ts';
 

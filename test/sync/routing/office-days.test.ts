@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { messageOf } from '../../../src/replica/errors.ts';
+import { messageOf } from '../../../src/rpc/errors.ts';
 import { maxDuplicateRate, runDay } from './support/office-day.ts';
 
 /** Fixed seeds, because the rate of duplicated words is noisy over so few days. The `drafts` fuzz target runs others. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { identifyFile } from '../../../src/notebook/attachments/identify-image.ts';
 import { handlersFor } from '../../../src/member/handlers/handlers.ts';
-import type { Client } from '../../../src/lifecycle/server/rpc.ts';
+import type { Client } from '../../../src/rpc/server/rpc.ts';
 import { Reader } from '../visitors/reader.ts';
 import { binOn, clusterOf, notesOn, SplitGroup, textsOn } from './split-group.ts';
 

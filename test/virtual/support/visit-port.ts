@@ -1,5 +1,5 @@
 import type { Member } from '../../../src/member/member.ts';
-import type { MemberEvents } from '../../../src/replica/shared/member-events.ts';
+import type { MemberEvents } from '../../../src/rpc/member-events.ts';
 import type { VisitorSocket } from '../../../src/visitors/serving/guarded-socket.ts';
 import { VisitorGateway, type VisitorGatewayOptions } from '../../../src/visitors/serving/visitor-gateway.ts';
 import type { VisitPort } from '../../../src/visitors/serving/visit-server.ts';

@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import type { Method, Params, Results, SharedScope, VisitAccess } from '../../../src/api/contract.ts';
 import type { ImageLine } from '../../../src/api/attachments/images.ts';
 import { visitLimits } from '../../../src/api/visits/visitor.ts';
-import { handleRequest } from '../../../src/lifecycle/server/rpc.ts';
+import { handleRequest } from '../../../src/rpc/server/rpc.ts';
 import type { ShareLink } from '../../../src/visitors/links/links-file.ts';
 import { SharedNotes } from '../../../src/visitors/links/shared-notes.ts';
 import { VisitorEdits } from '../../../src/visitors/rights/visitor-edits.ts';

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
 import type { ImportRemark } from '../../../api/contract.ts';
-import { ApiError } from '../../../replica/errors.ts';
+import { ApiError } from '../../../rpc/errors.ts';
 import { normalizeFileName } from '../../shared/file-names.ts';
 
 export interface SourceFile {

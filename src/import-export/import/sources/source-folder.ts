@@ -1,9 +1,9 @@
 import { lstat, open, opendir, realpath } from 'node:fs/promises';
 import { basename, join, posix } from 'node:path';
 import type { ImportRemark } from '../../../api/contract.ts';
+import { ApiError } from '../../../rpc/errors.ts';
 import { errorCode } from '../../../storage/errors.ts';
 import { descriptorShortage } from '../../../storage/files/descriptor-shortage.ts';
-import { ApiError } from '../../../replica/errors.ts';
 import { readUserFile } from '../../shared/user-files.ts';
 import { maxEntries, SourceFiles, tooManyFilesError, type SourceFile } from './source-files.ts';
 

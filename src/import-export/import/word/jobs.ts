@@ -2,10 +2,10 @@
 import type { ErrorCode } from '../../../api/errors.ts';
 import type { WordSimplification } from '../../../api/import-export/word-import.ts';
 import type { ClosedThreadLine } from '../../../api/notes/threads.ts';
+import { ApiError } from '../../../rpc/errors.ts';
 import type { PendingPicture, PictureCrop } from '../../../word/pending-pictures.ts';
 import type { ReviewPlan } from '../../../word/review/plan-review.ts';
 import type { ConvertedNote } from '../../../word/word-note.ts';
-import { ApiError } from '../../../replica/errors.ts';
 
 export type WordJob =
   | { readonly type: 'note'; readonly path: string; readonly title: string }

@@ -2,9 +2,9 @@ import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
+import { ApiError } from '../../../rpc/errors.ts';
 import { errorCode } from '../../../storage/errors.ts';
 import { descriptorShortage } from '../../../storage/files/descriptor-shortage.ts';
-import { ApiError } from '../../../replica/errors.ts';
 import { SerialQueue } from '../../../system/serial-queue.ts';
 import { wordError, type WordJobResponse, type WordJob, type WordResults } from './jobs.ts';
 

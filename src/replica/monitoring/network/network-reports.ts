@@ -14,10 +14,10 @@ import type { Greeting, PeerTestStep, PeerTestTarget } from '../../../network/di
 import type { Route } from '../../../network/diagnosis/routes.ts';
 import { sanitizeName } from '../../../notes/text/names.ts';
 import { asMemberId } from '../../../raft/types.ts';
+import { ApiError } from '../../../rpc/errors.ts';
+import { fingerprint } from '../../../rpc/names.ts';
 import { Emitter } from '../../../system/emitter.ts';
 import { appVersion } from '../../../system/version.ts';
-import { ApiError } from '../../errors.ts';
-import { fingerprint } from '../../shared/names.ts';
 import { firewallCommands } from './firewall-commands.ts';
 import { networkFindings, peerTestVerdict, type ReportFacts } from './network-findings.ts';
 

@@ -1,4 +1,4 @@
-import { ApiError } from '../../errors.ts';
+import { ApiError } from '../../../rpc/errors.ts';
 import { TraceSubscription, type TraceWatcher, type TraceSubscriptionOptions } from './trace-subscription.ts';
 
 /** The maximum number of watching clients, limited because each needs a stream to every member. */

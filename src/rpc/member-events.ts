@@ -1,8 +1,8 @@
-import type { Events, Notice } from '../../api/contract.ts';
-import type { NoteId } from '../../notes/types.ts';
-import type { Clock } from '../../system/clock.ts';
-import { Emitter, Throttle } from '../../system/emitter.ts';
-import { ApiError, messageOf, PostponedError } from '../errors.ts';
+import type { Events, Notice } from '../api/contract.ts';
+import type { NoteId } from '../notes/types.ts';
+import type { Clock } from '../system/clock.ts';
+import { Emitter, Throttle } from '../system/emitter.ts';
+import { ApiError, messageOf, PostponedError } from './errors.ts';
 
 export type NoteListChange =
   { readonly type: 'changed'; readonly notes: readonly NoteId[] } | { readonly type: 'replaced' };

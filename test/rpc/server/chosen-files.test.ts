@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { absolutePath, ChosenFiles } from '../../../src/lifecycle/server/chosen-files.ts';
-import { ApiError } from '../../../src/replica/errors.ts';
+import { ApiError } from '../../../src/rpc/errors.ts';
+import { absolutePath, ChosenFiles } from '../../../src/rpc/server/chosen-files.ts';
 
 const ticketOf = (n: number): string => String(n).padStart(32, '0');
 

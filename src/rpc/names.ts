@@ -1,5 +1,5 @@
-import { isValidName } from '../../notes/text/names.ts';
-import { ApiError } from '../errors.ts';
+import { isValidName } from '../notes/text/names.ts';
+import { ApiError } from './errors.ts';
 
 /** Throws ApiError `invalid-request` unless this is a valid laptop or cluster name. */
 export function requireName(name: string): void {

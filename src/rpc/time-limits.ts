@@ -1,6 +1,6 @@
 /** Timeouts. Long jobs only time out when they stall, because any fixed limit would be too short on some network. */
-import type { Clock, Timer } from '../../system/clock.ts';
-import { ApiError } from '../errors.ts';
+import type { Clock, Timer } from '../system/clock.ts';
+import { ApiError } from './errors.ts';
 
 /** A number is a fixed timeout in milliseconds, or Infinity for none. */
 export type TimeLimit = number | StallLimit;

@@ -8,12 +8,8 @@ import { finished } from 'node:stream/promises';
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { methods } from '../../../src/api/contract.ts';
-import {
-  ControlSocketError,
-  serveControlSocket,
-  type ControlSocket,
-} from '../../../src/lifecycle/server/control-socket.ts';
-import type { Handlers } from '../../../src/lifecycle/server/rpc.ts';
+import { ControlSocketError, serveControlSocket, type ControlSocket } from '../../../src/rpc/server/control-socket.ts';
+import type { Handlers } from '../../../src/rpc/server/rpc.ts';
 
 let folder: string;
 let server: ControlSocket;

@@ -1,8 +1,8 @@
-import type { ErrorCode } from '../../api/contract.ts';
-import { SnapshotError } from '../../notes/encoding/snapshot-error.ts';
-import { DiskFullError, errorCode, isOutOfDescriptors } from '../../storage/errors.ts';
-import { BackupError } from '../../storage/snapshot/backup-file.ts';
-import { ApiError, messageOf, obstacles } from '../errors.ts';
+import type { ErrorCode } from '../api/contract.ts';
+import { SnapshotError } from '../notes/encoding/snapshot-error.ts';
+import { DiskFullError, errorCode, isOutOfDescriptors } from '../storage/errors.ts';
+import { BackupError } from '../storage/snapshot/backup-file.ts';
+import { ApiError, messageOf, obstacles } from './errors.ts';
 
 /**
  * Converts an error from reading or writing a backup or text file into an ApiError. System errors get the code

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { MemberEvents } from '../../../src/replica/shared/member-events.ts';
-import { systemClock } from '../../../src/system/clock.ts';
+import { MemberEvents } from '../../src/rpc/member-events.ts';
+import { systemClock } from '../../src/system/clock.ts';
 
 it('notices raised while no window is open are queued for the next one', () => {
   const events = new MemberEvents(systemClock);

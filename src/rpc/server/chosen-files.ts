@@ -1,6 +1,6 @@
 import { isAbsolute } from 'node:path';
 import { z } from 'zod';
-import { ApiError } from '../../replica/errors.ts';
+import { ApiError } from '../errors.ts';
 
 /** How many recent tickets stay valid. People choose one file at a time, so a few are enough. */
 const maxTickets = 16;

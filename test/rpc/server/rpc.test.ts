@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { ApiError } from '../../../src/replica/errors.ts';
-import { handleRequest, type Client, type Handlers } from '../../../src/lifecycle/server/rpc.ts';
 import { methods, type EventTopic, type MemberStatus, type Method } from '../../../src/api/contract.ts';
+import { ApiError } from '../../../src/rpc/errors.ts';
+import { handleRequest, type Client, type Handlers } from '../../../src/rpc/server/rpc.ts';
 
 const client: Client = {
   topics: new Set(),

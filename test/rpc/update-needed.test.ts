@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { newerVersionSchema } from '../../../src/api/shell/newer-version.ts';
-import { newerClusterError, newerFileError } from '../../../src/replica/shared/update-needed.ts';
-import { SnapshotError } from '../../../src/notes/encoding/snapshot-error.ts';
-import { NewerFormatError } from '../../../src/storage/errors.ts';
+import { newerVersionSchema } from '../../src/api/shell/newer-version.ts';
+import { SnapshotError } from '../../src/notes/encoding/snapshot-error.ts';
+import { newerClusterError, newerFileError } from '../../src/rpc/update-needed.ts';
+import { NewerFormatError } from '../../src/storage/errors.ts';
 
 describe('An "update required" error', () => {
   it('is raised for a file with a newer format, but not for other errors', () => {

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { Writable } from 'node:stream';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, test } from 'vitest';
-import { LineWriter } from '../../../src/lifecycle/server/line-writer.ts';
+import { LineWriter } from '../../../src/rpc/server/line-writer.ts';
 
 const answer = (id: number, result: unknown) => ({ jsonrpc: '2.0', id, result }) as const;
 const longAnswer = (id: number) =>

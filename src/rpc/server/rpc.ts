@@ -11,9 +11,9 @@ import {
 } from '../../api/contract.ts';
 import { methodTraits } from '../../api/method-traits.ts';
 import { logger } from '../../system/logger.ts';
+import { ApiError, BackupInTheWayError, NoteLimitError, messageOf, obstacleOf } from '../errors.ts';
+import { ReadTimeoutError } from '../time-limits.ts';
 import type { FileUse } from './chosen-files.ts';
-import { ApiError, BackupInTheWayError, NoteLimitError, messageOf, obstacleOf } from '../../replica/errors.ts';
-import { ReadTimeoutError } from '../../replica/shared/time-limits.ts';
 
 /** The parameters after validation, with trimmed strings. */
 export type ValidatedParams<M extends Method> = z.output<(typeof methods)[M]>;

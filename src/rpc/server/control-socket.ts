@@ -3,8 +3,8 @@ import { createServer, type Server, type Socket } from 'node:net';
 import type { EventTopic } from '../../api/contract.ts';
 import { controlSocketPath, controlSocketPaths } from '../../system/control-socket-path.ts';
 import { logger } from '../../system/logger.ts';
+import { ApiError, messageOf } from '../errors.ts';
 import { absolutePath } from './chosen-files.ts';
-import { ApiError, messageOf } from '../../replica/errors.ts';
 import { LineWriter } from './line-writer.ts';
 import { handleRequest, errorResponse, notification, type Client, type Handlers } from './rpc.ts';
 

@@ -1,7 +1,7 @@
-import type { NewerVersion } from '../../api/shell/newer-version.ts';
-import { SnapshotError } from '../../notes/encoding/snapshot-error.ts';
-import { NewerFormatError } from '../../storage/errors.ts';
-import { ApiError } from '../errors.ts';
+import type { NewerVersion } from '../api/shell/newer-version.ts';
+import { SnapshotError } from '../notes/encoding/snapshot-error.ts';
+import { NewerFormatError } from '../storage/errors.ts';
+import { ApiError } from './errors.ts';
 
 /** A newer version of Raftpad wrote data that this one cannot read. The member exits, and restarting will not help. */
 export class UpdateNeededError extends ApiError {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { ChosenFiles } from '../../../src/lifecycle/server/chosen-files.ts';
-import { servePort } from '../../../src/lifecycle/server/message-port.ts';
-import type { Client } from '../../../src/lifecycle/server/rpc.ts';
+import { ChosenFiles } from '../../../src/rpc/server/chosen-files.ts';
+import { servePort } from '../../../src/rpc/server/message-port.ts';
+import type { Client } from '../../../src/rpc/server/rpc.ts';
 
 it('a window counts as slow while it has unacknowledged `trace` events', () => {
   const clients: Client[] = [];

@@ -1,7 +1,7 @@
-import type { Notice } from '../../api/contract.ts';
-import type { Clock, Timer } from '../../system/clock.ts';
-import { Emitter, Throttle } from '../../system/emitter.ts';
-import { closedClusterError, type ApiError } from '../errors.ts';
+import type { Notice } from '../api/contract.ts';
+import type { Clock, Timer } from '../system/clock.ts';
+import { Emitter, Throttle } from '../system/emitter.ts';
+import { closedClusterError, type ApiError } from './errors.ts';
 import type { MemberEvents } from './member-events.ts';
 
 const statusIntervalMs = 50;

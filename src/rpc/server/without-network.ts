@@ -1,4 +1,4 @@
-import { ApiError } from '../../replica/errors.ts';
+import { ApiError } from '../errors.ts';
 import type { Handlers } from './rpc.ts';
 
 /** Returns the handlers for `--listen none`, which refuse anything that would connect the member to another device. */
