@@ -1,7 +1,7 @@
 <!-- Shows one link's note list or note, or explains why it can't. -->
 <script lang="ts">
   import { onDestroy, untrack } from 'svelte';
-  import type { LinkKeys } from '../../src/visit/link-keys.ts';
+  import type { LinkKeys } from '../../src/visitor-channel/link-keys.ts';
   import { i18n } from '../i18n/i18n.svelte.ts';
   import Spinner from '../ui/feedback/Spinner.svelte';
   import Toast from '../ui/feedback/Toast.svelte';

@@ -6,7 +6,7 @@
   encrypted, and is later either resent or offered for copying.
 -->
 <script lang="ts">
-  import { isSecret, linkKeys } from '../../src/visit/link-keys.ts';
+  import { isSecret, linkKeys } from '../../src/visitor-channel/link-keys.ts';
   import NameForm from './frame/NameForm.svelte';
   import Obstacle from './frame/Obstacle.svelte';
   import { trackVisualViewport } from './frame/visible-area.ts';

@@ -1,9 +1,9 @@
 import { IncomingMessage, ServerResponse } from 'node:http';
 import { Socket } from 'node:net';
 import { expect, it, vi } from 'vitest';
+import { channelPath } from '../../src/visitor-channel/channel.ts';
 import type { HostSocket } from '../../src/visitors/serving/guarded-socket.ts';
 import { PolledSockets } from '../../src/visitors/serving/polled-sockets.ts';
-import { channelPath } from '../../src/visit/channel.ts';
 
 function requestFrom(address: string, path: string): IncomingMessage {
   const socket = Object.defineProperty(new Socket(), 'remoteAddress', { value: address });

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { VisitorGatewayOptions } from '../../src/visitors/serving/visitor-gateway.ts';
 import { VisitServer } from '../../src/visitors/serving/visit-server.ts';
 import { systemClock } from '../../src/system/clock.ts';
-import { channelPath } from '../../src/visit/channel.ts';
+import { channelPath } from '../../src/visitor-channel/channel.ts';
 
 it('a port that is draining its last connection accepts no new ones', async () => {
   const stoppedClock = { ...systemClock, after: () => systemClock.after(0, () => undefined) };

@@ -1,8 +1,8 @@
 import type { VisitorGreeting } from '../../../src/api/visits/visitor.ts';
-import { ChannelEndedError } from '../../../src/visit/channel.ts';
-import { channelUrl, openVisitSession, type VisitSession } from '../../../src/visit/open-visit-session.ts';
-import type { LinkKeys } from '../../../src/visit/link-keys.ts';
-import { LongPollClientSocket } from '../../../src/visit/long-poll-client-socket.ts';
+import { ChannelEndedError } from '../../../src/visitor-channel/channel.ts';
+import type { LinkKeys } from '../../../src/visitor-channel/link-keys.ts';
+import { LongPollClientSocket } from '../../../src/visitor-channel/long-poll-client-socket.ts';
+import { channelUrl, openVisitSession, type VisitSession } from '../../../src/visitor-channel/open-visit-session.ts';
 
 /** On a local network, a WebSocket opens within a tenth of this time. */
 const openingMs = 2_000;

@@ -1,7 +1,7 @@
 import type { VisitorWelcome } from '../../../src/api/visits/visitor.ts';
-import { ChannelEndedError, type ChannelCloseReason } from '../../../src/visit/channel.ts';
-import type { VisitSession } from '../../../src/visit/open-visit-session.ts';
-import type { LinkKeys } from '../../../src/visit/link-keys.ts';
+import { ChannelEndedError, type ChannelCloseReason } from '../../../src/visitor-channel/channel.ts';
+import type { LinkKeys } from '../../../src/visitor-channel/link-keys.ts';
+import type { VisitSession } from '../../../src/visitor-channel/open-visit-session.ts';
 import { randomId } from '../../client/random-id.ts';
 import type { MemberConnection, Port } from '../../client/rpc.ts';
 import { LinkExpiry } from './link-expiry.svelte.ts';

@@ -4,7 +4,7 @@
  */
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js';
 import { managedNonce } from '@noble/ciphers/utils.js';
-import type { LinkKeys } from '../../../src/visit/link-keys.ts';
+import type { LinkKeys } from '../../../src/visitor-channel/link-keys.ts';
 import { randomId } from '../../client/random-id.ts';
 
 /** Wraps `localStorage`, which may be full or blocked. */

@@ -1,5 +1,5 @@
 import type { EditorState } from '@codemirror/state';
-import type { LinkKeys } from '../../../src/visit/link-keys.ts';
+import type { LinkKeys } from '../../../src/visitor-channel/link-keys.ts';
 import { MemberConnection } from '../../client/rpc.ts';
 import { MemberState } from '../../state/group/member-state.svelte.ts';
 import { NoteListState } from '../../state/notes/note-list-state.svelte.ts';

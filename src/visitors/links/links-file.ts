@@ -7,8 +7,8 @@ import { removeTemporaries, writeFileDurably } from '../../storage/files/durable
 import { readOptionalJson } from '../../storage/files/optional-json.ts';
 import type { Clock } from '../../system/clock.ts';
 import { Lifetime, Stopwatch, timeSince, type SavedTime } from '../../system/durations.ts';
-import { isSecret, linkKeys, type LinkKeys } from '../../visit/link-keys.ts';
 import { savedTime } from '../../lifecycle/cluster-file.ts';
+import { isSecret, linkKeys, type LinkKeys } from '../../visitor-channel/link-keys.ts';
 
 const fileName = 'visits.json';
 

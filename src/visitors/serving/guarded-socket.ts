@@ -1,6 +1,6 @@
 import { visitLimits } from '../../api/visits/visitor.ts';
 import type { Clock } from '../../system/clock.ts';
-import { Channel, type VisitSocket } from '../../visit/channel.ts';
+import { Channel, type VisitSocket } from '../../visitor-channel/channel.ts';
 
 /**
  * The rate limit for WebSocket messages and pings, or the equivalent long-polling requests. The largest call takes 17

@@ -1,10 +1,10 @@
-/** The member's end of long-polling connections. `src/visit/long-poll-client-socket.ts` is the other end. */
+/** The member's end of long-polling connections. `src/visitor-channel/long-poll-client-socket.ts` is the other end. */
 import { randomBytes } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { visitRefusals } from '../../api/visits/visitor.ts';
-import { channelPath, maxPieceBytes } from '../../visit/channel.ts';
-import { closedStatus, LongPollSocket, type SocketRequest } from '../../visit/long-poll-socket.ts';
+import { channelPath, maxPieceBytes } from '../../visitor-channel/channel.ts';
+import { closedStatus, LongPollSocket, type SocketRequest } from '../../visitor-channel/long-poll-socket.ts';
 import { connectionLimits } from './address-limits.ts';
 import type { HostSocket } from './guarded-socket.ts';
 

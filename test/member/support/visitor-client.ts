@@ -12,10 +12,10 @@ import {
   type Results,
 } from '../../../src/api/contract.ts';
 import { rebaseAll, type Edit } from '../../../src/notes/text/rebase.ts';
-import type { VisitorBatch, VisitSocket } from '../../../src/visit/channel.ts';
-import { channelUrl, openVisitSession, type VisitSession } from '../../../src/visit/open-visit-session.ts';
-import { linkKeys, type LinkKeys } from '../../../src/visit/link-keys.ts';
-import { LongPollClientSocket } from '../../../src/visit/long-poll-client-socket.ts';
+import type { VisitorBatch, VisitSocket } from '../../../src/visitor-channel/channel.ts';
+import { linkKeys, type LinkKeys } from '../../../src/visitor-channel/link-keys.ts';
+import { LongPollClientSocket } from '../../../src/visitor-channel/long-poll-client-socket.ts';
+import { channelUrl, openVisitSession, type VisitSession } from '../../../src/visitor-channel/open-visit-session.ts';
 import { CallError } from './harness.ts';
 
 export const transports = ['a WebSocket', 'plain requests'] as const;

@@ -4,7 +4,7 @@ import type { VisitorSocket } from '../../../src/visitors/serving/guarded-socket
 import { VisitorGateway, type VisitorGatewayOptions } from '../../../src/visitors/serving/visitor-gateway.ts';
 import type { VisitPort } from '../../../src/visitors/serving/visit-server.ts';
 import type { Clock } from '../../../src/system/clock.ts';
-import type { ChannelCloseReason, ChannelMessage } from '../../../src/visit/channel.ts';
+import type { ChannelCloseReason, ChannelMessage } from '../../../src/visitor-channel/channel.ts';
 
 const ports = new WeakMap<MemberEvents, MemoryVisitPort>();
 

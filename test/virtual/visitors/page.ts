@@ -1,6 +1,6 @@
 import { MemberError } from '../../../renderer/client/rpc.ts';
 import type { Events, Method, Params, Results } from '../../../src/api/contract.ts';
-import type { VisitorBatch } from '../../../src/visit/channel.ts';
+import type { VisitorBatch } from '../../../src/visitor-channel/channel.ts';
 import { NoteWindow } from '../support/note-window.ts';
 import type { Reader } from './reader.ts';
 

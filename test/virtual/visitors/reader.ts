@@ -1,6 +1,6 @@
 import { MemberError } from '../../../renderer/client/rpc.ts';
 import { eventTopics, type Events, type Method, type Params, type Results } from '../../../src/api/contract.ts';
-import type { VisitorBatch } from '../../../src/visit/channel.ts';
+import type { VisitorBatch } from '../../../src/visitor-channel/channel.ts';
 import type { Laptop } from '../support/laptop.ts';
 import { MemoryVisitPort, type PlainSocket } from '../support/visit-port.ts';
 
