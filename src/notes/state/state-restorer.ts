@@ -18,7 +18,7 @@ import { isLogWriter, isVouchingLog, isWriter } from '../stamps/version-vector.t
 import { parseWarnings } from './note-warnings.ts';
 import { packedStamps, type SnapshotOrigin } from './note-stamps.ts';
 import { parseStaged, StagedMerges } from './staged-merges.ts';
-import { Notebook } from './notebook.ts';
+import { NoteTable } from './note-table.ts';
 import { maxRegisters, Registers } from './registers.ts';
 import { Roster } from './roster.ts';
 import { damagedSnapshotError, SnapshotError } from '../encoding/snapshot-error.ts';
@@ -154,11 +154,11 @@ function* parseState(format: number, origin: SnapshotOrigin): BlockParser<NotesS
   if (writer !== null && !isValidLog(writer)) throw damagedSnapshotError('the log has no valid writer');
   const stagedCount = rules.hasStamps ? sizes.number(limits.stagedMerges) : 0;
   sizes.end();
-  const notebook = new Notebook(writer);
-  for (let i = 0; i < notes; i += 1) accept(notebook.restoreNote(yield* parseNote(rules, origin)));
-  for (let i = 0; i < binned; i += 1) accept(notebook.restoreBinned(yield* parseBinned(rules, origin)));
+  const noteTable = new NoteTable(writer);
+  for (let i = 0; i < notes; i += 1) accept(noteTable.restoreNote(yield* parseNote(rules, origin)));
+  for (let i = 0; i < binned; i += 1) accept(noteTable.restoreBinned(yield* parseBinned(rules, origin)));
   for (let left = deleted; left > 0; left -= deletedPerBlock)
-    yield* parsePurged(notebook, Math.min(left, deletedPerBlock), rules);
+    yield* parsePurged(noteTable, Math.min(left, deletedPerBlock), rules);
   const registers = new Registers();
   for (let i = 0; i < registerCount; i += 1) {
     const block: Uint8Array = yield;
@@ -199,16 +199,16 @@ function* parseState(format: number, origin: SnapshotOrigin): BlockParser<NotesS
   while (!reader.atEnd) accept(colors.restore(reader.text(), reader.number()));
   const staged = new StagedMerges();
   for (let i = 0; i < stagedCount; i += 1) accept(staged.restore(yield* parseStaged()));
-  return new NotesState(notebook, registers, roster, invites, colors, staged);
+  return new NotesState(noteTable, registers, roster, invites, colors, staged);
 }
 
-function* parsePurged(notebook: Notebook, count: number, rules: LevelRules): BlockParser<void> {
+function* parsePurged(noteTable: NoteTable, count: number, rules: LevelRules): BlockParser<void> {
   const reader = new ByteReader(yield);
   const ids = Array.from({ length: count }, () => readId(reader));
   reader.end();
   for (const id of ids) {
     const tombstone = rules.keepsTombstones ? readTombstone(new ByteReader(yield), rules) : blankTombstone;
-    accept(notebook.restorePurged(id, tombstone));
+    accept(noteTable.restorePurged(id, tombstone));
   }
 }
 

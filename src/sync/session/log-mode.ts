@@ -1,7 +1,7 @@
 import type { Text } from '@codemirror/state';
 import { isLargeRebase } from '../jobs/job-size.ts';
 import { canMergeByPosition } from '../../merge/can-merge-by-position.ts';
-import type { NoteDocument } from '../../notes/state/notebook.ts';
+import type { NoteDocument } from '../../notes/state/note-table.ts';
 import { isFromOutage } from '../../notes/state/rebase-edit.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { applyChanges } from '../../notes/text/apply-changes.ts';

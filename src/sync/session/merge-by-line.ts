@@ -1,5 +1,5 @@
 import { ChangeSet, type Text } from '@codemirror/state';
-import type { NoteDocument } from '../../notes/state/notebook.ts';
+import type { NoteDocument } from '../../notes/state/note-table.ts';
 import { applyChanges } from '../../notes/text/apply-changes.ts';
 import { mergeLines } from '../../text/merge-lines.ts';
 import type { VersionAuthor } from '../../text/second-version.ts';

@@ -1,6 +1,6 @@
 import type { ChangeSet, Text } from '@codemirror/state';
 import type { Closeness } from '../../merge/can-merge-by-position.ts';
-import type { NoteDocument } from '../../notes/state/notebook.ts';
+import type { NoteDocument } from '../../notes/state/note-table.ts';
 import { applyChanges } from '../../notes/text/apply-changes.ts';
 import { parseChanges } from '../../notes/text/change-json.ts';
 import type { Edit } from '../../notes/text/rebase.ts';

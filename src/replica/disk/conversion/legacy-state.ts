@@ -2,7 +2,7 @@ import { damagedSnapshotError } from '../../../notes/encoding/snapshot-error.ts'
 import { noEdits } from '../../../notes/recent-edits/edit-window.ts';
 import { InviteTable } from '../../../notes/state/invite-table.ts';
 import { Note } from '../../../notes/state/note.ts';
-import { Notebook } from '../../../notes/state/notebook.ts';
+import { NoteTable } from '../../../notes/state/note-table.ts';
 import { Registers } from '../../../notes/state/registers.ts';
 import { Roster } from '../../../notes/state/roster.ts';
 import { NotesState } from '../../../notes/state/state-machine.ts';
@@ -45,21 +45,21 @@ export class LegacyState {
    * @throws SnapshotError
    */
   convert(lastIndex: number, nowMs: number): NotesState {
-    const notebook = new Notebook();
+    const noteTable = new NoteTable();
     for (const [note, { title, text, version, lastChange }] of this.notes) {
       const context = { index: Math.min(lastChange.index, lastIndex), member: lastChange.member };
       const empty = Note.create({ type: 'create-note', note, title }, context).capture();
-      const refusal = notebook.restoreNote({ ...empty, text, history: { ...noEdits, version } });
+      const refusal = noteTable.restoreNote({ ...empty, text, history: { ...noEdits, version } });
       if (refusal !== null) throw damagedSnapshotError(`a note is invalid (${refusal})`);
     }
-    for (const note of this.deleted) notebook.restorePurged(note);
+    for (const note of this.deleted) noteTable.restorePurged(note);
     const registers = new Registers();
     const invites = new InviteTable();
     for (const [name, value] of this.registers) {
       if (name === invitesRegister) for (const invite of decodeOpenInvites(value, nowMs)) invites.restore(invite);
       else registers.set(name, value);
     }
-    return new NotesState(notebook, registers, this.roster, invites);
+    return new NotesState(noteTable, registers, this.roster, invites);
   }
 
   #create(id: NoteId, title: string, change: LastChange): void {

@@ -69,7 +69,7 @@ type EmptyBinCommand = Extract<Command, { type: 'empty-bin' }>;
 type EraseCommand = Extract<Command, { type: 'erase-notes' }>;
 
 /** All notes, the bin, and the tombstones of permanently deleted notes. */
-export class Notebook {
+export class NoteTable {
   readonly #notes = new Map<NoteId, Note>();
   readonly #bin = new Bin();
   readonly #revisionBudget = new RevisionBudget();
