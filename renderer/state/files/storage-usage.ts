@@ -1,6 +1,6 @@
 import type { Results } from '../../../src/api/contract.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
-import { Query } from '../query.svelte.ts';
+import { Query } from '../../ui/query.svelte.ts';
 
 /** Reloads are throttled, because files can be added and deleted by the hundred. */
 const delayMs = 300;

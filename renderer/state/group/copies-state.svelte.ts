@@ -1,7 +1,7 @@
 import type { CopyLine } from '../../../src/api/notes/copies.ts';
 import type { MemberStatus, Phase } from '../../../src/api/contract.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
-import { Query } from '../query.svelte.ts';
+import { Query } from '../../ui/query.svelte.ts';
 
 /** The archived copies of former groups, and which one is open. */
 export class CopiesState {

@@ -1,6 +1,6 @@
 import type { Results } from '../../../src/api/contract.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
-import { Query } from '../query.svelte.ts';
+import { Query } from '../../ui/query.svelte.ts';
 
 /** The deleted notes, most recent first. Kept up to date after the first call to `load`. */
 export class BinState extends Query<Results['bin.list']> {

@@ -12,8 +12,8 @@ import type {
 import { compareMentions, compareTasks, inboxRows } from '../../../src/api/notes/inbox-order.ts';
 import { privateFolder, type GroupFolder } from '../../../src/api/shell/groups.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
+import { Query } from '../../ui/query.svelte.ts';
 import type { GroupsState, OtherGroupClient } from '../group/groups-state.svelte.ts';
-import { Query } from '../query.svelte.ts';
 import { NoteQuery } from './note-query.svelte.ts';
 
 export type InGroup<Line> = Line & { readonly folder: GroupFolder };

@@ -1,7 +1,7 @@
 import type { Events } from '../../../src/api/contract.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
+import { Query } from '../../ui/query.svelte.ts';
 import { isBulkChange } from './note-list.ts';
-import { Query } from '../query.svelte.ts';
 
 /** Queries wait for a pause in typing, because the member rereads every changed note to answer one. */
 const pauseMs = 1_000;

@@ -10,8 +10,8 @@
   import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { templateTagsAmong } from '../../../state/organizing/templates.ts';
-  import { Query } from '../../../state/query.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { Query } from '../../../ui/query.svelte.ts';
   import EncodingChoice from './EncodingChoice.svelte';
   import ImportLists from './ImportLists.svelte';
 

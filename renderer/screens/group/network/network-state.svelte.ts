@@ -2,7 +2,7 @@ import { SvelteMap } from 'svelte/reactivity';
 import type { NetworkReport, PeerTestLine } from '../../../../src/api/cluster/network.ts';
 import { failureCode } from '../../../client/failure.ts';
 import type { FailureCode, MemberConnection } from '../../../client/rpc.ts';
-import { Query } from '../../../state/query.svelte.ts';
+import { Query } from '../../../ui/query.svelte.ts';
 
 const everyMs = 2_000;
 /** Long enough to see that the button did something. */

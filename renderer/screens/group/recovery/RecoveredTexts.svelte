@@ -4,8 +4,8 @@
   import SoloScreen from '../../shared/SoloScreen.svelte';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import { Query } from '../../../state/query.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { Query } from '../../../ui/query.svelte.ts';
   import RecoveredText from './RecoveredText.svelte';
 
   let { status }: { status: MemberStatus } = $props();

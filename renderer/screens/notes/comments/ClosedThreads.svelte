@@ -8,9 +8,9 @@
   import { reopenThread } from '../../../editor/comments/reopen-thread.ts';
   import { runOnSharedText } from '../../../editor/suggesting/mode-commands.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { Query } from '../../../state/query.svelte.ts';
   import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
+  import { Query } from '../../../ui/query.svelte.ts';
   import { plainPreview } from '../plain-preview.ts';
   import { displayName } from '../author-name.ts';
   import { useCommentHost } from './comment-host.ts';
