@@ -4,8 +4,8 @@
   import { on } from 'svelte/events';
   import type { SearchHit } from '../../src/api/contract.ts';
   import { i18n } from '../i18n/i18n.svelte.ts';
+  import { plainPreview } from '../review/plain-preview.ts';
   import MarkedText from '../screens/frame/search/MarkedText.svelte';
-  import { plainPreview } from '../screens/notes/plain-preview.ts';
   import Icon from '../ui/Icon.svelte';
   import { gridKeys } from '../ui/input/grid-keys.ts';
   import { leadsToResults } from '../ui/input/list-keys.ts';

@@ -19,6 +19,7 @@ import { openFind } from '../../editor/find/find-commands.ts';
 import { toggleAllFolds, toggleFold } from '../../editor/outline/folding.ts';
 import { chooseFiles, chooseImages } from '../../editor/paste/dropped-files.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
+import { startSuggesting } from '../../review/start-suggesting.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
 import { createNote, createUntitledNote } from '../../state/new-notes.ts';
 import { isUnhandledEscape } from '../../ui/input/unhandled-escape.ts';
@@ -28,7 +29,6 @@ import { changeEach, duplicateOf } from '../../state/organizing/note-actions.ts'
 import { authorsToggle } from '../../state/notes/authors-toggle.svelte.ts';
 import { seenComments } from '../../state/notes/seen-comments.svelte.ts';
 import { whatStaysBehind } from '../../state/notes/stays-behind.ts';
-import { startSuggesting } from './start-suggesting.ts';
 import { decideSuggestion, goToSuggestion } from './suggestion-keys.ts';
 import { focusNextRegion, toggleSidebar } from './window-parts.ts';
 

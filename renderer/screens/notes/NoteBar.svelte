@@ -5,6 +5,7 @@
   import { tagsAndLinksOf } from '../../../src/markdown/note-contents.ts';
   import { isolate } from '../../../src/api/shared/isolation.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { authorName } from '../../review/author-name.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { isOwnChange } from '../../state/notes/own-change.ts';
   import type { Pane } from '../../state/notes/panes.svelte.ts';
@@ -12,7 +13,6 @@
   import CommandButton from '../commands/CommandButton.svelte';
   import CommandItem from '../commands/CommandItem.svelte';
   import PersonName from '../../ui/people/PersonName.svelte';
-  import { authorName } from './author-name.ts';
   import PeopleHere from './presence/PeopleHere.svelte';
   import SavedState from './SavedState.svelte';
   import SharedMark from './SharedMark.svelte';

@@ -1,6 +1,6 @@
 import { closeEditor, createEditor } from '../../editor/editor.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
-import { reviewButton } from './comments/app-comments.ts';
+import { reviewButton } from './app-comments.ts';
 import { editorStrings } from './editor-strings.ts';
 import { linkTargets } from './organizing/link-targets.ts';
 import { referenceHost } from './images/reference-host.ts';

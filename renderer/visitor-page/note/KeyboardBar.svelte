@@ -11,7 +11,7 @@
   import { canUndoOrRedo } from '../../editor/suggesting/mode-commands.ts';
   import { redoOnce, undoOnce } from '../../editor/undo-once.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
-  import { startSuggesting } from '../../screens/commands/start-suggesting.ts';
+  import { startSuggesting } from '../../review/start-suggesting.ts';
   import type { VisitState } from '../state/visit-state.svelte.ts';
   import BarIcon from './BarIcon.svelte';
   import PhotoChoice from './PhotoChoice.svelte';

@@ -1,7 +1,7 @@
 import { Text } from '@codemirror/state';
 import { expect, it } from 'vitest';
+import { plainPreview } from '../../../renderer/review/plain-preview.ts';
 import { NotePage } from '../../../renderer/screens/files/export/note-page.ts';
-import { plainPreview } from '../../../renderer/screens/notes/plain-preview.ts';
 import { commentHashes } from '../../../src/notebook/catalog/comment-hashes.ts';
 import { inlineCommentsAsMarkdown } from '../../../src/markdown/readable-comments.ts';
 import { tagsAndLinksOf } from '../../../src/markdown/note-contents.ts';

@@ -2,6 +2,7 @@
 <script lang="ts">
   import { onDestroy, tick } from 'svelte';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { plainPreview } from '../../../review/plain-preview.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { focusEditorWhenReady } from '../../../state/new-notes.ts';
   import { NoteQuery } from '../../../state/notes/note-query.svelte.ts';
@@ -18,7 +19,6 @@
   import Choices from '../../../ui/Choices.svelte';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
-  import { plainPreview } from '../../notes/plain-preview.ts';
 
   const app = useApp();
   const t = $derived(i18n.messages);

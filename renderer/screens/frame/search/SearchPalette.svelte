@@ -10,10 +10,10 @@
   import { opensToSide, isShortcut, shortcutName } from '../../../ui/input/shortcuts.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { previewBelowTitle } from '../../../review/plain-preview.ts';
   import { isApplicable, commandForKey } from '../../commands/commands.ts';
   import { isName } from './command-words.ts';
   import { commandsFor } from './palette-commands.ts';
-  import { previewBelowTitle } from '../../notes/plain-preview.ts';
   import MarkedText from './MarkedText.svelte';
 
   const app = useApp();

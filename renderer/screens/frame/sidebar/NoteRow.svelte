@@ -3,12 +3,12 @@
   import type { HTMLButtonAttributes } from 'svelte/elements';
   import type { NoteLine, SearchHit } from '../../../../src/api/contract.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { previewBelowTitle } from '../../../review/plain-preview.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { seenComments } from '../../../state/notes/seen-comments.svelte.ts';
   import { sharedLabel, visitorCount } from '../../../state/notes/shares-state.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
   import Faces from '../../../ui/people/Faces.svelte';
-  import { previewBelowTitle } from '../../notes/plain-preview.ts';
   import { trimToFirstMatch } from '../search/split-by-matches.ts';
   import MarkedText from '../search/MarkedText.svelte';
 

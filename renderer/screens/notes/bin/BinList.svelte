@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { BinLine } from '../../../../src/api/contract.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { previewBelowTitle } from '../../../review/plain-preview.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { changeEach } from '../../../state/organizing/note-actions.ts';
   import { NoteSelection } from '../../../state/organizing/note-selection.svelte.ts';
@@ -10,7 +11,6 @@
   import { leadsToResults } from '../../../ui/input/list-keys.ts';
   import { VirtualList } from '../../../ui/virtual-list.svelte.ts';
   import { command } from '../../commands/commands.ts';
-  import { previewBelowTitle } from '../plain-preview.ts';
   import { deletionSentence } from './deletion-sentence.ts';
 
   let { notes }: { notes: readonly BinLine[] } = $props();

@@ -13,6 +13,8 @@
   } from '../../../../src/api/contract.ts';
   import { readableSuggestion } from '../../../../src/markdown/readable-comments.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { authorName } from '../../../review/author-name.ts';
+  import { plainPreview } from '../../../review/plain-preview.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import {
     ForMeState,
@@ -26,9 +28,7 @@
   import type { IconName } from '../../../ui/icons.ts';
   import { trackPointerIntent } from '../../../ui/input/track-pointer-intent.ts';
   import { command } from '../../commands/commands.ts';
-  import { authorName } from '../author-name.ts';
   import { ownSideLabels } from '../own-sides.ts';
-  import { plainPreview } from '../plain-preview.ts';
   import AgendaList from './AgendaList.svelte';
   import AgendaRow from './AgendaRow.svelte';
   import DeletionRow from './DeletionRow.svelte';

@@ -8,9 +8,9 @@
   import PersonName from '../../../ui/people/PersonName.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { plainPreview } from '../plain-preview.ts';
+  import { authorName, authorWithHost } from '../../../review/author-name.ts';
+  import { plainPreview } from '../../../review/plain-preview.ts';
   import type { HistoryState } from './history-state.svelte.ts';
-  import { authorName, authorWithHost } from '../author-name.ts';
   import { authorNames, distinctAuthors, describeChange, describeDecision } from './version-words.ts';
 
   interface Props {

@@ -1,4 +1,4 @@
-import { plainPreview } from '../plain-preview.ts';
+import { plainPreview } from '../../../review/plain-preview.ts';
 
 /** Returns the start of a change as plain text, for a row in the history. */
 export function plainExcerpt(start: string): string {

@@ -1,7 +1,7 @@
 import type { AuthorLine, ChangedText, ChangeSummary, VersionLine } from '../../../../src/api/contract.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
+import { authorName, displayName } from '../../../review/author-name.ts';
 import type { LocalUser } from '../../../state/notes/own-change.ts';
-import { authorName, displayName } from '../author-name.ts';
 import { plainExcerpt } from './plain-excerpt.ts';
 
 /** Lists someone who wrote on several laptops once. */

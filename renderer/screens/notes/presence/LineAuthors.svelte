@@ -13,11 +13,11 @@
   import { onMount } from 'svelte';
   import { authorAt, authorMargin, showAuthors, type AuthorMark } from '../../../editor/people/author-margin.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { authorName } from '../../../review/author-name.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import type { DocumentSession } from '../../../session/document-session.ts';
   import Face from '../../../ui/people/Face.svelte';
   import { authorsToggle } from '../../../state/notes/authors-toggle.svelte.ts';
-  import { authorName } from '../author-name.ts';
 
   let { note, view, session }: { note: string; view: EditorView; session: DocumentSession } = $props();
 

@@ -6,9 +6,9 @@
   import type { WarningCard } from '../../../editor/comments/merge-warnings.ts';
   import { editorKeys } from '../../../editor/marks/editor-keys.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import Question from '../../../review/Question.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { shortcutName } from '../../../ui/input/shortcuts.ts';
-  import Question from '../comments/Question.svelte';
   import { ownSideLabels } from '../own-sides.ts';
   import { explanationOf } from './explanation.ts';
 

@@ -1,7 +1,7 @@
 /** Lays out comment cards in the margin, beside their passages. */
 import type { EditorState } from '@codemirror/state';
 import type { EditorView } from '@codemirror/view';
-import type { MarginCard } from '../../../editor/comments/threads.ts';
+import type { MarginCard } from '../editor/comments/threads.ts';
 
 export interface MeasuredCard {
   readonly card: MarginCard;

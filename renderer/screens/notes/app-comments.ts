@@ -1,13 +1,13 @@
 /** Connects an editor's comments to the app. */
-import type { BarButton } from '../../../editor/commands/format-bar.ts';
-import { editorKeys } from '../../../editor/marks/editor-keys.ts';
-import { i18n } from '../../../i18n/i18n.svelte.ts';
-import type { AppState } from '../../../state/app-state.svelte.ts';
-import { shortcutName } from '../../../ui/input/shortcuts.ts';
-import { command, keysOf } from '../../commands/commands.ts';
-import { changedSinceSeen } from '../history/last-seen.svelte.ts';
-import { ownSideLabels } from '../own-sides.ts';
-import type { CommentHost } from './comment-host.ts';
+import type { BarButton } from '../../editor/commands/format-bar.ts';
+import { editorKeys } from '../../editor/marks/editor-keys.ts';
+import { i18n } from '../../i18n/i18n.svelte.ts';
+import type { CommentHost } from '../../review/comment-host.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
+import { shortcutName } from '../../ui/input/shortcuts.ts';
+import { command, keysOf } from '../commands/commands.ts';
+import { changedSinceSeen } from './history/last-seen.svelte.ts';
+import { ownSideLabels } from './own-sides.ts';
 
 export function commentHost(app: AppState, note: string): CommentHost {
   const { member } = app;

@@ -1,8 +1,8 @@
 <!-- A comment's plain text, with clickable URLs and highlighted mentions. -->
 <script lang="ts">
-  import { partsOfComment } from '../../../../src/markdown/note-comments.ts';
-  import { readableComment } from '../../../../src/markdown/readable-comments.ts';
-  import { addUrlScheme } from '../../../../src/markdown/addresses.ts';
+  import { partsOfComment } from '../../src/markdown/note-comments.ts';
+  import { readableComment } from '../../src/markdown/readable-comments.ts';
+  import { addUrlScheme } from '../../src/markdown/addresses.ts';
   import { useCommentHost } from './comment-host.ts';
 
   let { text, isShortened }: { text: string; isShortened: boolean } = $props();

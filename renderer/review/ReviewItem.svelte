@@ -1,13 +1,13 @@
 <!-- A row of the Review list: who wrote a suggestion, comment or merged passage, and how it starts. -->
 <script lang="ts">
-  import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
-  import { readableComment } from '../../../../src/markdown/readable-comments.ts';
-  import { readRewording } from '../../../../src/text/suggestions.ts';
-  import { isQuestion, type MarginCard } from '../../../editor/comments/threads.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import Icon from '../../../ui/Icon.svelte';
-  import { plainPreview } from '../plain-preview.ts';
+  import { withoutCriticMarks } from '../../src/notes/text/critic-marks.ts';
+  import { readableComment } from '../../src/markdown/readable-comments.ts';
+  import { readRewording } from '../../src/text/suggestions.ts';
+  import { isQuestion, type MarginCard } from '../editor/comments/threads.ts';
+  import { i18n } from '../i18n/i18n.svelte.ts';
+  import Icon from '../ui/Icon.svelte';
   import CommentByline from './CommentByline.svelte';
+  import { plainPreview } from './plain-preview.ts';
   import SuggestedWords from './SuggestedWords.svelte';
 
   let { card, onclick }: { card: MarginCard; onclick: () => void } = $props();

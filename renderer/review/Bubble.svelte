@@ -1,7 +1,7 @@
 <!-- A compact stand-in for a card when the margin is too narrow. Shows as much of its text as fits. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { isolate } from '../../../../src/api/shared/isolation.ts';
+  import { isolate } from '../../src/api/shared/isolation.ts';
 
   interface Props {
     label: string;

@@ -1,8 +1,8 @@
-import { directionControls } from '../../../src/markdown/direction.ts';
-import { hiddenTagPattern } from '../../../src/markdown/grammar/html-tags.ts';
-import type { NodeNames } from '../../../src/markdown/node-kinds.ts';
-import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
-import { VisibleText } from '../../../src/markdown/visible-text.ts';
+import { directionControls } from '../../src/markdown/direction.ts';
+import { hiddenTagPattern } from '../../src/markdown/grammar/html-tags.ts';
+import type { NodeNames } from '../../src/markdown/node-kinds.ts';
+import { ParsedNote } from '../../src/markdown/parsed-note.ts';
+import { VisibleText } from '../../src/markdown/visible-text.ts';
 
 const omitted: NodeNames = ['FrontMatter', 'Comment', 'CodeInfo', 'ListMark', 'BlockId', 'FootnoteReference'];
 

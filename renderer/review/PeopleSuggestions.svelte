@@ -1,6 +1,6 @@
 <!-- Autocompletes an @mention in a comment. Focus stays in the field. -->
 <script lang="ts">
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { i18n } from '../i18n/i18n.svelte.ts';
 
   interface Props {
     id: string;

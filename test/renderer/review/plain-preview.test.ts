@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
+import { plainPreview, previewBelowTitle } from '../../../renderer/review/plain-preview.ts';
 import { plainExcerpt } from '../../../renderer/screens/notes/history/plain-excerpt.ts';
-import { plainPreview, previewBelowTitle } from '../../../renderer/screens/notes/plain-preview.ts';
 
 it.each([
   [

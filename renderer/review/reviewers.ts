@@ -1,9 +1,9 @@
 /** Gives everyone who has signed a comment in a note an avatar and a colour. */
 import { createContext } from 'svelte';
-import type { ReviewerLooks } from '../../../editor/comments/reviewer-looks.ts';
-import { initialOf } from '../../../ui/people/initials.ts';
-import { nextColor, type Person } from '../../../ui/people/person.ts';
-import { displayName } from '../author-name.ts';
+import type { ReviewerLooks } from '../editor/comments/reviewer-looks.ts';
+import { initialOf } from '../ui/people/initials.ts';
+import { nextColor, type Person } from '../ui/people/person.ts';
+import { displayName } from './author-name.ts';
 import type { CommentHost } from './comment-host.ts';
 
 export type Reviewer = Pick<Person, 'name' | 'color' | 'initials'>;

@@ -1,5 +1,5 @@
-import type { SourceRange } from '../../../../src/markdown/parsed-note.ts';
-import { wordDifferences } from '../../../../src/text/word-diff.ts';
+import type { SourceRange } from '../../src/markdown/parsed-note.ts';
+import { wordDifferences } from '../../src/text/word-diff.ts';
 
 /** A sentence is cut this many characters from the difference. */
 const maxContext = 160;

@@ -1,8 +1,8 @@
 <!-- The author and time of a comment, as items of a flex row. -->
 <script lang="ts">
-  import type { CommentSignature } from '../../../../src/notes/text/critic-marks.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import PersonName from '../../../ui/people/PersonName.svelte';
+  import type { CommentSignature } from '../../src/notes/text/critic-marks.ts';
+  import { i18n } from '../i18n/i18n.svelte.ts';
+  import PersonName from '../ui/people/PersonName.svelte';
   import CommentAuthor from './CommentAuthor.svelte';
   import { useReviewers } from './reviewers.ts';
 

@@ -1,9 +1,9 @@
 <!-- Switches a writer between editing and suggesting. -->
 <script lang="ts">
   import type { EditorView } from '@codemirror/view';
-  import { setSuggesting } from '../../../editor/suggesting/mode-commands.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import Icon from '../../../ui/Icon.svelte';
+  import { setSuggesting } from '../editor/suggesting/mode-commands.ts';
+  import { i18n } from '../i18n/i18n.svelte.ts';
+  import Icon from '../ui/Icon.svelte';
 
   let { view, isOn, isCompact }: { view: EditorView; isOn: boolean; isCompact: boolean } = $props();
   const t = $derived(i18n.messages.comments.mode);

@@ -1,8 +1,8 @@
 import { createContext } from 'svelte';
-import type { ClosedThreadLine, TwoVersionsSide } from '../../../../src/api/contract.ts';
-import type { GroupNames } from '../../../../src/markdown/agenda/mentions.ts';
-import type { CommentSignature } from '../../../../src/notes/text/critic-marks.ts';
-import type { Person } from '../../../ui/people/person.ts';
+import type { ClosedThreadLine, TwoVersionsSide } from '../../src/api/contract.ts';
+import type { GroupNames } from '../../src/markdown/agenda/mentions.ts';
+import type { CommentSignature } from '../../src/notes/text/critic-marks.ts';
+import type { Person } from '../ui/people/person.ts';
 
 /** What the comment components need from their host: the app or the visitor page. */
 export interface CommentHost {

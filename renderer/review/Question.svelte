@@ -2,9 +2,9 @@
 <script lang="ts">
   import type { EditorView } from '@codemirror/view';
   import { on } from 'svelte/events';
-  import { setActiveThread } from '../../../editor/comments/threads.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import Icon from '../../../ui/Icon.svelte';
+  import { setActiveThread } from '../editor/comments/threads.ts';
+  import { i18n } from '../i18n/i18n.svelte.ts';
+  import Icon from '../ui/Icon.svelte';
   import CommentAuthor from './CommentAuthor.svelte';
   import { markUniqueWords } from './mark-unique-words.ts';
 

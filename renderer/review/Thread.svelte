@@ -3,8 +3,8 @@
   import type { EditorState, TransactionSpec } from '@codemirror/state';
   import type { EditorView } from '@codemirror/view';
   import { on } from 'svelte/events';
-  import type { NoteComment } from '../../../../src/notes/text/critic-marks.ts';
-  import { readRewording } from '../../../../src/text/suggestions.ts';
+  import type { NoteComment } from '../../src/notes/text/critic-marks.ts';
+  import { readRewording } from '../../src/text/suggestions.ts';
   import {
     applyStep,
     deleteComment,
@@ -12,13 +12,13 @@
     resolveThread,
     saveEdit,
     sendDraft,
-  } from '../../../editor/comments/commands.ts';
-  import { decisionOf } from '../../../editor/comments/decisions.ts';
-  import { sendPendingReplies } from '../../../editor/comments/send-pending-replies.ts';
-  import { setActiveThread, dropDraft, type CommentCard, type CommentEdit } from '../../../editor/comments/threads.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import Icon from '../../../ui/Icon.svelte';
-  import type { IconName } from '../../../ui/icons.ts';
+  } from '../editor/comments/commands.ts';
+  import { decisionOf } from '../editor/comments/decisions.ts';
+  import { sendPendingReplies } from '../editor/comments/send-pending-replies.ts';
+  import { setActiveThread, dropDraft, type CommentCard, type CommentEdit } from '../editor/comments/threads.ts';
+  import { i18n } from '../i18n/i18n.svelte.ts';
+  import Icon from '../ui/Icon.svelte';
+  import type { IconName } from '../ui/icons.ts';
   import { useCommentHost } from './comment-host.ts';
   import CommentByline from './CommentByline.svelte';
   import CommentField from './CommentField.svelte';

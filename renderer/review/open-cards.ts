@@ -1,5 +1,5 @@
-import { isOpenSuggestion } from '../../../editor/comments/decisions.ts';
-import { isQuestion, type MarginCard } from '../../../editor/comments/threads.ts';
+import { isOpenSuggestion } from '../editor/comments/decisions.ts';
+import { isQuestion, type MarginCard } from '../editor/comments/threads.ts';
 
 /** The cards that need someone's attention, each kind in the order of the text. */
 export type OpenCards = Readonly<Record<'merges' | 'suggestions' | 'comments', readonly MarginCard[]>>;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { differingSentences } from '../../../renderer/screens/notes/comments/differing-sentences.ts';
+import { differingSentences } from '../../../renderer/review/differing-sentences.ts';
 
 /** `{a|b}` is `a` in the first version and `b` in the second. */
 const versionsOf = (text: string): [string, string] => [

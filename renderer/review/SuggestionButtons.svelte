@@ -1,9 +1,9 @@
 <!-- Accepts or rejects the suggestion of a card. -->
 <script lang="ts">
   import type { EditorView } from '@codemirror/view';
-  import { decideSuggestionByKey, decisionOf, type Decision } from '../../../editor/comments/decisions.ts';
-  import { sendPendingReplies } from '../../../editor/comments/send-pending-replies.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { decideSuggestionByKey, decisionOf, type Decision } from '../editor/comments/decisions.ts';
+  import { sendPendingReplies } from '../editor/comments/send-pending-replies.ts';
+  import { i18n } from '../i18n/i18n.svelte.ts';
   import { useCommentHost } from './comment-host.ts';
   import { acceptAllIn } from './decide-all.ts';
 

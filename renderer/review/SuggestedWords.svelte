@@ -1,9 +1,9 @@
 <!-- The old and the new words of a suggestion, formatted. Link addresses are spelled out, so that nobody accepts one unseen. -->
 <script lang="ts">
-  import type { SuggestedWording } from '../../../../src/text/suggestions.ts';
-  import { wordDifferences } from '../../../../src/text/word-diff.ts';
-  import { readableWording, type StyledRun } from '../../../../src/markdown/readable-text.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import type { SuggestedWording } from '../../src/text/suggestions.ts';
+  import { wordDifferences } from '../../src/text/word-diff.ts';
+  import { readableWording, type StyledRun } from '../../src/markdown/readable-text.ts';
+  import { i18n } from '../i18n/i18n.svelte.ts';
   import { useReviewers } from './reviewers.ts';
 
   /** `by` is the name in the suggestion's signature. */

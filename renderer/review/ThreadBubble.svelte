@@ -1,9 +1,9 @@
 <!-- The bubble of a thread, with its suggestion, its last comment or the unsent one. -->
 <script lang="ts">
-  import { readableComment } from '../../../../src/markdown/readable-comments.ts';
-  import { isSuggestion, type CommentCard } from '../../../editor/comments/threads.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import Icon from '../../../ui/Icon.svelte';
+  import { readableComment } from '../../src/markdown/readable-comments.ts';
+  import { isSuggestion, type CommentCard } from '../editor/comments/threads.ts';
+  import { i18n } from '../i18n/i18n.svelte.ts';
+  import Icon from '../ui/Icon.svelte';
   import Bubble from './Bubble.svelte';
   import CommentAuthor from './CommentAuthor.svelte';
   import { useReviewers } from './reviewers.ts';

@@ -2,20 +2,20 @@
 <script lang="ts">
   import type { EditorView } from '@codemirror/view';
   import { tick, untrack } from 'svelte';
-  import type { ClosedThreadLine } from '../../../../src/api/contract.ts';
-  import { readComment } from '../../../../src/notes/text/critic-marks.ts';
-  import { readRewording } from '../../../../src/text/suggestions.ts';
-  import { reopenThread } from '../../../editor/comments/reopen-thread.ts';
-  import { runOnSharedText } from '../../../editor/suggesting/mode-commands.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
-  import Dialog from '../../../ui/dialogs/Dialog.svelte';
-  import { Query } from '../../../ui/query.svelte.ts';
-  import { plainPreview } from '../plain-preview.ts';
-  import { displayName } from '../author-name.ts';
+  import type { ClosedThreadLine } from '../../src/api/contract.ts';
+  import { readComment } from '../../src/notes/text/critic-marks.ts';
+  import { readRewording } from '../../src/text/suggestions.ts';
+  import { reopenThread } from '../editor/comments/reopen-thread.ts';
+  import { runOnSharedText } from '../editor/suggesting/mode-commands.ts';
+  import { i18n } from '../i18n/i18n.svelte.ts';
+  import { closeDialog } from '../ui/dialogs/close-dialog.ts';
+  import Dialog from '../ui/dialogs/Dialog.svelte';
+  import { Query } from '../ui/query.svelte.ts';
+  import { displayName } from './author-name.ts';
   import { useCommentHost } from './comment-host.ts';
   import CommentByline from './CommentByline.svelte';
   import CommentText from './CommentText.svelte';
+  import { plainPreview } from './plain-preview.ts';
   import SuggestedWords from './SuggestedWords.svelte';
 
   let { view, openCount, mayReopen }: { view: EditorView; openCount: number; mayReopen: boolean } = $props();

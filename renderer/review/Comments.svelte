@@ -7,10 +7,10 @@
   import { EditorView, type ViewUpdate } from '@codemirror/view';
   import { onMount, tick, untrack, type Snippet } from 'svelte';
   import { on } from 'svelte/events';
-  import type { WarningCard } from '../../../editor/comments/merge-warnings.ts';
-  import { cardAnchorSelector, watchCards } from '../../../editor/comments/decorations.ts';
-  import { questionAt } from '../../../editor/comments/questions.ts';
-  import { showReviewers } from '../../../editor/comments/reviewer-looks.ts';
+  import type { WarningCard } from '../editor/comments/merge-warnings.ts';
+  import { cardAnchorSelector, watchCards } from '../editor/comments/decorations.ts';
+  import { questionAt } from '../editor/comments/questions.ts';
+  import { showReviewers } from '../editor/comments/reviewer-looks.ts';
   import {
     setActiveThread,
     activeField,
@@ -18,11 +18,11 @@
     marginCardsOf,
     mayHaveCards,
     type MarginCard,
-  } from '../../../editor/comments/threads.ts';
-  import { revealedPosition, setRevealedRange } from '../../../editor/revealed-range-highlight.ts';
-  import { isSuggesting } from '../../../editor/suggesting/mode-state.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import Icon from '../../../ui/Icon.svelte';
+  } from '../editor/comments/threads.ts';
+  import { revealedPosition, setRevealedRange } from '../editor/revealed-range-highlight.ts';
+  import { isSuggesting } from '../editor/suggesting/mode-state.ts';
+  import { i18n } from '../i18n/i18n.svelte.ts';
+  import Icon from '../ui/Icon.svelte';
   import Bubble from './Bubble.svelte';
   import { cardNearCursor, layOutCards } from './card-layout.ts';
   import { provideCommentHost, type CommentHost } from './comment-host.ts';

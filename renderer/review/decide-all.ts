@@ -1,9 +1,9 @@
 /** Decides all of a note's suggestions in one undo step, and reports the outcome. */
 import type { EditorView } from '@codemirror/view';
-import { acceptableKeys, acceptAll, isOpenSuggestion, rejectAll } from '../../../editor/comments/decisions.ts';
-import { sendPendingReplies } from '../../../editor/comments/send-pending-replies.ts';
-import { cardsOf } from '../../../editor/comments/threads.ts';
-import { i18n } from '../../../i18n/i18n.svelte.ts';
+import { acceptableKeys, acceptAll, isOpenSuggestion, rejectAll } from '../editor/comments/decisions.ts';
+import { sendPendingReplies } from '../editor/comments/send-pending-replies.ts';
+import { cardsOf } from '../editor/comments/threads.ts';
+import { i18n } from '../i18n/i18n.svelte.ts';
 import type { CommentHost } from './comment-host.ts';
 
 export function acceptAllIn(view: EditorView, host: CommentHost): void {

@@ -2,11 +2,11 @@
 <script lang="ts">
   import type { EditorView } from '@codemirror/view';
   import { untrack } from 'svelte';
-  import { withoutCriticMarks } from '../../../../src/notes/text/critic-marks.ts';
-  import { versionAuthorOf, type VersionChoice } from '../../../../src/text/second-version.ts';
-  import { resolveConflictAt, conflictsField, type ConflictCard } from '../../../editor/comments/conflicts.ts';
-  import { refuseIfSuggesting } from '../../../editor/suggesting/mode-commands.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { withoutCriticMarks } from '../../src/notes/text/critic-marks.ts';
+  import { versionAuthorOf, type VersionChoice } from '../../src/text/second-version.ts';
+  import { resolveConflictAt, conflictsField, type ConflictCard } from '../editor/comments/conflicts.ts';
+  import { refuseIfSuggesting } from '../editor/suggesting/mode-commands.ts';
+  import { i18n } from '../i18n/i18n.svelte.ts';
   import { useCommentHost, type ConflictAuthor } from './comment-host.ts';
   import { differingSentences } from './differing-sentences.ts';
   import Question from './Question.svelte';

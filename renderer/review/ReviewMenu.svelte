@@ -1,12 +1,12 @@
 <!-- The Review button. It lists everything in a note that needs attention, and leads to the closed threads. -->
 <script lang="ts">
   import type { EditorView } from '@codemirror/view';
-  import { activateCard, nextCard } from '../../../editor/comments/commands.ts';
-  import { nextSuggestion } from '../../../editor/comments/decisions.ts';
-  import type { MarginCard } from '../../../editor/comments/threads.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import Icon from '../../../ui/Icon.svelte';
-  import Menu from '../../../ui/menus/Menu.svelte';
+  import { activateCard, nextCard } from '../editor/comments/commands.ts';
+  import { nextSuggestion } from '../editor/comments/decisions.ts';
+  import type { MarginCard } from '../editor/comments/threads.ts';
+  import { i18n } from '../i18n/i18n.svelte.ts';
+  import Icon from '../ui/Icon.svelte';
+  import Menu from '../ui/menus/Menu.svelte';
   import ClosedThreads from './ClosedThreads.svelte';
   import { useCommentHost } from './comment-host.ts';
   import { acceptAllIn, rejectAllIn } from './decide-all.ts';

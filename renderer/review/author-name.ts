@@ -1,6 +1,6 @@
-import type { AuthorLine } from '../../../src/api/contract.ts';
-import { i18n } from '../../i18n/i18n.svelte.ts';
-import { splitVisitorLabel } from '../../ui/people/visitor-mark.ts';
+import type { AuthorLine } from '../../src/api/contract.ts';
+import { i18n } from '../i18n/i18n.svelte.ts';
+import { splitVisitorLabel } from '../ui/people/visitor-mark.ts';
 
 /** A visitor is always labelled as one, because they can choose the name of a member. */
 export function authorName({ name, visitor }: Pick<AuthorLine, 'name'> & { visitor?: string | undefined }): string {

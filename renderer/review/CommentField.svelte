@@ -1,9 +1,9 @@
 <!-- An auto-growing comment field and its buttons. Enter sends, and Shift+Enter inserts a line break. -->
 <script lang="ts">
-  import { suggestMentions } from '../../../../src/markdown/agenda/mentions.ts';
-  import { pasteIntoField } from '../../../editor/paste/field-paste.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { indexAfterKey } from '../../../ui/input/navigation-keys.ts';
+  import { suggestMentions } from '../../src/markdown/agenda/mentions.ts';
+  import { pasteIntoField } from '../editor/paste/field-paste.ts';
+  import { i18n } from '../i18n/i18n.svelte.ts';
+  import { indexAfterKey } from '../ui/input/navigation-keys.ts';
   import { useCommentHost } from './comment-host.ts';
   import PeopleSuggestions from './PeopleSuggestions.svelte';
 

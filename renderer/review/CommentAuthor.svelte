@@ -1,6 +1,6 @@
 <!-- The avatar of a comment's author. -->
 <script lang="ts">
-  import Face from '../../../ui/people/Face.svelte';
+  import Face from '../ui/people/Face.svelte';
   import { useReviewers } from './reviewers.ts';
 
   let { name }: { name: string } = $props();
