@@ -1,8 +1,8 @@
 import { writeFile } from 'node:fs/promises';
-import { encodeRecording } from '../../renderer/screens/live/replay/recording-file.ts';
-import { Recording } from '../../renderer/screens/live/replay/recording.ts';
+import { encodeRecording } from '../../renderer/screens/raft/replay/recording-file.ts';
+import { Recording } from '../../renderer/screens/raft/replay/recording.ts';
 import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
-import { exampleTrace, laptops } from '../renderer/screens/live/example-trace.ts';
+import { exampleTrace, laptops } from '../renderer/screens/raft/example-trace.ts';
 import { quantile, roundResult } from './bench-results.ts';
 import { countOption, type Values } from './command-line/options.ts';
 import type { Report } from './types.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { logSentence } from '../../renderer/screens/group/log-sentence.ts';
 import { en as plainEn } from '../../renderer/i18n/en/index.ts';
 import { raftTerms } from '../../renderer/i18n/terms/index.ts';
 import { zhCN as plainZhCN } from '../../renderer/i18n/zh-CN/index.ts';
 import { withTerms } from '../../renderer/i18n/vocabulary.ts';
+import { logSentence } from '../../renderer/screens/raft/log-sentence.ts';
 import { logLines } from '../../src/cluster/log-lines.ts';
 import { NotesState } from '../../src/notes/state/state-machine.ts';
 import {

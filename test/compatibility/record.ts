@@ -8,8 +8,8 @@ import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { run, runScript, ScriptError } from '../../build/project.ts';
 import type * as SettingsModule from '../../electron/settings.ts';
-import type * as RecordingFileModule from '../../renderer/screens/live/replay/recording-file.ts';
-import type * as RecordingModule from '../../renderer/screens/live/replay/recording.ts';
+import type * as RecordingFileModule from '../../renderer/screens/raft/replay/recording-file.ts';
+import type * as RecordingModule from '../../renderer/screens/raft/replay/recording.ts';
 import type { TraceLine } from '../../src/api/cluster/trace.ts';
 import type * as MemberFileModule from '../../src/storage/identity/member-file.ts';
 import { Laptops, type MemberProcess } from '../member/support/harness.ts';
@@ -95,8 +95,8 @@ async function saveSettings(checkout: string, folder: string): Promise<object | 
 
 /** Records an election and a new note. Returns what the release reads from the file. */
 async function saveRecording(checkout: string, member: MemberProcess, path: string): Promise<object | undefined> {
-  const model = await moduleOf<typeof RecordingModule>(checkout, 'renderer/screens/live/replay/recording.ts');
-  const file = await moduleOf<typeof RecordingFileModule>(checkout, 'renderer/screens/live/replay/recording-file.ts');
+  const model = await moduleOf<typeof RecordingModule>(checkout, 'renderer/screens/raft/replay/recording.ts');
+  const file = await moduleOf<typeof RecordingFileModule>(checkout, 'renderer/screens/raft/replay/recording-file.ts');
   if (model === undefined || file === undefined) return undefined;
   const members = member.status.cluster?.members ?? [];
   const recording = new model.Recording(members.map(({ member: id, name }) => [id, name]));

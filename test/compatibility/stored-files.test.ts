@@ -4,7 +4,7 @@ import { cp, readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { SettingsStore } from '../../electron/settings.ts';
-import { decodeRecording } from '../../renderer/screens/live/replay/recording-file.ts';
+import { decodeRecording } from '../../renderer/screens/raft/replay/recording-file.ts';
 import { addressOf, everyoneVotes, Laptops, type MemberProcess } from '../member/support/harness.ts';
 import { expectSameNotes, notesOf as titlesAndTexts, readText, writeNote } from '../member/support/notes.ts';
 import { contentOf, foundTextsOf, notesOf, registersOf } from './support/content.ts';

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
-import { commitStepMs } from '../../../renderer/screens/live/replay/commit-timeline.ts';
-import { electionStepMs } from '../../../renderer/screens/live/panel/slow-motion.ts';
+import { electionStepMs } from '../../../renderer/screens/raft/panel/slow-motion.ts';
+import { commitStepMs } from '../../../renderer/screens/raft/replay/commit-timeline.ts';
 
 /** What the Raft panel shows at one step of a replay. */
 export interface ReplayFrame {

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { logSentence } from '../../../renderer/screens/group/log-sentence.ts';
 import { writeBlockerOf, spareVoters } from '../../../renderer/client/quorum.ts';
 import { shortenName } from '../../../renderer/lab/names.ts';
 import { en } from '../../../renderer/i18n/en/index.ts';
+import { logSentence } from '../../../renderer/screens/raft/log-sentence.ts';
 import { writeComment } from '../../../src/notes/text/critic-marks.ts';
 import { describeEdit } from '../../../src/text/describe.ts';
 

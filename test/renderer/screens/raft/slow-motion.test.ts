@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { en } from '../../../../renderer/i18n/en/index.ts';
-import { entryLabel } from '../../../../renderer/screens/live/entry-label.ts';
+import { entryLabel } from '../../../../renderer/screens/raft/entry-label.ts';
 import type { LogLine, TraceLine } from '../../../../src/api/contract.ts';
 import { idOf, line, role, startMs, states } from './example-trace.ts';
 import { PanelWindow } from './panel-window.ts';

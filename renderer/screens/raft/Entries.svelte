@@ -2,8 +2,8 @@
 <script lang="ts">
   import type { LogLine } from '../../../src/api/contract.ts';
   import type { EntryView, MemberView } from '../../../src/simulation/lab/view/view.ts';
-  import { logTooltip } from '../group/log-sentence.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { logTooltip } from './log-sentence.ts';
 
   interface Props {
     member: MemberView | undefined;

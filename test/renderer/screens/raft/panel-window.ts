@@ -1,8 +1,8 @@
 import { en } from '../../../../renderer/i18n/en/index.ts';
-import { commitSentence } from '../../../../renderer/screens/live/panel/commit-sentence.ts';
-import { electionSentence } from '../../../../renderer/screens/live/panel/election-sentence.ts';
-import { slowFrameAt, type SlowFrame } from '../../../../renderer/screens/live/panel/slow-motion.ts';
-import { Recording } from '../../../../renderer/screens/live/replay/recording.ts';
+import { commitSentence } from '../../../../renderer/screens/raft/panel/commit-sentence.ts';
+import { electionSentence } from '../../../../renderer/screens/raft/panel/election-sentence.ts';
+import { slowFrameAt, type SlowFrame } from '../../../../renderer/screens/raft/panel/slow-motion.ts';
+import { Recording } from '../../../../renderer/screens/raft/replay/recording.ts';
 import type { TraceLine } from '../../../../src/api/contract.ts';
 import { idOf, laptops, startMs } from './example-trace.ts';
 

@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { en } from '../../../../renderer/i18n/en/index.ts';
 import { raftTerms } from '../../../../renderer/i18n/terms/index.ts';
 import { withTerms } from '../../../../renderer/i18n/vocabulary.ts';
-import { liveEventSentence } from '../../../../renderer/screens/live/live-sentence.ts';
-import { liveMembers } from '../../../../renderer/screens/live/replay/live-view.ts';
-import { Recording } from '../../../../renderer/screens/live/replay/recording.ts';
+import { liveEventSentence } from '../../../../renderer/screens/raft/live-sentence.ts';
+import { liveMembers } from '../../../../renderer/screens/raft/replay/live-view.ts';
+import { Recording } from '../../../../renderer/screens/raft/replay/recording.ts';
 import { idOf, laptops, line, startMs, states } from './example-trace.ts';
 import type { TraceLine } from '../../../../src/api/cluster/trace.ts';
 

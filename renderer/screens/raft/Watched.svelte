@@ -4,7 +4,6 @@
   import type { LogLine } from '../../../src/api/contract.ts';
   import { traceDelayMs } from '../../../src/api/cluster/trace.ts';
   import type { EntryView, LabView } from '../../../src/simulation/lab/view/view.ts';
-  import { logSentence } from '../group/log-sentence.ts';
   import Icon from '../../ui/Icon.svelte';
   import Controls from '../../lab/time/Controls.svelte';
   import type { FaultItem, FaultPage, FaultTarget } from '../../lab/inspector/fault-items.ts';
@@ -18,6 +17,7 @@
   import Entries from './Entries.svelte';
   import { entryLabel } from './entry-label.ts';
   import { liveEventSentence, liveRoles, idleSentence } from './live-sentence.ts';
+  import { logSentence } from './log-sentence.ts';
   import type { Playback } from './playback.svelte.ts';
   import { countUntil } from './replay/search.ts';
   import { liveMembers, type EntryPosition } from './replay/live-view.ts';

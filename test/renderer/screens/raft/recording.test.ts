@@ -1,9 +1,9 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { initialState, stateAfter } from '../../../../renderer/screens/live/replay/cluster-state.ts';
-import { liveMembers } from '../../../../renderer/screens/live/replay/live-view.ts';
-import { decodeRecording, encodeRecording } from '../../../../renderer/screens/live/replay/recording-file.ts';
-import { maxLaptops, maxLines, Recording } from '../../../../renderer/screens/live/replay/recording.ts';
+import { initialState, stateAfter } from '../../../../renderer/screens/raft/replay/cluster-state.ts';
+import { liveMembers } from '../../../../renderer/screens/raft/replay/live-view.ts';
+import { decodeRecording, encodeRecording } from '../../../../renderer/screens/raft/replay/recording-file.ts';
+import { maxLaptops, maxLines, Recording } from '../../../../renderer/screens/raft/replay/recording.ts';
 import type { TraceLine } from '../../../../src/api/cluster/trace.ts';
 import { exampleTrace, idOf, laptops, line, role, startMs, states } from './example-trace.ts';
 

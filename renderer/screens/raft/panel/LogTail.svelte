@@ -3,8 +3,8 @@
   import type { LogLine } from '../../../../src/api/contract.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Entry from '../../../lab/logs/Entry.svelte';
-  import { logTooltip } from '../../group/log-sentence.ts';
   import { entryLabel } from '../entry-label.ts';
+  import { logTooltip } from '../log-sentence.ts';
 
   const cell = { width: 58, height: 34, gap: 5 };
 

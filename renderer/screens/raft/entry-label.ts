@@ -1,6 +1,6 @@
 import type { LogLine } from '../../../src/api/contract.ts';
 import type { Messages } from '../../i18n/en/index.ts';
-import { insertedText } from '../group/log-sentence.ts';
+import { insertedText } from './log-sentence.ts';
 
 /** Says what an entry holds, in a word or two that fit in its box. */
 export function entryLabel(t: Messages['live']['panel'], what: LogLine['what']): string {

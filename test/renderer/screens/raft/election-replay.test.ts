@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { slowFrameAt } from '../../../../renderer/screens/live/panel/slow-motion.ts';
-import { Recording } from '../../../../renderer/screens/live/replay/recording.ts';
+import { slowFrameAt } from '../../../../renderer/screens/raft/panel/slow-motion.ts';
+import { Recording } from '../../../../renderer/screens/raft/replay/recording.ts';
 import type { TracedMessageKind, TracedRole, TraceLine } from '../../../../src/api/cluster/trace.ts';
 import { idOf, laptops, line, role, startMs, states } from './example-trace.ts';
 import { PanelWindow } from './panel-window.ts';
