@@ -1,10 +1,10 @@
 /** The wording, validation and action of a tag dialog. */
-import type { TagBranch } from '../../../../src/api/contract.ts';
-import { isWithin, isWritableTag } from '../../../../src/markdown/tags/tag-names.ts';
-import { tagKey } from '../../../../src/notes/text/tags-and-links.ts';
-import { i18n } from '../../../i18n/i18n.svelte.ts';
-import type { TagPrompt, TagsState } from '../../../state/organizing/tags-state.svelte.ts';
-import { isMac } from '../../../ui/input/shortcuts.ts';
+import type { TagBranch } from '../../../src/api/contract.ts';
+import { isWithin, isWritableTag } from '../../../src/markdown/tags/tag-names.ts';
+import { tagKey } from '../../../src/notes/text/tags-and-links.ts';
+import { i18n } from '../../i18n/i18n.svelte.ts';
+import type { TagPrompt, TagsState } from '../../state/organizing/tags-state.svelte.ts';
+import { isMac } from '../../ui/input/shortcuts.ts';
 
 export interface TagForm {
   readonly title: string;

@@ -1,7 +1,7 @@
 <!-- The number of new mentions, replies and tasks in all groups. -->
 <script lang="ts">
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
 
   /** `isOnIcon` shows the count as a badge in the corner of an icon button. */
   let { isOnIcon = false }: { isOnIcon?: boolean } = $props();

@@ -1,8 +1,8 @@
 <!-- Shows how many laptops are online, and links to the Laptops page. -->
 <script lang="ts">
-  import type { ClusterStatus } from '../../../../src/api/contract.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import type { ClusterStatus } from '../../../src/api/contract.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
 
   let { cluster }: { cluster: ClusterStatus } = $props();
   const app = useApp();

@@ -1,9 +1,9 @@
 <!-- Counts the selected notes below the list, and offers their menu without a right-click. -->
 <script lang="ts">
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import Icon from '../../../ui/Icon.svelte';
-  import type { MenuPosition } from '../../../ui/menus/menu-keys.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import type { MenuPosition } from '../../ui/menus/menu-keys.ts';
   import NoteMenu from './NoteMenu.svelte';
 
   let { onclose }: { onclose: () => unknown } = $props();

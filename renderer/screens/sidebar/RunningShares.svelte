@@ -1,9 +1,9 @@
 <!-- Indicates that a laptop is sharing with browsers, and opens the list of links. -->
 <script lang="ts">
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import { visitorCount } from '../../../state/notes/shares-state.svelte.ts';
-  import Icon from '../../../ui/Icon.svelte';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { visitorCount } from '../../state/notes/shares-state.svelte.ts';
+  import Icon from '../../ui/Icon.svelte';
 
   const { shares } = useApp();
 </script>

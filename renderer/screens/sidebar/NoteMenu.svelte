@@ -1,11 +1,11 @@
 <!-- The context menu of one note in the list, or of all selected ones. They need not be open. -->
 <script lang="ts">
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import Icon from '../../../ui/Icon.svelte';
-  import ContextMenu from '../../../ui/menus/ContextMenu.svelte';
-  import type { MenuPosition } from '../../../ui/menus/menu-keys.ts';
-  import CommandItem from '../../commands/CommandItem.svelte';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import ContextMenu from '../../ui/menus/ContextMenu.svelte';
+  import type { MenuPosition } from '../../ui/menus/menu-keys.ts';
+  import CommandItem from '../commands/CommandItem.svelte';
 
   let { notes, ...place }: MenuPosition & { notes: readonly string[]; onclose: () => void } = $props();
   const app = useApp();

@@ -1,24 +1,24 @@
 <!-- Creates a note from a template. If the group has none, offers one for meeting minutes. -->
 <script lang="ts">
   import { onDestroy, tick } from 'svelte';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { plainPreview } from '../../../review/plain-preview.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import { focusEditorWhenReady } from '../../../state/new-notes.ts';
-  import { NoteQuery } from '../../../state/notes/note-query.svelte.ts';
-  import { TitleOrder } from '../../../state/notes/title-order.ts';
-  import { placeholderNoteId } from '../../../state/notes/unsent-input.ts';
-  import { allBranches } from '../../../state/organizing/tag-rows.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { plainPreview } from '../../review/plain-preview.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { focusEditorWhenReady } from '../../state/new-notes.ts';
+  import { NoteQuery } from '../../state/notes/note-query.svelte.ts';
+  import { TitleOrder } from '../../state/notes/title-order.ts';
+  import { placeholderNoteId } from '../../state/notes/unsent-input.ts';
+  import { allBranches } from '../../state/organizing/tag-rows.ts';
   import {
     firstBlankIn,
     templateTagsAmong,
     textFromTemplate,
     titleFromTemplate,
-  } from '../../../state/organizing/templates.ts';
-  import { Action } from '../../../ui/action.svelte.ts';
-  import Choices from '../../../ui/Choices.svelte';
-  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
-  import Spinner from '../../../ui/feedback/Spinner.svelte';
+  } from '../../state/organizing/templates.ts';
+  import { Action } from '../../ui/action.svelte.ts';
+  import Choices from '../../ui/Choices.svelte';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
 
   const app = useApp();
   const t = $derived(i18n.messages);

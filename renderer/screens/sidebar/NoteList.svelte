@@ -1,17 +1,17 @@
 <!-- The notes under their headings. The list is one Tab stop: the arrow keys open the note above or below, and Shift or Ctrl select. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import { isOwnChange } from '../../../state/notes/own-change.ts';
-  import type { NoteGroup } from '../../../state/notes/note-list.ts';
-  import Spinner from '../../../ui/feedback/Spinner.svelte';
-  import { trackPointerIntent } from '../../../ui/input/track-pointer-intent.ts';
-  import { rowAfterKey } from '../../../ui/input/list-keys.ts';
-  import { opensToSide, hasModKey, isShortcut } from '../../../ui/input/shortcuts.ts';
-  import { menuPositionOf, type MenuPosition } from '../../../ui/menus/menu-keys.ts';
-  import { VirtualList } from '../../../ui/virtual-list.svelte.ts';
-  import { command } from '../../commands/commands.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { isOwnChange } from '../../state/notes/own-change.ts';
+  import type { NoteGroup } from '../../state/notes/note-list.ts';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
+  import { trackPointerIntent } from '../../ui/input/track-pointer-intent.ts';
+  import { rowAfterKey } from '../../ui/input/list-keys.ts';
+  import { opensToSide, hasModKey, isShortcut } from '../../ui/input/shortcuts.ts';
+  import { menuPositionOf, type MenuPosition } from '../../ui/menus/menu-keys.ts';
+  import { VirtualList } from '../../ui/virtual-list.svelte.ts';
+  import { command } from '../commands/commands.ts';
   import { beginDrag } from './dragging.ts';
   import ListBar from './ListBar.svelte';
   import NoteMenu from './NoteMenu.svelte';

@@ -1,8 +1,8 @@
 <!-- Replaces the collapsed sidebar: beside the page, or above it in a narrow window. -->
 <script lang="ts">
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import CommandButton from '../../commands/CommandButton.svelte';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import CommandButton from '../commands/CommandButton.svelte';
   import NewCount from './NewCount.svelte';
 
   let { groupName }: { groupName: string } = $props();

@@ -1,12 +1,12 @@
 <!-- The note list's menu, and its active tag or search filter. -->
 <script lang="ts">
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import { sidebarWidths } from '../../../state/sidebar-state.svelte.ts';
-  import Icon from '../../../ui/Icon.svelte';
-  import Menu from '../../../ui/menus/Menu.svelte';
-  import CommandItem from '../../commands/CommandItem.svelte';
-  import { importCommands } from '../../commands/commands.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { sidebarWidths } from '../../state/sidebar-state.svelte.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import Menu from '../../ui/menus/Menu.svelte';
+  import CommandItem from '../commands/CommandItem.svelte';
+  import { importCommands } from '../commands/commands.ts';
 
   const app = useApp();
   const t = $derived(i18n.messages);

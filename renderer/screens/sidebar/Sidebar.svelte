@@ -1,16 +1,16 @@
 <!-- The sidebar: the group and its people, search, the note list, and navigation to the other screens. -->
 <script lang="ts">
   import { on } from 'svelte/events';
-  import type { ClusterStatus } from '../../../../src/api/contract.ts';
-  import Faces from '../../../ui/people/Faces.svelte';
-  import Icon from '../../../ui/Icon.svelte';
-  import CommandButton from '../../commands/CommandButton.svelte';
-  import { useApp, type Screen } from '../../../state/app-state.svelte.ts';
-  import { sidebarWidths } from '../../../state/sidebar-state.svelte.ts';
-  import Divider from '../../../ui/Divider.svelte';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { command } from '../../commands/commands.ts';
-  import GroupMenu from '../../shared/GroupMenu.svelte';
+  import type { ClusterStatus } from '../../../src/api/contract.ts';
+  import Faces from '../../ui/people/Faces.svelte';
+  import Icon from '../../ui/Icon.svelte';
+  import CommandButton from '../commands/CommandButton.svelte';
+  import { useApp, type Screen } from '../../state/app-state.svelte.ts';
+  import { sidebarWidths } from '../../state/sidebar-state.svelte.ts';
+  import Divider from '../../ui/Divider.svelte';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { command } from '../commands/commands.ts';
+  import GroupMenu from '../shared/GroupMenu.svelte';
   import GroupState from './GroupState.svelte';
   import NewCount from './NewCount.svelte';
   import NoteList from './NoteList.svelte';

@@ -1,12 +1,12 @@
 <!-- Prompts for a tag name. The operation then continues in the sidebar. -->
 <script lang="ts">
   import { untrack } from 'svelte';
-  import { tagKey } from '../../../../src/notes/text/tags-and-links.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import type { TagPrompt } from '../../../state/organizing/tags-state.svelte.ts';
-  import { Action } from '../../../ui/action.svelte.ts';
-  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import { tagKey } from '../../../src/notes/text/tags-and-links.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import type { TagPrompt } from '../../state/organizing/tags-state.svelte.ts';
+  import { Action } from '../../ui/action.svelte.ts';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import { missingTag, tagForm } from './tag-forms.ts';
 
   let props: { question: TagPrompt } = $props();

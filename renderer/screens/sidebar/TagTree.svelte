@@ -1,18 +1,18 @@
 <!-- Shows tags as folders under "All notes". The tree is a single Tab stop, and is hidden if there are no tags. -->
 <script lang="ts">
   import { tick, untrack } from 'svelte';
-  import type { TagBranch } from '../../../../src/api/contract.ts';
-  import { isWithin, nestedTag } from '../../../../src/markdown/tags/tag-names.ts';
-  import { tagKey } from '../../../../src/notes/text/tags-and-links.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import { siblingPositions, tagRows } from '../../../state/organizing/tag-rows.ts';
-  import Icon from '../../../ui/Icon.svelte';
-  import { isFocusFree } from '../../../ui/input/keep-focus.ts';
-  import { rowAfterKey } from '../../../ui/input/list-keys.ts';
-  import ContextMenu from '../../../ui/menus/ContextMenu.svelte';
-  import { menuPositionOf, type MenuPosition } from '../../../ui/menus/menu-keys.ts';
-  import { VirtualList } from '../../../ui/virtual-list.svelte.ts';
+  import type { TagBranch } from '../../../src/api/contract.ts';
+  import { isWithin, nestedTag } from '../../../src/markdown/tags/tag-names.ts';
+  import { tagKey } from '../../../src/notes/text/tags-and-links.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { siblingPositions, tagRows } from '../../state/organizing/tag-rows.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { isFocusFree } from '../../ui/input/keep-focus.ts';
+  import { rowAfterKey } from '../../ui/input/list-keys.ts';
+  import ContextMenu from '../../ui/menus/ContextMenu.svelte';
+  import { menuPositionOf, type MenuPosition } from '../../ui/menus/menu-keys.ts';
+  import { VirtualList } from '../../ui/virtual-list.svelte.ts';
   import { beginDrag, hasDragPayload, droppedNotes, hasCopyModifier } from './dragging.ts';
 
   interface TreeRow {

@@ -1,16 +1,16 @@
 <!-- A row in the note list. A search result shows its match instead of the opening words. -->
 <script lang="ts">
   import type { HTMLButtonAttributes } from 'svelte/elements';
-  import type { NoteLine, SearchHit } from '../../../../src/api/contract.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { previewBelowTitle } from '../../../review/plain-preview.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import { seenComments } from '../../../state/notes/seen-comments.svelte.ts';
-  import { sharedLabel, visitorCount } from '../../../state/notes/shares-state.svelte.ts';
-  import Icon from '../../../ui/Icon.svelte';
-  import Faces from '../../../ui/people/Faces.svelte';
-  import { trimToFirstMatch } from '../search/split-by-matches.ts';
-  import MarkedText from '../search/MarkedText.svelte';
+  import type { NoteLine, SearchHit } from '../../../src/api/contract.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { previewBelowTitle } from '../../review/plain-preview.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { seenComments } from '../../state/notes/seen-comments.svelte.ts';
+  import { sharedLabel, visitorCount } from '../../state/notes/shares-state.svelte.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import Faces from '../../ui/people/Faces.svelte';
+  import { trimToFirstMatch } from '../frame/search/split-by-matches.ts';
+  import MarkedText from '../frame/search/MarkedText.svelte';
 
   interface Props extends HTMLButtonAttributes {
     line: NoteLine;
