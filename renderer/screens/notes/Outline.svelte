@@ -12,7 +12,7 @@
   import { NoteQuery } from '../../state/notes/note-query.svelte.ts';
   import Menu from '../../ui/menus/Menu.svelte';
   import { command } from '../commands/commands.ts';
-  import Backlinks from './organizing/Backlinks.svelte';
+  import Backlinks from './links/Backlinks.svelte';
 
   let { view, note, title }: { view: EditorView; note: string; title: string } = $props();
   const app = useApp();

@@ -1,9 +1,9 @@
 import { closeEditor, createEditor } from '../../editor/editor.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
 import { reviewButton } from './app-comments.ts';
+import { referenceHost } from './attachments/reference-host.ts';
 import { editorStrings } from './editor-strings.ts';
-import { linkTargets } from './organizing/link-targets.ts';
-import { referenceHost } from './images/reference-host.ts';
+import { linkTargets } from './links/link-targets.ts';
 
 const sample = '# Title\n\n- [ ] A **task**\n\nText';
 const ignore = (): void => undefined;

@@ -9,11 +9,11 @@
   import { carriedReferences } from '../../../editor/paste/references/carried-references.ts';
   import { clipboardEvents } from '../../../editor/paste/references/clipboard-events.ts';
   import { diagramHost } from '../../shared/enlarge.ts';
-  import { noteImages } from '../images/note-images.ts';
-  import { referenceHost } from '../images/reference-host.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { highlightDifferences } from '../../shared/differences/differences.ts';
+  import { noteImages } from '../attachments/note-images.ts';
+  import { referenceHost } from '../attachments/reference-host.ts';
   import type { VersionView } from './history-state.svelte.ts';
 
   interface Props {
