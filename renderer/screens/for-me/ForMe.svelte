@@ -10,25 +10,25 @@
     InboxTask,
     TaskLine,
     TwoVersionsLine,
-  } from '../../../../src/api/contract.ts';
-  import { readableSuggestion } from '../../../../src/markdown/readable-comments.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { authorName } from '../../../review/author-name.ts';
-  import { plainPreview } from '../../../review/plain-preview.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
+  } from '../../../src/api/contract.ts';
+  import { readableSuggestion } from '../../../src/markdown/readable-comments.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { authorName } from '../../review/author-name.ts';
+  import { plainPreview } from '../../review/plain-preview.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
   import {
     ForMeState,
     splitDeletions,
     type DeletionKind,
     type ForMeRow,
     type InGroup,
-  } from '../../../state/notes/for-me-state.svelte.ts';
-  import Spinner from '../../../ui/feedback/Spinner.svelte';
-  import Icon from '../../../ui/Icon.svelte';
-  import type { IconName } from '../../../ui/icons.ts';
-  import { trackPointerIntent } from '../../../ui/input/track-pointer-intent.ts';
-  import { command } from '../../commands/commands.ts';
-  import { ownSideLabels } from '../own-sides.ts';
+  } from '../../state/notes/for-me-state.svelte.ts';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
+  import Icon from '../../ui/Icon.svelte';
+  import type { IconName } from '../../ui/icons.ts';
+  import { trackPointerIntent } from '../../ui/input/track-pointer-intent.ts';
+  import { command } from '../commands/commands.ts';
+  import { ownSideLabels } from '../notes/own-sides.ts';
   import AgendaList from './AgendaList.svelte';
   import AgendaRow from './AgendaRow.svelte';
   import DeletionRow from './DeletionRow.svelte';

@@ -1,16 +1,16 @@
 <!-- The rows of the bin, with their filter and selection. Actions only apply to the selected notes that the filter shows. -->
 <script lang="ts">
-  import type { BinLine } from '../../../../src/api/contract.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { previewBelowTitle } from '../../../review/plain-preview.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import { changeEach } from '../../../state/organizing/note-actions.ts';
-  import { NoteSelection } from '../../../state/organizing/note-selection.svelte.ts';
-  import { gridKeys } from '../../../ui/input/grid-keys.ts';
-  import Face from '../../../ui/people/Face.svelte';
-  import { leadsToResults } from '../../../ui/input/list-keys.ts';
-  import { VirtualList } from '../../../ui/virtual-list.svelte.ts';
-  import { command } from '../../commands/commands.ts';
+  import type { BinLine } from '../../../src/api/contract.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { previewBelowTitle } from '../../review/plain-preview.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { changeEach } from '../../state/organizing/note-actions.ts';
+  import { NoteSelection } from '../../state/organizing/note-selection.svelte.ts';
+  import { gridKeys } from '../../ui/input/grid-keys.ts';
+  import Face from '../../ui/people/Face.svelte';
+  import { leadsToResults } from '../../ui/input/list-keys.ts';
+  import { VirtualList } from '../../ui/virtual-list.svelte.ts';
+  import { command } from '../commands/commands.ts';
   import { deletionSentence } from './deletion-sentence.ts';
 
   let { notes }: { notes: readonly BinLine[] } = $props();

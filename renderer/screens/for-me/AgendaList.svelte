@@ -7,11 +7,11 @@
 <script lang="ts" generics="Item">
   import type { Snippet } from 'svelte';
   import type { HTMLLiAttributes } from 'svelte/elements';
-  import type { PartialList } from '../../../../src/api/contract.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import Icon from '../../../ui/Icon.svelte';
-  import { gridKeys } from '../../../ui/input/grid-keys.ts';
-  import { VirtualList } from '../../../ui/virtual-list.svelte.ts';
+  import type { PartialList } from '../../../src/api/contract.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import Icon from '../../ui/Icon.svelte';
+  import { gridKeys } from '../../ui/input/grid-keys.ts';
+  import { VirtualList } from '../../ui/virtual-list.svelte.ts';
 
   interface Props {
     title: string;

@@ -1,6 +1,6 @@
-import type { BinLine } from '../../../../src/api/contract.ts';
-import { i18n } from '../../../i18n/i18n.svelte.ts';
-import type { LocalUser } from '../../../state/notes/own-change.ts';
+import type { BinLine } from '../../../src/api/contract.ts';
+import { i18n } from '../../i18n/i18n.svelte.ts';
+import type { LocalUser } from '../../state/notes/own-change.ts';
 
 /** Says who deleted or moved a note, and when. */
 export function deletionSentence(line: BinLine, user: LocalUser): string {

@@ -1,6 +1,6 @@
-import type { InboxMention } from '../../../../src/api/contract.ts';
-import { inboxRows } from '../../../../src/api/notes/inbox-order.ts';
-import type { ForMeRow, InGroup } from '../../../state/notes/for-me-state.svelte.ts';
+import type { InboxMention } from '../../../src/api/contract.ts';
+import { inboxRows } from '../../../src/api/notes/inbox-order.ts';
+import type { ForMeRow, InGroup } from '../../state/notes/for-me-state.svelte.ts';
 
 export interface MentionRow {
   readonly key: string;

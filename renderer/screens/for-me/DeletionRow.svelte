@@ -1,12 +1,12 @@
 <!-- A note of the user's that someone else has deleted or moved, all those that one person has erased, or one that the user has erased and that is still there. -->
 <script lang="ts">
   import type { HTMLLiAttributes } from 'svelte/elements';
-  import type { InboxDeletion } from '../../../../src/api/contract.ts';
-  import type { Arrival } from '../../../../src/api/shell/shell.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import type { InGroup } from '../../../state/notes/for-me-state.svelte.ts';
-  import Icon from '../../../ui/Icon.svelte';
+  import type { InboxDeletion } from '../../../src/api/contract.ts';
+  import type { Arrival } from '../../../src/api/shell/shell.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import type { InGroup } from '../../state/notes/for-me-state.svelte.ts';
+  import Icon from '../../ui/Icon.svelte';
   import InboxRow from './InboxRow.svelte';
 
   interface Props {

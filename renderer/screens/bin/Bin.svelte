@@ -1,11 +1,11 @@
 <!-- The deleted notes, which everyone in the group can restore. -->
 <script lang="ts">
   import { onDestroy } from 'svelte';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import { StorageUsage } from '../../../state/files/storage-usage.ts';
-  import Spinner from '../../../ui/feedback/Spinner.svelte';
-  import AwaitedLaptops from '../../shared/AwaitedLaptops.svelte';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { StorageUsage } from '../../state/files/storage-usage.ts';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
+  import AwaitedLaptops from '../shared/AwaitedLaptops.svelte';
   import BinList from './BinList.svelte';
   import EmptyBin from './EmptyBin.svelte';
 

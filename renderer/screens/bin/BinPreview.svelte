@@ -1,14 +1,14 @@
 <!-- Shows a deleted note without restoring it. Closes when the note leaves the bin. -->
 <script lang="ts">
   import { onMount } from 'svelte';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
-  import Dialog from '../../../ui/dialogs/Dialog.svelte';
-  import Spinner from '../../../ui/feedback/Spinner.svelte';
-  import { Query } from '../../../ui/query.svelte.ts';
-  import { command } from '../../commands/commands.ts';
-  import VersionText from '../history/VersionText.svelte';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { closeDialog } from '../../ui/dialogs/close-dialog.ts';
+  import Dialog from '../../ui/dialogs/Dialog.svelte';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
+  import { Query } from '../../ui/query.svelte.ts';
+  import { command } from '../commands/commands.ts';
+  import VersionText from '../notes/history/VersionText.svelte';
   import { deletionSentence } from './deletion-sentence.ts';
 
   let { note }: { note: string } = $props();

@@ -1,7 +1,7 @@
-import type { InboxMention } from '../../../../src/api/contract.ts';
-import { i18n } from '../../../i18n/i18n.svelte.ts';
-import { authorName } from '../../../review/author-name.ts';
-import type { ForMeRow, InGroup } from '../../../state/notes/for-me-state.svelte.ts';
+import type { InboxMention } from '../../../src/api/contract.ts';
+import { i18n } from '../../i18n/i18n.svelte.ts';
+import { authorName } from '../../review/author-name.ts';
+import type { ForMeRow, InGroup } from '../../state/notes/for-me-state.svelte.ts';
 
 const kinds = ['suggestion', 'comment', 'reply', 'accepted', 'rejected', 'resolved', 'removed'] as const;
 

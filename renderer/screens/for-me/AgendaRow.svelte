@@ -2,11 +2,11 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { HTMLLiAttributes } from 'svelte/elements';
-  import type { DoubtLine, InboxMention, InboxTask, TaskLine, TwoVersionsLine } from '../../../../src/api/contract.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import type { InGroup } from '../../../state/notes/for-me-state.svelte.ts';
-  import { opensToSide } from '../../../ui/input/shortcuts.ts';
+  import type { DoubtLine, InboxMention, InboxTask, TaskLine, TwoVersionsLine } from '../../../src/api/contract.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import type { InGroup } from '../../state/notes/for-me-state.svelte.ts';
+  import { opensToSide } from '../../ui/input/shortcuts.ts';
   import InboxRow from './InboxRow.svelte';
 
   interface Props {

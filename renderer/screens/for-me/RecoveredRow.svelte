@@ -1,11 +1,11 @@
 <!-- A piece of recovered text. It may be the only copy, so the row stays until the user adds or deletes it. -->
 <script lang="ts">
   import type { HTMLLiAttributes } from 'svelte/elements';
-  import type { FoundTextLine } from '../../../../src/api/contract.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import type { InGroup } from '../../../state/notes/for-me-state.svelte.ts';
-  import Icon from '../../../ui/Icon.svelte';
+  import type { FoundTextLine } from '../../../src/api/contract.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import type { InGroup } from '../../state/notes/for-me-state.svelte.ts';
+  import Icon from '../../ui/Icon.svelte';
   import InboxRow from './InboxRow.svelte';
 
   let { line, attributes }: { line: InGroup<FoundTextLine>; attributes: HTMLLiAttributes } = $props();

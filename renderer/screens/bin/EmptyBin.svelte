@@ -1,10 +1,10 @@
 <!-- The button that empties the bin, and its confirmation, which says what will be erased and what will stay. -->
 <script lang="ts">
-  import type { EmptiedBin } from '../../../../src/api/contract.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import { Action } from '../../../ui/action.svelte.ts';
-  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import type { EmptiedBin } from '../../../src/api/contract.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { Action } from '../../ui/action.svelte.ts';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import RemainingCopies from './RemainingCopies.svelte';
 
   /** `isOffered` hides only the button, so that an open dialog survives a colleague's changes. */

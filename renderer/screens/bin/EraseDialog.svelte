@@ -1,10 +1,10 @@
 <!-- Confirms "Erase now…", after naming the other people who wrote in the notes. -->
 <script lang="ts">
   import { onMount, untrack } from 'svelte';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
-  import { useApp } from '../../../state/app-state.svelte.ts';
-  import { Action } from '../../../ui/action.svelte.ts';
-  import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import { Action } from '../../ui/action.svelte.ts';
+  import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import RemainingCopies from './RemainingCopies.svelte';
 
   let props: { notes: readonly string[] } = $props();

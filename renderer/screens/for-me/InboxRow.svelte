@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { HTMLLiAttributes } from 'svelte/elements';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
 
   interface Props {
     text: string;
