@@ -3,7 +3,7 @@
   playback controls.
 
   It draws a `LabView`, wherever that comes from: the simulator in a worker (`practice/`), a trace of real laptops
-  (`screens/live/`), or a student's program, either recorded (`checked/`) or driven interactively (`play/`).
+  (`screens/raft/`), or a student's program, either recorded (`checked/`) or driven interactively (`play/`).
 -->
 <script lang="ts">
   import type { Snippet } from 'svelte';

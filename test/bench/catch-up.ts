@@ -1,5 +1,5 @@
-import { fill } from '../member/support/filled-log.ts';
-import { everyoneVotes, joinAt, Laptops, type MemberProcess } from '../member/support/harness.ts';
+import { fill } from '../support/members/filled-log.ts';
+import { everyoneVotes, joinAt, Laptops, type MemberProcess } from '../support/members/harness.ts';
 import { idOf, noteCount, generateNoteCommands } from './notes.ts';
 import { sleep, time } from './usage.ts';
 

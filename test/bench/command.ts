@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import type { Command } from '../../src/notes/types.ts';
 import { commandBundle } from '../cli/support/shell.ts';
-import { fill } from '../member/support/filled-log.ts';
-import { Laptops } from '../member/support/harness.ts';
+import { fill } from '../support/members/filled-log.ts';
+import { Laptops } from '../support/members/harness.ts';
 import { median, roundResult } from './bench-results.ts';
 import { countOption, type Values } from './command-line/options.ts';
 import type { Report } from './types.ts';

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { ScriptError } from '../../build/project.ts';
-import { ControlClient, Laptops, memberNode, type MemberProcess } from '../member/support/harness.ts';
+import { ControlClient, Laptops, memberNode, type MemberProcess } from '../support/members/harness.ts';
 import { ClientProcess } from './client-process.ts';
 import { expensiveClients } from './client-share.ts';
 import { EtcdCluster, etcdVersion } from './etcd.ts';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { encodeCommand, levelOf, type LogCommand } from '../../src/replica/raft/command-codec.ts';
 import { openLogStore } from '../../src/storage/log/log-store.ts';
 import { raftpad } from '../../src/wire/generated/raftpad.js';
-import { fill } from '../member/support/filled-log.ts';
+import { fill } from '../support/members/filled-log.ts';
 
 /** Like `fill`, but for a stopped member of any version. The commands get the feature level of the last one in its log. */
 export async function fillAnyVersion(dataDirectory: string, commands: Iterable<LogCommand>): Promise<void> {

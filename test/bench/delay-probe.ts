@@ -3,7 +3,7 @@
  * thread and connection, so that the time the benchmark spends reading a large response is not blamed on the member.
  */
 import { parentPort, workerData } from 'node:worker_threads';
-import { ControlClient } from '../member/support/harness.ts';
+import { ControlClient } from '../support/members/harness.ts';
 import { sleep, time } from './usage.ts';
 
 const member = await ControlClient.connect(workerData as string);

@@ -1,5 +1,5 @@
-import { Laptops, leaderOf, type MemberOptions, type MemberProcess } from '../member/support/harness.ts';
 import { VirtualNetwork, type Machine } from '../lan/support/virtual-network.ts';
+import { Laptops, leaderOf, type MemberOptions, type MemberProcess } from '../support/members/harness.ts';
 import { quantile, roundResult } from './bench-results.ts';
 import { countOption, partsOption, type Values } from './command-line/options.ts';
 import { registerName, registerValue } from './load.ts';

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
-import { ControlClient, Laptops } from '../member/support/harness.ts';
+import { ControlClient, Laptops } from '../support/members/harness.ts';
 import { withComparison, median, quantile, type BenchResults } from './bench-results.ts';
 import { measureInterleaved } from './measure-interleaved.ts';
 

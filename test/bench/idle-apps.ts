@@ -1,7 +1,7 @@
 import type { Desktop, DesktopApp } from '../desktop/support/desktop.ts';
+import { addressOf, everyoneVotes, type MemberProcess } from '../support/members/harness.ts';
+import { writeNote } from '../support/members/notes.ts';
 import { descendantsOf } from '../support/processes.ts';
-import { addressOf, everyoneVotes, type MemberProcess } from '../member/support/harness.ts';
-import { writeNote } from '../member/support/notes.ts';
 import { memberOf } from './member-of.ts';
 import { pidOf } from './usage.ts';
 

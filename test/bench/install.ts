@@ -1,7 +1,7 @@
 import type { Command } from '../../src/notes/types.ts';
-import { joinAt, Laptops, type MemberProcess } from '../member/support/harness.ts';
+import { fill } from '../support/members/filled-log.ts';
+import { joinAt, Laptops, type MemberProcess } from '../support/members/harness.ts';
 import { seededRandom } from '../support/seeded-random.ts';
-import { fill } from '../member/support/filled-log.ts';
 import { roundResult } from './bench-results.ts';
 import { countOption, type Values } from './command-line/options.ts';
 import { registerName, registerValue } from './load.ts';

@@ -4,7 +4,7 @@ import { writeComment } from '../../src/notes/text/critic-marks.ts';
 import { writeRewording } from '../../src/text/suggestions.ts';
 import type { Command } from '../../src/notes/types.ts';
 import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
-import { everyoneVotes, type ControlClient } from '../member/support/harness.ts';
+import { everyoneVotes, type ControlClient } from '../support/members/harness.ts';
 import { catchUpMs } from './catch-up.ts';
 import { withComparison, median, quantile, type BenchResults } from './bench-results.ts';
 import { countOption, partsOption, versionOption, type Values } from './command-line/options.ts';

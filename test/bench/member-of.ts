@@ -1,6 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import type { DesktopApp } from '../desktop/support/desktop.ts';
-import type { ControlClient } from '../member/support/harness.ts';
+import type { ControlClient } from '../support/members/harness.ts';
 
 /** Connects to the app's member. Retries, because older versions show their window before the member has started. */
 export async function memberOf(app: DesktopApp): Promise<ControlClient> {

@@ -1,7 +1,7 @@
 import type { Command } from '../../src/notes/types.ts';
-import { fill } from '../member/support/filled-log.ts';
-import { Laptops, type MemberProcess } from '../member/support/harness.ts';
 import { Random } from '../notes/support/random.ts';
+import { fill } from '../support/members/filled-log.ts';
+import { Laptops, type MemberProcess } from '../support/members/harness.ts';
 import { medians, roundResult, type BenchResults } from './bench-results.ts';
 import { countOption, type Values } from './command-line/options.ts';
 import type { Report } from './types.ts';

@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import type { Command } from '../../src/notes/types.ts';
 import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
-import type { ControlClient } from '../member/support/harness.ts';
+import type { ControlClient } from '../support/members/harness.ts';
 import { withComparison, median, medians, quantile, type BenchResults } from './bench-results.ts';
 import { countOption, partsOption, versionOption, type Values } from './command-line/options.ts';
 import { measureInterleaved } from './measure-interleaved.ts';

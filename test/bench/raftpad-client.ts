@@ -1,5 +1,5 @@
 /** `node raftpad-client.ts DATA_DIRECTORY edits|registers`: writes through the control socket of a member, as a script does. */
-import { ControlClient } from '../member/support/harness.ts';
+import { ControlClient } from '../support/members/harness.ts';
 import { maxInFlight, registerName, registerValue, serveLoads, type Send } from './load.ts';
 
 /** Ten words and a line break. */

@@ -1,8 +1,8 @@
 import { cp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Command } from '../../src/notes/types.ts';
-import { Laptops } from '../member/support/harness.ts';
-import { fill } from '../member/support/filled-log.ts';
+import { fill } from '../support/members/filled-log.ts';
+import { Laptops } from '../support/members/harness.ts';
 import { median, roundResult } from './bench-results.ts';
 import { countOption, type Values } from './command-line/options.ts';
 import { registerName, registerValue } from './load.ts';

@@ -1,6 +1,6 @@
 import type { Command } from '../../src/notes/types.ts';
-import { fill } from '../member/support/filled-log.ts';
-import { Laptops, type MemberProcess } from '../member/support/harness.ts';
+import { fill } from '../support/members/filled-log.ts';
+import { Laptops, type MemberProcess } from '../support/members/harness.ts';
 import { seededRandom } from '../support/seeded-random.ts';
 import { median, roundResult } from './bench-results.ts';
 import { countOption, type Values } from './command-line/options.ts';

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Command } from '../../src/notes/types.ts';
-import { Laptops } from '../member/support/harness.ts';
 import { Random } from '../notes/support/random.ts';
+import { Laptops } from '../support/members/harness.ts';
 import { withComparison, type BenchResults } from './bench-results.ts';
 import { versionOption, type Values } from './command-line/options.ts';
 import { fillAnyVersion } from './compatible-log.ts';

@@ -17,7 +17,7 @@ import { parse } from 'csv-parse/sync';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { outputDirectory } from '../../build/project.ts';
 import { decodeRunFile } from '../../src/api/checked-run/run-link.ts';
-import { writeFolder } from '../member/support/folders.ts';
+import { writeFolder } from '../support/members/folders.ts';
 import { isRunning } from '../support/processes.ts';
 import { englishIn } from './support/english.ts';
 

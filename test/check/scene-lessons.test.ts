@@ -7,7 +7,7 @@ import { SceneLessons } from '../../src/check/play/scene-lessons.ts';
 import { ProgramEndedError, type RaftProgram } from '../../src/check/protocol/protocol.ts';
 import { reportedStore } from '../../src/check/protocol/reported-store.ts';
 import { codeVersion } from '../../src/cli/check/play/code-version.ts';
-import { writeFolder } from '../member/support/folders.ts';
+import { writeFolder } from '../support/members/folders.ts';
 import { modelProgram } from './support/model-program.ts';
 
 const play = (program: RaftProgram, stage: CheckStage) =>

@@ -5,9 +5,9 @@ import { createInterface } from 'node:readline';
 import { afterAll, expect, it, onTestFinished } from 'vitest';
 import { RunningMember } from '../../src/cli/members/running-member.ts';
 import { controlSocketPath } from '../../src/system/control-socket-path.ts';
-import { writeFolder } from '../member/support/folders.ts';
-import { Laptops } from '../member/support/harness.ts';
-import { writeNote } from '../member/support/notes.ts';
+import { writeFolder } from '../support/members/folders.ts';
+import { Laptops } from '../support/members/harness.ts';
+import { writeNote } from '../support/members/notes.ts';
 import { Shell } from './support/shell.ts';
 
 const laptops = new Laptops();

@@ -2,9 +2,9 @@ import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { subcommands } from '../../src/cli/subcommands.ts';
-import { writeFolder } from '../member/support/folders.ts';
-import { Laptops, type MemberProcess } from '../member/support/harness.ts';
-import { readText, writeNote } from '../member/support/notes.ts';
+import { writeFolder } from '../support/members/folders.ts';
+import { Laptops, type MemberProcess } from '../support/members/harness.ts';
+import { readText, writeNote } from '../support/members/notes.ts';
 import { waitForExit, Shell } from './support/shell.ts';
 
 const laptops = new Laptops();

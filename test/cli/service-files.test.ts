@@ -2,8 +2,8 @@
 import { mkdir, readdir, symlink, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Laptops, type MemberProcess } from '../member/support/harness.ts';
-import { notesOf, writeNote } from '../member/support/notes.ts';
+import { Laptops, type MemberProcess } from '../support/members/harness.ts';
+import { notesOf, writeNote } from '../support/members/notes.ts';
 import { Shell } from './support/shell.ts';
 
 describe('with a member that has its own temporary folder', { tags: 'linux' }, () => {

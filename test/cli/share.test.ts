@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import jsQR from 'jsqr';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { writeFolder } from '../member/support/folders.ts';
-import { Laptops, type MemberProcess } from '../member/support/harness.ts';
-import { writeNote } from '../member/support/notes.ts';
+import { writeFolder } from '../support/members/folders.ts';
+import { Laptops, type MemberProcess } from '../support/members/harness.ts';
+import { writeNote } from '../support/members/notes.ts';
 import { Shell } from './support/shell.ts';
 
 const laptops = new Laptops();

@@ -2,10 +2,10 @@ import { existsSync } from 'node:fs';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { markdownIn } from '../member/support/folders.ts';
-import { Laptops, type MemberProcess } from '../member/support/harness.ts';
-import { addImage, png } from '../member/support/images.ts';
-import { writeNote } from '../member/support/notes.ts';
+import { markdownIn } from '../support/members/folders.ts';
+import { Laptops, type MemberProcess } from '../support/members/harness.ts';
+import { addImage, png } from '../support/members/images.ts';
+import { writeNote } from '../support/members/notes.ts';
 import { paragraphsIn, partsOf, picturesIn } from '../word/support/word-parts.ts';
 import { Shell } from './support/shell.ts';
 

@@ -3,9 +3,9 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { imageSize } from 'image-size';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Laptops, type MemberProcess } from '../member/support/harness.ts';
-import { png } from '../member/support/images.ts';
-import { writeNote } from '../member/support/notes.ts';
+import { Laptops, type MemberProcess } from '../support/members/harness.ts';
+import { png } from '../support/members/images.ts';
+import { writeNote } from '../support/members/notes.ts';
 import { reviewed, saveWordFile, withBody } from '../word/support/reviewed.ts';
 import { Shell } from './support/shell.ts';
 

@@ -6,9 +6,9 @@ import { PNG } from 'pngjs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { attachmentsIn } from '../../src/api/attachments/attachments.ts';
 import { orientationOf } from '../../src/api/files/photo-blocks.ts';
-import { Laptops, type MemberProcess } from '../member/support/harness.ts';
-import { png } from '../member/support/images.ts';
-import { withExif } from '../member/support/photos.ts';
+import { Laptops, type MemberProcess } from '../support/members/harness.ts';
+import { png } from '../support/members/images.ts';
+import { withExif } from '../support/members/photos.ts';
 import { reviewed, saveWordFile } from '../word/support/reviewed.ts';
 import type { WordParts } from '../word/support/word-parts.ts';
 

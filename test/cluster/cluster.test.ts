@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { Laptops, leaderOf, type MemberProcess } from '../member/support/harness.ts';
-import { appendText, readText } from '../member/support/notes.ts';
+import { Laptops, leaderOf, type MemberProcess } from '../support/members/harness.ts';
+import { appendText, readText } from '../support/members/notes.ts';
 
 let laptops: Laptops;
 beforeEach(() => {

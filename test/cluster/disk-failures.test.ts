@@ -11,7 +11,7 @@ import {
   Laptops,
   leaderOf,
   type MemberProcess,
-} from '../member/support/harness.ts';
+} from '../support/members/harness.ts';
 
 const laptops = new Laptops();
 const thaws: (() => void)[] = [];

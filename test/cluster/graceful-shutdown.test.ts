@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
 import type { MemberLine } from '../../src/api/contract.ts';
-import { everyoneVotes, Laptops, leaderOf, type MemberProcess } from '../member/support/harness.ts';
+import { everyoneVotes, Laptops, leaderOf, type MemberProcess } from '../support/members/harness.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());

@@ -7,10 +7,10 @@ import type { Command } from '../../src/notes/types.ts';
 import { asLogIndex, asMemberId, asRequestId, asSequence, type LogEntry } from '../../src/raft/types.ts';
 import { openLogStore } from '../../src/storage/log/log-store.ts';
 import { raftpad } from '../../src/wire/generated/raftpad.js';
+import { idOf, joinAt, Laptops, leaderOf, type MemberProcess } from '../support/members/harness.ts';
+import { HostileMember } from '../support/members/hostile-member.ts';
+import { localNotesOf, writeNote } from '../support/members/notes.ts';
 import { step, story } from '../support/story.ts';
-import { idOf, joinAt, Laptops, leaderOf, type MemberProcess } from '../member/support/harness.ts';
-import { HostileMember } from '../member/support/hostile-member.ts';
-import { localNotesOf, writeNote } from '../member/support/notes.ts';
 
 /** Nothing that a hostile member appends may stop the others, make their notes diverge, or prevent a restart. */
 describe('log entries from a hostile member', () => {

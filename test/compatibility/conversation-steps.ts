@@ -2,8 +2,8 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { EventTopic } from '../../src/api/contract.ts';
-import { addressOf, CallError, Laptops, type MemberProcess } from '../member/support/harness.ts';
-import { waitForStoredCommits } from '../member/support/stored-commits.ts';
+import { addressOf, CallError, Laptops, type MemberProcess } from '../support/members/harness.ts';
+import { waitForStoredCommits } from '../support/members/stored-commits.ts';
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 

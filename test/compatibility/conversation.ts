@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { MemberStatus, Params } from '../../src/api/contract.ts';
-import { png } from '../member/support/images.ts';
+import { png } from '../support/members/images.ts';
 import { reviewed, saveWordFile } from '../word/support/reviewed.ts';
 import { Recorder } from './conversation-recorder.ts';
 import { writeConversation, writeInvite } from './conversation-steps.ts';

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { importFolder } from '../../src/import-export/import/note-import.ts';
 import { NotesState } from '../../src/notes/state/state-machine.ts';
-import { clusterOfOne } from '../member/support/cluster-of-one.ts';
-import { Laptops } from '../member/support/harness.ts';
+import { clusterOfOne } from '../support/members/cluster-of-one.ts';
+import { Laptops } from '../support/members/harness.ts';
 import { releaseNames } from './support/release-names.ts';
 import { importsOf, mark, samples, type RecordedImport } from './support/import-samples.ts';
 

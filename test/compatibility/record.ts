@@ -12,8 +12,8 @@ import type * as RecordingFileModule from '../../renderer/screens/raft/replay/re
 import type * as RecordingModule from '../../renderer/screens/raft/replay/recording.ts';
 import type { TraceLine } from '../../src/api/cluster/trace.ts';
 import type * as MemberFileModule from '../../src/storage/identity/member-file.ts';
-import { Laptops, type MemberProcess } from '../member/support/harness.ts';
-import { writeNote } from '../member/support/notes.ts';
+import { Laptops, type MemberProcess } from '../support/members/harness.ts';
+import { writeNote } from '../support/members/notes.ts';
 import { recordConversation } from './conversation.ts';
 import { buildRelease } from './support/build-release.ts';
 import { fixturePath } from './support/fixtures.ts';

@@ -5,6 +5,8 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterEach, expect, it } from 'vitest';
 import { errorCodes, eventTopics, methods, type MemberStatus } from '../../src/api/contract.ts';
+import { restartAsCopy } from '../support/members/copied-directory.ts';
+import { writeFolder } from '../support/members/folders.ts';
 import {
   addressOf,
   requestJoinAt,
@@ -13,12 +15,10 @@ import {
   Laptops,
   type ControlClient,
   type MemberProcess,
-} from '../member/support/harness.ts';
-import { restartAsCopy } from '../member/support/copied-directory.ts';
-import { writeFolder } from '../member/support/folders.ts';
-import { png } from '../member/support/images.ts';
-import { appendText, notesOf, writeNote } from '../member/support/notes.ts';
-import { waitForDraft } from '../member/support/wait-for-draft.ts';
+} from '../support/members/harness.ts';
+import { png } from '../support/members/images.ts';
+import { appendText, notesOf, writeNote } from '../support/members/notes.ts';
+import { waitForDraft } from '../support/members/wait-for-draft.ts';
 import { inNetworkNamespace } from '../support/namespace.ts';
 import { callExamples, eventExamples, namesInList, projectDirectory, shellExamples } from './support/api-page.ts';
 import { ExampleRunner } from './support/example-runner.ts';

@@ -2,9 +2,9 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { looksPrivate } from '../../src/lifecycle/private-backups.ts';
-import { Laptops, type MemberProcess } from '../member/support/harness.ts';
-import { addImage } from '../member/support/images.ts';
-import { notesOf, writeNote } from '../member/support/notes.ts';
+import { Laptops, type MemberProcess } from '../support/members/harness.ts';
+import { addImage } from '../support/members/images.ts';
+import { notesOf, writeNote } from '../support/members/notes.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());

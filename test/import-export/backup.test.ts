@@ -6,8 +6,8 @@ import { supportedFeatureLevel } from '../../src/notes/supported-level.ts';
 import { readBackup } from '../../src/storage/snapshot/backup-file.ts';
 import type { NotesState } from '../../src/notes/state/state-machine.ts';
 import { restoreState } from '../../src/notes/state/state-restorer.ts';
-import { idOf, joinAt, Laptops, type MemberProcess } from '../member/support/harness.ts';
-import { notesOf, writeNote } from '../member/support/notes.ts';
+import { idOf, joinAt, Laptops, type MemberProcess } from '../support/members/harness.ts';
+import { notesOf, writeNote } from '../support/members/notes.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());

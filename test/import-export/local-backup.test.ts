@@ -4,7 +4,7 @@ import { systemClock } from '../../src/system/clock.ts';
 import { walkRevisions } from '../../src/notes/revisions/versions.ts';
 import { NotesState } from '../../src/notes/state/state-machine.ts';
 import { asLogIndex, asMemberId } from '../../src/raft/types.ts';
-import { testDocuments } from '../member/support/documents.ts';
+import { testDocuments } from '../support/members/documents.ts';
 
 it('at feature level 1, a local backup includes pending edits and new notes, without modifying the notes', async () => {
   const [self, plan, book] = [asMemberId('Ana'), 'a'.repeat(32), 'b'.repeat(32)];

@@ -4,9 +4,9 @@ import { readdir, stat, utimes } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { supportedFeatureLevel } from '../../src/notes/supported-level.ts';
-import { markdownIn, writeFolder, type FolderContents } from '../member/support/folders.ts';
-import { Laptops, type MemberProcess } from '../member/support/harness.ts';
-import { appendText, readText, writeNote } from '../member/support/notes.ts';
+import { markdownIn, writeFolder, type FolderContents } from '../support/members/folders.ts';
+import { Laptops, type MemberProcess } from '../support/members/harness.ts';
+import { appendText, readText, writeNote } from '../support/members/notes.ts';
 
 describe('A member', () => {
   const laptops = new Laptops();

@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import type { MemberStatus } from '../../src/api/contract.ts';
-import { everyoneVotes } from '../member/support/harness.ts';
+import { everyoneVotes } from '../support/members/harness.ts';
 import { waitForDiscovery, Lan, type Laptop, leaderAmong, membersOf } from './support/lan.ts';
 
 let lan: Lan;

@@ -2,9 +2,9 @@
 import { readFile } from 'node:fs/promises';
 import { parse } from 'csv-parse/sync';
 import { afterEach, expect, test } from 'vitest';
-import { markdownIn, writeFolder } from '../member/support/folders.ts';
-import { everyoneVotes } from '../member/support/harness.ts';
-import { notesOf, longTimeout, writeNote } from '../member/support/notes.ts';
+import { markdownIn, writeFolder } from '../support/members/folders.ts';
+import { everyoneVotes } from '../support/members/harness.ts';
+import { notesOf, longTimeout, writeNote } from '../support/members/notes.ts';
 import { step, story } from '../support/story.ts';
 import { Computer, type ShellSetup } from './support/computer.ts';
 import { untestedCalls } from './support/documented-calls.ts';

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { everyoneVotes } from '../member/support/harness.ts';
+import { everyoneVotes } from '../support/members/harness.ts';
 import { Clients } from './support/clients.ts';
 import { Lan, leaderAmong, membersOf } from './support/lan.ts';
 

@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest';
 import type { MemberStatus } from '../../src/api/contract.ts';
-import { requestJoinAt, everyoneVotes } from '../member/support/harness.ts';
-import { notesOf, writeNote } from '../member/support/notes.ts';
+import { requestJoinAt, everyoneVotes } from '../support/members/harness.ts';
+import { notesOf, writeNote } from '../support/members/notes.ts';
 import {
   waitForDiscovery,
   joinNearby,

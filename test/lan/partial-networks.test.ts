@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import { lanTiming } from '../../src/raft/types.ts';
-import { appendText, localNotesOf, writeNote } from '../member/support/notes.ts';
+import { appendText, localNotesOf, writeNote } from '../support/members/notes.ts';
 import { step } from '../support/story.ts';
 import {
   expectAllConnected,

@@ -1,6 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
 import type { MemberStatus } from '../../src/api/contract.ts';
-import { requestJoinAt, CallError, everyoneVotes } from '../member/support/harness.ts';
+import { requestJoinAt, CallError, everyoneVotes } from '../support/members/harness.ts';
 import { Clients } from './support/clients.ts';
 import { Lan, type Laptop, leaderAmong, membersOf, waitForJoinRequests } from './support/lan.ts';
 

@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { afterEach, expect, test, vi } from 'vitest';
-import { everyoneVotes } from '../member/support/harness.ts';
+import { everyoneVotes } from '../support/members/harness.ts';
 import { Clients } from './support/clients.ts';
 import { joinNearby, Lan, type Laptop, leaderAmong, membersOf } from './support/lan.ts';
 

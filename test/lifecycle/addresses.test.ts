@@ -6,7 +6,7 @@ import { afterEach, expect, it } from 'vitest';
 import { parseMemberCommand } from '../../src/member/command-line.ts';
 import { parseInviteLink } from '../../src/network/invite/invite-link.ts';
 import { supportedFeatureLevel } from '../../src/notes/supported-level.ts';
-import { idOf, Laptops, type MemberProcess } from '../member/support/harness.ts';
+import { idOf, Laptops, type MemberProcess } from '../support/members/harness.ts';
 
 const laptops = new Laptops();
 const servers: Server[] = [];

@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
-import { idOf, Laptops, type MemberProcess } from '../member/support/harness.ts';
-import { backdateLastSeen } from '../member/support/sightings.ts';
+import { idOf, Laptops, type MemberProcess } from '../support/members/harness.ts';
+import { backdateLastSeen } from '../support/members/sightings.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());

@@ -20,8 +20,8 @@ import { openLogStore } from '../../src/storage/log/log-store.ts';
 import { openOutbox } from '../../src/storage/edit-outbox.ts';
 import { systemClock } from '../../src/system/clock.ts';
 import { systemRandomness } from '../../src/system/randomness.ts';
+import { crashBefore } from '../support/members/crash-before.ts';
 import { memoryFolder } from '../support/memory-folder.ts';
-import { crashBefore } from '../member/support/crash-before.ts';
 
 const ana = asMemberId('12D3KooWAnaAnaAna');
 const clusterId = 'c'.repeat(32);

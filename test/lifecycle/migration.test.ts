@@ -2,8 +2,8 @@ import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { readMemberFile, writeMemberFile } from '../../src/storage/identity/member-file.ts';
-import { markAsCopy, restartAsCopy } from '../member/support/copied-directory.ts';
-import { idOf, joinAt, Laptops, type MemberProcess } from '../member/support/harness.ts';
+import { markAsCopy, restartAsCopy } from '../support/members/copied-directory.ts';
+import { idOf, joinAt, Laptops, type MemberProcess } from '../support/members/harness.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());

@@ -1,7 +1,7 @@
 import { readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { Laptops, type MemberProcess } from '../member/support/harness.ts';
+import { Laptops, type MemberProcess } from '../support/members/harness.ts';
 
 let laptops: Laptops;
 beforeEach(() => {

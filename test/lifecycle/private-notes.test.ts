@@ -1,8 +1,8 @@
 import { afterEach, expect, it } from 'vitest';
-import { restartAsCopy } from '../member/support/copied-directory.ts';
-import { addressOf, Laptops } from '../member/support/harness.ts';
-import { addImage, waitForImage } from '../member/support/images.ts';
-import { appendText, notesOf, writeNote } from '../member/support/notes.ts';
+import { restartAsCopy } from '../support/members/copied-directory.ts';
+import { addressOf, Laptops } from '../support/members/harness.ts';
+import { addImage, waitForImage } from '../support/members/images.ts';
+import { appendText, notesOf, writeNote } from '../support/members/notes.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());

@@ -1,6 +1,6 @@
 import { globSync } from 'node:fs';
 import { afterEach, expect, it } from 'vitest';
-import { Laptops } from '../member/support/harness.ts';
+import { Laptops } from '../support/members/harness.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());

@@ -2,8 +2,8 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { withViewedTexts } from '../../src/api/notes/viewed-limits.ts';
-import { Laptops } from '../member/support/harness.ts';
-import { writeNote } from '../member/support/notes.ts';
+import { Laptops } from '../support/members/harness.ts';
+import { writeNote } from '../support/members/notes.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());

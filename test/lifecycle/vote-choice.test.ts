@@ -1,6 +1,6 @@
 import { afterEach, expect, it } from 'vitest';
-import { everyoneVotes, joinAt, Laptops, type MemberProcess } from '../member/support/harness.ts';
-import { VirtualLaptops } from '../member/support/virtual-laptops.ts';
+import { everyoneVotes, joinAt, Laptops, type MemberProcess } from '../support/members/harness.ts';
+import { VirtualLaptops } from '../support/members/virtual-laptops.ts';
 
 const laptops = new VirtualLaptops();
 const realLaptops = new Laptops();

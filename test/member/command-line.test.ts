@@ -3,7 +3,7 @@ import { readdir } from 'node:fs/promises';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { afterEach, expect, it } from 'vitest';
-import { Laptops } from './support/harness.ts';
+import { Laptops } from '../support/members/harness.ts';
 import { ProcessWatch } from '../support/process-watch.ts';
 
 const program = path.join(import.meta.dirname, '../../out/member.cjs');

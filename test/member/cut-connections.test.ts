@@ -6,10 +6,10 @@ import type { NetConnectOpts } from 'node:net';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { controlSocketPath } from '../../src/system/control-socket-path.ts';
 import { startApp, stopAllApps } from '../network/support/apps.ts';
+import { proxyUntilCut } from '../support/members/cutting-relay.ts';
+import { addressOf, ControlClient, everyoneVotes, Laptops, type MemberProcess } from '../support/members/harness.ts';
+import { transports, VisitorClient } from '../support/members/visitor-client.ts';
 import { oneSeed, seededRandom } from '../support/seeded-random.ts';
-import { proxyUntilCut } from './support/cutting-relay.ts';
-import { addressOf, ControlClient, everyoneVotes, Laptops, type MemberProcess } from './support/harness.ts';
-import { transports, VisitorClient } from './support/visitor-client.ts';
 import { revokeLinks, ownAddress, share } from '../visitors/support.ts';
 
 const laptops = new Laptops();

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { Laptops, type MemberProcess } from '../support/members/harness.ts';
 import { throwIfCrashed } from '../support/process-watch.ts';
-import { Laptops, type MemberProcess } from './support/harness.ts';
 
 const laptops = new Laptops();
 beforeEach(() => void vi.spyOn(console, 'error').mockImplementation(() => undefined));

@@ -4,10 +4,10 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { afterEach, expect, it } from 'vitest';
 import type { MembershipStatus } from '../../src/network/types.ts';
 import { asLogIndex } from '../../src/raft/types.ts';
-import { addressOf, idOf, joinAt, Laptops, leaderOf, type MemberProcess } from '../member/support/harness.ts';
-import { helloIntervalMs, HostileMember } from '../member/support/hostile-member.ts';
-import { appendText, notesOf, readText, writeNote } from '../member/support/notes.ts';
-import { VirtualLaptops } from '../member/support/virtual-laptops.ts';
+import { addressOf, idOf, joinAt, Laptops, leaderOf, type MemberProcess } from '../support/members/harness.ts';
+import { helloIntervalMs, HostileMember } from '../support/members/hostile-member.ts';
+import { appendText, notesOf, readText, writeNote } from '../support/members/notes.ts';
+import { VirtualLaptops } from '../support/members/virtual-laptops.ts';
 
 type Three = [MemberProcess, MemberProcess, MemberProcess];
 

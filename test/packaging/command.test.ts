@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { appVersion, cacheDirectory } from '../../build/project.ts';
 import { launchPackaged } from '../desktop/support/launch.ts';
-import { ControlClient } from '../member/support/harness.ts';
+import { ControlClient } from '../support/members/harness.ts';
 import { userEnvironment } from './support/npm-installs.ts';
 import { ProcessWatch } from '../support/process-watch.ts';
 

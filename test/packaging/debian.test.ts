@@ -3,7 +3,7 @@ import { copyFile, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { rendererPid } from '../desktop/support/renderer-pid.ts';
-import { Laptops, type MemberProcess } from '../member/support/harness.ts';
+import { Laptops, type MemberProcess } from '../support/members/harness.ts';
 import { step, story } from '../support/story.ts';
 import { Debian, InstalledApp, type Account } from './support/debian.ts';
 

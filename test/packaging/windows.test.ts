@@ -8,8 +8,8 @@ import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { commandBundle, Shell } from '../cli/support/shell.ts';
-import { everyoneVotes, joinAt, Laptops, type MemberProcess } from '../member/support/harness.ts';
-import { appendText, notesOf, longTimeout, readText, writeNote } from '../member/support/notes.ts';
+import { everyoneVotes, joinAt, Laptops, type MemberProcess } from '../support/members/harness.ts';
+import { appendText, notesOf, longTimeout, readText, writeNote } from '../support/members/notes.ts';
 import { step, story } from '../support/story.ts';
 import { wineEnvironment } from './support/windows-node.ts';
 

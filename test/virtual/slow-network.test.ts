@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setImmediate as nextRealTurn } from 'node:timers/promises';
 import { afterEach, expect, it, onTestFinished } from 'vitest';
-import { writeFolder } from '../member/support/folders.ts';
+import { writeFolder } from '../support/members/folders.ts';
 import type { Laptop } from './support/laptop.ts';
 import { Office } from './support/office.ts';
 

@@ -2,11 +2,11 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import type { VisitList } from '../../src/api/contract.ts';
+import { Laptops, type MemberProcess } from '../support/members/harness.ts';
+import { addImage } from '../support/members/images.ts';
+import { readText, writeNote } from '../support/members/notes.ts';
+import { VisitorClient } from '../support/members/visitor-client.ts';
 import { step } from '../support/story.ts';
-import { Laptops, type MemberProcess } from '../member/support/harness.ts';
-import { addImage } from '../member/support/images.ts';
-import { readText, writeNote } from '../member/support/notes.ts';
-import { VisitorClient } from '../member/support/visitor-client.ts';
 import { insertion, isListening, localText, ownAddress, share } from './support.ts';
 
 const laptops = new Laptops();

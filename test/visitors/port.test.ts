@@ -15,9 +15,9 @@ import { linkKeys } from '../../src/visitor-channel/link-keys.ts';
 import { LongPollClientSocket } from '../../src/visitor-channel/long-poll-client-socket.ts';
 import { closedStatus } from '../../src/visitor-channel/long-poll-socket.ts';
 import { channelUrl, openVisitSession } from '../../src/visitor-channel/open-visit-session.ts';
-import { Laptops, type MemberProcess } from '../member/support/harness.ts';
-import { readText, writeNote } from '../member/support/notes.ts';
-import { connectOver, transports, VisitorClient } from '../member/support/visitor-client.ts';
+import { Laptops, type MemberProcess } from '../support/members/harness.ts';
+import { readText, writeNote } from '../support/members/notes.ts';
+import { connectOver, transports, VisitorClient } from '../support/members/visitor-client.ts';
 import { revokeLinks, insertion, localText, share, type SharedLink } from './support.ts';
 
 const laptops = new Laptops();

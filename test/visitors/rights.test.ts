@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { fileMarkdown } from '../../src/api/attachments/attachments.ts';
 import { methods, type SharedScope } from '../../src/api/contract.ts';
-import { ControlClient, idOf, Laptops, type CallError, type MemberProcess } from '../member/support/harness.ts';
-import { addImage, png, waitForImage } from '../member/support/images.ts';
-import { appendText, readText, writeNote } from '../member/support/notes.ts';
-import { transports, VisitorClient, type VisitorOptions } from '../member/support/visitor-client.ts';
+import { ControlClient, idOf, Laptops, type CallError, type MemberProcess } from '../support/members/harness.ts';
+import { addImage, png, waitForImage } from '../support/members/images.ts';
+import { appendText, readText, writeNote } from '../support/members/notes.ts';
+import { transports, VisitorClient, type VisitorOptions } from '../support/members/visitor-client.ts';
 import { uploadInChunks, revokeLinks, insertion, localText, share } from './support.ts';
 
 /** Lets a member show its cursor in a note. */

@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { connect } from 'node:net';
 import { attachmentLimits } from '../../src/api/attachments/attachments.ts';
 import type { Params, SharedScope, VisitAccess, VisitLine } from '../../src/api/contract.ts';
-import type { MemberProcess } from '../member/support/harness.ts';
-import { VisitorClient, type VisitorOptions } from '../member/support/visitor-client.ts';
+import type { MemberProcess } from '../support/members/harness.ts';
+import { VisitorClient, type VisitorOptions } from '../support/members/visitor-client.ts';
 
 export type SharedLink = VisitLine & { readonly url: string };
 

@@ -5,9 +5,9 @@ import { standaloneHtml } from '../../renderer/screens/files/export/note-markdow
 import { noteHtml } from '../../src/markdown/html.ts';
 import { ParsedNote } from '../../src/markdown/parsed-note.ts';
 import { TooLargeForWordError, wordLimits, type WordPicture } from '../../src/word/types.ts';
-import { png } from '../member/support/images.ts';
-import { latitude, withExif } from '../member/support/photos.ts';
 import { randomNote } from '../markdown/support/random-notes.ts';
+import { png } from '../support/members/images.ts';
+import { latitude, withExif } from '../support/members/photos.ts';
 import { comment, exported } from './support/exported.ts';
 import { elementsIn, paragraphsIn, picturesIn, textIn, valuesIn } from './support/word-parts.ts';
 

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { orientationOf } from '../../../src/api/files/photo-blocks.ts';
 import { withoutLocation } from '../../../src/api/files/photo-location.ts';
-import { png } from '../../member/support/images.ts';
-import { exif, hex, latitude, withBlock, withExif } from '../../member/support/photos.ts';
+import { png } from '../../support/members/images.ts';
+import { exif, hex, latitude, withBlock, withExif } from '../../support/members/photos.ts';
 
 const jpeg = hex('ffd8 ffe0 0004 0000 ffc0 0011 08 0003 0004 03 011100 021100 031100 ffda 0003 00 12ff00ffd034 ffd9');
 const webp = Buffer.from('UklGRhoAAABXRUJQVlA4TA0AAAAvAAAAEAcQERGIiP4HAA==', 'base64');

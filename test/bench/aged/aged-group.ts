@@ -1,7 +1,7 @@
 import { cp, readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Desktop } from '../../desktop/support/desktop.ts';
-import type { Laptops, MemberProcess } from '../../member/support/harness.ts';
+import type { Laptops, MemberProcess } from '../../support/members/harness.ts';
 import { median, type BenchResults } from '../bench-results.ts';
 import { memberOf } from '../member-of.ts';
 import { environmentFor } from '../with-virtual-display.ts';

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { projectDirectory } from '../../../build/project.ts';
-import { Laptops } from '../../member/support/harness.ts';
+import { Laptops } from '../../support/members/harness.ts';
 import { withComparison, medians, prefixKeys, type BenchResults } from '../bench-results.ts';
 import {
   countOption,

@@ -2,7 +2,7 @@ import { cp, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { asMemberId, type MemberId } from '../../../src/raft/types.ts';
 import { openLogStore } from '../../../src/storage/log/log-store.ts';
-import { everyoneVotes, idOf, joinAt, Laptops } from '../../member/support/harness.ts';
+import { everyoneVotes, idOf, joinAt, Laptops } from '../../support/members/harness.ts';
 import { GeneratedLog } from './generated-log.ts';
 import { names } from './prose-generator.ts';
 import { Team } from './team.ts';

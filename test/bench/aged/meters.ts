@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { MemberProcess } from '../../member/support/harness.ts';
+import type { MemberProcess } from '../../support/members/harness.ts';
 import { pidOf, sleep } from '../usage.ts';
 
 /** From the first signal on, tracks the most CPU time that the main thread uses without running a timer. Each signal prints it. */

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { EventTopic } from '../../../src/api/events.ts';
 import { Lan, membersOf } from '../../lan/support/lan.ts';
 import type { Machine, VirtualNetwork } from '../../lan/support/virtual-network.ts';
-import { CallError, everyoneVotes, leaderOf, type MemberProcess } from '../../member/support/harness.ts';
+import { CallError, everyoneVotes, leaderOf, type MemberProcess } from '../../support/members/harness.ts';
 import { cpuSeconds, pidOf, time } from '../usage.ts';
 
 /** Generous, because 40 members saturate a small machine's CPU. */

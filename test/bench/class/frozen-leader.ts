@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { CallError, leaderOf, type MemberProcess } from '../../member/support/harness.ts';
+import { CallError, leaderOf, type MemberProcess } from '../../support/members/harness.ts';
 import type { BenchResults } from '../bench-results.ts';
 import { timeoutMs } from './classroom.ts';
 import { countMissing, letterAt } from './typists.ts';

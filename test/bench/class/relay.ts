@@ -1,5 +1,5 @@
 import type { MemberStatus } from '../../../src/api/contract.ts';
-import { idOf, leaderOf, type MemberProcess } from '../../member/support/harness.ts';
+import { idOf, leaderOf, type MemberProcess } from '../../support/members/harness.ts';
 import { median, prefixKeys, type BenchResults } from '../bench-results.ts';
 import { countOption, secondsOption, type Values } from '../command-line/options.ts';
 import type { Report } from '../types.ts';

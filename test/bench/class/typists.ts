@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { MemberProcess } from '../../member/support/harness.ts';
+import type { MemberProcess } from '../../support/members/harness.ts';
 import { quantile, type BenchResults } from '../bench-results.ts';
 import { time } from '../usage.ts';
 import { timeoutMs } from './classroom.ts';

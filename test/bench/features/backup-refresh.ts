@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { readdir, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { everyoneVotes, joinAt, type MemberProcess } from '../../member/support/harness.ts';
+import { everyoneVotes, joinAt, type MemberProcess } from '../../support/members/harness.ts';
 import { sleep } from '../usage.ts';
 import { edit, longNoteId, probed, shortNoteId, startWithNotebook, timeoutMs, type Feature } from './trial.ts';
 

@@ -1,6 +1,6 @@
 /** The features that one member runs on its own notes. */
 import assert from 'node:assert/strict';
-import type { Laptops, MemberProcess } from '../../member/support/harness.ts';
+import type { Laptops, MemberProcess } from '../../support/members/harness.ts';
 import { commonTag, replacing, scattering, type Splice } from './inputs.ts';
 import {
   edit,

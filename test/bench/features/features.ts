@@ -1,6 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { Random } from '../../../src/simulation/shared/random.ts';
-import { Laptops } from '../../member/support/harness.ts';
+import { Laptops } from '../../support/members/harness.ts';
 import { longestBlockMs, waitUntilIdle } from '../aged/meters.ts';
 import { medians, prefixKeys, type BenchResults } from '../bench-results.ts';
 import { countOption, partsOption, type Values } from '../command-line/options.ts';

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Shell } from '../../cli/support/shell.ts';
-import type { Laptops, MemberProcess } from '../../member/support/harness.ts';
+import type { Laptops, MemberProcess } from '../../support/members/harness.ts';
 import { backupRefresh } from './backup-refresh.ts';
 import type { Inputs } from './inputs.ts';
 import { probed, startWithNote, startWithNotebook, timeoutMs, type Feature, type Trial } from './trial.ts';

@@ -1,6 +1,6 @@
 /** The features for a person with several laptops. */
 import assert from 'node:assert/strict';
-import { everyoneVotes, idOf, joinAt } from '../../member/support/harness.ts';
+import { everyoneVotes, idOf, joinAt } from '../../support/members/harness.ts';
 import { probed, shortNoteId, startWithNotebook, timeoutMs, type Feature } from './trial.ts';
 
 export const peopleFeatures = {

@@ -1,6 +1,6 @@
 /** The features that bring together the work of two members that were apart. */
 import assert from 'node:assert/strict';
-import { addressOf, everyoneVotes, joinAt, type Laptops, type MemberProcess } from '../../member/support/harness.ts';
+import { addressOf, everyoneVotes, joinAt, type Laptops, type MemberProcess } from '../../support/members/harness.ts';
 import { pidOf, sleep } from '../usage.ts';
 import { replacing, scattering, type Inputs, type Splice } from './inputs.ts';
 import {

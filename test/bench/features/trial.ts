@@ -1,7 +1,7 @@
 /** What the features have in common: the shape of a measurement, and the members and notes that it starts from. */
 import type { Command } from '../../../src/notes/types.ts';
-import { fill } from '../../member/support/filled-log.ts';
-import type { Laptops, MemberOptions, MemberProcess } from '../../member/support/harness.ts';
+import { fill } from '../../support/members/filled-log.ts';
+import type { Laptops, MemberOptions, MemberProcess } from '../../support/members/harness.ts';
 import { waitUntilIdle, withBlockProbe } from '../aged/meters.ts';
 import { sleep } from '../usage.ts';
 import type { Inputs, Splice } from './inputs.ts';

@@ -1,5 +1,5 @@
 import { Lan } from '../../lan/support/lan.ts';
-import { everyoneVotes, type MemberProcess } from '../../member/support/harness.ts';
+import { everyoneVotes, type MemberProcess } from '../../support/members/harness.ts';
 import { timeoutMs } from '../class/classroom.ts';
 import { median, roundResult } from '../bench-results.ts';
 import type { Report } from '../types.ts';

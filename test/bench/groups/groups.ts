@@ -1,9 +1,9 @@
 import type { GroupFolder } from '../../../src/api/shell/groups.ts';
 import { defaultDigestPolicy } from '../../../src/membership/divergence/divergence.ts';
 import { Desktop, type DesktopApp } from '../../desktop/support/desktop.ts';
+import { everyoneVotes, type MemberProcess } from '../../support/members/harness.ts';
+import { writeNote } from '../../support/members/notes.ts';
 import { descendantsOf } from '../../support/processes.ts';
-import { everyoneVotes, type MemberProcess } from '../../member/support/harness.ts';
-import { writeNote } from '../../member/support/notes.ts';
 import { median, roundResult, type BenchResults } from '../bench-results.ts';
 import { countOption, partsOption, secondsOption, type Values } from '../command-line/options.ts';
 import type { Report } from '../types.ts';

@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { Laptops, type MemberProcess } from '../../member/support/harness.ts';
+import { Laptops, type MemberProcess } from '../../support/members/harness.ts';
 import { withComparison, median, prefixKeys, roundResult, type BenchResults } from '../bench-results.ts';
 import { measureInterleaved } from '../measure-interleaved.ts';
 import { cpuSeconds, pidOf, rssMb, sleep, time } from '../usage.ts';

@@ -1,7 +1,7 @@
 import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
-import type { MemberProcess } from '../../member/support/harness.ts';
+import type { MemberProcess } from '../../support/members/harness.ts';
 
 export const commandBundle = path.join(import.meta.dirname, '../../../out/command.cjs');
 

@@ -1,7 +1,7 @@
 /** Reads everything that a member has stored, through its API. Works with the member of every release. */
 import { createHash } from 'node:crypto';
 import type { Method, Params, Results } from '../../../src/api/contract.ts';
-import { CallError, type MemberProcess } from '../../member/support/harness.ts';
+import { CallError, type MemberProcess } from '../../support/members/harness.ts';
 
 export const registerNames = ['counter', '空', 'never set'];
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { BackupLine } from '../../../src/api/contract.ts';
-import type { Laptops, MemberProcess } from '../../member/support/harness.ts';
+import type { Laptops, MemberProcess } from '../../support/members/harness.ts';
 import type { Content } from './content.ts';
 
 export const fixturesDirectory = join(import.meta.dirname, '..', 'fixtures');

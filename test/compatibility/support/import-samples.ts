@@ -3,10 +3,10 @@ import { existsSync, readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
-import { zipWithRawNames } from '../../member/support/archives.ts';
-import { writeFolder, type FolderContents } from '../../member/support/folders.ts';
-import { CallError, type Laptops } from '../../member/support/harness.ts';
-import { longTimeout, writeNote } from '../../member/support/notes.ts';
+import { zipWithRawNames } from '../../support/members/archives.ts';
+import { writeFolder, type FolderContents } from '../../support/members/folders.ts';
+import { CallError, type Laptops } from '../../support/members/harness.ts';
+import { longTimeout, writeNote } from '../../support/members/notes.ts';
 import { fixturePath } from './fixtures.ts';
 
 export interface RecordedImport {

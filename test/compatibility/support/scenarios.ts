@@ -3,10 +3,10 @@ import { cp, mkdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { attachmentMarkdown } from '../../../src/api/attachments/attachments.ts';
-import { addressOf, everyoneVotes, idOf, joinAt } from '../../member/support/harness.ts';
-import type { Laptops, MemberProcess } from '../../member/support/harness.ts';
-import { addImage } from '../../member/support/images.ts';
-import { appendText, writeNote } from '../../member/support/notes.ts';
+import { addressOf, everyoneVotes, idOf, joinAt } from '../../support/members/harness.ts';
+import type { Laptops, MemberProcess } from '../../support/members/harness.ts';
+import { addImage } from '../../support/members/images.ts';
+import { appendText, writeNote } from '../../support/members/notes.ts';
 import { contentOf, ifSupported, notesOf, registersOf, type Content } from './content.ts';
 import type { DirectoryName, ExpectedResponses } from './fixtures.ts';
 

@@ -1,7 +1,7 @@
 /** Release 0.9 shares an erased note again if it has unsent changes, whereas the current version keeps them privately. */
 import { afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
-import { Laptops } from '../../member/support/harness.ts';
-import { longTimeout, writeNote } from '../../member/support/notes.ts';
+import { Laptops } from '../../support/members/harness.ts';
+import { longTimeout, writeNote } from '../../support/members/notes.ts';
 import { buildTimeoutMs, memberOfRelease, UpdatingGroup, type Version } from './updating-group.ts';
 
 let laptops: Laptops;

@@ -1,7 +1,7 @@
 /** Release 0.9 knows only laptops, and syncs with the current version. */
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { idOf, Laptops } from '../../member/support/harness.ts';
-import { expectSameNotes, longTimeout, writeNote } from '../../member/support/notes.ts';
+import { idOf, Laptops } from '../../support/members/harness.ts';
+import { expectSameNotes, longTimeout, writeNote } from '../../support/members/notes.ts';
 import { buildTimeoutMs, memberOfRelease, UpdatingGroup } from './updating-group.ts';
 
 const laptops = new Laptops();

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { expect } from 'vitest';
 import type { ClusterStatus } from '../../../src/api/contract.ts';
-import { addressOf, type Laptops, type MemberOptions, type MemberProcess } from '../../member/support/harness.ts';
+import { addressOf, type Laptops, type MemberOptions, type MemberProcess } from '../../support/members/harness.ts';
 import { buildRelease } from '../support/build-release.ts';
 
 export type Version = 'released' | 'present';

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
-import { CallError } from '../../member/support/harness.ts';
 import { History } from '../../../src/simulation/clients/history.ts';
 import type { RegisterAction } from '../../../src/simulation/clients/linearizability.ts';
+import { CallError } from '../../support/members/harness.ts';
 import type { KillTarget } from './kill-target.ts';
 import type { KillStatistics } from './kill-statistics.ts';
 

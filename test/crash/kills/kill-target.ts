@@ -4,7 +4,7 @@ import type { MemberStatus } from '../../../src/api/contract.ts';
 import { nodeFiles } from '../../../src/storage/files/file-layer.ts';
 import { listSegments, sealPath } from '../../../src/storage/log/segment-list.ts';
 import { readSeal } from '../../../src/storage/log/log-seal.ts';
-import { MemberProcess, type ControlClient, type MemberOptions } from '../../member/support/harness.ts';
+import { MemberProcess, type ControlClient, type MemberOptions } from '../../support/members/harness.ts';
 import type { KillStatistics, Situation } from './kill-statistics.ts';
 
 /** An activity of a member that other processes can observe. */

@@ -7,9 +7,9 @@ import {
   idOf,
   type ControlClient,
   type MemberProcess,
-} from '../../member/support/harness.ts';
-import { png } from '../../member/support/images.ts';
-import { longTimeout, writeNote } from '../../member/support/notes.ts';
+} from '../../support/members/harness.ts';
+import { png } from '../../support/members/images.ts';
+import { longTimeout, writeNote } from '../../support/members/notes.ts';
 import { step } from '../../support/story.ts';
 import { type DesktopApp } from '../support/desktop.ts';
 import { transferLeadership } from '../support/leadership.ts';

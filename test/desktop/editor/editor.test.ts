@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import type { ControlClient } from '../../member/support/harness.ts';
+import type { ControlClient } from '../../support/members/harness.ts';
 import { expectAccessible } from '../support/appearance.ts';
 import { isMac, simulatesMac } from '../support/as-mac.ts';
 import { wordModifierKey, type DesktopApp } from '../support/desktop.ts';

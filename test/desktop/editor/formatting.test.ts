@@ -1,8 +1,8 @@
 /** Tests formatting, images and comments using only the mouse and ordinary typing. */
 import { readFile, writeFile } from 'node:fs/promises';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
-import type { ControlClient } from '../../member/support/harness.ts';
-import { png } from '../../member/support/images.ts';
+import type { ControlClient } from '../../support/members/harness.ts';
+import { png } from '../../support/members/images.ts';
 import { checkScreen, expectAccessible } from '../support/appearance.ts';
 import { patienceMs, type DesktopApp } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';

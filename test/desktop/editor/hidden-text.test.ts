@@ -1,8 +1,8 @@
 import type { CDPSession, Locator } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { ControlClient } from '../../member/support/harness.ts';
 import { editedWords, type EditorSnapshot } from '../../renderer/editor/support/hidden-text-faults.ts';
 import { commonKeys, editAtRandom, type EditorUnderTest } from '../../renderer/editor/support/random-editing.ts';
+import type { ControlClient } from '../../support/members/harness.ts';
 import { fixedSeed } from '../../support/seeded-random.ts';
 import { expectAccessible } from '../support/appearance.ts';
 import { isMac } from '../support/as-mac.ts';

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { hostileSamples } from '../../support/hostile-markdown.ts';
-import type { ControlClient } from '../../member/support/harness.ts';
+import type { ControlClient } from '../../support/members/harness.ts';
 import type { DesktopApp } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 

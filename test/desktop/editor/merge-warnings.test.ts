@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { everyoneVotes, type MemberProcess } from '../../member/support/harness.ts';
-import { longTimeout, writeNote } from '../../member/support/notes.ts';
-import { waitForDraft } from '../../member/support/wait-for-draft.ts';
+import { everyoneVotes, type MemberProcess } from '../../support/members/harness.ts';
+import { longTimeout, writeNote } from '../../support/members/notes.ts';
+import { waitForDraft } from '../../support/members/wait-for-draft.ts';
 import { step, story } from '../../support/story.ts';
 import { checkScreen, expectAccessible, expectToFit } from '../support/appearance.ts';
 import { patienceMs, type DesktopApp } from '../support/desktop.ts';

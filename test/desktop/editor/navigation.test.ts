@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import type { ControlClient } from '../../member/support/harness.ts';
+import type { ControlClient } from '../../support/members/harness.ts';
 import { expectAccessible } from '../support/appearance.ts';
 import type { DesktopApp } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';

@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from 'vitest';
 import { writeComment } from '../../../src/notes/text/critic-marks.ts';
-import type { MemberProcess } from '../../member/support/harness.ts';
-import { writeNote } from '../../member/support/notes.ts';
+import type { MemberProcess } from '../../support/members/harness.ts';
+import { writeNote } from '../../support/members/notes.ts';
 import { step, story } from '../../support/story.ts';
 import { checkScreen } from '../support/appearance.ts';
 import type { DesktopApp } from '../support/desktop.ts';

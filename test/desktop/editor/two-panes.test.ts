@@ -1,7 +1,7 @@
 import type { Locator } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { tagQuietMs } from '../../../src/api/visits/visits.ts';
-import type { ControlClient } from '../../member/support/harness.ts';
+import type { ControlClient } from '../../support/members/harness.ts';
 import { step, story } from '../../support/story.ts';
 import { checkScreen } from '../support/appearance.ts';
 import type { DesktopApp } from '../support/desktop.ts';

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { writeFolder } from '../../member/support/folders.ts';
-import type { ControlClient, MemberProcess } from '../../member/support/harness.ts';
+import { writeFolder } from '../../support/members/folders.ts';
+import type { ControlClient, MemberProcess } from '../../support/members/harness.ts';
 import { step, story } from '../../support/story.ts';
 import { checkScreen } from '../support/appearance.ts';
 import type { DesktopApp } from '../support/desktop.ts';

@@ -4,18 +4,18 @@ import type { Notification } from 'electron';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Notice } from '../../../src/api/contract.ts';
 import type { GroupFolder } from '../../../src/api/shell/groups.ts';
-import { markAsCopy } from '../../member/support/copied-directory.ts';
+import { readExpected, fixturePath } from '../../compatibility/support/fixtures.ts';
+import { markAsCopy } from '../../support/members/copied-directory.ts';
+import { writeFolder } from '../../support/members/folders.ts';
 import {
   addressOf,
   requestJoinAt,
   ControlClient,
   everyoneVotes,
   type MemberProcess,
-} from '../../member/support/harness.ts';
-import { writeFolder } from '../../member/support/folders.ts';
-import { addImage, png } from '../../member/support/images.ts';
-import { appendText, notesOf, writeNote } from '../../member/support/notes.ts';
-import { readExpected, fixturePath } from '../../compatibility/support/fixtures.ts';
+} from '../../support/members/harness.ts';
+import { addImage, png } from '../../support/members/images.ts';
+import { appendText, notesOf, writeNote } from '../../support/members/notes.ts';
 import { checkScreen } from '../support/appearance.ts';
 import { Desktop, patienceMs, type DesktopApp } from '../support/desktop.ts';
 import { descendantsOf } from '../../support/processes.ts';

@@ -1,6 +1,6 @@
 import jsQR from 'jsqr';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { addressOf, everyoneVotes, type MemberProcess } from '../../member/support/harness.ts';
+import { addressOf, everyoneVotes, type MemberProcess } from '../../support/members/harness.ts';
 import { step, stepWith, story } from '../../support/story.ts';
 import type { DesktopApp } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
-import type { ControlClient } from '../../member/support/harness.ts';
+import type { ControlClient } from '../../support/members/harness.ts';
 import type { DesktopApp } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 import { captureScreen, checkScreen } from '../support/appearance.ts';

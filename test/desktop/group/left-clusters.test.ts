@@ -1,8 +1,8 @@
 import { readdir, rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { everyoneVotes, joinAt, leaderOf, type MemberProcess } from '../../member/support/harness.ts';
-import { notesOf } from '../../member/support/notes.ts';
+import { everyoneVotes, joinAt, leaderOf, type MemberProcess } from '../../support/members/harness.ts';
+import { notesOf } from '../../support/members/notes.ts';
 import { step, story } from '../../support/story.ts';
 import type { DesktopApp } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';

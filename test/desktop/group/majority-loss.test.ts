@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { NoteLine } from '../../../src/api/contract.ts';
-import type { MemberProcess } from '../../member/support/harness.ts';
-import { notesOf } from '../../member/support/notes.ts';
+import type { MemberProcess } from '../../support/members/harness.ts';
+import { notesOf } from '../../support/members/notes.ts';
 import { step, story } from '../../support/story.ts';
 import type { DesktopApp } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';

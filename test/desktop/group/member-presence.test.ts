@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { everyoneVotes, idOf, joinAt, type MemberProcess } from '../../member/support/harness.ts';
+import { everyoneVotes, idOf, joinAt, type MemberProcess } from '../../support/members/harness.ts';
 import { isRunning, killIfRunning } from '../../support/processes.ts';
 import { step, stepWith, story } from '../../support/story.ts';
 import type { DesktopApp } from '../support/desktop.ts';

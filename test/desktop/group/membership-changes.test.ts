@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { ControlClient } from '../../member/support/harness.ts';
-import { missingOrDuplicated, Writer } from '../../member/support/writer.ts';
+import type { ControlClient } from '../../support/members/harness.ts';
+import { missingOrDuplicated, Writer } from '../../support/members/writer.ts';
 import { step, story } from '../../support/story.ts';
 import type { DesktopApp } from '../support/desktop.ts';
 import { transferLeadership } from '../support/leadership.ts';

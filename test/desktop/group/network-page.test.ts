@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import type { Locator } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { MemberProcess } from '../../member/support/harness.ts';
+import type { MemberProcess } from '../../support/members/harness.ts';
 import { requireIsolatedNetwork } from '../../support/namespace.ts';
 import { step, story } from '../../support/story.ts';
 import type { DesktopApp } from '../support/desktop.ts';

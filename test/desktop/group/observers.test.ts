@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { writeNote } from '../../member/support/notes.ts';
+import { writeNote } from '../../support/members/notes.ts';
 import { checkScreen } from '../support/appearance.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 

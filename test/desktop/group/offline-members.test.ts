@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { everyoneVotes, type MemberProcess } from '../../member/support/harness.ts';
-import { notesOf } from '../../member/support/notes.ts';
-import { backdateLastSeen } from '../../member/support/sightings.ts';
+import { everyoneVotes, type MemberProcess } from '../../support/members/harness.ts';
+import { notesOf } from '../../support/members/notes.ts';
+import { backdateLastSeen } from '../../support/members/sightings.ts';
 import { step, story } from '../../support/story.ts';
 import { checkScreen } from '../support/appearance.ts';
 import type { DesktopApp } from '../support/desktop.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { notesOf, writeNote } from '../../member/support/notes.ts';
+import { notesOf, writeNote } from '../../support/members/notes.ts';
 import { step, story } from '../../support/story.ts';
 import { checkScreen } from '../support/appearance.ts';
 import { setUpDesktop } from '../support/set-up.ts';

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { afterAll, describe, expect, it } from 'vitest';
-import { everyoneVotes, joinAt } from '../../member/support/harness.ts';
+import { everyoneVotes, joinAt } from '../../support/members/harness.ts';
 import { requireIsolatedNetwork } from '../../support/namespace.ts';
 import { reservePort } from '../../support/ports.ts';
 import { captureScreen, checkScreen } from '../support/appearance.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { everyoneVotes, idOf, type MemberProcess } from '../../member/support/harness.ts';
-import { notesOf, writeNote } from '../../member/support/notes.ts';
+import { everyoneVotes, idOf, type MemberProcess } from '../../support/members/harness.ts';
+import { notesOf, writeNote } from '../../support/members/notes.ts';
 import { step, story } from '../../support/story.ts';
 import { checkScreen } from '../support/appearance.ts';
 import { setUpDesktop } from '../support/set-up.ts';

@@ -1,8 +1,8 @@
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { addressOf } from '../../member/support/harness.ts';
 import { fixturePath, startFromFixture } from '../../compatibility/support/fixtures.ts';
+import { addressOf } from '../../support/members/harness.ts';
 import { checkScreen } from '../support/appearance.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { attachmentMarkdown } from '../../../src/api/attachments/attachments.ts';
-import { everyoneVotes, type MemberProcess } from '../../member/support/harness.ts';
-import { png } from '../../member/support/images.ts';
+import { everyoneVotes, type MemberProcess } from '../../support/members/harness.ts';
+import { png } from '../../support/members/images.ts';
 import { checkScreen } from '../support/appearance.ts';
 import { patienceMs } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { longTimeout, writeNote } from '../../member/support/notes.ts';
+import { longTimeout, writeNote } from '../../support/members/notes.ts';
 import { step } from '../../support/story.ts';
 import { checkScreen } from '../support/appearance.ts';
 import { setUpDesktop } from '../support/set-up.ts';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { everyoneVotes } from '../../member/support/harness.ts';
+import { everyoneVotes } from '../../support/members/harness.ts';
 import { step, story } from '../../support/story.ts';
 import { checkScreen, expectToFit } from '../support/appearance.ts';
 import { setUpDesktop } from '../support/set-up.ts';

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { writeNote } from '../../member/support/notes.ts';
+import { writeNote } from '../../support/members/notes.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 
 const desktop = setUpDesktop({ calm: 'each edit would renew the times' });

@@ -1,7 +1,7 @@
 /** What Bo's app shows and keeps when Ana erases a note. */
 import { beforeAll, expect, it } from 'vitest';
-import { everyoneVotes, type MemberProcess } from '../../member/support/harness.ts';
-import { longTimeout, notesOf, writeNote } from '../../member/support/notes.ts';
+import { everyoneVotes, type MemberProcess } from '../../support/members/harness.ts';
+import { longTimeout, notesOf, writeNote } from '../../support/members/notes.ts';
 import { step, story } from '../../support/story.ts';
 import { checkScreen } from '../support/appearance.ts';
 import type { DesktopApp } from '../support/desktop.ts';

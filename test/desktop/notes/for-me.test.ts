@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { writeComment } from '../../../src/notes/text/critic-marks.ts';
-import { writeFolder } from '../../member/support/folders.ts';
-import type { MemberProcess } from '../../member/support/harness.ts';
-import { appendText, writeNote } from '../../member/support/notes.ts';
+import { writeFolder } from '../../support/members/folders.ts';
+import type { MemberProcess } from '../../support/members/harness.ts';
+import { appendText, writeNote } from '../../support/members/notes.ts';
 import { step, story } from '../../support/story.ts';
 import { checkScreen, expectAccessible, expectToFit } from '../support/appearance.ts';
 import type { DesktopApp } from '../support/desktop.ts';

@@ -1,6 +1,6 @@
 import { mkdir } from 'node:fs/promises';
 import { expect, it } from 'vitest';
-import { writeNote } from '../../member/support/notes.ts';
+import { writeNote } from '../../support/members/notes.ts';
 import { step } from '../../support/story.ts';
 import { checkScreen } from '../support/appearance.ts';
 import { setUpDesktop } from '../support/set-up.ts';

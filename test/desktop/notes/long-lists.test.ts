@@ -4,7 +4,7 @@ import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { threadSplices } from '../../../src/text/comment-threads.ts';
 import { writeComment } from '../../../src/notes/text/critic-marks.ts';
 import type { Command } from '../../../src/notes/types.ts';
-import { fill } from '../../member/support/filled-log.ts';
+import { fill } from '../../support/members/filled-log.ts';
 import { checkScreen } from '../support/appearance.ts';
 import type { DesktopApp } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';

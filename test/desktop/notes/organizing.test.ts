@@ -1,6 +1,6 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import type { MemberProcess } from '../../member/support/harness.ts';
-import { appendText, writeNote } from '../../member/support/notes.ts';
+import type { MemberProcess } from '../../support/members/harness.ts';
+import { appendText, writeNote } from '../../support/members/notes.ts';
 import { captureScreen, checkScreen } from '../support/appearance.ts';
 import type { DesktopApp } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';

@@ -1,8 +1,8 @@
 /** The interface around the notes should offer few choices, leave room for many notes, and explain what has happened. */
 import { beforeAll, expect, it } from 'vitest';
-import { writeFolder } from '../../member/support/folders.ts';
-import type { MemberProcess } from '../../member/support/harness.ts';
-import { longTimeout, writeNote } from '../../member/support/notes.ts';
+import { writeFolder } from '../../support/members/folders.ts';
+import type { MemberProcess } from '../../support/members/harness.ts';
+import { longTimeout, writeNote } from '../../support/members/notes.ts';
 import { expectAccessible } from '../support/appearance.ts';
 import type { DesktopApp } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';

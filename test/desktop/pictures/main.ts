@@ -1,9 +1,9 @@
 /** `npm run pictures`: takes the pictures in `docs/pictures/` in Ana's window. Bo and Chen are headless members. */
 import { writeComment } from '../../../src/notes/text/critic-marks.ts';
 import { writeRewording } from '../../../src/text/suggestions.ts';
-import { fill } from '../../member/support/filled-log.ts';
-import { everyoneVotes, joinAt, type MemberProcess } from '../../member/support/harness.ts';
-import { appendText, readText } from '../../member/support/notes.ts';
+import { fill } from '../../support/members/filled-log.ts';
+import { everyoneVotes, joinAt, type MemberProcess } from '../../support/members/harness.ts';
+import { appendText, readText } from '../../support/members/notes.ts';
 import { Desktop, type DesktopApp } from '../support/desktop.ts';
 import { takeGuidePictures, takePicture } from './camera.ts';
 import { recordFailover } from './failover.ts';

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, it, onTestFailed, onTestFinished } from 'vitest';
-import { ControlClient } from '../../member/support/harness.ts';
+import { ControlClient } from '../../support/members/harness.ts';
 import { step, story } from '../../support/story.ts';
 import { DevSession } from '../support/dev-session.ts';
 

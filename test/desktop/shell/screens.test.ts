@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { addressOf, requestJoinAt, everyoneVotes, idOf, type MemberProcess } from '../../member/support/harness.ts';
+import { addressOf, requestJoinAt, everyoneVotes, idOf, type MemberProcess } from '../../support/members/harness.ts';
 import { step, stepWith, story } from '../../support/story.ts';
 import type { DesktopApp } from '../support/desktop.ts';
 import { transferLeadership } from '../support/leadership.ts';

@@ -4,14 +4,14 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterEach, describe, expect, it } from 'vitest';
 import { readMemberFile, writeMemberFile } from '../../../src/storage/identity/member-file.ts';
-import { markAsCopy } from '../../member/support/copied-directory.ts';
-import { fill, withNewerApp } from '../../member/support/filled-log.ts';
-import { everyoneVotes, type MemberProcess } from '../../member/support/harness.ts';
 import { step, story } from '../../support/story.ts';
 import type { DesktopApp } from '../support/desktop.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 import { checkScreen } from '../support/appearance.ts';
 import { isCopyable } from '../../storage/support/data-files.ts';
+import { markAsCopy } from '../../support/members/copied-directory.ts';
+import { fill, withNewerApp } from '../../support/members/filled-log.ts';
+import { everyoneVotes, type MemberProcess } from '../../support/members/harness.ts';
 
 const execFile = promisify(execFileWithCallback);
 

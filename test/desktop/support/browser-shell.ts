@@ -15,7 +15,7 @@ import { handleShellCall, type ShellHandlers } from '../../../electron/ipc.ts';
 import { SettingsStore } from '../../../electron/settings.ts';
 import { memberPortMessage, shellMethods } from '../../../src/api/shell/shell.ts';
 import { controlSocketPath } from '../../../src/system/control-socket-path.ts';
-import { MemberProcess } from '../../member/support/harness.ts';
+import { MemberProcess } from '../../support/members/harness.ts';
 import { asMacScript, simulatesMac } from './as-mac.ts';
 
 /** A secure context, like the app's own scheme. No request reaches the network. */

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Page } from 'playwright-core';
 import { firstFolder } from '../../../src/api/shell/groups.ts';
-import { ControlClient } from '../../member/support/harness.ts';
+import { ControlClient } from '../../support/members/harness.ts';
 import { isThorough } from '../../support/thorough.ts';
 
 interface BusyApp {

@@ -1,5 +1,5 @@
 import { vi } from 'vitest';
-import type { ControlClient } from '../../member/support/harness.ts';
+import type { ControlClient } from '../../support/members/harness.ts';
 import { patienceMs } from './desktop.ts';
 
 /** Transfers leadership until `check` passes. On a busy machine, a transfer can fail, or an election can undo it at once. */

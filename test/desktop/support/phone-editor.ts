@@ -1,8 +1,8 @@
 import type { CDPSession } from 'playwright-core';
 import { expect } from 'vitest';
-import type { MemberProcess } from '../../member/support/harness.ts';
 import type { EditorSnapshot } from '../../renderer/editor/support/hidden-text-faults.ts';
 import type { EditorUnderTest } from '../../renderer/editor/support/random-editing.ts';
+import type { MemberProcess } from '../../support/members/harness.ts';
 import { editorView, type Phone } from './phone.ts';
 import { selectIn, editorSnapshotOf } from './sight.ts';
 import { addNote } from './visits.ts';

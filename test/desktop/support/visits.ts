@@ -5,7 +5,7 @@ import { chromium, type Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFailed, onTestFinished } from 'vitest';
 import type { Params } from '../../../src/api/contract.ts';
 import type { SavedLinks } from '../../../src/visitors/links/links-file.ts';
-import type { MemberProcess } from '../../member/support/harness.ts';
+import type { MemberProcess } from '../../support/members/harness.ts';
 import { appearancesOf, expectAccessible } from './appearance.ts';
 import { isScreenshotWanted } from './desktop.ts';
 import { addLanAddress, lanAddress, Phone } from './phone.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { MemberProcess } from '../../member/support/harness.ts';
+import type { MemberProcess } from '../../support/members/harness.ts';
 import { lanAddress } from '../support/phone.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 import { addNote, setUpPhones, share, textOf } from '../support/visits.ts';

@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
 import { attachmentMarkdown } from '../../../src/api/attachments/attachments.ts';
-import { withExif } from '../../member/support/photos.ts';
+import { withExif } from '../../support/members/photos.ts';
 import { step, story } from '../../support/story.ts';
 import { lanAddress, type Phone } from '../support/phone.ts';
 import { setUpDesktop } from '../support/set-up.ts';

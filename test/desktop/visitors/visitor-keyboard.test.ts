@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { MemberProcess } from '../../member/support/harness.ts';
 import { editAtRandom } from '../../renderer/editor/support/random-editing.ts';
+import type { MemberProcess } from '../../support/members/harness.ts';
 import { fixedSeed } from '../../support/seeded-random.ts';
 import { step, story } from '../../support/story.ts';
 import { PhoneEditor } from '../support/phone-editor.ts';

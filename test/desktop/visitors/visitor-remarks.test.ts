@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { writeNote } from '../../member/support/notes.ts';
+import { writeNote } from '../../support/members/notes.ts';
 import { step, story } from '../../support/story.ts';
 import { checkScreen } from '../support/appearance.ts';
 import { lanAddress } from '../support/phone.ts';

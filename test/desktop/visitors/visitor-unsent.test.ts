@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { describe, expect, it } from 'vitest';
-import type { MemberProcess } from '../../member/support/harness.ts';
+import type { MemberProcess } from '../../support/members/harness.ts';
 import { step, story } from '../../support/story.ts';
 import { lanAddress, type Phone } from '../support/phone.ts';
 import { setUpDesktop } from '../support/set-up.ts';

@@ -5,7 +5,7 @@ import { expect } from 'vitest';
 import type { Method, Params, Results } from '../../../src/api/contract.ts';
 import { eventTopics } from '../../../src/api/events.ts';
 import { controlSocketPath } from '../../../src/system/control-socket-path.ts';
-import { ControlClient, type MemberProcess } from '../../member/support/harness.ts';
+import { ControlClient, type MemberProcess } from '../../support/members/harness.ts';
 import { callExamples, type EventExample } from './api-page.ts';
 import { differences, differencesFromClosest, parseExampleValue } from './shown-value.ts';
 

@@ -5,7 +5,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { backupName } from '../../../renderer/screens/backups/backup-name.ts';
 import { proposedFileName, safeFileName } from '../../../src/api/files/file-names.ts';
 import { exportNotes, type ExportedNote } from '../../../src/import-export/export/note-export.ts';
-import { iconAddress, markdownIn } from '../../member/support/folders.ts';
+import { iconAddress, markdownIn } from '../../support/members/folders.ts';
 
 function notesOf(...notes: readonly (readonly [title: string, text: string])[]): ExportedNote[] {
   return notes.map(([title, text]) => ({ note: title, title, warnings: 0, changedAtMs: 0, text: () => text }));

@@ -7,8 +7,8 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { referencesIn } from '../../../src/import-export/shared/references.ts';
 import { tagsAndLinksOf } from '../../../src/markdown/note-contents.ts';
 import { ApiError } from '../../../src/rpc/errors.ts';
-import { convertedNotes } from '../../member/support/converted-notes.ts';
-import { icon, iconAddress, writeFolder, type FolderContents } from '../../member/support/folders.ts';
+import { convertedNotes } from '../../support/members/converted-notes.ts';
+import { icon, iconAddress, writeFolder, type FolderContents } from '../../support/members/folders.ts';
 
 let parent: string;
 beforeEach(async () => {

@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { expect, it, onTestFinished } from 'vitest';
-import { convertedNotes } from '../../member/support/converted-notes.ts';
-import { icon, iconAddress, writeFolder } from '../../member/support/folders.ts';
-import { Laptops } from '../../member/support/harness.ts';
+import { convertedNotes } from '../../support/members/converted-notes.ts';
+import { icon, iconAddress, writeFolder } from '../../support/members/folders.ts';
+import { Laptops } from '../../support/members/harness.ts';
 
 const pdf = `attachments/${createHash('sha256').update('%PDF').digest('hex')}.pdf`;
 const cover = `![Cover](${iconAddress})`;

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import iconv from 'iconv-lite';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { recordOf, zipOf, zipWithRawNames } from '../../member/support/archives.ts';
-import { convertedNotes } from '../../member/support/converted-notes.ts';
-import { icon, iconAddress } from '../../member/support/folders.ts';
+import { recordOf, zipOf, zipWithRawNames } from '../../support/members/archives.ts';
+import { convertedNotes } from '../../support/members/converted-notes.ts';
+import { icon, iconAddress } from '../../support/members/folders.ts';
 
 async function convert(zip: Buffer) {
   const folder = await mkdtemp(join(tmpdir(), 'raftpad-archive-'));

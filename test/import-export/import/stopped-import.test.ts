@@ -3,7 +3,7 @@ import { addNotes } from '../../../src/import-export/import/add-notes.ts';
 import { originOf } from '../../../src/import-export/import/imported-ids.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
 import { noMajorityError, obstacles, SavingPausedError, type ApiError } from '../../../src/rpc/errors.ts';
-import { clusterOfOne } from '../../member/support/cluster-of-one.ts';
+import { clusterOfOne } from '../../support/members/cluster-of-one.ts';
 
 const fullDisk = "This laptop's disk is full. Free some disk space, then repeat the import.";
 

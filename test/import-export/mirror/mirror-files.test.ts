@@ -6,8 +6,8 @@ import { MirrorFiles } from '../../../src/import-export/mirror/mirror-files.ts';
 import { MirrorLedger } from '../../../src/import-export/mirror/mirror-ledger.ts';
 import { claimFolder } from '../../../src/import-export/mirror/mirror-marker.ts';
 import { nodeFiles } from '../../../src/storage/files/file-layer.ts';
-import { icon, iconAddress, markdownIn, writeFolder } from '../../member/support/folders.ts';
-import { Laptops } from '../../member/support/harness.ts';
+import { icon, iconAddress, markdownIn, writeFolder } from '../../support/members/folders.ts';
+import { Laptops } from '../../support/members/harness.ts';
 
 const laptops = new Laptops();
 afterAll(() => laptops.close());

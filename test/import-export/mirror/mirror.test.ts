@@ -2,9 +2,9 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, rename, rm, rmdir, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { icon, iconAddress, markdownIn, writeFolder } from '../../member/support/folders.ts';
-import { Laptops, type MemberProcess } from '../../member/support/harness.ts';
-import { appendText, readText, writeNote } from '../../member/support/notes.ts';
+import { icon, iconAddress, markdownIn, writeFolder } from '../../support/members/folders.ts';
+import { Laptops, type MemberProcess } from '../../support/members/harness.ts';
+import { appendText, readText, writeNote } from '../../support/members/notes.ts';
 
 describe('A mirror', () => {
   const laptops = new Laptops();

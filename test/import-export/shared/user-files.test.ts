@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import { readdir } from 'node:fs/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import { writeUserFile } from '../../../src/import-export/shared/user-files.ts';
-import { markdownIn, writeFolder } from '../../member/support/folders.ts';
-import { Laptops } from '../../member/support/harness.ts';
+import { markdownIn, writeFolder } from '../../support/members/folders.ts';
+import { Laptops } from '../../support/members/harness.ts';
 
 it('keeps the existing file if overwriting is vetoed once the replacement is ready', async () => {
   const laptops = new Laptops();

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { CallError, type MemberProcess } from '../../member/support/harness.ts';
+import { CallError, type MemberProcess } from '../../support/members/harness.ts';
 import { oneSeed, seededRandom } from '../../support/seeded-random.ts';
 import {
   checkHistory,

@@ -7,7 +7,7 @@ import { expect } from 'vitest';
 import { findAllOnPath, outputDirectory } from '../../../build/project.ts';
 import { findProgram, powerShell } from '../../../build/runtime/test-programs.ts';
 import type { ExitResult } from '../../cli/support/shell.ts';
-import { memberNode } from '../../member/support/harness.ts';
+import { memberNode } from '../../support/members/harness.ts';
 import { sessionLoops, ShellSession } from './shell-session.ts';
 import type { Machine } from './virtual-network.ts';
 import { ProcessWatch } from '../../support/process-watch.ts';

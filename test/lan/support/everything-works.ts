@@ -1,8 +1,8 @@
 /** The shared check that a group is fully usable, whatever its network topology. */
 import { expect } from 'vitest';
-import { addImage, png, waitForImage } from '../../member/support/images.ts';
-import { ControlClient } from '../../member/support/harness.ts';
-import { appendText, longTimeout, writeNote } from '../../member/support/notes.ts';
+import { ControlClient } from '../../support/members/harness.ts';
+import { addImage, png, waitForImage } from '../../support/members/images.ts';
+import { appendText, longTimeout, writeNote } from '../../support/members/notes.ts';
 import type { Laptop } from './lan.ts';
 
 /** Start the laptops with these options, so that a newcomer needs a snapshot. */

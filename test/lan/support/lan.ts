@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { MemberStatus } from '../../../src/api/contract.ts';
-import { everyoneVotes, idOf, Laptops, leaderOf } from '../../member/support/harness.ts';
-import type { MemberOptions, MemberProcess } from '../../member/support/harness.ts';
+import { everyoneVotes, idOf, Laptops, leaderOf } from '../../support/members/harness.ts';
+import type { MemberOptions, MemberProcess } from '../../support/members/harness.ts';
 import { StarvationMeter, type Starvation } from './cpu-starvation.ts';
 import { VirtualNetwork, type Machine } from './virtual-network.ts';
 

@@ -11,9 +11,9 @@ import {
   Laptops,
   leaderOf,
   type MemberProcess,
-} from '../../member/support/harness.ts';
-import { HostileMember } from '../../member/support/hostile-member.ts';
-import { expectSameNotes, writeNote } from '../../member/support/notes.ts';
+} from '../../support/members/harness.ts';
+import { HostileMember } from '../../support/members/hostile-member.ts';
+import { expectSameNotes, writeNote } from '../../support/members/notes.ts';
 import { seededRandom } from '../../support/seeded-random.ts';
 import { Clients } from '../support/clients.ts';
 import { forgedMark, HostileDrafts, type AttackedNotes } from './hostile-drafts.ts';

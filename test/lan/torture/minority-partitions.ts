@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
-import { CallError } from '../../member/support/harness.ts';
+import { CallError } from '../../support/members/harness.ts';
 import type { Lan, Laptop } from '../support/lan.ts';
 
 /** A word that a laptop has acknowledged. */

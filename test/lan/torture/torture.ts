@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { MemberStatus } from '../../../src/api/contract.ts';
-import { expectSameNotes } from '../../member/support/notes.ts';
-import { throttle } from '../../member/support/throttle.ts';
+import { expectSameNotes } from '../../support/members/notes.ts';
+import { throttle } from '../../support/members/throttle.ts';
 import { seededRandom } from '../../support/seeded-random.ts';
 import { Clients } from '../support/clients.ts';
 import { membersOf, type Lan, type Laptop } from '../support/lan.ts';

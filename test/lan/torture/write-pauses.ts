@@ -1,4 +1,4 @@
-import { CallError } from '../../member/support/harness.ts';
+import { CallError } from '../../support/members/harness.ts';
 import type { Clients } from '../support/clients.ts';
 import { StarvationMeter, type Starvation } from '../support/cpu-starvation.ts';
 import type { Laptop } from '../support/lan.ts';

@@ -3,8 +3,8 @@ import { readdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { CopyLine, CopyState } from '../../../src/api/notes/copies.ts';
-import { addressOf, idOf, joinAt, Laptops, leaderOf, type MemberProcess } from '../../member/support/harness.ts';
-import { localNotesOf, notesOf, writeNote } from '../../member/support/notes.ts';
+import { addressOf, idOf, joinAt, Laptops, leaderOf, type MemberProcess } from '../../support/members/harness.ts';
+import { localNotesOf, notesOf, writeNote } from '../../support/members/notes.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());

@@ -6,7 +6,7 @@ import { eraseInArchive } from '../../../src/lifecycle/copies/erase-in-archive.t
 import { systemStorage } from '../../../src/storage/data-directory.ts';
 import { startFromFixture } from '../../compatibility/support/fixtures.ts';
 import { releaseNames } from '../../compatibility/support/release-names.ts';
-import { Laptops } from '../../member/support/harness.ts';
+import { Laptops } from '../../support/members/harness.ts';
 
 let laptops = new Laptops();
 afterEach(async () => {

@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
-import { everyoneVotes, idOf, leaderOf, type MemberProcess } from '../../member/support/harness.ts';
-import { notesOf, longTimeout, writeNote } from '../../member/support/notes.ts';
-import { VirtualLaptops } from '../../member/support/virtual-laptops.ts';
+import { everyoneVotes, idOf, leaderOf, type MemberProcess } from '../../support/members/harness.ts';
+import { notesOf, longTimeout, writeNote } from '../../support/members/notes.ts';
+import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
 
 const laptops = new VirtualLaptops();
 afterEach(() => laptops.close());

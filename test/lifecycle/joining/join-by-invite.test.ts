@@ -3,8 +3,8 @@ import type { InviteLine, MemberStatus } from '../../../src/api/contract.ts';
 import { encodeInviteLink, parseInviteLink } from '../../../src/network/invite/invite-link.ts';
 import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
 import type { Invitation } from '../../../src/network/types.ts';
-import { everyoneVotes, idOf, Laptops, type MemberProcess } from '../../member/support/harness.ts';
-import { VirtualLaptops } from '../../member/support/virtual-laptops.ts';
+import { everyoneVotes, idOf, Laptops, type MemberProcess } from '../../support/members/harness.ts';
+import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
 
 const laptops = new VirtualLaptops();
 const realLaptops = new Laptops();

@@ -3,8 +3,8 @@ import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { readBackup } from '../../../src/storage/snapshot/backup-file.ts';
-import { Laptops, type MemberProcess } from '../../member/support/harness.ts';
-import { localNotesOf, notesOf, writeNote } from '../../member/support/notes.ts';
+import { Laptops, type MemberProcess } from '../../support/members/harness.ts';
+import { localNotesOf, notesOf, writeNote } from '../../support/members/notes.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());

@@ -8,9 +8,9 @@ import { recoverOnDisk } from '../../../src/lifecycle/repair/recover-on-disk.ts'
 import { decodeFacts, encodeFacts } from '../../../src/membership/recovery/recovery-facts.ts';
 import { asLogIndex, asMemberId, asTerm, type LogEntry } from '../../../src/raft/types.ts';
 import type { Fork, RecoveryFacts } from '../../../src/storage/types.ts';
+import { crashBefore } from '../../support/members/crash-before.ts';
+import { makeMember, other } from '../../support/members/damaged-directory.ts';
 import { memoryFolder } from '../../support/memory-folder.ts';
-import { makeMember, other } from '../../member/support/damaged-directory.ts';
-import { crashBefore } from '../../member/support/crash-before.ts';
 
 const self = asMemberId('12D3KooWAnaAnaAnaAnaAnaA');
 const plan = { self, ownName: 'Ana', nowMs: 5, others: [other], before: null };

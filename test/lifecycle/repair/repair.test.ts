@@ -9,7 +9,7 @@ import {
   Laptops,
   leaderOf,
   type MemberProcess,
-} from '../../member/support/harness.ts';
+} from '../../support/members/harness.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());

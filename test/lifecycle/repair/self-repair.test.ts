@@ -13,8 +13,8 @@ import { MemberEvents } from '../../../src/rpc/member-events.ts';
 import { openLogStore } from '../../../src/storage/log/log-store.ts';
 import { systemClock } from '../../../src/system/clock.ts';
 import { systemRandomness } from '../../../src/system/randomness.ts';
+import { crashBefore } from '../../support/members/crash-before.ts';
 import { memoryFolder } from '../../support/memory-folder.ts';
-import { crashBefore } from '../../member/support/crash-before.ts';
 import { isThorough } from '../../support/thorough.ts';
 
 const ana = asMemberId('12D3KooWAnaAnaAna');

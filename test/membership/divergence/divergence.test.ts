@@ -11,7 +11,6 @@ import { runToCompletion } from '../../../src/notes/text/run-to-completion.ts';
 import { asMemberId, type Configuration, type RaftStatus } from '../../../src/raft/types.ts';
 import { openSnapshotStore } from '../../../src/storage/snapshot/snapshot-store.ts';
 import { systemClock } from '../../../src/system/clock.ts';
-import { findUnshare } from '../../support/namespace.ts';
 import {
   addressOf,
   CallError,
@@ -22,7 +21,8 @@ import {
   leaderOf,
   type MemberOptions,
   type MemberProcess,
-} from '../../member/support/harness.ts';
+} from '../../support/members/harness.ts';
+import { findUnshare } from '../../support/namespace.ts';
 
 const [ana, bo, chen] = [asMemberId('ana'), asMemberId('bo'), asMemberId('chen')] as const;
 const three: Configuration = { voters: [ana, bo, chen], learners: [], votersOutgoing: [], demoted: [] };

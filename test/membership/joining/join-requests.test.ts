@@ -6,9 +6,9 @@ import {
   idOf,
   Laptops,
   type MemberProcess,
-} from '../../member/support/harness.ts';
-import { appendText, readText } from '../../member/support/notes.ts';
-import { VirtualLaptops } from '../../member/support/virtual-laptops.ts';
+} from '../../support/members/harness.ts';
+import { appendText, readText } from '../../support/members/notes.ts';
+import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
 
 type Three = [MemberProcess, MemberProcess, MemberProcess];
 

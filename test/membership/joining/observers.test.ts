@@ -2,9 +2,9 @@ import { cp, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { MemberStatus } from '../../../src/api/contract.ts';
-import { addressOf, idOf, Laptops, type MemberProcess } from '../../member/support/harness.ts';
-import { localNotesOf, notesOf, longTimeout, writeNote } from '../../member/support/notes.ts';
-import { VirtualLaptops } from '../../member/support/virtual-laptops.ts';
+import { addressOf, idOf, Laptops, type MemberProcess } from '../../support/members/harness.ts';
+import { localNotesOf, notesOf, longTimeout, writeNote } from '../../support/members/notes.ts';
+import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
 
 const laptops = new VirtualLaptops();
 const realLaptops = new Laptops();

@@ -12,7 +12,7 @@ import {
 } from '../../../src/membership/joining/signed-admissions.ts';
 import { asLogIndex, asMemberId, type MemberId } from '../../../src/raft/types.ts';
 import { newKey } from '../../network/support/apps.ts';
-import { idOf, joinAt, Laptops, type MemberProcess } from '../../member/support/harness.ts';
+import { idOf, joinAt, Laptops, type MemberProcess } from '../../support/members/harness.ts';
 
 const clusterId = 'c1';
 

@@ -11,7 +11,7 @@ import type { PeerFrame } from '../../../src/network/types.ts';
 import { asEventId, asLogIndex, asMemberId, asTerm } from '../../../src/raft/types.ts';
 import { newKey } from '../../network/support/apps.ts';
 import { HostilePeer } from '../../network/support/hostile-peer.ts';
-import { addressOf, idOf, Laptops, leaderOf, type MemberProcess } from '../../member/support/harness.ts';
+import { addressOf, idOf, Laptops, leaderOf, type MemberProcess } from '../../support/members/harness.ts';
 
 const maxExtraBytes = 50 * 1024 * 1024;
 

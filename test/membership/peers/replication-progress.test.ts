@@ -2,9 +2,9 @@ import { afterAll, expect, it } from 'vitest';
 import { ReplicationProgress } from '../../../src/membership/peers/replication-progress.ts';
 import { asLogIndex, asMemberId, asTerm, type RaftStatus } from '../../../src/raft/types.ts';
 import { systemClock } from '../../../src/system/clock.ts';
-import { idOf, leaderOf, type MemberProcess } from '../../member/support/harness.ts';
-import { writeNote } from '../../member/support/notes.ts';
-import { VirtualLaptops } from '../../member/support/virtual-laptops.ts';
+import { idOf, leaderOf, type MemberProcess } from '../../support/members/harness.ts';
+import { writeNote } from '../../support/members/notes.ts';
+import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
 
 const laptops = new VirtualLaptops();
 afterAll(() => laptops.close());

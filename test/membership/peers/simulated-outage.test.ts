@@ -8,9 +8,9 @@ import {
   Laptops,
   leaderOf,
   type MemberProcess,
-} from '../../member/support/harness.ts';
-import { writeNote } from '../../member/support/notes.ts';
-import { TraceViewer } from '../../member/support/trace-viewer.ts';
+} from '../../support/members/harness.ts';
+import { writeNote } from '../../support/members/notes.ts';
+import { TraceViewer } from '../../support/members/trace-viewer.ts';
 
 describe('deliberately disconnecting a laptop', () => {
   const laptops = new Laptops();

@@ -1,8 +1,8 @@
 import { afterEach, expect, it } from 'vitest';
-import { everyoneVotes, idOf, Laptops, type MemberProcess } from '../../member/support/harness.ts';
-import { localNotesOf, notesOf, writeNote } from '../../member/support/notes.ts';
-import { waitForStoredCommits } from '../../member/support/stored-commits.ts';
-import { VirtualLaptops } from '../../member/support/virtual-laptops.ts';
+import { everyoneVotes, idOf, Laptops, type MemberProcess } from '../../support/members/harness.ts';
+import { localNotesOf, notesOf, writeNote } from '../../support/members/notes.ts';
+import { waitForStoredCommits } from '../../support/members/stored-commits.ts';
+import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
 
 const laptops = new VirtualLaptops();
 const realLaptops = new Laptops();

@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
-import { everyoneVotes, idOf, Laptops, leaderOf, type MemberProcess } from '../../member/support/harness.ts';
-import { localNotesOf, notesOf, writeNote } from '../../member/support/notes.ts';
-import { VirtualLaptops } from '../../member/support/virtual-laptops.ts';
+import { everyoneVotes, idOf, Laptops, leaderOf, type MemberProcess } from '../../support/members/harness.ts';
+import { localNotesOf, notesOf, writeNote } from '../../support/members/notes.ts';
+import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
 
 const laptops = new VirtualLaptops();
 const realLaptops = new Laptops();

@@ -6,8 +6,8 @@ import { identifyFile, identifyImage } from '../../../src/notebook/attachments/i
 import { writeFileDurably } from '../../../src/storage/files/durable-file.ts';
 import { seededRandom } from '../../support/seeded-random.ts';
 import { failure, SimulatedDisk } from '../../storage/support/simulated-disk.ts';
-import { png } from '../../member/support/images.ts';
-import { hex, withExif } from '../../member/support/photos.ts';
+import { png } from '../../support/members/images.ts';
+import { hex, withExif } from '../../support/members/photos.ts';
 
 const folder = '/attachments';
 const jpegFrame = 'ffc0 0011 08 0003 0004 03 011100 021100 031100';

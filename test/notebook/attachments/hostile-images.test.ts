@@ -5,10 +5,10 @@ import { FrameConversation } from '../../../src/network/transport/frame-conversa
 import { networkLimits, protocols } from '../../../src/network/protocols.ts';
 import { raftpad } from '../../../src/wire/generated/raftpad.js';
 import { HostilePeer } from '../../network/support/hostile-peer.ts';
-import { addressOf, Laptops, type MemberProcess } from '../../member/support/harness.ts';
-import { HostileMember } from '../../member/support/hostile-member.ts';
-import { addImage, imageFiles, png, waitForImage, type TestImage } from '../../member/support/images.ts';
-import { writeNote } from '../../member/support/notes.ts';
+import { addressOf, Laptops, type MemberProcess } from '../../support/members/harness.ts';
+import { HostileMember } from '../../support/members/hostile-member.ts';
+import { addImage, imageFiles, png, waitForImage, type TestImage } from '../../support/members/images.ts';
+import { writeNote } from '../../support/members/notes.ts';
 
 const laptops = new Laptops();
 const patience = { timeout: 30_000 };

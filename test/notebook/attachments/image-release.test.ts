@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
-import { Laptops, type MemberProcess } from '../../member/support/harness.ts';
-import { addImage, imageFiles, namesOf, png, waitForImage, type TestImage } from '../../member/support/images.ts';
-import { longTimeout, writeNote } from '../../member/support/notes.ts';
+import { Laptops, type MemberProcess } from '../../support/members/harness.ts';
+import { addImage, imageFiles, namesOf, png, waitForImage, type TestImage } from '../../support/members/images.ts';
+import { longTimeout, writeNote } from '../../support/members/notes.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());

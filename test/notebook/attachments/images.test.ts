@@ -3,9 +3,9 @@ import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { attachmentsIn, fileMarkdown } from '../../../src/api/attachments/attachments.ts';
-import { idOf, joinAt, Laptops, type MemberProcess } from '../../member/support/harness.ts';
-import { addImage, imageFiles, namesOf, png, waitForImage } from '../../member/support/images.ts';
-import { writeNote } from '../../member/support/notes.ts';
+import { idOf, joinAt, Laptops, type MemberProcess } from '../../support/members/harness.ts';
+import { addImage, imageFiles, namesOf, png, waitForImage } from '../../support/members/images.ts';
+import { writeNote } from '../../support/members/notes.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());

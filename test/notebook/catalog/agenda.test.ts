@@ -1,8 +1,8 @@
 import { afterEach, expect, it } from 'vitest';
 import { writeComment } from '../../../src/notes/text/critic-marks.ts';
-import { everyoneVotes, Laptops, type MemberProcess } from '../../member/support/harness.ts';
-import { writeNote } from '../../member/support/notes.ts';
-import { VirtualLaptops } from '../../member/support/virtual-laptops.ts';
+import { everyoneVotes, Laptops, type MemberProcess } from '../../support/members/harness.ts';
+import { writeNote } from '../../support/members/notes.ts';
+import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
 
 const laptops = new VirtualLaptops();
 const realLaptops = new Laptops();

@@ -7,10 +7,10 @@ import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it } from 'vitest';
 import { writeComment } from '../../../src/notes/text/critic-marks.ts';
 import { limits } from '../../../src/notes/types.ts';
-import { iconAddress } from '../../member/support/folders.ts';
-import { Laptops, type MemberProcess } from '../../member/support/harness.ts';
-import { longTimeout, readText, writeNote } from '../../member/support/notes.ts';
-import type { VisitorClient } from '../../member/support/visitor-client.ts';
+import { iconAddress } from '../../support/members/folders.ts';
+import { Laptops, type MemberProcess } from '../../support/members/harness.ts';
+import { longTimeout, readText, writeNote } from '../../support/members/notes.ts';
+import type { VisitorClient } from '../../support/members/visitor-client.ts';
 import { ownAddress, visit } from '../../visitors/support.ts';
 import { isThorough } from '../../support/thorough.ts';
 

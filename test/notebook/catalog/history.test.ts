@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
-import { fill } from '../../member/support/filled-log.ts';
-import { joinAt, Laptops, everyoneVotes, type MemberProcess } from '../../member/support/harness.ts';
-import { appendText, readText } from '../../member/support/notes.ts';
+import { fill } from '../../support/members/filled-log.ts';
+import { joinAt, Laptops, everyoneVotes, type MemberProcess } from '../../support/members/harness.ts';
+import { appendText, readText } from '../../support/members/notes.ts';
 
 let laptops: Laptops;
 beforeEach(() => {

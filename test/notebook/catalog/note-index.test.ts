@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { MemberProcess } from '../../member/support/harness.ts';
-import { appendText, notesOf, writeNote } from '../../member/support/notes.ts';
-import { VirtualLaptops } from '../../member/support/virtual-laptops.ts';
+import type { MemberProcess } from '../../support/members/harness.ts';
+import { appendText, notesOf, writeNote } from '../../support/members/notes.ts';
+import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
 
 const laptops = new VirtualLaptops();
 let ana: MemberProcess;

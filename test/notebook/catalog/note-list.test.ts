@@ -3,7 +3,7 @@ import type { Events } from '../../../src/api/contract.ts';
 import { NoteListChanges } from '../../../src/notebook/editing/note-list-changes.ts';
 import { MemberEvents, type NoteListChange } from '../../../src/rpc/member-events.ts';
 import { systemClock } from '../../../src/system/clock.ts';
-import { Laptops, type MemberProcess } from '../../member/support/harness.ts';
+import { Laptops, type MemberProcess } from '../../support/members/harness.ts';
 
 it('changes are batched, with each note reported once, and replacing the list supersedes them all', () => {
   vi.useFakeTimers();

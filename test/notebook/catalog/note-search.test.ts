@@ -3,9 +3,9 @@ import { afterEach, expect, it } from 'vitest';
 import type { NoteLine } from '../../../src/api/contract.ts';
 import { NoteSearch } from '../../../src/notebook/catalog/note-search.ts';
 import { systemClock } from '../../../src/system/clock.ts';
-import { Laptops, type MemberProcess } from '../../member/support/harness.ts';
-import { writeNote } from '../../member/support/notes.ts';
-import { VirtualLaptops } from '../../member/support/virtual-laptops.ts';
+import { Laptops, type MemberProcess } from '../../support/members/harness.ts';
+import { writeNote } from '../../support/members/notes.ts';
+import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
 
 const laptops = new VirtualLaptops();
 const realLaptops = new Laptops();

@@ -1,11 +1,11 @@
 import { utimes } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { writeFolder } from '../../member/support/folders.ts';
-import { Laptops, type MemberProcess } from '../../member/support/harness.ts';
-import { appendText, notesOf, longTimeout, readText, writeNote } from '../../member/support/notes.ts';
-import { VirtualLaptops } from '../../member/support/virtual-laptops.ts';
-import { Writer } from '../../member/support/writer.ts';
+import { writeFolder } from '../../support/members/folders.ts';
+import { Laptops, type MemberProcess } from '../../support/members/harness.ts';
+import { appendText, notesOf, longTimeout, readText, writeNote } from '../../support/members/notes.ts';
+import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
+import { Writer } from '../../support/members/writer.ts';
 
 const laptops = new VirtualLaptops();
 const realLaptops = new Laptops();

@@ -2,10 +2,10 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import type { PersonLine } from '../../../src/api/contract.ts';
-import { idOf, Laptops, type MemberProcess } from '../../member/support/harness.ts';
-import { localNotesOf, notesOf, readText, writeNote } from '../../member/support/notes.ts';
-import { VirtualLaptops } from '../../member/support/virtual-laptops.ts';
-import { VirtualMember } from '../../member/support/virtual-member.ts';
+import { idOf, Laptops, type MemberProcess } from '../../support/members/harness.ts';
+import { localNotesOf, notesOf, readText, writeNote } from '../../support/members/notes.ts';
+import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
+import { VirtualMember } from '../../support/members/virtual-member.ts';
 
 type Five = [MemberProcess, MemberProcess, MemberProcess, MemberProcess, MemberProcess];
 

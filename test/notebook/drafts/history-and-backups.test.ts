@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import { Laptops, type MemberProcess } from '../../member/support/harness.ts';
-import { addImage, imageFiles, namesOf } from '../../member/support/images.ts';
-import { notesOf, readText, writeNote } from '../../member/support/notes.ts';
+import { Laptops, type MemberProcess } from '../../support/members/harness.ts';
+import { addImage, imageFiles, namesOf } from '../../support/members/images.ts';
+import { notesOf, readText, writeNote } from '../../support/members/notes.ts';
 
 type Two = [MemberProcess, MemberProcess];
 const patience = { timeout: 30_000 };

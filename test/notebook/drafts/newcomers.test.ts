@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import type { PersonLine } from '../../../src/api/contract.ts';
-import { everyoneVotes, idOf, joinAt, Laptops, type MemberProcess } from '../../member/support/harness.ts';
-import { readText, writeNote } from '../../member/support/notes.ts';
+import { everyoneVotes, idOf, joinAt, Laptops, type MemberProcess } from '../../support/members/harness.ts';
+import { readText, writeNote } from '../../support/members/notes.ts';
 import { thoroughOnly } from '../../support/thorough.ts';
 
 type Five = [MemberProcess, MemberProcess, MemberProcess, MemberProcess, MemberProcess];

@@ -4,7 +4,7 @@ import { limits } from '../../../src/notes/types.ts';
 import type { Command } from '../../../src/notes/types.ts';
 import { ApiError } from '../../../src/rpc/errors.ts';
 import { Machine, machineWithNote, note } from '../../notes/support/commands.ts';
-import { testDocuments } from '../../member/support/documents.ts';
+import { testDocuments } from '../../support/members/documents.ts';
 
 function documentsOf(notes: Machine, propose: (command: Command) => void, keepRejected = () => Promise.resolve()) {
   const notices: unknown[] = [];

@@ -1,8 +1,8 @@
 import { ChangeSet } from '@codemirror/state';
 import { afterEach, expect, it } from 'vitest';
 import type { Change } from '../../../src/api/contract.ts';
-import { Laptops, type MemberProcess } from '../../member/support/harness.ts';
-import { VirtualLaptops } from '../../member/support/virtual-laptops.ts';
+import { Laptops, type MemberProcess } from '../../support/members/harness.ts';
+import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
 
 const laptops = new VirtualLaptops();
 const realLaptops = new Laptops();

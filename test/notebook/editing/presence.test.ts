@@ -9,8 +9,8 @@ import { asMemberId, type MemberId } from '../../../src/raft/types.ts';
 import { MemberEvents } from '../../../src/rpc/member-events.ts';
 import { systemClock } from '../../../src/system/clock.ts';
 import { machineWithNote, note } from '../../notes/support/commands.ts';
+import { ControlClient, idOf, Laptops, type MemberProcess } from '../../support/members/harness.ts';
 import { step, story } from '../../support/story.ts';
-import { ControlClient, idOf, Laptops, type MemberProcess } from '../../member/support/harness.ts';
 
 const bo = asMemberId('bo');
 

@@ -1,9 +1,9 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { afterEach, expect, it } from 'vitest';
 import { appendingSplice } from '../../../src/notebook/editing/script-edits.ts';
-import type { MemberProcess } from '../../member/support/harness.ts';
-import { longTimeout, readText, writeNote } from '../../member/support/notes.ts';
-import { VirtualLaptops } from '../../member/support/virtual-laptops.ts';
+import type { MemberProcess } from '../../support/members/harness.ts';
+import { longTimeout, readText, writeNote } from '../../support/members/notes.ts';
+import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
 
 const laptops = new VirtualLaptops();
 afterEach(() => laptops.close());

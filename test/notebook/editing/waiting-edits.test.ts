@@ -1,7 +1,7 @@
 import { afterEach, expect, it } from 'vitest';
-import { CallError, Laptops, type MemberProcess } from '../../member/support/harness.ts';
-import { appendText, localNotesOf, notesOf, readText } from '../../member/support/notes.ts';
-import { VirtualLaptops } from '../../member/support/virtual-laptops.ts';
+import { CallError, Laptops, type MemberProcess } from '../../support/members/harness.ts';
+import { appendText, localNotesOf, notesOf, readText } from '../../support/members/notes.ts';
+import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
 
 const laptops = new VirtualLaptops();
 const realLaptops = new Laptops();

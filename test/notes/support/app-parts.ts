@@ -13,7 +13,7 @@ import type { Command } from '../../../src/notes/types.ts';
 import { ApiError } from '../../../src/rpc/errors.ts';
 import { MemberEvents } from '../../../src/rpc/member-events.ts';
 import { systemClock } from '../../../src/system/clock.ts';
-import { testDocuments } from '../../member/support/documents.ts';
+import { testDocuments } from '../../support/members/documents.ts';
 import { note } from './commands.ts';
 import type { Random } from './random.ts';
 

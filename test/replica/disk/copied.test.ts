@@ -3,8 +3,8 @@ import { cp, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { idOf, Laptops } from '../../member/support/harness.ts';
 import { isCopyable } from '../../storage/support/data-files.ts';
+import { idOf, Laptops } from '../../support/members/harness.ts';
 
 const laptops = new Laptops();
 let elsewhere: string;

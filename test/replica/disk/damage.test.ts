@@ -4,8 +4,6 @@ import { privateKeyFromProtobuf } from '@libp2p/crypto/keys';
 import { peerIdFromPrivateKey } from '@libp2p/peer-id';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { asMemberId, type MemberId } from '../../../src/raft/types.ts';
-import { memoryFolder } from '../../support/memory-folder.ts';
-import { fixedSeed, seededRandom } from '../../support/seeded-random.ts';
 import {
   makeMember,
   other,
@@ -14,7 +12,9 @@ import {
   writeFiles,
   type Files,
   type Outcome,
-} from '../../member/support/damaged-directory.ts';
+} from '../../support/members/damaged-directory.ts';
+import { memoryFolder } from '../../support/memory-folder.ts';
+import { fixedSeed, seededRandom } from '../../support/seeded-random.ts';
 
 /**
  * Starts a member with a damaged data directory. Each file is damaged in many ways, alone and in pairs. The member must

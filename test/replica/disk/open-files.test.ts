@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { afterEach, expect, it } from 'vitest';
-import { Laptops, type MemberProcess } from '../../member/support/harness.ts';
-import { writeNote } from '../../member/support/notes.ts';
+import { Laptops, type MemberProcess } from '../../support/members/harness.ts';
+import { writeNote } from '../../support/members/notes.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());

@@ -2,8 +2,8 @@ import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { readMemberFile } from '../../../src/storage/identity/member-file.ts';
-import { Laptops, type MemberProcess } from '../../member/support/harness.ts';
 import { isCopyable } from '../../storage/support/data-files.ts';
+import { Laptops, type MemberProcess } from '../../support/members/harness.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());

@@ -1,9 +1,9 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
+import { fill, withNewerApp } from '../../support/members/filled-log.ts';
+import { joinAt, Laptops, type MemberProcess } from '../../support/members/harness.ts';
 import { findUnshare } from '../../support/namespace.ts';
-import { fill, withNewerApp } from '../../member/support/filled-log.ts';
-import { joinAt, Laptops, type MemberProcess } from '../../member/support/harness.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());

@@ -1,7 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { Shell } from '../../cli/support/shell.ts';
-import { Laptops } from '../../member/support/harness.ts';
-import { writeNote } from '../../member/support/notes.ts';
+import { Laptops } from '../../support/members/harness.ts';
+import { writeNote } from '../../support/members/notes.ts';
 
 const laptops = new Laptops();
 afterEach(async () => {

@@ -6,9 +6,16 @@ import { asMemberId, type MemberId, type TransferOutcome } from '../../../src/ra
 import { nodeFiles } from '../../../src/storage/files/file-layer.ts';
 import { readLog } from '../../../src/storage/log/log-reader.ts';
 import { systemClock } from '../../../src/system/clock.ts';
-import { CallError, everyoneVotes, idOf, Laptops, leaderOf, type MemberProcess } from '../../member/support/harness.ts';
-import { VirtualLaptops } from '../../member/support/virtual-laptops.ts';
-import { missingOrDuplicated, Writer } from '../../member/support/writer.ts';
+import {
+  CallError,
+  everyoneVotes,
+  idOf,
+  Laptops,
+  leaderOf,
+  type MemberProcess,
+} from '../../support/members/harness.ts';
+import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
+import { missingOrDuplicated, Writer } from '../../support/members/writer.ts';
 
 type Reason = Extract<TransferOutcome, { type: 'refused' }>['reason'];
 

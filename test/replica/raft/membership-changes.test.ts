@@ -12,8 +12,8 @@ import {
   Laptops,
   leaderOf,
   type MemberProcess,
-} from '../../member/support/harness.ts';
-import { VirtualLaptops } from '../../member/support/virtual-laptops.ts';
+} from '../../support/members/harness.ts';
+import { VirtualLaptops } from '../../support/members/virtual-laptops.ts';
 
 const add = (member: string): ConfigurationChange => ({ type: 'add-learner', member: asMemberId(member) });
 const remove = (member: string): ConfigurationChange => ({ type: 'remove', member: asMemberId(member) });

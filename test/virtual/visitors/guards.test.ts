@@ -17,7 +17,7 @@ import { Lifetime, Stopwatch } from '../../../src/system/durations.ts';
 import { Emitter } from '../../../src/system/emitter.ts';
 import { SerialQueue } from '../../../src/system/serial-queue.ts';
 import type { LinkKeys } from '../../../src/visitor-channel/link-keys.ts';
-import { png } from '../../member/support/images.ts';
+import { png } from '../../support/members/images.ts';
 import { insertion } from '../../visitors/support.ts';
 import { setUpSharedTag } from './scene.ts';
 

@@ -4,8 +4,8 @@ import { attachmentAddress, attachmentLimits } from '../../../src/api/attachment
 import { visitLimits } from '../../../src/api/visits/visitor.ts';
 import { identifyImage } from '../../../src/notebook/attachments/identify-image.ts';
 import { ImageAssembler } from '../../../src/notebook/attachments/image-assembler.ts';
-import { png } from '../../member/support/images.ts';
-import { latitude, withBlock, withExif } from '../../member/support/photos.ts';
+import { png } from '../../support/members/images.ts';
+import { latitude, withBlock, withExif } from '../../support/members/photos.ts';
 import { uploadInChunks } from '../../visitors/support.ts';
 import type { VirtualTime } from '../support/virtual-time.ts';
 import { setUpSharedTag } from './scene.ts';

@@ -5,9 +5,9 @@ import { copyNotes, moveNotes, type CopySource, type CopyTarget } from '../../..
 import { preparePrivateNotes } from '../../../../renderer/state/group/private-notes.ts';
 import { attachmentAddress, fileMarkdown } from '../../../../src/api/attachments/attachments.ts';
 import type { Change } from '../../../../src/api/contract.ts';
-import { everyoneVotes, joinAt, Laptops, type MemberProcess } from '../../../member/support/harness.ts';
-import { addImage, png } from '../../../member/support/images.ts';
-import { notesOf, writeNote } from '../../../member/support/notes.ts';
+import { everyoneVotes, joinAt, Laptops, type MemberProcess } from '../../../support/members/harness.ts';
+import { addImage, png } from '../../../support/members/images.ts';
+import { notesOf, writeNote } from '../../../support/members/notes.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());

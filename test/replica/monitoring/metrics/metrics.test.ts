@@ -1,7 +1,7 @@
 import { request } from 'node:http';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { Laptops, type MemberProcess } from '../../../member/support/harness.ts';
-import { writeNote } from '../../../member/support/notes.ts';
+import { Laptops, type MemberProcess } from '../../../support/members/harness.ts';
+import { writeNote } from '../../../support/members/notes.ts';
 
 describe("a member's metrics", () => {
   const laptops = new Laptops();

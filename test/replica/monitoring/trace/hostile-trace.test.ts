@@ -6,10 +6,10 @@ import { FrameConversation } from '../../../../src/network/transport/frame-conve
 import { joinFrames } from '../../../../src/network/transport/framing.ts';
 import { networkLimits, protocols } from '../../../../src/network/protocols.ts';
 import { HostilePeer } from '../../../network/support/hostile-peer.ts';
-import { addressOf, Laptops, leaderOf, type MemberProcess } from '../../../member/support/harness.ts';
-import { HostileMember } from '../../../member/support/hostile-member.ts';
-import { writeNote } from '../../../member/support/notes.ts';
-import { TraceViewer } from '../../../member/support/trace-viewer.ts';
+import { addressOf, Laptops, leaderOf, type MemberProcess } from '../../../support/members/harness.ts';
+import { HostileMember } from '../../../support/members/hostile-member.ts';
+import { writeNote } from '../../../support/members/notes.ts';
+import { TraceViewer } from '../../../support/members/trace-viewer.ts';
 
 const ask = encodeTraceAsk({ afterMs: null });
 const attackMs = 3_000;

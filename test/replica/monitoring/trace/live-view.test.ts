@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { TraceLine } from '../../../../src/api/contract.ts';
+import { everyoneVotes, idOf, Laptops, leaderOf, type MemberProcess } from '../../../support/members/harness.ts';
+import { writeNote } from '../../../support/members/notes.ts';
+import { TraceViewer } from '../../../support/members/trace-viewer.ts';
 import { step, story } from '../../../support/story.ts';
-import { everyoneVotes, idOf, Laptops, leaderOf, type MemberProcess } from '../../../member/support/harness.ts';
-import { writeNote } from '../../../member/support/notes.ts';
-import { TraceViewer } from '../../../member/support/trace-viewer.ts';
 
 const secret = 'Treffpunkt am Steg';
 

@@ -18,8 +18,8 @@ import type {
   RpcResponse,
 } from '../../../src/api/contract.ts';
 import { controlSocketPath } from '../../../src/system/control-socket-path.ts';
-import { reservePort } from '../../support/ports.ts';
-import { ProcessWatch } from '../../support/process-watch.ts';
+import { reservePort } from '../ports.ts';
+import { ProcessWatch } from '../process-watch.ts';
 
 /** The member bundle from this checkout, unless the environment overrides it. */
 const memberBundle = process.env['RAFTPAD_MEMBER'] ?? join(import.meta.dirname, '../../../out/member.cjs');

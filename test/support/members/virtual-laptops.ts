@@ -1,7 +1,7 @@
 import { setImmediate as nextRealTurn } from 'node:timers/promises';
 import { expect } from 'vitest';
 import { Random } from '../../../src/simulation/shared/random.ts';
-import { fixedSeed } from '../../support/seeded-random.ts';
+import { fixedSeed } from '../seeded-random.ts';
 import type { SimulatedDisk } from '../../storage/support/simulated-disk.ts';
 import { diskFrom } from '../../virtual/support/disk-image.ts';
 import { MemoryNetwork } from '../../virtual/support/memory-network.ts';
