@@ -73,8 +73,8 @@ function slowPlan(): Plan {
     steps: [
       build,
       { title: 'Slow unit tests', script: 'test:unit', args: unitFilters },
-      { title: 'Build the previous release and 0.2', script: 'build-releases' },
-      { title: 'Rolling updates from the previous release and from 0.2', script: 'test:unit', args: [updatesFolder] },
+      { title: 'Build earlier releases', script: 'build-releases' },
+      { title: 'Updates from the two previous releases and from 0.2', script: 'test:unit', args: [updatesFolder] },
       { title: 'All other LAN tests', script: 'test:lan', args: lanFiles, obstacle: lanObstacle },
       { title: 'The other desktop tests', script: 'test:desktop', args: desktopFiles },
       { title: 'Mac-specific editing, in Chromium', script: 'test:desktop', args: ['--mac', ...macFiles] },

@@ -95,8 +95,10 @@ async function saveSettings(checkout: string, folder: string): Promise<object | 
 
 /** Records an election and a new note. Returns what the release reads from the file. */
 async function saveRecording(checkout: string, member: MemberProcess, path: string): Promise<object | undefined> {
-  const model = await moduleOf<typeof RecordingModule>(checkout, 'renderer/screens/raft/replay/recording.ts');
-  const file = await moduleOf<typeof RecordingFileModule>(checkout, 'renderer/screens/raft/replay/recording-file.ts');
+  // The folder was called `live` up to 0.9.
+  const [replay = ''] = globSync('renderer/screens/{raft,live}/replay', { cwd: checkout });
+  const model = await moduleOf<typeof RecordingModule>(checkout, join(replay, 'recording.ts'));
+  const file = await moduleOf<typeof RecordingFileModule>(checkout, join(replay, 'recording-file.ts'));
   if (model === undefined || file === undefined) return undefined;
   const members = member.status.cluster?.members ?? [];
   const recording = new model.Recording(members.map(({ member: id, name }) => [id, name]));

@@ -8,7 +8,7 @@ import { Random } from '../../src/simulation/shared/random.ts';
 import { loadIdentity } from '../../src/storage/identity/identity.ts';
 import { hashIfLong } from '../compatibility/support/content.ts';
 import { fixturePath, readExpected } from '../compatibility/support/fixtures.ts';
-import { releaseNames } from '../compatibility/support/release-names.ts';
+import { lastOutdatedRelease } from '../compatibility/support/release-names.ts';
 import { diskFrom, type DiskImage } from './support/disk-image.ts';
 import { Laptop } from './support/laptop.ts';
 import { dataPath } from './support/member-process.ts';
@@ -16,7 +16,7 @@ import { MemoryNetwork } from './support/memory-network.ts';
 import { Trace } from './support/trace.ts';
 import { VirtualTime } from './support/virtual-time.ts';
 
-it.each(['0.2', releaseNames.at(-1)!])(
+it.each(['0.2', lastOutdatedRelease])(
   'a power cut at any step of the migration from %s loses nothing',
   async (release) => {
     const expected = readExpected(release).alone.notes.map(({ title, localText }) => [title, localText]);

@@ -8,10 +8,18 @@ const commits: ReadonlyMap<string, string> = new Map([
   ['0.6', 'e4f8245'],
   ['0.7', '63a29cb'],
   ['0.8', '7687124'],
+  ['0.9', '98f2a95'],
 ]);
 
 /** Oldest first. */
 export const releaseNames = [...commits.keys()];
+
+/** The last release with earlier rules. Later ones sync with the current version, and their data needs no migration. */
+export const lastOutdatedRelease = '0.8';
+
+export function isAfter(release: string, other: string): boolean {
+  return releaseNames.indexOf(release) > releaseNames.indexOf(other);
+}
 
 /**
  * Maps a release name to its commit, such as `0.3` to `38f6b2b`. Anything else, such as a hash or `main`, is returned

@@ -9,7 +9,7 @@ beforeEach(() => void (laptops = new Laptops()));
 afterEach(() => laptops.close());
 
 let bundle: string;
-beforeAll(async () => void (bundle = await memberOfRelease('98f2a954')), buildTimeoutMs);
+beforeAll(async () => void (bundle = await memberOfRelease('0.9')), buildTimeoutMs);
 
 const names = ['Ana', 'Bo', 'Chen'] as const;
 type Group = UpdatingGroup<(typeof names)[number]>;

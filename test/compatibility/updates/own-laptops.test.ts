@@ -8,7 +8,7 @@ const laptops = new Laptops();
 afterAll(() => laptops.close());
 
 let bundle: string;
-beforeAll(async () => void (bundle = await memberOfRelease('98f2a954')), buildTimeoutMs);
+beforeAll(async () => void (bundle = await memberOfRelease('0.9')), buildTimeoutMs);
 
 it("a person's two laptops count each other while a colleague stays on 0.9", { timeout: 300_000 }, async () => {
   const names = ['Ana', 'Bo', 'Travel'] as const;

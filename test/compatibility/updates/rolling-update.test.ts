@@ -8,7 +8,8 @@ import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
 import { addressOf, Laptops } from '../../support/members/harness.ts';
 import { expectSameNotes, longTimeout, notesOf, writeNote } from '../../support/members/notes.ts';
 import { step } from '../../support/story.ts';
-import { describeReleases, previousRelease, updatableReleases } from './chosen-releases.ts';
+import { isAfter, lastOutdatedRelease } from '../support/release-names.ts';
+import { describeReleases, outdatedReleases } from './chosen-releases.ts';
 import { buildTimeoutMs, memberOfRelease, UpdatingGroup } from './updating-group.ts';
 
 type Name = 'Ana' | 'Bo' | 'Chen' | 'Guest' | 'Dan';
@@ -22,16 +23,16 @@ afterEach(async () => {
   laptops = new Laptops();
 });
 
-describeReleases(updatableReleases, 'A rolling update from %s', (release) => {
+describeReleases(outdatedReleases, 'A rolling update from %s', (release) => {
   let bundle: string;
   beforeAll(async () => void (bundle = await memberOfRelease(release)), buildTimeoutMs);
-  const endings = release === previousRelease ? ['waits', 'recovers'] : ['waits'];
+  const endings = release === lastOutdatedRelease ? ['waits', 'recovers'] : ['waits'];
 
   it.each(endings)('keeps every line once if the last laptop %s', { timeout: 600_000 }, async (ending) => {
     const group: Group = new UpdatingGroup(laptops, bundle);
     await group.create(founders);
     // Guests without a vote came with 0.4.
-    const guests: Name[] = Number(release) >= 0.4 ? ['Guest'] : [];
+    const guests: Name[] = isAfter(release, '0.3') ? ['Guest'] : [];
     if (guests.length > 0) {
       const { link } = await group.on('Ana').call('createInvite', { room: true, guestsVote: false });
       await (await group.add('Guest', 'released')).call('joinByInvite', { link });
