@@ -6,7 +6,7 @@ import { addedEscapes, mapEscapes } from './added-escapes.ts';
 import { contains, isParsed, nodeAround } from './nodes.ts';
 import { marksOf, pairsAt, styleOf, textOf, type Pair } from './pairs.ts';
 
-/** Limits repair attempts, because each one reparses the text. */
+/** Limits repair attempts, because each one reparses the text. An attempt repairs any number of separate styles. */
 const repairAttempts = 6;
 /** So many styles are only refused in a paragraph with more marks than the parser matches, which no repair can help. */
 const maxRefusedStyles = 200;
@@ -177,14 +177,18 @@ export class Rewrite {
       const { state } = isSame ? parsed : this.#start.update({ changes: this.#changes, filter: false });
       if (this.#keepApart(state)) continue;
       const refused = this.#refusedStyles(state);
-      const [first] = refused;
-      if (first === undefined) return;
+      if (refused.length === 0) return;
       this.exceedsParser ||= refused.length > maxRefusedStyles;
       const mayRepair = attempt <= repairAttempts && !this.exceedsParser;
-      const isMoved = mayRepair && refused.some((pair) => pair.kind === 'style' && this.#moveMark(pair, way));
-      if (!isMoved) this.unwrap(mayRepair ? [first] : refused);
+      const isMoved = mayRepair && this.#moveMarks(refused, way);
+      if (!isMoved) this.unwrap(mayRepair ? this.#firstInEachLine(refused) : refused);
       this.tidy();
     }
+  }
+
+  /** Repairing one pair may be enough for the others in its line. */
+  #firstInEachLine(pairs: readonly Pair[]): Pair[] {
+    return [...new Map(pairs.toReversed().map((pair) => [this.doc.lineAt(pair.from).from, pair])).values()];
   }
 
   #losesLabel(pair: Pair): boolean {
@@ -208,9 +212,9 @@ export class Rewrite {
       return isEmbedded || nodeAround(state, from, 0, ['URL']) !== null;
     });
     const formulas = this.pairs.filter(({ open, to }) => open === '$' && /\d/.test(state.sliceDoc(to, to + 1)));
-    const gaps = [...joined.map(({ from }) => from), ...formulas.map(({ to }) => to)];
-    if (gaps.length > 0) this.change({ from: Math.min(...gaps), insert: ' ' });
-    return gaps.length > 0;
+    const gaps = new Set([...this.#firstInEachLine(joined).map(({ from }) => from), ...formulas.map(({ to }) => to)]);
+    if (gaps.size > 0) this.change(Array.from(gaps, (from) => ({ from, insert: ' ' })));
+    return gaps.size > 0;
   }
 
   /** Returns the styles, and the addresses in angle brackets, whose marks the parser reads as text. */
@@ -224,6 +228,19 @@ export class Rewrite {
         parsedMarks.some((marks) => contains(marks[side === 0 ? 0 : 1], { from: at, to: at + 1 }));
       return !marksOf(pair).every(({ from, to }, side) => isMark(from, side) && isMark(to - 1, side));
     });
+  }
+
+  /** Moves one mark of each style, but not of styles that touch, which depend on each other. Returns false if none can move. */
+  #moveMarks(refused: readonly Pair[], way: 'grow' | 'shrink'): boolean {
+    const moved: Pair[] = [];
+    // A move replaces all pairs, but keeps their order.
+    const indexes = refused.map((pair) => ({ before: pair, index: this.pairs.indexOf(pair) }));
+    for (const { before, index } of indexes) {
+      const pair = this.pairs[index];
+      if (pair?.kind !== 'style' || moved.some(({ from, to }) => from <= before.to && before.from <= to)) continue;
+      if (this.#moveMark(pair, way)) moved.push(before);
+    }
+    return moved.length > 0;
   }
 
   /**

@@ -130,3 +130,18 @@ it('refuses a format that would cost a very long paragraph the styles that it ha
   expect(state.doc.toString()).toBe(text);
   expect(refused).toHaveBeenCalledOnce();
 });
+
+it.each([
+  ['Mod-u', 'a<u>**(b)**</u>c', '\n\n'],
+  ['Mod-u', 'a<u>**(b)**</u>c', ' '],
+  ['Mod-e', '`a`**`(b)`**', '\n'],
+])('%s repairs the last of many styles like the first: %j', (key, piece, gap) => {
+  const withoutFormat = (text: string): string =>
+    new Keyboard(text, 0, text.length)
+      .press(key)
+      .state.doc.toString()
+      .replace(/<\/?u>/g, '');
+  const one = withoutFormat(piece);
+  expect(one).toMatch(/^a\(\*\*b\)?\*\*/);
+  expect(withoutFormat(Array(30).fill(piece).join(gap))).toBe(Array(30).fill(one).join(gap));
+});
