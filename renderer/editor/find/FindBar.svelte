@@ -23,7 +23,8 @@
   let query = $derived(queryOf(view.state));
   let count = $state.raw<MatchCount | null>(null);
   let isReplacing = $state(false);
-  let hasLeftHits = $state(false);
+  /** Why Replace all has left matches. */
+  let hint = $state<'leftInDrawings' | 'revealsRemark' | null>(null);
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   const result = $derived.by(() => {
@@ -52,12 +53,13 @@
     const literal = !(part.regexp ?? regexp);
     const next = new SearchQuery({ search, replace, caseSensitive, wholeWord, regexp, literal, ...part });
     view.dispatch({ effects: setQuery.of(next) });
-    hasLeftHits = false;
+    hint = null;
     if (part.replace === undefined) findNearest(view);
   }
 
   function replaceEverywhere(): void {
-    hasLeftHits = replaceAll(view).left > 0;
+    const { left, isRefused } = replaceAll(view);
+    hint = isRefused ? 'revealsRemark' : left > 0 ? 'leftInDrawings' : null;
   }
 
   function keydown(event: KeyboardEvent): void {
@@ -131,7 +133,7 @@
       <button type="button" class="button" onclick={() => replaceNext(view)}>{t.replace}</button>
       <button type="button" class="button" onclick={replaceEverywhere}>{t['replace all']}</button>
     </div>
-    {#if hasLeftHits && count?.total !== 0}<p class="hint left" role="status">{t.leftInDrawings}</p>{/if}
+    {#if hint !== null && count?.total !== 0}<p class="hint left" role="status">{t[hint]}</p>{/if}
   {/if}
 </div>
 

@@ -10,6 +10,7 @@ import { EditorView, type Command, type KeyBinding } from '@codemirror/view';
 import { hiddenTextAt, isHiddenTextSelected, replacementEvent } from '../marks/hidden-text.ts';
 import { findMatches, visibleTextIn, ensureFullyParsed, type FindMatch } from './matches.ts';
 import { replacementOf } from './replacement.ts';
+import { revealsRemark } from './revealed-remarks.ts';
 
 export const setQuery: StateEffectType<SearchQuery> = StateEffect.define();
 export const setOpen: StateEffectType<boolean> = StateEffect.define();
@@ -101,19 +102,22 @@ export const replaceNext: Command = (view) => {
 
 /**
  * Replaces all matches in one undo step. `left` counts those skipped in the hidden source of formulas and diagrams.
+ * Replaces nothing if that would reveal a remark.
  *
  *     '‸2 [a 2](x.org/2) $2x$' Find:"2" ReplaceAll:"3" → '‸3 [a 3](x.org/2) $2x$'
  */
-export function replaceAll(view: EditorView): { readonly left: number } {
+export function replaceAll(view: EditorView): { readonly left: number; readonly isRefused: boolean } {
   const state = ensureFullyParsed(view.state);
   const query = queryOf(state);
   const hits = state.readOnly ? [] : [...findMatches(state, query)].filter(({ isExact }) => isExact);
   const isShown = (position: number): boolean =>
     hiddenTextAt(state, position).every((hidden) => isHiddenTextSelected(state, hidden));
   const shown = hits.filter((hit) => hit.piecesOf().every(({ from, to }) => isShown(from) && isShown(to)));
-  if (shown.length > 0)
-    replace(view, replacementOf(state, query, shown), `${state.phrase('replaced $ matches', shown.length)}.`);
-  return { left: hits.length - shown.length };
+  if (shown.length === 0) return { left: hits.length, isRefused: false };
+  const changes = replacementOf(state, query, shown);
+  const isRefused = revealsRemark(state, query, changes);
+  if (!isRefused) replace(view, changes, `${state.phrase('replaced $ matches', shown.length)}.`);
+  return { left: hits.length - shown.length, isRefused };
 }
 
 function replace(view: EditorView, changes: ChangeSet, announcement: string): void {

@@ -27,6 +27,8 @@ export const navigationEn = {
     invalid: 'Incomplete',
     showReplace: 'Replace…',
     leftInDrawings: 'Matches in formulas and diagrams were skipped. Choose Replace to go through them one by one.',
+    revealsRemark:
+      'Nothing was replaced, because that would reveal a remark. Choose Replace to go through the matches one by one.',
   },
 
   people: {
