@@ -83,7 +83,7 @@ function describeCommand(payload: Uint8Array, notes: NotesState): What {
   } catch {
     return { type: 'unknown', bytes: payload.byteLength };
   }
-  const titleOf = (note: string): string => (notes.document(note) ?? notes.deletedDocument(note))?.title ?? '';
+  const titleOf = (note: string): string => notes.find(note)?.title ?? '';
   switch (command.type) {
     case 'create-note':
     case 'rename-note':

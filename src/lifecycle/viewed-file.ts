@@ -101,7 +101,7 @@ export class ViewedFile {
   #remaining({ clusterId, texts }: ViewedContent): ViewedText[] {
     if (clusterId === null || clusterId !== this.#clusterId) return [];
     const notes = this.#lifecycle.cluster?.parts.notes;
-    return texts.filter(({ note }) => notes?.isDeleted(note) !== true || notes.deletedDocument(note) !== null);
+    return texts.filter(({ note }) => notes?.isDeleted(note) !== true || notes.inBin(note) !== null);
   }
 
   get #clusterId(): string | null {

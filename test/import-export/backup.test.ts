@@ -22,7 +22,7 @@ async function stateIn(path: string): Promise<NotesState> {
 function historyOf(state: NotesState): unknown {
   return state
     .notes()
-    .map((line) => [line, state.note(line.note), state.history(line.note, 0)])
+    .map((line) => [line, state.note(line.note), state.find(line.note)?.history(0) ?? null])
     .sort();
 }
 

@@ -39,6 +39,6 @@ it('at feature level 1, a local backup includes pending edits and new notes, wit
   expect(source.waiting).toBe(0);
   expect(source.notes.note(plan)?.text).toBe('Monday\n');
   expect(source.notes.note(book)).toMatchObject({ title: 'Book', text: long });
-  expect([...walkRevisions(source.notes.past(plan)!)]).toHaveLength(1);
+  expect([...walkRevisions(source.notes.find(plan)!.past())]).toHaveLength(1);
   expect(notes.texts().map(({ text }) => text.length)).toEqual([0]);
 });

@@ -11,7 +11,7 @@ it("inserted ranges cover other editors' surviving text, with adjacent insertion
   machine.edit('ana', 1, 4, [13, [0, ' gone', 'ana']]);
   machine.edit('me', 3, 5, [13, [6], 3]);
   expect(machine.text).toBe('my oneabc twoana');
-  const ranges = insertedRanges(machine.history(note, 1)!, 'me');
+  const ranges = insertedRanges(machine.find(note)!.history(1)!, 'me');
   expect(ranges.map(({ from, to, by }) => [by, machine.text.slice(from, to)])).toEqual([
     ['bo', 'abc'],
     ['ana', 'ana'],

@@ -122,6 +122,6 @@ describe('a laptop closes a thread offline, and is removed after a neighbour has
     await replace(ana, 'noon', 'one');
     await arrange('ACDE');
     expect(await read(chen)).toBe(base.replace('noon', 'one'));
-    expect(chen.member.lifecycle.requireCluster().parts.notes.closedThreadsOf(note)).toEqual([]);
+    expect(chen.member.lifecycle.requireCluster().parts.notes.find(note)?.closedThreads ?? []).toEqual([]);
   });
 });

@@ -26,7 +26,7 @@ export function unsentWorkIn(
   const stranded = id === description.clusterId ? strandedNotes(saved, parts.notes) : committedAlone;
   return [...new Set([...unsent, ...stranded])].flatMap((note): RecoveredTextRecord[] => {
     const own = saved.document(note);
-    const present = parts.documents.local(note) ?? parts.notes.document(note) ?? parts.notes.deletedDocument(note);
+    const present = parts.documents.local(note) ?? parts.notes.find(note);
     if (own === null) return [];
     const { title } = own;
     const presentTitle = present?.title ?? parts.notes.document(note)?.title;
@@ -45,8 +45,8 @@ export function unsentWorkIn(
 function strandedNotes(saved: NotesState, present: NotesState): NoteId[] {
   if (saved.logWriter === present.logWriter) return [];
   return saved.texts().flatMap(({ note }) => {
-    const seen = present.isPurged(note) ? present.tombstone(note).vector : present.vector(note);
-    return seen !== null && covers(seen, saved.vector(note) ?? new Map()) ? [] : note;
+    const seen = present.isPurged(note) ? present.tombstone(note).vector : (present.find(note)?.vector ?? null);
+    return seen !== null && covers(seen, saved.find(note)?.vector ?? new Map()) ? [] : note;
   });
 }
 

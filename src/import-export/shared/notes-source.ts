@@ -36,7 +36,5 @@ function committedAlone({ self, consensus, notes }: Pick<ClusterParts, 'self' | 
   const { configuration, configurationIndex } = consensus.status();
   const hasOnlyVote = votersOf(configuration).every((voter) => voter === self);
   if (!hasOnlyVote || fullMembersOf(configuration).length < 2) return [];
-  return notes
-    .texts()
-    .flatMap(({ note }) => ((notes.captureOf(note)?.changedIndex ?? 0) > configurationIndex ? note : []));
+  return notes.texts().flatMap(({ note }) => ((notes.find(note)?.changedIndex ?? 0) > configurationIndex ? note : []));
 }

@@ -18,7 +18,7 @@ import { savedSessions } from '../../sync/session/outbox-records.ts';
 
 /** The notes of the cluster that this laptop is in now. */
 export interface CurrentNotes {
-  readonly notes: Pick<NotesState, 'document' | 'notes' | 'deletedDocument' | 'isDeleted'>;
+  readonly notes: Pick<NotesState, 'document' | 'notes' | 'find' | 'isDeleted'>;
   /** The last entry that both clusters have. */
   readonly commonIndex: number;
   /** True if a merge has tried to carry over the bin, including the notes that this cluster never had. */
@@ -97,11 +97,15 @@ type LoggedNote = Pick<NoteSummary, 'note' | 'title' | 'changedIndex'>;
  */
 function restorableNotes(archived: NotesState, { notes, wasMergeAttempted }: CurrentNotes): LoggedNote[] {
   const isRestorable = (note: NoteId): boolean =>
-    (notes.document(note) ?? notes.deletedDocument(note)) !== null || (wasMergeAttempted && !notes.isDeleted(note));
+    notes.find(note) !== null || (wasMergeAttempted && !notes.isDeleted(note));
   return archived
     .deletedNotes()
     .filter(({ note }) => isRestorable(note))
-    .map(({ note, title }) => ({ note, title, changedIndex: newestStamp(archived.vector(note) ?? new Map()).step }));
+    .map(({ note, title }) => ({
+      note,
+      title,
+      changedIndex: newestStamp(archived.find(note)?.vector ?? new Map()).step,
+    }));
 }
 
 type TextOfNote = Pick<RecoveredTextRecord, 'title' | 'text' | 'isWhole'>;

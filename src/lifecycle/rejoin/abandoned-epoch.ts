@@ -101,7 +101,7 @@ export async function readAbandonedEpoch(
   const needsSurvivingBase =
     commonIndex > 0 &&
     mergedPart(theirs, notes) <= commonIndex &&
-    notes.purgedNotes().some((note) => surviving.notes.vector(note) !== null);
+    notes.purgedNotes().some((note) => (surviving.notes.find(note)?.vector ?? null) !== null);
   return {
     ...own,
     folder,

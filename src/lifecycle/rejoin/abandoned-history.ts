@@ -25,7 +25,7 @@ export function withLoggedWarnings(
   settled: readonly number[],
 ): StampedNote {
   const known = new Set([...settled, ...deliveredWarnings(note, abandoned)]);
-  const warnings = abandoned.notes.warningsOf(note).filter(({ id }) => !known.has(id));
+  const warnings = (abandoned.notes.find(note)?.warnings ?? []).filter(({ id }) => !known.has(id));
   const logged = warnings.length === 0 ? null : loggedVersion(note, abandoned);
   if (logged === null || !covers(version.vector, logged.vector)) return version;
   const stamp = newestStamp(logged.vector);
@@ -35,7 +35,9 @@ export function withLoggedWarnings(
 
 /** Returns the warnings that the surviving side already has, or has reviewed. */
 function deliveredWarnings(note: NoteId, { base, delivered, received }: AbandonedEpoch): number[] {
-  return [base, delivered.notes, received.notes].flatMap((notes) => notes?.warningsOf(note).map(({ id }) => id) ?? []);
+  return [base, delivered.notes, received.notes].flatMap(
+    (notes) => notes?.find(note)?.warnings.map(({ id }) => id) ?? [],
+  );
 }
 
 /**
@@ -49,9 +51,9 @@ export function abandonedHistory(
   removed: ReadonlySet<string>,
 ): ArrivingHistory | null {
   const { notes, base, delivered, commonIndex } = abandoned;
-  const own = notes.past(note);
-  if (own === null || (notes.captureOf(note)?.changedIndex ?? 0) <= delivered.index) return null;
-  const firstAfterFork = (base === null ? commonIndex : (base.past(note)?.revisions.newestIndex ?? 0)) + 1;
+  const own = notes.find(note)?.past() ?? null;
+  if (own === null || (notes.find(note)?.changedIndex ?? 0) <= delivered.index) return null;
+  const firstAfterFork = (base === null ? commonIndex : (base.find(note)?.past().revisions.newestIndex ?? 0)) + 1;
   return {
     source: notes,
     // The draft brings these.
@@ -77,16 +79,16 @@ function* undeliveredVersions(
   { notes, base, delivered, received, commonIndex }: AbandonedEpoch,
 ): Generator<void, { start: Text; versions: PortableVersion[] }> {
   const known = delivered.notes ?? base;
-  const knownPast = known?.past(note);
-  if (knownPast === null) return { start: Text.empty, versions: yield* allVersionsOf(own) };
+  const knownPast = known?.find(note)?.past();
+  if (known !== null && knownPast === undefined) return { start: Text.empty, versions: yield* allVersionsOf(own) };
   const first = (knownPast?.revisions.newestIndex ?? commonIndex) + 1;
   const versions = yield* versionsOf(own, first, true);
   const start = knownPast?.text ?? versions[0]?.before ?? own.text;
-  const theirPast = received.index > commonIndex ? (received.notes?.past(note) ?? null) : null;
+  const theirPast = received.index > commonIndex ? (received.notes?.find(note)?.past() ?? null) : null;
   const theirs = new Set((theirPast === null ? [] : yield* versionsOf(theirPast)).map(originKey));
   const hasWrittenSince = ({ id }: { readonly id: string }): boolean => {
     const { editor } = parseAuthorId(id);
-    return notes.lastEditAtMs(note, editor) !== known?.lastEditAtMs(note, editor);
+    return notes.find(note)?.lastEditAtMs(editor) !== known?.find(note)?.lastEditAtMs(editor);
   };
   // The revision that was in progress at the fork may have continued after it.
   const sinceFork = versions.flatMap((version) => {

@@ -15,7 +15,7 @@ export function deliveredPartOf(
   if (fork === null || afterDisputed === null || fork.own.last <= delivered.index) return delivered;
   const lastReceived = (editor: string): number =>
     editor === self ? (sequencesBeforeMerge.get(note) ?? 0) : notes.lastSequence(note, editor);
-  const hasArrived = [...(afterDisputed.captureOf(note)?.editors ?? [])].every(
+  const hasArrived = [...(afterDisputed.find(note)?.capture().editors ?? [])].every(
     ([editor, { sequence }]) => sequence <= lastReceived(editor),
   );
   return hasArrived ? { index: fork.own.last, notes: afterDisputed } : delivered;

@@ -9,6 +9,6 @@ export function lastUserEditIndex(notes: NotesState, note: NoteId): number {
 
 /** Returns a note's last change by a person, ignoring tag renames. */
 export function lastUserEdit(notes: NotesState, note: NoteId): LastChangeInfo | null {
-  const capture = notes.captureOf(note);
+  const capture = notes.find(note)?.capture() ?? null;
   return capture?.beforeRetag ?? capture;
 }

@@ -43,7 +43,7 @@ export function pinsToReplay(
 }
 
 function isPinned(notes: NotesState, note: NoteId): boolean {
-  return notes.captureOf(note)?.pinned ?? false;
+  return notes.find(note)?.capture().pinned ?? false;
 }
 
 /** Finds when each note was last pinned or unpinned. Below feature level 7, only log entries record that. */
@@ -65,7 +65,7 @@ class PinHistory {
 
   /** Returns null if neither the note nor the log can tell. */
   hasAfter(index: number, note: NoteId): boolean | null {
-    const recorded = this.#notes.captureOf(note)?.pinnedIndex ?? 0;
+    const recorded = this.#notes.find(note)?.capture().pinnedIndex ?? 0;
     // An index of 0 means that the fork is unknown.
     if (index > 0 && (recorded > 0 || this.#isRecorded)) return recorded > index;
     return this.#firstIndex > index + 1 ? null : (this.#lastIndexes.get(note) ?? 0) > index;

@@ -32,7 +32,7 @@ function removedTags(note: NoteId, ownText: string, abandoned: AbandonedEpoch, s
 }
 
 function tagsInSeenLines(note: NoteId, abandoned: AbandonedEpoch, surviving: NotesState): string[] {
-  const [own, theirs] = [loggedVersion(note, abandoned), surviving.stamped(note)];
+  const [own, theirs] = [loggedVersion(note, abandoned), surviving.find(note)?.stamped() ?? null];
   if (own === null || theirs === null) return [];
   const { vector } = translateVersion(note, own, abandoned, surviving);
   const tagged = taggedLines(theirs.text.toJSON());
@@ -40,7 +40,7 @@ function tagsInSeenLines(note: NoteId, abandoned: AbandonedEpoch, surviving: Not
 }
 
 function tagsInHistory(note: NoteId, notes: NotesState): string[] {
-  const past = notes.past(note);
+  const past = notes.find(note)?.past() ?? null;
   return past === null
     ? []
     : [past.text, ...Array.from(walkRevisions(past), ({ before }) => before)].flatMap((text) => tagsIn(text.toJSON()));

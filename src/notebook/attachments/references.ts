@@ -47,7 +47,7 @@ export function* referencesInTexts(state: NotesState, notes?: readonly { readonl
 
 /** Scans every version of the given notes, as of the start of the scan. */
 export function* referencesInHistory(state: NotesState, notes: readonly { readonly note: NoteId }[]): ReferenceScan {
-  yield* referencesInVersionHistories(notes.flatMap(({ note }) => state.past(note) ?? []));
+  yield* referencesInVersionHistories(notes.flatMap(({ note }) => state.find(note)?.past() ?? []));
 }
 
 export function* referencesInVersionHistories(pasts: readonly VersionHistory[]): ReferenceScan {

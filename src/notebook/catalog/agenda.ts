@@ -14,6 +14,7 @@ import {
   type NoteTask,
 } from '../../markdown/agenda/note-agenda.ts';
 import type { SearchableNote } from '../../search/search-notes.ts';
+import { noClosedThreads } from '../../notes/state/closed-threads.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { createUniqueNamer } from '../../text/comment-threads.ts';
 import type { ClosedThread, NoteId } from '../../notes/types.ts';
@@ -31,7 +32,7 @@ import { runInSlices } from '../../system/time-slices.ts';
 
 export interface AgendaOptions extends TextSources {
   readonly clock: Clock;
-  readonly notes: Pick<NotesState, 'texts' | 'closedThreadsOf'>;
+  readonly notes: Pick<NotesState, 'texts' | 'find'>;
   readonly documents: TextSources['documents'] & Pick<Documents, 'use' | 'edit'>;
   readonly directory: Pick<MemberDirectory, 'members' | 'formerNamesOf'>;
 }
@@ -160,7 +161,7 @@ export class Agenda {
   }
 
   #closedIn({ note, closed }: InboxSource): readonly ClosedThread[] {
-    return closed ?? this.#options.notes.closedThreadsOf(note);
+    return closed ?? this.#options.notes.find(note)?.closedThreads ?? noClosedThreads;
   }
 
   async #visit(

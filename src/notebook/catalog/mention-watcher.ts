@@ -20,7 +20,7 @@ import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 
 export interface MentionWatcherOptions extends TextSources {
   readonly clock: Clock;
-  readonly notes: Pick<NotesState, 'texts' | 'document' | 'closedThreadsOf'>;
+  readonly notes: Pick<NotesState, 'texts' | 'document' | 'find'>;
   readonly agenda: Pick<Agenda, 'ownLinesIn' | 'reader'>;
   readonly marks: Pick<InboxMarks, 'load' | 'save'>;
   readonly arrivals: Pick<InboxArrivals, 'edited' | 'added' | 'deleted' | 'seeOwnLines' | 'includingEarlierChanges'>;
@@ -71,7 +71,7 @@ export class MentionWatcher {
   /** Takes the current texts as the baseline, so that none of their lines is reported as new. */
   takeTextsAsKnown(): void {
     for (const { note, text } of localTexts(this.#options))
-      this.#lastSeen.set(note, { text, closed: this.#options.notes.closedThreadsOf(note) });
+      this.#lastSeen.set(note, { text, closed: this.#options.notes.find(note)?.closedThreads ?? noClosedThreads });
   }
 
   stop(): void {
@@ -150,7 +150,8 @@ export class MentionWatcher {
     for (const { note, text } of localTexts(this.#options)) {
       deleted.delete(note);
       const seen = this.#lastSeen.get(note);
-      if (text !== seen?.text || this.#options.notes.closedThreadsOf(note) !== seen.closed) changed.push(note);
+      if (text !== seen?.text || (this.#options.notes.find(note)?.closedThreads ?? noClosedThreads) !== seen.closed)
+        changed.push(note);
     }
     return [...deleted, ...changed.reverse()];
   }
@@ -216,7 +217,7 @@ export class MentionWatcher {
       const [before = unseen, text] = [this.#lastSeen.get(note), this.#textOf(note)];
       // Keep a deleted note's last text, because it may be restored.
       if (text === undefined) changed.deleted.add(note);
-      const closed = this.#options.notes.closedThreadsOf(note);
+      const closed = this.#options.notes.find(note)?.closedThreads ?? noClosedThreads;
       if (text === undefined || (text === before.text && closed === before.closed)) continue;
       this.#lastSeen.set(note, { text, closed });
       if (closed !== before.closed || addressingParts(text) !== addressingParts(before.text))

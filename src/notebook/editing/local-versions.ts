@@ -34,10 +34,10 @@ const localIndexes = 2 ** 48;
  * Applies the pending edits as steps to a copy of the draft. Feature level 1 has no stamps, so there the whole text
  * gets a single one.
  */
-export function localHistory(session: LocalNote, notes: Pick<NotesState, 'stamped' | 'past'>): LocalHistory {
+export function localHistory(session: LocalNote, notes: Pick<NotesState, 'find'>): LocalHistory {
   const whole = (text: Text): StampedNote => stampWhole('', text, { writer: 'confirmed', step: 1 });
-  const text = session.base?.text ?? notes.past(session.note)?.text;
-  const stamped = notes.stamped(session.note);
+  const text = session.base?.text ?? notes.find(session.note)?.text;
+  const stamped = notes.find(session.note)?.stamped() ?? null;
   const isCurrent = session.hasDraft || (text !== undefined && stamped?.text.eq(text) === true);
   const committed = isCurrent ? stamped : text === undefined ? null : whole(text);
   let local = session.draft?.version ?? committed ?? newNote('', null);

@@ -178,7 +178,7 @@ export class Presence {
     const { self, own, notes, documents } = this.#options;
     const session = documents.local(note);
     if (session === null) throw new ApiError('stale-document', 'This note is not open. Open it first.');
-    const inserted = insertedRanges(notes.history(note, version) ?? [], self).filter(({ by }) => !own.has(by));
+    const inserted = insertedRanges(notes.find(note)?.history(version) ?? [], self).filter(({ by }) => !own.has(by));
     const ranges = inserted.map(({ from, to, by }) => {
       const { anchor, head } = this.#places.inLocalText(session, null, { note, version, anchor: from, head: to });
       return { from: anchor, to: head, by };

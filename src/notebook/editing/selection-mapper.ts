@@ -8,7 +8,7 @@ import type { MemberId } from '../../raft/types.ts';
 import type { Documents, LocalNote } from './documents.ts';
 
 export interface SelectionMapperOptions {
-  readonly notes: Pick<NotesState, 'document' | 'history' | 'vector'>;
+  readonly notes: Pick<NotesState, 'document' | 'find'>;
   readonly documents: Pick<Documents, 'local'>;
 }
 
@@ -61,7 +61,7 @@ export class SelectionMapper {
   }
 
   #committedId(note: string): string | null {
-    const vector = this.#options.notes.vector(note);
+    const vector = this.#options.notes.find(note)?.vector ?? null;
     return vector === null ? null : versionId(vector);
   }
 
@@ -76,7 +76,8 @@ export class SelectionMapper {
     const { notes } = this.#options;
     const version = notes.document(place.note)?.version;
     if (version === undefined || version <= place.version) return place;
-    const missed = version - place.version > maxMissedEdits ? null : notes.history(place.note, place.version);
+    const missed =
+      version - place.version > maxMissedEdits ? null : (notes.find(place.note)?.history(place.version) ?? null);
     const { anchor, head } = (missed ?? []).reduce<TextSelection>(
       (selection, { changes, editor }) => mapSelection(selection, ChangeSet.fromJSON(changes), editor === member),
       place,

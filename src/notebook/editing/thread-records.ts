@@ -4,7 +4,7 @@ import { Hasher, hashToHex } from '../../notes/encoding/hash128.ts';
 import type { DocumentChange } from '../../sync/session/document-change.ts';
 import type { NoteSession } from '../../sync/session/note-session.ts';
 import { maxCommandLength } from '../../sync/session/listed-commands.ts';
-import { applyThreadChanges, lengthOfThreads } from '../../notes/state/closed-threads.ts';
+import { applyThreadChanges, lengthOfThreads, noClosedThreads } from '../../notes/state/closed-threads.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { CommentFreeText } from '../../text/comment-free-text.ts';
 import { onlyInserts } from '../../notes/text/change-json.ts';
@@ -37,11 +37,11 @@ const maxCommentLength = 100_000;
 
 /** Returns the closed threads of a note, with the uncommitted changes of its session. */
 export function localClosedThreads(
-  notes: Pick<NotesState, 'closedThreadsOf'>,
+  notes: Pick<NotesState, 'find'>,
   note: NoteId,
   session: Pick<NoteSession, 'threadChanges'> | null,
 ): readonly ClosedThread[] {
-  return (session?.threadChanges ?? []).reduce(applyThreadChanges, notes.closedThreadsOf(note));
+  return (session?.threadChanges ?? []).reduce(applyThreadChanges, notes.find(note)?.closedThreads ?? noClosedThreads);
 }
 
 /** Call this right after the session has accepted the edit, so that both are saved in one write. */
@@ -82,7 +82,7 @@ export function recordClosedThreads(notes: NotesState, session: NoteSession, edi
 
 /** Splits the threads into commands that are small enough for a slow network. The state machine rejoins the parts of a thread. */
 export function queueClosedThreads(
-  notes: Pick<NotesState, 'closedThreadsOf'>,
+  notes: Pick<NotesState, 'find'>,
   session: NoteSession,
   threads: readonly ClosedThread[],
   atMs: number,

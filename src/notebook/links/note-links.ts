@@ -9,7 +9,7 @@ import { localTexts } from '../catalog/local-texts.ts';
 import type { NoteIndex } from '../catalog/note-index.ts';
 
 export interface NoteLinksOptions {
-  readonly notes: Pick<NotesState, 'texts' | 'document' | 'allTitles' | 'titlesOf'>;
+  readonly notes: Pick<NotesState, 'texts' | 'document' | 'allTitles' | 'find'>;
   readonly documents: Pick<Documents, 'local' | 'arrivingNotes' | 'isArriving' | 'deletedNotes' | 'waitingNotes'>;
   readonly noteIndex: Pick<NoteIndex, 'linksTo'>;
 }
@@ -87,7 +87,7 @@ export class NoteLinks {
 
   /** Includes uncommitted local titles. At feature level 1, all titles are equally old. */
   #titlesOf({ note, title }: Pick<SearchableNote, 'note' | 'title'>): NoteTitles {
-    const titles = this.#options.notes.titlesOf(note);
+    const titles = this.#options.notes.find(note)?.titles ?? [];
     const waiting = (each: string): TitleRecord => ({ title: each, index: uncommitted });
     const isUnlogged = (each: string): boolean => each !== title && !titles.some((held) => held.title === each);
     const former = (this.#options.documents.local(note)?.titles ?? []).filter(isUnlogged).map(waiting);

@@ -8,7 +8,7 @@ import type { AcceptedEdit, NoteId } from '../../notes/types.ts';
 import type { SearchableNote } from '../../search/search-notes.ts';
 import { diffText } from '../../text/text-diff.ts';
 
-export type NoteHistories = Pick<NotesState, 'past' | 'history' | 'summary'>;
+export type NoteHistories = Pick<NotesState, 'find' | 'summary'>;
 
 export interface PastLoss {
   /** The last version before the loss, or null if the history has no such version. */
@@ -25,7 +25,7 @@ export function* findPastLoss(
   { note, text }: SearchableNote,
   sinceMs: number,
 ): Generator<void, PastLoss | null> {
-  const past = notes.past(note);
+  const past = notes.find(note)?.past() ?? null;
   if (past === null) return null;
   if (losesMark(past.text, text, () => diffText(past.text, text))) return { before: past.text };
   if ((notes.summary(note)?.changedAtMs ?? 0) < sinceMs) return null;
@@ -44,7 +44,7 @@ function losesMark(before: Text, after: Text, changes: () => ChangeSet): boolean
 function latestEdits(notes: NoteHistories, note: NoteId): readonly AcceptedEdit[] {
   const version = notes.summary(note)?.version ?? 0;
   for (let count = Math.min(version, maxReplayedEdits); count > 0; count >>= 1) {
-    const edits = notes.history(note, version - count);
+    const edits = notes.find(note)?.history(version - count) ?? null;
     if (edits !== null) return edits;
   }
   return [];

@@ -200,7 +200,7 @@ export class RemarkGuard {
   #forgetErased(candidates: Iterable<NoteId>): void {
     const { notes, documents } = this.#options;
     for (const note of candidates) {
-      if (notes.past(note) !== null || documents.local(note) !== null) continue;
+      if (notes.find(note) !== null || documents.local(note) !== null) continue;
       this.#tracked.delete(note);
       this.#beforePause.delete(note);
     }

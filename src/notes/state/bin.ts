@@ -30,8 +30,8 @@ export function movedFlag({ moved }: { readonly moved?: unknown }): Pick<Deletio
   return moved === true ? { moved } : {};
 }
 
-interface BinnedNote {
-  readonly note: Note;
+export interface BinnedNote<View = Note> {
+  readonly note: View;
   readonly deletion: Deletion;
 }
 

@@ -5,12 +5,11 @@ import type { LevelRules } from '../feature-levels.ts';
 import { applied, noEffect } from './apply-result.ts';
 import type { ApplyResult } from './apply-result.ts';
 import { Bin, movedFlag } from './bin.ts';
-import type { DeletedNoteCapture } from './bin.ts';
-import { isThreadChanges, noClosedThreads } from './closed-threads.ts';
+import type { BinnedNote, DeletedNoteCapture } from './bin.ts';
+import { isThreadChanges } from './closed-threads.ts';
 import { HistoryBudget } from './history-budget.ts';
 import type { LinksCommand } from './link-update.ts';
 import { Note, previewOf } from './note.ts';
-import { authorsOf } from './note-authors.ts';
 import type { NoteCapture } from './note-capture.ts';
 import { sanitizeTime } from './valid-values.ts';
 import type {
@@ -27,12 +26,8 @@ import type {
 import { evaluateDraft } from './note-merge.ts';
 import type { ProposedDraft } from './note-merge.ts';
 import type { Revisions } from '../revisions/revisions.ts';
-import type { VersionVector, Writer } from '../stamps/version-vector.ts';
-import type { StampedNote } from '../stamps/stamped-note.ts';
+import type { Writer } from '../stamps/version-vector.ts';
 import { RevisionBudget } from './revision-budget.ts';
-import type { VersionHistory } from '../revisions/versions.ts';
-import { parseAuthorId } from '../text/author-ids.ts';
-import type { MergeWarning } from '../text/merge-warnings.ts';
 import { isValidTitle } from '../text/names.ts';
 import type { LazyHash } from './state-digest.ts';
 import {
@@ -45,25 +40,15 @@ import {
 } from './tombstone.ts';
 import { limits } from '../types.ts';
 import type {
-  AcceptedEdit,
   ApplyContext,
-  ClosedThread,
   Command,
   DeletedNote,
-  EditorId,
-  TitleRecord,
   NoEffectReason,
   NoteId,
   NotesEvent,
   NoteSummary,
   NoteTitles,
 } from '../types.ts';
-
-export interface NoteDocument {
-  readonly title: string;
-  readonly version: number;
-  readonly text: Text;
-}
 
 type EmptyBinCommand = Extract<Command, { type: 'empty-bin' }>;
 type EraseCommand = Extract<Command, { type: 'erase-notes' }>;
@@ -203,7 +188,7 @@ export class NoteTable {
     if (this.#writer === null) return noEffect('bad-command');
     const note = this.#notes.get(command.note);
     if (note === undefined) return noEffect(this.isDeleted(command.note) ? 'note-deleted' : 'unknown-note');
-    if (this.#find(command.target)?.titles.at(-1)?.index !== command.titledIndex) return noEffect('note-changed');
+    if (this.find(command.target)?.titles.at(-1)?.index !== command.titledIndex) return noEffect('note-changed');
     const { revisions } = note;
     const result = note.updateLinks(command, context, rules, this.#writer);
     if (result.type === 'refused') return noEffect(result.reason);
@@ -265,14 +250,14 @@ export class NoteTable {
     if (!ids.every(isNoteId)) return noEffect('bad-id');
     const events: NotesEvent[] = [];
     for (const id of ids) {
-      const note = this.#find(id);
+      const note = this.find(id);
       if (note === undefined) {
         if (carried !== undefined) events.push(...this.#adoptTombstone(id, carried));
         continue;
       }
       const capture = note.capture();
-      if ((this.deletedIndex(id) ?? Math.max(capture.changedIndex, capture.restoredIndex)) > upTo) continue;
-      const erasure = { by: member, atMs: sanitizeTime(atMs), ...carried?.erasure, authors: authorsOf(capture) };
+      if ((this.inBin(id)?.deletion.index ?? Math.max(capture.changedIndex, capture.restoredIndex)) > upTo) continue;
+      const erasure = { by: member, atMs: sanitizeTime(atMs), ...carried?.erasure, authors: note.authors() };
       this.#purge(note, mergeTombstones({ ...tombstoneOf(capture), erasure }, carried ?? blankTombstone));
       events.push({ type: 'note-purged', note: id });
     }
@@ -281,7 +266,7 @@ export class NoteTable {
 
   /** See `NotesState.discard`. */
   discard(id: NoteId): void {
-    const note = this.#find(id);
+    const note = this.find(id);
     if (note !== undefined) this.#purge(note, blankTombstone);
   }
 
@@ -292,9 +277,21 @@ export class NoteTable {
       .notes()
       .filter(({ note, deletion }) => deletion.index <= upTo && (only === undefined || note.id === only));
     const events = this.#purged(seen.map(({ note }) => note).reverse(), rules);
-    if (carried !== undefined && isNoteId(only) && this.#find(only) === undefined)
+    if (carried !== undefined && isNoteId(only) && this.find(only) === undefined)
       events.push(...this.#adoptTombstone(only, carried));
     return applied(...events);
+  }
+
+  find(id: NoteId): Note | undefined {
+    return this.#notes.get(id) ?? this.#bin.get(id)?.note;
+  }
+
+  outsideBin(id: NoteId): Note | undefined {
+    return this.#notes.get(id);
+  }
+
+  inBin(id: NoteId): BinnedNote | undefined {
+    return this.#bin.get(id);
   }
 
   /** Returns the wanted notes, most recently changed first. */
@@ -305,24 +302,9 @@ export class NoteTable {
       .sort((a, b) => b.changedIndex - a.changedIndex || (a.note < b.note ? -1 : 1));
   }
 
-  summary(id: NoteId): NoteSummary | null {
-    return this.#notes.get(id)?.summary() ?? null;
-  }
-
   /** Returns the notes whose last change is by `member`. */
   lastChangedBy(member: string): NoteId[] {
     return [...this.#notes.values()].filter((note) => note.changedBy === member).map(({ id }) => id);
-  }
-
-  document(id: NoteId): NoteDocument | null {
-    const note = this.#notes.get(id);
-    return note === undefined ? null : documentOf(note);
-  }
-
-  /** Like `document`, for a note in the bin. */
-  deletedDocument(id: NoteId): NoteDocument | null {
-    const binned = this.#bin.get(id);
-    return binned === undefined ? null : documentOf(binned.note);
   }
 
   /** Returns the titles and texts of all notes, most recently changed first. */
@@ -330,10 +312,6 @@ export class NoteTable {
     return [...this.#notes.values()]
       .sort((a, b) => b.changedIndex - a.changedIndex)
       .map(({ id, title, text }) => ({ note: id, title, text }));
-  }
-
-  titlesOf(id: NoteId): readonly TitleRecord[] {
-    return this.#find(id)?.titles ?? [];
   }
 
   allTitles(): NoteTitles[] {
@@ -344,14 +322,6 @@ export class NoteTable {
     });
     const binned = this.#bin.notes().map(({ note, deletion }) => titlesOf(note, deletion.index));
     return [...Array.from(this.#notes.values(), (note) => titlesOf(note, null)), ...binned];
-  }
-
-  warningsOf(id: NoteId): readonly MergeWarning[] {
-    return this.#find(id)?.warnings ?? [];
-  }
-
-  closedThreadsOf(id: NoteId): readonly ClosedThread[] {
-    return this.#find(id)?.closedThreads ?? noClosedThreads;
   }
 
   /** Returns the notes in the bin, most recently deleted first. */
@@ -370,22 +340,9 @@ export class NoteTable {
     });
   }
 
-  deletedIndex(id: NoteId): number | null {
-    return this.#bin.get(id)?.deletion.index ?? null;
-  }
-
-  isMoved(id: NoteId): boolean {
-    return this.#bin.get(id)?.deletion.moved === true;
-  }
-
   fitsInBin(id: NoteId): boolean {
     const note = this.#notes.get(id);
     return note === undefined || this.#bin.hasRoomFor(note);
-  }
-
-  writersOf(id: NoteId): readonly string[] {
-    const note = this.#find(id);
-    return note === undefined ? [] : [...note.past().editors.map((id) => parseAuthorId(id).editor), note.changedBy];
   }
 
   /** Whether the note is in the bin or has been permanently deleted. */
@@ -397,42 +354,8 @@ export class NoteTable {
     return this.#tombstones.has(id);
   }
 
-  // Includes notes in the bin, whose late edits still need rebasing.
-
-  history(id: NoteId, fromVersion: number): readonly AcceptedEdit[] | null {
-    return this.#find(id)?.history(fromVersion) ?? null;
-  }
-
-  stamped(id: NoteId): StampedNote | null {
-    return this.#find(id)?.stamped() ?? null;
-  }
-
-  vector(id: NoteId): VersionVector | null {
-    return this.#find(id)?.vector ?? null;
-  }
-
-  captureOf(id: NoteId): NoteCapture | null {
-    return this.#find(id)?.capture() ?? null;
-  }
-
-  past(id: NoteId): VersionHistory | null {
-    return this.#find(id)?.past() ?? null;
-  }
-
   get noteCount(): number {
     return this.#notes.size;
-  }
-
-  lastSequence(id: NoteId, editor: EditorId): number {
-    return this.#find(id)?.lastSequence(editor) ?? 0;
-  }
-
-  lastAccepted(id: NoteId, editor: EditorId): number {
-    return this.#find(id)?.lastAccepted(editor) ?? 0;
-  }
-
-  lastEditAtMs(id: NoteId, editor: EditorId): number {
-    return this.#find(id)?.lastEditAtMs(editor) ?? 0;
   }
 
   /** Returns the notes in the order of creation, which is the same on all members. */
@@ -466,14 +389,14 @@ export class NoteTable {
 
   restoreBinned({ note, deletion }: DeletedNoteCapture): NoEffectReason | null {
     if (!isValidTitle(note.title)) return 'bad-title';
-    if (this.#find(note.id) !== undefined) return 'note-exists';
+    if (this.find(note.id) !== undefined) return 'note-exists';
     const restored = new Note(note);
     this.#bin.restore(restored, deletion);
     return this.#countRestored(restored);
   }
 
   restorePurged(id: NoteId, tombstone = blankTombstone): NoEffectReason | null {
-    if (this.#find(id) !== undefined) return 'note-exists';
+    if (this.find(id) !== undefined) return 'note-exists';
     if (this.#tombstones.has(id)) return 'note-deleted';
     if (this.#tombstones.size >= limits.deletedNotes) return 'too-many';
     this.#tombstones.set(id, tombstone);
@@ -501,13 +424,9 @@ export class NoteTable {
     return this.#revisionBudget.isExceeded ? 'too-large' : null;
   }
 
-  #find(id: NoteId): Note | undefined {
-    return this.#notes.get(id) ?? this.#bin.get(id)?.note;
-  }
-
   /** Returns a note that exists or can be restored, or else the reason to reject the command. */
   #require(id: NoteId): Note | NoEffectReason {
-    const note = this.#find(id);
+    const note = this.find(id);
     if (note === undefined) return this.#tombstones.has(id) ? 'note-deleted' : 'unknown-note';
     return this.#notes.has(id) || this.#notes.size < limits.notes ? note : 'too-many';
   }
@@ -553,10 +472,6 @@ export class NoteTable {
       this.#tombstones.delete(oldest);
     }
   }
-}
-
-function documentOf({ title, version, text }: Note): NoteDocument {
-  return { title, version, text };
 }
 
 function hashOfAll(tombstones: ReadonlyMap<NoteId, Tombstone>): Hash128 {

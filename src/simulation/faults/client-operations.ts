@@ -83,8 +83,7 @@ export function edit(member: SimulatedMember): void {
   const { run } = member;
   if (run === null || member.isPaused) return;
   const { state } = run.notes;
-  const deleted = state.deletedDocument(sharedNote);
-  const document = deleted ?? state.document(sharedNote);
+  const document = state.find(sharedNote);
   if (document === null) {
     member.propose(encodeCommand({ type: 'create-note', note: sharedNote, title: 'Shared' }));
     return;
@@ -94,7 +93,7 @@ export function edit(member: SimulatedMember): void {
   const command = { note: sharedNote, base: document.version, sequence };
   const payload = encodeCommand(
     sequence % changesPerDeletion === 0
-      ? { ...command, type: deleted === null ? 'delete-note' : 'restore-note' }
+      ? { ...command, type: state.inBin(sharedNote) === null ? 'delete-note' : 'restore-note' }
       : { ...command, type: 'edit-note', changes: length === 0 ? [[0, 'x']] : [[0, 'x'], length] },
   );
   if (member.propose(payload) !== null) member.lastEdit = sequence;

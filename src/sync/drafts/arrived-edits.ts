@@ -6,11 +6,12 @@ import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { EditorId, NoteId } from '../../notes/types.ts';
 
-type Log = Pick<NotesState, 'lastAccepted' | 'lastEditAtMs'>;
+type Log = Pick<NotesState, 'find'>;
 
 /** Identifies an editor's last accepted edit. Its time matters, because an outdated outbox or another epoch can reuse its sequence number. */
 export function lastAcceptedEdit(note: NoteId, editor: EditorId, log: Log): EditRef {
-  return { editor, sequence: log.lastAccepted(note, editor), atMs: log.lastEditAtMs(note, editor) };
+  const found = log.find(note);
+  return { editor, sequence: found?.lastAccepted(editor) ?? 0, atMs: found?.lastEditAtMs(editor) ?? 0 };
 }
 
 /** Returns the replayed edits whose originals `log` has accepted. */

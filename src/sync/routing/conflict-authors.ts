@@ -13,7 +13,7 @@ export function conflictAuthors(
 ): ConflictAuthors {
   const signed = (name: string | null): VersionAuthor => ({ name: name ?? '?', time: host.localTime(host.now()) });
   const lastEditorAt = (position: number): EditorId => {
-    const version = session.draft?.version ?? notes.stamped(session.note);
+    const version = session.draft?.version ?? notes.find(session.note)?.stamped() ?? null;
     if (version === null) return self;
     const local = Math.min(position, session.text.length);
     const { head } = session.confirmedSelection({ anchor: local, head: local });

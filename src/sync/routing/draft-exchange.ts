@@ -335,7 +335,7 @@ export class DraftExchange {
 
   /** Returns the note's draft, starting one only if the committed note is at version `base`. */
   #draftAt(note: NoteId, base: VersionId): OpenDraft | null {
-    const vector = this.#parts.notes.vector(note);
+    const vector = this.#parts.notes.find(note)?.vector ?? null;
     const hasDraft = this.#inUse.open.get(note)?.session.hasDraft === true;
     return hasDraft || (vector !== null && versionId(vector) === base) ? this.#drafts.beginFor(note) : null;
   }

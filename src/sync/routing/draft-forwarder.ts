@@ -36,7 +36,7 @@ export class DraftForwarder {
   receivedVersion(from: EditorId, note: NoteId, forwarded: VersionWithFindings): void {
     const { notes } = this.#parts;
     const version = forwarded.note;
-    const vector = notes.vector(note);
+    const vector = notes.find(note)?.vector ?? null;
     if (vector !== null && !covers(version.vector, vector)) this.#send(from, note);
     else if (vector === null ? !notes.isDeleted(note) : !covers(vector, version.vector))
       this.#proposer.forward(note, forwarded);
@@ -53,7 +53,7 @@ export class DraftForwarder {
 
   #send(peer: EditorId, note: NoteId): void {
     const { notes, self } = this.#parts;
-    const version = notes.document(note) === null ? null : notes.stamped(note);
+    const version = notes.document(note) === null ? null : (notes.find(note)?.stamped() ?? null);
     if (version === null) return;
     this.#neighbourhood.sendVersion(peer, note, version);
     this.#neighbourhood.send(peer, { type: 'saved', note, id: versionId(version.vector), members: [self] });

@@ -84,7 +84,7 @@ export class DraftMerger {
 
   #arrivedIn({ note, theirs }: PlannedMerge, replayed: readonly RepeatedEdit[]): EditRef[] {
     const { notes } = this.#parts;
-    return theirs === notes.stamped(note) ? arrivedEdits(replayed, note, notes) : [];
+    return theirs === notes.find(note)?.stamped() ? arrivedEdits(replayed, note, notes) : [];
   }
 }
 

@@ -80,7 +80,7 @@ export class DraftMessages {
     const { neighbourhood, drafts } = this.#to;
     // Reset the link even if we have nothing to send, since this laptop may only have passed the version on.
     if (isWhole) link.startOver(note);
-    const version = neighbourhood.hasNoLeader ? drafts.newest(note) : this.#parts.notes.stamped(note);
+    const version = neighbourhood.hasNoLeader ? drafts.newest(note) : (this.#parts.notes.find(note)?.stamped() ?? null);
     if (version !== null) neighbourhood.sendVersion(peer, note, version);
   }
 

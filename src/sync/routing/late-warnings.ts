@@ -98,8 +98,8 @@ export class LateWarnings {
     if (proposed === undefined || part < parts - 1) return;
     this.#proposed.delete(delta);
     const { late, version, ids, attempt } = proposed;
-    const stored = new Set(notes.warningsOf(note).map(({ id }) => id));
-    const since = notes.history(note, version);
+    const stored = new Set((notes.find(note)?.warnings ?? []).map(({ id }) => id));
+    const since = notes.find(note)?.history(version) ?? null;
     if (since === null || attempt >= maxAttempts || ids.every((id) => stored.has(id))) return;
     for (const { editor, changes } of since)
       late.ordered({ editor, changes: ChangeSet.fromJSON(changes), isTheirs: editor !== self });
@@ -125,7 +125,7 @@ export class LateWarnings {
 
   #warnInLog(note: NoteId, late: LateEdits, attempt: number): void {
     const { notes } = this.#parts;
-    const [reviewed, version] = [notes.stamped(note), notes.document(note)?.version];
+    const [reviewed, version] = [notes.find(note)?.stamped() ?? null, notes.document(note)?.version];
     if (reviewed === null || version === undefined) return;
     this.#findWarnings(note, reviewed, late, (review) => {
       const ids = review.warnings.map(({ id }) => id);
@@ -137,7 +137,7 @@ export class LateWarnings {
   /** Returns the commands that were proposed. */
   #propose(note: NoteId, reviewed: StampedNote, review: Review): MergeCommand[] {
     const { notes, host } = this.#parts;
-    const committed = notes.stamped(note);
+    const committed = notes.find(note)?.stamped() ?? null;
     if (committed === null) return [];
     const warned = withWarnings(committed, reviewed, review, this.#drafts.writer.singleStamp());
     const options = { onlyIfCovers: false, atMs: host.now(), findings: warned.findings };
@@ -151,7 +151,7 @@ export class LateWarnings {
     const { self, notes, host } = this.#parts;
     const edits = late.sidesOf(present.text, self);
     if (edits === null) return;
-    const warnings = locateWarnings([...notes.warningsOf(note), ...present.warnings], present.text);
+    const warnings = locateWarnings([...(notes.find(note)?.warnings ?? []), ...present.warnings], present.text);
     this.#jobs.run(note, { type: 'review-rebase', edits, present, warnings, atMs: host.now() }, (review) => {
       const named = review?.warnings.map((warning) => withColleagueNamed(this.#parts, note, present, warning)) ?? [];
       if (review !== null) found({ ...review, warnings: named });

@@ -20,7 +20,7 @@ export class MergeNotices {
   committed(note: NoteId, findings: readonly MergeFinding[]): void {
     if (findings.length === 0) return;
     const draft = this.#inUse.open.get(note)?.session.draft ?? null;
-    const committed = this.#parts.notes.stamped(note);
+    const committed = this.#parts.notes.find(note)?.stamped() ?? null;
     if (draft !== null) draft.findings.add(findings);
     else if (committed !== null) this.tell(note, committed, findings);
   }

@@ -30,11 +30,12 @@ function lastLoggedEditor(
   note: NoteId,
   lineId: number,
 ): EditorId | undefined {
-  const [committed, version = 0] = [notes.stamped(note), notes.document(note)?.version];
+  const [committed, version = 0] = [notes.find(note)?.stamped() ?? null, notes.document(note)?.version];
   const index = committed === null ? -1 : linesOf(committed).findIndex(({ id }) => id === lineId);
   if (committed === null || index < 0) return undefined;
   let { from, to }: { from: number; to: number } = committed.text.line(index + 1);
-  for (const { editor, changes } of notes.history(note, Math.max(0, version - maxSearchedEdits))?.toReversed() ?? []) {
+  const edits = notes.find(note)?.history(Math.max(0, version - maxSearchedEdits)) ?? [];
+  for (const { editor, changes } of edits.toReversed()) {
     const back = ChangeSet.fromJSON(changes).invertedDesc;
     if (editor !== self && back.touchesRange(from, to) !== false) return editor;
     [from, to] = [back.mapPos(from, -1), back.mapPos(to, 1)];

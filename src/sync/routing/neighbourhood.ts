@@ -203,7 +203,7 @@ export class Neighbourhood {
 
   #idOf(note: NoteId): VersionId | null {
     const draft = this.hasNoLeader ? this.#inUse.open.get(note)?.session.draft : null;
-    const vector = draft?.version.vector ?? this.#parts.notes.vector(note);
+    const vector = draft?.version.vector ?? this.#parts.notes.find(note)?.vector ?? null;
     return vector === null ? null : versionId(vector);
   }
 }

@@ -71,7 +71,8 @@ export class RebaseGuard {
   /** Like `watch`, for all edits that a snapshot or a restart has skipped. */
   watchSkipped(session: NoteSession): void {
     if (!session.isWaiting) return;
-    for (const edit of this.#parts.notes.history(session.note, session.log.version) ?? []) this.watch(session, edit);
+    for (const edit of this.#parts.notes.find(session.note)?.history(session.log.version) ?? [])
+      this.watch(session, edit);
   }
 
   #isLate(session: NoteSession): boolean {
@@ -92,6 +93,6 @@ export class RebaseGuard {
 
   /** Returns the edits committed since the pending edits' base, or null if the history doesn't go back that far. */
   #missedBy({ note, base }: NoteSession): readonly AcceptedEdit[] | null {
-    return base === null ? null : this.#parts.notes.history(note, base.version);
+    return base === null ? null : (this.#parts.notes.find(note)?.history(base.version) ?? null);
   }
 }

@@ -40,7 +40,9 @@ export class RemovedWriters {
       isEarlier: (stamp: Stamp) =>
         (checked !== undefined && hasSeen(checked.vector, stamp)) || isRescuedFrom(stamp, notes.logWriter ?? ''),
     };
-    return stripRemovedWriters(version, notes.stamped(note), suspicion, () => this.#drafts.writer.singleStamp());
+    return stripRemovedWriters(version, notes.find(note)?.stamped() ?? null, suspicion, () =>
+      this.#drafts.writer.singleStamp(),
+    );
   }
 
   /** Saves the withheld lines as recovered text, and returns the command that informs the other members. */

@@ -9,12 +9,12 @@ import { decodeJson, type OutboxEntries } from '../session/outbox-records.ts';
  * while the log is replayed, so that the edits can be checked against what they have missed.
  */
 export class ReplayedBases {
-  readonly #notes: Pick<NotesState, 'document' | 'stamped'>;
+  readonly #notes: Pick<NotesState, 'document' | 'find'>;
   /** The version of each note that its saved edits apply to. */
   readonly #versions = new Map<NoteId, number>();
   readonly #bases = new Map<NoteId, StampedNote>();
 
-  constructor(notes: Pick<NotesState, 'document' | 'stamped'>, entries: OutboxEntries) {
+  constructor(notes: Pick<NotesState, 'document' | 'find'>, entries: OutboxEntries) {
     this.#notes = notes;
     for (const [key, entry] of entries) {
       const saved = key.includes('/') ? null : parsePendingCommands(decodeJson(entry));
@@ -30,7 +30,9 @@ export class ReplayedBases {
   beforeChange(note: NoteId): void {
     const version = this.#versions.get(note);
     const base =
-      version !== undefined && version === this.#notes.document(note)?.version ? this.#notes.stamped(note) : null;
+      version !== undefined && version === this.#notes.document(note)?.version
+        ? (this.#notes.find(note)?.stamped() ?? null)
+        : null;
     if (base !== null) this.#bases.set(note, base);
   }
 }

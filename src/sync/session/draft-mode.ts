@@ -83,7 +83,7 @@ export class DraftMode {
     if (state.mode.type !== 'has-private-draft' || state.waiting.deletes || notes.document(state.note) === null)
       return null;
     const { positions } = state.mode;
-    const missed = notes.history(state.note, state.waiting.version);
+    const missed = notes.find(state.note)?.history(state.waiting.version) ?? null;
     if (missed === null || !positions.fitWith(missed, state.confirmed, state.waiting.editor, state.closeness))
       return null;
     state.waiting.requeue(positions.text);

@@ -1,7 +1,7 @@
 import type { Text } from '@codemirror/state';
 import { isLargeRebase } from '../jobs/job-size.ts';
 import { canMergeByPosition } from '../../merge/can-merge-by-position.ts';
-import type { NoteDocument } from '../../notes/state/note-table.ts';
+import type { NoteDocument } from '../../notes/state/note.ts';
 import { isFromOutage } from '../../notes/state/rebase-edit.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { applyChanges } from '../../notes/text/apply-changes.ts';
@@ -127,7 +127,7 @@ export class LogMode {
   takeLateEdits(notes: SessionNotes): LateEdits | null {
     const { note, late, waiting } = this.#state;
     this.#state.late = null;
-    return late?.committed(notes.history(note, late.baseVersion) ?? [], waiting.editor) ?? null;
+    return late?.committed(notes.find(note)?.history(late.baseVersion) ?? [], waiting.editor) ?? null;
   }
 
   /** Whether the guarded edits clash with the next accepted edit, or are too large to check here. Call this before `applied`. */
@@ -208,7 +208,8 @@ export class LogMode {
       return [];
     }
     const { version, text } = state.present(notes);
-    const missed = state.mode.type === 'needs-line-merge' ? null : notes.history(state.note, state.waiting.version);
+    const missed =
+      state.mode.type === 'needs-line-merge' ? null : (notes.find(state.note)?.history(state.waiting.version) ?? null);
     const changes = missed?.map((edit) => this.applied(edit)) ?? [];
     if (missed === null && state.waiting.has('edit-note')) state.mode = { type: 'needs-line-merge' };
     else if (missed === null) {

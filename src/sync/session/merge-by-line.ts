@@ -1,5 +1,5 @@
 import { ChangeSet, type Text } from '@codemirror/state';
-import type { NoteDocument } from '../../notes/state/note-table.ts';
+import type { NoteDocument } from '../../notes/state/note.ts';
 import { applyChanges } from '../../notes/text/apply-changes.ts';
 import { mergeLines } from '../../text/merge-lines.ts';
 import type { VersionAuthor } from '../../text/second-version.ts';
@@ -32,8 +32,8 @@ export function mergeByLine(
 ): { readonly ofLocal: ChangeSet; readonly hasConflict: boolean } {
   const { note, editor, sentEdit } = waiting;
   const local = waiting.localText(base);
-  const missed = state.history(note, waiting.version);
-  const isAccepted = sentEdit !== null && sentEdit.sequence <= state.lastAccepted(note, editor);
+  const missed = state.find(note)?.history(waiting.version) ?? null;
+  const isAccepted = sentEdit !== null && sentEdit.sequence <= (state.find(note)?.lastAccepted(editor) ?? 0);
   const common = isAccepted ? applyChanges(sentEdit.changes, base) : base;
   const { text: merged, quoting } = mergeLines(common, text, local, author);
   waiting.restartWaiting(nowMs);

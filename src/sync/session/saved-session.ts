@@ -13,10 +13,7 @@ import { PendingCommands } from './pending-commands.ts';
 import { PositionalEdits } from './positional-edits.ts';
 
 /** The part of the state machine that sessions need. Notes in the bin can be open too. */
-export type SessionNotes = Pick<
-  NotesState,
-  'document' | 'deletedDocument' | 'history' | 'lastSequence' | 'lastAccepted' | 'lastEditAtMs' | 'stamped'
->;
+export type SessionNotes = Pick<NotesState, 'document' | 'find' | 'lastSequence'>;
 
 /** Rejected edits. `text` is what they inserted, and should be shown to the user. */
 export interface LostEdits {
@@ -63,7 +60,7 @@ type RestoredSession = SessionParts & { readonly type: 'open'; readonly lost: Lo
 export function restoreSession(state: SessionNotes, options: SavedSession): RestoredSession | UnopenedSession {
   const { note, editor, saved = null, willSend = false, mustOpen = false, baseText } = options;
   const waiting = PendingCommands.restore(saved);
-  const present = state.document(note) ?? state.deletedDocument(note);
+  const present = state.find(note);
   let received = parseReceivedUpdates(saved);
   const draft = savedDraft(saved);
   if (waiting !== null && draft !== null) {
@@ -93,7 +90,7 @@ export function restoreSession(state: SessionNotes, options: SavedSession): Rest
   const lastSequence = state.lastSequence(note, waiting.editor);
   // An idle note's outbox entry can be thousands of edits out of date.
   if (waiting.isEmpty && received.length === 0) return startAnew(waiting.editor, null);
-  const missed = state.history(note, waiting.version);
+  const missed = present.history(waiting.version);
   if (lastSequence > waiting.lastSequence && isOlderCopy(state, waiting, missed)) return giveUp('damaged');
   const base = missed === null || willSend ? savedBase(saved, waiting) : null;
   if (base !== null) {
@@ -181,7 +178,7 @@ export function lostEdits(reason: LostEdits['reason'], changes: ChangeSet): Lost
  */
 function isOlderCopy(state: SessionNotes, waiting: PendingCommands, missed: readonly AcceptedEdit[] | null): boolean {
   if (waiting.sentEdit !== null && !isSentEditAccepted(state, waiting, missed)) return true;
-  const lastEditAtMs = state.lastEditAtMs(waiting.note, waiting.editor);
+  const lastEditAtMs = state.find(waiting.note)?.lastEditAtMs(waiting.editor) ?? 0;
   return waiting.unnumbered.some(({ atMs }) => atMs <= lastEditAtMs);
 }
 
@@ -200,7 +197,7 @@ function isSentEditAccepted(
   missed: readonly AcceptedEdit[] | null,
 ): boolean {
   if (sentEdit === null) return false;
-  if (missed === null) return state.lastAccepted(note, editor) >= sentEdit.sequence;
+  if (missed === null) return (state.find(note)?.lastAccepted(editor) ?? 0) >= sentEdit.sequence;
   return missed.some((edit) => edit.editor === editor && edit.sequence === sentEdit.sequence);
 }
 
@@ -214,7 +211,8 @@ function withoutCoveredDraft(
 ): SessionParts {
   const { waiting, draft, received } = parts;
   const { note, editor } = waiting;
-  const [committed, present] = [state.stamped(note), state.document(note) ?? state.deletedDocument(note)];
+  const present = state.find(note);
+  const committed = present?.stamped() ?? null;
   draft.compareWith(committed);
   if (
     committed === null ||

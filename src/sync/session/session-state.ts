@@ -1,6 +1,6 @@
 import type { ChangeSet, Text } from '@codemirror/state';
 import type { Closeness } from '../../merge/can-merge-by-position.ts';
-import type { NoteDocument } from '../../notes/state/note-table.ts';
+import type { NoteDocument } from '../../notes/state/note.ts';
 import { applyChanges } from '../../notes/text/apply-changes.ts';
 import { parseChanges } from '../../notes/text/change-json.ts';
 import type { Edit } from '../../notes/text/rebase.ts';
@@ -99,7 +99,7 @@ export class SessionState {
   }
 
   present(notes: SessionNotes): NoteDocument {
-    const present = notes.document(this.note) ?? notes.deletedDocument(this.note);
+    const present = notes.find(this.note);
     if (present === null) throw new Error(`note ${this.note} does not exist any more`);
     return present;
   }

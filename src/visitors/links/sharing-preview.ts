@@ -131,7 +131,7 @@ async function afterUndo(parts: SharingPreviewParts, change: string): Promise<No
 function fromBin({ notes, documents, noteList }: SharingPreviewParts, wanted: readonly NoteId[]): AddedText[] {
   return wanted.flatMap((note) => {
     // The deletion may not be committed yet.
-    const title = documents.local(note)?.title ?? (notes.deletedDocument(note) ?? notes.document(note))?.title;
+    const title = documents.local(note)?.title ?? notes.find(note)?.title;
     return title === undefined || noteList.line(note) !== null ? [] : { note, title, text: noteList.textOf(note) };
   });
 }

@@ -10,7 +10,7 @@ import { machineWithNote, note, type Machine } from '../../notes/support/command
 const side = { editor: 'ann', atMs: 1, text: 'b' };
 const warning: MergeWarning = { id: 1, from: 0, text: 'aa', sides: [side, side], isCut: false };
 const historyOf = (machine: Machine) =>
-  runToCompletion(versionsOf(machine.past(note)!)).map(({ atMs, after }) => [atMs, after.length]);
+  runToCompletion(versionsOf(machine.find(note)!.past())).map(({ atMs, after }) => [atMs, after.length]);
 
 it('a history that needs several commands is completed after an interruption, and its warnings are added once', async () => {
   const [source, target, count] = [machineWithNote(), machineWithNote(), 1_200];
@@ -27,7 +27,7 @@ it('a history that needs several commands is completed after an interruption, an
       : Promise.reject(new Error('No answer.'));
   const plan: ArrivingHistory['plan'] = function* (past) {
     const destination = { versions: yield* versionsOf(past), text: past.text, isArrival: () => true };
-    return { versions: yield* allVersionsOf(source.past(note)!), destination };
+    return { versions: yield* allVersionsOf(source.find(note)!.past()), destination };
   };
   const parts = { clock: systemClock, notes: target, consensus: { run } };
   const add = () => addHistory(parts, note, { source, plan, formerTitles: ['Draft'], warnings: [warning] }, Infinity);
@@ -36,10 +36,10 @@ it('a history that needs several commands is completed after an interruption, an
   commandsLeft = Infinity;
   await add();
   expect(historyOf(target)).toEqual(historyOf(source));
-  expect(target.titlesOf(note).map(({ title }) => title)).toEqual(['Draft', 'Plan']);
-  expect(target.warningsOf(note)).toEqual([warning]);
+  expect((target.find(note)?.titles ?? []).map(({ title }) => title)).toEqual(['Draft', 'Plan']);
+  expect(target.find(note)?.warnings ?? []).toEqual([warning]);
 
   target.run({ type: 'settle-doubt', note, doubt: warning.id, sequence: 1 });
   await add();
-  expect([target.warningsOf(note), historyOf(target).length]).toEqual([[], count]);
+  expect([target.find(note)?.warnings ?? [], historyOf(target).length]).toEqual([[], count]);
 });

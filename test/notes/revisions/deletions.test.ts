@@ -33,7 +33,7 @@ class Writing {
 
   /** The text of each version, oldest first. */
   get versions(): string[] {
-    return [...walkRevisions(this.machine.past(note)!)].map(({ after }) => after.toString()).reverse();
+    return [...walkRevisions(this.machine.find(note)!.past())].map(({ after }) => after.toString()).reverse();
   }
 
   edit(member: string, ...splices: Splice[]): void {
@@ -192,7 +192,7 @@ it('a maximum-size text stays in the history after being overwritten, 100 days o
     writing.replaceAll('ben', `${minutes}${day}`);
   }
   const restored = restoreState(writing.machine.capture().chunks());
-  const versions = [...walkRevisions(restored.past(note)!)].map(({ after }) => after.toString());
+  const versions = [...walkRevisions(restored.find(note)!.past())].map(({ after }) => after.toString());
   expect(texts.map((text) => versions.includes(text))).toEqual([true, true]);
 });
 
@@ -206,7 +206,7 @@ it('repeatedly overwriting a note stays within the limits on revision size and c
   expect(writing.versions).toHaveLength(noteRevisions);
   for (let n = 0; n < 25; n += 1)
     writing.edit('eve', { from: 0, to: writing.length, insert: '帐'.repeat(limits.editLength) });
-  expect(writing.machine.past(note)!.revisions.encode().length).toBeLessThanOrEqual(noteRevisionBytes);
+  expect(writing.machine.find(note)!.past().revisions.encode().length).toBeLessThanOrEqual(noteRevisionBytes);
 });
 
 it('the rules of level 2 apply from the entry that raises the level', () => {
@@ -219,7 +219,7 @@ it('the rules of level 2 apply from the entry that raises the level', () => {
 
 describe('a restored version', () => {
   const kindsOf = ({ machine }: Writing) =>
-    [...walkRevisions(machine.past(note)!)].map(({ revision }) => revision.kind);
+    [...walkRevisions(machine.find(note)!.past())].map(({ revision }) => revision.kind);
 
   it('remains a version when its author keeps typing, even if it was queued', () => {
     const writing = withMinutes();

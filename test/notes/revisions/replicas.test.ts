@@ -163,23 +163,20 @@ class Run {
     }
     if (command.type === 'edit-note') checkNewest(state, note);
 
-    const sizes = this.#notes.map(({ id }) => state.past(id)!.revisions.encode().length);
+    const sizes = this.#notes.map(({ id }) => state.find(id)!.past().revisions.encode().length);
     assert.ok(Math.max(...sizes) <= rulesOf(state.featureLevel).noteRevisionBytes);
     assert.ok(sizes.reduce((sum, size) => sum + size, 0) <= limits.revisionBytes);
     const binned = state.deletedNotes().map(({ bytes }) => bytes);
     // The most recently deleted note is kept regardless of size, so that its deletion can be undone.
     assert.ok(binned.length === 1 || binned.reduce((sum, size) => sum + size, 0) <= limits.binBytes, 'the bin fits');
     const edits = this.#notes.flatMap(({ id, texts }) =>
-      state.history(
-        id,
-        texts.findIndex((_, version) => state.history(id, version) !== null),
-      )!,
+      state.find(id)!.history(texts.findIndex((_, version) => state.find(id)!.history(version) !== null))!,
     );
     assert.ok(
       edits.reduce((sum, { changes }) => sum + 12 + weightOf(ChangeSet.fromJSON(changes)), 0) <= limits.historySize,
     );
     for (const { id, oldest } of others) {
-      if (state.past(id) === null || oldestOf(state, id) === oldest) continue;
+      if (state.find(id) === null || oldestOf(state, id) === oldest) continue;
       assert.ok(
         this.#notes.every((each) => oldestOf(state, each.id) > oldest),
         'the oldest revision leaves first',
@@ -215,17 +212,17 @@ class Run {
   }
 }
 
-const oldestOf = (state: NotesState, id: string): number => state.past(id)?.revisions.oldestIndex ?? Infinity;
+const oldestOf = (state: NotesState, id: string): number => state.find(id)?.past().revisions.oldestIndex ?? Infinity;
 const textBefore = ({ texts }: ModelNote, index: number) => texts.filter((each) => each.index < index).at(-1)?.text;
 
 /** Most revisions are evicted before the run ends, so also check each one while it is the newest. */
 function checkNewest(state: NotesState, note: ModelNote): void {
-  const [step] = walkRevisions(state.past(note.id)!);
+  const [step] = walkRevisions(state.find(note.id)!.past());
   if (step !== undefined) assert.equal(step.before.toString(), textBefore(note, step.revision.index));
 }
 
 function checkNote(state: NotesState, note: ModelNote): void {
-  const past = state.past(note.id)!;
+  const past = state.find(note.id)!.past();
   if (!state.isDeleted(note.id)) assert.equal(state.summary(note.id)?.pinned, note.pinned);
   const present = imagesIn(past.text.toString());
   const images = new Set(present);

@@ -22,7 +22,7 @@ function write(machine: Machine, member: string, minute: number, insert: string,
   expect(outcome.type).toBe('edited');
 }
 
-const stepsOf = (machine: Machine) => [...walkRevisions(machine.past(note)!)].reverse();
+const stepsOf = (machine: Machine) => [...walkRevisions(machine.find(note)!.past())].reverse();
 const versionsOf = (machine: Machine) => stepsOf(machine).map(({ after }) => after.toString());
 
 it('a revision lists all its authors, and ends after a five-minute pause', () => {
@@ -91,7 +91,7 @@ it("at feature level 1, a note's oldest revisions are dropped above 256 KiB", ()
   for (const [i, letter] of ['一', '二', '三', '四', '五'].entries())
     write(machine, 'ann', 10 * i, letter.repeat(30_000), machine.text);
   expect(stepsOf(machine).map(({ before }) => before.sliceString(0, 1))).toEqual(['三', '四']);
-  expect(machine.past(note)!.revisions.encode().length).toBeLessThan(256 * 1024);
+  expect(machine.find(note)!.past().revisions.encode().length).toBeLessThan(256 * 1024);
 });
 
 it('a restore that had to wait for a line merge preserves the replaced text', () => {

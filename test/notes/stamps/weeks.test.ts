@@ -57,7 +57,7 @@ class Weeks {
       if (this.#random.chance(0.2)) this.#restartLog();
     }
     this.#meet(all);
-    expect([...walkRevisions(this.#log.past(note)!)].at(-1)!.before.length).toBe(0);
+    expect([...walkRevisions(this.#log.find(note)!.past())].at(-1)!.before.length).toBe(0);
     const words = this.#log.text.split(/\s/).filter((word) => word !== '#');
     const lost = [...this.#wanted].filter((word) => !words.includes(word));
     return { lost, extra: words.length - (this.#wanted.size - lost.length) };
@@ -66,7 +66,7 @@ class Weeks {
   #restartLog(): void {
     const before = [this.#log.digest(), snapshotOf(this.#log).toString('hex')];
     this.#log.restart();
-    this.#log.stamped(note);
+    this.#log.find(note)?.stamped();
     expect([this.#log.digest(), snapshotOf(this.#log).toString('hex')]).toEqual(before);
   }
 

@@ -10,7 +10,7 @@ import { runToCompletion } from '../../../src/notes/text/run-to-completion.ts';
 import { machineWithNote, noEffect, note, type Machine } from '../support/commands.ts';
 
 const zoe = aliasOf('zoe');
-const versionsIn = (machine: Machine) => runToCompletion(versionsOf(machine.past(note)!));
+const versionsIn = (machine: Machine) => runToCompletion(versionsOf(machine.find(note)!.past()));
 const textsIn = (machine: Machine) => versionsIn(machine).map(({ after }) => after.toString());
 
 function machineWith(text: string, level?: number): Machine {
@@ -25,7 +25,7 @@ function version(precedes: number, from: number, to: number, insert: string, id 
 }
 
 function commandsFor(machine: Machine, history: Partial<CarriedHistory>) {
-  const { fingerprint } = machine.past(note)!.revisions;
+  const { fingerprint } = machine.find(note)!.past().revisions;
   const names = [{ member: zoe, name: 'Zoe' }];
   const rest = { noteVersion: machine.document(note)!.version, versions: [], formerTitles: [], warnings: [] };
   return historyCommands(note, { fingerprint, names, ...rest, ...history }, 9);

@@ -29,7 +29,7 @@ it('closed threads are in the snapshot and the digest', () => {
   other.run(record({ ...thread, by: 'Bo' }));
   expect(machine.digest()).not.toBe(other.digest());
   const restored = restoreState(machine.capture().chunks());
-  expect([restored.closedThreadsOf(note), restored.digest()]).toEqual([[thread], machine.digest()]);
+  expect([restored.find(note)?.closedThreads ?? [], restored.digest()]).toEqual([[thread], machine.digest()]);
 });
 
 it.each([

@@ -19,7 +19,7 @@ function renamed(): { log: StampedLog; update: LinksCommand } {
   const log = new StampedLog(text);
   log.run({ type: 'create-note', note: otherNote, title: 'Map' });
   rename(log, 'Route');
-  const titledIndex = log.titlesOf(otherNote).at(-1)!.index;
+  const titledIndex = (log.find(otherNote)?.titles ?? []).at(-1)!.index;
   const titles = { oldTitle: 'Map', newTitle: 'Route', target: otherNote, titledIndex };
   const command: Command = { type: 'update-links', note, sequence: 0, base: 1, places: [6, 18], ...titles };
   return { log, update: decodeCommand(encodeCommand(command)) as LinksCommand };
@@ -42,8 +42,8 @@ it("a link update does not affect the note's last change, authors or version cou
     log.summary(note)!.changedIndex,
     log.summary(note)!.changedBy,
     linesOf(log.committed).map(({ edit }) => edit),
-    Array.from(walkRevisions(log.past(note)!), ({ revision, before }) => [revision.authors, before.toString()]),
-    log.titlesOf(otherNote),
+    Array.from(walkRevisions(log.find(note)!.past()), ({ revision, before }) => [revision.authors, before.toString()]),
+    log.find(otherNote)?.titles ?? [],
   ];
   const before = facts();
   log.run(update, 'bo');

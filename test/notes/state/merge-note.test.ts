@@ -21,7 +21,7 @@ const authorsOf = (version: StampedNote): unknown[] => linesOf(version).map(({ e
 const minutes = 60_000;
 
 function versionsOf(log: StampedLog): { text: string; authors: string[]; atMs: number }[] {
-  const past = log.past(note)!;
+  const past = log.find(note)!.past();
   const steps = [...walkRevisions(past)].reverse();
   expect(new Set(steps.map(({ revision }) => revision.index)).size).toBe(steps.length);
   return steps.map(({ revision: { authors, atMs }, after }) => {
@@ -34,10 +34,16 @@ describe('upgrading from feature level 1', () => {
     const machine = machineWithNote('Plan', 1);
     machine.edit('ben', 1, 0, [[0, 'tent', 'rope']]);
     machine.delete();
-    expect(machine.stamped(note)).toBeNull();
+    expect(machine.find(note)?.stamped() ?? null).toBeNull();
     raiseLevel(machine);
     machine.edit('ben', 2, 1, [9, [0, 's']]);
-    expect(authorsOf(restoreState([snapshotOf(machine)]).stamped(note)!)).toEqual([undefined, 'ben']);
+    expect(
+      authorsOf(
+        restoreState([snapshotOf(machine)])
+          .find(note)!
+          .stamped()!,
+      ),
+    ).toEqual([undefined, 'ben']);
   });
 
   it('is required before a draft can be merged', () => {
@@ -57,7 +63,7 @@ describe('a draft', () => {
     const draft = laptops().ana.append(log.committed, '\nmilk');
     const commands = log.bringing(draft);
     expect(log.runAll(commands, 'bo').outcome).toEqual({ type: 'edited', version: 2 });
-    expect([log.text, covers(log.vector(note)!, draft.vector)]).toEqual(['List\nmilk', true]);
+    expect([log.text, covers(log.find(note)!.vector!, draft.vector)]).toEqual(['List\nmilk', true]);
     log.type('bo', { from: 4, to: 9 });
     log.restart();
     expect(log.runAll(commands, 'ana')).toEqual(noEffect('duplicate-edit'));
@@ -266,7 +272,13 @@ describe('after a recovery', () => {
 it('a backup keeps the authors of lines', () => {
   const log = new StampedLog('List');
   log.bring(laptops().ana.append(log.committed, '\nmilk'));
-  expect(authorsOf(restoreState([bytesOf(log.capture().forBackup())]).stamped(note)!)).toEqual(['ann', 'ana']);
+  expect(
+    authorsOf(
+      restoreState([bytesOf(log.capture().forBackup())])
+        .find(note)!
+        .stamped()!,
+    ),
+  ).toEqual(['ann', 'ana']);
 });
 
 describe('the history', () => {

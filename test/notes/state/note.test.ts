@@ -30,7 +30,7 @@ describe('editing a note', () => {
     const { events } = machine.edit('eve', 1, 1, [4, [0, 'two '], 5]);
     expect(machine.text).toBe('zero one two three');
     expect(events[0]).toMatchObject({ version: 3, changes: [9, [0, 'two '], 5] });
-    expect(machine.history(note, 2)).toEqual([
+    expect(machine.find(note)?.history(2) ?? null).toEqual([
       { version: 3, editor: 'eve', sequence: 1, changes: [9, [0, 'two '], 5], continues: false },
     ]);
   });
@@ -47,8 +47,8 @@ describe('editing a note', () => {
     machine.edit('ann', 1, 0, [[0, 'x']]);
     expect(machine.edit('ann', 1, 0, [[0, 'x']])).toEqual(noEffect('duplicate-edit'));
     for (let n = 1; n <= limits.historyLength; n += 1) machine.edit('ben', n, n, [n, [0, 'y']]);
-    expect(machine.history(note, 0)).toBeNull();
-    expect(machine.history(note, 1)).toHaveLength(limits.historyLength);
+    expect(machine.find(note)?.history(0) ?? null).toBeNull();
+    expect(machine.find(note)?.history(1) ?? null).toHaveLength(limits.historyLength);
     expect(machine.edit('ann', 1, 0, [[0, 'x']])).toEqual(noEffect('duplicate-edit'));
     expect(machine.edit('eve', 1, 0, [[0, 'z']])).toEqual(noEffect('base-too-old'));
     expect(machine.edit('fay', 1, 1, [1, [0, 'z']]).outcome).toEqual({
@@ -101,8 +101,8 @@ describe('editing a note', () => {
     const edits = Math.ceil(limits.historyWeight / limits.editLength) + 1;
     for (let n = 0; n < edits; n += 1)
       machine.edit('ann', n + 1, n, n === 0 ? [[0, large]] : [[limits.editLength, large]]);
-    expect(machine.history(note, 0)).toBeNull();
-    expect(machine.history(note, edits - 1)).toHaveLength(1);
+    expect(machine.find(note)?.history(0) ?? null).toBeNull();
+    expect(machine.find(note)?.history(edits - 1) ?? null).toHaveLength(1);
   });
 
   it('an edit that skips a sequence number is rejected, and can be retried later', () => {

@@ -8,7 +8,7 @@ import { changesOf, editBy, type Change } from '../../merge/apart.ts';
 import { machineWithNote, note, type Machine } from '../support/commands.ts';
 
 function bring(machine: Machine, change: Change, kind: 'writing' | 'retag'): void {
-  const committed = machine.stamped(note)!;
+  const committed = machine.find(note)!.stamped()!;
   const edit = { ...editBy('Ana'), ...(kind === 'retag' && { sequence: mechanicalSequence }) };
   const draft = applyStep(committed, changesOf(committed, change), nextStamp(committed.vector, 'Ana'), edit);
   for (const command of mergeCommands(note, draft, committed, { onlyIfCovers: true, atMs: 0 })) machine.run(command);

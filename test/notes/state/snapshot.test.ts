@@ -20,7 +20,9 @@ function everything(state: NotesState): unknown {
     texts: state.notes().map(({ note: id }) => state.note(id)),
     histories: state
       .notes()
-      .map(({ note: id, version }) => Array.from({ length: version + 1 }, (_, from) => state.history(id, from))),
+      .map(({ note: id, version }) =>
+        Array.from({ length: version + 1 }, (_, from) => state.find(id)?.history(from) ?? null),
+      ),
     sequences: ids.map((id) => ['ann', 'ben', 'eve', 'nobody'].map((editor) => state.lastSequence(id, editor))),
     deleted: ids.map((id) => state.isDeleted(id)),
     roster: state.roster(),
@@ -117,7 +119,7 @@ describe('a restored state', () => {
     expect(outcomes[1]).toEqual(noEffect('base-too-old'));
     expect(outcomes[2]!.outcome.type).toBe('edited');
     expect(outcomes[3]).toEqual(noEffect('duplicate-edit'));
-    expect(restored.history(note, 3)).toEqual(original.history(note, 3));
+    expect(restored.find(note)?.history(3) ?? null).toEqual(original.find(note)?.history(3) ?? null);
     expect(snapshotOf(restored).equals(snapshotOf(original))).toBe(true);
     // The digest does not include dropped edits, so a restored state has the same digest.
     expect(restoreState(original.capture().chunks()).digest()).toBe(original.digest());
@@ -193,10 +195,10 @@ describe('a snapshot', () => {
         expect(digests.size).toBe(restoredCount + 1);
         // A restored state never makes `apply` throw.
         for (const { note: id, version, title } of restored.notes()) {
-          expect([...walkRevisions(restored.past(id)!)].length).toBeLessThanOrEqual(2);
+          expect([...walkRevisions(restored.find(id)!.past())].length).toBeLessThanOrEqual(2);
           expect(title.length).toBeLessThanOrEqual(limits.titleLength);
           for (let from = 0; from <= version && version < 100; from += 1) {
-            const since = restored.history(id, from);
+            const since = restored.find(id)?.history(from) ?? null;
             if (since === null) continue;
             const text = restored.document(id)!.text.length;
             const length = since[0]?.changes.reduce<number>((sum, p) => sum + (typeof p === 'number' ? p : p[0]), 0);

@@ -8,7 +8,7 @@ import { machineWithNote, note, type Machine } from '../support/commands.ts';
 
 /** Proposes a merge of two drafts that has one merge warning. `alter` simulates a modified app. */
 function bringGuess(machine: Machine, alter = (draft: StampedNote) => draft): Outcome | undefined {
-  const committed = machine.stamped(note)!;
+  const committed = machine.find(note)!.stamped()!;
   const start = edited(committed, 'Ana', ['{>Trip\nThe hut costs 80.}']);
   const draft = alter(merge(edited(start, 'Ana', ['{hut>inn}']), edited(start, 'Bo', ['{80>95}'])).note);
   const commands = mergeCommands(note, draft, committed, { onlyIfCovers: true, atMs: 0 });
@@ -20,13 +20,13 @@ it('a merge warning is part of the snapshot and the digest until it is resolved'
   let brought: StampedNote;
   bringGuess(machine, (draft) => (brought = draft));
   bringGuess(without, () => ({ ...brought, warnings: [] }));
-  expect(machine.warningsOf(note)).toMatchObject([{ from: 5, text: 'The inn costs 95.' }]);
+  expect(machine.find(note)?.warnings ?? []).toMatchObject([{ from: 5, text: 'The inn costs 95.' }]);
   expect(machine.digest()).not.toBe(without.digest());
   const restored = restoreState(machine.capture().chunks());
-  expect(restored.warningsOf(note)).toEqual(machine.warningsOf(note));
+  expect(restored.find(note)?.warnings ?? []).toEqual(machine.find(note)?.warnings ?? []);
   expect(restored.digest()).toBe(machine.digest());
 
-  const warning = machine.warningsOf(note)[0]!.id;
+  const warning = (machine.find(note)?.warnings ?? [])[0]!.id;
   for (const each of [machine, without]) each.run({ type: 'settle-doubt', note, doubt: warning, sequence: 1 });
   expect(machine.digest()).toBe(without.digest());
 });
@@ -37,7 +37,7 @@ it.each([
 ])("in a delta's merge warning, %s", (_name, fault, expected) => {
   const machine = machineWithNote();
   bringGuess(machine, (draft) => ({ ...draft, warnings: draft.warnings.map((warning) => ({ ...warning, ...fault })) }));
-  expect(machine.warningsOf(note)).toMatchObject(expected);
+  expect(machine.find(note)?.warnings ?? []).toMatchObject(expected);
 });
 
 it('level 3 rejects a delta with a merge warning, and the command that resolves one, as release 0.4 does', () => {

@@ -17,11 +17,11 @@ function addLine(machine: Machine, authors?: readonly EditAuthor[]): void {
 }
 
 function visitorsIn(state: NotesState) {
-  const past = state.past(note)!;
+  const past = state.find(note)!.past();
   const [newest] = walkRevisions(past);
   return {
     lastChange: state.summary(note)!.changedByVisitor,
-    firstLine: lineAuthors(state.stamped(note)!, 0, 0)[0]!.by?.visitor,
+    firstLine: lineAuthors(state.find(note)!.stamped()!, 0, 0)[0]!.by?.visitor,
     revision: newest!.revision.authors.map(({ editor }) => parseAuthorId(past.editors[editor]!).visitor),
   };
 }

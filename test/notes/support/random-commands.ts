@@ -94,7 +94,7 @@ export function toValidCommand(draft: unknown, state: NotesState): Command {
   }
   if (command.type !== 'edit-note' || !fit || !document) return command as unknown as Command;
   const base = Math.max(0, document.version - fit.age);
-  const since = state.history(command.note, base) ?? [];
+  const since = state.find(command.note)?.history(base) ?? [];
   const first = since[0]?.changes;
   const length = first
     ? first.reduce<number>((sum, p) => sum + (typeof p === 'number' ? p : p[0]), 0)

@@ -22,7 +22,7 @@ export class StampedLog extends Machine {
   }
 
   get committed(): StampedNote {
-    return this.stamped(note)!;
+    return this.find(note)!.stamped()!;
   }
 
   nextEdit(editor: string): EditRef {
@@ -47,7 +47,7 @@ export class StampedLog extends Machine {
   }
 
   bringing(draft: StampedNote, { id = note, onlyIfCovers = false } = {}): Command[] {
-    const commands = mergeCommands(id, draft, this.stamped(id), { onlyIfCovers, atMs: 9_000_000_000 });
+    const commands = mergeCommands(id, draft, this.find(id)?.stamped() ?? null, { onlyIfCovers, atMs: 9_000_000_000 });
     return commands.map((command) => decodeCommand(encodeCommand(command)) as Command);
   }
 

@@ -332,7 +332,7 @@ it("an offline deletion is committed only after the note's draft", () => {
   type(a, 'Bring:', ' milk');
   a.change(note, (session, atMs) => session.delete(atMs));
   move(office, 'ABC');
-  expect(c.notes.deletedDocument(note)?.text.toString()).toBe('Bring: milk\nWe meet at nine');
+  expect(c.notes.inBin(note)?.note.text.toString()).toBe('Bring: milk\nWe meet at nine');
 });
 
 it('recovery keeps draft lines that only the lost members had committed', () => {
@@ -398,7 +398,10 @@ describe('a forged version vector', () => {
         claim(a, forged, 'other');
         office.drain();
       } else {
-        const commands = mergeCommands(note, forged, c.notes.stamped(note), { onlyIfCovers: true, atMs: 0 });
+        const commands = mergeCommands(note, forged, c.notes.find(note)?.stamped() ?? null, {
+          onlyIfCovers: true,
+          atMs: 0,
+        });
         office.log.push(...commands.map((command) => ({ command, member: 'B' })));
         if (source !== 'the log') a.installSnapshot();
       }

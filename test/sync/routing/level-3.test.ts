@@ -33,12 +33,15 @@ it('a level 2 draft merges after the level has risen, and the log vouches for it
   raiseLevel();
   ana.edit(note, { from: 18, to: 22, insert: 'ten' });
   meet('ABC');
-  const committed = ana.notes.stamped(note)!;
+  const committed = ana.notes.find(note)!.stamped()!;
   expect(committed.text.toString()).toBe('Bring milk\nMeet at ten');
   expect(linesOf(committed).map(({ stamp }) => stamp.logged?.writer)).toEqual([ana.notes.logWriter, undefined]);
   expect(linesOf(decodeDraft(encodeDraft(committed))!)).toEqual(linesOf(committed));
   const restored = restoreState(ana.notes.capture().chunks());
-  expect([restored.digest(), linesOf(restored.stamped(note)!)]).toEqual([ana.notes.digest(), linesOf(committed)]);
+  expect([restored.digest(), linesOf(restored.find(note)!.stamped()!)]).toEqual([
+    ana.notes.digest(),
+    linesOf(committed),
+  ]);
 });
 
 it.each([
@@ -48,7 +51,10 @@ it.each([
   const later = groupWithDraft();
   later.raiseLevel();
   later.meet('ABC');
-  const parts = mergeCommands(otherNote, later.ana.notes.stamped(note)!, null, { onlyIfCovers: false, atMs: 1 });
+  const parts = mergeCommands(otherNote, later.ana.notes.find(note)!.stamped()!, null, {
+    onlyIfCovers: false,
+    atMs: 1,
+  });
   parts[0]!.data[0] = format;
   const { notes } = groupWithDraft().ana;
   const outcomes = parts.map((part, i) => notes.apply(part, { index: 100 + i, member: 'A' }).outcome);
@@ -72,6 +78,6 @@ it.each([
     office.wait(8_000);
     expect(ana.notes.note(note)?.text).toBe('- [x] Cancel the bus');
     for (const { notices } of [ana, bo]) expect(notices).toMatchObject([{ type: 'merged', warningAt: 0 }]);
-    expect(ana.notes.warningsOf(note)).toHaveLength(warnings);
+    expect(ana.notes.find(note)?.warnings ?? []).toHaveLength(warnings);
   },
 );

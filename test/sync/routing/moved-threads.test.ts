@@ -15,7 +15,7 @@ function replace(laptop: TestLaptop, old: string, insert: string): void {
 }
 
 function lastLineId(laptop: TestLaptop): number {
-  return linesOf(laptop.session(note).draft?.version ?? laptop.notes.stamped(note)!).at(-1)!.id;
+  return linesOf(laptop.session(note).draft?.version ?? laptop.notes.find(note)!.stamped()!).at(-1)!.id;
 }
 
 describe.each([
@@ -26,7 +26,7 @@ describe.each([
   function afterDeletion(featureLevel: number) {
     const office = new Office({ laptops: 5, text, featureLevel });
     const bo = office.laptop('B');
-    const [tents, rope] = linesOf(bo.notes.stamped(note)!, 2, 4).map(({ id }) => id);
+    const [tents, rope] = linesOf(bo.notes.find(note)!.stamped()!, 2, 4).map(({ id }) => id);
     office.arrange(room);
     office.wait(5_000);
     replace(bo, ' |\n| rope | 5', '');

@@ -267,7 +267,7 @@ it('two near-duplicate sentences in a split paragraph stay in place, with a merg
   expect(committed(office)).toBe(
     'We leave at six.\nPlease pack warm socks for the night.\nThanks. The camp is at the lake. Please pack warm socks for each night.\nSee you. Bring food.',
   );
-  expect(a.notes.warningsOf(note)).toHaveLength(1);
+  expect(a.notes.find(note)?.warnings ?? []).toHaveLength(1);
 });
 
 it('two changes to one word during a one-second outage are not run together', () => {

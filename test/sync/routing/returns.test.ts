@@ -359,7 +359,7 @@ describe('a deletion', () => {
     office.wait(1_000);
     remove(ana);
     move(office, 'ABC');
-    expect(bo.notes.deletedDocument(note)?.text.toString()).toContain('Catering 950');
+    expect(bo.notes.inBin(note)?.note.text.toString()).toContain('Catering 950');
   });
 });
 

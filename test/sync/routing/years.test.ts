@@ -64,7 +64,7 @@ it(
       years.live(day);
       const lines = ana.text(note)!.split('\n').slice(1, -1);
       expect(lines.sort(), `day ${day}`).toEqual([...years.wanted].sort());
-      if (day % 250 === 0) sizes.set(day, encodeDraft(ana.notes.stamped(note)!).length);
+      if (day % 250 === 0) sizes.set(day, encodeDraft(ana.notes.find(note)!.stamped()!).length);
     }
     expect(sizes.get(750)).toBeLessThan(1.05 * sizes.get(250)!);
   },

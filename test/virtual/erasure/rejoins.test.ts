@@ -401,7 +401,9 @@ function timesTold({ notices }: Laptop, type: Notice['type']): number {
 /** Returns the comments in recovered text, and those of the closed threads in the bin. */
 async function commentsKeptOn(group: SplitGroup, laptop: Laptop): Promise<string[]> {
   const notes = notesOn(laptop);
-  const threads = [...notes.notes(), ...notes.deletedNotes()].flatMap(({ note }) => notes.closedThreadsOf(note));
+  const threads = [...notes.notes(), ...notes.deletedNotes()].flatMap(
+    ({ note }) => notes.find(note)?.closedThreads ?? [],
+  );
   const recovered = (await group.recovered(laptop)).flatMap((text) => text.match(/\{>>.*?<<\}/g) ?? []);
   return [...threads.flatMap(({ comments }) => comments), ...recovered];
 }

@@ -15,7 +15,7 @@ it('an author is told of a deletion that has the same log index as her own in th
   }
   for (const laptop of [ana, chen]) await group.call(laptop, 'notes.delete', { note });
   await group.office.time.pass(1_000);
-  expect(notesOn(bo).deletedIndex(note)).toBe(notesOn(chen).deletedIndex(note));
+  expect(notesOn(bo).inBin(note)?.deletion.index ?? null).toBe(notesOn(chen).inBin(note)?.deletion.index ?? null);
 
   await group.arrange('ABC');
   await group.rejoin(ana);

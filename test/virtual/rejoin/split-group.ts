@@ -152,7 +152,7 @@ export const textsOn = (laptop: Laptop) =>
 export const binOn = (laptop: Laptop) =>
   notesOn(laptop)
     .deletedNotes()
-    .map(({ note }) => notesOn(laptop).deletedDocument(note)!.text.toString())
+    .map(({ note }) => notesOn(laptop).inBin(note)!.note.text.toString())
     .sort();
 export const membersOn = (laptop: Laptop) =>
   clusterOf(laptop)

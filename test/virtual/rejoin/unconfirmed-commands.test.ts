@@ -40,7 +40,7 @@ describe('When Chen continues alone with an unconfirmed command of his own', () 
     await group.replace(chen, note, thread, 'Plan');
     await group.arrange('ABC');
     await group.beginRejoin(chen);
-    await group.until('the thread has arrived', () => notesOn(ana).closedThreadsOf(note).length > 0, 1);
+    await group.until('the thread has arrived', () => (notesOn(ana).find(note)?.closedThreads ?? []).length > 0, 1);
     expect(notesOn(ana).summary(note)?.pinned).toBe(false);
     await group.restart(chen, async () => {
       await group.arrange();

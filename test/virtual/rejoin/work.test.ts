@@ -281,7 +281,7 @@ it('a thread that was opened and closed on one side is kept with a note that the
   await group.replace(chen, note, '{==Hut==}{>>Where?<<}', 'Hut');
   await group.arrange('ABC');
   await group.rejoin(chen);
-  expect(notesOn(ana).closedThreadsOf(note)).toMatchObject([{ comments: ['{>>Where?<<}'] }]);
+  expect(notesOn(ana).find(note)?.closedThreads ?? []).toMatchObject([{ comments: ['{>>Where?<<}'] }]);
 });
 
 it('a deletion does not take a line that a colleague writes during the rejoin', async () => {

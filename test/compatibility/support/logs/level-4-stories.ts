@@ -39,7 +39,7 @@ function warnings(log: LogAuthor): void {
       const insert = random.pick([' and more', '. ', 'up\nNext']);
       log.edit('dee', note, { from: random.pick([from, from + 1, to]), insert });
     }
-    const warning = random.pick([0, ...log.state.warningsOf(note).map(({ id }) => id)]);
+    const warning = random.pick([0, ...(log.state.find(note)?.warnings ?? []).map(({ id }) => id)]);
     if (random.chance(0.3)) log.run('bo', { type: 'settle-doubt', ...log.numbered('bo', note), doubt: warning });
     if (round % 5 === 0) log.check();
   }

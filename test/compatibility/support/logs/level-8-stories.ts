@@ -54,7 +54,7 @@ function carriedHistory(log: LogAuthor): void {
   log.create(note, 'Tent');
   log.nowMs += hourMs;
   log.edit('bo', note, { from: 4, insert: '\nRope' });
-  const past = log.state.past(note)!;
+  const past = log.state.find(note)!.past();
   const origin = { atMs: log.nowMs, durationMs: 0, isRestore: false, authors: [{ id: 'dee', startMs: log.nowMs }] };
   const history = {
     fingerprint: past.revisions.fingerprint,

@@ -34,11 +34,11 @@ export class LogAuthor {
 
   /** Returns a note, which may be in the bin. */
   document(note: string): ReturnType<NotesState['document']> {
-    return this.state.document(note) ?? this.state.deletedDocument(note);
+    return this.state.find(note);
   }
 
   committed(note: string): StampedNote {
-    return this.state.stamped(note)!;
+    return this.state.find(note)!.stamped()!;
   }
 
   run(member: string, ...commands: readonly Command[]): void {
@@ -112,7 +112,11 @@ export class LogAuthor {
     draft: StampedNote,
     options: Partial<Parameters<typeof mergeCommands>[3]> = {},
   ): ReturnType<typeof mergeCommands> {
-    return mergeCommands(note, draft, this.state.stamped(note), { onlyIfCovers: false, atMs: this.nowMs, ...options });
+    return mergeCommands(note, draft, this.state.find(note)?.stamped() ?? null, {
+      onlyIfCovers: false,
+      atMs: this.nowMs,
+      ...options,
+    });
   }
 
   bring(note: string, draft: StampedNote): void {

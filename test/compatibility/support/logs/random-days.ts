@@ -107,7 +107,7 @@ class RandomDays {
     const oldTitle = links.length === 0 ? 'Plan' : random.pick(links)[0];
     const places = links.filter(([title]) => title === oldTitle).map(({ index }) => index);
     const target = random.pick([note, ...log.state.notes().map((each) => each.note)]);
-    const { title: newTitle = 'Trip', index: titledIndex = 0 } = log.state.titlesOf(target).at(-1) ?? {};
+    const { title: newTitle = 'Trip', index: titledIndex = 0 } = (log.state.find(target)?.titles ?? []).at(-1) ?? {};
     this.#send({ type: 'update-links', note, sequence: 0, base, places, oldTitle, newTitle, target, titledIndex });
   }
 

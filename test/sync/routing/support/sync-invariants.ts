@@ -20,7 +20,7 @@ export class SyncInvariants {
   check(laptop: string, notes: NotesState, sessions: Iterable<Session>): void {
     for (const session of sessions) {
       const { note, draft } = session;
-      const committed = (notes.document(note) ?? notes.deletedDocument(note))?.text;
+      const committed = notes.find(note)?.text;
       const broken = brokenInSession(session, committed) ?? (draft && this.#brokenInDraft(note, draft.version));
       if (broken !== null) assert.fail(`Broken on ${laptop} in note ${note}: ${broken}`);
     }

@@ -124,7 +124,7 @@ export const purging = {
         world.fail("colleague's note emptied", shortNoteId(note));
     for (const { note } of doomed)
       if (
-        (state.deletedIndex(note) ?? Infinity) <= index &&
+        (state.inBin(note)?.deletion.index ?? Infinity) <= index &&
         isOnlyOwn(note) &&
         !ledger.had(note, 'restored from bin', 'copied')
       )
@@ -151,7 +151,7 @@ function aboutToErase(
   const { ledger, laptop } = turn;
   const { notes, documents } = partsOf(laptop);
   const local = isForced ? documents.local(note) : null;
-  const text = (local ?? notes.captureOf(note))?.text.toString() ?? '';
+  const text = (local ?? notes.find(note)?.capture() ?? null)?.text.toString() ?? '';
   const closed = localClosedThreads(notes, note, local).flatMap(({ comments }) => comments);
   turn.say(shortNoteId(note));
   ledger.identify(note, text);

@@ -27,7 +27,7 @@ export async function checkErasures(world: World, outcome: Outcome): Promise<voi
 function checkNotRepublished(world: World, outcome: Outcome, { attempt }: Purge, secrets: readonly string[]): void {
   const { notes, binned, reader } = outcome;
   for (const { note, text } of [...notes, ...binned].filter((each) => each.note !== attempt.note)) {
-    const closed = partsOf(reader).notes.closedThreadsOf(note);
+    const closed = partsOf(reader).notes.find(note)?.closedThreads ?? [];
     const shared = itemsIn(text + closed.flatMap(({ comments }) => comments).join(''));
     const secret = shared.find((key) => secrets.includes(key));
     if (secret !== undefined) world.fail('erased word republished', `${secret} in ${shortNoteId(note)}`);
@@ -57,9 +57,11 @@ function checkSpared(world: World, { notes, binned, reader }: Outcome, { attempt
   if (ledger.approvedRejoins.some((each) => each.by === attempt.by && isInRound(each))) return;
   if (wasEditedOnBothSides(ledger, attempt)) return;
   const state = partsOf(reader).notes;
-  const hasNewComment = state.closedThreadsOf(note).some(({ comments }) => comments.some((c) => !closed.includes(c)));
+  const hasNewComment = (state.find(note)?.closedThreads ?? []).some(({ comments }) =>
+    comments.some((c) => !closed.includes(c)),
+  );
   const isSameText = [...notes, ...binned].some((each) => each.note === note && each.text === text);
-  if (isSameText && state.captureOf(note)?.title === title && !hasNewComment)
+  if (isSameText && state.find(note)?.title === title && !hasNewComment)
     world.fail('erasure needlessly spared', shortNoteId(note));
 }
 

@@ -67,7 +67,7 @@ export function compareMembers(world: World, kind: string, first: [Laptop, Views
   const joinedIndex = Math.max(0, ...guests.map((guest) => clusterOf(guest).admittedIndex ?? 0));
   const comparable = ([laptop, views]: [Laptop, Views]): Views => ({
     ...views,
-    bin: views.bin.filter(({ note }) => (partsOf(laptop).notes.deletedIndex(note) ?? Infinity) > joinedIndex),
+    bin: views.bin.filter(({ note }) => (partsOf(laptop).notes.inBin(note)?.deletion.index ?? Infinity) > joinedIndex),
   });
   compare(world, kind, second[0], comparable(first), comparable(second));
 }
