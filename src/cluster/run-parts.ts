@@ -46,7 +46,7 @@ export function connectParts(parts: ClusterParts): void {
     events.updateStatus();
   });
   parts.noteListChanges.reported.listen((change) => parts.mentionWatch.notesChanged(change));
-  parts.noteListChanges.binReported.listen(() => void parts.deletionWatch.look());
+  parts.noteListChanges.binReported.listen(() => void parts.deletionWatch.refresh());
   parts.noteListChanges.reported.listen((change) => {
     if (change.type === 'changed') parts.deletionWatch.notesChanged(change.notes);
   });
@@ -108,7 +108,7 @@ export async function stopParts(parts: ClusterParts): Promise<void> {
   const { noteSync, presence, attachments, snapshots, noteListChanges, search, logChanges } = parts;
   noteSync.saveDeferred();
   // This lets a restart show the same notes and inbox, even offline. A hung disk must not delay shutdown.
-  const persisted = Promise.all([consensus.persistCommitIndex(), parts.mentionWatch.lookNow()]);
+  const persisted = Promise.all([consensus.persistCommitIndex(), parts.mentionWatch.refreshNow()]);
   await Promise.race([persisted, backgroundDelay(parts.clock, persistTimeoutMs)]);
   consensus.stop(
     new ApiError('not-a-member', 'This member stopped or left its cluster before the call was completed.'),

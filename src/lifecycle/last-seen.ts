@@ -46,10 +46,10 @@ export class LastSeen {
     const { path, files } = this.#directory;
     await removeTemporaries(path, fileName, files);
     this.#sightings = (await readOptionalJson(join(path, fileName), sightings, files)) ?? {};
-    const look = (): void => {
-      if (current.cluster !== null) this.#look(current.cluster.parts);
+    const refresh = (): void => {
+      if (current.cluster !== null) this.#refresh(current.cluster.parts);
     };
-    const stopListening = events.statusChanged.listen(look);
+    const stopListening = events.statusChanged.listen(refresh);
     // Trigger status updates periodically, because an idle cluster's may not change for weeks.
     const remind = (): void => {
       events.updateStatus();
@@ -59,7 +59,7 @@ export class LastSeen {
     this.#stopWatching = () => {
       stopListening();
       timer.cancel();
-      look();
+      refresh();
     };
   }
 
@@ -83,7 +83,7 @@ export class LastSeen {
     for (const sighting of Object.values(this.#sightings)) sighting.atMs = Math.min(sighting.atMs + skippedMs, nowMs);
   }
 
-  #look({ self, consensus, connected }: Pick<ClusterParts, 'self' | 'consensus' | 'connected'>): void {
+  #refresh({ self, consensus, connected }: Pick<ClusterParts, 'self' | 'consensus' | 'connected'>): void {
     this.#followDate();
     const nowMs = this.#clock.dateMs();
     const sequences = new Map(consensus.snapshotMetadata()?.sessions);

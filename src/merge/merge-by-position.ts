@@ -1,6 +1,7 @@
 /**
- * Merges edits to different words of one paragraph. A line-by-line merge gets this wrong if Enter moved half the
- * paragraph onto another line, so this merge diffs the whole texts against their common ancestor.
+ * A shortcut for changes that fit together, such as edits to different words of one paragraph: it diffs both texts against
+ * their common ancestor, and applies the changes at their positions. `mergeRuleBased` can merge these too, but a draft that
+ * needs the rules waits for a pause in typing, whereas one that merges by position is committed at once.
  */
 import type { ChangeSet } from '@codemirror/state';
 import { hasSeen, type Stamp } from '../notes/stamps/version-vector.ts';

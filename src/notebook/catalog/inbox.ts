@@ -22,9 +22,9 @@ export interface InboxOptions extends TextSources {
   readonly agenda: Pick<Agenda, 'ownLinesIn' | 'reader'>;
   readonly versions: Pick<NoteVersions, 'lastEdits' | 'aboutOwnText'>;
   readonly marks: InboxMarks;
-  readonly mentionWatch: Pick<MentionWatcher, 'lookNow'>;
+  readonly mentionWatch: Pick<MentionWatcher, 'refreshNow'>;
   readonly seenDeletions: Pick<SeenDeletions, 'newCount' | 'markAsRead' | 'dismiss'>;
-  readonly deletionWatch: Pick<DeletionWatcher, 'look' | 'inboxLines'>;
+  readonly deletionWatch: Pick<DeletionWatcher, 'refresh' | 'inboxLines'>;
 }
 
 interface InboxRequest {
@@ -58,7 +58,7 @@ export class Inbox {
 
   async list({ limit, withinMs, newSinceMs, groupsReviews }: InboxRequest): Promise<InboxLists> {
     const { clock, agenda, mentionWatch, deletionWatch } = this.#options;
-    await Promise.all([mentionWatch.lookNow(), deletionWatch.look()]);
+    await Promise.all([mentionWatch.refreshNow(), deletionWatch.refresh()]);
     const notes = new DeadlineNoteIterator(clock, localTexts(this.#options), withinMs);
     const found = await agenda.ownLinesIn(notes);
     const all: InboxLines = { tasks: [], mentions: [], done: [] };
@@ -91,7 +91,7 @@ export class Inbox {
   /** @param mention the ID of a mark, or the line's key if it had no mark when it was listed */
   async setDone(note: NoteId, mention: string, isDone: boolean): Promise<void> {
     const { clock, agenda, marks, mentionWatch } = this.#options;
-    await mentionWatch.lookNow();
+    await mentionWatch.refreshNow();
     const [lines = []] = (
       await agenda.ownLinesIn(localTexts(this.#options).filter((each) => each.note === note))
     ).values();

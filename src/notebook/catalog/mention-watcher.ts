@@ -52,7 +52,7 @@ const longestWaitMs = 15_000;
  */
 export class MentionWatcher {
   readonly #options: MentionWatcherOptions;
-  readonly #looks = new SerialQueue();
+  readonly #refreshes = new SerialQueue();
   readonly #lastSeen = new Map<NoteId, SeenNote>();
   /** The notes changed since the last scan. A null key means all notes. */
   readonly #changed = new Map<NoteId | null, { readonly sinceMs: number; readonly lastMs: number }>();
@@ -80,16 +80,16 @@ export class MentionWatcher {
   }
 
   /** Scans immediately, and resolves when the marks are up to date. */
-  lookNow(): Promise<void> {
-    return this.#look([null]);
+  refreshNow(): Promise<void> {
+    return this.#refresh([null]);
   }
 
   /** Finds what is new compared with the notes that this laptop showed before a rejoin, even if it predates the admission. */
-  lookSince(earlier: ReadonlyMap<NoteId, SeenNote>): Promise<void> {
+  refreshSince(earlier: ReadonlyMap<NoteId, SeenNote>): Promise<void> {
     return this.#enqueue(() => {
       this.#lastSeen.clear();
       for (const [note, seen] of earlier) this.#lastSeen.set(note, seen);
-      return this.#options.arrivals.includingEarlierChanges(() => this.#lookAt(this.#differingNotes()));
+      return this.#options.arrivals.includingEarlierChanges(() => this.#refreshNotes(this.#differingNotes()));
     });
   }
 
@@ -119,7 +119,7 @@ export class MentionWatcher {
         this.#timer = null;
         const due = this.#takeDue();
         this.#plan();
-        if (due.length > 0) void this.#look(due);
+        if (due.length > 0) void this.#refresh(due);
       })
       .unref();
   }
@@ -133,13 +133,13 @@ export class MentionWatcher {
     return due;
   }
 
-  #look(notes: readonly (NoteId | null)[]): Promise<void> {
-    return this.#enqueue(() => this.#lookAt(notes.flatMap((note) => note ?? this.#differingNotes())));
+  #refresh(notes: readonly (NoteId | null)[]): Promise<void> {
+    return this.#enqueue(() => this.#refreshNotes(notes.flatMap((note) => note ?? this.#differingNotes())));
   }
 
-  #enqueue(look: () => Promise<void>): Promise<void> {
-    return this.#looks
-      .run(look)
+  #enqueue(refresh: () => Promise<void>): Promise<void> {
+    return this.#refreshes
+      .run(refresh)
       .catch((error: unknown) => logger.error(`a search for mentions failed: ${messageOf(error)}`));
   }
 
@@ -156,7 +156,7 @@ export class MentionWatcher {
     return [...deleted, ...changed.reverse()];
   }
 
-  async #lookAt(notes: readonly NoteId[]): Promise<void> {
+  async #refreshNotes(notes: readonly NoteId[]): Promise<void> {
     const { clock, agenda, marks, arrivals } = this.#options;
     await marks.load();
     const changed = await runInSlices(clock, this.#changedSigns(notes), sliceMs, { until: () => !this.#isRunning });

@@ -52,25 +52,25 @@ export class PendingShares {
   #waits = new Map<NoteId, NoteWait>();
   /** The shared notes that lack the tag, and since when. */
   #untagged = new Map<NoteId, number>();
-  #lookedAtMs = -Infinity;
+  #refreshedAtMs = -Infinity;
 
   constructor(options: PendingSharesOptions, link: TagLink) {
     this.#options = options;
     this.#link = link;
   }
 
-  /** True while `look` must be called every second. */
+  /** True while `refresh` must be called every second. */
   get isCounting(): boolean {
     return this.#waits.size + this.#untagged.size > 0;
   }
 
   /** @param tagged all notes that have the tag */
-  async look(tagged: readonly SearchableNote[]): Promise<void> {
+  async refresh(tagged: readonly SearchableNote[]): Promise<void> {
     const { clock, links, decisions } = this.#options;
     const held = new Set(links.heldBy(this.#link));
     const waiting = tagged.filter(({ note }) => !held.has(note) && !decisions.isShared(this.#link, note));
-    const hasGap = clock.uptimeMs() - this.#lookedAtMs > longestGapMs;
-    this.#lookedAtMs = clock.uptimeMs();
+    const hasGap = clock.uptimeMs() - this.#refreshedAtMs > longestGapMs;
+    this.#refreshedAtMs = clock.uptimeMs();
     this.#closeUntagged(new Set(tagged.map(({ note }) => note)));
     const waits = new Map<NoteId, NoteWait>();
     for (const { note, text } of waiting) {

@@ -100,14 +100,14 @@ export class RemarkGuard {
       .reports()
       .flatMap(({ member: host, links }) => links.map((link) => ({ ...link, host })))
       .filter(({ lifetime }) => !lifetime.isOver);
-    if (this.#links.some(({ visit }) => before.every((link) => link.visit !== visit))) this.look();
+    if (this.#links.some(({ visit }) => before.every((link) => link.visit !== visit))) this.refresh();
     if (this.#links.length > 0) return;
     this.#tracked.clear();
     this.#beforePause.clear();
   }
 
   /** Catches up with the `notes` (all by default), in case they changed without an event. */
-  look(notes?: readonly NoteId[], origin?: 'late'): void {
+  refresh(notes?: readonly NoteId[], origin?: 'late'): void {
     if (this.#links.length === 0) return;
     const texts = this.#options.tagged.textsOf(notes);
     for (const each of texts) this.#follow(each, { origin });
@@ -139,7 +139,7 @@ export class RemarkGuard {
     const candidates = tagged.textsOf(only.length === links.length ? only : undefined);
     const lossy = await this.#run(this.#withPastLoss(candidates));
     for (const link of links) for (const note of lossy ?? []) if (mayShare(link, note)) pauses.recordLoss(link, note);
-    this.look(lossy ?? []);
+    this.refresh(lossy ?? []);
   }
 
   /** Whether the note's pause is so new that a click must have been meant for an earlier text. */

@@ -10,7 +10,7 @@ import { PendingShares, type PendingSharesOptions } from './pending-shares.ts';
 
 export interface TagWatcherOptions extends PendingSharesOptions {
   readonly tagged: TaggedNotes;
-  readonly held: Pick<HeldNotes, 'look'>;
+  readonly held: Pick<HeldNotes, 'refresh'>;
 }
 
 interface WatchedLink {
@@ -20,7 +20,7 @@ interface WatchedLink {
   readonly waiting: PendingShares | null;
 }
 
-const lookIntervalMs = 250;
+const refreshIntervalMs = 250;
 const countIntervalMs = 1_000;
 
 /**
@@ -28,40 +28,40 @@ const countIntervalMs = 1_000;
  */
 export class TagWatcher {
   readonly #options: TagWatcherOptions;
-  readonly #looking: Throttle;
+  readonly #throttle: Throttle;
   #watched = new Map<string, WatchedLink>();
   #timer: Timer | undefined;
-  #state: 'idle' | 'looking' | 'stopped' = 'idle';
+  #state: 'idle' | 'refreshing' | 'stopped' = 'idle';
 
   constructor(options: TagWatcherOptions) {
     this.#options = options;
-    this.#looking = new Throttle(options.clock, lookIntervalMs, () => void this.#look());
+    this.#throttle = new Throttle(options.clock, refreshIntervalMs, () => void this.#refresh());
   }
 
   /** Call this after any change to the notes, the links or the decisions. */
   changed(): void {
     const hasWork = this.#watched.size > 0 || this.#options.links.all().length > 0;
-    if (hasWork && this.#state !== 'stopped') this.#looking.ask();
+    if (hasWork && this.#state !== 'stopped') this.#throttle.ask();
   }
 
   stop(): void {
     this.#state = 'stopped';
-    this.#looking.stop();
+    this.#throttle.stop();
     this.#timer?.cancel();
   }
 
-  async #look(): Promise<void> {
+  async #refresh(): Promise<void> {
     if (this.#state !== 'idle') return this.changed();
-    this.#state = 'looking';
-    await this.#lookAtLinks();
+    this.#state = 'refreshing';
+    await this.#refreshLinks();
     this.#scheduleCount();
   }
 
-  async #lookAtLinks(): Promise<void> {
+  async #refreshLinks(): Promise<void> {
     const { self, links, tagged, held } = this.#options;
     const tagLinks = links.forTags();
     const found = await tagged.withTags(tagLinks.map(({ tag }) => tag));
-    held.look(found);
+    held.refresh(found);
     const before = this.#watched;
     this.#watched = new Map();
     for (const link of tagLinks) {
@@ -71,7 +71,7 @@ export class TagWatcher {
       };
       this.#watched.set(link.visit, watched);
       this.#closeLost(link, watched, found.get(link.tag) ?? []);
-      await watched.waiting?.look(found.get(link.tag) ?? []);
+      await watched.waiting?.refresh(found.get(link.tag) ?? []);
     }
   }
 
