@@ -1,6 +1,6 @@
 /**
  * The rule-based merge, which works word by word and cell by cell, and tracks moved, split and joined lines. See
- * docs/reference/merge-rules.md for the rules. Each folder depends only on those listed below it:
+ * docs/development/merge-rules.md for the rules. Each folder depends only on those listed below it:
  *
  *     gate/       the invariants, which hold whatever the rules do
  *     warnings/   reviews the merged text, producing notices and merge warnings

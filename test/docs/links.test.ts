@@ -31,9 +31,15 @@ describe.each(pages)('%s', (page) => {
   });
 });
 
-it("the manual's index lists every other page", () => {
-  const listed = linksIn('docs/README.md').map(({ file }) => file);
-  expect(pages.filter((page) => !page.includes('README') && !listed.includes(page))).toEqual([]);
+it.each(['docs', 'docs/development'])('the index of %s lists every other page in that folder', (folder) => {
+  const index = `${folder}/README.md`;
+  const listed = linksIn(index).map(({ file }) => file);
+  expect(filesAt(`${folder}/*.md`).filter((page) => page !== index && !listed.includes(page))).toEqual([]);
+});
+
+it("the manual's index has a single link to the internals", () => {
+  const linked = linksIn('docs/README.md').map(({ file }) => file);
+  expect(linked.filter((file) => file.startsWith('docs/development/'))).toEqual(['docs/development/README.md']);
 });
 
 it('every picture is used on some page', () => {

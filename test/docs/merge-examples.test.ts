@@ -10,13 +10,12 @@ import { applyStep } from '../../src/notes/stamps/steps.ts';
 import { runToCompletion } from '../../src/notes/text/run-to-completion.ts';
 import { isConflictHeading } from '../../src/text/second-version.ts';
 import { boHeading, committed, log, sign } from '../merge/apart.ts';
-import { examplesInBlocks, examplesInTables } from './support/merge-page.ts';
+import { mergeExamplesIn } from './support/merge-page.ts';
 
-describe.each([
-  ['tables', examplesInTables],
-  ['blocks', examplesInBlocks],
-])("the merges in the page's %s give the documented results", (_, examples) => {
-  it.each(examples)('merging $ana with $bo', ({ before, ana, bo, results, mark }) => {
+const mergePages = ['docs/merging.md', 'docs/development/merge-rules.md'];
+
+describe.each(mergePages)('the merges in %s give the documented results', (page) => {
+  it.each(mergeExamplesIn(page))('merging $ana with $bo', ({ before, ana, bo, results, mark }) => {
     const start = committed(`${before}\n`);
     // Ana is either with the majority or also offline.
     for (const writer of [log, 'Ana']) {

@@ -1,4 +1,4 @@
-/** Reproduces the bugs in docs/reference/known-issues.md that need no members. See test/virtual/known-issues.test.ts. */
+/** Reproduces the bugs in docs/limits.md that need no members. See test/virtual/known-issues.test.ts. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { StampedNote } from '../../src/notes/stamps/stamped-note.ts';
 import { committed, mergedBy, replaced } from './apart.ts';

@@ -1,5 +1,5 @@
 /**
- * Reproduces the bugs in docs/reference/known-issues.md. Each scene runs in a hook, so only its final assertion can be the
+ * Reproduces the bugs in docs/limits.md. Each scene runs in a hook, so only its final assertion can be the
  * expected failure. After fixing a bug, make its test an ordinary one and remove it from that page.
  */
 import { beforeAll, describe, expect, it } from 'vitest';

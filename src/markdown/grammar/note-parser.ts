@@ -1,5 +1,5 @@
 /**
- * The note grammar: GitHub Flavored Markdown plus Obsidian's extensions, as described in `docs/reference/markdown.md`.
+ * The note grammar: GitHub Flavored Markdown plus Obsidian's extensions, as described in `docs/writing.md`.
  *
  * The editor, search, exports and tag index all share this Lezer grammar, so they agree on what a note means. It
  * replaces Lezer's inline rules with ones whose cost is bounded, and parses around comment markup, so that a comment

@@ -1,6 +1,6 @@
 /**
  * A *merge warning* is a range where a merge had to guess. It is stored alongside the text until someone
- * reviews it (docs/reference/merge-rules.md). The state machine depends on these rules, so changing them requires a new
+ * reviews it (docs/development/merge-rules.md). The state machine depends on these rules, so changing them requires a new
  * feature level.
  */
 import type { ChangeSet, Text } from '@codemirror/state';

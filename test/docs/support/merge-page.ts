@@ -1,7 +1,5 @@
-/** Finds the examples in docs/reference/merge-rules.md: table rows and four-column blocks. */
-import { readFileSync } from 'node:fs';
-import path from 'node:path';
-import { projectDirectory } from '../../../build/project.ts';
+/** Finds the examples of merges on a page: table rows and four-column blocks. */
+import { read } from './pages.ts';
 
 export interface MergeExample {
   readonly before: string;
@@ -13,15 +11,15 @@ export interface MergeExample {
   readonly mark: string;
 }
 
-const page = readFileSync(path.join(projectDirectory, 'docs/reference/merge-rules.md'), 'utf8');
-
-export const examplesInTables = page
-  .split('\n\n')
-  .filter((paragraph) => paragraph.startsWith('| before'))
-  .flatMap((table) => table.split('\n').slice(2))
-  .map(readRow);
-
-export const examplesInBlocks = [...page.matchAll(/^```text\n([^`]*)```/gm)].map(([, block = '']) => readBlock(block));
+export function mergeExamplesIn(page: string): MergeExample[] {
+  const text = read(page);
+  const rows = text
+    .split('\n\n')
+    .filter((paragraph) => paragraph.startsWith('| before'))
+    .flatMap((table) => table.split('\n').slice(2));
+  const blocks = [...text.matchAll(/^```text\n([^`]*)```/gm)].map(([, block = '']) => block);
+  return [...rows.map(readRow), ...blocks.map(readBlock)];
+}
 
 function readRow(row: string): MergeExample {
   const cells = row.split(/(?<!\\)\|/).map((cell) => cell.trim().replace(/^`|`$/g, '').replaceAll('\\|', '|'));

@@ -1,4 +1,4 @@
-/** Reproduces the rejoin bugs in docs/reference/known-issues.md. See test/virtual/known-issues.test.ts. */
+/** Reproduces the rejoin bugs in docs/limits.md. See test/virtual/known-issues.test.ts. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { SplitGroup } from './split-group.ts';
 
