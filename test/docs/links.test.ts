@@ -11,16 +11,16 @@ const { files } = JSON.parse(read('package.json')) as { files: string[] };
 // npm always packs the READMEs and the licence.
 const packed = filesAt('README*', 'LICENSE', ...files.map((folder) => `${folder}/**`));
 
-describe.each(pages)('%s', (page) => {
+const maps = ['src/README.md', 'renderer/README.md'];
+/** These pages lead readers into the code, which only a clone has. */
+const entrances = ['README.md', 'README.zh-CN.md', 'docs/development/architecture.md'];
+
+describe.each([...pages, ...maps])('%s', (page) => {
   const links = linksIn(page);
 
   it('links to files and headings that exist', () => {
     expect(links.filter(({ file }) => !exists(file))).toEqual([]);
     expect(links.filter(({ file, anchor }) => anchor !== '' && !anchorsIn(file).includes(anchor))).toEqual([]);
-  });
-
-  it('ships in the npm package, as does everything it links to', () => {
-    expect([page, ...links.map(({ file }) => file)].filter((file) => !packed.includes(file))).toEqual([]);
   });
 
   it('mentions only paths and source files that exist', () => {
@@ -29,6 +29,20 @@ describe.each(pages)('%s', (page) => {
     expect(paths.filter((file) => !exists(file))).toEqual([]);
     expect(names.filter((name) => !sources.some((file) => `/${file}`.endsWith(`/${name}`)))).toEqual([]);
   });
+});
+
+it.each(pages)('%s ships in the npm package, as does everything it links to', (page) => {
+  const linked = linksIn(page).map(({ file }) => file);
+  const needed = entrances.includes(page) ? linked.filter((file) => !/^(src|renderer)\//.test(file)) : linked;
+  expect([page, ...needed].filter((file) => !packed.includes(file))).toEqual([]);
+});
+
+it.each([
+  ['src/README.md', 'src/*/'],
+  ['renderer/README.md', 'renderer/{,screens/}*/'],
+])('%s has a line for every folder', (map, folders) => {
+  const listed = linksIn(map).map(({ file }) => file);
+  expect(filesAt(folders).filter((folder) => !listed.includes(`${folder}/`))).toEqual([]);
 });
 
 it.each(['docs', 'docs/development'])('the index of %s lists every other page in that folder', (folder) => {
