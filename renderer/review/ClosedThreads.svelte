@@ -11,6 +11,7 @@
   import { closeDialog } from '../ui/dialogs/close-dialog.ts';
   import Dialog from '../ui/dialogs/Dialog.svelte';
   import { Query } from '../ui/query.svelte.ts';
+  import Failure from '../ui/feedback/Failure.svelte';
   import { displayName } from './author-name.ts';
   import { useCommentHost } from './comment-host.ts';
   import CommentByline from './CommentByline.svelte';
@@ -67,7 +68,7 @@
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (the keyboard must be able to scroll the list) -->
     <section tabindex="0" aria-label={t.title} aria-busy={query.answer === null && query.failure === null}>
       {#if query.failure !== null}
-        <p class="error" role="alert">{i18n.messages.failures[query.failure]}</p>
+        <Failure of={query} />
         <button type="button" class="button" onclick={() => void query.load()}>{i18n.messages.app.tryAgain}</button>
       {:else if query.answer?.length === 0}
         <p class="hint">{t.none}</p>

@@ -5,6 +5,7 @@
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import Spinner from '../../ui/feedback/Spinner.svelte';
+  import Failure from '../../ui/feedback/Failure.svelte';
   import { savedNoteView } from './saved-note-view.ts';
 
   let { ticket, line, title }: { ticket: string; line: BackupNoteLine; title: string } = $props();
@@ -31,7 +32,7 @@
       <div {@attach savedNoteView({ saved, present, label: title, openLink })}></div>
     {/if}
   {:catch error}
-    <p class="error" role="alert">{t.failures[failureCode(error)]}</p>
+    <Failure of={{ failure: failureCode(error) }} />
   {/await}
 </div>
 

@@ -5,6 +5,7 @@
   import { useApp } from '../../state/app-state.svelte.ts';
   import { StorageUsage } from '../../state/files/storage-usage.ts';
   import Spinner from '../../ui/feedback/Spinner.svelte';
+  import Failure from '../../ui/feedback/Failure.svelte';
   import AwaitedLaptops from '../shared/AwaitedLaptops.svelte';
   import BinList from './BinList.svelte';
   import EmptyBin from './EmptyBin.svelte';
@@ -29,7 +30,7 @@
         <p class="error" role="alert">{t.bin.purgeNeedsSpace}</p>
       {/if}
       {#if notes === null && app.bin.failure !== null}
-        <p class="error" role="alert">{t.failures[app.bin.failure]}</p>
+        <Failure of={app.bin} />
         <button type="button" class="button" onclick={() => void app.bin.load()}>{t.app.tryAgain}</button>
       {:else if notes === null}
         <Spinner label={t.app.loadingShort} />

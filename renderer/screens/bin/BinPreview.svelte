@@ -7,6 +7,7 @@
   import Dialog from '../../ui/dialogs/Dialog.svelte';
   import Spinner from '../../ui/feedback/Spinner.svelte';
   import { Query } from '../../ui/query.svelte.ts';
+  import Failure from '../../ui/feedback/Failure.svelte';
   import { command } from '../commands/commands.ts';
   import VersionText from '../notes/history/VersionText.svelte';
   import { deletionSentence } from './deletion-sentence.ts';
@@ -46,7 +47,7 @@
       {@const { text } = content.answer}
       <VersionText {note} {title} shown={{ text, other: text }} />
     {:else if content.failure !== null}
-      <p class="error" role="alert">{t.failures[content.failure]}</p>
+      <Failure of={content} />
     {:else}
       <Spinner label={t.app.loadingShort} />
     {/if}

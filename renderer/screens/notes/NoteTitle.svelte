@@ -3,6 +3,7 @@
   import { untrack } from 'svelte';
   import { titleKey } from '../../../src/notes/text/tags-and-links.ts';
   import { Action } from '../../ui/action.svelte.ts';
+  import Failure from '../../ui/feedback/Failure.svelte';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { titleKeyOf } from '../../state/notes/note-list.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
@@ -136,7 +137,7 @@
     </p>
   {:else if isTaken}<p class="remark" data-testid="title-taken">{t.organizing.titleTaken}</p>{/if}
 </div>
-{#if renaming.failure !== null}<p class="error" role="alert">{t.failures[renaming.failure]}</p>{/if}
+<Failure of={renaming} />
 
 <style>
   .field {

@@ -4,6 +4,7 @@
   import Face from '../../ui/people/Face.svelte';
   import Icon from '../../ui/Icon.svelte';
   import { Action } from '../../ui/action.svelte.ts';
+  import Failure from '../../ui/feedback/Failure.svelte';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
 
@@ -48,7 +49,7 @@
       {/if}
       <span class="hint" role="status">{saved ? t.settings.saved : ''}</span>
     </form>
-    {#if saving.failure !== null}<p class="error" role="alert">{t.failures[saving.failure]}</p>{/if}
+    <Failure of={saving} />
     {#if paused !== undefined}
       <p class="hint" data-testid="rename-other-laptop">{t.ownLaptops.renameOther(paused.name, self.name)}</p>
     {/if}
@@ -79,7 +80,7 @@
     max-width: 240px;
     font-weight: 600;
   }
-  p {
+  .pane > :global(p) {
     padding: 0 16px 10px;
   }
   .way {

@@ -6,6 +6,7 @@
   import { useApp } from '../../state/app-state.svelte.ts';
   import { StorageUsage } from '../../state/files/storage-usage.ts';
   import AwaitedLaptops from '../shared/AwaitedLaptops.svelte';
+  import Failure from '../../ui/feedback/Failure.svelte';
 
   const app = useApp();
   const t = $derived(i18n.messages);
@@ -45,8 +46,8 @@
         </ul>
       {/if}
     </div>
-  {:else if space.failure !== null}
-    <p class="error" role="alert">{t.failures[space.failure]}</p>
+  {:else}
+    <Failure of={space} />
   {/if}
 </section>
 

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { Settings } from '../../../src/api/shell/shell.ts';
   import { Action } from '../../ui/action.svelte.ts';
+  import Failure from '../../ui/feedback/Failure.svelte';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { endonyms } from '../../i18n/languages.ts';
@@ -56,7 +57,7 @@
       {#each schemes as scheme (scheme)}<option value={scheme}>{schemeNames[scheme]}</option>{/each}
     </select>
   </div>
-  {#if change.failure !== null}<p class="error" role="alert">{t.failures[change.failure]}</p>{/if}
+  <Failure of={change} />
 </section>
 
 <style>
@@ -65,7 +66,7 @@
     grid-template-columns: 1fr 1fr;
     gap: 12px;
   }
-  .error {
+  section > :global(.error) {
     grid-column: 1 / -1;
   }
 </style>

@@ -3,6 +3,7 @@
   import type { Settings } from '../../../src/api/shell/shell.ts';
   import Choices from '../../ui/Choices.svelte';
   import { Action } from '../../ui/action.svelte.ts';
+  import Failure from '../../ui/feedback/Failure.svelte';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
 
@@ -27,5 +28,5 @@
     testId="words"
     onchoose={(words: Settings['words']) => void change.run(() => app.settings.change({ words }))}
   />
-  {#if change.failure !== null}<p class="error" role="alert">{t.failures[change.failure]}</p>{/if}
+  <Failure of={change} />
 </section>

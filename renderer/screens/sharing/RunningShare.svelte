@@ -6,6 +6,7 @@
   import { Action } from '../../ui/action.svelte.ts';
   import { closeDialog } from '../../ui/dialogs/close-dialog.ts';
   import Icon from '../../ui/Icon.svelte';
+  import Failure from '../../ui/feedback/Failure.svelte';
   import QrCode from '../shared/QrCode.svelte';
   import CopyButton from '../shared/CopyButton.svelte';
   import UnreachableShare from '../shared/UnreachableShare.svelte';
@@ -94,7 +95,7 @@
     {/if}
   </div>
 </details>
-{#if ending.failure !== null}<p class="error" role="alert">{t.failures[ending.failure]}</p>{/if}
+<Failure of={ending} />
 <div class="actions">
   <button
     type="button"

@@ -19,6 +19,7 @@
   import Choices from '../../ui/Choices.svelte';
   import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import Spinner from '../../ui/feedback/Spinner.svelte';
+  import Failure from '../../ui/feedback/Failure.svelte';
 
   const app = useApp();
   const t = $derived(i18n.messages);
@@ -123,7 +124,7 @@
     </div>
     <p class="hint">{t.templates.hint}</p>
   {:else if tagged.failure !== null}
-    <p class="error" role="alert">{t.failures[tagged.failure]}</p>
+    <Failure of={tagged} />
   {:else}
     <Spinner label={t.app.loadingShort} />
   {/if}

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import type { Action } from '../action.svelte.ts';
+  import Failure from '../feedback/Failure.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import Dialog from './Dialog.svelte';
   import { closeDialog } from './close-dialog.ts';
@@ -40,7 +41,7 @@
 
 <Dialog {title} class={{ wide: isWide }} data-testid="confirm-dialog" {onclose}>
   <div class="words">{@render children()}</div>
-  {#if action.failure !== null}<p class="error" role="alert">{t.failures[action.failure]}</p>{/if}
+  <Failure of={action} />
   <div class="actions">
     {#if cancelLabel !== null}
       <button type="button" class="button" data-testid="cancel-button" onclick={closeDialog}
@@ -65,7 +66,7 @@
   :global(dialog.wide) {
     width: min(724px, calc(100vw - 48px));
   }
-  .error {
+  .words + :global(.error) {
     margin-bottom: 12px;
   }
 </style>

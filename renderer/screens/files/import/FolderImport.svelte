@@ -7,6 +7,7 @@
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
+  import Failure from '../../../ui/feedback/Failure.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import ImportLists from './ImportLists.svelte';
@@ -95,7 +96,7 @@
   <Dialog title={heading()} class="import-dialog" data-testid="import-report" {onclose}>
     <div class="words">
       {#if importing.failure !== null}
-        <p class="error" role="alert">{t.failures[importing.failure]}</p>
+        <Failure of={importing} />
         <p>{t.files.importAgain}</p>
       {:else if report !== null}
         {#if report.cancelled}<p>{t.files.importCancelled}</p>{/if}

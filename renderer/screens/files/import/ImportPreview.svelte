@@ -12,6 +12,7 @@
   import { templateTagsAmong } from '../../../state/organizing/templates.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { Query } from '../../../ui/query.svelte.ts';
+  import Failure from '../../../ui/feedback/Failure.svelte';
   import EncodingChoice from './EncodingChoice.svelte';
   import ImportLists from './ImportLists.svelte';
 
@@ -95,7 +96,7 @@
         </label>
       {/if}
     {/if}
-    {#if checking.failure !== null}<p class="error" role="alert">{t.failures[checking.failure]}</p>{/if}
+    <Failure of={checking} />
   </div>
   <div class="actions">
     <button type="button" class="button" onclick={closeDialog}>{t.app.cancel}</button>

@@ -7,6 +7,7 @@
   import SoloScreen from '../../shared/SoloScreen.svelte';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
+  import Failure from '../../../ui/feedback/Failure.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import NoteRows from '../read-only/NoteRows.svelte';
@@ -101,8 +102,8 @@
         {/if}
       </div>
     {/if}
-    {#if asking.failure !== null}<p class="error" role="alert">{t.failures[asking.failure]}</p>{/if}
-    {#if restoring.failure !== null}<p class="error" role="alert">{t.failures[restoring.failure]}</p>{/if}
+    <Failure of={asking} />
+    <Failure of={restoring} />
     {#if reading.failure !== null}
       <p class="error" role="alert" data-testid="copy-failed">
         {reading.failure === 'copy-unreadable' ? words.unreadable : words.failed}

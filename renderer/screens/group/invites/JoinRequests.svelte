@@ -9,6 +9,7 @@
   import Digits from '../../../ui/Digits.svelte';
   import Face from '../../../ui/people/Face.svelte';
   import Icon from '../../../ui/Icon.svelte';
+  import Failure from '../../../ui/feedback/Failure.svelte';
 
   const app = useApp();
   const t = $derived(i18n.messages);
@@ -67,11 +68,6 @@
   }
 </script>
 
-{#snippet failureOf(request: JoinRequestLine)}
-  {@const failure = decisions.get(request.member)?.action.failure ?? null}
-  {#if failure !== null}<p class="error" role="alert">{t.failures[failure]}</p>{/if}
-{/snippet}
-
 {#snippet fingerprintOf(request: JoinRequestLine)}
   {#if i18n.isTechnical}
     <p class="hint">{t.join.fingerprint} <code class="fingerprint">{request.fingerprint}</code></p>
@@ -112,11 +108,11 @@
               onclick={() => decide(request, 'refuse')}>{t.join.refuse}</button
             >
             {@render fingerprintOf(request)}
-            {@render failureOf(request)}
+            <Failure of={decisions.get(request.member)?.action} />
           </li>
         {/each}
       </ul>
-      {#if together.failure !== null}<p class="error" role="alert">{t.failures[together.failure]}</p>{/if}
+      <Failure of={together} />
       <div class="actions">
         <button
           type="button"
@@ -141,7 +137,7 @@
         <div class="digits"><Digits code={request.code} size={36} /></div>
         <p>{t.join.compare}</p>
         {@render fingerprintOf(request)}
-        {@render failureOf(request)}
+        <Failure of={decisions.get(request.member)?.action} />
         <div class="actions">
           <button
             type="button"
@@ -232,7 +228,7 @@
   li + li {
     border-top: 1px solid var(--hair);
   }
-  li > p {
+  li > :global(p) {
     grid-column: 1 / -1;
   }
   label {
@@ -256,9 +252,8 @@
     margin: 0;
     accent-color: var(--accent);
   }
-  .error {
+  .request :global(.error) {
     padding-top: 8px;
-    color: var(--danger);
   }
   /* The buttons stay visible if a long list scrolls. */
   .actions {

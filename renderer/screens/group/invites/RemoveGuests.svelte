@@ -8,6 +8,7 @@
   import { Action } from '../../../ui/action.svelte.ts';
   import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
+  import Failure from '../../../ui/feedback/Failure.svelte';
   import EndInvites from './EndInvites.svelte';
   import GuestList from './GuestList.svelte';
 
@@ -61,7 +62,7 @@
       <GuestList invites={shown} />
       <p>{t.guests.notes}</p>
       <EndInvites invites={otherInvites} bind:chosen={endedAudiences} />
-      {#if removal.failure !== null}<p class="error" role="alert">{t.failures[removal.failure]}</p>{/if}
+      <Failure of={removal} />
     </div>
     <div class="actions">
       {#if onproceed === undefined}

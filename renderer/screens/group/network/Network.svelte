@@ -4,6 +4,7 @@
   import Details from '../../../ui/Details.svelte';
   import SoloScreen from '../../shared/SoloScreen.svelte';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
+  import Failure from '../../../ui/feedback/Failure.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import BrowserAccess from './BrowserAccess.svelte';
@@ -35,9 +36,7 @@
 </script>
 
 <SoloScreen title={t.network.title} top="17vh" onback={() => app.back()}>
-  {#if network.failure !== null}
-    <p class="error" role="alert" data-testid="network-failure">{t.failures[network.failure]}</p>
-  {/if}
+  <Failure of={network} testId="network-failure" />
   {#if report === null}
     {#if network.failure === null}<Spinner label={t.network.looking} />{/if}
   {:else}

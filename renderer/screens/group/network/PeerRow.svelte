@@ -4,6 +4,7 @@
   import type { FailureCode } from '../../../client/rpc.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import TestSteps from './TestSteps.svelte';
+  import Failure from '../../../ui/feedback/Failure.svelte';
 
   interface Props {
     peer: PeerLine;
@@ -68,7 +69,7 @@
         >{/if}
     {/if}
   </p>
-  {#if failure !== null}<p class="error" role="alert">{t.failures[failure]}</p>{/if}
+  <Failure of={{ failure }} />
   {#if test !== null}<TestSteps {test} />{/if}
 </li>
 
@@ -103,7 +104,7 @@
     font-variant-numeric: tabular-nums;
   }
   .facts,
-  .error,
+  li > :global(.error),
   li > :global(.test) {
     grid-column: 1 / -1;
   }

@@ -3,6 +3,7 @@
   import type { ClusterStatus, RecoveredElsewhere } from '../../../../src/api/contract.ts';
   import SoloScreen from '../../shared/SoloScreen.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
+  import Failure from '../../../ui/feedback/Failure.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { isWaitingAfterUpdate } from './after-update.ts';
@@ -45,7 +46,7 @@
         {/each}
       </dl>
     {/if}
-    {#if rejoining.failure !== null}<p class="error" role="alert">{t.failures[rejoining.failure]}</p>{/if}
+    <Failure of={rejoining} />
     <div class="actions">
       <button
         type="button"

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { RecoveredElsewhere } from '../../../../src/api/contract.ts';
   import { Action } from '../../../ui/action.svelte.ts';
+  import Failure from '../../../ui/feedback/Failure.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
 
@@ -14,7 +15,7 @@
 {#each all as elsewhere (elsewhere.epoch)}
   <p role="status"><b>{t.recovery.elsewhere.behind(elsewhere.by)}</b></p>
   <p>{t.recovery.goOverText}</p>
-  {#if rejoining.failure !== null}<p class="error" role="alert">{t.failures[rejoining.failure]}</p>{/if}
+  <Failure of={rejoining} />
   <button
     type="button"
     class="button primary large"

@@ -3,6 +3,7 @@
   import type { ClusterStatus, Phase } from '../../../../src/api/contract.ts';
   import Details from '../../../ui/Details.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
+  import Failure from '../../../ui/feedback/Failure.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Receiving from './Receiving.svelte';
@@ -42,7 +43,7 @@
       </dl>
     </Details>
   {:else}
-    {#if cancelling.failure !== null}<p class="error" role="alert">{t.failures[cancelling.failure]}</p>{/if}
+    <Failure of={cancelling} />
     <button
       type="button"
       class="button large"

@@ -1,14 +1,14 @@
 <script lang="ts">
   import { Action } from '../../../ui/action.svelte.ts';
+  import Failure from '../../../ui/feedback/Failure.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
 
   let { label }: { label: string } = $props();
   const app = useApp();
   const cancel = new Action();
 </script>
 
-{#if cancel.failure !== null}<p class="error" role="alert">{i18n.messages.failures[cancel.failure]}</p>{/if}
+<div><Failure of={cancel} /></div>
 <button
   type="button"
   class="button large"
@@ -18,7 +18,7 @@
 >
 
 <style>
-  p {
+  div > :global(.error) {
     margin-top: 8px;
   }
   .button {

@@ -10,6 +10,7 @@
   import { createNote } from '../../../state/new-notes.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { colorOfJoiner } from '../../../ui/people/person.ts';
+  import Failure from '../../../ui/feedback/Failure.svelte';
   import ImportOffer from './ImportOffer.svelte';
 
   let { cluster }: { cluster: ClusterStatus } = $props();
@@ -98,7 +99,7 @@
         >
           <Icon name={isCopied ? 'check' : 'link'} />{isCopied ? t.app.copied : t.invite.copy}
         </button>
-        {#if inviting.failure !== null}<p class="error" role="alert">{t.failures[inviting.failure]}</p>{/if}
+        <Failure of={inviting} />
       </div>
     </section>
     <h2>{words.notesTitle}</h2>
@@ -116,7 +117,7 @@
       </button>
     {/each}
   </div>
-  {#if writing.failure !== null}<p class="error" role="alert">{t.failures[writing.failure]}</p>{/if}
+  <Failure of={writing} />
   <ImportOffer />
 </div>
 
@@ -165,6 +166,9 @@
   h2 {
     font-size: 15px;
     font-weight: 650;
+  }
+  .invite :global(.error) {
+    margin-top: 3px;
   }
   .invite p {
     margin-top: 3px;

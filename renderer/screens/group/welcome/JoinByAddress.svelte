@@ -1,6 +1,7 @@
 <!-- A single field that accepts either an invite link or an address. -->
 <script lang="ts">
   import { Action } from '../../../ui/action.svelte.ts';
+  import Failure from '../../../ui/feedback/Failure.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { looksLikeInvite } from '../../../state/group/invitations-state.svelte.ts';
@@ -48,7 +49,7 @@
   >
   <div {id} aria-live="polite">
     {#if ask.failure !== null}
-      <p class="error" role="alert" data-testid="join-address-error">{t.failures[ask.failure]}</p>
+      <Failure of={ask} testId="join-address-error" />
       <UpdateOffer after={ask.failure} />
     {:else if isInvite}
       <p class="hint">{words.invite}</p>
@@ -65,7 +66,7 @@
   div {
     grid-column: 1 / -1;
   }
-  p {
+  div > :global(p) {
     padding-top: 6px;
   }
 </style>

@@ -3,6 +3,7 @@
   import type { Phase } from '../../../../src/api/contract.ts';
   import Details from '../../../ui/Details.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
+  import Failure from '../../../ui/feedback/Failure.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import UpdateOffer from '../../shared/UpdateOffer.svelte';
@@ -42,7 +43,7 @@
   {#if phase.type === 'invite-failed' && phase.reason === 'other-version'}<p>
       <UpdateOffer colleague={phase.inviter} />
     </p>{/if}
-  {#if dismiss.failure !== null}<p class="error" role="alert">{t.failures[dismiss.failure]}</p>{/if}
+  <Failure of={dismiss} />
   <button
     type="button"
     class="button primary large"

@@ -8,6 +8,7 @@
   import { Action } from '../../../ui/action.svelte.ts';
   import Details from '../../../ui/Details.svelte';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
+  import Failure from '../../../ui/feedback/Failure.svelte';
 
   let { phase }: { phase: Phase } = $props();
   const app = useApp();
@@ -31,7 +32,7 @@
   <section data-testid="private-copied">
     <h1 class="title">{words.copied.title}</h1>
     <p class="lead">{words.copied.text}</p>
-    {#if restoring.failure !== null}<p class="error" role="alert">{t.failures[restoring.failure]}</p>{/if}
+    <Failure of={restoring} />
     <div class="actions">
       <button
         type="button"
@@ -55,7 +56,7 @@
   {#if creating.failure === null}
     <Spinner label={t.app.loadingShort} />
   {:else}
-    <p class="error" role="alert">{t.failures[creating.failure]}</p>
+    <Failure of={creating} />
     <div class="actions"><button type="button" class="button" onclick={create}>{t.app.tryAgain}</button></div>
   {/if}
 {/if}

@@ -3,6 +3,7 @@
   import Icon from '../../../ui/Icon.svelte';
   import RestoreDialog from '../../backups/RestoreDialog.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
+  import Failure from '../../../ui/feedback/Failure.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import type { ChosenBackup } from '../../../state/files/opened-files-state.svelte.ts';
@@ -31,10 +32,8 @@
   data-testid="restore-backup"
   onclick={choose}><Icon name="box" />{t.welcome.backup}</button
 >
-{#if choosing.failure !== null}
-  <p class="error" role="alert" data-testid="restore-error">{t.failures[choosing.failure]}</p>
-  <UpdateOffer after={choosing.failure} />
-{/if}
+<Failure of={choosing} testId="restore-error" />
+<UpdateOffer after={choosing.failure} />
 {#if chosen === null}
   <BackupProgress />
 {:else}

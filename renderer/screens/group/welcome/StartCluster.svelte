@@ -3,6 +3,7 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
+  import Failure from '../../../ui/feedback/Failure.svelte';
 
   let { laptopName, isMain, isOpen = $bindable() }: { laptopName: string; isMain: boolean; isOpen: boolean } = $props();
   const app = useApp();
@@ -39,7 +40,7 @@
       data-testid="create-button">{start.busy ? words.busy : words.action}</button
     >
   </form>
-  {#if start.failure !== null}<p class="error" role="alert">{i18n.messages.failures[start.failure]}</p>{/if}
+  <Failure of={start} />
 </details>
 
 <style>
