@@ -1,7 +1,7 @@
 <!-- The dialog for a note's closed threads. -->
 <script lang="ts">
   import type { EditorView } from '@codemirror/view';
-  import { tick, untrack } from 'svelte';
+  import { tick } from 'svelte';
   import type { ClosedThreadLine } from '../../src/api/contract.ts';
   import { readComment } from '../../src/notes/text/critic-marks.ts';
   import { readRewording } from '../../src/text/suggestions.ts';
@@ -12,6 +12,7 @@
   import Dialog from '../ui/dialogs/Dialog.svelte';
   import { Query } from '../ui/query.svelte.ts';
   import Failure from '../ui/feedback/Failure.svelte';
+  import { watch } from '../ui/watch.svelte.ts';
   import { displayName } from './author-name.ts';
   import { useCommentHost } from './comment-host.ts';
   import CommentByline from './CommentByline.svelte';
@@ -35,11 +36,13 @@
     [...threads].sort((a, b) => Number(b.thread === requested) - Number(a.thread === requested)).slice(0, limit),
   );
 
-  $effect(() => {
-    // Reopening a thread changes the text, but not the hash.
-    void [openCount, isOpen];
-    if (hash !== undefined) untrack(() => void query.load());
-  });
+  // Reopening a thread changes the text, but not the hash.
+  watch(
+    () => [hash, openCount, isOpen],
+    () => {
+      if (hash !== undefined) void query.load();
+    },
+  );
 
   $effect(() => {
     const thread = host.closedThreads.takeRequest();

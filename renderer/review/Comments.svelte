@@ -23,6 +23,7 @@
   import { isSuggesting } from '../editor/suggesting/mode-state.ts';
   import { i18n } from '../i18n/i18n.svelte.ts';
   import Icon from '../ui/Icon.svelte';
+  import { watch, watchBeforeRender } from '../ui/watch.svelte.ts';
   import Bubble from './Bubble.svelte';
   import { cardNearCursor, layOutCards } from './card-layout.ts';
   import { provideCommentHost, type CommentHost } from './comment-host.ts';
@@ -90,20 +91,20 @@
     view.requestMeasure(measure);
   });
 
-  $effect.pre(() => {
-    void isOpening;
-    untrack(() => (mayMoveText ||= awaitsWarnings || mayHaveCards(view.state)));
-  });
+  watchBeforeRender(
+    () => isOpening,
+    () => (mayMoveText ||= awaitsWarnings || mayHaveCards(view.state)),
+  );
 
   $effect(() => (hasCards && !mayMoveText ? pauses.atNext(() => (mayMoveText = true)) : undefined));
 
   const people = $derived(
     JSON.stringify([i18n.language, host.people.map(({ name, color, initials }) => [name, color, initials])]),
   );
-  $effect(() => {
-    void people;
-    untrack(() => view.dispatch({ effects: showReviewers.of(reviewers.forEditor()) }));
-  });
+  watch(
+    () => people,
+    () => view.dispatch({ effects: showReviewers.of(reviewers.forEditor()) }),
+  );
 
   onMount(() => {
     view.scrollDOM.append(layer);

@@ -1,7 +1,6 @@
 <!-- The card for a conflict, which keeps either version or both. -->
 <script lang="ts">
   import type { EditorView } from '@codemirror/view';
-  import { untrack } from 'svelte';
   import { withoutCriticMarks } from '../../src/notes/text/critic-marks.ts';
   import { versionAuthorOf, type VersionChoice } from '../../src/text/second-version.ts';
   import { resolveConflictAt, conflictsField, type ConflictCard } from '../editor/comments/conflicts.ts';
@@ -10,6 +9,7 @@
   import { useCommentHost, type ConflictAuthor } from './comment-host.ts';
   import { differingSentences } from './differing-sentences.ts';
   import Question from './Question.svelte';
+  import { watch } from '../ui/watch.svelte.ts';
 
   interface Props {
     view: EditorView;
@@ -40,10 +40,10 @@
   );
 
   // Conflicts from one merge have identical headings, so after a choice this card is reused for the next one.
-  $effect(() => {
-    void second;
-    void host.conflictAuthorsAt(untrack(() => card.versions.heading.number)).then((found) => (authors = found));
-  });
+  watch(
+    () => second,
+    async () => (authors = await host.conflictAuthorsAt(card.versions.heading.number)),
+  );
 
   /** Truncates long text, which is shown in full in the note beside the card. */
   function truncated(text: string): string {

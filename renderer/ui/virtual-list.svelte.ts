@@ -1,10 +1,11 @@
-import { onDestroy, tick, untrack } from 'svelte';
+import { onDestroy, tick } from 'svelte';
 import { createAttachmentKey } from 'svelte/attachments';
 import type { HTMLAttributes } from 'svelte/elements';
 import { on } from 'svelte/events';
 import { innerHeight } from 'svelte/reactivity/window';
 import { rowsPerPage } from './input/navigation-keys.ts';
 import { scrollAnchorOf, type RenderedRow } from './scroll-anchor.ts';
+import { watchBeforeRender } from './watch.svelte.ts';
 
 export interface VirtualListOptions<Item> {
   readonly items: () => readonly Item[];
@@ -76,12 +77,14 @@ export class VirtualList<Item> {
     onDestroy(on(document, 'scroll', scrolled, { capture: true }));
 
     let previousKeys: readonly string[] = [];
-    $effect.pre(() => {
-      if (this.#scroller === null) return;
-      const [scroller, before, after] = [this.#scroller, previousKeys, this.#keys];
-      previousKeys = after;
-      untrack(() => this.#holdAnchor(scroller, before, after));
-    });
+    watchBeforeRender(
+      () => this.#scroller && { scroller: this.#scroller, keys: this.#keys },
+      (list) => {
+        if (list === null) return;
+        this.#holdAnchor(list.scroller, previousKeys, list.keys);
+        previousKeys = list.keys;
+      },
+    );
   }
 
   get rows(): readonly VirtualRow<Item>[] {

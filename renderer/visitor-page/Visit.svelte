@@ -5,6 +5,7 @@
   import { i18n } from '../i18n/i18n.svelte.ts';
   import Spinner from '../ui/feedback/Spinner.svelte';
   import Toast from '../ui/feedback/Toast.svelte';
+  import { watch } from '../ui/watch.svelte.ts';
   import Obstacle from './frame/Obstacle.svelte';
   import PhotoWarnings from './frame/PhotoWarnings.svelte';
   import TextsToCopy from './frame/TextsToCopy.svelte';
@@ -28,10 +29,10 @@
   const t = $derived(i18n.messages.visitorPage);
   const line = $derived(visit.shownNote === null ? null : notes.find(visit.shownNote));
 
-  $effect(() => {
-    const greeted = name;
-    untrack(() => link.connect(greeted));
-  });
+  watch(
+    () => name,
+    (greeted) => link.connect(greeted),
+  );
   $effect(() => unsent.storeForNextPage());
   onDestroy(() => visit.stop());
 

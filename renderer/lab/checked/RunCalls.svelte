@@ -3,6 +3,7 @@
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { callsUntil, callText } from './run-calls.ts';
   import type { RunPlayer } from './run-player.svelte.ts';
+  import { watch } from '../../ui/watch.svelte.ts';
 
   let { player }: { player: RunPlayer } = $props();
   const t = $derived(i18n.messages.lab.checked.calls);
@@ -12,10 +13,10 @@
   const percentOf = (steps: number): string => `${(100 * steps) / (shown + 1 - firstStep)}%`;
   let scroller = $state<HTMLElement>();
 
-  $effect(() => {
-    void calls.length;
-    scroller?.scrollTo({ top: scroller.scrollHeight });
-  });
+  watch(
+    () => [calls.length, scroller],
+    () => scroller?.scrollTo({ top: scroller.scrollHeight }),
+  );
 </script>
 
 {#if calls.length > 0}

@@ -1,6 +1,7 @@
 <!-- Lists the steps of a checked run, each with the program's output and any findings. -->
 <script lang="ts">
   import Icon from '../../ui/Icon.svelte';
+  import { watch } from '../../ui/watch.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { handlerHints, handlerName } from '../../../src/api/checked-run/handler-hints.ts';
   import type { RunPlayer } from './run-player.svelte.ts';
@@ -23,10 +24,10 @@
   const servers = $derived(Array.from({ length: run.servers }, (_, server) => `${t.name(server)} = ${server}`));
   let list: HTMLOListElement;
 
-  $effect(() => {
-    void [shown, steps];
-    list.querySelector('li:has([aria-current])')?.scrollIntoView({ block: 'nearest' });
-  });
+  watch(
+    () => [shown, steps],
+    () => list.querySelector('li:has([aria-current])')?.scrollIntoView({ block: 'nearest' }),
+  );
 </script>
 
 <section class="pane" data-testid="run" data-step={shown}>

@@ -4,6 +4,7 @@
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { menuItems, moveInMenu } from '../../ui/menus/menu-keys.ts';
+  import { watch } from '../../ui/watch.svelte.ts';
   import type { FaultItem, FaultPage, FaultTarget } from './fault-items.ts';
   import { placeBeside, type Box } from './place-beside.ts';
 
@@ -25,13 +26,14 @@
   $effect(() => popover.showPopover());
 
   // Runs again when the menu switches to another page.
-  $effect(() => {
-    void target;
-    void tick().then(() => {
+  watch(
+    () => target,
+    async () => {
+      await tick();
       place();
       (menuItems(popover)[0] ?? popover).focus({ preventScroll: true });
-    });
-  });
+    },
+  );
 
   function place(): void {
     const size = { width: popover.offsetWidth, height: popover.offsetHeight };

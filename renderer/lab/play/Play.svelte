@@ -1,6 +1,6 @@
 <!-- The lab, connected to a student's running program. -->
 <script lang="ts">
-  import { untrack, type Snippet } from 'svelte';
+  import { type Snippet } from 'svelte';
   import {
     encodeRunFile,
     encodeRunLink,
@@ -11,6 +11,7 @@
   import type { ToastState } from '../../ui/feedback/toast-state.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
   import Segments from '../../ui/Segments.svelte';
+  import { watch } from '../../ui/watch.svelte.ts';
   import RunStage from '../checked/RunStage.svelte';
   import RunSteps from '../checked/RunSteps.svelte';
   import type { FaultTarget } from '../inspector/fault-items.ts';
@@ -57,7 +58,10 @@
 
   void findFailedRun();
   // The lessons watch the code themselves.
-  $effect(() => (isByHand ? untrack(() => play.watch()) : undefined));
+  watch(
+    () => isByHand,
+    () => (isByHand ? play.watch() : undefined),
+  );
 
   function show(next: typeof view): void {
     shown.player.pause();

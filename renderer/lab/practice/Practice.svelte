@@ -1,12 +1,13 @@
 <!-- The practice lab: a simulated cluster that people watch, break and rewind, with lessons. Needs no member. -->
 <script lang="ts">
-  import { untrack, type Snippet } from 'svelte';
+  import { type Snippet } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import { encodeRunLink } from '../../../src/api/checked-run/run-link.ts';
   import { slowMotionFactor } from '../../../src/simulation/lab/view/view.ts';
   import Icon from '../../ui/Icon.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import type { ToastState } from '../../ui/feedback/toast-state.svelte.ts';
+  import { watch } from '../../ui/watch.svelte.ts';
   import { readRun, type OpenedRun } from '../checked/read-run.ts';
   import { RunPlayer } from '../checked/run-player.svelte.ts';
   import RunStage from '../checked/RunStage.svelte';
@@ -77,10 +78,10 @@
       else toast.show(t.forked, { label: t.return, run: () => practice.returnToDiscarded() });
     };
   });
-  $effect(() => {
-    const opened = practice.openedRun;
-    return untrack(() => (opened === null ? showSimulation() : showRun(opened)));
-  });
+  watch(
+    () => practice.openedRun,
+    (opened) => (opened === null ? showSimulation() : showRun(opened)),
+  );
 
   function showSimulation(): () => void {
     player = null;

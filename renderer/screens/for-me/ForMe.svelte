@@ -27,6 +27,7 @@
   import Icon from '../../ui/Icon.svelte';
   import type { IconName } from '../../ui/icons.ts';
   import { trackPointerIntent } from '../../ui/input/track-pointer-intent.ts';
+  import { watch, watchChanges } from '../../ui/watch.svelte.ts';
   import { command } from '../commands/commands.ts';
   import { ownSideLabels } from '../notes/own-sides.ts';
   import AgendaList from './AgendaList.svelte';
@@ -50,26 +51,22 @@
   const deletions = $derived(splitDeletions(lists.deletions));
   onDestroy(() => page.stop());
 
-  $effect(() => {
-    // The list changes when a group opens or has new lines.
-    void app.groups.lines;
-    untrack(() => page.groupsChanged());
-  });
+  // The list changes when a group opens or has new lines.
+  watch(
+    () => app.groups.lines,
+    () => page.groupsChanged(),
+  );
 
-  let recoveredCount = app.member.status?.foundTexts;
-  $effect(() => {
-    if (recoveredCount === app.member.status?.foundTexts) return;
-    recoveredCount = app.member.status?.foundTexts;
-    untrack(() => page.load());
-  });
+  watchChanges(
+    () => app.member.status?.foundTexts,
+    () => page.load(),
+  );
 
   // The user's answer about another laptop changes what concerns them.
-  let ownLaptopsKey = app.member.ownLaptopsKey;
-  $effect(() => {
-    if (ownLaptopsKey === app.member.ownLaptopsKey) return;
-    ({ ownLaptopsKey } = app.member);
-    untrack(() => page.load());
-  });
+  watchChanges(
+    () => app.member.ownLaptopsKey,
+    () => page.load(),
+  );
 
   function wordsOf(line: FinishableLine): string {
     if ('suggestion' in line) return readableSuggestion(line.suggestion);

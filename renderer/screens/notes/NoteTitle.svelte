@@ -1,9 +1,9 @@
 <!-- The title field. Enter or blur renames the note, and Escape cancels. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
   import { titleKey } from '../../../src/notes/text/tags-and-links.ts';
   import { Action } from '../../ui/action.svelte.ts';
   import Failure from '../../ui/feedback/Failure.svelte';
+  import { watch } from '../../ui/watch.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { titleKeyOf } from '../../state/notes/note-list.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
@@ -37,30 +37,40 @@
   let owner = $state.raw<{ readonly key: string; readonly note: string | undefined } | null>(null);
   const isTaken = $derived(hasNamesake && owner?.key === key && owner.note !== note);
 
-  $effect(() => {
-    if (!hasNamesake) return;
-    const asked = key;
-    void title;
-    app.connection.call('links.targets', { title: asked }).then(
-      ({ targets }) => (owner = { key: asked, note: targets[0]?.note }),
-      () => (owner = null),
-    );
-  });
-  $effect(() => {
-    if (isFresh && untrack(() => app.notes.selected) === note) input.focus();
-  });
+  watch(
+    () => hasNamesake && [key, title],
+    () => {
+      if (!hasNamesake) return;
+      const asked = key;
+      app.connection.call('links.targets', { title: asked }).then(
+        ({ targets }) => (owner = { key: asked, note: targets[0]?.note }),
+        () => (owner = null),
+      );
+    },
+  );
+  watch(
+    () => isFresh,
+    () => {
+      if (isFresh && app.notes.selected === note) input.focus();
+    },
+  );
   // A new note's title arrives just after its field appears. Select it, so that typing replaces it.
-  $effect(() => {
-    void shown;
-    if (isFresh && untrack(() => draft) === null && document.activeElement === input) input.select();
-  });
+  watch(
+    () => [shown, isFresh],
+    () => {
+      if (isFresh && draft === null && document.activeElement === input) input.select();
+    },
+  );
   $effect(() => {
     if (hasFocus && title !== '') held ??= title;
   });
   // The previous page may have closed before its rename was acknowledged.
-  $effect(() => {
-    if (isLeftOver && wantedTitle() === title) untrack(cancel);
-  });
+  watch(
+    () => isLeftOver && wantedTitle() === title,
+    (isSaved) => {
+      if (isSaved) cancel();
+    },
+  );
 
   const wantedTitle = (): string => draft?.replace(/\s+/g, ' ').trim() ?? '';
 

@@ -1,12 +1,13 @@
 <!-- Shows the words that visitors would newly see in a paused note, and resumes it. -->
 <script lang="ts">
-  import { onDestroy, untrack } from 'svelte';
+  import { onDestroy } from 'svelte';
   import type { LineWithNewWords } from '../../../src/api/contract.ts';
   import { surrogateSafeLength } from '../../../src/notes/text/unicode.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { NoteQuery } from '../../state/notes/note-query.svelte.ts';
   import SharingCard from './SharingCard.svelte';
+  import { watch } from '../../ui/watch.svelte.ts';
 
   interface Props {
     note: string;
@@ -21,9 +22,12 @@
   const preview = new NoteQuery(app.connection, () => app.connection.call('visits.previewResume', { note }));
   onDestroy(() => preview.stop());
   // Do not let the list lag behind when the button becomes available.
-  $effect(() => {
-    if (!isNew) untrack(() => void preview.load());
-  });
+  watch(
+    () => isNew,
+    () => {
+      if (!isNew) void preview.load();
+    },
+  );
 
   const contextLength = 40;
 

@@ -1,6 +1,6 @@
 <!-- The live view: the real cluster's current and past activity. -->
 <script lang="ts">
-  import { onDestroy, untrack } from 'svelte';
+  import { onDestroy } from 'svelte';
   import type { ClusterStatus } from '../../../src/api/contract.ts';
   import { mayLead } from '../../client/quorum.ts';
   import Icon from '../../ui/Icon.svelte';
@@ -11,6 +11,7 @@
   import { backupName } from '../backups/backup-name.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { DelayedFlag } from '../../ui/delayed-flag.svelte.ts';
+  import { watch } from '../../ui/watch.svelte.ts';
   import Page from './Page.svelte';
   import type { EntryPosition } from './replay/live-view.ts';
   import Roles from './roles/Roles.svelte';
@@ -23,8 +24,8 @@
   const t = $derived(i18n.messages);
   // The screen is replaced when the laptop leaves its cluster.
   // svelte-ignore state_referenced_locally
-  const watch = LiveRecorder.of(cluster.id, app.connection, app.member);
-  const { playback } = watch;
+  const recorder = LiveRecorder.of(cluster.id, app.connection, app.member);
+  const { playback } = recorder;
 
   const isPresenting = $derived(app.projector.isChosen);
   let visibility = $state(document.visibilityState);
@@ -32,17 +33,17 @@
 
   // Stop tracing while the window is hidden.
   const isWatching = $derived(visibility === 'visible' && app.member.connected);
-  const silence = new DelayedFlag(() => isWatching && !watch.hasStarted, 10_000);
-  $effect(() => (isWatching ? watch.start() : watch.stop()));
-  onDestroy(() => watch.linger());
-  $effect(() => {
-    const lines = cluster.members;
-    untrack(() => watch.takeMembers(lines));
-  });
+  const silence = new DelayedFlag(() => isWatching && !recorder.hasStarted, 10_000);
+  $effect(() => (isWatching ? recorder.start() : recorder.stop()));
+  onDestroy(() => recorder.linger());
+  watch(
+    () => cluster.members,
+    (lines) => recorder.takeMembers(lines),
+  );
 
   function retry(): void {
-    watch.stop();
-    watch.start();
+    recorder.stop();
+    recorder.start();
   }
 
   async function save(): Promise<void> {
@@ -61,7 +62,7 @@
 
 <svelte:document bind:visibilityState={visibility} />
 
-<Page testId="live" playback={watch.hasStarted ? playback : null}>
+<Page testId="live" playback={recorder.hasStarted ? playback : null}>
   {#snippet bar()}
     <LabBar>
       <button
@@ -78,17 +79,17 @@
     </LabBar>
   {/snippet}
   {#snippet stage()}
-    {#if watch.hasStarted}
+    {#if recorder.hasStarted}
       <Watched
         {playback}
-        lineOf={isPresenting ? undefined : (entry: EntryPosition) => watch.entry(entry)}
+        lineOf={isPresenting ? undefined : (entry: EntryPosition) => recorder.entry(entry)}
         {itemsOf}
         onsave={() => void save()}
         onopen={() => app.openedFiles.chooseRecording()}
       >
         <UnplugButton onunplug={() => playback.follow()} />
       </Watched>
-      {#if watch.lags}<p class="lags" role="status" data-testid="live-lags">{t.live.lags}</p>{/if}
+      {#if recorder.lags}<p class="lags" role="status" data-testid="live-lags">{t.live.lags}</p>{/if}
     {:else if silence.holds}
       <p role="alert">
         {t.live.silent} <button type="button" class="link" onclick={retry}>{t.app.tryAgain}</button>

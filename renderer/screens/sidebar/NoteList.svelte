@@ -1,6 +1,5 @@
 <!-- The notes under their headings. The list is one Tab stop: the arrow keys open the note above or below, and Shift or Ctrl select. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { isOwnChange } from '../../state/notes/own-change.ts';
@@ -11,6 +10,7 @@
   import { opensToSide, hasModKey, isShortcut } from '../../ui/input/shortcuts.ts';
   import { menuPositionOf, type MenuPosition } from '../../ui/menus/menu-keys.ts';
   import { VirtualList } from '../../ui/virtual-list.svelte.ts';
+  import { watch } from '../../ui/watch.svelte.ts';
   import { command } from '../commands/commands.ts';
   import { beginDrag } from './dragging.ts';
   import ListBar from './ListBar.svelte';
@@ -67,23 +67,21 @@
     openLine !== undefined && openLine.note === notes?.[0]?.note && isOwnChange(openLine, thisLaptop),
   );
 
-  $effect(() => {
-    void filter;
-    untrack(() => list?.scrollTo({ top: 0 }));
-  });
-  $effect(() => {
-    void [filter, app.notes.selected];
-    untrack(() => shown.chosen.set([]));
-  });
-  $effect(() => {
-    if (openRow !== null) void untrack(() => reveal(app.notes.selected));
-  });
-  $effect(() => {
-    if (isNewest) void untrack(() => reveal(app.notes.selected));
-  });
-  $effect(() => {
-    if (ownTitle !== null) void untrack(() => reveal(app.notes.selected));
-  });
+  watch(
+    () => filter,
+    () => list?.scrollTo({ top: 0 }),
+  );
+  watch(
+    () => [filter, app.notes.selected],
+    () => shown.chosen.set([]),
+  );
+  watch(() => openRow !== null, followOpenNote);
+  watch(() => isNewest, followOpenNote);
+  watch(() => ownTitle !== null, followOpenNote);
+
+  function followOpenNote(hasMoved: boolean): void {
+    if (hasMoved) void reveal(app.notes.selected);
+  }
 
   // The list holds the focus while the results load, so that no key meant for them reaches the editor.
   $effect(() => {
@@ -92,12 +90,14 @@
     list?.focus();
     awaitsResults = true;
   });
-  $effect(() => {
-    if (!awaitsResults || notes === null) return;
-    awaitsResults = false;
-    const first = shown.listed()[0] ?? null;
-    if (document.activeElement === list) void untrack(() => reveal(first)).then((row) => row?.focus());
-  });
+  watch(
+    () => awaitsResults && notes !== null,
+    async (haveArrived) => {
+      if (!haveArrived) return;
+      awaitsResults = false;
+      if (document.activeElement === list) (await reveal(shown.listed()[0] ?? null))?.focus();
+    },
+  );
 
   /** Scrolls to a note, and returns its button. */
   async function reveal(note: string | null): Promise<HTMLElement | null | undefined> {

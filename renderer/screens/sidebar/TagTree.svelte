@@ -13,6 +13,7 @@
   import ContextMenu from '../../ui/menus/ContextMenu.svelte';
   import { menuPositionOf, type MenuPosition } from '../../ui/menus/menu-keys.ts';
   import { VirtualList } from '../../ui/virtual-list.svelte.ts';
+  import { watch } from '../../ui/watch.svelte.ts';
   import { beginDrag, hasDragPayload, droppedNotes, hasCopyModifier } from './dragging.ts';
 
   interface TreeRow {
@@ -70,7 +71,7 @@
     return scope.tag === null ? untagged : tagKey(scope.tag);
   });
   const tabStop = $derived([focused, shownId].find((id) => rows.some((row) => row.id === id)) ?? allNotes);
-  const isShownListed = $derived(rows.some(({ id }) => id === shownId));
+  const isShownListed = $derived(tags.renamed !== null && rows.some(({ id }) => id === shownId));
   const virtual = new VirtualList({
     items: () => rows,
     keyOf: ({ id }) => id,
@@ -87,13 +88,15 @@
     if (isShownListed && id !== null) void tick().then(() => reveal(id));
   });
   // The focus follows a renamed tag.
-  $effect(() => {
-    const { renamed } = tags;
-    if (renamed === null || !rows.some(({ id }) => id === renamed.to)) return;
-    tags.renamed = null;
-    const isInTree = isFocusFree() || tree?.contains(document.activeElement) === true;
-    if (isInTree && focused === renamed.from) void untrack(() => reveal(renamed.to)).then((row) => row?.focus());
-  });
+  watch(
+    () => (rows.some(({ id }) => id === tags.renamed?.to) ? tags.renamed : null),
+    async (renamed) => {
+      if (renamed === null) return;
+      tags.renamed = null;
+      const isInTree = isFocusFree() || tree?.contains(document.activeElement) === true;
+      if (isInTree && focused === renamed.from) (await reveal(renamed.to))?.focus();
+    },
+  );
   // Expand a tag when something is dragged over it.
   $effect(() => {
     const tag = dropTarget;

@@ -1,33 +1,40 @@
-import { untrack } from 'svelte';
 import type { MemberStatus } from '../../../../src/api/contract.ts';
 import type { Arrival } from '../../../../src/api/shell/shell.ts';
 import { failureCode } from '../../../client/failure.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import { createUntitledNote } from '../../../state/new-notes.ts';
+import { watch, watchBeforeRender } from '../../../ui/watch.svelte.ts';
 
 /**
  * Runs the pending action after a group switch, and resets the page when the cluster changes. Call it during component
  * setup.
  */
 export function followGroups(app: AppState): void {
-  $effect(() => {
-    const { arrival } = app.groups;
-    const { status } = app.member;
-    if (arrival === null || status === null || !isReadyFor(app, arrival, status)) return;
-    app.groups.arrival = null;
-    untrack(() => void app.toasting(() => arrive(app, arrival, status)));
-  });
+  watch(
+    () => {
+      const { arrival } = app.groups;
+      const { status } = app.member;
+      return arrival !== null && status !== null && isReadyFor(app, arrival, status) ? { arrival, status } : null;
+    },
+    (ready) => {
+      if (ready === null) return;
+      app.groups.arrival = null;
+      void app.toasting(() => arrive(app, ready.arrival, ready.status));
+    },
+  );
 
   // A laptop can leave one cluster and join another in the same folder. The page's open note, undo history, navigation
   // history and notices would then belong to the old one.
   let pageCluster: string | undefined;
-  $effect.pre(() => {
-    const id = app.member.cluster?.id;
-    if (id === undefined || id === pageCluster) return;
-    if (pageCluster !== undefined) untrack(() => startAfresh(app));
-    pageCluster = id;
-  });
+  watchBeforeRender(
+    () => app.member.cluster?.id,
+    (id) => {
+      if (id === undefined || id === pageCluster) return;
+      if (pageCluster !== undefined) startAfresh(app);
+      pageCluster = id;
+    },
+  );
 
   $effect(() => {
     const hasLeft = app.member.status !== null && app.member.status.cluster === null;

@@ -1,6 +1,6 @@
 <!-- Finds notes and commands from every screen. -->
 <script lang="ts">
-  import { tick, untrack } from 'svelte';
+  import { tick } from 'svelte';
   import type { SearchHit } from '../../../../src/api/contract.ts';
   import { isolate } from '../../../../src/api/shared/isolation.ts';
   import { CrossGroupSearch } from '../../../state/group/cross-group-search.svelte.ts';
@@ -8,6 +8,7 @@
   import Icon from '../../../ui/Icon.svelte';
   import { indexAfterKey } from '../../../ui/input/navigation-keys.ts';
   import { opensToSide, isShortcut, shortcutName } from '../../../ui/input/shortcuts.ts';
+  import { watch } from '../../../ui/watch.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { previewBelowTitle } from '../../../review/plain-preview.ts';
@@ -50,19 +51,25 @@
   });
 
   // The first hit from another group replaces the selected row that triggered the search.
-  $effect(() => {
-    if (hitsElsewhere.length > 0) void select(untrack(() => selected));
-  });
+  watch(
+    () => hitsElsewhere,
+    ({ length }) => {
+      if (length > 0) void select(selected);
+    },
+  );
 
-  $effect(() => {
-    const { query, hits } = answer;
-    // Scrolling makes the browser lay out the whole window.
-    if (untrack(() => app.search.isOpen)) list.scrollTop = 0;
-    elsewhere.clear();
-    // An exact command name ranks above notes that merely mention it.
-    const isCommand = isQuery && untrack(() => isName(query, commands[0]?.label ?? ''));
-    void select(isCommand && !hits.some(({ line }) => isName(query, line.title)) ? hits.length : 0);
-  });
+  watch(
+    () => [answer, isQuery],
+    () => {
+      const { query, hits } = answer;
+      // Scrolling makes the browser lay out the whole window.
+      if (app.search.isOpen) list.scrollTop = 0;
+      elsewhere.clear();
+      // An exact command name ranks above notes that merely mention it.
+      const isCommand = isQuery && isName(query, commands[0]?.label ?? '');
+      void select(isCommand && !hits.some(({ line }) => isName(query, line.title)) ? hits.length : 0);
+    },
+  );
 
   function onKey(event: KeyboardEvent): void {
     // Leave these keys to the IME during composition.

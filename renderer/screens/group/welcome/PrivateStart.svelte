@@ -1,6 +1,5 @@
 <!-- Creates the private notes, or restores those that were copied from another laptop. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
   import type { Phase } from '../../../../src/api/contract.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
@@ -9,6 +8,7 @@
   import Details from '../../../ui/Details.svelte';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
   import Failure from '../../../ui/feedback/Failure.svelte';
+  import { watch } from '../../../ui/watch.svelte.ts';
 
   let { phase }: { phase: Phase } = $props();
   const app = useApp();
@@ -22,10 +22,13 @@
   const restore = (): void =>
     void restoring.run(() => app.connection.call('backup.restoreCopied', { clusterName: words.private }));
 
-  $effect(() => {
-    // A restore passes through the same phase.
-    if (isEmpty) untrack(() => restoring.busy || create());
-  });
+  watch(
+    () => isEmpty,
+    () => {
+      // A restore passes through the same phase.
+      if (isEmpty && !restoring.busy) create();
+    },
+  );
 </script>
 
 {#if phase.type === 'copied'}

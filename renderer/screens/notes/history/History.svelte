@@ -1,6 +1,6 @@
 <!-- The history beside a note. A selected version covers the editor, which keeps its cursor and its undo history. -->
 <script lang="ts">
-  import { onMount, tick, untrack } from 'svelte';
+  import { onMount, tick } from 'svelte';
   import type { Difference } from '../../../../src/text/word-diff.ts';
   import Icon from '../../../ui/Icon.svelte';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
@@ -14,6 +14,7 @@
   import { HistoryState } from './history-state.svelte.ts';
   import { changedSinceSeen } from './last-seen.svelte.ts';
   import PersonName from '../../../ui/people/PersonName.svelte';
+  import { watch } from '../../../ui/watch.svelte.ts';
   import { versionName } from './version-words.ts';
   import { restoreVersion } from './restore-version.ts';
   import VersionList from './VersionList.svelte';
@@ -37,10 +38,10 @@
   let heading: HTMLElement;
   let list: HTMLElement;
 
-  $effect(() => {
-    void lastChange;
-    untrack(() => history.reload());
-  });
+  watch(
+    () => lastChange,
+    () => history.reload(),
+  );
 
   $effect(() => {
     if (position >= 0) lastSeen?.hide();

@@ -1,11 +1,11 @@
 <!-- A note's versions, grouped by day. The list is a single Tab stop, with arrow key navigation. -->
 <script lang="ts">
-  import { untrack } from 'svelte';
   import type { VersionLine } from '../../../../src/api/contract.ts';
   import { indexAfterKey } from '../../../ui/input/navigation-keys.ts';
   import Face from '../../../ui/people/Face.svelte';
   import { VirtualList } from '../../../ui/virtual-list.svelte.ts';
   import PersonName from '../../../ui/people/PersonName.svelte';
+  import { watch } from '../../../ui/watch.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { authorName, authorWithHost } from '../../../review/author-name.ts';
@@ -31,10 +31,10 @@
     alwaysRendered: () => [position],
   });
 
-  $effect(() => {
-    const selected = position;
-    void untrack(() => virtual.reveal(selected));
-  });
+  watch(
+    () => position,
+    (selected) => virtual.reveal(selected),
+  );
 
   const dayOf = ({ atMs }: VersionLine): string => (atMs === 0 ? t.history.unknownTime : i18n.day(atMs));
 

@@ -1,7 +1,7 @@
-import { untrack } from 'svelte';
 import type { Events, LogLine } from '../../../../src/api/contract.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import { followerDelayMs, type PanelState } from './panel-state.ts';
+import { watch } from '../../../ui/watch.svelte.ts';
 
 /** Lets the editor paint a keystroke before its entry is drawn. */
 const displayDelayMs = 150;
@@ -26,15 +26,17 @@ export class RecentLog {
       connection.call('log', {}).then(take, () => undefined);
       return unsubscribe;
     });
-    $effect(() => {
-      const newestFirst = this.#entries;
-      if (member.cluster === null || newestFirst === null) return;
-      const { role, term, leader } = member.cluster;
-      // The status and the log arrive separately, and no member has an entry from a term that it has not reached.
-      if ((newestFirst[0]?.term ?? 0) > term) return;
-      const commitIndex = newestFirst.find(({ committed }) => committed)?.index ?? member.cluster.commitIndex;
-      untrack(() => this.#showLater({ role, term, leader, commitIndex, newestFirst }));
-    });
+    watch(
+      () => ({ cluster: member.cluster, newestFirst: this.#entries }),
+      ({ cluster, newestFirst }) => {
+        if (cluster === null || newestFirst === null) return;
+        const { role, term, leader } = cluster;
+        // The status and the log arrive separately, and no member has an entry from a term that it has not reached.
+        if ((newestFirst[0]?.term ?? 0) > term) return;
+        const commitIndex = newestFirst.find(({ committed }) => committed)?.index ?? cluster.commitIndex;
+        this.#showLater({ role, term, leader, commitIndex, newestFirst });
+      },
+    );
   }
 
   /** Null until the log has arrived. */

@@ -1,10 +1,10 @@
-import { untrack } from 'svelte';
 import { traceDelayMs } from '../../../../src/api/cluster/trace.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import { LiveRecorder } from '../live-recorder.svelte.ts';
 import { followerDelayMs, isSameState, type PanelState } from './panel-state.ts';
 import { RecentLog } from './recent-log.svelte.ts';
 import { slowFrameAt, type Replayed, type SlowFrame } from './slow-motion.ts';
+import { watch } from '../../../ui/watch.svelte.ts';
 
 export interface PanelFrame {
   readonly state: PanelState;
@@ -27,11 +27,11 @@ export class SlowLog {
   constructor({ connection, member }: Pick<AppState, 'connection' | 'member'>, isSlow: () => boolean) {
     this.#log = new RecentLog({ connection, member });
     const tracedCluster = $derived(isSlow() && member.connected ? member.cluster?.id : undefined);
-    $effect(() => {
-      const cluster = tracedCluster;
-      if (cluster === undefined) return undefined;
-      return untrack(() => this.#play(LiveRecorder.of(cluster, connection, member), member));
-    });
+    watch(
+      () => tracedCluster,
+      (cluster) =>
+        cluster === undefined ? undefined : this.#play(LiveRecorder.of(cluster, connection, member), member),
+    );
   }
 
   /** Null until the log has arrived. */
