@@ -42,6 +42,6 @@ function start(target: HTMLElement): void {
   // Listen first, then ask: the shell answers with a port, and with a fresh one after every restart of the member.
   listenForMemberPort((port) => app.connection.connect(port));
   // Query the shell while the first screen renders.
-  void app.start();
+  void app.startup.run();
   mount(App, { target, props: { app } });
 }

@@ -23,7 +23,7 @@ export async function createNote(app: AppState, wanted: NewNote): Promise<string
   });
   // Refresh the filter first, or showing the note would clear the selected tag.
   await app.listFilter.active?.query.load();
-  app.showNote(note, { isBeside });
+  app.navigation.showNote(note, { isBeside });
   if (cursor === 'title') continueInTitle(app, note, keys.end());
   else focusEditorWhenReady(app, note, { cursor, keys });
   return note;
@@ -55,7 +55,7 @@ function continueInTitle(app: AppState, note: string, typed: string): void {
     if (title !== '') app.unsent.keepTitle(note, title);
     return;
   }
-  if (title.trim() !== '') void app.toasting(() => app.notes.rename(note, title.trim()));
+  if (title.trim() !== '') void app.toast.catching(() => app.notes.rename(note, title.trim()));
   focusEditorWhenReady(app, note, { keys: new TypeAheadBuffer(i18n.messages.notes.text, lines.join('\n')) });
 }
 
@@ -68,7 +68,7 @@ export function focusEditorWhenReady(
     keys = new TypeAheadBuffer(i18n.messages.notes.text),
   }: { cursor?: number | undefined; keys?: TypeAheadBuffer } = {},
 ): void {
-  app.whenEdited(note, (_edited, view) => {
+  app.navigation.whenEdited(note, (_edited, view) => {
     // A group's first note opens automatically, before its text has arrived.
     app.openNotes.sessionOf(note)?.catchUp();
     const typed = keys.end();

@@ -36,7 +36,7 @@
   async function restoreAsGroup(): Promise<void> {
     const params = { path: file.ticket, clusterName: clusterName.trim(), name: laptopName };
     await app.connection.call('backup.restore', params);
-    app.show('notes');
+    app.navigation.show('notes');
   }
 
   /** Private notes that already exist are kept, and the user picks what to add to them. */

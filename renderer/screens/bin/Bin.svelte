@@ -39,7 +39,7 @@
       {:else}
         <BinList {notes} />
       {/if}
-      {#if app.canErase}
+      {#if app.deletion.canErase}
         <EmptyBin isOffered={(notes?.length ?? 0) > 0} />
       {:else if (notes?.length ?? 0) > 0}
         <p class="hint" data-testid="guest-bin">{t.observers.bin}</p>

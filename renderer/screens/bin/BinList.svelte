@@ -86,9 +86,9 @@
         type="button"
         class="button soft"
         data-testid="restore-selected"
-        onclick={() => void app.toasting(restoreSelected)}>{t.bin.restore}</button
+        onclick={() => void app.toast.catching(restoreSelected)}>{t.bin.restore}</button
       >
-      {#if app.canErase}
+      {#if app.deletion.canErase}
         <button type="button" class="button danger" data-testid="erase-selected" onclick={erase.run}
           >{erase.label}</button
         >
@@ -136,7 +136,7 @@
           class="button"
           aria-label={t.bin.restoreNamed(title)}
           data-testid="restore-note"
-          onclick={() => void app.restoreNote(line.note)}>{t.bin.restore}</button
+          onclick={() => void app.deletion.restoreAndOpen(line.note)}>{t.bin.restore}</button
         >
       </li>
     {/each}

@@ -35,7 +35,7 @@
   }
 
   function restore(): void {
-    void app.restoreNote(note);
+    void app.deletion.restoreAndOpen(note);
     close();
   }
 </script>
@@ -53,7 +53,7 @@
     {/if}
   </div>
   <div class="actions">
-    {#if app.canErase}
+    {#if app.deletion.canErase}
       <button type="button" class="button danger" data-testid="erase-previewed" onclick={erase.run}
         >{erase.label}</button
       >

@@ -31,7 +31,7 @@
 </script>
 
 {#if isOffered}
-  <button type="button" class="button quiet" data-testid="empty-bin" onclick={() => void app.toasting(ask)}
+  <button type="button" class="button quiet" data-testid="empty-bin" onclick={() => void app.toast.catching(ask)}
     >{t.open}</button
   >
 {/if}

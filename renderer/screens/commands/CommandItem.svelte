@@ -18,7 +18,7 @@
   const isOnNow = $derived(isOn(app, id, notes));
   const isShownOn = $derived(isHeld ? untrack(() => isOnNow) : isOnNow);
   const { icon, label, shortcut, run } = $derived(command(app, id, { notes, isShownOn }));
-  const isForEdited = $derived(notes?.every((note) => note === app.edited?.note) ?? true);
+  const isForEdited = $derived(notes?.every((note) => note === app.panes.edited?.note) ?? true);
 </script>
 
 <button type="button" role="menuitem" onclick={run} {...attributes}

@@ -52,7 +52,7 @@ const onNotes =
     notes.length === 0 || run(notes, app);
 const inText =
   (run: (view: EditorView) => unknown): CommandAction['run'] =>
-  ({ edited }) =>
+  ({ panes: { edited } }) =>
     edited?.view && run(edited.view);
 
 function chooseFormatAtCursor(view: EditorView): void {
@@ -65,23 +65,29 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
   'from-template': { icon: 'notes', run: (app) => (app.isChoosingTemplate = true) },
   search: { icon: 'search', run: (app) => app.search.open() },
   beside: { icon: 'beside', run: (app) => app.search.open({ isBeside: true }) },
-  'open-beside': { icon: 'beside', run: onNote((note, app) => app.openNote(note, undefined, { isBeside: true })) },
-  'close-pane': { icon: 'close', run: (app) => app.notes.selected === null || app.closeNote(app.notes.selected) },
-  back: { icon: 'back', run: (app) => app.go('back') },
-  forward: { icon: 'forward', run: (app) => app.go('forward') },
-  laptops: { icon: 'invite', run: (app) => app.show('laptops') },
-  raft: { icon: 'flask', run: (app) => app.show('raft') },
+  'open-beside': {
+    icon: 'beside',
+    run: onNote((note, app) => app.navigation.openNote(note, undefined, { isBeside: true })),
+  },
+  'close-pane': {
+    icon: 'close',
+    run: (app) => app.notes.selected === null || app.navigation.closeNote(app.notes.selected),
+  },
+  back: { icon: 'back', run: (app) => app.navigation.go('back') },
+  forward: { icon: 'forward', run: (app) => app.navigation.go('forward') },
+  laptops: { icon: 'invite', run: (app) => app.navigation.show('laptops') },
+  raft: { icon: 'flask', run: (app) => app.navigation.show('raft') },
   'raft-panel': {
     icon: 'cluster',
-    isOn: (app) => app.screen === 'notes' && app.settings.current?.showRaftPanel === true,
+    isOn: (app) => app.navigation.screen === 'notes' && app.settings.current?.showRaftPanel === true,
     run(app, _notes, isShownOn) {
-      if (app.screen !== 'notes') app.show('notes');
+      if (app.navigation.screen !== 'notes') app.navigation.show('notes');
       return app.settings.change({ showRaftPanel: !isShownOn });
     },
   },
   'private-notes': {
     icon: 'laptop',
-    run: (app) => (app.groups.isPrivate ? app.show('notes') : app.closing.switchTo(privateFolder)),
+    run: (app) => (app.groups.isPrivate ? app.navigation.show('notes') : app.closing.switchTo(privateFolder)),
   },
   'another-group': {
     icon: 'plus',
@@ -90,7 +96,7 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
       else void closing.switchTo(groups.free, { type: 'start' });
     },
   },
-  'for-me': { icon: 'mention', run: (app) => app.show('for-me') },
+  'for-me': { icon: 'mention', run: (app) => app.navigation.show('for-me') },
   'mark-read': {
     icon: 'dot',
     run({ notes, unread }) {
@@ -101,17 +107,17 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
   sidebar: { icon: 'sidebar', isOn: (app) => app.sidebar.isShown, run: toggleSidebar },
   'next-part': { icon: 'forward', run: (app) => focusNextRegion(app, 1) },
   'previous-part': { icon: 'back', run: (app) => focusNextRegion(app, -1) },
-  bin: { icon: 'trash', run: (app) => app.show('bin') },
-  settings: { icon: 'settings', run: (app) => app.show('settings') },
+  bin: { icon: 'trash', run: (app) => app.navigation.show('bin') },
+  settings: { icon: 'settings', run: (app) => app.navigation.show('settings') },
   history: {
     icon: 'history',
     run(app) {
-      app.notes.toggleHistory(app.screen !== 'notes' || !app.notes.showsHistory);
-      app.show('notes');
+      app.notes.toggleHistory(app.navigation.screen !== 'notes' || !app.notes.showsHistory);
+      app.navigation.show('notes');
     },
   },
-  network: { icon: 'network', run: (app) => app.show('network') },
-  practice: { icon: 'flask', run: (app) => app.show('practice') },
+  network: { icon: 'network', run: (app) => app.navigation.show('network') },
+  practice: { icon: 'flask', run: (app) => app.navigation.show('practice') },
   recording: { icon: 'play', run: (app) => app.openedFiles.chooseRecording() },
   scheme: {
     get icon() {
@@ -127,24 +133,24 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
   },
   language: { icon: 'pen', run: (app) => app.settings.change({ language: i18n.language === 'en' ? 'zh-CN' : 'en' }) },
   find: { icon: 'search', run: inText(openFind) },
-  outline: { icon: 'list', run: (app) => app.edited?.toggleOutline() },
+  outline: { icon: 'list', run: (app) => app.panes.edited?.toggleOutline() },
   fold: { icon: 'down', run: inText(toggleFold) },
   'fold-all': { icon: 'down', run: inText(toggleAllFolds) },
   comment: {
     icon: 'comment',
-    run: ({ edited, toast }) =>
+    run: ({ panes: { edited }, toast }) =>
       edited?.view && (beginComment(edited.view) || toast.show(i18n.messages.comments.needsText)),
   },
   'next-comment': { icon: 'comment', run: inText(nextComment) },
   suggest: {
     icon: 'suggest',
-    run: ({ edited, toast }) => edited?.view && startSuggesting(edited.view, toast),
+    run: ({ panes: { edited }, toast }) => edited?.view && startSuggesting(edited.view, toast),
   },
   'next-suggestion': { icon: 'suggest', run: (app) => goToSuggestion(app, 1) },
   'previous-suggestion': { icon: 'suggest', run: (app) => goToSuggestion(app, -1) },
   'accept-suggestion': { icon: 'check', run: (app) => decideSuggestion(app, 'accepted') },
   'reject-suggestion': { icon: 'close', run: (app) => decideSuggestion(app, 'rejected') },
-  rename: { icon: 'pen', run: onNote((note, app) => app.editTitle(note)) },
+  rename: { icon: 'pen', run: onNote((note, app) => app.navigation.editTitle(note)) },
   insert: { icon: 'plus', run: inText(chooseFormatAtCursor) },
   image: { icon: 'image', run: inText(chooseImages) },
   file: { icon: 'attachment', run: inText(chooseFiles) },
@@ -178,11 +184,11 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
   shares: { icon: 'phone', run: ({ shares }) => (shares.page = { type: 'overview' }) },
   export: { icon: 'export', run: onNotes((notes, { files }) => files.export(notes)) },
   print: { icon: 'print', run: onNotes((notes, { files }) => files.task?.type === 'print' || files.print(notes)) },
-  delete: { icon: 'trash', run: onNotes((notes, app) => app.deleteNotes(notes)) },
+  delete: { icon: 'trash', run: onNotes((notes, app) => app.deletion.delete(notes)) },
   erase: {
     icon: 'warning',
     run: onNotes((notes, app) =>
-      app.canErase ? (app.bin.erasing = notes) : app.toast.show(i18n.messages.observers.bin),
+      app.deletion.canErase ? (app.bin.erasing = notes) : app.toast.show(i18n.messages.observers.bin),
     ),
   },
   'export-all': { icon: 'export', run: (app) => app.files.export(null) },
@@ -192,7 +198,7 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
   mirror: {
     icon: 'copy',
     run(app) {
-      app.show('settings');
+      app.navigation.show('settings');
       app.files.isMirrorWanted = true;
     },
   },
@@ -230,7 +236,7 @@ export function command(app: AppState, id: AppCommandId, options: CommandOptions
     icon,
     label: labelOf(app, id, notes, isShownOn),
     shortcut: key === undefined ? null : shortcutName(key),
-    run: () => void app.toasting(() => run(app, notes, isShownOn)),
+    run: () => void app.toast.catching(() => run(app, notes, isShownOn)),
   };
 }
 
@@ -238,7 +244,7 @@ export function isOn(app: AppState, id: AppCommandId, notes: readonly string[] =
   return actions[id].isOn?.(app, notes) === true;
 }
 
-const editedNotes = ({ edited }: AppState): string[] => (edited === null ? [] : [edited.note]);
+const editedNotes = ({ panes: { edited } }: AppState): string[] => (edited === null ? [] : [edited.note]);
 
 function labelOf(app: AppState, id: AppCommandId, notes: readonly string[], isShownOn: boolean): string {
   const { name, nameWhenOn = name, nameForSeveral = name } = appCommands[id];
@@ -266,8 +272,8 @@ export function isApplicable(app: AppState, id: AppCommandId): boolean {
   const holds = {
     group: true,
     'selected-note': app.notes.selected !== null,
-    'edited-note': app.edited !== null,
-    'two-panes': app.screen === 'notes' && app.panes.other !== undefined,
+    'edited-note': app.panes.edited !== null,
+    'two-panes': app.navigation.screen === 'notes' && app.panes.other !== undefined,
   };
   return hasGroup && holds[needs];
 }
@@ -281,7 +287,7 @@ export function commandForKey(event: KeyboardEvent): AppCommandId | undefined {
 export function runKeyCommand(app: AppState, event: KeyboardEvent): void {
   const { sidebar } = app;
   if (isUnhandledEscape(event) && sidebar.isNarrow && sidebar.isShown) return void toggleSidebar(app);
-  if (isUnhandledEscape(event) && !event.repeat && app.back()) return event.preventDefault();
+  if (isUnhandledEscape(event) && !event.repeat && app.navigation.back()) return event.preventDefault();
   const id = commandForKey(event);
   // The editor takes precedence: on a German keyboard, its Ctrl+Shift+7 is also Ctrl+/.
   if (id === undefined || event.defaultPrevented) return;

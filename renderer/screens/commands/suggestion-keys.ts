@@ -6,7 +6,7 @@ import { i18n } from '../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
 import { shortcutName } from '../../ui/input/shortcuts.ts';
 
-export function goToSuggestion({ edited, toast }: AppState, step: 1 | -1): void {
+export function goToSuggestion({ panes: { edited }, toast }: AppState, step: 1 | -1): void {
   const view = edited?.view ?? null;
   if (view === null) return;
   view.focus();
@@ -18,7 +18,7 @@ export function goToSuggestion({ edited, toast }: AppState, step: 1 | -1): void 
  * decided unseen.
  */
 export function decideSuggestion(app: AppState, decision: Decision): void {
-  const view = app.edited?.view ?? null;
+  const view = app.panes.edited?.view ?? null;
   const key = view?.state.field(activeField) ?? null;
   const suggestion = view === null || key === null ? null : decisionOf(view.state, key);
   if (view === null || key === null || suggestion === null) return goToSuggestion(app, 1);

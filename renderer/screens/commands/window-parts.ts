@@ -11,7 +11,7 @@ const find = (selector: string): HTMLElement | null => document.querySelector<HT
 /** Skips regions with nothing to focus, such as an empty list. Reveals the sidebar if it is hidden. */
 export async function focusNextRegion(app: AppState, step: 1 | -1): Promise<void> {
   const { panes } = app;
-  const shownPanes = app.screen === 'notes' ? panes.all : [];
+  const shownPanes = app.navigation.screen === 'notes' ? panes.all : [];
   const nextPane = focusedPart() === 'page' ? shownPanes[shownPanes.indexOf(panes.focused) + step] : undefined;
   if (nextPane !== undefined) {
     panes.focus(nextPane);
@@ -46,7 +46,7 @@ function focusedPart(): WindowPart {
   return focused.matches('[data-note]') ? 'list' : 'sidebar';
 }
 
-function focusPart({ edited, notes }: AppState, part: WindowPart): boolean {
+function focusPart({ panes: { edited }, notes }: AppState, part: WindowPart): boolean {
   if (part === 'page' && edited?.view && !notes.showsHistory) {
     edited.view.focus();
     return true;

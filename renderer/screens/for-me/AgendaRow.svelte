@@ -41,9 +41,10 @@
     const hasCard = 'sides' in line || ('type' in line && line.type !== 'text');
     const cursor = 'task' in line ? to + 1 : hasCard ? to : from;
     if ('closed' in line && folder === app.groups.shown) {
-      app.requestedThread = { note, thread: line.closed.thread };
-      app.showNote(note, { isBeside: opensToSide(event) });
-    } else if (folder === app.groups.shown) app.openNote(note, [cursor, cursor], { isBeside: opensToSide(event) });
+      app.navigation.requestedThread = { note, thread: line.closed.thread };
+      app.navigation.showNote(note, { isBeside: opensToSide(event) });
+    } else if (folder === app.groups.shown)
+      app.navigation.openNote(note, [cursor, cursor], { isBeside: opensToSide(event) });
     else void app.closing.switchTo(folder, { type: 'note', note, place: [cursor, cursor] });
   }
 </script>

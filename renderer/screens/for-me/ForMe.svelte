@@ -113,16 +113,16 @@
   }
 
   function reopen(row: ForMeRow): void {
-    void app.toasting(() => setDone(row, false));
+    void app.toast.catching(() => setDone(row, false));
   }
 
   async function dismiss(lines: readonly InGroup<InboxDeletion>[] | 'all'): Promise<void> {
-    await app.toasting(() => page.dismiss(lines));
+    await app.toast.catching(() => page.dismiss(lines));
     isAiming = false;
   }
 
   function ticked(task: FinishableLine, box: HTMLInputElement): void {
-    void app.toasting(() => finish([task], wordsOf(task)).finally(() => (box.checked = false)));
+    void app.toast.catching(() => finish([task], wordsOf(task)).finally(() => (box.checked = false)));
   }
 </script>
 
@@ -177,7 +177,7 @@
     type="button"
     class="button quiet"
     data-testid="mark-done"
-    onclick={() => (isDone ? reopen(row) : void app.toasting(() => finish(row, text)))}
+    onclick={() => (isDone ? reopen(row) : void app.toast.catching(() => finish(row, text)))}
     >{isDone ? t.forMe.reopen : t.forMe.markDone}</button
   >
 {/snippet}

@@ -13,7 +13,7 @@
   const t = $derived(i18n.messages);
 
   function open(): void {
-    if (line.folder === app.groups.shown) app.show('recovered-text');
+    if (line.folder === app.groups.shown) app.navigation.show('recovered-text');
     else void app.closing.switchTo(line.folder, { type: 'recovered' });
   }
 </script>

@@ -21,7 +21,7 @@
     const { agreement, disk, members, writable, leader } = status;
     const words = t.condition;
     // The notes screen shows this itself.
-    if (agreement.state === 'reloading' && app.screen !== 'notes') {
+    if (agreement.state === 'reloading' && app.navigation.screen !== 'notes') {
       return { type: 'reloading', title: t.notices.ownNotesDiffer, text: t.notices.ownNotesDifferText };
     }
     if (agreement.state === 'disputed') {

@@ -9,7 +9,7 @@
 
   function showNotes(): void {
     app.projector.isChosen = false;
-    if (app.isPractising) app.show('notes');
+    if (app.navigation.isPractising) app.navigation.show('notes');
   }
 </script>
 
@@ -18,11 +18,16 @@
     <h1 class="title">{t.title}</h1>
     <p class="lead">{t.text}</p>
     <div class="actions">
-      {#if app.isPractising}
-        <button type="button" class="button primary large" onclick={() => app.show('practice')}>{t.toPractice}</button>
+      {#if app.navigation.isPractising}
+        <button type="button" class="button primary large" onclick={() => app.navigation.show('practice')}
+          >{t.toPractice}</button
+        >
       {:else if app.member.cluster !== null && !app.groups.isPrivate}
-        <button type="button" class="button primary large" data-testid="to-raft" onclick={() => app.show('raft')}
-          >{t.toRaft}</button
+        <button
+          type="button"
+          class="button primary large"
+          data-testid="to-raft"
+          onclick={() => app.navigation.show('raft')}>{t.toRaft}</button
         >
       {/if}
       <button type="button" class="button large" data-testid="show-notes" onclick={showNotes}>{t.show}</button>

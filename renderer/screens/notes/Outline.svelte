@@ -57,7 +57,7 @@
   function goTo(place: TextAnchor): void {
     // Other people may have changed the text since the menu opened.
     const anchor = resolveAnchor(view.state.doc, place);
-    app.markPlace();
+    app.navigation.markPlace();
     view.dispatch({ selection: { anchor }, effects: EditorView.scrollIntoView(anchor, { y: 'start', yMargin: 24 }) });
     view.focus();
   }

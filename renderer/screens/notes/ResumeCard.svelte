@@ -46,7 +46,7 @@
   }
 
   function shareNow(): void {
-    void app.toasting(() => app.connection.call('visits.shareNow', { notes: [note] }));
+    void app.toast.catching(() => app.connection.call('visits.shareNow', { notes: [note] }));
     ondone();
   }
 </script>

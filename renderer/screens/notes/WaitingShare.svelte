@@ -17,7 +17,7 @@
   const waits = new DelayedFlag(() => links.length > 0, 600);
 
   function shareNow(): void {
-    void app.toasting(() => app.connection.call('visits.shareNow', { notes: [note] }));
+    void app.toast.catching(() => app.connection.call('visits.shareNow', { notes: [note] }));
     ondone();
   }
 

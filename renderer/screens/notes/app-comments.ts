@@ -21,9 +21,9 @@ export function commentHost(app: AppState, note: string): CommentHost {
       },
       list: async () => (await app.connection.call('threads.closed', { note })).threads,
       takeRequest() {
-        if (app.requestedThread?.note !== note) return null;
-        const { thread } = app.requestedThread;
-        app.requestedThread = null;
+        if (app.navigation.requestedThread?.note !== note) return null;
+        const { thread } = app.navigation.requestedThread;
+        app.navigation.requestedThread = null;
         return thread;
       },
     },

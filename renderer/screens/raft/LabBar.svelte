@@ -4,7 +4,8 @@
   import type { Settings } from '../../../src/api/shell/shell.ts';
   import Icon from '../../ui/Icon.svelte';
   import Segments from '../../ui/Segments.svelte';
-  import { useApp, type Screen } from '../../state/app-state.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import type { Screen } from '../../state/navigation.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import WordsSwitch from '../../lab/WordsSwitch.svelte';
 
@@ -22,7 +23,7 @@
 
   function back(): void {
     if (recording === undefined) app.projector.isChosen = false;
-    app.show(recording === undefined ? 'notes' : app.screen);
+    app.navigation.show(recording === undefined ? 'notes' : app.navigation.screen);
   }
 </script>
 
@@ -46,13 +47,13 @@
         { value: 'raft', name: t.live },
         { value: 'practice', name: t.practice },
       ]}
-      current={app.screen === 'practice' ? 'practice' : 'raft'}
+      current={app.navigation.screen === 'practice' ? 'practice' : 'raft'}
       testId="view"
-      onchoose={(view: Screen) => app.show(view)}
+      onchoose={(view: Screen) => app.navigation.show(view)}
     />
   {/if}
   <span></span>
-  {#if app.screen === 'practice' && recording === undefined}
+  {#if app.navigation.screen === 'practice' && recording === undefined}
     <button
       type="button"
       class="button"

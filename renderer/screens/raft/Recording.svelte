@@ -25,7 +25,7 @@
     // A recording is compressed, and a run of `raftpad check` is plain JSON.
     if (new TextDecoder().decode(bytes.slice(0, 1)) === '{') {
       appPractice.openedRun = { file: new Blob([bytes]) };
-      return app.show('practice');
+      return app.navigation.show('practice');
     }
     decodeRecording(bytes).then(
       ({ recording, endMs }) => (playback = new Playback(recording, endMs)),

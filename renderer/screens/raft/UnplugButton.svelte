@@ -19,7 +19,7 @@
 
   function unplug(): void {
     onunplug?.();
-    void app.toasting(() => app.connection.call('unplug', {}));
+    void app.toast.catching(() => app.connection.call('unplug', {}));
   }
 </script>
 

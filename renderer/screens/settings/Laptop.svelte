@@ -54,7 +54,7 @@
       <p class="hint" data-testid="rename-other-laptop">{t.ownLaptops.renameOther(paused.name, self.name)}</p>
     {/if}
     {#if !app.groups.isPrivate}
-      <button type="button" class="way" data-testid="check-network" onclick={() => app.show('network')}>
+      <button type="button" class="way" data-testid="check-network" onclick={() => app.navigation.show('network')}>
         <Icon name="network" />
         {t.network.open}
         <Icon name="turn" size={16} />

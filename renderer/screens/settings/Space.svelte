@@ -36,7 +36,7 @@
                 <button
                   type="button"
                   class="link one-line"
-                  onclick={() => app.openNote(shownIn.note, [shownIn.at, shownIn.at])}
+                  onclick={() => app.navigation.openNote(shownIn.note, [shownIn.at, shownIn.at])}
                   >{shownIn.title || t.notes.untitled}</button
                 >
               {/if}

@@ -19,7 +19,7 @@
   function show(folder: GroupFolder, isFormer: boolean): void {
     if (folder !== app.groups.shown) void app.closing.switchTo(folder, isFormer ? { type: 'kept' } : undefined);
     else if (isFormer) app.groups.arrival = { type: 'kept' };
-    else app.show('notes');
+    else app.navigation.show('notes');
   }
 </script>
 

@@ -29,7 +29,7 @@
 
   function diagnose(): void {
     shares.page = null;
-    app.show('network');
+    app.navigation.show('network');
   }
 </script>
 

@@ -21,10 +21,10 @@
 
 <button
   type="button"
-  aria-current={app.screen === 'laptops' ? 'page' : undefined}
+  aria-current={app.navigation.screen === 'laptops' ? 'page' : undefined}
   data-testid="nav-cluster"
   data-here="{here}/{all}"
-  onclick={() => app.show('laptops')}
+  onclick={() => app.navigation.show('laptops')}
 >
   <svg width="18" height="18" viewBox="0 0 18 18" aria-hidden="true" focusable="false">
     {#each dots as [x, y], at (at)}<circle cx={x} cy={y} r="2.6" class:faint={at >= lit} />{/each}

@@ -126,7 +126,7 @@
   const meant = (note: string): readonly string[] => (shown.chosen.has(note) ? shown.chosenNotes : [note]);
 
   const hitIn = (note: string): readonly [number, number] | undefined => filter?.query.answer?.get(note)?.match?.place;
-  const openBeside = (note: string): void => app.openNote(note, hitIn(note), { isBeside: true });
+  const openBeside = (note: string): void => app.navigation.openNote(note, hitIn(note), { isBeside: true });
 
   function click(event: MouseEvent, note: string): void {
     if (opensToSide(event)) return openBeside(note);
@@ -135,8 +135,8 @@
     shown.chosen.set([]);
     const place = hitIn(note);
     // When activated with the keyboard, move focus to the editor.
-    if (place !== undefined || event.detail === 0) app.openNote(note, place);
-    else app.showNote(note);
+    if (place !== undefined || event.detail === 0) app.navigation.openNote(note, place);
+    else app.navigation.showNote(note);
   }
 
   function keydown(event: KeyboardEvent & { currentTarget: HTMLElement }, note: string): void {
@@ -159,7 +159,7 @@
     else if (!hasModKey(event)) {
       shown.chosen.set([]);
       // Otherwise, moving on to the next row would replace the other pane's note.
-      if (note !== app.panes.other?.note) app.showNote(note);
+      if (note !== app.panes.other?.note) app.navigation.showNote(note);
     }
     (await reveal(note))?.focus();
   }

@@ -25,7 +25,7 @@
   const people = $derived(app.presence.peopleIn(line.note));
   const links = $derived(app.shares.linksOf(line.note));
   const waits = $derived(app.shares.linksAwaiting(line.note).length > 0);
-  const isOpen = $derived(app.panes.shows(line.note) && app.screen === 'notes');
+  const isOpen = $derived(app.panes.shows(line.note) && app.navigation.screen === 'notes');
   // Any note change updates every row, so only reparse when the title or preview differs.
   const { title, preview } = $derived(line);
   const firstWords = $derived(previewBelowTitle({ title, preview }));

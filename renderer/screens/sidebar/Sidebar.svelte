@@ -5,7 +5,8 @@
   import Faces from '../../ui/people/Faces.svelte';
   import Icon from '../../ui/Icon.svelte';
   import CommandButton from '../commands/CommandButton.svelte';
-  import { useApp, type Screen } from '../../state/app-state.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import type { Screen } from '../../state/navigation.svelte.ts';
   import { sidebarWidths } from '../../state/sidebar-state.svelte.ts';
   import Divider from '../../ui/Divider.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
@@ -23,7 +24,7 @@
   const t = $derived(i18n.messages);
   const search = $derived(command(app, 'search'));
   const laptops = $derived(command(app, 'laptops'));
-  const current = (screen: Screen): 'page' | undefined => (app.screen === screen ? 'page' : undefined);
+  const current = (screen: Screen): 'page' | undefined => (app.navigation.screen === screen ? 'page' : undefined);
   const forMe = $derived(command(app, 'for-me'));
   const hasColumns = $derived(app.sidebar.isWide && (app.tags.tree?.tags.length ?? 0) > 0);
 

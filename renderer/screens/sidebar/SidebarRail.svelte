@@ -15,7 +15,7 @@
   {#if app.sidebar.isNarrow}<strong class="one-line">{app.groups.isPrivate ? t.groups.private : groupName}</strong>{/if}
   <CommandButton id="search" />
   <div class="for-me">
-    <CommandButton id="for-me" aria-current={app.screen === 'for-me' ? 'page' : undefined} />
+    <CommandButton id="for-me" aria-current={app.navigation.screen === 'for-me' ? 'page' : undefined} />
     <NewCount isOnIcon />
   </div>
   <CommandButton id="new-note" disabled={app.notes.creating.busy} />

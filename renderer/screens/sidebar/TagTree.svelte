@@ -80,7 +80,7 @@
   });
 
   $effect(() => {
-    const timer = setTimeout(() => tags.watch(), app.edited?.view ? 0 : longestStartMs);
+    const timer = setTimeout(() => tags.watch(), app.panes.edited?.view ? 0 : longestStartMs);
     return () => clearTimeout(timer);
   });
   $effect(() => {

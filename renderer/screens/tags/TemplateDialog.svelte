@@ -71,7 +71,7 @@
     close();
     // The editor can only take focus once the dialog has closed.
     await tick();
-    app.showNote(note);
+    app.navigation.showNote(note);
     focusEditorWhenReady(app, note, { cursor: firstBlankIn(text) });
   }
 

@@ -1,3 +1,6 @@
+import { failureCode } from '../../client/failure.ts';
+import { i18n } from '../../i18n/i18n.svelte.ts';
+
 export interface ToastAction {
   readonly label: string;
   readonly run: () => void;
@@ -16,6 +19,15 @@ export class ToastState {
   show(text: string, action: ToastAction | null = null): void {
     this.#shown = { text, action };
     this.#isAboutLastStep = false;
+  }
+
+  /** Runs `work`, and shows any failure as a toast. */
+  async catching(work: () => unknown): Promise<void> {
+    try {
+      await work();
+    } catch (error) {
+      this.show(i18n.messages.failures[failureCode(error)]);
+    }
   }
 
   /** Shows a message that says how to undo the last step in a note. */

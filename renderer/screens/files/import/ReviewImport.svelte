@@ -35,7 +35,7 @@
   });
 
   function editor(): EditorView | null {
-    return !isClosed && app.notes.selected === note ? (app.edited?.view ?? null) : null;
+    return !isClosed && app.notes.selected === note ? (app.panes.edited?.view ?? null) : null;
   }
 
   async function addReview(): Promise<ReviewReport | 'changed'> {

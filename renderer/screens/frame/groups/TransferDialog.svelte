@@ -118,7 +118,7 @@
   async function showMerge({ note, place }: DoubtLine): Promise<void> {
     close();
     await tick();
-    app.openNote(note, place);
+    app.navigation.openNote(note, place);
   }
 
   async function confirm(): Promise<void> {

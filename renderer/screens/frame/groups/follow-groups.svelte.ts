@@ -20,7 +20,7 @@ export function followGroups(app: AppState): void {
     (ready) => {
       if (ready === null) return;
       app.groups.arrival = null;
-      void app.toasting(() => arrive(app, ready.arrival, ready.status));
+      void app.toast.catching(() => arrive(app, ready.arrival, ready.status));
     },
   );
 
@@ -66,15 +66,15 @@ async function arrive(app: AppState, arrival: Arrival, { phase }: MemberStatus):
     case 'kept':
       return app.copies.show(app.copies.lines[0]?.copy ?? null);
     case 'recovered':
-      return app.show('recovered-text');
+      return app.navigation.show('recovered-text');
     case 'backups':
       app.files.areBackupsWanted = true;
-      return app.show('settings');
+      return app.navigation.show('settings');
     case 'left':
       return app.toast.show(i18n.messages.groups.left(arrival.groupName));
     case 'note': {
       const [from, to] = arrival.place;
-      return app.openNote(arrival.note, from === undefined || to === undefined ? undefined : [from, to]);
+      return app.navigation.openNote(arrival.note, from === undefined || to === undefined ? undefined : [from, to]);
     }
     case 'backup':
       return await app.openedFiles.open(arrival.ticket);
@@ -82,7 +82,7 @@ async function arrive(app: AppState, arrival: Arrival, { phase }: MemberStatus):
       app.bin.previewed = arrival.note;
       return;
     case 'restore':
-      return await app.restoreNote(arrival.note);
+      return await app.deletion.restoreAndOpen(arrival.note);
     case 'join':
       return await join(app, arrival.link, arrival.laptopName);
     case 'invite':

@@ -91,7 +91,7 @@
     if (text === '' || app.member.cluster === null || app.projector.isOn) return;
     app.search.close();
     app.listFilter.set({ type: 'search', text });
-    app.show('notes');
+    app.navigation.show('notes');
     // Closing returns the focus to the page, which would hide the sidebar of a narrow window again.
     await tick();
     app.sidebar.isShown = true;
@@ -119,7 +119,7 @@
     // Closing returns the focus to the element that had it. After that, the opened note can take it.
     await tick();
     if (hit === undefined) command?.run();
-    else app.openNote(hit.line.note, hit.match?.place, { isBeside: isBeside || app.search.isBeside });
+    else app.navigation.openNote(hit.line.note, hit.match?.place, { isBeside: isBeside || app.search.isBeside });
   }
 
   async function runElsewhere(position: number): Promise<void> {

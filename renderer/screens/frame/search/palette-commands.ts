@@ -32,7 +32,8 @@ export function commandsFor(app: AppState, query: string): readonly CommandView[
 function newNoteCommand(app: AppState, title: string): CommandView {
   const { isBeside } = app.search;
   const usual = command(app, 'new-note');
-  if (title === '') return { ...usual, run: () => void app.toasting(() => createUntitledNote(app, { isBeside })) };
+  if (title === '')
+    return { ...usual, run: () => void app.toast.catching(() => createUntitledNote(app, { isBeside })) };
   const label = i18n.messages.search.newNoteTitled(title);
-  return { ...usual, label, run: () => void app.toasting(() => createNote(app, { title, isBeside })) };
+  return { ...usual, label, run: () => void app.toast.catching(() => createNote(app, { title, isBeside })) };
 }

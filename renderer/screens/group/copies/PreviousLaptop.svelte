@@ -18,7 +18,7 @@
       title={words.title}
       text={words.text}
       testId="previous-laptop"
-      onkeep={() => void app.toasting(() => app.connection.call('dismiss', {}))}
+      onkeep={() => void app.toast.catching(() => app.connection.call('dismiss', {}))}
     />
   {/if}
 </div>

@@ -20,12 +20,12 @@
     // A laptop that only goes offline later is not lost.
     const isOnline = app.member.laptops.some((each) => each.member === member && each.connected);
     answered = isMine && isOnline ? null : member;
-    void app.toasting(() => app.connection.call('setOwnLaptop', { member, isMine }));
+    void app.toast.catching(() => app.connection.call('setOwnLaptop', { member, isMine }));
   }
 
   function rename(): void {
     answered = null;
-    app.show('settings');
+    app.navigation.show('settings');
   }
 </script>
 

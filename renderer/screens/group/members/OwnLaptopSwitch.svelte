@@ -11,7 +11,7 @@
 
   async function change(box: HTMLInputElement): Promise<void> {
     const answer = { member: laptop.member, isMine: box.checked };
-    await app.toasting(() =>
+    await app.toast.catching(() =>
       app.connection.call('setOwnLaptop', answer).catch((error: unknown) => {
         box.checked = isMine;
         throw error;

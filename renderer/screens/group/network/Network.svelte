@@ -31,11 +31,11 @@
 
   $effect(() => network.watch());
   $effect(() => {
-    if (isJoining) app.show('notes');
+    if (isJoining) app.navigation.show('notes');
   });
 </script>
 
-<SoloScreen title={t.network.title} top="17vh" onback={() => app.back()}>
+<SoloScreen title={t.network.title} top="17vh" onback={() => app.navigation.back()}>
   <Failure of={network} testId="network-failure" />
   {#if report === null}
     {#if network.failure === null}<Spinner label={t.network.looking} />{/if}

@@ -37,7 +37,7 @@
     await starting.run(async () => {
       const { keptIn } = await app.connection.call('backup.startAnew', {});
       app.notices.add({ type: 'started-anew', keptIn });
-      app.show('notes');
+      app.navigation.show('notes');
     });
   }
 </script>

@@ -61,7 +61,7 @@
         type="button"
         class="button quiet large"
         data-testid="not-now"
-        onclick={() => app.putOffDecision(elsewhere.epoch)}
+        onclick={() => app.postponedEpochs.add(elsewhere.epoch)}
       >
         {words.notNow}
       </button>

@@ -23,7 +23,7 @@
   async function start(): Promise<void> {
     await starting.run(async () => {
       await app.connection.call('backup.startAnew', { clusterName: clusterName.trim() });
-      app.show('notes');
+      app.navigation.show('notes');
     });
   }
 </script>

@@ -23,12 +23,17 @@
   $effect(() => app.connection.on('bin', () => void recovered.load()));
 </script>
 
-<SoloScreen top={texts?.length === 0 ? undefined : '24px'} onback={() => app.show('notes')}>
+<SoloScreen top={texts?.length === 0 ? undefined : '24px'} onback={() => app.navigation.show('notes')}>
   <section data-testid="recovered-texts">
     {#if texts?.length === 0}
       <h1 class="title">{words.recoveredNone}</h1>
       <p class="lead" role="status" data-testid="recovered-none">{words.recoveredNoneText}</p>
-      <button type="button" class="button primary large" data-testid="to-notes" onclick={() => app.show('notes')}>
+      <button
+        type="button"
+        class="button primary large"
+        data-testid="to-notes"
+        onclick={() => app.navigation.show('notes')}
+      >
         {words.back}
       </button>
     {:else}

@@ -48,7 +48,8 @@
         <button
           type="button"
           class="button large"
-          onclick={() => void app.toasting(() => app.connection.call('dismiss', {}))}>{words.copied.startEmpty}</button
+          onclick={() => void app.toast.catching(() => app.connection.call('dismiss', {}))}
+          >{words.copied.startEmpty}</button
         >
       {/if}
     </div>

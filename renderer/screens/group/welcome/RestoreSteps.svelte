@@ -30,7 +30,7 @@
       onclick={() => void app.restore.leave()}>{isDone ? words.open : words.later}</button
     >
     {#if toJoin.length > 0}
-      <button type="button" class="link" data-testid="find-out-why" onclick={() => app.show('network')}
+      <button type="button" class="link" data-testid="find-out-why" onclick={() => app.navigation.show('network')}
         >{i18n.messages.welcome.nearby.cannotFind}</button
       >
     {/if}

@@ -81,8 +81,11 @@
     >
   </Fold>
   <div class="fold">
-    <button type="button" class="row-button" data-testid="practice-without-group" onclick={() => app.show('practice')}
-      ><Icon name="flask" />{i18n.messages.lab.practiceWithRaft}</button
+    <button
+      type="button"
+      class="row-button"
+      data-testid="practice-without-group"
+      onclick={() => app.navigation.show('practice')}><Icon name="flask" />{i18n.messages.lab.practiceWithRaft}</button
     >
   </div>
   <FormerGroups />

@@ -85,7 +85,7 @@
     if (shown === null) return;
     const { index } = shown.line;
     if (!(await app.shares.allows({ type: 'restore-version', note, index }))) return;
-    await app.toasting(async () => {
+    await app.toast.catching(async () => {
       await restoreVersion(app, note, index);
       history.select(null);
     });

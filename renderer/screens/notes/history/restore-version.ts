@@ -12,7 +12,7 @@ export async function restoreVersion(app: AppState, note: string, index: number)
     run(): void {
       session?.undo();
       // Reopen the note in case the user has switched away, because a closed note sends no edits.
-      app.show('notes');
+      app.navigation.show('notes');
       app.notes.select(note);
       app.openNotes.reveal(note);
     },

@@ -23,7 +23,7 @@
     aria-posinset={index + 1}
     aria-setsize={links.length}
     {...attributes}
-    onclick={(event) => app.openNote(link.note, link.place, { isBeside: opensToSide(event) })}
+    onclick={(event) => app.navigation.openNote(link.note, link.place, { isBeside: opensToSide(event) })}
     ><Icon name="link" /><span class="one-line" dir="auto">{link.title || t.notes.untitled}</span></button
   >
 {/each}

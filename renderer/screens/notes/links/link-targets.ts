@@ -21,7 +21,7 @@ export function linkTargets(app: AppState, note: string): LinkTargets {
       ),
     people: () => app.member.mentionable,
     names: () => app.member.names,
-    openLink: (link, isBeside) => void app.toasting(() => openLink(app, note, link, isBeside)),
+    openLink: (link, isBeside) => void app.toast.catching(() => openLink(app, note, link, isBeside)),
     openTag(tag) {
       app.tags.show(tag);
       app.sidebar.isShown = true;
@@ -46,9 +46,9 @@ async function openLink(
     const deleted = found?.inBin === undefined ? undefined : await binLineOf(app, found.inBin);
     return deleted === undefined ? offerNewNote(app, title.trim(), isBeside) : explainDeletedNote(app, deleted);
   }
-  if (heading === null) return app.openNote(note, undefined, { isBeside });
+  if (heading === null) return app.navigation.openNote(note, undefined, { isBeside });
   const { text } = await app.connection.call('notes.read', { note, local: true });
-  app.openNote(note, placeOf(heading, text), { isBeside });
+  app.navigation.openNote(note, placeOf(heading, text), { isBeside });
 }
 
 /** Undefined if the bin hides the note from a guest. */
@@ -60,13 +60,17 @@ function explainDeletedNote(app: AppState, { note, title, moved }: BinLine): voi
   const { groups, organizing, bin, notes } = i18n.messages;
   const name = title || notes.untitled;
   if (moved === true) app.toast.show(groups.movedAway.link(name));
-  else app.toast.show(organizing.noteInBin(name), { label: bin.restore, run: () => void app.restoreNote(note) });
+  else
+    app.toast.show(organizing.noteInBin(name), {
+      label: bin.restore,
+      run: () => void app.deletion.restoreAndOpen(note),
+    });
 }
 
 function offerNewNote(app: AppState, title: string, isBeside: boolean): void {
   const { missingNote, createNote: label } = i18n.messages.organizing;
   const create = (): Promise<string> => createNote(app, { title, isBeside });
-  app.toast.show(missingNote(title), { label, run: () => void app.toasting(create) });
+  app.toast.show(missingNote(title), { label, run: () => void app.toast.catching(create) });
 }
 
 function placeOf(heading: string, text: string): Range | undefined {

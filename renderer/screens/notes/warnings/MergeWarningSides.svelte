@@ -49,7 +49,7 @@
     const [words, { note, doubt: id }] = [t, warning];
     const call = (): Promise<unknown> => app.connection.call('doubts.settle', { note, doubt: id, take });
     view.focus();
-    await app.toasting(async () => {
+    await app.toast.catching(async () => {
       const isReplaced = await app.openNotes.sessionOf(note)?.undoable(call, () => undefined);
       if (isReplaced === true) app.toast.showStep(words.taken(shortcutName(editorKeys.undo)));
       else app.toast.show(words.kept);

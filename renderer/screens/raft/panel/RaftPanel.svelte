@@ -30,7 +30,7 @@
 
   async function openRaftPage(): Promise<void> {
     await app.settings.borrowRaftTerms();
-    app.show('raft');
+    app.navigation.show('raft');
   }
 </script>
 

@@ -24,7 +24,7 @@
       type="checkbox"
       checked={isOn}
       data-testid="slow-motion"
-      onchange={() => void app.toasting(() => app.settings.change({ slowMotion: !isOn }))}
+      onchange={() => void app.toast.catching(() => app.settings.change({ slowMotion: !isOn }))}
     />{t.label}
   </label>
   {#if replayed?.type === 'election'}

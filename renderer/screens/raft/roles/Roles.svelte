@@ -30,7 +30,7 @@
       <h2>{t.live.members.title}</h2>
       <Standing {cluster} />
     </div>
-    <button type="button" class="link" data-testid="to-laptops" onclick={() => app.show('laptops')}
+    <button type="button" class="link" data-testid="to-laptops" onclick={() => app.navigation.show('laptops')}
       >{t.live.members.toLaptops}</button
     >
   </header>
