@@ -1,0 +1,44 @@
+<!-- An open note's comments, suggestions and conflicts, together with the merge warnings that the member keeps for it. -->
+<script lang="ts">
+  import { onDestroy, untrack } from 'svelte';
+  import Comments from '../../review/Comments.svelte';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import type { NoteEditing } from './note-editing.svelte.ts';
+  import MergeWarningSides from './warnings/MergeWarningSides.svelte';
+  import { OpenWarnings } from './warnings/open-warnings.ts';
+
+  let { editing, isCovered }: { editing: NoteEditing; isCovered: boolean } = $props();
+  const { note, host } = untrack(() => editing);
+  const app = useApp();
+  const { view, session, phase } = $derived(editing);
+
+  const warnings = new OpenWarnings(app.connection, note);
+  let areWarningsKnown = $state(false);
+  void warnings.loaded.then(() => (areWarningsKnown = true));
+  $effect(() => {
+    if (view !== null && session !== null && phase.type === 'open') warnings.showIn(view, session);
+  });
+  onDestroy(() => warnings.stop());
+
+  /** Whether the note shows a conflict or merge warning card, which makes a notice redundant. */
+  let hasQuestions = $state(false);
+  $effect(() => {
+    if (hasQuestions && !isCovered) app.notices.dismissQuestionsIn(note);
+  });
+</script>
+
+{#if view !== null}
+  {@const shown = view}
+  {#key view}
+    <Comments
+      {view}
+      {host}
+      isReadOnly={editing.isDeleted}
+      isOpening={phase.type === 'opening' || !areWarningsKnown}
+      onquestions={(count: number) => (hasQuestions = count > 0)}
+      awaitsWarnings={areWarningsKnown && warnings.hasAny}
+    >
+      {#snippet warningCard(card, isActive)}<MergeWarningSides view={shown} {card} {isActive} />{/snippet}
+    </Comments>
+  {/key}
+{/if}
