@@ -10,13 +10,13 @@ const intervalMs = 10_000;
 /** Tries each network that the laptop joins, because the app may start without Wi-Fi. */
 export function requestLocalNetworks(): void {
   let known: readonly string[] = [];
-  const look = (): void => {
+  const check = (): void => {
     const present = ownAddresses();
     if (present.some((address) => !known.includes(address))) sendEmptyMdnsPacket();
     known = present;
   };
-  look();
-  setInterval(look, intervalMs).unref();
+  check();
+  setInterval(check, intervalMs).unref();
 }
 
 function ownAddresses(): string[] {

@@ -5,7 +5,8 @@ import { app, screen } from 'electron';
 export function joinDemoIfAsked(): void {
   const tileMatch = /^(\d)\/([1-9])$/.exec(process.env['RAFTPAD_DEMO_TILE'] ?? '');
   if (tileMatch === null) return;
-  const [position, count] = [Number(tileMatch[1]), Number(tileMatch[2])];
+  const position = Number(tileMatch[1]);
+  const count = Number(tileMatch[2]);
   app.once('browser-window-created', (_event, window) => setImmediate(() => tile(window, position, count)));
   // Development mode does this for every app, tiled or not.
   if (!__DEVELOPMENT__) quitWithParent();

@@ -12,7 +12,8 @@ export type Range = readonly [from: number, to: number];
 
 /** Returns the changes from the member's text to the editor's. */
 function localEdits(state: EditorState): readonly { readonly changes: ChangeSet }[] {
-  const [{ unconfirmed }, held] = [syncProgressOf(state), heldTextOf(state)];
+  const { unconfirmed } = syncProgressOf(state);
+  const held = heldTextOf(state);
   return held === null ? unconfirmed : [...unconfirmed, { changes: changesFromShared(held) }];
 }
 

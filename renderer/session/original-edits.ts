@@ -47,7 +47,8 @@ export class OriginalEdits {
   /** Returns nothing if the edits are too large to send twice. */
   toPush(state: EditorState): Pick<Params<'notes.push'>, 'original'> {
     this.#addTyped(state);
-    const [own, back] = [this.#own, this.#back];
+    const own = this.#own;
+    const back = this.#back;
     for (const { changes, isOwn } of this.#steps.splice(0)) {
       if (isOwn) own.include(changes);
       else own.exclude(changes);

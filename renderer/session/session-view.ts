@@ -27,10 +27,10 @@ export interface Editor {
 
 export type SessionState =
   | { readonly type: 'opening' }
-  /** `unkept` is why the latest changes couldn't be persisted yet. They will be retried. */
+  /** `unsaved` is why the latest changes couldn't be persisted yet. They will be retried. */
   | {
       readonly type: 'open';
-      readonly unkept: FailureCode | null;
+      readonly unsaved: FailureCode | null;
       /** Why the latest changes were rejected and rolled back. They are in neither the editor nor the note. */
       readonly refused: FailureCode | null;
     }

@@ -10,7 +10,7 @@ type ClosingShell = Pick<Shell, 'onClosing' | 'closing' | 'showGroup'>;
 export type ClosingStep =
   | { readonly type: 'open' }
   /** Asking what to do with text that exists only in this window. */
-  | { readonly type: 'unkept'; readonly texts: UnsavedTexts; readonly isSwitch: boolean }
+  | { readonly type: 'unsaved'; readonly texts: UnsavedTexts; readonly isSwitch: boolean }
   /** Asking whether to switch groups, which would lose an import's report. */
   | { readonly type: 'importing' }
   /** Asking about one group's guests, who may be gone by the next launch. `later` lists the remaining groups. */
@@ -88,7 +88,7 @@ export class ClosingState {
     while (this.#openNotes.unsettled().length > 0 && performance.now() < untilMs);
     if (this.#switch !== wanted) return;
     const texts = [...this.#openNotes.unsettled(), ...this.#refusedTexts(), ...words];
-    if (texts.length > 0) this.#step = { type: 'unkept', texts, isSwitch: true };
+    if (texts.length > 0) this.#step = { type: 'unsaved', texts, isSwitch: true };
     else if (this.#window.isImporting) this.#step = { type: 'importing' };
     else await this.proceed();
   }
@@ -175,7 +175,7 @@ export class ClosingState {
     const refused = this.#refusedTexts().filter(({ text }) => !seen.includes(text));
     const texts = [...this.#openNotes.unsettled(), ...refused, ...words];
     if (texts.length === 0) return await this.proceed();
-    this.#step = { type: 'unkept', texts, isSwitch: false };
+    this.#step = { type: 'unsaved', texts, isSwitch: false };
     return undefined;
   }
 }

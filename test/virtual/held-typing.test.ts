@@ -90,7 +90,7 @@ describe.each(['has a full disk', 'is reopening the note'])('an edit that is hel
     else await time.finish(window.session.open());
     await time.pass(10_000);
     const { text } = await time.finish(ana.call('notes.open', { note }));
-    expect([window.text, window.session.state]).toMatchObject([text, { unkept: null }]);
+    expect([window.text, window.session.state]).toMatchObject([text, { unsaved: null }]);
     return text.replace('\n\nEnd.', '');
   }
 

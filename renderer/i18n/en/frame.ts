@@ -45,7 +45,7 @@ export const frameEn = {
     /** Shown when there is no majority. A banner says who is offline. */
     waiting: 'Saved here',
     reconnecting: 'Reconnecting…',
-    unkept: 'Your latest changes are not saved yet',
+    unsaved: 'Your latest changes are not saved yet',
 
     openHint: (shortcut: string): string => `Choose one on the left, or search with ${shortcut}.`,
 
@@ -136,9 +136,9 @@ export const frameEn = {
     alone: 'Raftpad is closing its files.',
     nowText: 'This takes a few seconds. Your notes are safe.',
     now: 'Close now',
-    unkept: (notes: number): string =>
+    unsaved: (notes: number): string =>
       notes === 1 ? 'Your latest changes to a note are not saved' : 'Your latest changes to some notes are not saved',
-    unkeptText: 'Copy the text before you close Raftpad. If the disk is full, you can also free up some space.',
+    unsavedText: 'Copy the text before you close Raftpad. If the disk is full, you can also free up some space.',
     stay: 'Keep open',
     closeAnyway: 'Close without saving',
   },

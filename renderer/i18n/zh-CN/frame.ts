@@ -38,7 +38,7 @@ export const frameZhCN: typeof frameEn = {
     othersSlow: '已保存在本机，其他电脑较慢',
     waiting: '已保存在本机',
     reconnecting: '正在重新连接…',
-    unkept: '最近的修改还没有保存',
+    unsaved: '最近的修改还没有保存',
 
     openHint: (shortcut) => `在左侧选择一篇，或按 ${shortcut} 搜索。`,
 
@@ -126,8 +126,8 @@ export const frameZhCN: typeof frameEn = {
     alone: 'Raftpad 正在关闭文件。',
     nowText: '需要几秒钟。你的笔记不会丢失。',
     now: '立即关闭',
-    unkept: (notes) => (notes === 1 ? '有一篇笔记的最新修改尚未保存' : '有多篇笔记的最新修改尚未保存'),
-    unkeptText: '请先复制文字，再关闭 Raftpad。如果磁盘已满，也可以先腾出空间。',
+    unsaved: (notes) => (notes === 1 ? '有一篇笔记的最新修改尚未保存' : '有多篇笔记的最新修改尚未保存'),
+    unsavedText: '请先复制文字，再关闭 Raftpad。如果磁盘已满，也可以先腾出空间。',
     stay: '暂不关闭',
     closeAnyway: '不保存并关闭',
   },

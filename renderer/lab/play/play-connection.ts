@@ -12,10 +12,10 @@ export async function fetchCodeVersion(): Promise<string | null> {
   return (await (await fetchBody(playPaths.codeVersion))?.text()) ?? null;
 }
 
-/** Calls `look` now and then every second, until the returned function is called. */
-export function pollCode(look: () => Promise<void>): () => void {
-  const timer = setInterval(() => void look(), 1_000);
-  void look();
+/** Calls `refresh` now and then every second, until the returned function is called. */
+export function pollCode(refresh: () => Promise<void>): () => void {
+  const timer = setInterval(() => void refresh(), 1_000);
+  void refresh();
   return () => clearInterval(timer);
 }
 

@@ -333,7 +333,8 @@ export class LabSession {
     const { progress, shownMs, isSolving } = this;
     if (progress === null) return null;
     const { lesson, position, start, done } = progress;
-    const [ticked, answer] = [progress.doneAt(shownMs), progress.answerAt(shownMs)];
+    const ticked = progress.doneAt(shownMs);
+    const answer = progress.answerAt(shownMs);
     const isWaiting = progress.holdsTime && shownMs >= this.lab.nowMs;
     const isUntouched = shownMs >= start.atMs && shownMs < progress.firstEventMs;
     const isStuck =

@@ -23,8 +23,8 @@
     <div class="opening"><Spinner label={t.notes.opening} /></div>
   {:else if phase.type === 'reopening'}
     {#if !app.earlyStart.isWaiting}<p class="warn">{t.notes.reopening}</p>{/if}
-  {:else if phase.type === 'open' && phase.unkept !== null}
-    <p class="warn" data-testid="unkept">{t.notes.unkept} {t.failures[phase.unkept]}</p>
+  {:else if phase.type === 'open' && phase.unsaved !== null}
+    <p class="warn" data-testid="unkept">{t.notes.unsaved} {t.failures[phase.unsaved]}</p>
   {:else if editing.isTooLong}
     <p class="warn" data-testid="unkept">{t.notes.refused} {t.failures['too-large']}</p>
   {:else if phase.type === 'open' && phase.refused !== null}

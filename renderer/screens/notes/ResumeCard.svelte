@@ -35,12 +35,11 @@
   function partsOf({ text, added }: LineWithNewWords): { readonly text: string; readonly isAdded: boolean }[] {
     const edges = [0, ...added.flat(), text.length];
     return edges.slice(1).map((to, index) => {
-      const [part, isAdded] = [text.slice(edges[index], to), index % 2 === 1];
+      const part = text.slice(edges[index], to);
+      const isAdded = index % 2 === 1;
       if (isAdded || part.length <= 2 * contextLength) return { text: part, isAdded };
-      const [start, end] = [
-        part.slice(0, surrogateSafeLength(part, contextLength)),
-        part.slice(surrogateSafeLength(part, part.length - contextLength)),
-      ];
+      const start = part.slice(0, surrogateSafeLength(part, contextLength));
+      const end = part.slice(surrogateSafeLength(part, part.length - contextLength));
       return { text: `${index === 0 ? '' : start}…${to === text.length ? '' : end}`, isAdded };
     });
   }

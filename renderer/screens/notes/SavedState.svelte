@@ -27,7 +27,7 @@
   const t = $derived(i18n.messages.window);
   const cluster = $derived(app.member.cluster);
   const waitingEdits = $derived(app.member.status?.waitingEdits ?? 0);
-  const isUnkept = $derived(app.notes.unkept.length > 0);
+  const isUnsaved = $derived(app.notes.unsaved.length > 0);
   const draft = $derived(line?.draftHolders ?? null);
   const files = $derived.by(() => {
     const note = line?.note ?? '';
@@ -39,7 +39,7 @@
   /** The member has yet to say what is saved, but it is expected at any moment. */
   const isEarly = $derived(app.member.isRecorded && !app.member.isDown);
   const standing = $derived.by(() => {
-    if (isUnkept) return 'unkept';
+    if (isUnsaved) return 'unsaved';
     if (hasUnpublished) return 'typing';
     if (isEarly) return 'saving';
     if (!app.member.connected) return 'unknown';
@@ -51,7 +51,7 @@
     i18n.isTechnical && !app.member.isRecorded && standing === 'safe' && app.settings.current?.showRaftPanel !== true,
   );
   const icons = {
-    unkept: 'warning',
+    unsaved: 'warning',
     typing: 'suggest',
     unknown: 'info',
     saving: 'again',
@@ -84,7 +84,7 @@
   function sentence(status: ClusterStatus): string {
     const { members, writable, slow, commitIndex } = status;
     const { delivery, connected } = app.member;
-    if (isUnkept) return t.unkept;
+    if (isUnsaved) return t.unsaved;
     if (hasUnpublished) return i18n.messages.comments.mode.unsent;
     if (isEarly) return t.saving;
     if (!connected) return t.reconnecting;
@@ -105,7 +105,7 @@
   }
 </script>
 
-{#if cluster !== null && (!isEarly || isUnkept || hasUnpublished || saving.holds)}
+{#if cluster !== null && (!isEarly || isUnsaved || hasUnpublished || saving.holds)}
   <span
     class="saved"
     role="status"
@@ -143,7 +143,7 @@
   [data-standing='safe'] > :global(svg) {
     color: var(--accent);
   }
-  [data-standing='unkept'] {
+  [data-standing='unsaved'] {
     color: var(--warn);
   }
 </style>

@@ -6,7 +6,8 @@ import EnlargedPicture from './EnlargedPicture.svelte';
 
 /** Opens an image in the lightbox. Returns false if it has not been downloaded yet. */
 export function enlarge(images: PictureSource, name: string, label: string): boolean {
-  const [line, address] = [images.find(name), images.addressOf(name)];
+  const line = images.find(name);
+  const address = images.addressOf(name);
   if (line === null || address === null) return false;
   showEnlarged({ address, label, width: line.width, height: line.height, background: 'transparent' });
   return true;

@@ -33,7 +33,8 @@
   }
 
   /** These cannot clash with real tags, which never contain spaces. */
-  const [allNotes, untagged] = ['all notes', 'no tag'];
+  const allNotes = 'all notes';
+  const untagged = 'no tag';
   /** Building the tree reads every note, so wait up to this long to let the open note load first. */
   const longestStartMs = 500;
 
@@ -141,7 +142,8 @@
   /** Returns the first child, the parent, or the next tag that begins with the typed letter. */
   function relativeOf(row: TreeRow, { key, ctrlKey, metaKey }: KeyboardEvent): TreeRow | undefined {
     const index = rows.indexOf(row);
-    const [above, below] = [rows.slice(0, index), rows.slice(index + 1)];
+    const above = rows.slice(0, index);
+    const below = rows.slice(index + 1);
     if (key === 'ArrowRight') return row.isUnfolded === true ? below[0] : undefined;
     if (key === 'ArrowLeft') return above.filter(({ level }) => level < row.level).at(-1);
     if (key.length !== 1 || ctrlKey || metaKey) return undefined;
@@ -155,7 +157,8 @@
 
   /** Returns what dropping on a row would do, or null. Notes lose the tag whose list they were dragged from. */
   function dropOn(event: DragEvent, { id, branch }: TreeRow): Drop | null {
-    const [moved, from] = [dragged, app.listFilter.tag];
+    const moved = dragged;
+    const from = app.listFilter.tag;
     if (moved !== null && hasDragPayload(event, 'tag')) {
       const parent = branch?.name ?? null;
       const staysAsItIs = tagKey(nestedTag(moved.name, parent)) === moved.tag;

@@ -27,7 +27,7 @@ export class NoteListState {
   /** Called for each list entry that a change replaces. */
   onReplace: (before: NoteLine, after: NoteLine) => void = () => undefined;
   readonly #lastTitles: Record<string, string> = {};
-  #unkept = $state.raw<readonly string[]>([]);
+  #unsaved = $state.raw<readonly string[]>([]);
   /** Changes batched during an import. Rendering new rows four times a second would take as long as the import itself. */
   #heldBack: ListChange[] = [];
   #holding: ReturnType<typeof setTimeout> | null = null;
@@ -65,12 +65,12 @@ export class NoteListState {
   }
 
   /** The IDs of notes whose latest changes couldn't be saved to disk, and so exist only in this window. */
-  get unkept(): readonly string[] {
-    return this.#unkept;
+  get unsaved(): readonly string[] {
+    return this.#unsaved;
   }
 
-  takeUnkept(notes: ReadonlySet<string>): void {
-    this.#unkept = [...notes];
+  takeUnsaved(notes: ReadonlySet<string>): void {
+    this.#unsaved = [...notes];
   }
 
   select(note: string): void {

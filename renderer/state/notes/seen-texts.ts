@@ -67,7 +67,8 @@ function legacyIndex(): IndexEntry[] | null {
 
 /** Returns this group's texts, oldest first, or null if every group has been migrated. */
 function legacyTexts(): ViewedText[] | null {
-  const [index, prefix] = [legacyIndex(), legacyPrefix()];
+  const index = legacyIndex();
+  const prefix = legacyPrefix();
   if (index === null) return null;
   return index.reverse().flatMap(([key]) => {
     const text = key.startsWith(prefix) ? remembered(key) : null;

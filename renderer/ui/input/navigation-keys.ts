@@ -27,7 +27,8 @@ export function indexAfterKey(
   const step = steps[key];
   if (step === undefined || altKey || count === 0) return undefined;
   if (kind === 'options' && !Number.isFinite(step)) return undefined;
-  const [next, last] = [index + step, count - 1];
+  const next = index + step;
+  const last = count - 1;
   if (kind !== 'list' && Math.abs(step) === 1) return next < 0 ? last : next % count;
   return Math.max(0, Math.min(last, next));
 }

@@ -53,7 +53,7 @@ export class VisitorNotes {
       connection,
       onLost: ({ note }) => this.#park(note),
       titleOf: (note) => this.#titleOf(note),
-      unkeptChanged: () => undefined,
+      unsavedChanged: () => undefined,
       onUnconfirmed: (note, unsent) => this.#giveBack(note, unsent),
       onRefused: (note, texts) => this.offer(texts.map((lines) => ({ title: this.#titleOf(note), lines }))),
     });

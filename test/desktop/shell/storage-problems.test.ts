@@ -188,7 +188,7 @@ describe('the window shows', () => {
       await app.get('nav-cluster').click();
       await app.closeWindow();
       await app.get('unkept-note').filter({ hasText: 'Camp' }).waitFor();
-      await check('close-unkept');
+      await check('close-unsaved');
       await app.get('cancel-button').click();
       await app.openNote('Camp');
       await app.untilText('Tents and pegs, not kept');

@@ -152,7 +152,7 @@ describe('an open note', () => {
     expect([client.text, document.text.toString(), client.state]).toEqual([
       'text!',
       'text!',
-      { type: 'open', unkept: null, refused: null },
+      { type: 'open', unsaved: null, refused: null },
     ]);
   });
 
@@ -162,10 +162,13 @@ describe('an open note', () => {
     document.failNextPush = 'storage-failed';
     client.type(4, 4, '!');
     await client.settle();
-    expect([client.text, client.state]).toEqual(['text!', { type: 'open', unkept: 'storage-failed', refused: null }]);
+    expect([client.text, client.state]).toEqual(['text!', { type: 'open', unsaved: 'storage-failed', refused: null }]);
     client.type(5, 5, '!');
     await client.settle();
-    expect([document.text.toString(), client.state]).toEqual(['text!!', { type: 'open', unkept: null, refused: null }]);
+    expect([document.text.toString(), client.state]).toEqual([
+      'text!!',
+      { type: 'open', unsaved: null, refused: null },
+    ]);
   });
 
   test('holds back events while the editor is reading phone input, then applies them all automatically', async () => {

@@ -14,7 +14,7 @@ class Window {
   readonly notes: OpenNotes;
   readonly lost: object[] = [];
   readonly unconfirmed: string[] = [];
-  unkept: string[] = [];
+  unsaved: string[] = [];
   session: DocumentSession | null = null;
   readonly #connected: (() => void)[] = [];
 
@@ -33,7 +33,7 @@ class Window {
       connection,
       onLost: (lost) => void this.lost.push(lost),
       titleOf: () => 'Camp',
-      unkeptChanged: (unkept) => (this.unkept = [...unkept]),
+      unsavedChanged: (unsaved) => (this.unsaved = [...unsaved]),
       ...(isVisitor && { onUnconfirmed: (_note, unsent) => void this.unconfirmed.push(unsentLines(unsent)) }),
     });
   }
@@ -102,13 +102,13 @@ describe('a note that is closed', () => {
   test('while the disk is full still saves its last edits once there is space', async () => {
     const { document, window } = await typeOnFullDisk();
     window.leave();
-    expect(window.unkept).toEqual([note]);
+    expect(window.unsaved).toEqual([note]);
     expect(window.notes.unsettled()).toEqual([{ note, title: 'Camp', text: 'kept, not kept' }]);
     document.refusal = null;
     vi.advanceTimersByTime(2_000);
     await window.client.settle();
     expect(document.text.toString()).toBe('kept, not kept');
-    expect([window.unkept, window.notes.unsettled(), window.lost]).toEqual([[], [], []]);
+    expect([window.unsaved, window.notes.unsettled(), window.lost]).toEqual([[], [], []]);
   });
 
   test("and reopened shows the last input and other people's later edits", async () => {
@@ -118,13 +118,13 @@ describe('a note that is closed', () => {
     await window.client.settle();
     await window.open();
     expect(window.client.text).toBe('Bo: kept, not kept');
-    expect(window.client.state).toEqual({ type: 'open', unkept: 'disk-full', refused: null });
+    expect(window.client.state).toEqual({ type: 'open', unsaved: 'disk-full', refused: null });
     window.type(18, '!');
     document.refusal = null;
     vi.advanceTimersByTime(2_000);
     await window.client.settle();
     expect(document.text.toString()).toBe('Bo: kept, not kept!');
-    expect(window.unkept).toEqual([]);
+    expect(window.unsaved).toEqual([]);
   });
 
   test('while the member is down still saves its last edits after the restart', async () => {
@@ -134,11 +134,11 @@ describe('a note that is closed', () => {
     document.restart();
     window.type(3, ' two');
     window.leave();
-    expect(window.unkept).toEqual([note]);
+    expect(window.unsaved).toEqual([note]);
     window.reconnect();
     await window.client.settle();
     expect(document.text.toString()).toBe('one two');
-    expect([window.unkept, window.notes.unsettled()]).toEqual([[], []]);
+    expect([window.unsaved, window.notes.unsettled()]).toEqual([[], []]);
   });
 
   test('while a batch is in flight still sends its remaining edits', async () => {
@@ -158,7 +158,7 @@ describe('a note that is closed', () => {
     document.delete();
     await window.client.settle();
     expect(window.lost).toMatchObject([{ title: 'Camp', text: 'kept, not kept' }]);
-    expect([window.unkept, window.notes.unsettled()]).toEqual([[], []]);
+    expect([window.unsaved, window.notes.unsettled()]).toEqual([[], []]);
   });
 
   test('without unsaved text is closed at once', async () => {

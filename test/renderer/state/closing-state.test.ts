@@ -32,5 +32,5 @@ it.each(['stranded', 'returned'] as const)('quitting offers text that is %s whil
     },
   );
   onClosing.mock.calls[0]![0]('app');
-  await expect.poll(() => closing.step).toEqual({ type: 'unkept', texts: [typed], isSwitch: false });
+  await expect.poll(() => closing.step).toEqual({ type: 'unsaved', texts: [typed], isSwitch: false });
 });

@@ -41,7 +41,8 @@
   );
 
   async function save(): Promise<void> {
-    const [wasWarned, named] = [checks.unsettled.length > 0, unclear.map(({ note }) => note)];
+    const wasWarned = checks.unsettled.length > 0;
+    const named = unclear.map(({ note }) => note);
     await checked;
     // A colleague may have broken a remark since the dialog opened.
     if (format !== 'markdown') await check();

@@ -13,7 +13,7 @@
 <ConfirmDialog
   title={words.importing.title}
   confirmLabel={words.importing.proceed}
-  cancelLabel={words.unkept.stay}
+  cancelLabel={words.unsaved.stay}
   action={switching}
   danger={false}
   onconfirm={() => void switching.run(() => app.closing.proceed())}

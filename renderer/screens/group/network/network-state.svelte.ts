@@ -36,14 +36,14 @@ export class NetworkState extends Query<NetworkReport> {
   watch(): () => void {
     let timer: ReturnType<typeof setTimeout> | null = null;
     let watching = true;
-    const look = async (): Promise<void> => {
+    const refresh = async (): Promise<void> => {
       await this.load();
-      if (watching) timer = setTimeout(() => void look(), everyMs);
+      if (watching) timer = setTimeout(() => void refresh(), everyMs);
     };
     const deafen = this.#connection.on('peerTest', (test) => {
       if (this.#tests.has(test.target)) this.#tests.set(test.target, test);
     });
-    void look();
+    void refresh();
     return () => {
       watching = false;
       if (timer !== null) clearTimeout(timer);

@@ -46,7 +46,8 @@
     if (isSettling) return;
     isSettling = true;
     // Capture these, because the card is unmounted before the call returns.
-    const [words, { note, doubt: id }] = [t, warning];
+    const words = t;
+    const { note, doubt: id } = warning;
     const call = (): Promise<unknown> => app.connection.call('doubts.settle', { note, doubt: id, take });
     view.focus();
     await app.toast.catching(async () => {

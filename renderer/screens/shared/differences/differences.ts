@@ -71,7 +71,8 @@ export function highlightDifferences(
 
 /** Returns the lines around a position at which a button might not be drawn: in a bullet, a picture, a formula or a diagram. */
 function blockHiding(state: EditorState, at: number): SourceRange | undefined {
-  const [line, frame] = [state.doc.lineAt(at), frameAt(state, at)];
+  const line = state.doc.lineAt(at);
+  const frame = frameAt(state, at);
   if (frame !== null && frame.name !== 'Table') return { from: frame.first.from, to: frame.last.to };
   const isInText = inlineTexts(state, line).some((text) => contains(text, { from: at, to: at }));
   return isInText && pairsAround(state, at).every(({ kind }) => kind === 'style') ? undefined : line;

@@ -7,7 +7,7 @@
   import type { ClosingStep } from '../../../state/closing-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
 
-  let { texts, isSwitch }: Omit<Extract<ClosingStep, { type: 'unkept' }>, 'type'> = $props();
+  let { texts, isSwitch }: Omit<Extract<ClosingStep, { type: 'unsaved' }>, 'type'> = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
   const words = $derived(t.closing);
@@ -15,14 +15,14 @@
 </script>
 
 <ConfirmDialog
-  title={words.unkept(texts.length)}
-  confirmLabel={isSwitch ? t.groups.unkept.proceed : words.closeAnyway}
-  cancelLabel={isSwitch ? t.groups.unkept.stay : words.stay}
+  title={words.unsaved(texts.length)}
+  confirmLabel={isSwitch ? t.groups.unsaved.proceed : words.closeAnyway}
+  cancelLabel={isSwitch ? t.groups.unsaved.stay : words.stay}
   action={closing}
   onconfirm={() => void closing.run(() => app.closing.proceed())}
   onclose={() => void app.closing.stay()}
 >
-  <p>{isSwitch ? t.groups.unkept.text : words.unkeptText}</p>
+  <p>{isSwitch ? t.groups.unsaved.text : words.unsavedText}</p>
   <ul>
     {#each texts as { title, text }, index (index)}
       <li data-testid="unkept-note">
