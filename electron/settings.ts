@@ -74,19 +74,10 @@ function toFile({ checkForUpdates, ...rest }: Settings): Record<string, unknown>
   return { ...rest, mayCheckForUpdates: checkForUpdates };
 }
 
+/** Null means that the user has not been asked yet, so it never replaces an answer. */
 function withChanges(settings: Settings, changes: Changes): Settings {
-  return {
-    language: changes.language ?? settings.language,
-    colorScheme: changes.colorScheme ?? settings.colorScheme,
-    words: changes.words ?? settings.words,
-    keepRunning: changes.keepRunning ?? settings.keepRunning,
-    checkForUpdates: changes.checkForUpdates ?? settings.checkForUpdates,
-    checkSpelling: changes.checkSpelling ?? settings.checkSpelling,
-    notifyOfMentions: changes.notifyOfMentions ?? settings.notifyOfMentions,
-    showRaftPanel: changes.showRaftPanel ?? settings.showRaftPanel,
-    slowMotion: changes.slowMotion ?? settings.slowMotion,
-    ownWords: changes.ownWords ?? settings.ownWords,
-  };
+  const given = Object.entries(changes).filter(([, value]) => value !== undefined && value !== null);
+  return { ...settings, ...Object.fromEntries(given) };
 }
 
 /** Returns the first of the user's languages that Raftpad supports, otherwise English. */
