@@ -16,9 +16,10 @@
 
 <div class="choices" class:scrolls role="radiogroup" aria-label={label} style:--columns={columns}>
   {#each choices as { value, name, description } (value)}
-    <label class="pane">
+    <label class="pane labelled">
       <input
         type="radio"
+        class="tick-box"
         name={id}
         {value}
         checked={value === current}
@@ -47,9 +48,6 @@
     overflow-wrap: anywhere;
   }
   label {
-    display: grid;
-    grid-template-columns: auto minmax(0, 1fr);
-    align-items: center;
     align-content: start;
     gap: 2px 10px;
     padding: 14px 16px;
@@ -66,14 +64,7 @@
     outline-offset: 4px;
   }
   input {
-    width: 16px;
-    height: 16px;
-    margin: 0;
-    accent-color: var(--accent);
     outline: 0;
-  }
-  b {
-    font-weight: 600;
   }
   span {
     grid-column: 2;

@@ -42,6 +42,7 @@
   <label>
     <input
       type="checkbox"
+      class="tick-box"
       checked={pickedShown > 0}
       indeterminate={pickedShown > 0 && pickedShown < shown.length}
       data-testid="pick-all"
@@ -69,6 +70,7 @@
       <label>
         <input
           type="checkbox"
+          class="tick-box"
           checked={picked.has(line.note)}
           onchange={({ currentTarget }) => pick([line], currentTarget.checked)}
         />
@@ -113,13 +115,6 @@
     min-width: 0;
     min-height: 32px;
     cursor: pointer;
-  }
-  [type='checkbox'] {
-    flex: none;
-    width: 16px;
-    height: 16px;
-    margin: 0;
-    accent-color: var(--accent);
   }
   ul {
     max-height: max(160px, 100vh - 420px);

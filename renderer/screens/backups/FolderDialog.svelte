@@ -92,6 +92,7 @@
           <label class="check">
             <input
               type="checkbox"
+              class="tick-box"
               checked={isTicked(backup)}
               onchange={({ currentTarget }) => ticks.set(backup.file, currentTarget.checked)}
             />
@@ -112,7 +113,7 @@
     </ul>
     {#if scanned.unreadable.length > 0}<p class="warning">{words.unreadable(scanned.unreadable)}</p>{/if}
     <label class="check">
-      <input type="checkbox" data-testid="keep-backing-up" bind:checked={keepsBackingUp} />
+      <input type="checkbox" class="tick-box" data-testid="keep-backing-up" bind:checked={keepsBackingUp} />
       {words.keepBackingUp}
     </label>
     {#if folderChoice.problem !== null}<p class="error" role="alert">{folderChoice.problem}</p>{/if}
@@ -140,13 +141,6 @@
     min-height: 32px;
     color: var(--ink);
     cursor: pointer;
-  }
-  input {
-    flex: none;
-    width: 16px;
-    height: 16px;
-    margin: 0;
-    accent-color: var(--accent);
   }
   b {
     margin-inline-end: 6px;

@@ -71,7 +71,7 @@
   {:else if notes !== null}
     <BackupNotes ticket={file.ticket} {notes} {picked} />
     <label>
-      <input type="checkbox" data-testid="include-history" bind:checked={history} />
+      <input type="checkbox" class="tick-box" data-testid="include-history" bind:checked={history} />
       <span>{t.history} <span class="hint">{t.historyHint}</span></span>
     </label>
     <p>
@@ -94,12 +94,5 @@
   }
   .hint {
     display: block;
-  }
-  input {
-    flex: none;
-    width: 16px;
-    height: 16px;
-    margin: 0;
-    accent-color: var(--accent);
   }
 </style>

@@ -59,6 +59,7 @@
   <label>
     <input
       type="checkbox"
+      class="tick-box"
       aria-label={t.bin.selectAll}
       title={t.bin.selectAll}
       checked={isAllSelected}
@@ -106,6 +107,7 @@
         <label>
           <input
             type="checkbox"
+            class="tick-box"
             aria-label={t.bin.select(title)}
             checked={selection.has(line.note)}
             data-testid="bin-select"
@@ -175,10 +177,6 @@
     height: 36px;
   }
   label input {
-    width: 16px;
-    height: 16px;
-    margin: 0;
-    accent-color: var(--accent);
     cursor: pointer;
   }
   .none {

@@ -167,7 +167,12 @@
   {@const text = wordsOf(task)}
   <AgendaRow line={task} {text} author={authorOf(task)} {attributes} testId="task">
     <label>
-      <input type="checkbox" aria-label={text} onchange={({ currentTarget }) => ticked(task, currentTarget)} />
+      <input
+        type="checkbox"
+        class="tick-box"
+        aria-label={text}
+        onchange={({ currentTarget }) => ticked(task, currentTarget)}
+      />
     </label>
   </AgendaRow>
 {/snippet}
@@ -318,10 +323,6 @@
     align-self: center;
   }
   input {
-    width: 16px;
-    height: 16px;
-    margin: 0;
-    accent-color: var(--accent);
     cursor: pointer;
   }
 </style>

@@ -19,8 +19,14 @@
   }
 </script>
 
-<label>
-  <input type="checkbox" checked={isOn} data-testid={testId} onchange={(event) => void change(event.currentTarget)} />
+<label class="labelled">
+  <input
+    type="checkbox"
+    class="tick-box"
+    checked={isOn}
+    data-testid={testId}
+    onchange={(event) => void change(event.currentTarget)}
+  />
   <b>{label}</b>
   <span class="hint">{hint}</span>
   {#if saving.failure !== null}<span class="error" role="alert">{i18n.messages.background.failed}</span>{/if}
@@ -28,24 +34,12 @@
 
 <style>
   label {
-    display: grid;
-    grid-template-columns: auto minmax(0, 1fr);
-    align-items: center;
     gap: 0 10px;
     padding: 12px 16px;
     cursor: pointer;
   }
   label:not(:first-child) {
     border-top: 1px solid var(--hair);
-  }
-  input {
-    width: 16px;
-    height: 16px;
-    margin: 0;
-    accent-color: var(--accent);
-  }
-  b {
-    font-weight: 600;
   }
   span {
     grid-column: 2;

@@ -89,8 +89,8 @@
       />
       {#if format !== 'markdown'}
         <label
-          ><input type="checkbox" bind:checked={hasComments} data-testid="export-comments" />{i18n.messages.comments
-            .inExport}</label
+          ><input type="checkbox" class="tick-box" bind:checked={hasComments} data-testid="export-comments" />{i18n
+            .messages.comments.inExport}</label
         >
       {/if}
     </div>
@@ -125,11 +125,5 @@
     min-height: 32px;
     margin-top: 8px;
     cursor: pointer;
-  }
-  input {
-    width: 16px;
-    height: 16px;
-    margin: 0;
-    accent-color: var(--accent);
   }
 </style>

@@ -29,7 +29,7 @@
       <li>{t.notText}</li>
     {/each}
   </ul>
-  <label>
+  <label class="labelled">
     <b>{t.label}</b>
     <select
       class="input"
@@ -60,13 +60,9 @@
     overflow-wrap: anywhere;
   }
   label {
-    display: grid;
-    grid-template-columns: auto minmax(0, 1fr);
-    align-items: center;
     gap: 12px;
   }
   b {
     color: var(--ink);
-    font-weight: 600;
   }
 </style>

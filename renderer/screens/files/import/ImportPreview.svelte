@@ -88,8 +88,8 @@
       {/if}
       <ImportLists label={t.files.previewNotes} titles={preview.titles} remarks={preview.remarks} />
       {#if preview.folderTags.length > 0}
-        <label>
-          <input type="checkbox" bind:checked={folderTags} data-testid="import-folder-tags" />
+        <label class="labelled">
+          <input type="checkbox" class="tick-box" bind:checked={folderTags} data-testid="import-folder-tags" />
           <b>{t.files.folderTags}</b>
           <span class="hint">{t.files.folderTagsHint(examplesOf(preview.folderTags))}</span>
           {#if templateTags.length > 0}<span class="hint">{t.files.templatesHint(examplesOf(templateTags))}</span>{/if}
@@ -115,21 +115,11 @@
 
 <style>
   label {
-    display: grid;
-    grid-template-columns: auto minmax(0, 1fr);
-    align-items: center;
     gap: 0 10px;
     cursor: pointer;
   }
-  input {
-    width: 16px;
-    height: 16px;
-    margin: 0;
-    accent-color: var(--accent);
-  }
   b {
     color: var(--ink);
-    font-weight: 600;
   }
   span {
     grid-column: 2;

@@ -12,8 +12,14 @@
 {#each audiences as audience (audience)}
   {@const count = invites.filter((invite) => audienceOf(invite) === audience).length}
   {#if count > 0}
-    <label>
-      <input type="checkbox" value={audience} bind:group={chosen} data-testid="end-{audience}-invites" />
+    <label class="labelled">
+      <input
+        type="checkbox"
+        class="tick-box"
+        value={audience}
+        bind:group={chosen}
+        data-testid="end-{audience}-invites"
+      />
       <b>{words.endInvites[audience](count)}</b>
     </label>
   {/if}
@@ -22,13 +28,9 @@
 
 <style>
   label {
-    display: grid;
-    grid-template-columns: auto minmax(0, 1fr);
-    align-items: center;
     gap: 2px 8px;
   }
   b {
     color: var(--ink);
-    font-weight: 600;
   }
 </style>

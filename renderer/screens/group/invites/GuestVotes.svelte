@@ -8,7 +8,14 @@
 </script>
 
 <div>
-  <input {id} type="checkbox" aria-describedby="{id}-hint" bind:checked={isOn} data-testid="guests-vote" />
+  <input
+    {id}
+    type="checkbox"
+    class="tick-box"
+    aria-describedby="{id}-hint"
+    bind:checked={isOn}
+    data-testid="guests-vote"
+  />
   <label for={id}>{t.choice}</label>
   <span id="{id}-hint" class="hint">{isOn ? t.choiceOn : t.choiceOff}</span>
 </div>
@@ -20,12 +27,6 @@
     align-items: center;
     gap: 0 10px;
     margin-top: 14px;
-  }
-  input {
-    width: 16px;
-    height: 16px;
-    margin: 0;
-    accent-color: var(--accent);
   }
   label {
     font-weight: 600;

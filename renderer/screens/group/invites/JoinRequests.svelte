@@ -87,6 +87,7 @@
             <label>
               <input
                 type="checkbox"
+                class="tick-box"
                 disabled={busy}
                 aria-label={t.join.compared(request.name)}
                 data-testid="compared"
@@ -246,11 +247,8 @@
     min-width: 0;
   }
   input {
-    flex: none;
     width: 18px;
     height: 18px;
-    margin: 0;
-    accent-color: var(--accent);
   }
   .request :global(.error) {
     padding-top: 8px;

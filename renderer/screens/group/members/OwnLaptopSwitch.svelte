@@ -23,6 +23,7 @@
 <label>
   <input
     type="checkbox"
+    class="tick-box"
     role="switch"
     checked={isMine}
     data-testid="own-laptop-switch"
@@ -42,11 +43,5 @@
     min-height: 32px;
     color: var(--ink-2);
     cursor: pointer;
-  }
-  input {
-    width: 16px;
-    height: 16px;
-    margin: 0;
-    accent-color: var(--accent);
   }
 </style>
