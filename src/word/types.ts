@@ -30,7 +30,7 @@ export interface WordSource {
   readonly hasComments: boolean;
 }
 
-/** What an export can lose, in report order. docs/files.md explains what happens to each. */
+/** What an export can lose, in report order. docs/api.md explains what happens to each. */
 export const wordLossKinds = [
   'missing-pictures',
   'unconverted-pictures',

@@ -43,7 +43,7 @@ export interface ReviewReport extends ReviewSummary {
   readonly remarks: readonly ImportRemark[];
 }
 
-/** The `detail` of a `simplified` remark. docs/files.md explains each. */
+/** The `detail` of a `simplified` remark. docs/api.md explains each. */
 export type WordSimplification =
   | 'formulas'
   | 'tables'

@@ -47,7 +47,7 @@ const signatureBytes = 12;
 
 /**
  * Replicates a cluster's attachments outside the log. Files are named by their hash. Members announce which ones they
- * hold, and each downloads the missing ones that its notes refer to. See docs/writing.md.
+ * hold, and each downloads the missing ones that its notes refer to. See docs/development/storage.md.
  */
 export class Attachments {
   readonly holders: AttachmentHolders;

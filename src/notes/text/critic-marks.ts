@@ -1,6 +1,6 @@
 // The state machine depends on this file, so changing its results requires a new feature level.
 /**
- * Comments are stored inline as CriticMarkup, in the format described in `docs/reviewing.md`:
+ * Comments are stored inline as CriticMarkup, in the format described in `docs/development/notes.md`:
  *
  *     We meet at {==nine==}{>>Ana · 2026-03-14T09:30:00Z · k3f9x2: Too early?<<}{>>Bo · … · k3f9x2: No.<<}.
  *

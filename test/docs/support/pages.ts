@@ -9,7 +9,7 @@ export interface PageLink {
   readonly anchor: string;
 }
 
-export const pages = filesAt('README*.md', 'docs/**/*.md');
+export const pages = filesAt('README*.md', 'CHANGELOG.md', 'docs/**/*.md');
 
 export function filesAt(...patterns: string[]): string[] {
   return globSync(patterns, { cwd: projectDirectory }).map((file) => file.replaceAll(path.sep, '/'));
