@@ -57,6 +57,7 @@ export function connectParts(parts: ClusterParts): void {
     parts.mentionWatch.ownLaptopsChanged();
     parts.deletionWatch.ownLaptopsChanged();
   });
+  noteSync.restored.listen(() => parts.linkUpdates.start());
   parts.sharing.links.ownEnded.listen(() => parts.linkUpdates.catchUp());
   documents.opened.listen((note) => parts.duplicateRestores.watch(note));
   documents.noteChanged.listen((note) => parts.presence.draftChanged(note));

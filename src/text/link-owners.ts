@@ -15,7 +15,7 @@ interface TitleClaim extends LinkOwner {
 }
 
 /** The rename at the log index `index`, which took a title away from `note`. */
-interface PastRename {
+export interface PastRename {
   readonly note: NoteId;
   readonly index: number;
 }

@@ -90,6 +90,61 @@ describe('A link that a rename skipped because visitors could see it', () => {
   });
 });
 
+describe('A shared link whose title is reused', () => {
+  /** Roof has an old link, and a new one below it. */
+  async function reused() {
+    const scene = await minutes('Old: [[Minutes]] [m](Minutes.md)\n');
+    const { office, ana, bo, call, roof } = scene;
+    const visit = await scene.share();
+    await scene.rename();
+    const april = await scene.reuse(bo);
+    await office.time.pass(1_000);
+    await call(bo, 'notes.append', { note: roof, text: 'New: [[Minutes]]', committed: true });
+    const opened = async (laptop = bo): Promise<(string | undefined)[]> => {
+      const { text } = await call(laptop, 'notes.read', { note: roof, local: true });
+      const notes = [];
+      for (const { index: at } of text.matchAll(/Minutes/g))
+        notes.push((await call(laptop, 'links.targets', { title: 'Minutes', note: roof, at })).targets[0]?.note);
+      return notes;
+    };
+    return { ...scene, april, opened, unshare: () => call(ana, 'visits.end', { visit }) };
+  }
+
+  it('still opens its note, and is its backlink', async () => {
+    const { bo, call, march, april, roof, opened } = await reused();
+    expect(await opened()).toEqual([march, march, april]);
+    const placeIn = async (note: string) => (await call(bo, 'notes.backlinks', { note })).links;
+    expect(await placeIn(march)).toMatchObject([{ note: roof, place: [5, 16] }]);
+    expect(await placeIn(april)).toMatchObject([{ note: roof, place: [38, 49] }]);
+  });
+
+  it('keeps its note when its line is edited later, also offline', async () => {
+    const { office, bo, call, march, april, roof, opened, unshare, isolateBo, settled } = await reused();
+    await office.time.pass(1_800_000);
+    await isolateBo();
+    await call(bo, 'notes.edit', { note: roof, splices: [{ from: 0, to: 3, insert: 'The earlier ones' }] });
+    expect(await opened()).toEqual([march, march, april]);
+    await settled();
+    expect(await opened()).toEqual([march, march, april]);
+    await unshare();
+    expect(await settled()).toBe('The earlier ones: [[March]] [m](March.md)\nNew: [[Minutes]]\n');
+  });
+
+  it('does not follow a rename of the new note', async () => {
+    const { ana, bo, call, march, roof, rename, reuse, settled } = await minutes('#site [[Minutes]]');
+    await call(ana, 'visits.create', { scope: { type: 'tag', tag: 'site' } });
+    await rename();
+    const april = await reuse();
+    await call(ana, 'tags.add', { notes: [april], tag: 'site' });
+    await settled();
+    await call(bo, 'notes.rename', { note: april, title: 'April' });
+    await reuse(bo);
+    expect(await settled()).toBe('#site [[Minutes]]');
+    const { targets } = await call(bo, 'links.targets', { title: 'Minutes', note: roof, at: 8 });
+    expect(targets).toMatchObject([{ note: march }]);
+  });
+});
+
 describe('A link with a former title', () => {
   it.each<[string, (scene: Scene, other: string) => Promise<unknown>]>([
     ['a new note', ({ bo, reuse }) => reuse(bo)],
@@ -169,7 +224,11 @@ describe('Offline', () => {
     await call(ana, 'notes.append', { note: march, text: 'Closed.' });
     if (restarts) await office.time.finish(ana.quit().then(() => ana.start()));
     expect(await settled()).toBe('See [[March]].');
-    for (const note of agendas) expect(await settled(note)).toContain('[[Minutes]]');
+    for (const note of agendas) {
+      expect(await settled(note)).toContain('[[Minutes]]');
+      const { targets } = await call(ana, 'links.targets', { title: 'Minutes', note });
+      expect(targets.map((target) => target.note === march)).toEqual([false]);
+    }
   });
 
   const renameAndReuse = ({ rename, reuse }: Scene) => rename().then(() => reuse());
@@ -201,6 +260,24 @@ describe('Offline', () => {
     await change(scene);
     expect(await scene.settled()).toMatch(/^See \[\[March\]\]\.\n+And \[\[March\]\]\.\n?$/);
   });
+
+  it.each([false, true])(
+    'Bo’s unsent link keeps its note when he meets the draft that reuses the title',
+    async (createsFirst) => {
+      const { office, ana, bo, call, roof, rename, reuse, settled } = await minutes('Ana:\n\nBo:', { laptops: 5 });
+      office.arrange('CDE');
+      await office.time.pass(15_000);
+      await call(bo, 'notes.edit', { note: roof, splices: [{ from: 9, to: 9, insert: ' [[Minutes]]' }] });
+      for (const step of createsFirst ? [reuse, rename] : [rename, reuse]) await step();
+      await office.time.pass(1_000);
+      await call(ana, 'notes.edit', { note: roof, splices: [{ from: 4, to: 4, insert: ' [[Minutes]]' }] });
+      office.arrange('AB', 'CDE');
+      await office.time.pass(30_000);
+      const expected = 'Ana: [[Minutes]]\n\nBo: [[March]]';
+      expect((await call(bo, 'notes.read', { note: roof, local: true })).text).toBe(expected);
+      expect(await settled()).toBe(expected);
+    },
+  );
 
   it('Bo’s new link means the new note if he shares the draft that reuses the title', async () => {
     const { office, bo, call, rename, reuse, settled } = await minutes('', { laptops: 5 });

@@ -9,8 +9,14 @@ import { tagKey } from '../../../src/notes/text/tags-and-links.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { opensToSide, hasModKey, isPrimaryClick } from '../../ui/input/shortcuts.ts';
 import { editorKeys } from '../marks/editor-keys.ts';
+import { toSharedPosition } from '../suggesting/mode-state.ts';
 import { nodesAt } from './links.ts';
 import type { Preview } from './preview.ts';
+
+/** `at` is a position inside the link, in the note's shared text. */
+export interface ClickedLink extends NotePlace {
+  readonly at: number;
+}
 
 /** The notes, tags and people of the group. */
 export interface LinkTargets {
@@ -21,7 +27,7 @@ export interface LinkTargets {
   tags(): Promise<readonly string[]>;
   people(): readonly string[];
   names(): GroupNames;
-  openLink(link: NotePlace, isBeside: boolean): void;
+  openLink(link: ClickedLink, isBeside: boolean): void;
   openTag(tag: string): void;
 }
 
@@ -46,7 +52,7 @@ export function openNoteLinks(targets: LinkTargets): Extension {
     if (node === undefined) return false;
     const link = linkOf(state, node);
     if (link === null) targets.openTag(tagKey(state.sliceDoc(node.from + 1, node.to)));
-    else targets.openLink(link, isBeside);
+    else targets.openLink({ ...link, at: toSharedPosition(state, node.from + 1) }, isBeside);
     return true;
   };
   return [

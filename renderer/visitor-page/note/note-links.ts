@@ -5,14 +5,15 @@ import { findLinkAnchor, linkAnchorsOf } from '../../../src/markdown/places.ts';
 import { titleKey } from '../../../src/notes/text/tags-and-links.ts';
 import { failureCode } from '../../client/failure.ts';
 import { linkAt } from '../../editor/preview/links.ts';
-import type { LinkTargets } from '../../editor/preview/note-links.ts';
-import { isOpenableUrl, type NotePlace } from '../../../src/markdown/addresses.ts';
+import type { ClickedLink, LinkTargets } from '../../editor/preview/note-links.ts';
+import { isOpenableUrl } from '../../../src/markdown/addresses.ts';
 import { sharedTextOf } from '../../editor/suggesting/mode-state.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import { revealRange, type Range } from '../../session/editor-positions.ts';
 import type { VisitState } from '../state/visit-state.svelte.ts';
 
 export function linkTargets(visit: VisitState, source: string): LinkTargets {
+  visit.noteLinks.prepare(source);
   return {
     titles: () => visit.notes.notes?.map(({ title }) => title) ?? [],
     textOf: () => Promise.resolve(null),
@@ -28,13 +29,12 @@ export function linkTargets(visit: VisitState, source: string): LinkTargets {
   };
 }
 
-/** Only the host knows which note a title opens, because an older namesake may not be shared. */
-async function openLink(visit: VisitState, source: string, { title, heading }: NotePlace): Promise<void> {
+async function openLink(visit: VisitState, source: string, { title, heading, at }: ClickedLink): Promise<void> {
   if (titleKey(title) === '') return visit.show(source, heading);
   try {
-    const [target] = (await visit.connection.call('links.targets', { title })).targets;
+    const target = await visit.noteLinks.targetOf(title, source, at);
     if (target === undefined) visit.toast.show(i18n.messages.visitorPage.linkNotShared(title.trim()));
-    else visit.show(target.note, heading);
+    else visit.show(target, heading);
   } catch (error) {
     visit.toast.show(i18n.messages.failures[failureCode(error)]);
   }

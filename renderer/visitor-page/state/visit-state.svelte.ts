@@ -10,6 +10,7 @@ import { ToastState } from '../../ui/feedback/toast-state.svelte.ts';
 import type { ListPosition } from '../../ui/virtual-list.svelte.ts';
 import { setStorage } from '../../ui/window-memory.ts';
 import { HostLink } from './host-link.svelte.ts';
+import { LinkedNotes } from './linked-notes.ts';
 import { VisitorNotes } from './visitor-notes.svelte.ts';
 import { LinkStorage } from './link-storage.ts';
 import { OwnComments } from './own-comments.ts';
@@ -30,6 +31,7 @@ export class VisitState {
   readonly search = new SearchState(this.connection, this.notes);
   readonly presence = new PresenceState({ connection: this.connection, member: this.member, notes: this.notes });
   readonly files = new VisitFiles(this.connection);
+  readonly noteLinks = new LinkedNotes(this.connection, this.notes);
   readonly history = new VisitHistory();
   readonly toast = new ToastState();
   readonly link: HostLink;

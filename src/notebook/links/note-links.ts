@@ -1,17 +1,28 @@
 import type { Backlink } from '../../api/notes/notes.ts';
+import { findTagsAndLinksIncrementally, type WrittenLink } from '../../markdown/note-contents.ts';
 import type { SearchableNote } from '../../search/search-notes.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
-import { linkOwners, linkTargets, type LinkOwner } from '../../text/link-owners.ts';
+import { linkOwners, type LinkOwner } from '../../text/link-owners.ts';
 import { titleKey } from '../../notes/text/tags-and-links.ts';
 import type { NoteId, NoteTitles, TitleRecord } from '../../notes/types.ts';
+import type { Clock } from '../../system/clock.ts';
+import { runInSlices } from '../../system/time-slices.ts';
 import type { Documents } from '../editing/documents.ts';
-import { localTexts } from '../catalog/local-texts.ts';
+import { localTexts, sliceMs } from '../catalog/local-texts.ts';
 import type { NoteIndex } from '../catalog/note-index.ts';
+import { LinkResolver } from './link-resolver.ts';
 
 export interface NoteLinksOptions {
+  readonly clock: Clock;
   readonly notes: Pick<NotesState, 'texts' | 'document' | 'allTitles' | 'find'>;
   readonly documents: Pick<Documents, 'local' | 'arrivingNotes' | 'isArriving' | 'deletedNotes' | 'waitingNotes'>;
   readonly noteIndex: Pick<NoteIndex, 'linksTo'>;
+}
+
+/** A position in a note's local text. */
+export interface LinkPlace {
+  readonly note: NoteId;
+  readonly at: number;
 }
 
 /** Stands for the log index of a change that is not committed yet. */
@@ -27,9 +38,34 @@ export class NoteLinks {
     this.#options = options;
   }
 
-  /** Returns the note that a link to `title` leads to, which may be in the bin. */
-  resolve(title: string): LinkOwner | undefined {
-    return linkTargets(this.titles()).get(titleKey(title));
+  /**
+   * Returns the note that a link to `title` leads to, which may be in the bin. Someone may be typing, so `place` stands for
+   * the nearest link with this title.
+   */
+  async resolve(title: string, place?: LinkPlace): Promise<LinkOwner | undefined> {
+    const [key, texts] = [titleKey(title), localTexts(this.#options)];
+    const resolver = this.#resolver(texts);
+    const source = texts.find(({ note }) => note === place?.note);
+    if (place === undefined || source === undefined || !resolver.isReused(key)) return resolver.ownerOf(key);
+    const distanceOf = ({ from, to }: WrittenLink): number => Math.max(0, from - place.at, place.at - to + 1);
+    const links = (await this.#linksIn(source)).filter((link) => titleKey(link.title) === key);
+    const [nearest] = links.sort((a, b) => distanceOf(a) - distanceOf(b));
+    return nearest === undefined ? resolver.ownerOf(key) : resolver.of(nearest, source);
+  }
+
+  /** Like `owners`, for the links in one note. Omits a title whose links lead to different notes. */
+  async ownersIn(note: NoteId): Promise<Map<string, NoteId>> {
+    const texts = localTexts(this.#options);
+    const source = texts.find((each) => each.note === note);
+    const links = source === undefined ? [] : await this.#linksIn(source);
+    if (source === undefined || links.length === 0) return new Map();
+    const resolver = this.#resolver(texts);
+    const found = links.map((link) => ({ key: titleKey(link.title), target: resolver.of(link, source) }));
+    const owners = new Map(
+      found.flatMap(({ key, target }) => (target?.isDeleted === false ? [[key, target.note]] : [])),
+    );
+    for (const { key, target } of found) if (owners.get(key) !== target?.note) owners.delete(key);
+    return owners;
   }
 
   /** Returns the note that each title key opens. */
@@ -40,13 +76,24 @@ export class NoteLinks {
   /** Returns the links in other notes that open `target`. */
   async backlinks(target: NoteId): Promise<Backlink[]> {
     const texts = localTexts(this.#options);
-    let owners: ReadonlyMap<string, NoteId> | undefined;
-    // Resolving titles means reading every note's, so only do it if some link uses one of this note's titles.
     const local = texts.find(({ note }) => note === target);
     const own = new Set((local === undefined ? [] : this.#titlesOf(local).titles).map(({ title }) => titleKey(title)));
-    const opensTarget = (key: string): boolean =>
-      own.has(key) && (owners ??= linkOwners(this.titles(texts))).get(key) === target;
-    return (await this.#options.noteIndex.linksTo({ has: opensTarget }, texts)).filter(({ note }) => note !== target);
+    let resolver: LinkResolver | undefined;
+    // Resolving titles means reading every note's, so only do it if some link uses one of this note's titles.
+    const mayOpenTarget = (key: string): boolean =>
+      own.has(key) && ((resolver ??= this.#resolver(texts)).ownerOf(key)?.note === target || resolver.isReused(key));
+    const others = texts.filter(({ note }) => note !== target);
+    const candidates = await this.#options.noteIndex.linksTo({ has: mayOpenTarget }, others);
+    if (![...own].some((key) => resolver?.isReused(key))) return candidates;
+    const linking = new Set(candidates.map(({ note }) => note));
+    const found: Backlink[] = [];
+    for (const source of others.filter(({ note }) => linking.has(note))) {
+      const opensTarget = (link: WrittenLink): boolean =>
+        own.has(titleKey(link.title)) && resolver?.of(link, source)?.note === target;
+      const link = (await this.#linksIn(source)).find(opensTarget);
+      if (link !== undefined) found.push({ note: source.note, title: source.title, place: [link.from, link.to] });
+    }
+    return found;
   }
 
   /** Returns the titles of `texts` and of the notes in the bin. */
@@ -77,6 +124,15 @@ export class NoteLinks {
     const hadOne = ({ titles }: NoteTitles): boolean =>
       titles.some((held, i) => i < titles.length - 1 && keys.has(this.#keyOf(held)));
     return renaming.some(hadOne) || notes.allTitles().some(hadOne);
+  }
+
+  #resolver(texts: readonly SearchableNote[]): LinkResolver {
+    return new LinkResolver(this.#options.notes, this.titles(texts));
+  }
+
+  async #linksIn({ text }: SearchableNote): Promise<readonly WrittenLink[]> {
+    const steps = findTagsAndLinksIncrementally(text.toString());
+    return (await runInSlices(this.#options.clock, steps, sliceMs, {}))?.links ?? [];
   }
 
   #keyOf(held: TitleRecord): string {

@@ -15,6 +15,7 @@ import type { ShareLink } from '../links/links-file.ts';
 import { VisitorComments } from './visitor-comments.ts';
 import type { VisitorEvents } from './visitor-events.ts';
 import { VisitorFiles } from './visitor-files.ts';
+import { linkTarget, listedTargetsIn } from './visitor-note-links.ts';
 import type { VisitorView } from './visitor-view.ts';
 
 const isInAudience: Readonly<Record<VisitorAudience, (link: ShareLink) => boolean>> = {
@@ -78,10 +79,12 @@ function allHandlers(view: VisitorView, events: VisitorEvents): Pick<Handlers, V
       };
     },
 
-    'links.targets': async ({ title = '' }) => {
-      const note = await host.searches.run(() => view.linkTarget(title));
-      return { targets: note === null ? [] : [{ title: titleKey(title), note }] };
-    },
+    'links.targets': ({ title, note: source, at = 0 }) =>
+      host.searches.run(async () => {
+        if (title === undefined) return { targets: source === undefined ? [] : await listedTargetsIn(view, source) };
+        const note = await linkTarget(view, title, source === undefined ? undefined : { note: source, at });
+        return { targets: note === null ? [] : [{ title: titleKey(title), note }] };
+      }),
 
     'notes.open': async ({ note }) => {
       await view.requireShared(note);

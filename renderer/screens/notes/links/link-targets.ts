@@ -1,9 +1,8 @@
-import type { NotePlace } from '../../../../src/markdown/addresses.ts';
 import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
 import { findLinkAnchor, linkAnchorsOf } from '../../../../src/markdown/places.ts';
 import { titleKey } from '../../../../src/notes/text/tags-and-links.ts';
 import type { BinLine } from '../../../../src/api/contract.ts';
-import type { LinkTargets } from '../../../editor/preview/note-links.ts';
+import type { ClickedLink, LinkTargets } from '../../../editor/preview/note-links.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import { createNote } from '../../../state/new-notes.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
@@ -37,10 +36,10 @@ async function textOf({ connection }: AppState, title: string): Promise<string |
 async function openLink(
   app: AppState,
   source: string,
-  { title, heading }: NotePlace,
+  { title, heading, at }: ClickedLink,
   isBeside: boolean,
 ): Promise<void> {
-  const found = titleKey(title) === '' ? null : await app.connection.call('links.targets', { title });
+  const found = titleKey(title) === '' ? null : await app.connection.call('links.targets', { title, note: source, at });
   const note = found === null ? source : found.targets[0]?.note;
   if (note === undefined) {
     const deleted = found?.inBin === undefined ? undefined : await binLineOf(app, found.inBin);
