@@ -3,12 +3,15 @@ import type { FailureCode } from '../client/rpc.ts';
 
 /**
  * A reactive query to the member, rerun by each `load`. If it fails or is cancelled (resolves to null), the last result
- * is kept.
+ * is kept. The member can answer out of order, so a load that a later one has overtaken is ignored.
  */
 export class Query<Answer> {
   readonly #ask: () => Promise<Answer | null>;
   #answer = $state.raw<Answer | null>(null);
   #failure = $state.raw<FailureCode | null>(null);
+  #loadCount = 0;
+  /** The number of the load whose outcome is shown. */
+  #shownLoad = 0;
 
   constructor(ask: () => Promise<Answer | null>) {
     this.#ask = ask;
@@ -24,11 +27,17 @@ export class Query<Answer> {
   }
 
   async load(): Promise<void> {
+    const load = ++this.#loadCount;
+    let answer: Answer | null = null;
+    let failure: FailureCode | null = null;
     try {
-      this.#answer = (await this.#ask()) ?? this.#answer;
-      this.#failure = null;
+      answer = await this.#ask();
     } catch (error) {
-      this.#failure = failureCode(error);
+      failure = failureCode(error);
     }
+    if (load < this.#shownLoad) return;
+    if (answer !== null || failure !== null) this.#shownLoad = load;
+    if (answer !== null) this.#answer = answer;
+    this.#failure = failure;
   }
 }

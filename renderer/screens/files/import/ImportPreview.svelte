@@ -25,12 +25,7 @@
   const app = useApp();
   const t = $derived(i18n.messages);
   let encoding = $state<string>();
-  const query = new Query(async () => {
-    const asked = encoding;
-    const answer = await app.connection.call('notes.previewImport', { path: source.ticket, encoding });
-    // The arrow keys choose one encoding after another, and the answers can overtake each other.
-    return asked === encoding ? answer : null;
-  });
+  const query = new Query(() => app.connection.call('notes.previewImport', { path: source.ticket, encoding }));
   const preview = $derived(query.answer);
   const hasNotes = $derived((preview?.titles.length ?? 0) > 0);
   /** The guess misses a short UTF-16 file without a byte order mark. */
