@@ -48,8 +48,19 @@
     awaitsWarnings?: boolean;
     /** Reports the number of conflicts and merge warnings that have a card. */
     onquestions?: (count: number) => void;
+    /** Reports whether a card is open in the sheet below the text. */
+    onsheet?: (isOpen: boolean) => void;
   }
-  let { view, isReadOnly, isOpening, host, warningCard, awaitsWarnings = false, onquestions }: Props = $props();
+  let {
+    view,
+    isReadOnly,
+    isOpening,
+    host,
+    warningCard,
+    awaitsWarnings = false,
+    onquestions,
+    onsheet,
+  }: Props = $props();
   provideCommentHost(untrack(() => host));
   const reviewers = provideReviewers(new Reviewers(untrack(() => host)));
 
@@ -97,6 +108,11 @@
   );
 
   $effect(() => (hasCards && !mayMoveText ? pauses.atNext(() => (mayMoveText = true)) : undefined));
+
+  watch(
+    () => inSheet !== undefined,
+    (isOpen) => onsheet?.(isOpen),
+  );
 
   const people = $derived(
     JSON.stringify([i18n.language, host.people.map(({ name, color, initials }) => [name, color, initials])]),

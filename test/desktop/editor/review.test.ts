@@ -113,4 +113,15 @@ it('a review by several people is readable in the default window and in a small 
     expect(outer.height).toBeGreaterThan(4 * inner.height);
     await checkScreen(ana, 'small-history');
   });
+
+  await step('its history and an open card take turns, because both together would hide the text', async () => {
+    await ana.get('comment-bubble').first().click();
+    await ana.get('close-comments').waitFor();
+    await expect.poll(() => ana.get('history').count()).toBe(0);
+    await ana.page.locator('[data-testid=comment-sheet] :focus').waitFor();
+
+    await ana.get('history-button').click();
+    await ana.page.locator('[data-testid=version]:focus').waitFor();
+    await expect.poll(() => ana.get('close-comments').count()).toBe(0);
+  });
 });

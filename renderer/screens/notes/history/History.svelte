@@ -15,6 +15,7 @@
   import { changedSinceSeen } from './last-seen.svelte.ts';
   import PersonName from '../../../ui/people/PersonName.svelte';
   import { watch } from '../../../ui/watch.svelte.ts';
+  import Failure from '../../../ui/feedback/Failure.svelte';
   import { versionName } from './version-words.ts';
   import { restoreVersion } from './restore-version.ts';
   import VersionList from './VersionList.svelte';
@@ -197,11 +198,7 @@
         data-testid="restore-version"
         onclick={() => void restoring.run(restore)}>{t.history.restore}</button
       >
-      {#if restoring.failure !== null}
-        <p class="error" role="alert">
-          {t.failures[restoring.failure]}
-        </p>
-      {/if}
+      <Failure of={restoring} />
     </footer>
   {/if}
 </section>
@@ -309,7 +306,7 @@
   :global(.note-pane.narrow) select {
     margin-bottom: 0;
   }
-  :global(.note-pane.narrow) footer .error {
+  :global(.note-pane.narrow) footer :global(.error) {
     grid-column: 1 / -1;
   }
 </style>
