@@ -366,10 +366,10 @@ describe('Three leaders that overwrite the same position during a slow write', (
     member.clear();
     member.step({ type: 'persisted', persistId: asPersistId(1) });
     member.receive(C, appendRequest({ term: 3, previous: [2, 3], round: 2 }));
-    const [answer] = member.sends(C);
-    const leavesAtOnce = answer?.after === null;
-    const match = answer?.message.type === 'append-accepted' ? answer.message.matchIndex : null;
-    expect(leavesAtOnce ? match === 1 : match === 2, 'immediately for durable entries, or later for all').toBe(true);
+    expect(
+      member.sends(C),
+      'the first write held the replaced entry, so the answer waits for the second',
+    ).toMatchObject([{ after: 2, message: { type: 'append-accepted', matchIndex: 2 } }]);
   });
 });
 

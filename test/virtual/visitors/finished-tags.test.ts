@@ -79,7 +79,8 @@ describe('a typed tag', () => {
 
   it('waits while the host knows that the writer kept typing, but does not have that text yet', async () => {
     const { office, time, ana, bo, chen, salaries, mia, type, call } = await setUpSharedTag();
-    await call(ana, 'handOver', { to: bo.member.self }).catch(() => undefined); // Bo may lead already
+    if ((await call(ana, 'status', {})).cluster!.leader !== bo.member.self)
+      await call(ana, 'handOver', { to: bo.member.self });
     const typist = await type(bo, salaries, '#work');
     office.arrange('A', 'BC');
     await time.finish(typist.type('shop'));
@@ -143,7 +144,7 @@ describe('an API call', () => {
     await type(bo, salaries, '#pay #work');
     await call(chen, 'tags.rename', { tag: 'pay', to: 'money' });
     await call(chen, 'notes.edit', { note: salaries, splices: [{ from: 0, to: 0, insert: '#new ' }] });
-    await call(chen, 'bin.restore', { note: salaries }).catch(() => undefined);
+    expect(await call(chen, 'bin.restore', { note: salaries })).not.toHaveProperty('shared');
     await time.pass(15_000);
     expect(mia.titles).toEqual(['Offer']);
     expect(await call(chen, 'tags.add', { tag: 'work', notes: [salaries] })).toMatchObject({ shared: [salaries] });
