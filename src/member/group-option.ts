@@ -1,7 +1,6 @@
 import { rejoinOffers } from '../api/cluster/left-behind.ts';
 import type { ErrorCode } from '../api/contract.ts';
 import { inviteIdOf, inviteKey } from '../network/invite/invite-proof.ts';
-import type { Invitation } from '../network/types.ts';
 import { limits } from '../notes/types.ts';
 import { readInvitation } from '../lifecycle/joining/join-by-invite.ts';
 import { ApiError } from '../rpc/errors.ts';
@@ -29,12 +28,6 @@ export async function applyGroupOption(member: Member, option: GroupOption): Pro
 
 async function join({ lifecycle }: Member, link: string): Promise<string> {
   const phase = lifecycle.phase();
-  const invitation = tryReadInvitation(link);
-  if (invitation instanceof ApiError) {
-    if (!['member', 'repairing', 'rejoining', 'read-only'].includes(phase.type))
-      throw new GroupOptionError(invitation.message);
-    return 'this member is in a group already, and ignores the unreadable link';
-  }
   const { standing, clusterName } = lifecycle.joining.readInvite(link);
   if (standing === 'same') return `this member is in the group “${clusterName}” already`;
   if (standing === 'other') {
@@ -64,8 +57,7 @@ export async function rejectInviteOfLaterEpoch(
   { lifecycle, events, nearbyChanged }: Member,
   link: string,
 ): Promise<void> {
-  const invitation = tryReadInvitation(link);
-  if (invitation instanceof ApiError) return;
+  const invitation = readInvitation(link);
   const { publicKey } = await inviteKey(invitation.secret, invitation.clusterId, invitation.inviter.member);
   const id = Buffer.from(inviteIdOf(publicKey.raw, invitation)).toString('hex');
   const mayBeOld = (): boolean => {
@@ -88,16 +80,6 @@ export async function rejectInviteOfLaterEpoch(
     'The group continued without this member, and --join does not replace its notes. The link is still unused. ' +
       'Start the member without --join, then run “raftpad rejoin” or “raftpad join LINK”.',
   );
-}
-
-/** A service keeps passing the link with which it once joined, however old that has become. */
-function tryReadInvitation(link: string): Invitation | ApiError {
-  try {
-    return readInvitation(link);
-  } catch (error) {
-    if (error instanceof ApiError) return error;
-    throw error;
-  }
 }
 
 async function create({ lifecycle }: Member, name: string): Promise<string> {

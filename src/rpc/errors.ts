@@ -14,7 +14,7 @@ export class ApiError extends Error {
 }
 
 /**
- * The limit on the number of notes has been reached. Uses the `too-large` code that existing scripts expect, and
+ * The limit on the number of notes has been reached. Uses the `too-large` code, and
  * identifies the limit in the response's `data.limit`.
  */
 export class NoteLimitError extends ApiError {

@@ -64,7 +64,7 @@ export const timeoutError = (what: string, limit: TimeLimit): ApiError =>
   );
 
 /**
- * A read has timed out. Uses the `timeout` code that existing scripts expect, and sets `data.unchanged` in the
+ * A read has timed out. Uses the `timeout` code, and sets `data.unchanged` in the
  * response.
  */
 export class ReadTimeoutError extends ApiError {

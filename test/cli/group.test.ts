@@ -1,8 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { readInvite } from '../compatibility/conversation-steps.ts';
-import { fixturePath } from '../compatibility/support/fixtures.ts';
 import { addressOf, idOf, Laptops, type MemberProcess } from '../support/members/harness.ts';
 import { longTimeout, writeNote } from '../support/members/notes.ts';
 import { step } from '../support/story.ts';
@@ -53,23 +51,10 @@ describe('a headless member', () => {
         await watch.end('SIGKILL');
       }
     });
-    await step('a service that has joined also starts with a link that has become unreadable', async () => {
-      const { link } = await readInvite(fixturePath('0.1'));
-      const service = asService(link);
-      const watch = new ProcessWatch('The service', service);
-      try {
-        await expect.poll(() => shell.run('status', '--check')).toMatchObject(unhealthy('“raftpad rejoin”'));
-      } finally {
-        await watch.end('SIGKILL');
-      }
-    });
     await step('rejoin fetches the new notes, and merges the local ones', async () => {
       shelf = await laptops.restart(shelf);
       await shelf.until('it has heard of Ana', ({ cluster }) => cluster?.elsewhere.length === 1);
-      expect(await shell.run('rejoin', '--merge')).toMatchObject(failure(77, 'merge its changes'));
-      expect(await shell.run('call', 'rejoin', '{"epoch":1,"merge":false}')).toMatchObject(
-        failure(64, 'always merges'),
-      );
+      expect(await shell.run('rejoin')).toMatchObject(failure(77, 'merge its changes'));
       await shell.output('new', 'Offline', 'written alone');
       await shell.output('rejoin', '--yes');
       await expect.poll(async () => (await Shell.of(ana).run('cat', 'Offline')).stdout).toContain('written alone');

@@ -170,7 +170,7 @@ async function rejoin(ana: Laptop, usedLink: string): Promise<void> {
   await ana.member.call('recover', { clusterName: 'Field team' });
   await writeNote(ana.member, 'Later', 'after the loss');
   await shelf.startMember(`raftpad member --join ${usedLink}`, 'The group continued with Ana');
-  await shelf.output('raftpad rejoin --merge --yes');
+  await shelf.output('raftpad rejoin --yes');
   expect(await shelf.output('raftpad cat Later --committed')).toBe('after the loss');
   await everyoneVotes([ana.member], 2);
 }

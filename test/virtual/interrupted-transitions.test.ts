@@ -147,7 +147,7 @@ it('a removed laptop still asks for approval if its disk is full when its rejoin
   await group.remove(ana, bo);
   await group.arrange('ABC');
   const { epoch } = clusterOf(bo).elsewhere[0]!;
-  await group.office.time.finish(bo.call('rejoin', { epoch, merge: true }).then(() => (bo.disk.spaceBytes = 0)));
+  await group.office.time.finish(bo.call('rejoin', { epoch }).then(() => (bo.disk.spaceBytes = 0)));
   await group.office.time.pass(5_000);
   expect(bo.halts).toEqual([]);
   bo.disk.spaceBytes = Infinity;
@@ -218,7 +218,7 @@ const transitions: Record<string, (group: SplitGroup, note: string) => Promise<T
     const { ana, bo } = await returningTraveller(group, note);
     return {
       laptop: bo,
-      begin: async () => bo.call('rejoin', { epoch: clusterOf(bo).elsewhere[0]!.epoch, merge: true }),
+      begin: async () => bo.call('rejoin', { epoch: clusterOf(bo).elsewhere[0]!.epoch }),
       isDone: () => phaseOf(bo) === 'member' && ana.member.notes().note(note)?.text === 'Trip',
     };
   },

@@ -77,7 +77,7 @@ const savedFields = {
 const appliedFields = { index: between(1, 'an index from 1'), command };
 const maxRequests = runLimits.messagesPerStep - 1;
 
-/** The basic stages ignore the later stages' fields, because older programs may use those names for something else. */
+/** The basic stages ignore the later stages' fields, so that unfinished work on a later stage cannot fail them. */
 const basicAnswer = z.object({
   state: z.object(stateFields, { error: 'an object' }),
   save: object(savedFields).nullish(),

@@ -66,8 +66,7 @@ export type ProgramEvent = { readonly me: number } & (
       readonly event: 'start';
       readonly servers: readonly number[];
       readonly saved: SavedState | null;
-      /** Only sent in stages with snapshots, because programs written for older releases may reject unknown fields. */
-      readonly stage?: CheckStage;
+      readonly stage: CheckStage;
     }
   | { readonly event: 'electionTimeout' | 'heartbeatTimeout' }
   | { readonly event: 'command'; readonly command: string }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { runLimits, type CheckedStore } from '../../api/checked-run/checked-run.ts';
 
-/** Older programs may use these names for something else, so any other shape is treated as not reported. */
+/** These are for display only, so any other shape is treated as not reported. */
 const table = z.record(z.string(), z.unknown()).optional().catch(undefined);
 const answer = z.object({ state: z.object({ store: table, clients: table }) });
 

@@ -178,9 +178,9 @@ export class Trial {
       case 'deliver':
         return { me: move.letter.to, from: move.letter.from, ...move.letter.message };
       case 'start': {
-        const { ids, stage, hasSnapshots } = this.facts;
+        const { ids, stage } = this.facts;
         const { saved } = this.facts.server(move.me);
-        return { me: move.me, event: 'start', servers: ids, saved, ...(hasSnapshots && { stage }) };
+        return { me: move.me, event: 'start', servers: ids, saved, stage };
       }
       case 'compact': {
         const index = this.#endOfSnapshot(move);

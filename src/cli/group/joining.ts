@@ -12,8 +12,6 @@ import type { Terminal } from '../shared/terminal.ts';
 const patienceMs = 60_000;
 const pollMs = 200;
 
-const mergeOption = { merge: { help: 'has no effect, because every rejoin merges' } } as const;
-
 const rejoinConsequence =
   'This member will rejoin the group and merge its changes. Text that cannot be merged is kept as recovered text.';
 
@@ -21,7 +19,7 @@ export const join = subcommand({
   operands: 'LINK',
   description: 'Joins the running member to a group using an invite link. Also works after a removal or a recovery.',
   examples: ["raftpad join 'raftpad://join/…'"],
-  options: { ...mergeOption, ...yesOption, ...memberOptions },
+  options: { ...yesOption, ...memberOptions },
   async run({ operands: [link = ''], options, terminal }) {
     const { member } = await findMember(options);
     const { standing, clusterName, rejoins = false } = await member.call('readInvite', { link });
@@ -44,7 +42,7 @@ export const rejoin = subcommand({
     'Rejoins a group that has continued without this member. No invite is needed.\n' +
     'If the group was recovered on several laptops, EPOCH selects which one to join.',
   examples: ['raftpad rejoin'],
-  options: { ...mergeOption, ...yesOption, ...memberOptions },
+  options: { ...yesOption, ...memberOptions },
   async run({ operands: [chosen], options, terminal }) {
     const { member, status } = await findMember(options);
     const { epoch, by } = chooseEpoch(status, chosen);

@@ -70,9 +70,7 @@ it('a laptop whose readmission is interrupted by a recovery returns as a member,
 it('if both sides rejoin at the same moment, all end up in the team’s epoch', async () => {
   const { group } = await hotel();
   await group.arrange('ABC');
-  const calls = group.laptops.map((laptop) =>
-    laptop.call('rejoin', { epoch: clusterOf(laptop).elsewhere[0]!.epoch, merge: true }),
-  );
+  const calls = group.laptops.map((laptop) => laptop.call('rejoin', { epoch: clusterOf(laptop).elsewhere[0]!.epoch }));
   await group.office.time.finish(Promise.all(calls));
   for (const laptop of group.laptops) await group.rejoined(laptop);
   for (const laptop of group.laptops) expect(clusterOf(laptop)).toMatchObject({ recovery: null, reachable: 3 });
@@ -132,7 +130,7 @@ it.each(['approval', 'invite'])(
     await group.arrange('ABC');
     if (way === 'invite') {
       const { link } = await group.call(ana, 'createInvite', {});
-      await group.call(chen, 'joinByInvite', { link, merge: true });
+      await group.call(chen, 'joinByInvite', { link });
     } else {
       await group.beginRejoin(chen);
       await group.arrange('ABC');
@@ -358,7 +356,7 @@ describe('the text of a guest without a vote, whose side has blocked Bo,', () =>
       const invite = await group.call(ana, 'createInvite', { room: true, guestsVote: false });
       await group.beginRejoin(dee);
       await group.until('Dee needs an approval', () => stepOf(dee) === 'approval');
-      await group.call(dee, 'joinByInvite', { link: invite.link, merge: true });
+      await group.call(dee, 'joinByInvite', { link: invite.link });
       await group.arrange(room);
     };
     return { group, dee, admitGuest };
@@ -398,7 +396,7 @@ it.each([
   await group.recover(chen);
   const inviteGuest = async (host: Laptop) => {
     const { link } = await group.call(host, 'createInvite', { room: true, guestsVote: false });
-    await group.call(dee, 'joinByInvite', { link, merge: true });
+    await group.call(dee, 'joinByInvite', { link });
     await group.rejoined(dee);
   };
   await inviteGuest(chen);

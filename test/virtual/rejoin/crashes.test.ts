@@ -73,7 +73,7 @@ describe.each(['Ana', 'Chen'])('when %s rejoins', (name) => {
         const crashed = who === 'that laptop' ? rejoiner : other;
         crashed.disk.dieAfter(operations);
         let hasBegun = false;
-        void rejoiner.call('rejoin', { epoch: clusterOf(rejoiner).elsewhere[0]!.epoch, merge: true }).then(
+        void rejoiner.call('rejoin', { epoch: clusterOf(rejoiner).elsewhere[0]!.epoch }).then(
           () => (hasBegun = true),
           () => undefined,
         );

@@ -62,7 +62,7 @@ export class SplitGroup {
 
   async beginRejoin(laptop: Laptop): Promise<void> {
     await this.until(`${laptop.name} sees another epoch`, () => clusterOf(laptop).elsewhere.length > 0);
-    await this.call(laptop, 'rejoin', { epoch: clusterOf(laptop).elsewhere[0]!.epoch, merge: true });
+    await this.call(laptop, 'rejoin', { epoch: clusterOf(laptop).elsewhere[0]!.epoch });
   }
 
   async rejoined(laptop: Laptop): Promise<void> {

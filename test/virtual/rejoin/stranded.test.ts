@@ -20,9 +20,9 @@ it.each([0, 30, 60])('two laptops that rejoin each other %i ms apart end up in o
   const group = await allAlone(2);
   const [ana, bo] = group.laptops;
   const [anasEpoch, bosEpoch] = [epochOf(ana)!, epochOf(bo)!];
-  const first = ana.call('rejoin', { epoch: bosEpoch, merge: true });
+  const first = ana.call('rejoin', { epoch: bosEpoch });
   await group.office.time.pass(gapMs);
-  await group.call(bo, 'rejoin', { epoch: anasEpoch, merge: true });
+  await group.call(bo, 'rejoin', { epoch: anasEpoch });
   await group.office.time.finish(first);
   for (const laptop of [ana, bo]) await group.rejoined(laptop);
   expect((await group.office.gather()).map(({ text }) => text).sort()).toEqual(['Ana', 'Bo']);
@@ -31,7 +31,7 @@ it.each([0, 30, 60])('two laptops that rejoin each other %i ms apart end up in o
 it('three laptops that rejoin each other in a cycle all get their notes back', async () => {
   const group = await allAlone(3);
   const epochs = group.laptops.map(epochOf);
-  const clicks = group.laptops.map((laptop, i) => laptop.call('rejoin', { epoch: epochs[(i + 1) % 3]!, merge: true }));
+  const clicks = group.laptops.map((laptop, i) => laptop.call('rejoin', { epoch: epochs[(i + 1) % 3]! }));
   await group.office.time.finish(Promise.all(clicks));
   await group.until('nobody waits', () => group.laptops.every((laptop) => phaseOf(laptop) === 'member'));
   for (const laptop of group.laptops) expect(textsOn(laptop)).toContain(laptop.name);
@@ -43,7 +43,7 @@ it('a laptop goes back to its own notes if the side it tries to rejoin has lost 
   await group.arrange('AC');
   await group.rejoin(ana);
   await group.arrange('BC');
-  await group.call(bo, 'rejoin', { epoch: epochOf(chen)!, merge: true });
+  await group.call(bo, 'rejoin', { epoch: epochOf(chen)! });
   await group.until('Bo gives up', () => phaseOf(bo) === 'member');
   expect(textsOn(bo)).toEqual(['Bo']);
 });
@@ -99,7 +99,7 @@ describe("When Ana loses the connection while joining Eva's epoch", () => {
     await group.arrange('AE', 'BCD');
     const { epoch } = clusterOf(ana).elsewhere[0]!;
     if (when === 'before') group.office.arrange('BCD');
-    await group.call(ana, 'rejoin', { epoch, merge: true });
+    await group.call(ana, 'rejoin', { epoch });
     if (when === 'after') await group.until('Ana is admitted', () => epochOf(ana) === epoch, 1);
     await group.arrange('BCD');
     expect(phaseOf(ana)).toBe('rejoining');

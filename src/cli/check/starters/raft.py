@@ -126,7 +126,7 @@ class Output:
 def handle(servers, stores, event, out):
     kind, me = event["event"], event["me"]
     if kind == "start":
-        stores[me] = Store(out) if event.get("stage") == "clients" else None
+        stores[me] = Store(out) if event["stage"] == "clients" else None
     out.store = stores[me]
     if kind == "start":
         out.answer["stages"] = STAGES

@@ -22,7 +22,7 @@ export const joining = {
     const { link } = await turn.call('createInvite', kind);
     turn.ledger.removals.delete(newcomer);
     if ('room' in kind) turn.ledger.guests.add(newcomer);
-    await turn.call('joinByInvite', { link, merge: true }, newcomer);
+    await turn.call('joinByInvite', { link }, newcomer);
   },
   async askToJoin(turn) {
     const newcomer = chooseNewcomer(turn);
@@ -133,7 +133,7 @@ export const recovery = {
     const { epoch, type, by } = turn.choose(rejoinOffersFor(turn.laptop), (offer) => offer.by);
     turn.say(`epoch ${epoch} (${type}, by ${by})`);
     turn.world.countRejoin(turn.laptop, epoch);
-    await turn.call('rejoin', { epoch, merge: true });
+    await turn.call('rejoin', { epoch });
     if (turn.random.chance(0.15)) {
       turn.say('is cancelled');
       await turn.call('cancelRejoin', {});

@@ -112,7 +112,7 @@ function rejoinOneLaptop(world: World, isImpatient: boolean): void {
   const traveller = wanted.findLast((laptop) => rejoinOffersFor(laptop).some((offer) => offer.epoch === epoch));
   if (traveller === undefined) return;
   world.countRejoin(traveller, epoch);
-  click(world, traveller, 'rejoin', { epoch, merge: true });
+  click(world, traveller, 'rejoin', { epoch });
 }
 
 function isAdmittedWithoutLeader(laptop: Laptop): boolean {
