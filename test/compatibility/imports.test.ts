@@ -12,18 +12,15 @@ import { importsOf, mark, samples, type RecordedImport } from './support/import-
 const laptops = new Laptops();
 afterAll(() => laptops.close());
 
-/** The titles of the files that a release did not import, keyed by release and sample. */
-const leftOut: Readonly<Record<string, string[]>> = {
-  '0.2 notion': ['Large', 'Tasks'],
-  '0.2 logseq': ['Outline'],
-};
+// Earlier releases gave imported notes random IDs, which say nothing about their files.
+const releases = releaseNames.slice(releaseNames.indexOf('0.5'));
 
-describe.each(releaseNames.filter((release) => release !== '0.1'))('After an import with %s', (release) => {
+describe.each(releases)('After an import with %s', (release) => {
   const recorded = importsOf(release);
 
   it.each(recorded)('importing $sample again creates no duplicates (folder tags: $folderTags)', async (earlier) => {
     const path = await samples[earlier.sample]!(await laptops.folder());
-    expect(await importAfter(earlier, path)).toEqual(leftOut[`${release} ${earlier.sample}`] ?? []);
+    expect(await importAfter(earlier, path)).toEqual([]);
   });
 
   it("a file is reimported if a word, a link's target or label, or an image has changed", async () => {

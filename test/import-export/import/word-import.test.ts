@@ -21,7 +21,6 @@ describe('a Word file that another release converted differently', () => {
     return new ExistingNotes(
       { notes, documents: { isWaiting: () => false } } as unknown as ClusterParts,
       ' (imported)',
-      new Set(),
     );
   }
 

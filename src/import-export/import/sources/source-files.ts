@@ -7,8 +7,6 @@ export interface SourceFile {
   /** Returns null if the file exceeds `maxBytes`. Throws if it is unreadable. */
   read(maxBytes: number): Promise<Buffer | null>;
   modifiedAtMs(): Promise<number>;
-  /** How 0.3 may have decoded the path. Only set if its encoding had to be guessed. */
-  readonly earlierPaths?: readonly string[] | undefined;
 }
 
 /** Matches a note file's extension, including the `.md.txt` that Notepad produces when saving `Plan.md`. */
