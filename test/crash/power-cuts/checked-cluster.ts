@@ -1,13 +1,14 @@
 import type { Cluster } from '../../../src/cluster/cluster.ts';
+import { asMemberId } from '../../../src/raft/types.ts';
 import { ApiError } from '../../../src/rpc/errors.ts';
 import { readLog } from '../../../src/storage/log/log-reader.ts';
 import { findWordErrors } from '../written-words.ts';
 import type { CrashRunner } from './crash-runner.ts';
-import { memberIdOf, type SimulatedLaptop } from './simulated-laptop.ts';
+import type { SimulatedLaptop } from './simulated-laptop.ts';
 
 const note = 'a'.repeat(32);
 /** A member that never runs. */
-const ghost = memberIdOf('Ghost');
+const ghost = asMemberId('Ghost'.padEnd(52, 'x'));
 const timeoutMs = 60_000;
 
 /**
@@ -53,7 +54,8 @@ export class CheckedCluster {
       for (const joiner of joiners) {
         const { lifecycle } = joiner;
         if (lifecycle === null || lifecycle.cluster !== null || lifecycle.phase().type === 'asking') continue;
-        const ask = (): Promise<void> => lifecycle.joining.request({ address: approver.id }, undefined);
+        const address = `/ip4/127.0.0.1/tcp/47101/p2p/${approver.id}`;
+        const ask = (): Promise<void> => lifecycle.joining.request({ address }, undefined);
         await runner.run(joiner, 'asking', () => ask().catch(ignoreApiError));
       }
       const asking = (): readonly SimulatedLaptop['id'][] =>
@@ -199,8 +201,8 @@ export class CheckedCluster {
   }
 
   async #waitAtMost(laptop: SimulatedLaptop, forMs: number, holds: () => boolean): Promise<void> {
-    const untilMs = performance.now() + forMs;
-    await this.#runner.until(laptop, 'waiting', () => holds() || performance.now() > untilMs);
+    const untilMs = this.#runner.time.nowMs + forMs;
+    await this.#runner.until(laptop, 'waiting', () => holds() || this.#runner.time.nowMs > untilMs);
   }
 }
 

@@ -1,5 +1,8 @@
-import { vi } from 'vitest';
-import type { SimulatedLaptop } from './simulated-laptop.ts';
+import { Random } from '../../../src/simulation/shared/random.ts';
+import { MemoryNetwork } from '../../virtual/support/memory-network.ts';
+import { Trace } from '../../virtual/support/trace.ts';
+import { VirtualTime } from '../../virtual/support/virtual-time.ts';
+import { SimulatedLaptop } from './simulated-laptop.ts';
 
 /** A power cut can lose writes that were not synced. A kill loses none. */
 export type CrashKind = 'power cut' | 'kill';
@@ -8,30 +11,32 @@ export type CrashKind = 'power cut' | 'kill';
 const stepMs = 2;
 const timeoutMs = 120_000;
 const restartAfterMs = 3_000;
-/** The real function, because `vi` replaces the global one. */
-const realSetImmediate = setImmediate;
 
 /**
  * Runs laptops in one process, in virtual time, and crashes them during disk operations. A crashed laptop is restarted
  * after a while, and may crash again during startup.
  */
 export class CrashRunner {
+  readonly time = new VirtualTime();
+  readonly network: MemoryNetwork;
   readonly laptops: readonly SimulatedLaptop[];
   readonly #kind: CrashKind;
-  readonly #random: () => number;
+  readonly #random: Random;
   #failure: unknown = null;
   readonly #crashedAtMs = new Map<SimulatedLaptop, number>();
   readonly #crashes = new Map<SimulatedLaptop, number>();
   readonly #starting = new Set<SimulatedLaptop>();
 
-  constructor(
-    create: (fail: (error: unknown) => void) => readonly SimulatedLaptop[],
-    kind: CrashKind,
-    random: () => number,
-  ) {
-    this.laptops = create((error) => void (this.#failure ??= error));
+  constructor(names: readonly string[], kind: CrashKind, seed: number) {
     this.#kind = kind;
-    this.#random = random;
+    this.#random = new Random(seed);
+    this.network = new MemoryNetwork(this.time, this.#random.fork(), new Trace(this.time));
+    this.laptops = names.map((name) => new SimulatedLaptop(name, this.#random.fork(), this));
+  }
+
+  /** Fails the current `run`. */
+  fail(error: unknown): void {
+    this.#failure ??= error;
   }
 
   /** The total number of crashes across all laptops. */
@@ -52,8 +57,7 @@ export class CrashRunner {
     );
     const crashes = this.#crashesOf(laptop);
     for (let passedMs = 0; passedMs < timeoutMs; passedMs += stepMs) {
-      vi.advanceTimersByTime(stepMs);
-      await new Promise((resolve) => realSetImmediate(resolve)); // lets promises settle
+      await this.time.pass(stepMs);
       this.#noticeCrashes();
       if (this.#failure !== null) throw new Error(`${laptop.name}: ${what}`, { cause: this.#failure });
       if (this.#crashesOf(laptop) > crashes) return null;
@@ -70,7 +74,7 @@ export class CrashRunner {
   /** Waits for a condition. Returns false if the laptop crashes first. */
   async until(laptop: SimulatedLaptop, what: string, holds: () => boolean): Promise<boolean> {
     const waiting = async (): Promise<true> => {
-      while (!holds()) await new Promise((resolve) => setTimeout(resolve, stepMs));
+      while (!holds()) await this.time.delay(stepMs);
       return true;
     };
     return (await this.run(laptop, what, waiting)) ?? false;
@@ -83,7 +87,7 @@ export class CrashRunner {
       if (laptop.disk.isDead) {
         if (this.#kind === 'power cut') laptop.disk.cutPower();
         else laptop.disk.restartProcess();
-        if (this.#random() < 0.4) laptop.disk.dieAfter(Math.floor(this.#random() * 40));
+        if (this.#random.chance(0.4)) laptop.disk.dieAfter(this.#random.below(40));
       }
       await this.run(laptop, 'starting', () => laptop.start());
     }
@@ -104,14 +108,14 @@ export class CrashRunner {
       if (!laptop.disk.isDead || !laptop.isRunning) continue;
       laptop.processEnded();
       this.#crashes.set(laptop, this.#crashesOf(laptop) + 1);
-      this.#crashedAtMs.set(laptop, performance.now());
+      this.#crashedAtMs.set(laptop, this.time.nowMs);
     }
   }
 
   async #restartOthers(except: SimulatedLaptop): Promise<void> {
     for (const laptop of this.laptops) {
       if (laptop === except || this.#starting.has(laptop) || !laptop.disk.isDead) continue;
-      if (performance.now() - (this.#crashedAtMs.get(laptop) ?? 0) > restartAfterMs) await this.start(laptop);
+      if (this.time.nowMs - (this.#crashedAtMs.get(laptop) ?? 0) > restartAfterMs) await this.start(laptop);
     }
   }
 }

@@ -1,8 +1,7 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { CheckedCluster } from './checked-cluster.ts';
 import { CrashRunner, type CrashKind } from './crash-runner.ts';
-import { InMemoryNetwork } from './in-memory-network.ts';
-import { SimulatedLaptop } from './simulated-laptop.ts';
+import type { SimulatedLaptop } from './simulated-laptop.ts';
 import { oneSeed, seededRandom } from '../../support/seeded-random.ts';
 import { sampleSize } from '../../support/thorough.ts';
 
@@ -24,13 +23,7 @@ async function crashAt(
   victim: string,
   seed: number,
 ): Promise<RunFacts> {
-  const random = seededRandom(seed);
-  const network = new InMemoryNetwork();
-  const runner = new CrashRunner(
-    (fail) => names.map((name, number) => new SimulatedLaptop(name, seed + number, network, fail)),
-    kind,
-    random,
-  );
+  const runner = new CrashRunner(names, kind, seed);
   const { disk } = runner.laptops.find(({ name }) => name === victim) as SimulatedLaptop;
   disk.dieAfter(at);
   const cluster = await (names.length === 1 ? runAlone(runner) : runTogether(runner));
@@ -41,13 +34,12 @@ async function crashAt(
     operations: disk.operations.length,
     snapshotsTaken: paths.filter((path) => path.endsWith('.snapshot')).length,
     firstSegment: Math.min(...paths.flatMap(segmentAt)),
-    snapshotsReceived: network.snapshotsReceived,
+    snapshotsReceived: runner.network.snapshotsSent,
   };
   // The members must also survive a crash of all laptops, and accept writes again.
   for (const laptop of runner.laptops) await cluster.writeWord(laptop, true);
   runner.crashAll();
   await cluster.expectAcknowledged();
-  vi.clearAllTimers();
   return facts;
 }
 
@@ -100,9 +92,6 @@ async function fill(cluster: CheckedCluster, laptop: SimulatedLaptop): Promise<v
     await cluster.writeWord(laptop, bytes % 4 === 0);
   }
 }
-
-beforeEach(() => void vi.useFakeTimers({ toNotFake: ['nextTick', 'queueMicrotask'] }));
-afterEach(() => void vi.useRealTimers());
 
 const three = ['Ana', 'Bo', 'Chen'];
 /** How many disk operations to crash at, each in a separate run, or `all`. */

@@ -32,6 +32,7 @@ export interface ProcessOptions {
   readonly awayMs: number;
   readonly listener: ProcessListener;
   readonly votes?: MemberOptions['votes'];
+  readonly logSizes?: MemberOptions['logSizes'];
   /** The identity of a recorded data directory. By default, it is derived from `name`. */
   readonly privateKey?: Uint8Array;
   /** The endpoint class to use. The default supports neither hellos nor join requests. */
@@ -107,9 +108,9 @@ export function disconnectedError(): MemberError {
 }
 
 /** Small enough that even a short run rolls over to new segments. */
-const logSizes = { segmentBytes: 16_384, spareBytes: 2_048 };
+const smallLog = { segmentBytes: 16_384, spareBytes: 2_048 };
 
-function memberOptions({ name, snapshots, awayMs, votes }: ProcessOptions): MemberOptions {
+function memberOptions({ name, snapshots, awayMs, votes, logSizes = smallLog }: ProcessOptions): MemberOptions {
   const place = { dataDirectory: dataPath, stateDirectory: null, listen: null, mdns: false };
   return {
     ...place,
@@ -132,6 +133,7 @@ function portsInMemory({
   disk,
   network,
   endpoint,
+  logSizes = smallLog,
   privateKey: given,
 }: ProcessOptions): MemberPorts {
   return {
