@@ -1,6 +1,5 @@
 import { agedOptions, benchAged } from './aged/aged.ts';
 import { check, checkOptions } from './check.ts';
-import { benchRelay, relayOptions } from './class/relay.ts';
 import { benchClass, classOptions } from './class/class.ts';
 import type { Options } from './command-line/options.ts';
 import { benchCli, cliOptions } from './command.ts';
@@ -8,18 +7,13 @@ import { benchCommit, checkEtcdSize, commitOptions } from './commit.ts';
 import { compare, compareOptions } from './compare/compare.ts';
 import { benchFailover, failoverOptions } from './failover.ts';
 import { benchFeatures, featuresOptions } from './features/features.ts';
-import { benchGroups, groupsOptions } from './groups/groups.ts';
 import { benchIdle, idleOptions } from './idle.ts';
-import { benchInstall, installOptions } from './install.ts';
 import { benchKeystroke, keystrokeOptions } from './keystroke.ts';
 import { benchNotebook, notebookOptions } from './notebook.ts';
 import { notes, notesOptions } from './notes.ts';
 import { benchOrganize, organizeOptions } from './organize.ts';
 import { benchPractice } from './practice.ts';
 import { benchRecording, recordingOptions } from './recording.ts';
-import { benchReopen, reopenOptions } from './reopen.ts';
-import { benchSearch, searchOptions } from './search.ts';
-import { benchSnapshot, snapshotOptions } from './snapshot.ts';
 import { benchSoak } from './soak/soak.ts';
 import { soakOptions } from './soak/options.ts';
 import { trace, traceOptions } from './trace.ts';
@@ -55,18 +49,6 @@ export const benchmarks: ReadonlyMap<string, Benchmark> = new Map([
     summary: 'groups of up to 40 members on a virtual network',
     options: classOptions,
     run: benchClass,
-  }),
-  entry('relay', {
-    summary: 'the cost of relaying every connection through one member',
-    options: relayOptions,
-    run: benchRelay,
-    separateRuns: 3,
-  }),
-  entry('reopen', {
-    summary: 'a member’s startup from a long log without a snapshot',
-    options: reopenOptions,
-    run: benchReopen,
-    separateRuns: 3,
   }),
   entry('keystroke', {
     summary: 'keystroke latency and startup in real apps',
@@ -120,14 +102,6 @@ export const benchmarks: ReadonlyMap<string, Benchmark> = new Map([
     separateRuns: 1,
     hasApps: true,
   }),
-  entry('groups', {
-    summary: 'the cost of belonging to several groups',
-    options: groupsOptions,
-    run: benchGroups,
-    separateRuns: 3,
-    hasApps: true,
-  }),
-  entry('search', { summary: 'search in a large notebook', options: searchOptions, run: benchSearch, separateRuns: 3 }),
   entry('command', {
     summary: 'the overhead of raftpad cat over Node’s startup',
     options: cliOptions,
@@ -163,16 +137,5 @@ export const benchmarks: ReadonlyMap<string, Benchmark> = new Map([
     options: featuresOptions,
     run: benchFeatures,
     hasApps: true,
-  }),
-  entry('snapshot', {
-    summary: 'snapshot sizes for typed and pasted text',
-    options: snapshotOptions,
-    run: benchSnapshot,
-  }),
-  entry('install', {
-    summary: 'a new member receiving a large snapshot',
-    options: installOptions,
-    run: benchInstall,
-    separateRuns: 3,
   }),
 ]);

@@ -45,7 +45,6 @@ it('a shared prefix selects its parts, which run in the declared order', () => {
 
 it.each([
   ['failover --parts kill --against 0.8 --rounds 4', 4, ['--parts', 'kill', '--rounds', '1']],
-  ['groups --parts crowd --against 0.8 --rounds 2', 2, ['--parts', 'crowd']],
   ['idle --against 0.8 --seconds 5', 1, ['--seconds', '5']],
   ['trace paper.json --against 0.8', 3, [resolve('paper.json')]],
 ])('“%s” runs each version with arguments that it accepts', (command, count, args) => {
@@ -75,7 +74,7 @@ it.each([
   ['keystroke --against etcd', 'one version of Raftpad'],
   ['soak --parts window --edits 10', '--edits applies only to --parts member'],
   ['features --against 0.8', 'does not use --against'],
-  ['search --against 0.8 --sync-ms 10', 'either --sync-ms or --against'],
+  ['notes --against 0.8 --sync-ms 10', 'either --sync-ms or --against'],
   ['compare', 'needs --against VERSION'],
   ['trace', 'needs a FILE'],
 ])('rejects “%s”', (command, message) => {

@@ -80,7 +80,7 @@ function validate(benchmark: Benchmark, given: Given): Omit<Invocation, 'name' |
   const args = Object.entries(given)
     .filter(([name]) => !(name in comparing))
     .flatMap(([name, text]) => (name === 'file' ? [String(values[name])] : [`--${name}`, text]));
-  if (own['rounds'] !== undefined && isUsed(own['rounds'])) args.push('--rounds', '1');
+  if (own['rounds'] !== undefined) args.push('--rounds', '1');
   const count = valueOf('rounds', comparing.rounds, given);
   return { values, syncMs, against: valueOf('against', comparing.against, given), separateRuns: { count, args } };
 }
