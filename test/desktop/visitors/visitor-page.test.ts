@@ -269,6 +269,17 @@ describe('the visitor page on a phone', { tags: ['browser', 'linux'] }, () => {
       await mia.page.goBack();
     });
 
+    await step('a link to a listed note works without a connection', async () => {
+      await mia.tapBehind('Drinks');
+      await mia.context.setOffline(true);
+      await mia.get('away').waitFor();
+      await mia.page.locator('.cm-note-link').filter({ hasText: 'Route' }).tap();
+      await mia.get('note-title').filter({ hasText: 'Route' }).waitFor();
+      await mia.context.setOffline(false);
+      await mia.line('From the station').waitFor();
+      await mia.page.goBack();
+    });
+
     await step('a disallowed tag is rejected with an explanation, and the rest of the text is kept', async () => {
       await mia.tapBehind('Drinks');
       await mia.page.keyboard.insertText(' #template tea');
