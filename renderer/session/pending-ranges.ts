@@ -1,8 +1,9 @@
 /** Underlines uncommitted text. */
 import { StateEffect, StateField } from '@codemirror/state';
-import type { Extension, TransactionSpec } from '@codemirror/state';
+import type { ChangeSet, Extension, TransactionSpec } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
 import type { DecorationSet } from '@codemirror/view';
+import { IndexedChanges } from '../../src/text/indexed-changes.ts';
 import type { Range } from './editor-positions.ts';
 
 /** `label` returns the underline's tooltip. */
@@ -13,7 +14,7 @@ export function pendingRanges(label: () => string): Extension {
       for (const effect of transaction.effects) {
         if (effect.is(setPending)) return underline(effect.value, label());
       }
-      return marks.map(transaction.changes);
+      return transaction.docChanged && marks.size > 0 ? moved(marks, transaction.changes, label) : marks;
     },
     provide: (field) => EditorView.decorations.from(field),
   });
@@ -24,6 +25,18 @@ export function showPending(ranges: readonly Range[]): TransactionSpec {
 }
 
 const setPending = StateEffect.define<readonly Range[]>();
+
+/** CodeMirror maps each mark through all changed ranges, which took a second when a format was removed from a long table. */
+function moved(marks: DecorationSet, changes: ChangeSet, label: () => string): DecorationSet {
+  const moves = IndexedChanges.of(changes);
+  if (moves.touching(0, changes.length).length === 1) return marks.map(changes);
+  const ranges: Range[] = [];
+  marks.between(0, changes.length, (from, to) => void ranges.push([moves.mapPos(from, -1), moves.mapPos(to, 1)]));
+  return underline(
+    ranges.filter(([from, to]) => from < to),
+    label(),
+  );
+}
 
 function underline(ranges: readonly Range[], title: string): DecorationSet {
   // Inclusive, because text typed at the edges is uncommitted too.

@@ -1,11 +1,13 @@
 /** A command on a whole note does work in proportion to its length. `bench features` times these commands in a window. */
-import { ChangeDesc } from '@codemirror/state';
+import { ChangeDesc, EditorState } from '@codemirror/state';
+import { EditorView, type DecorationSet } from '@codemirror/view';
 import { TreeCursor } from '@lezer/common';
 import { describe, expect, it, vi } from 'vitest';
 import { onRefusedFormat } from '../../../renderer/editor/marks/refusal.ts';
 import { synchronization } from '../../../renderer/editor/synchronization.ts';
 import { runTableCommand } from '../../../renderer/editor/tables/table-commands.ts';
 import { pendingInEditor, type Range } from '../../../renderer/session/editor-positions.ts';
+import { pendingRanges, showPending } from '../../../renderer/session/pending-ranges.ts';
 import { SectionedParser } from '../../../src/markdown/grammar/sectioned-parser.ts';
 import { freezeTime, Keyboard } from './support/keyboard.ts';
 import { SuggestingEditor } from './support/suggesting.ts';
@@ -112,7 +114,7 @@ it('adds a column to a long table with linear work', () => {
 });
 
 it('shows which text is still pending with linear work', () => {
-  const showPending: Command = (text) => {
+  const findPending: Command = (text) => {
     const { state } = new Keyboard(text, 0, text.length, synchronization(0)).press('Mod-b');
     const pending = Array.from(text.matchAll(/paper/g), ({ index }): Range => [index, index + 'paper'.length]);
     return () =>
@@ -120,7 +122,22 @@ it('shows which text is still pending with linear work', () => {
         .map((range) => state.sliceDoc(...range))
         .join(' ');
   };
-  expectLinear('list', showPending, /^(?:paper )+(?:\*\* ?)+$/);
+  expectLinear('list', findPending, /^(?:paper )+(?:\*\* ?)+$/);
+});
+
+it('keeps the underlines of pending text in place with linear work', () => {
+  const underlineAndChange: Command = (doc) => {
+    const words = Array.from(doc.matchAll(/paper/g), ({ index }): Range => [index, index + 'paper'.length]);
+    const start = EditorState.create({ doc, extensions: pendingRanges(() => '') }).update(showPending(words)).state;
+    return () => {
+      const { state } = start.update({ changes: words.map(([from]) => ({ from, insert: 'news' })) });
+      const underlined: string[] = [];
+      const marks = state.facet(EditorView.decorations)[0] as DecorationSet;
+      marks.between(0, state.doc.length, (from, to) => void underlined.push(state.sliceDoc(from, to)));
+      return underlined.join(' ');
+    };
+  };
+  expectLinear('list', underlineAndChange, /^(?:newspaper ?){20,}$/);
 });
 
 it('refuses a format that would cost a very long paragraph the styles that it has', () => {
