@@ -5,6 +5,9 @@ import { isMac } from '../ui/input/shortcuts.ts';
 // With EditContext on Android, a remote edit above the cursor duplicates the characters of the current word.
 Object.assign(EditorView, { EDIT_CONTEXT: false });
 
+/** Stays up to date, so that a keystroke need not parse the query. */
+let touchScreen: MediaQueryList | undefined;
+
 /**
  * Inserts typed characters directly, bypassing Chromium's native editing and its extra layout pass. The exceptions are
  * macOS, whose spell checker and accent menu need native editing, and phones, whose autocorrect does.
@@ -20,7 +23,7 @@ export const directTyping = EditorView.domEventHandlers({
     const { state } = view;
     if (inputType !== 'insertText' || text === null || isComposing || state.readOnly) return false;
     const { from, to, empty } = state.selection.main;
-    const helpsWithWords = (isMac && text !== ' ') || matchMedia('(pointer: coarse)').matches;
+    const helpsWithWords = (isMac && text !== ' ') || (touchScreen ??= matchMedia('(pointer: coarse)')).matches;
     if (helpsWithWords && empty) return false;
     const insert = (): Transaction =>
       state.update(state.replaceSelection(text), { userEvent: 'input.type', scrollIntoView: true });

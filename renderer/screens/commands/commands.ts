@@ -281,6 +281,8 @@ export function isApplicable(app: AppState, id: AppCommandId): boolean {
 export const importCommands = (['import', 'import-folder'] as const).filter((id) => isOffered(id, isMac));
 
 export function commandForKey(event: KeyboardEvent): AppCommandId | undefined {
+  // Every keystroke comes here, and no command has a plain character as its key.
+  if (event.key.length === 1 && !event.ctrlKey && !event.metaKey && !event.altKey) return undefined;
   return appCommandIds.find((id) => keysOf(id).some((key) => isShortcut(event, key)));
 }
 
