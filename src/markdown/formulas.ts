@@ -1,6 +1,6 @@
 /** The KaTeX options and TeX preprocessing shared by the editor and all exports. */
 
-const longestFormula = 10_000;
+export const longestFormula = 10_000;
 /** The maximum brace depth. KaTeX takes more than 20 s on thousands of nested braces. */
 const deepestBraces = 50;
 /**

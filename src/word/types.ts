@@ -69,3 +69,6 @@ export class TooLargeForWordError extends Error {
     super('The notes and their pictures do not fit into one Word file.');
   }
 }
+
+/** The largest file that can be imported. */
+export const maxWordFileBytes = 512 * 2 ** 20;

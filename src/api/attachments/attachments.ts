@@ -15,6 +15,8 @@ export const attachmentLimits = {
   photoPixels: 64_500_000,
   /** The maximum size of any other file. */
   fileBytes: 100 * 1024 * 1024,
+  /** A dropped or pasted text file up to this size is inserted as text instead. */
+  insertedTextBytes: 1_000_000,
   /** The maximum total size and number of attachments in a cluster. */
   totalBytes: 2 * 1024 * 1024 * 1024,
   count: 50_000,

@@ -7,8 +7,8 @@ import { safeFileName } from '../../api/files/file-names.ts';
 
 export const dayMs = 24 * 3_600_000;
 
-const keptDays = 3;
-const keptWeeks = 5;
+export const keptDays = 3;
+export const keptWeeks = 5;
 /** Leaves room for the date and the tag. */
 const maxGroupBytes = 100;
 

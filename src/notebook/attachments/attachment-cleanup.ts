@@ -18,7 +18,7 @@ export interface AttachmentCleanupOptions {
   readonly events: Pick<ClusterEvents, 'isOver'>;
 }
 
-const keptMs = 7 * 24 * 3_600_000;
+export const keptMs = 7 * 24 * 3_600_000;
 const firstDelayMs = 5_000;
 const intervalMs = 3_600_000;
 const readTimeoutMs = 30_000;

@@ -7,6 +7,7 @@ import type { AppState } from '../../../state/app-state.svelte.ts';
 import type { ExportFormat } from '../../../state/files/files-state.svelte.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import { MemberError } from '../../../client/rpc.ts';
+import { maxHtmlLength } from './note-page.ts';
 import { PageWriter } from './page-writer.ts';
 
 export interface ExportOutcome {
@@ -26,9 +27,6 @@ export interface ExportChecks {
   readonly unsettled: readonly UnsettledNote[];
   readonly unclear: readonly UnclearNote[];
 }
-
-/** In characters of HTML. Chromium lays out a whole PDF at once, which limits it to a few thousand pages. */
-const maxLength = { html: 200_000_000, pdf: 10_000_000 };
 
 /** Prompts for a destination and exports. Returns null if the user cancels. Throws MemberError. */
 export async function exportNotes(
@@ -61,7 +59,7 @@ export async function exportNotes(
     const saved = await app.shell.saveWordFile({ name, bytes: file.bytes }).catch(throwUnwritable);
     return saved === null ? null : { sentence: t.files.saved(saved), losses: file.losses };
   }
-  const html = await render(app, chosen, maxLength[format], { hasComments, signal });
+  const html = await render(app, chosen, maxHtmlLength[format], { hasComments, signal });
   if (signal.aborted) return null;
   const saved = await app.shell.savePage({ format, name, html }).catch(throwUnwritable);
   return saved === null ? null : outcome(t.files.saved(saved.name), saved.missingImages);
@@ -75,7 +73,7 @@ export async function printNotes(
 ): Promise<void> {
   const t = i18n.messages;
   try {
-    const html = await render(app, chosen, maxLength.pdf);
+    const html = await render(app, chosen, maxHtmlLength.pdf);
     if (unsettledNotes > 0) app.toast.show(t.files.unsettledNotes(unsettledNotes));
     await app.shell.printPage(html);
   } catch (error) {

@@ -12,6 +12,9 @@ import { exportedComments, type CommentStrings } from './exported-comments.ts';
 import type { NoteDiagrams } from './note-diagrams.ts';
 import { standaloneHtml } from './note-markdown.ts';
 
+/** In characters of HTML. Chromium lays out a whole PDF at once, which limits it to a few thousand pages. */
+export const maxHtmlLength = { html: 200_000_000, pdf: 10_000_000 };
+
 export interface TitledNote {
   readonly note: string;
   readonly title: string;

@@ -11,12 +11,12 @@ import type { WordDocument } from '../../../word/reader/document.ts';
 import { OversizedWordFileError, UnreadableWordFileError } from '../../../word/reader/parts.ts';
 import { readDocument } from '../../../word/reader/read-document.ts';
 import { planReview } from '../../../word/review/plan-review.ts';
+import { maxWordFileBytes } from '../../../word/types.ts';
 import { documentToNote } from '../../../word/word-note.ts';
 import { listEntries } from '../sources/source-archive.ts';
 import { cropPicture } from './crop-picture.ts';
 import { wordError, type WordJobResponse, type WordJob } from './jobs.ts';
 
-const maxFileBytes = 512 * 2 ** 20;
 /** Both .doc files and encrypted .docx files are OLE compound files. */
 const compoundSignature = 'd0cf11e0';
 const zipSignature = '504b0304';
@@ -41,7 +41,7 @@ async function convert(job: WordJob): Promise<WordJobResponse> {
   if (job.type === 'crop') return { result: cropPicture(Buffer.from(job.bytes), job.crop) };
   const facts = await stat(job.path);
   if (!facts.isFile()) throw wordError('word-damaged');
-  if (facts.size > maxFileBytes) throw new OversizedWordFileError();
+  if (facts.size > maxWordFileBytes) throw new OversizedWordFileError();
   await rejectOtherFormats(job.path);
   const document = await documentAt(job.path);
   const pictures = document.pendingPictures;
