@@ -37,8 +37,8 @@ export class LinkedNotes {
       return (await this.#connection.call('links.targets', { title, note, at })).targets[0]?.note;
     } catch (error) {
       const known = failureCode(error) === 'disconnected' ? this.#known.get(note)?.get(titleKey(title)) : undefined;
-      const listed = known === undefined ? undefined : this.#notes.find(known);
-      if (listed === undefined || titleKey(listed.title) !== titleKey(title)) throw error;
+      const listed = known === undefined ? null : this.#notes.find(known);
+      if (listed === null || titleKey(listed.title) !== titleKey(title)) throw error;
       return listed.note;
     }
   }
