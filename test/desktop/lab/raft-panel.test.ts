@@ -96,8 +96,12 @@ it("the Raft panel shows this laptop's state and log", story, async () => {
     await ana.get('open-live-view').click();
     await ana.get('lab-sentence').waitFor();
     await expectToFit(ana, 'live view');
-    const ring = (await ana.page.locator('.pane.picture').boundingBox())!;
-    expect(ring.y).toBeLessThan(440 / 2);
+    // Measured within the page, because on a slow machine the banner about the lost majority is above it by now.
+    await ana.page.locator('.pane.picture').waitFor();
+    const topOf = (selector: string): string => `document.querySelector('${selector}').getBoundingClientRect().top`;
+    const ringTop = await ana.page.evaluate(`${topOf('.pane.picture')} - ${topOf('[data-testid=live]')}`);
+    const railHeight = 42;
+    expect(ringTop).toBeLessThan(440 / 2 - railHeight);
     await ana.get('view-practice').click();
     await ana.get('share-lab').waitFor();
     await ana.get('lab-member').first().waitFor();
