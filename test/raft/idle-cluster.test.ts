@@ -107,6 +107,20 @@ describe('An idle leader', () => {
     expect(leader.status.configuration).toMatchObject({ voters: [A, B], learners: [C] });
   });
 
+  it('sends normal heartbeats again after changing the voters by itself, since another change may have to follow', () => {
+    const leader = TestMember.leader({ idleAfterMs, awayMs: 3 * idleAfterMs, votes: 'shrink' });
+    leader.accept(C, leader.status.lastIndex);
+    while (leader.status.configuration.voters.includes(C)) {
+      leader.accept(B, leader.status.lastIndex);
+      leader.pass((leader.wakeAt ?? Infinity) - leader.now);
+    }
+    leader.accept(B, leader.status.lastIndex);
+    leader.clear();
+    leader.pass(heartbeatMs);
+    const pauses = leader.sentOf('append-request', B).map(({ nextMs }) => nextMs);
+    expect(pauses).toEqual([undefined]);
+  });
+
   it("cannot make a follower wait longer than the follower's own idle heartbeat interval", () => {
     const member = new TestMember({ log: [1, 1] });
     member.receive(B, { ...appendRequest({ term: 1, previous: [2, 1] }), nextMs: 2 ** 40 });
