@@ -5,7 +5,7 @@
  * The format is the lowest that holds the note. It is 2 only if a stamp needs
  * feature level 3, 3 only if there is a merge warning or a visitor's name (level 4), 4 only if there is a former title
  * (level 7), and 5 only if there is a closed thread (level 8). Relative numbers halve the size of a line that one edit
- * wrote (`bench snapshot`).
+ * wrote.
  *
  *     draft    = format, stamps, title text, text, count, (id, id above + 1, stamp, edit, stamp and edit that replaced it, text)*, trailer
  *     delta    = format, stamps, title text, base stamp, count, version*, text*, findings (findings.ts), trailer

@@ -17,7 +17,7 @@ interface Part {
 /**
  * The entries of a log as offsets in its segments. Each entry takes four bytes, and an object is only created on
  * access. With an object for each entry, opening a log of 300,000 entries takes 34 % more CPU time and 44 % more
- * memory (`bench reopen`).
+ * memory.
  */
 export class StoredEntries implements EntryRun {
   readonly #parts: Part[];
