@@ -96,6 +96,7 @@ describe('A shared link whose title is reused', () => {
     const scene = await minutes('Old: [[Minutes]] [m](Minutes.md)\n');
     const { office, ana, bo, call, roof } = scene;
     const visit = await scene.share();
+    await office.time.pass(600_000); // ends the old link's version
     await scene.rename();
     const april = await scene.reuse(bo);
     await office.time.pass(1_000);
@@ -142,6 +143,48 @@ describe('A shared link whose title is reused', () => {
     expect(await settled()).toBe('#site [[Minutes]]');
     const { targets } = await call(bo, 'links.targets', { title: 'Minutes', note: roof, at: 8 });
     expect(targets).toMatchObject([{ note: march }]);
+  });
+});
+
+describe('A link that is newer than the reuse of its title', () => {
+  /** Edits the link's line in a later version, and returns the note that the link then opens. */
+  async function openedLater({ office, bo, call, roof }: Scene): Promise<string | undefined> {
+    await office.time.pass(1_800_000);
+    await call(bo, 'notes.edit', { note: roof, splices: [{ from: 0, to: 3, insert: 'Read' }], committed: true });
+    return (await call(bo, 'links.targets', { title: 'Minutes', note: roof, at: 8 })).targets[0]?.note;
+  }
+
+  it.each(['See [[Draft]].', 'See [m](Draft.md).'])('opens the note whose rename wrote it: %j', async (text) => {
+    const scene = await minutes(text);
+    const { office, ana, call, rename, settled } = scene;
+    const draft = await office.createNote('', 'Draft');
+    await office.time.pass(1_800_000);
+    await rename();
+    await call(ana, 'notes.rename', { note: draft, title: 'Minutes' });
+    expect(await settled()).toBe(text.replace('Draft', 'Minutes'));
+    expect(await openedLater(scene)).toBe(draft);
+  });
+
+  it('follows the note whose rename wrote it through its next rename', async () => {
+    const scene = await minutes('See [[Draft]].');
+    const { office, ana, call, rename, settled } = scene;
+    const draft = await office.createNote('', 'Draft');
+    await rename();
+    await call(ana, 'notes.rename', { note: draft, title: 'Minutes' });
+    await openedLater(scene);
+    await call(ana, 'notes.rename', { note: draft, title: 'April' });
+    expect(await settled()).toBe('Read [[April]].');
+  });
+
+  it('opens the new note although its version began before the rename', async () => {
+    const scene = await minutes('');
+    const { office, bo, call, roof, rename, reuse } = scene;
+    await call(bo, 'notes.edit', { note: roof, splices: [{ from: 0, to: 0, insert: 'See ' }], committed: true });
+    await rename();
+    const april = await reuse();
+    await office.time.pass(5_000);
+    await call(bo, 'notes.edit', { note: roof, splices: [{ from: 4, to: 4, insert: '[[Minutes]]' }], committed: true });
+    expect(await openedLater(scene)).toBe(april);
   });
 });
 

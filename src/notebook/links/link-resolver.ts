@@ -15,6 +15,8 @@ import { diffText } from '../../text/text-diff.ts';
 interface WritingTime {
   readonly index: number;
   readonly atMs: number;
+  /** For a revision, the index of the next one. Link updates until then count as part of it. */
+  readonly nextIndex?: number;
 }
 
 type Source = Pick<SearchableNote, 'note' | 'text'>;
@@ -59,17 +61,31 @@ export class LinkResolver {
     const written = this.#writingTimeOf(link, source);
     // Offline changes reach the log in any order, and a revision can go on after a rename, so the clocks must agree.
     const predates = (rename: PastRename): boolean =>
-      written !== null && written.index < rename.index && written.atMs <= this.#reusedAtMs(key, rename);
+      written !== null &&
+      written.index < rename.index &&
+      written.atMs <= this.#reusedAtMs(key, rename) &&
+      (written.nextIndex ?? 0) <= this.#updatedFromIndex(key, rename);
     return this.#renames.get(key)?.find(predates)?.note;
   }
 
   /** Returns when the title began to open its present note, as far as the stamps still tell. */
   #reusedAtMs(key: string, { note, index }: PastRename): number {
-    const titledAtMs = (each: NoteId): number => this.#notes.find(each)?.stamped()?.title.edit?.atMs ?? Infinity;
+    const titledAtMs = (each: NoteId): number | undefined => this.#notes.find(each)?.stamped()?.title.edit?.atMs;
     const owner = this.#owners.get(key)?.note;
     if (owner === undefined) return Infinity;
+    const renamedAtMs = titledAtMs(note) ?? Infinity;
     const isLastRename = this.#notes.find(note)?.titles.at(-1)?.index === index;
-    return Math.max(titledAtMs(owner), isLastRename ? titledAtMs(note) : 0);
+    // The title that a note was created with has no time.
+    return Math.max(titledAtMs(owner) ?? renamedAtMs, isLastRename ? renamedAtMs : 0);
+  }
+
+  /** Returns the log index from which links to its present note may have been rewritten to this title, or Infinity. */
+  #updatedFromIndex(key: string, { note, index }: PastRename): number {
+    const owner = this.#owners.get(key)?.note ?? note;
+    const titles = owner === note ? [] : (this.#notes.find(owner)?.titles ?? []);
+    const keys = titles.map(({ title }) => titleKey(title));
+    const taken = titles.find((_, i) => keys[i] === key && keys.slice(0, i).some((each) => each !== ''));
+    return Math.max(index, taken?.index ?? Infinity);
   }
 
   /** Returns null for a link that is not committed. */
@@ -110,11 +126,11 @@ function revisionBefore(past: VersionHistory, written: SourceRange, lineIndex: n
   let nextIndex = Infinity;
   for (const { revision, after, before, back } of walkRevisions(past)) {
     range = sameText(range, after, before, back);
-    if (range === null) return nextIndex <= lineIndex ? revision : null;
+    if (range === null) return nextIndex <= lineIndex ? { ...revision, nextIndex } : null;
     nextIndex = revision.index;
   }
   // The range is older than the oldest revision that is kept.
-  return nextIndex <= lineIndex ? { index: 0, atMs: 0 } : null;
+  return nextIndex <= lineIndex ? { index: 0, atMs: 0, nextIndex } : null;
 }
 
 /** Maps a range from one text to another. Returns null if it has changed. */
