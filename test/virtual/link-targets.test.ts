@@ -1,5 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Method, Params, Results } from '../../src/api/contract.ts';
+// The member loads this lazily, which virtual time would not wait for.
+import '../../src/import-export/import/backup-import.ts';
 import type { Laptop } from './support/laptop.ts';
 import { Office, type OfficeOptions } from './support/office.ts';
 
@@ -174,6 +176,22 @@ describe('A link that is newer than the reuse of its title', () => {
     await openedLater(scene);
     await call(ana, 'notes.rename', { note: draft, title: 'April' });
     expect(await settled()).toBe('Read [[April]].');
+  });
+
+  it('opens the note that was imported with it, although its history is older', async () => {
+    const scene = await minutes();
+    const { ana, call, march, roof, rename } = scene;
+    await openedLater(scene);
+    await ana.disk.makeDirectory('/backups');
+    await call(ana, 'backup.save', { path: '/backups/old.raftpad' });
+    await call(ana, 'notes.delete', { note: roof });
+    await call(ana, 'notes.append', { note: march, text: 'Closed.', committed: true });
+    await rename();
+    await call(ana, 'backup.import', { path: '/backups/old.raftpad', history: true });
+    const { notes } = await call(ana, 'notes.list', {});
+    const idOf = (wanted: string): string => notes.find(({ title }) => title === wanted)!.note;
+    const { targets } = await call(ana, 'links.targets', { title: 'Minutes', note: idOf('Roof'), at: 8 });
+    expect(targets).toMatchObject([{ note: idOf('Minutes') }]);
   });
 
   it('opens the new note although its version began before the rename', async () => {

@@ -99,7 +99,8 @@ export class LinkResolver {
     if (range === null) return null;
     const line = lastChangeAt(stamped, range.from);
     const revision = revisionBefore(committed.past(), range, line?.index ?? Infinity);
-    return revision ?? line;
+    // Imported versions are numbered from 1, but no link has been in this group for longer than its note.
+    return revision === null ? line : { ...revision, index: Math.max(revision.index, committed.titles[0]?.index ?? 0) };
   }
 
   #diff(text: Text, committed: Text): ChangeDesc {
