@@ -53,12 +53,29 @@ export function linkOwners(notes: readonly NoteTitles[]): Map<string, NoteId> {
   return owners;
 }
 
-/** Returns the note that a link in `source` opens, given the result of `links.targets`. An empty title means `source`. */
-export function linkResolver(
-  targets: readonly { readonly title: string; readonly note: NoteId }[],
-): (title: string, source: NoteId) => NoteId | undefined {
+/** The result of `links.targets` for all notes. */
+export interface LinkTable {
+  readonly targets: readonly { readonly title: string; readonly note: NoteId }[];
+  /** The links in `source` that keep a reused title's earlier note. Null if that is binned, or only some of them do. */
+  readonly exceptions?: readonly { readonly source: NoteId; readonly title: string; readonly note: NoteId | null }[];
+}
+
+/** Returns the note that a link in `source` opens. An empty title means `source`. */
+export type LinkLookup = (title: string, source: NoteId) => NoteId | undefined;
+
+export function linkLookup({ targets, exceptions = [] }: LinkTable): LinkLookup {
   const owners = new Map(targets.map(({ title, note }) => [titleKey(title), note] as const).reverse());
-  return (title, source) => (titleKey(title) === '' ? source : owners.get(titleKey(title)));
+  const earlierOwners = new Map(exceptions.map(({ source, title, note }) => [`${source} ${title}`, note]));
+  return (title, source) => {
+    const key = titleKey(title);
+    const earlier = earlierOwners.get(`${source} ${key}`);
+    if (earlier !== undefined) return earlier ?? undefined;
+    return key === '' ? source : owners.get(key);
+  };
+}
+
+export function targetsOf(owners: ReadonlyMap<string, NoteId>): LinkTable['targets'] {
+  return Array.from(owners, ([title, note]) => ({ title, note }));
 }
 
 /**

@@ -22,7 +22,7 @@ export async function readNotes(
   member: MemberWithNotes,
   chosen: readonly string[],
   untitled: string,
-): Promise<Pick<WordSource, 'notes' | 'targets'> & { readonly unsettled: readonly UnsettledNote[] }> {
+): Promise<Pick<WordSource, 'notes' | 'links'> & { readonly unsettled: readonly UnsettledNote[] }> {
   const notes: WordNote[] = [];
   const questions: UnsettledNote[] = [];
   let characters = 0;
@@ -43,8 +43,8 @@ export async function readNotes(
       ...openQuestionsIn(read.text),
     });
   }
-  const { targets } = await member.call('links.targets', {});
-  return { notes, targets, unsettled: questions.filter(isUnsettled) };
+  const links = await member.call('links.targets', {});
+  return { notes, links, unsettled: questions.filter(isUnsettled) };
 }
 
 /** Returns where a file would include text that may be meant as a remark. */

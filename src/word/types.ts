@@ -1,4 +1,5 @@
 /** The input and result of a Word export. Both are plain data, so they can be passed to and from a worker. */
+import type { LinkTable } from '../text/link-owners.ts';
 
 export interface WordNote {
   readonly note: string;
@@ -21,8 +22,7 @@ export interface WordDiagram extends WordPicture {
 export interface WordSource {
   readonly title: string;
   readonly notes: readonly WordNote[];
-  /** The titles that `[[links]]` can name, as `links.targets` returns them. */
-  readonly targets: readonly { readonly title: string; readonly note: string }[];
+  readonly links: LinkTable;
   /** Keyed by attachment name. Omits pictures that this laptop does not have. */
   readonly pictures: ReadonlyMap<string, WordPicture | 'unconverted'>;
   /** Keyed by source. Omits diagrams that were not rendered. */

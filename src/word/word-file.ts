@@ -27,7 +27,7 @@ import { page, styleIds, styles } from './writer/styles.ts';
 export async function buildWordFile(source: WordSource): Promise<WordFile> {
   const notes = source.notes.map((note) => ({ ...note, parsed: ParsedNote.of(note.text) }));
   const losses = new LossTally();
-  const links = new DocumentLinks(notes, source.targets);
+  const links = new DocumentLinks(notes, source.links);
   const annotations = new DocumentAnnotations();
   const comments = new DocumentComments(source.hasComments, annotations);
   const footnotes = new DocumentFootnotes();

@@ -2,6 +2,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Method, Params, Results } from '../../src/api/contract.ts';
 // The member loads this lazily, which virtual time would not wait for.
 import '../../src/import-export/import/backup-import.ts';
+import { linkLookup } from '../../src/text/link-owners.ts';
 import type { Laptop } from './support/laptop.ts';
 import { Office, type OfficeOptions } from './support/office.ts';
 
@@ -131,6 +132,22 @@ describe('A shared link whose title is reused', () => {
     expect(await opened()).toEqual([march, march, april]);
     await unshare();
     expect(await settled()).toBe('The earlier ones: [[March]] [m](March.md)\nNew: [[Minutes]]\n');
+  });
+
+  it('keeps its note in an export, or leads nowhere if a new link beside it has the same title', async () => {
+    const { office, bo, call, march, roof, share, rename, reuse } = await minutes();
+    await share();
+    await rename();
+    const april = await reuse(bo);
+    await office.time.pass(1_000);
+    const agenda = await office.createNote('See [[Minutes]].', 'Agenda');
+    const exported = async () => {
+      const linkedNote = linkLookup(await call(bo, 'links.targets', {}));
+      return [roof, agenda].map((source) => linkedNote('Minutes', source));
+    };
+    expect(await exported()).toEqual([march, april]);
+    await call(bo, 'notes.append', { note: roof, text: 'New: [[Minutes]]', committed: true });
+    expect(await exported()).toEqual([undefined, april]);
   });
 
   it('does not follow a rename of the new note', async () => {

@@ -73,13 +73,13 @@ async function convert(
   WordFile & { readonly title: string; readonly notes: number; readonly unsettled: readonly UnsettledNote[] }
 > {
   const wanted = chosen ?? (await member.call('notes.list', {})).notes.map(({ note }) => note);
-  const { notes, targets, unsettled } = await readNotes(member, wanted, untitled);
+  const { notes, links, unsettled } = await readNotes(member, wanted, untitled);
   const unclear = unclearPlaces(notes);
   const places = unclear.map(({ title, line }) => `  ${oneLine(title)}, line ${line}`);
   if (unclear.length > 0) await terminal.confirm([unclearWarning, ...places].join('\n'), isConfirmed, { unclear });
   const pictures = await readPictures(member, notes);
   const title = (chosen !== undefined && notes.length === 1 ? notes[0]?.title : undefined) ?? groupName;
-  const file = await buildWordFile({ title, notes, targets, pictures, diagrams: new Map(), hasComments });
+  const file = await buildWordFile({ title, notes, links, pictures, diagrams: new Map(), hasComments });
   return { ...file, title, notes: notes.length, unsettled };
 }
 

@@ -44,6 +44,16 @@ export class LinkResolver {
     return note === undefined ? this.ownerOf(titleKey(link.title)) : { note, isDeleted: this.#binned.has(note) };
   }
 
+  /** Returns the note that each title key opens. Omits a title whose links lead to different notes, or to the bin. */
+  commonOwners(links: readonly WrittenLink[], source: Source): Map<string, NoteId> {
+    const found = links.map((link) => ({ key: titleKey(link.title), target: this.of(link, source) }));
+    const owners = new Map(
+      found.flatMap(({ key, target }) => (target?.isDeleted === false ? [[key, target.note]] : [])),
+    );
+    for (const { key, target } of found) if (owners.get(key) !== target?.note) owners.delete(key);
+    return owners;
+  }
+
   /** Returns the note that a new link with this title key leads to. */
   ownerOf(key: string): LinkOwner | undefined {
     return this.#owners.get(key);
@@ -52,6 +62,10 @@ export class LinkResolver {
   /** Whether links with this title key may lead to different notes. */
   isReused(key: string): boolean {
     return this.#renames.get(key)?.some(({ note }) => note !== this.#owners.get(key)?.note) ?? false;
+  }
+
+  get isAnyReused(): boolean {
+    return [...this.#renames.keys()].some((key) => this.isReused(key));
   }
 
   /** Returns undefined for a link that means whichever note its title opens now. */

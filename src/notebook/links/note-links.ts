@@ -2,7 +2,7 @@ import type { Backlink } from '../../api/notes/notes.ts';
 import { findTagsAndLinksIncrementally, type WrittenLink } from '../../markdown/note-contents.ts';
 import type { SearchableNote } from '../../search/search-notes.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
-import { linkOwners, type LinkOwner } from '../../text/link-owners.ts';
+import { linkOwners, targetsOf, type LinkOwner, type LinkTable } from '../../text/link-owners.ts';
 import { titleKey } from '../../notes/text/tags-and-links.ts';
 import type { NoteId, NoteTitles, TitleRecord } from '../../notes/types.ts';
 import type { Clock } from '../../system/clock.ts';
@@ -53,24 +53,35 @@ export class NoteLinks {
     return nearest === undefined ? resolver.ownerOf(key) : resolver.of(nearest, source);
   }
 
-  /** Like `owners`, for the links in one note. Omits a title whose links lead to different notes. */
+  /** Returns the note that each title key opens in one note. Omits a title whose links lead to different notes. */
   async ownersIn(note: NoteId): Promise<Map<string, NoteId>> {
     const texts = localTexts(this.#options);
     const source = texts.find((each) => each.note === note);
     const links = source === undefined ? [] : await this.#linksIn(source);
     if (source === undefined || links.length === 0) return new Map();
-    const resolver = this.#resolver(texts);
-    const found = links.map((link) => ({ key: titleKey(link.title), target: resolver.of(link, source) }));
-    const owners = new Map(
-      found.flatMap(({ key, target }) => (target?.isDeleted === false ? [[key, target.note]] : [])),
-    );
-    for (const { key, target } of found) if (owners.get(key) !== target?.note) owners.delete(key);
-    return owners;
+    return this.#resolver(texts).commonOwners(links, source);
   }
 
-  /** Returns the note that each title key opens. */
-  owners(): Map<string, NoteId> {
-    return linkOwners(this.titles());
+  /** Returns where the links of all notes lead. */
+  async table(): Promise<LinkTable> {
+    const texts = localTexts(this.#options);
+    const titles = this.titles(texts);
+    const owners = linkOwners(titles);
+    const resolver = new LinkResolver(this.#options.notes, titles);
+    const targets = targetsOf(owners);
+    if (!resolver.isAnyReused) return { targets };
+    const linking = await this.#options.noteIndex.linksTo({ has: (key) => resolver.isReused(key) }, texts);
+    const sources = new Set(linking.map(({ note }) => note));
+    const exceptions = [];
+    for (const source of texts.filter(({ note }) => sources.has(note))) {
+      const links = (await this.#linksIn(source)).filter(({ title }) => resolver.isReused(titleKey(title)));
+      const own = resolver.commonOwners(links, source);
+      for (const title of new Set(links.map((link) => titleKey(link.title)))) {
+        const note = own.get(title);
+        if (note !== owners.get(title)) exceptions.push({ source: source.note, title, note: note ?? null });
+      }
+    }
+    return { targets, ...(exceptions.length > 0 && { exceptions }) };
   }
 
   /** Returns the links in other notes that open `target`. */

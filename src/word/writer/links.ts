@@ -3,8 +3,7 @@ import type { NotePlace } from '../../markdown/addresses.ts';
 import { maxTotalUrlLength } from '../../markdown/exported-parts.ts';
 import type { ParsedNote } from '../../markdown/parsed-note.ts';
 import { findLinkAnchor, linkAnchorsOf, type LinkAnchor } from '../../markdown/places.ts';
-import { linkResolver } from '../../text/link-owners.ts';
-import type { WordSource } from '../types.ts';
+import { linkLookup, type LinkLookup, type LinkTable } from '../../text/link-owners.ts';
 import { webTarget } from '../web-target.ts';
 import type { HyperlinkTarget } from './runs.ts';
 
@@ -21,14 +20,11 @@ export interface NoteHyperlinks {
 /** Links to notes and headings point to bookmarks, whose names are built from numbers, never from note text. */
 export class DocumentLinks {
   readonly #notes: ReadonlyMap<string, { readonly index: number; readonly places: readonly LinkAnchor[] }>;
-  readonly #resolve: ReturnType<typeof linkResolver>;
+  readonly #resolve: LinkLookup;
 
-  constructor(
-    notes: readonly { readonly note: string; readonly parsed: ParsedNote }[],
-    targets: WordSource['targets'],
-  ) {
+  constructor(notes: readonly { readonly note: string; readonly parsed: ParsedNote }[], links: LinkTable) {
     this.#notes = new Map(notes.map(({ note, parsed }, index) => [note, { index, places: linkAnchorsOf(parsed) }]));
-    this.#resolve = linkResolver(targets);
+    this.#resolve = linkLookup(links);
   }
 
   /** Without `position`, the target is the title. */

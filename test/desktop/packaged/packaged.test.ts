@@ -24,7 +24,14 @@ it('the packaged app imports a Word file, although its worker is inside the arch
   const app = await desktop.start('Word', '--no-mdns');
   await app.createCluster('Field team', 'Ana’s laptop');
   const notes = [{ note: 'plan', title: 'Plan', text: 'Bring **two** tents.' }];
-  const source = { title: 'Plan', notes, targets: notes, pictures: new Map(), diagrams: new Map(), hasComments: false };
+  const source = {
+    title: 'Plan',
+    notes,
+    links: { targets: notes },
+    pictures: new Map(),
+    diagrams: new Map(),
+    hasComments: false,
+  };
   const path = join(dirname(app.dataFolder), 'Plan.docx');
   await writeFile(path, (await buildWordFile(source)).bytes);
 

@@ -62,7 +62,7 @@ describe('Exported notes', () => {
   const attachments = { read: () => Promise.resolve(null) };
   const options = {
     attachments,
-    owners: new Map<string, string>(),
+    linkedNote: () => undefined,
     name: 'Field team',
     untitled: 'Untitled',
     progress: () => undefined,

@@ -9,7 +9,14 @@ export async function exported(texts: string | Record<string, string>, more: Par
     title,
     text,
   }));
-  const source = { title: 'Camp', notes, targets: notes, pictures: new Map(), diagrams: new Map(), hasComments: false };
+  const source = {
+    title: 'Camp',
+    notes,
+    links: { targets: notes },
+    pictures: new Map(),
+    diagrams: new Map(),
+    hasComments: false,
+  };
   const { bytes, losses } = await buildWordFile({ ...source, ...more });
   const parts = await partsOf(bytes);
   const body = parts['word/document.xml']!;

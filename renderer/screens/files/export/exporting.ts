@@ -3,6 +3,7 @@ import { countWarnings, isUnsettled, type UnsettledNote } from '../../../../src/
 import { openQuestionsIn } from '../../../../src/markdown/open-questions.ts';
 import { titleBeforeRemark, unclearLineOf } from '../../../../src/markdown/remarks.ts';
 import type { WordLoss } from '../../../../src/word/types.ts';
+import { linkLookup } from '../../../../src/text/link-owners.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import type { ExportFormat } from '../../../state/files/files-state.svelte.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
@@ -127,8 +128,7 @@ async function render(
 ): Promise<string> {
   const ids = new Set(chosen ?? allNotes(app));
   const notes = Array.from(ids, (note) => ({ note, title: exportTitle(app, [note]) }));
-  const { targets } = await app.connection.call('links.targets', {});
-  const page = new PageWriter(targets.filter(({ note }) => ids.has(note)));
+  const page = new PageWriter(notes, linkLookup(await app.connection.call('links.targets', {})));
   for (const line of notes) {
     // Someone may delete a note during a long export.
     if (chosen?.length !== 1 && app.notes.find(line.note) === null) continue;

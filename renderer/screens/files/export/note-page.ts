@@ -6,7 +6,7 @@ import { directionControls } from '../../../../src/markdown/direction.ts';
 import { escapeHtml, noteHtml } from '../../../../src/markdown/html.ts';
 import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
 import { findLinkAnchor, linkAnchorsOf, type LinkAnchor } from '../../../../src/markdown/places.ts';
-import { linkResolver } from '../../../../src/text/link-owners.ts';
+import { linkLookup, type LinkLookup } from '../../../../src/text/link-owners.ts';
 import { prepareTex, katexOptions } from '../../../../src/markdown/formulas.ts';
 import { exportedComments, type CommentStrings } from './exported-comments.ts';
 import type { NoteDiagrams } from './note-diagrams.ts';
@@ -25,7 +25,7 @@ const pending = '\0';
 
 /** An HTML page with one note, or with several notes and a table of contents. */
 export class NotePage {
-  readonly #resolve: ReturnType<typeof linkResolver>;
+  readonly #resolve: LinkLookup;
   readonly #places = new Map<string, readonly LinkAnchor[]>();
   readonly #links: { readonly note: string; readonly heading: string }[] = [];
   readonly #isSingle: boolean;
@@ -36,11 +36,21 @@ export class NotePage {
   #hasFormulas = false;
 
   /**
-   * @param notes the result of `links.targets`, limited to the notes on this page
+   * @param notes the notes that will be added
    * @param formulaWidth measures the widest unbreakable part of a formula, in ems
+   * @param linkedNote decides where links lead. Those to notes that are not on the page become plain text.
    */
-  constructor(notes: readonly TitledNote[], formulaWidth: (tex: string) => number = () => 0, diagrams?: NoteDiagrams) {
-    this.#resolve = linkResolver(notes);
+  constructor(
+    notes: readonly TitledNote[],
+    formulaWidth: (tex: string) => number = () => 0,
+    diagrams?: NoteDiagrams,
+    linkedNote: LinkLookup = linkLookup({ targets: notes }),
+  ) {
+    const ids = new Set(notes.map(({ note }) => note));
+    this.#resolve = (title, source) => {
+      const note = linkedNote(title, source);
+      return note === source || ids.has(note ?? '') ? note : undefined;
+    };
     this.#isSingle = notes.length === 1;
     this.#formulaWidth = formulaWidth;
     this.#diagrams = diagrams;

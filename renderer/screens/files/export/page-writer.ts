@@ -1,3 +1,4 @@
+import type { LinkLookup } from '../../../../src/text/link-owners.ts';
 import { painter } from '../../../editor/diagrams/window-painter.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import { NoteDiagrams } from './note-diagrams.ts';
@@ -10,9 +11,8 @@ export class PageWriter {
   readonly #page: NotePage;
   #formulas: typeof import('./note-formulas.ts') | undefined;
 
-  /** `targets`: see `NotePage`. */
-  constructor(targets: readonly TitledNote[]) {
-    this.#page = new NotePage(targets, (tex) => this.#formulas?.formulaWidth(tex) ?? 0, this.#diagrams);
+  constructor(notes: readonly TitledNote[], linkedNote?: LinkLookup) {
+    this.#page = new NotePage(notes, (tex) => this.#formulas?.formulaWidth(tex) ?? 0, this.#diagrams, linkedNote);
   }
 
   /** The number of characters so far. */

@@ -38,11 +38,11 @@ export async function createWordFile(
   signal: AbortSignal,
 ): Promise<WordFile | null> {
   try {
-    const { notes, targets } = await readNotes(connection, chosen, i18n.messages.notes.untitled);
+    const { notes, links } = await readNotes(connection, chosen, i18n.messages.notes.untitled);
     const pictures = await readPictures(connection, notes, (name) => pixelsOf(attachmentAddress(name), 'jpg', 1));
     const diagrams = await drawDiagrams(notes, signal);
     if (signal.aborted) return null;
-    return await inWorker({ title, notes, targets, pictures, diagrams, hasComments }, signal);
+    return await inWorker({ title, notes, links, pictures, diagrams, hasComments }, signal);
   } catch (error) {
     throw error instanceof TooLargeForWordError ? new MemberError('page-too-long', error.message) : error;
   }
