@@ -72,7 +72,7 @@
     return scope.tag === null ? untagged : tagKey(scope.tag);
   });
   const tabStop = $derived([focused, shownId].find((id) => rows.some((row) => row.id === id)) ?? allNotes);
-  const isShownListed = $derived(tags.renamed !== null && rows.some(({ id }) => id === shownId));
+  const isShownListed = $derived(rows.some(({ id }) => id === shownId));
   const virtual = new VirtualList({
     items: () => rows,
     keyOf: ({ id }) => id,

@@ -184,4 +184,14 @@ describe('a long list renders only the rows near the viewport', () => {
     await untilStill();
     member.close();
   });
+
+  it('and scrolls to a tag that is chosen in a note', async () => {
+    await app.get('tag-item').first().press('Home');
+    await untilInView(app.get('tag-item').first().and(focused()));
+    await app.get('open-search').click();
+    await app.get('search-input').fill('topic399');
+    await app.get('search-hit').filter({ hasText: 'Day 399' }).click();
+    await app.page.locator('.cm-tag', { hasText: 'topic399' }).click({ modifiers: ['ControlOrMeta'] });
+    await untilInView(app.get('tag-item').filter({ hasText: 'topic399' }));
+  });
 });
