@@ -2,6 +2,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import type { Method, Params, Results } from '../../src/api/contract.ts';
 // The member loads this lazily, which virtual time would not wait for.
 import '../../src/import-export/import/backup-import.ts';
+import { limits } from '../../src/notes/types.ts';
 import { linkLookup } from '../../src/text/link-owners.ts';
 import type { Laptop } from './support/laptop.ts';
 import { Office, type OfficeOptions } from './support/office.ts';
@@ -134,6 +135,14 @@ describe('A shared link whose title is reused', () => {
     expect(await settled()).toBe('The earlier ones: [[March]] [m](March.md)\nNew: [[Minutes]]\n');
   });
 
+  it('keeps its note although the linking note has forgotten its first title', async () => {
+    const { office, bo, call, march, april, roof, opened } = await reused();
+    await office.time.pass(1_800_000);
+    await call(bo, 'notes.edit', { note: roof, splices: [{ from: 0, to: 3, insert: 'Earlier' }], committed: true });
+    for (let i = 1; i <= limits.titles; i++) await call(bo, 'notes.rename', { note: roof, title: `Roof ${i}` });
+    expect(await opened()).toEqual([march, march, april]);
+  });
+
   it('keeps its note in an export, or leads nowhere if a new link beside it has the same title', async () => {
     const { office, bo, call, march, roof, share, rename, reuse } = await minutes();
     await share();
@@ -195,21 +204,25 @@ describe('A link that is newer than the reuse of its title', () => {
     expect(await settled()).toBe('Read [[April]].');
   });
 
-  it('opens the note that was imported with it, although its history is older', async () => {
-    const scene = await minutes();
-    const { ana, call, march, roof, rename } = scene;
-    await openedLater(scene);
-    await ana.disk.makeDirectory('/backups');
-    await call(ana, 'backup.save', { path: '/backups/old.raftpad' });
-    await call(ana, 'notes.delete', { note: roof });
-    await call(ana, 'notes.append', { note: march, text: 'Closed.', committed: true });
-    await rename();
-    await call(ana, 'backup.import', { path: '/backups/old.raftpad', history: true });
-    const { notes } = await call(ana, 'notes.list', {});
-    const idOf = (wanted: string): string => notes.find(({ title }) => title === wanted)!.note;
-    const { targets } = await call(ana, 'links.targets', { title: 'Minutes', note: idOf('Roof'), at: 8 });
-    expect(targets).toMatchObject([{ note: idOf('Minutes') }]);
-  });
+  it.each([1, limits.titles])(
+    'opens the note imported with it, despite older versions and %i titles',
+    async (count) => {
+      const scene = await minutes();
+      const { ana, call, march, roof, rename } = scene;
+      await openedLater(scene);
+      for (let i = 2; i <= count; i++) await call(ana, 'notes.rename', { note: roof, title: `Roof ${i}` });
+      await ana.disk.makeDirectory('/backups');
+      await call(ana, 'backup.save', { path: '/backups/old.raftpad' });
+      await call(ana, 'notes.delete', { note: roof });
+      await call(ana, 'notes.append', { note: march, text: 'Closed.', committed: true });
+      await rename();
+      await call(ana, 'backup.import', { path: '/backups/old.raftpad', history: true });
+      const { notes } = await call(ana, 'notes.list', {});
+      const idOf = (wanted: string): string => notes.find(({ title }) => title.startsWith(wanted))!.note;
+      const { targets } = await call(ana, 'links.targets', { title: 'Minutes', note: idOf('Roof'), at: 8 });
+      expect(targets).toMatchObject([{ note: idOf('Minutes') }]);
+    },
+  );
 
   it('opens the new note although its version began before the rename', async () => {
     const scene = await minutes('');

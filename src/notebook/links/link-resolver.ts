@@ -4,9 +4,10 @@ import type { SourceRange } from '../../markdown/parsed-note.ts';
 import { walkRevisions, type VersionHistory } from '../../notes/revisions/versions.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { isLogWriter } from '../../notes/stamps/version-vector.ts';
+import type { NoteView } from '../../notes/state/note.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { titleKey } from '../../notes/text/tags-and-links.ts';
-import type { NoteId, NoteTitles } from '../../notes/types.ts';
+import { limits, type NoteId, type NoteTitles } from '../../notes/types.ts';
 import type { SearchableNote } from '../../search/search-notes.ts';
 import { linkTargets, pastRenames, type LinkOwner, type PastRename } from '../../text/link-owners.ts';
 import { diffText } from '../../text/text-diff.ts';
@@ -113,8 +114,7 @@ export class LinkResolver {
     if (range === null) return null;
     const line = lastChangeAt(stamped, range.from);
     const revision = revisionBefore(committed.past(), range, line?.index ?? Infinity);
-    // Imported versions are numbered from 1, but no link has been in this group for longer than its note.
-    return revision === null ? line : { ...revision, index: Math.max(revision.index, committed.titles[0]?.index ?? 0) };
+    return revision === null ? line : { ...revision, index: Math.max(revision.index, earliestIndexOf(committed)) };
   }
 
   #diff(text: Text, committed: Text): ChangeDesc {
@@ -123,6 +123,15 @@ export class LinkResolver {
     this.#diffs.set(text, { committed, changes });
     return changes;
   }
+}
+
+/**
+ * Imported versions are numbered from 1, but no link has been in this group for longer than its note. The oldest title
+ * tells how long that is, unless the note has forgotten earlier ones. Its own versions then date a link better.
+ */
+function earliestIndexOf(note: NoteView): number {
+  const isImported = note.past().revisions.oldestIndex === 1;
+  return isImported || note.titles.length < limits.titles ? (note.titles[0]?.index ?? 0) : 0;
 }
 
 function lastChangeAt({ text, runs }: StampedNote, position: number): WritingTime | null {
