@@ -52,7 +52,7 @@ const keystrokeParts = partsOption({
 export const keystrokeOptions = {
   parts: keystrokeParts,
   rounds: countOption('the number of launches, or of bursts of typing', 10),
-  against: keystrokeParts.only(['followers', 'other-window', 'start', 'long-note'], versionOption),
+  against: keystrokeParts.only(['followers', 'other-window', 'start', 'suggestions', 'long-note'], versionOption),
 };
 
 /**
@@ -60,8 +60,7 @@ export const keystrokeOptions = {
  * automatically, so the benchmark also works on versions with a different interface.
  */
 export async function benchKeystroke({ against, rounds, parts }: Values<typeof keystrokeOptions>): Promise<Report> {
-  const desktops = [new Desktop()];
-  if (against !== null) desktops.push(new Desktop(await environmentFor(resolve(against))));
+  const desktops = await desktopsFor(against);
   const pairs: AppPair[] = [];
   const has = (part: (typeof parts)[number]): boolean => parts.includes(part);
   try {
@@ -70,7 +69,7 @@ export async function benchKeystroke({ against, rounds, parts }: Values<typeof k
       ...(has('drafts') && (await measureWithoutMajority(rounds))),
       ...(has('yjs') && (await measureBesideYjs(rounds))),
       ...(has('raft-panel') && (await measureWithRaftPanel(rounds))),
-      ...(has('suggestions') && (await measureAmongSuggestions(rounds))),
+      ...(has('suggestions') && (await measureAmongSuggestions(against, rounds))),
     };
     if (!has('other-window') && !has('start') && !has('long-note')) return { figures };
     for (const desktop of desktops) pairs.push(await startPair(desktop));
@@ -85,6 +84,11 @@ export async function benchKeystroke({ against, rounds, parts }: Values<typeof k
     for (const { bosMember } of pairs) bosMember.close();
     for (const desktop of desktops) await desktop.close();
   }
+}
+
+/** Returns a desktop for this version, and one for the other version if there is any. */
+async function desktopsFor(against: string | null): Promise<Desktop[]> {
+  return [new Desktop(), ...(against === null ? [] : [new Desktop(await environmentFor(resolve(against)))])];
 }
 
 // The following functions each return one set of figures per pair.
@@ -195,25 +199,32 @@ async function addLeader({ members }: Desktop, { bosMember }: AppPair): Promise<
   chen.client.close();
 }
 
-/** Compares typing among 200 suggestions with typing among 200 comments of the same length. Measures only this version. */
-async function measureAmongSuggestions(rounds: number): Promise<BenchResults> {
-  const desktop = new Desktop();
+/** Compares typing among 200 suggestions with typing among 200 comments of the same length. */
+async function measureAmongSuggestions(against: string | null, rounds: number): Promise<BenchResults> {
+  const desktops = await desktopsFor(against);
+  const pairs: AppPair[] = [];
   try {
-    const pair = await startPair(desktop);
-    await pair.bo.get('nav-settings').click();
-    await pair.ana.page.evaluate(recordWork);
+    for (const desktop of desktops) pairs.push(await startPair(desktop));
+    for (const { ana, bo } of pairs) {
+      await bo.get('nav-settings').click();
+      await ana.page.evaluate(recordWork);
+    }
     const comments = [writeRewording({ before: 'station', after: 'harbour' }), 'Why not the harbour??'];
-    const spans = await measureInterleaved(comments, rounds, (comment) => measureAmongThreads(pair, comment)).finally(
-      () => pair.bosMember.close(),
-    );
-    const [suggestionsMs = NaN, commentsMs = NaN] = spans.map((letters) => median(letters.map(({ cpuMs }) => cpuMs)));
-    return {
-      'keystroke.suggestions.cpu.p50Ms': suggestionsMs,
-      'keystroke.comments.cpu.p50Ms': commentsMs,
-      'keystroke.suggestions.timesComments': suggestionsMs / commentsMs,
-    };
+    const sides = pairs.flatMap((pair) => comments.map((comment) => ({ pair, comment })));
+    const spans = await measureInterleaved(sides, rounds, ({ pair, comment }) => measureAmongThreads(pair, comment));
+    const cpuMs = spans.map((letters) => median(letters.map((span) => span.cpuMs)));
+    const [ours = {}, theirs = {}] = pairs.map((_, side) => {
+      const [suggestionsMs = NaN, commentsMs = NaN] = cpuMs.slice(side * comments.length);
+      return {
+        'keystroke.suggestions.cpu.p50Ms': suggestionsMs,
+        'keystroke.comments.cpu.p50Ms': commentsMs,
+        'keystroke.suggestions.timesComments': suggestionsMs / commentsMs,
+      };
+    });
+    return withComparison(ours, theirs);
   } finally {
-    await desktop.close();
+    for (const { bosMember } of pairs) bosMember.close();
+    for (const desktop of desktops) await desktop.close();
   }
 }
 
