@@ -25,7 +25,12 @@ export async function contentOf(member: MemberProcess) {
     files: files?.files.map(({ name, here }) => ({ name, here })).sort(by('name')),
     lineAuthors: await lineAuthorsOf(member),
     // 0.1 dropped ended invites based on its clock, so invites are only compared for later releases.
-    invites: bin && invites.map(({ invite, inviter, state, by }) => ({ invite, inviter, state, by })),
+    // An open invite expires a week after it was recorded. The rolling updates check that one still admits a newcomer.
+    invites:
+      bin &&
+      invites.map(({ invite, inviter, state, by }) =>
+        state === 'expired' ? { invite, inviter, state: 'open' as const, by: null } : { invite, inviter, state, by },
+      ),
     // The epoch and version are only valid for the life of the process.
     doubts: warnings && {
       ...warnings,
