@@ -246,5 +246,5 @@ it('the basic stages neither read nor send the fields of later stages', async ()
     });
   const { failure } = await checkProgram(launch, { seed: 1, stages: basicStages.slice(-1), runs: 1 });
   expect(failure).toBeNull();
-  expect([...fields].sort().join()).toBe('args,command,event,from,me,reply,saved,servers');
+  expect([...fields].sort().join()).toBe('args,command,event,from,me,reply,saved,servers,stage');
 });
