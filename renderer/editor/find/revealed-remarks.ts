@@ -2,17 +2,21 @@
 import type { SearchQuery } from '@codemirror/search';
 import type { ChangeSet, EditorState, Text } from '@codemirror/state';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
-import { mayHaveRemarkLine } from '../../../src/markdown/remarks.ts';
+import { hasRemarkMark, mayHaveRemarkLine } from '../../../src/markdown/remarks.ts';
 import { subtractRanges } from '../../../src/markdown/typing/nodes.ts';
 import { firstIndex, IndexedChanges } from '../../../src/text/indexed-changes.ts';
 import { fullSyntaxTree } from '../syntax/full-syntax-tree.ts';
 
 /** Whether a replacement would leave any of a remark's text outside all remarks, although the user has not asked for that. */
 export function revealsRemark(state: EditorState, query: SearchQuery, changes: ChangeSet): boolean {
-  if (!mayHaveRemarkLine(state.doc) || removesMarks(query)) return false;
+  if (!mayHaveRemarkLine(state.doc)) return false;
   const { state: after } = state.update({ changes, filter: false });
   const [moves, hidden] = [IndexedChanges.of(changes, false), remarksIn(after)];
+  // Searching for the marks and leaving none is how to turn many remarks into ordinary text.
+  const isUnmarkedOnPurpose = ({ from, to }: SourceRange): boolean =>
+    hasRemarkMark(query.search) && !hasRemarkMark(after.sliceDoc(moves.mapPos(from, -1), moves.mapPos(to, 1)));
   return remarksIn(state).some((remark) => {
+    if (isUnmarkedOnPurpose(remark)) return false;
     const text = textAfter(remark, state.doc, after.doc, moves);
     const near = hidden.slice(
       firstIndex(hidden, ({ to }) => to > text.from),
@@ -23,9 +27,6 @@ export function revealsRemark(state: EditorState, query: SearchQuery, changes: C
     return shown.some(({ from, to }) => /[^\s>]/.test(after.sliceDoc(from, to)));
   });
 }
-
-const removesMarks = ({ search, replace }: SearchQuery): boolean =>
-  /%%|<!--|-->/.test(search) && !/%%|<!--|-->|\$&/.test(replace);
 
 function remarksIn(state: EditorState): SourceRange[] {
   const remarks: SourceRange[] = [];

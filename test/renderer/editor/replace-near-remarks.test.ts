@@ -20,6 +20,8 @@ it.each([
   ['Ask <!--not Bo--> now', '.+', '`$&`'],
   ['Ask %%not Bo%% now', '%%.*%%', '`$&`'],
   ['Ask x%%not Bo%% now', 'x', '`$&` `%%`%%'],
+  ['Ask %%not Bo%% now', '(%%.*%%)', '`$1`'],
+  ["Say 'yes %%or no%% now'.", "'|-->", '`'],
 ])('refuses to show the remark in %j by replacing %j with %j', (text, search, replace) => {
   expect(replaced(text, search, replace)).toEqual({ text, isRefused: true });
 });
@@ -32,6 +34,8 @@ it.each([
   ['Ask %%not;Bo%% now', ';', '\\n', 'Ask %%not%%\n%%Bo%% now'],
   ['Ask <!--not Bo--> now', '<!--(.*)-->', '%%$1%%', 'Ask %%not Bo%% now'],
   ['Ask %%not Bo%% now', '%%', '', 'Ask not Bo now'],
+  ['Ask %%not Bo%% or <!--Cy-->', '%%(.*)%%', '($1)', 'Ask (not Bo) or <!--Cy-->'],
+  ['Ask <!--not Bo--> now', '<!--|-->', '', 'Ask not Bo now'],
 ])('still changes %j by replacing %j with %j', (text, search, replace, result) => {
   expect(replaced(text, search, replace)).toEqual({ text: result, isRefused: false });
 });
@@ -59,9 +63,10 @@ it.each([
   '|',
   '[$&](',
   '    $&',
+  '`$1`',
 ])('keeps every remark hidden when the replacement is %j', (replace) => {
   for (const note of notes)
-    for (const search of ['x', 'x ?', '\\S+', '.+', '^', '$', ' ', '\\w+']) {
+    for (const search of ['x', 'x ?', '\\S+', '.+', '^', '$', ' ', '\\w+', '(%%.*%%|<!--.*-->)']) {
       const { text } = replaced(note, search, replace);
       const { ranges } = runToCompletion(readRemarks(text));
       const shown = [...text.matchAll(/SECRET/g)].filter(
