@@ -4,7 +4,7 @@ import type { ThreadOutcome } from '../notes/types.ts';
 import { threadsOf, type CommentThread, type ThreadOccurrence } from './comment-threads.ts';
 import { criticMarksIn, withoutCriticMarks, type NoteComment } from '../notes/text/critic-marks.ts';
 import { IndexedChanges } from './indexed-changes.ts';
-import { suggestionOf } from './suggestions.ts';
+import { readRewording, suggestionOf } from './suggestions.ts';
 
 /** See the updates of `notes.push`. */
 export type EditIntent = 'decide' | 'edit' | 'retract' | 'undo';
@@ -72,30 +72,35 @@ function deletesAround({ places }: CommentThread, before: Text, changes: Indexed
   );
 }
 
+type Extent = readonly [first: number, last: number];
+
 /** Returns the range of a passage including its marks. */
-const extentOf = ({ start, tail, from, to }: ThreadOccurrence): [number, number] => [
-  start?.from ?? from,
-  tail.at(-1)?.to ?? to,
-];
+const extentOf = ({ start, tail, from, to }: ThreadOccurrence): Extent => [start?.from ?? from, tail.at(-1)?.to ?? to];
 
 function outcomeOf(thread: CommentThread, { before, after }: TextChange, changes: IndexedChanges): ThreadOutcome {
-  const suggestion = suggestionOf(thread, { slice: (from, to) => before.sliceString(from, to) });
-  const extents = thread.places.map(extentOf);
-  // A suggestion can apply outside its highlight.
-  const reaches = suggestion?.changes.map(({ passage }) => [passage.from, passage.to] as const) ?? [];
-  const passages = [...extents, ...reaches].map(([first, last]) => ({
-    was: withoutCriticMarks(before.sliceString(first, last)),
-    is: withoutCriticMarks(after.sliceString(changes.mapPos(first, -1), changes.mapPos(last, 1))),
-  }));
-  if (passages.every(({ was, is }) => was === is)) return suggestion === null ? 'resolved' : 'rejected';
-  if (suggestion === null) return 'removed';
+  const changedAmong = (extents: readonly Extent[]): string[] =>
+    extents.flatMap(([first, last]) => {
+      const was = withoutCriticMarks(before.sliceString(first, last));
+      const is = withoutCriticMarks(after.sliceString(changes.mapPos(first, -1), changes.mapPos(last, 1)));
+      return was === is ? [] : is;
+    });
+  const highlights = changedAmong(thread.places.map(extentOf));
+  const rewording = readRewording(thread.comments[0]);
+  if (rewording === null) return highlights.length === 0 ? 'resolved' : 'removed';
+  if (haveWords(highlights, [rewording.after])) return 'accepted';
+
+  // A suggestion can apply outside its highlight. Finding out where is slow, so the usual case is settled above.
+  const places = suggestionOf(thread, { slice: (from, to) => before.sliceString(from, to) })?.changes ?? [];
+  const passages = [...highlights, ...changedAmong(places.map(({ passage }) => [passage.from, passage.to]))];
+  if (passages.length === 0) return 'rejected';
   // An insertion's neighbours may have changed, or have been accepted in the same edit.
-  const newWords = suggestion.changes[0]?.insertion?.parts.map(({ text }) => text) ?? [suggestion.after];
-  const isAccepted = passages.some(
-    ({ was, is }) => was !== is && newWords.every((words) => wordingOf(is).includes(wordingOf(words))),
-  );
-  return isAccepted ? 'accepted' : 'removed';
+  const newWords = places[0]?.insertion?.parts.map(({ text }) => text) ?? [rewording.after];
+  return haveWords(passages, newWords) ? 'accepted' : 'removed';
 }
+
+/** Whether one of the passages contains all of `newWords`. */
+const haveWords = (passages: readonly string[], newWords: readonly string[]): boolean =>
+  passages.some((passage) => newWords.every((words) => wordingOf(passage).includes(wordingOf(words))));
 
 /**
  * Strips whitespace and Markdown syntax for comparison, because accepting a suggestion may adjust them to preserve the

@@ -76,8 +76,7 @@ export function recordClosedThreads(notes: NotesState, session: NoteSession, edi
   const closed = removals
     .filter((removal) => !isRetraction(removal) && !isTakenBack(removal))
     .map((removal) => ({ ...describeThread(removal, before, bare), by: by.name, atMs }));
-  // Clone the threads, because their substrings would keep the whole note in memory.
-  queueClosedThreads(notes, session, structuredClone(closed), atMs);
+  queueClosedThreads(notes, session, closed, atMs);
 }
 
 /** Splits the threads into commands that are small enough for a slow network. The state machine rejoins the parts of a thread. */
@@ -92,7 +91,8 @@ export function queueClosedThreads(
     threads,
   );
   queueRetractions(session, evicted, atMs);
-  const parts = fitting.flatMap((thread) =>
+  // Clone the threads, because their substrings would keep the whole note in memory.
+  const parts = structuredClone(fitting).flatMap((thread) =>
     lengthOfThreads([thread]) <= maxCommandLength
       ? thread
       : thread.comments.map((source) => ({ ...thread, comments: [source] })),
