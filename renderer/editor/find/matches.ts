@@ -6,9 +6,12 @@ import type { SyntaxNode } from '@lezer/common';
 import type { NodeNames } from '../../../src/markdown/node-kinds.ts';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { VisibleText } from '../../../src/markdown/visible-text.ts';
-import { isParsed, nodeAround } from '../../../src/markdown/typing/nodes.ts';
+import { editableRangesOf, frameAt } from '../../../src/markdown/typing/frames.ts';
+import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
+import { contains, isParsed, nodeAround } from '../../../src/markdown/typing/nodes.ts';
 import { commentMarksOf } from '../../../src/markdown/typing/pairs.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
+import { cellsOf } from '../../../src/markdown/typing/table-cells.ts';
 import { hiddenTextAt } from '../marks/hidden-text.ts';
 import { fullSyntaxTree } from '../syntax/full-syntax-tree.ts';
 
@@ -151,9 +154,30 @@ function isInRemarkMark(state: EditorState, position: number): boolean {
   return position < remark.from + open.length || position > remark.to - close.length;
 }
 
-/** Returns false for `signs`, attachment URLs, and parts of remarks' marks and of formula commands such as `\alpha`. */
-function isWritten(state: EditorState, { from, to }: SourceRange): boolean {
-  if (isInRemarkMark(state, from) || isInRemarkMark(state, to)) return false;
+/**
+ * Returns true for spaces that only indent an item or pad a cell, and for the edges of a line that is only syntax.
+ *
+ *     '‸- a b⏎  c' Find:" " ReplaceAll:"_" → '‸- a_b⏎  c'
+ *     '‸| a b  |⏎| ---- |' Find:" " ReplaceAll:"_" → '‸| a_b  |⏎| ---- |'
+ *     '‸- a⏎⏎  |b c|⏎  |-|' Find:" " ReplaceAll:"_" → '‸- a⏎⏎  |b_c|⏎  |-|'
+ *     '‸|a|⏎|-|⏎|b|' Pattern:"$" ReplaceAll:"." → '‸|a.|⏎|-|⏎|b.|'
+ *     '‸a⏎```⏎b⏎```' Pattern:"$" ReplaceAll:";" → '‸a;⏎```⏎b;⏎```'
+ */
+function isLayout(state: EditorState, range: SourceRange): boolean {
+  const { from, to } = range;
+  if (/[^ \t]/.test(state.sliceDoc(from, to))) return false;
+  const [line, frame] = [state.doc.lineAt(from), frameAt(state, from)];
+  if (frame?.name === 'FencedCode' && line.number === frame.first.number) return true;
+  if (frame !== null && editableRangesOf(state, frame, line).length === 0) return true;
+  if (from === to) return false;
+  if (frame?.name === 'Table') return !cellsOf(state, line).some((cell) => contains(cell, range));
+  return to <= lineMarksAt(state, from).textFrom;
+}
+
+/** Returns false for layout, `signs`, attachment URLs, and parts of remarks' marks and of formula commands such as `\alpha`. */
+function isWritten(state: EditorState, range: SourceRange): boolean {
+  const { from, to } = range;
+  if (isInRemarkMark(state, from) || isInRemarkMark(state, to) || isLayout(state, range)) return false;
   if (from === to) return true;
   const sign = nodeAround(state, from, 1, signs) ?? nodeAround(state, to, -1, signs);
   if (sign !== null && (sign.name !== 'FootnoteReference' || parsedNoteOf(state).definitionOf(sign) !== null))
