@@ -197,15 +197,16 @@ describe('the app', () => {
       },
     );
 
-    await stepWith('linux', 'gives way to a newer version that is launched', async () => {
+    await stepWith('linux', 'gives way to a newer version, which starts in the folder of its launch', async () => {
       await app.start();
       const marker = desktop.file('newer version started');
-      const launch = btoa(JSON.stringify({ version: '7.2.0', execPath: '/usr/bin/touch', args: [marker] }));
+      const { dir: folder, base: name } = path.parse(marker);
+      const launch = btoa(JSON.stringify({ version: '7.2.0', execPath: '/usr/bin/touch', args: [name] }));
       await Promise.all([
         app.electron.evaluate(
-          ({ app: electron }, data) =>
-            void setTimeout(() => electron.emit('second-instance', {}, ['raftpad'], '/', data)),
-          { launch },
+          ({ app: electron }, { directory, data }) =>
+            void setTimeout(() => electron.emit('second-instance', {}, ['raftpad'], directory, data)),
+          { directory: folder, data: { launch } },
         ),
         app.ended(),
       ]);
