@@ -83,7 +83,8 @@ export class ExcerptEditor {
     // The rules check the lines below an edit for as long as these may be in other items.
     const isShort =
       to < doc.length && lastLine > range.to && doc.lineAt(to).number - doc.lineAt(range.to).number < checkedLines;
-    if (isShort && !keepsContextAt(step, to - 1 - offset)) return null;
+    const lastCharacter = from + doc.sliceString(from, to).trimEnd().length - 1;
+    if (isShort && !keepsContextAt(step, lastCharacter - offset)) return null;
     this.apply(ChangeSet.of(changes, doc.length));
     return step;
   }

@@ -60,8 +60,11 @@ export function keepsContextAt({ startState, state, changes }: ExcerptStep, posi
 function contextAt(state: EditorState, position: number): string {
   const line = state.doc.lineAt(position);
   const isIndentedBy = (node: SyntaxNode): boolean => node.from < line.from && isOneOf(node.name, containers);
-  return nodesAround(state, position)
-    .map((node) => (isIndentedBy(node) ? marksOf(state.doc, node) : node.name))
+  // Lezer ends an item whose first line is empty at the next blank line.
+  const startsEmpty = (node: SyntaxNode): boolean =>
+    state.doc.lineAt(node.from).text.trimEnd() === marksOf(state.doc, node).trimEnd();
+  return nodesAround(state, position, 1)
+    .map((node) => (isIndentedBy(node) ? `${marksOf(state.doc, node)}${startsEmpty(node)}` : node.name))
     .join(' ');
 }
 
@@ -97,10 +100,13 @@ function canReopen(pair: Pair, position: number): boolean {
   return (pair.kind === 'style' || pair.kind === 'wrapper' || isRemark(pair)) && from < position && position < to;
 }
 
-/** Returns the nodes that a position is strictly inside, outermost first, without the note and its section. */
-function nodesAround(state: EditorState, position: number): SyntaxNode[] {
+/**
+ * Returns the nodes around a position, outermost first, without the note and its section. With a `side` of 1, these
+ * include the nodes that start there.
+ */
+function nodesAround(state: EditorState, position: number, side: 0 | 1 = 0): SyntaxNode[] {
   const nodes: SyntaxNode[] = [];
-  for (let node = syntaxTree(state).resolveInner(position); node.parent !== null; node = node.parent)
+  for (let node = syntaxTree(state).resolveInner(position, side); node.parent !== null; node = node.parent)
     if (node.name !== 'Section') nodes.unshift(node);
   return nodes;
 }

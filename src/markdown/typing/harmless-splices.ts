@@ -1,11 +1,11 @@
 /** Recognises the replacements that no typing rule would alter. Checking one is about ten times as fast as typing it. */
 import type { EditorState } from '@codemirror/state';
 import type { Splice } from '../../notes/text/splices.ts';
+import { frameAt } from './frames.ts';
 import { neighbourReach } from './keep-marks.ts';
 import { lineMarksAt } from './line-marks.ts';
 import { contains } from './nodes.ts';
 import { pairsAt, textOf } from './pairs.ts';
-import { tableOf } from './table-cells.ts';
 
 /** Text that can have an effect on other lines, or on the character after it. */
 const farReaching = /[\n\\<]|%%|\$\$|```|~~~|-->/;
@@ -18,7 +18,10 @@ export function isHarmless(state: EditorState, splice: Splice): boolean {
   const removed = state.sliceDoc(from, to);
   if (from < textFrom || farReaching.test(removed) || farReaching.test(insert)) return false;
   const edit = { before: state.sliceDoc(textFrom, from), removed, insert, after: line.text.slice(to - line.from) };
-  const keepsBlock = tableOf(state, line) === null ? keepsLineKind(edit) : keepsCells(edit);
+  const frame = frameAt(state, from);
+  // Text typed after the closing mark of a block goes on a line of its own.
+  if (frame?.name === 'Comment' && from >= frame.to) return false;
+  const keepsBlock = frame?.name === 'Table' ? keepsCells(edit) : keepsLineKind(edit);
   return keepsBlock && keepsNeighbours(edit) && !completesRemarkMark(edit) && keepsPairs(state, splice, edit);
 }
 

@@ -90,14 +90,25 @@ function typeOneByOne(text: string, splices: readonly Splice[]): string {
   return keys.state.doc.toString();
 }
 
-it.for(seeds(Number(process.env['RAFTPAD_RUNS'] ?? 200)))('replaces as typing does, with seed %i', (seed) => {
-  const notes = new RandomNoteGenerator(seededRandom(seed));
-  const text = `${longBlock(notes)}\n\n${notes.note()}`;
-  const [search, replace] = [notes.pick(patterns), notes.pick(inserts)];
+function expectSameAsTyping(text: string, search: string, replace: string): void {
   const { state } = new Keyboard(text);
   const query = new SearchQuery({ search, replace, regexp: true });
   const matches = [...findMatches(state, query)];
   const replaced = replacementOf(state, query, matches).apply(state.doc).toString();
   const typed = typeOneByOne(text, substitutionsFor(state, query, matches));
   expect(replaced, JSON.stringify({ search, replace, text })).toBe(typed);
+}
+
+it.each([
+  ['a replacement ends an item above its last paragraph', '0. aan\nea\n    m', 'a', '\n'],
+  ['the first line of an item is emptied', '- a\n  b\nc\n\n    d', 'a', ''],
+  ['a space follows a block remark', '%%\no%%', '$', ' '],
+])('replaces as typing does when %s', (_name, text, search, replace) => {
+  expectSameAsTyping(text, search, replace);
+});
+
+it.for(seeds(Number(process.env['RAFTPAD_RUNS'] ?? 200)))('replaces as typing does, with seed %i', (seed) => {
+  const notes = new RandomNoteGenerator(seededRandom(seed));
+  const text = `${longBlock(notes)}\n\n${notes.note()}`;
+  expectSameAsTyping(text, notes.pick(patterns), notes.pick(inserts));
 });
