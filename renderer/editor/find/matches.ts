@@ -111,7 +111,7 @@ function* hitsIn(state: EditorState, node: SyntaxNode, query: SearchQuery, start
     const piecesOf = (from = 0, to = found.to - found.from): SourceRange[] =>
       piecesIn(shown, { from: found.from + from, to: found.from + to });
     const pieces = piecesOf();
-    if (!pieces.every((piece) => isWritten(state, piece))) continue;
+    if (!pieces.every((piece) => isWritten(state, piece)) || pieces.every((piece) => isLayout(state, piece))) continue;
     yield {
       from: pieces[0]?.from ?? 0,
       to: pieces.at(-1)?.to ?? 0,
@@ -174,10 +174,9 @@ function isLayout(state: EditorState, range: SourceRange): boolean {
   return to <= lineMarksAt(state, from).textFrom;
 }
 
-/** Returns false for layout, `signs`, attachment URLs, and parts of remarks' marks and of formula commands such as `\alpha`. */
-function isWritten(state: EditorState, range: SourceRange): boolean {
-  const { from, to } = range;
-  if (isInRemarkMark(state, from) || isInRemarkMark(state, to) || isLayout(state, range)) return false;
+/** Returns false for `signs`, attachment URLs, and parts of remarks' marks and of formula commands such as `\alpha`. */
+function isWritten(state: EditorState, { from, to }: SourceRange): boolean {
+  if (isInRemarkMark(state, from) || isInRemarkMark(state, to)) return false;
   if (from === to) return true;
   const sign = nodeAround(state, from, 1, signs) ?? nodeAround(state, to, -1, signs);
   if (sign !== null && (sign.name !== 'FootnoteReference' || parsedNoteOf(state).definitionOf(sign) !== null))

@@ -85,6 +85,9 @@ describe('find', () => {
     ['no list or footnote numbers', '1. a[^1] 1\n\n[^1]: b', 'Find:"1"', 1],
     ['no TeX commands in a formula', '$a \\times t$', 'Find:"t"', 1],
     ["^ at the start of each block's text", '- **a**\n\n# a b a', 'Pattern:"^a"', 2],
+    ['an indented line that starts with bold text', '- a\n  **b** c', 'Pattern:".+"', 2],
+    ['a footnote that starts with bold text', '[^1]: **a** b', 'Pattern:".+"', 1],
+    ['a phrase across the indentation of a quoted item', '> - a\n>   **b**', 'Pattern:"a\\s+b"', 1],
   ])('matches %s', (_claim, text, query, total) => {
     const { state } = after(`‸${text}`, query);
     expect(countMatches(state, queryOf(state)).total).toBe(total);
