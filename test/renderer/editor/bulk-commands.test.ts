@@ -3,12 +3,15 @@ import { ChangeDesc, EditorState } from '@codemirror/state';
 import { EditorView, type DecorationSet } from '@codemirror/view';
 import { TreeCursor } from '@lezer/common';
 import { describe, expect, it, vi } from 'vitest';
+import { queryOf } from '../../../renderer/editor/find/find-commands.ts';
+import { countMatches } from '../../../renderer/editor/find/matches.ts';
 import { onRefusedFormat } from '../../../renderer/editor/marks/refusal.ts';
 import { synchronization } from '../../../renderer/editor/synchronization.ts';
 import { runTableCommand } from '../../../renderer/editor/tables/table-commands.ts';
 import { pendingInEditor, type Range } from '../../../renderer/session/editor-positions.ts';
 import { pendingRanges, showPending } from '../../../renderer/session/pending-ranges.ts';
 import { SectionedParser } from '../../../src/markdown/grammar/sectioned-parser.ts';
+import { ParsedNote } from '../../../src/markdown/parsed-note.ts';
 import { freezeTime, Keyboard } from './support/keyboard.ts';
 import { SuggestingEditor } from './support/suggesting.ts';
 
@@ -161,4 +164,18 @@ it.each([
   const one = withoutFormat(piece);
   expect(one).toMatch(/^a\(\*\*b\)?\*\*/);
   expect(withoutFormat(Array(30).fill(piece).join(gap))).toBe(Array(30).fill(one).join(gap));
+});
+
+it('a long remark takes linear work to find each space', () => {
+  const [short, long] = [100, 400].map((count) => {
+    const { state } = new Keyboard(`%%\n${'order paper for this room today\n'.repeat(count)}%%`).press('Find:" "');
+    const slices = vi.spyOn(ParsedNote.prototype, 'slice');
+    try {
+      expect(countMatches(state, queryOf(state)).total).toBe(5 * count);
+      return slices.mock.calls.reduce((total, [from, to]) => total + to - from, 0);
+    } finally {
+      slices.mockRestore();
+    }
+  });
+  expect(long).toBeLessThanOrEqual(6 * short!);
 });
