@@ -22,6 +22,7 @@ it.each([
   ['Ask x%%not Bo%% now', 'x', '`$&` `%%`%%'],
   ['Ask %%not Bo%% now', '(%%.*%%)', '`$1`'],
   ["Say 'yes %%or no%% now'.", "'|-->", '`'],
+  ["Say 'yes <!--or no--> now'.", "'|%%", '`'],
 ])('refuses to show the remark in %j by replacing %j with %j', (text, search, replace) => {
   expect(replaced(text, search, replace)).toEqual({ text, isRefused: true });
 });
@@ -36,6 +37,7 @@ it.each([
   ['Ask %%not Bo%% now', '%%', '', 'Ask not Bo now'],
   ['Ask %%not Bo%% or <!--Cy-->', '%%(.*)%%', '($1)', 'Ask (not Bo) or <!--Cy-->'],
   ['Ask <!--not Bo--> now', '<!--|-->', '', 'Ask not Bo now'],
+  ['Ask %%Bo --> Cy%% now', '%%', '', 'Ask Bo --> Cy now'],
 ])('still changes %j by replacing %j with %j', (text, search, replace, result) => {
   expect(replaced(text, search, replace)).toEqual({ text: result, isRefused: false });
 });
