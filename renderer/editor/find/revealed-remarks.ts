@@ -2,7 +2,7 @@
 import type { SearchQuery } from '@codemirror/search';
 import type { ChangeSet, EditorState, Text } from '@codemirror/state';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
-import { hasRemarkMark, mayHaveRemarkLine, mayHaveRemarks } from '../../../src/markdown/remarks.ts';
+import { mayHaveRemarkLine, mayHaveRemarks } from '../../../src/markdown/remarks.ts';
 import { subtractRanges } from '../../../src/markdown/typing/nodes.ts';
 import { firstIndex, IndexedChanges } from '../../../src/text/indexed-changes.ts';
 import { fullSyntaxTree } from '../syntax/full-syntax-tree.ts';
@@ -12,9 +12,9 @@ export function revealsRemark(state: EditorState, query: SearchQuery, changes: C
   if (!mayHaveRemarkLine(state.doc)) return false;
   const { state: after } = state.update({ changes, filter: false });
   const [moves, hidden] = [IndexedChanges.of(changes, false), remarksIn(after)];
-  // Searching for the marks and leaving no opening one is how to turn many remarks into ordinary text.
+  // Searching for opening marks and leaving none is how to turn many remarks into ordinary text.
   const isUnmarkedOnPurpose = ({ from, to }: SourceRange): boolean =>
-    hasRemarkMark(query.search) && !mayHaveRemarks(after.sliceDoc(moves.mapPos(from, -1), moves.mapPos(to, 1)));
+    mayHaveRemarks(query.search) && !mayHaveRemarks(after.sliceDoc(moves.mapPos(from, -1), moves.mapPos(to, 1)));
   return remarksIn(state).some((remark) => {
     if (isUnmarkedOnPurpose(remark)) return false;
     const text = textAfter(remark, state.doc, after.doc, moves);

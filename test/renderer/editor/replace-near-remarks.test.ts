@@ -23,6 +23,7 @@ it.each([
   ['Ask %%not Bo%% now', '(%%.*%%)', '`$1`'],
   ["Say 'yes %%or no%% now'.", "'|-->", '`'],
   ["Say 'yes <!--or no--> now'.", "'|%%", '`'],
+  ['Mon --> Fri <!--not Bo--> now', '-->', ''],
 ])('refuses to show the remark in %j by replacing %j with %j', (text, search, replace) => {
   expect(replaced(text, search, replace)).toEqual({ text, isRefused: true });
 });
