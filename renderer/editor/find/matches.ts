@@ -111,7 +111,7 @@ function* hitsIn(state: EditorState, node: SyntaxNode, query: SearchQuery, start
     const piecesOf = (from = 0, to = found.to - found.from): SourceRange[] =>
       piecesIn(shown, { from: found.from + from, to: found.from + to });
     const pieces = piecesOf();
-    if (!pieces.every((piece) => isWritten(state, piece)) || pieces.every((piece) => isLayout(state, piece))) continue;
+    if (!pieces.every((piece) => isWritten(state, piece)) || pieces.every((piece) => isPadding(state, piece))) continue;
     yield {
       from: pieces[0]?.from ?? 0,
       to: pieces.at(-1)?.to ?? 0,
@@ -163,7 +163,7 @@ function isInRemarkMark(state: EditorState, position: number): boolean {
  *     '‸|a|⏎|-|⏎|b|' Pattern:"$" ReplaceAll:"." → '‸|a.|⏎|-|⏎|b.|'
  *     '‸a⏎```⏎b⏎```' Pattern:"$" ReplaceAll:";" → '‸a;⏎```⏎b;⏎```'
  */
-function isLayout(state: EditorState, range: SourceRange): boolean {
+function isPadding(state: EditorState, range: SourceRange): boolean {
   const { from, to } = range;
   if (/[^ \t]/.test(state.sliceDoc(from, to))) return false;
   const [line, frame] = [state.doc.lineAt(from), frameAt(state, from)];
