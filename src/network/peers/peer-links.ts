@@ -137,6 +137,11 @@ export class PeerLinks implements Reconnector {
       this.#notices.raise('stranger-refused', peer, 'it opened the raft protocol, which is for members only');
       return;
     }
+    if (this.#discovery.contacts.of(peer).helloMismatch !== null) {
+      // An older release opens this protocol only to learn that there is a newer one: see `detectNewerVersion`.
+      stream.abort(new ProtocolError('another version'));
+      return;
+    }
     if (this.#host.isDedicated(connection)) {
       // The peer did not know that this connection is dedicated, because no other one was open.
       stream.abort(new ProtocolError('this connection is for a snapshot'));

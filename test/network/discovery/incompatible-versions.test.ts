@@ -62,6 +62,24 @@ test.each(['opens the stream', 'waits for it'])(
   },
 );
 
+test('an outdated member that checks for a newer raft protocol is connected only after its update', async () => {
+  await other.stop();
+  other = await HostilePeer.start([app.self]);
+  const cluster = { id: 'a', name: 'Team', memberCount: 2, featureLevel: 8 };
+  app.info = { ...app.info, cluster };
+  app.memberships.set(other.self, { type: 'member' });
+  app.network.setMembers(new Map([[other.self, []]]));
+  const appAddress = app.network.addresses()[0]!;
+
+  await other.hello(appAddress, [], { type: 'member' }, { ...cluster, featureLevel: 7 });
+  await other.openRaft(appAddress);
+  expect(app.connected).toEqual([]);
+
+  await other.hello(appAddress, [], { type: 'member' }, cluster);
+  await other.openRaft(appAddress);
+  expect(app.connected).toEqual([other.self]);
+});
+
 test.each([
   { theirs: 7, mismatch: 'unsure' },
   { theirs: 8, mismatch: null },

@@ -22,7 +22,7 @@ import { joinFrames } from '../../../src/network/transport/framing.ts';
 import { commitmentTo } from '../../../src/network/join/verification-code.ts';
 import { nonceBytes } from '../../../src/network/codec/frame-codec.ts';
 import { networkLimits, protocols } from '../../../src/network/protocols.ts';
-import type { JoinAnswer, PeerFrame, MembershipStatus } from '../../../src/network/types.ts';
+import type { HelloInfo, JoinAnswer, PeerFrame, MembershipStatus } from '../../../src/network/types.ts';
 import { asMemberId, type MemberId } from '../../../src/raft/types.ts';
 import { newKey } from './apps.ts';
 
@@ -84,11 +84,12 @@ export class HostilePeer {
     address: string,
     addresses: readonly string[] = [],
     membership: MembershipStatus = { type: 'stranger' },
+    cluster: HelloInfo['cluster'] = null,
   ): Promise<HelloMessage> {
     const conversation = await this.#open(address, protocols.hello);
     conversation.send(
       encodeHello({
-        info: { appVersion: '1', name: 'Mallory', cluster: null },
+        info: { appVersion: '1', name: 'Mallory', cluster },
         addresses,
         admissions: [],
         membership,
