@@ -10,7 +10,7 @@ import { isInSameContainer, lineContentOf } from './lines.ts';
 const maxDepth = 64;
 
 const footnoteStart = /^\[\^[^\s[\]]{1,100}\]:/;
-const footnoteIndentation = 4;
+export const footnoteIndentation = 4;
 
 const tooDeep: BlockParser = {
   name: 'TooDeep',

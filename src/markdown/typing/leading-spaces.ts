@@ -1,5 +1,5 @@
 /** Leading spaces are significant in Markdown. `keep-marks.ts` explains the examples. */
-import type { EditorState, Line } from '@codemirror/state';
+import type { EditorState } from '@codemirror/state';
 import { underlinedHeadings } from '../node-kinds.ts';
 import type { SourceRange } from '../parsed-note.ts';
 import { frameAt } from './frames.ts';
@@ -26,26 +26,21 @@ export function keepIndentation(state: EditorState, rewrite: Rewrite, position: 
 const maxSpaces = 3;
 
 /**
- * A paragraph keeps at most three spaces before its first word, so that it does not become code. One that already has
- * more keeps them, because they are what puts it in a footnote.
+ * A paragraph keeps at most three spaces before its first word, so that it does not become code.
  *
  *     'a‸     b' Backspace → '‸   b'
- *     '[^1]: a⏎⏎    b‸' " " → '[^1]: a⏎⏎    b ‸'
  */
 export function keepParagraph(state: EditorState, rewrite: Rewrite, range: SourceRange): void {
   const { line, marker, textFrom } = lineMarksAt(state, range.from);
   const spaces = spacesBeforeText(rewrite, textFrom);
   if (spaces === null || spaces.to - spaces.from <= maxSpaces) return;
   if (marker !== '' || frameAt(state, range.from) !== null) return;
-  const beginsParagraph = ({ from, text }: Line): boolean => {
+  // A deletion over several lines can pull the paragraph of its last line up.
+  const beginsParagraph = [line, state.doc.lineAt(range.to)].some(({ from, text }) => {
     const paragraph = nodeAround(state, from + text.trimEnd().length, -1, ['Paragraph', ...underlinedHeadings]);
     return paragraph !== null && paragraph.from >= line.from;
-  };
-  // A deletion over several lines can pull the paragraph of its last line up.
-  if (![line, state.doc.lineAt(range.to)].some(beginsParagraph)) return;
-  const existing = beginsParagraph(line) ? state.sliceDoc(textFrom, line.to).search(/\S/) : 0;
-  const from = spaces.from + Math.max(maxSpaces, existing);
-  if (from < spaces.to) rewrite.change({ from, to: spaces.to });
+  });
+  if (beginsParagraph) rewrite.change({ from: spaces.from + maxSpaces, to: spaces.to });
 }
 
 /** Returns the text's leading spaces after the rewrite, or null if there are none or the line's marks have changed. */

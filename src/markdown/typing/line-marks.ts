@@ -1,6 +1,7 @@
 /** The marks at the start of a line: quotes, indentation, list marker, checkbox and heading level. */
 import type { EditorState, Line } from '@codemirror/state';
 import type { SyntaxNode } from '@lezer/common';
+import { footnoteIndentation } from '../grammar/blocks.ts';
 import { isOneOf, itemsAndQuotes, type NodeNames } from '../node-kinds.ts';
 import { nodeAround } from './nodes.ts';
 import { syntaxTree } from './syntax.ts';
@@ -47,7 +48,7 @@ export function lineMarksAt(state: EditorState, position: number): LineMarks {
     if (item === '' && take(/^\s*> ?/, ['QuoteMark']) === '') break;
     marker = item.trimStart();
   }
-  if (marker === '') end += indentationOfItem(state, line, end);
+  if (marker === '') end += indentationOf(state, line, end);
   if (marker === '') take(/^ +(?=\[[!^])/, ['CalloutMark', 'FootnoteLabel']);
   const outer = line.text.slice(0, end - marker.length);
   const box = marker === '' ? '' : take(/^\[[ xX]\]\s/, ['TaskMarker']);
@@ -56,17 +57,33 @@ export function lineMarksAt(state: EditorState, position: number): LineMarks {
   return { line, outer, marker, box, heading, textFrom: line.from + end };
 }
 
-/** Returns how many spaces after `column` merely align a continuation line with its item's text. */
-function indentationOfItem(state: EditorState, line: Line, column: number): number {
+/**
+ * Returns how many spaces after `column` merely keep a line in its item or footnote.
+ *
+ *     '[^1]: a⏎⏎    b‸' " " → '[^1]: a⏎⏎    b ‸'
+ *     '[^1]: a⏎⏎    ‸b' Enter → '[^1]: a⏎⏎    ⏎    ‸b'
+ *     '‸[^1]: a⏎⏎    b  c' Find:"  " ReplaceAll:" " → '‸[^1]: a⏎⏎    b c'
+ */
+function indentationOf(state: EditorState, line: Line, column: number): number {
   const spaces = line.text.slice(column).search(/\S|$/);
-  const mark = spaces === 0 ? null : itemAround(state, line)?.getChild('ListMark');
-  if (mark === null || mark === undefined) return 0;
-  return Math.max(0, Math.min(spaces, mark.to + 1 - state.doc.lineAt(mark.from).from - column));
+  return spaces === 0 ? 0 : Math.max(0, Math.min(spaces, textColumnOf(state, line) - column));
 }
+
+/** The column at which the innermost item or footnote continues on this line, or 0. */
+function textColumnOf(state: EditorState, line: Line): number {
+  const columnOf = (position: number): number => position - state.doc.lineAt(position).from;
+  const container = nodeAround(state, endOfText(line), -1, [...itemsAndQuotes, 'FootnoteDefinition']);
+  if (container?.name === 'FootnoteDefinition' && container.from < line.from)
+    return columnOf(container.from) + footnoteIndentation;
+  const mark = itemAround(state, line)?.getChild('ListMark') ?? null;
+  return mark === null ? 0 : columnOf(mark.to) + 1;
+}
+
+const endOfText = ({ from, text }: Line): number => from + text.trimEnd().length;
 
 /** The innermost list item of a line. Null if there is none, or if a quote lies within the item. */
 export function itemAround(state: EditorState, line: Line): SyntaxNode | null {
-  const container = nodeAround(state, line.from + line.text.trimEnd().length, -1, itemsAndQuotes);
+  const container = nodeAround(state, endOfText(line), -1, itemsAndQuotes);
   return container?.name === 'ListItem' && line.text !== '' ? container : null;
 }
 
