@@ -7,7 +7,7 @@ import type { NodeNames } from '../../../src/markdown/node-kinds.ts';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { VisibleText } from '../../../src/markdown/visible-text.ts';
 import { editableRangesOf, frameAt } from '../../../src/markdown/typing/frames.ts';
-import { lineMarksAt } from '../../../src/markdown/typing/line-marks.ts';
+import { lineMarksAt, linesBetween } from '../../../src/markdown/typing/line-marks.ts';
 import { contains, isParsed, nodeAround } from '../../../src/markdown/typing/nodes.ts';
 import { commentMarksOf } from '../../../src/markdown/typing/pairs.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
@@ -96,10 +96,25 @@ function searchedText(state: EditorState, node: SyntaxNode): SearchedText {
   const key = `${node.from} ${node.to}`;
   const before = known.get(key);
   if (before !== undefined) return before;
-  const shown = new VisibleText(parsedNoteOf(state), node, omitted);
+  const shown = new VisibleText(parsedNoteOf(state), node, omitted, lineMarksIn(state, node));
   const searched = { shown, text: Text.of(shown.text.split('\n')) };
   known.set(key, searched);
   return searched;
+}
+
+/**
+ * Returns the indentation and the marks before each line's text. A callout's type is left, because it can be its title.
+ *
+ *     '‸- a b⏎  c' Find:" " ReplaceAll:"_" → '‸- a_b⏎  c'
+ *     '‸1. a⏎   - b' Pattern:"^\w" ReplaceAll:"c" → '‸1. c⏎   - c'
+ *     '‸[^1]: a⏎⏎    b' Pattern:".+" ReplaceAll:"c" → '‸[^1]: c⏎⏎    c'
+ */
+function lineMarksIn(state: EditorState, node: SyntaxNode): SourceRange[] {
+  return linesBetween(state, node.from, node.to).flatMap(({ from }) => {
+    const { heading, textFrom } = lineMarksAt(state, from);
+    const to = heading.startsWith('[!') ? textFrom - heading.length : textFrom;
+    return from < to && to <= node.to ? { from, to } : [];
+  });
 }
 
 function* hitsIn(state: EditorState, node: SyntaxNode, query: SearchQuery, start: number): Generator<FindMatch> {
@@ -155,9 +170,8 @@ function isInRemarkMark(state: EditorState, position: number): boolean {
 }
 
 /**
- * Returns true for spaces that only indent an item or pad a cell, and for the edges of a line that is only syntax.
+ * Returns true for spaces that only pad a cell, and for the edges of a line that is only syntax.
  *
- *     '‸- a b⏎  c' Find:" " ReplaceAll:"_" → '‸- a_b⏎  c'
  *     '‸| a b  |⏎| ---- |' Find:" " ReplaceAll:"_" → '‸| a_b  |⏎| ---- |'
  *     '‸- a⏎⏎  |b c|⏎  |-|' Find:" " ReplaceAll:"_" → '‸- a⏎⏎  |b_c|⏎  |-|'
  *     '‸|a|⏎|-|⏎|b|' Pattern:"$" ReplaceAll:"." → '‸|a.|⏎|-|⏎|b.|'
@@ -169,9 +183,7 @@ function isPadding(state: EditorState, range: SourceRange): boolean {
   const [line, frame] = [state.doc.lineAt(from), frameAt(state, from)];
   if (frame?.name === 'FencedCode' && line.number === frame.first.number) return true;
   if (frame !== null && editableRangesOf(state, frame, line).length === 0) return true;
-  if (from === to) return false;
-  if (frame?.name === 'Table') return !cellsOf(state, line).some((cell) => contains(cell, range));
-  return to <= lineMarksAt(state, from).textFrom;
+  return from < to && frame?.name === 'Table' && !cellsOf(state, line).some((cell) => contains(cell, range));
 }
 
 /** Returns false for `signs`, attachment URLs, and parts of remarks' marks and of formula commands such as `\alpha`. */
