@@ -15,6 +15,7 @@
     replaceAll,
     replaceNext,
     setQuery,
+    type ReplaceHint,
   } from './find-commands.ts';
   import { countMatches, type MatchCount } from './matches.ts';
 
@@ -23,8 +24,7 @@
   let query = $derived(queryOf(view.state));
   let count = $state.raw<MatchCount | null>(null);
   let isReplacing = $state(false);
-  /** Why Replace all has left matches. */
-  let hint = $state<'leftInDrawings' | 'revealsRemark' | null>(null);
+  let hint = $state<ReplaceHint | null>(null);
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   const result = $derived.by(() => {
@@ -57,16 +57,12 @@
     if (part.replace === undefined) findNearest(view);
   }
 
-  function replaceEverywhere(): void {
-    const { left, isRefused } = replaceAll(view);
-    hint = isRefused ? 'revealsRemark' : left > 0 ? 'leftInDrawings' : null;
-  }
-
   function keydown(event: KeyboardEvent): void {
     const { target, key, shiftKey, isComposing } = event;
     if (isComposing) return;
-    if (key === 'Enter' && target instanceof HTMLInputElement)
-      (target.name === 'replace' ? replaceNext : shiftKey ? findPrevious : findNext)(view);
+    const field = key === 'Enter' && target instanceof HTMLInputElement ? target.name : null;
+    if (field === 'replace') hint = replaceNext(view);
+    else if (field !== null) (shiftKey ? findPrevious : findNext)(view);
     else if (!runScopeHandlers(view, event, 'search-panel')) return;
     event.preventDefault();
   }
@@ -130,8 +126,8 @@
       />
     </label>
     <div class="replace">
-      <button type="button" class="button" onclick={() => replaceNext(view)}>{t.replace}</button>
-      <button type="button" class="button" onclick={replaceEverywhere}>{t['replace all']}</button>
+      <button type="button" class="button" onclick={() => (hint = replaceNext(view))}>{t.replace}</button>
+      <button type="button" class="button" onclick={() => (hint = replaceAll(view))}>{t['replace all']}</button>
     </div>
     {#if hint !== null && count?.total !== 0}<p class="hint left" role="status">{t[hint]}</p>{/if}
   {/if}

@@ -84,45 +84,57 @@ export const findKeys: readonly KeyBinding[] = [
   { key: 'Escape', run: closeFind, scope },
 ];
 
-/** Replaces the selected match, if any, and selects the next one. */
-export const replaceNext: Command = (view) => {
+/** Why matches were not replaced. */
+export type ReplaceHint = 'leftInDrawings' | 'revealsRemark';
+
+/**
+ * Replaces the selected match, if any, and selects the next one. Does neither if that would reveal a remark.
+ *
+ *     '‸a %%b c%%' Pattern:"a.*b" Replace:"$&!" → '‸a %%b‸ c%%'
+ */
+export function replaceNext(view: EditorView): ReplaceHint | null {
   const { state } = view;
   const { from, to } = state.selection.main;
   const hit = hitFrom(state, from);
-  if (state.readOnly || hit === undefined) return false;
-  if (hit.from !== from || hit.to !== to) return select(view, hit);
+  if (state.readOnly || hit === undefined) return null;
+  if (hit.from !== from || hit.to !== to) {
+    select(view, hit);
+    return null;
+  }
   if (hit.isExact) {
-    const changes = replacementOf(state, queryOf(state), [hit]);
-    replace(view, changes, `${state.phrase('replaced match on line $', state.doc.lineAt(from).number)}.`);
+    const changes = replace(view, [hit], state.phrase('replaced match on line $', state.doc.lineAt(from).number));
+    if (changes === null) return 'revealsRemark';
     view.dispatch({ selection: { anchor: Math.min(view.state.doc.length, changes.mapPos(to, 1)) } });
   }
   findNext(view);
-  return true;
-};
+  return null;
+}
 
 /**
- * Replaces all matches in one undo step. `left` counts those skipped in the hidden source of formulas and diagrams.
+ * Replaces all matches in one undo step, except those in the hidden source of formulas and diagrams.
  * Replaces nothing if that would reveal a remark.
  *
  *     '‸2 [a 2](x.org/2) $2x$' Find:"2" ReplaceAll:"3" → '‸3 [a 3](x.org/2) $2x$'
  */
-export function replaceAll(view: EditorView): { readonly left: number; readonly isRefused: boolean } {
+export function replaceAll(view: EditorView): ReplaceHint | null {
   const state = ensureFullyParsed(view.state);
-  const query = queryOf(state);
-  const hits = state.readOnly ? [] : [...findMatches(state, query)].filter(({ isExact }) => isExact);
+  const hits = state.readOnly ? [] : [...findMatches(state, queryOf(state))].filter(({ isExact }) => isExact);
   const isShown = (position: number): boolean =>
     hiddenTextAt(state, position).every((hidden) => isHiddenTextSelected(state, hidden));
   const shown = hits.filter((hit) => hit.piecesOf().every(({ from, to }) => isShown(from) && isShown(to)));
-  if (shown.length === 0) return { left: hits.length, isRefused: false };
-  const changes = replacementOf(state, query, shown);
-  const isRefused = revealsRemark(state, query, changes);
-  if (!isRefused) replace(view, changes, `${state.phrase('replaced $ matches', shown.length)}.`);
-  return { left: hits.length - shown.length, isRefused };
+  if (shown.length > 0 && replace(view, shown, state.phrase('replaced $ matches', shown.length)) === null)
+    return 'revealsRemark';
+  return shown.length < hits.length ? 'leftInDrawings' : null;
 }
 
-function replace(view: EditorView, changes: ChangeSet, announcement: string): void {
-  const effects = EditorView.announce.of(announcement);
+/** Returns the change that it made, or null if that would have revealed a remark. */
+function replace(view: EditorView, hits: readonly FindMatch[], announcement: string): ChangeSet | null {
+  const state = ensureFullyParsed(view.state);
+  const changes = replacementOf(state, queryOf(state), hits);
+  if (revealsRemark(state, queryOf(state), changes)) return null;
+  const effects = EditorView.announce.of(`${announcement}.`);
   view.dispatch({ changes, effects, userEvent: replacementEvent, annotations: isolateHistory.of('full') });
+  return changes;
 }
 
 /** Returns the next match at or after `position`, wrapping around. */

@@ -28,7 +28,7 @@ export const navigationEn = {
     showReplace: 'Replace…',
     leftInDrawings: 'Matches in formulas and diagrams were skipped. Choose Replace to go through them one by one.',
     revealsRemark:
-      'Nothing was replaced, because that would reveal a remark. Choose Replace to go through the matches one by one.',
+      'Nothing was replaced, because that would reveal a remark. Edit the matches in or near remarks by hand.',
   },
 
   people: {

@@ -25,7 +25,7 @@ export const navigationZhCN: typeof navigationEn = {
     invalid: '不完整',
     showReplace: '替换…',
     leftInDrawings: '公式和图表中的匹配项未替换。请点击“替换”逐个查看并修改。',
-    revealsRemark: '未作任何替换，因为替换后备注会显示出来。请点击“替换”逐个查看并修改。',
+    revealsRemark: '未作任何替换，因为替换后备注会显示出来。请手动修改备注中或备注附近的匹配项。',
   },
 
   people: {

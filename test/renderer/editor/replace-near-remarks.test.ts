@@ -10,7 +10,7 @@ freezeTime();
 function replaced(text: string, search: string, replace: string): { text: string; isRefused: boolean } {
   const keys = new Keyboard(text);
   keys.dispatch({ effects: setQuery.of(new SearchQuery({ search, replace, regexp: true })) });
-  const { isRefused } = replaceAll(keys.view);
+  const isRefused = replaceAll(keys.view) === 'revealsRemark';
   return { text: keys.state.doc.toString(), isRefused };
 }
 

@@ -132,7 +132,7 @@ describe('Replace all', () => {
 
   it('skips the source of formulas and diagrams, which a single Replace reveals and changes', () => {
     const keyboard = after('‸end $end$\n\n```mermaid\nend\n```', 'Find:"end" ReplaceAll:"x"');
-    expect(replaceAll(keyboard.view).left).toBe(2);
+    expect(replaceAll(keyboard.view)).toBe('leftInDrawings');
     expect(keyboard.press('Replace:"y"').state.doc.toString()).toBe('x $y$\n\n```mermaid\nend\n```');
   });
 });
