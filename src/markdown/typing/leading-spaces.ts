@@ -3,7 +3,7 @@ import type { EditorState } from '@codemirror/state';
 import { underlinedHeadings } from '../node-kinds.ts';
 import type { SourceRange } from '../parsed-note.ts';
 import { frameAt } from './frames.ts';
-import { itemAround, lineMarksAt } from './line-marks.ts';
+import { isBlank, itemAround, lineMarksAt, linesBetween } from './line-marks.ts';
 import { nodeAround } from './nodes.ts';
 import type { Rewrite } from './rewrite.ts';
 
@@ -26,21 +26,28 @@ export function keepIndentation(state: EditorState, rewrite: Rewrite, position: 
 const maxSpaces = 3;
 
 /**
- * A paragraph keeps at most three spaces before its first word, so that it does not become code.
+ * A paragraph keeps at most three spaces before its first word, so that it does not become code. If only blank
+ * lines above it are deleted, it also keeps the indentation of its item or footnote.
  *
  *     'a‸     b' Backspace → '‸   b'
+ *     '[^1]: a⏎⏎⏎    ‸b' Backspace → '[^1]: a⏎⏎    ‸b'
+ *     '- a⏎  - b⏎⏎‸⏎    c' Delete → '- a⏎  - b⏎⏎    ‸c'
  */
 export function keepParagraph(state: EditorState, rewrite: Rewrite, range: SourceRange): void {
-  const { line, marker, textFrom } = lineMarksAt(state, range.from);
+  const { line, outer, marker, textFrom } = lineMarksAt(state, range.from);
   const spaces = spacesBeforeText(rewrite, textFrom);
   if (spaces === null || spaces.to - spaces.from <= maxSpaces) return;
   if (marker !== '' || frameAt(state, range.from) !== null) return;
   // A deletion over several lines can pull the paragraph of its last line up.
-  const beginsParagraph = [line, state.doc.lineAt(range.to)].some(({ from, text }) => {
+  const last = lineMarksAt(state, range.to);
+  const beginsParagraph = [line, last.line].some(({ from, text }) => {
     const paragraph = nodeAround(state, from + text.trimEnd().length, -1, ['Paragraph', ...underlinedHeadings]);
     return paragraph !== null && paragraph.from >= line.from;
   });
-  if (beginsParagraph) rewrite.change({ from: spaces.from + maxSpaces, to: spaces.to });
+  const staysInPlace = linesBetween(state, range.from, range.to).slice(0, -1).every(isBlank);
+  const indentation = staysInPlace ? Math.max(0, last.outer.length - outer.length) : 0;
+  const from = spaces.from + indentation + maxSpaces;
+  if (beginsParagraph && from < spaces.to) rewrite.change({ from, to: spaces.to });
 }
 
 /** Returns the text's leading spaces after the rewrite, or null if there are none or the line's marks have changed. */
