@@ -4,7 +4,7 @@ import { readFrame, writeFrame } from '../../../src/network/transport/framing.ts
 import { networkLimits, protocols } from '../../../src/network/protocols.ts';
 import { IncompatibleVersionError } from '../../../src/network/errors.ts';
 import type { PeerTestStep } from '../../../src/network/diagnosis/peer-test.ts';
-import { levelMismatch } from '../../../src/network/shared/protocol-versions.ts';
+import { detectNewerVersion, levelMismatch } from '../../../src/network/shared/protocol-versions.ts';
 import { asMemberId, type MemberId } from '../../../src/raft/types.ts';
 import { startApp, stopAllApps, type App } from '../support/apps.ts';
 import { HostilePeer } from '../support/hostile-peer.ts';
@@ -72,6 +72,7 @@ test('an outdated member that checks for a newer raft protocol is connected only
   const appAddress = app.network.addresses()[0]!;
 
   await other.hello(appAddress, [], { type: 'member' }, { ...cluster, featureLevel: 7 });
+  expect(await detectNewerVersion(await other.connect(appAddress), '/raftpad/raft/1', never)).toBe('newer');
   await other.openRaft(appAddress);
   expect(app.connected).toEqual([]);
 
