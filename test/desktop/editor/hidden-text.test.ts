@@ -207,6 +207,19 @@ describe('keys, clicks and input methods in a window', () => {
     await expectAccessible(app, 'replace');
   });
 
+  it('Replace says why it leaves a match that would reveal a remark', async () => {
+    await editor.open('Ask %%not Bo%% now');
+    await editor.press('Mod-f');
+    await editor.press('"Ask %%not"');
+    await app.get('find-count').getByText('1 of 1').waitFor();
+    await app.page.getByRole('button', { name: 'Replace…' }).click();
+    await editor.press('"Tell %%not"');
+    await app.page.keyboard.press('Enter');
+    await app.get('find-bar').getByText('would reveal a remark').waitFor();
+    expect(await app.text()).toBe('Ask %%not Bo%% now');
+    await app.screenshot('replace-refused');
+  });
+
   it('an IME composition stays intact while a colleague renumbers its list', async () => {
     await editor.open('1. 帐篷\n2. 地图');
     await editor.press('Mod-End');
