@@ -312,8 +312,7 @@ export const lessonTermsEn: Terms<AllLessonStrings> = {
         text: 'Now repeat the run with early retries, which Raftpad uses shortly after the loss of a leader. Align the timeouts again.',
         solve: 'Align election timeouts',
         statements: {
-          'retries-soon':
-            'Refusals show that the vote is split, and the next term starts before any timeout would expire',
+          'retries-soon': 'Refusals reveal the split vote, so the next term starts before any timeout expires',
         },
       },
     },
