@@ -165,7 +165,7 @@ describe(`the installed .deb on ${displayServer}`, () => {
       await bo.press('End', 'ctrl');
       await bo.typeKeys('and a map');
       await bo.get('restart-app').focus();
-      await Promise.all([bo.ended(), bo.press('Return')]);
+      await Promise.all([bo.ended(), bo.pressToLaunch()]);
       const failure = (error: unknown) => String(error);
       await expect.poll(() => bo.run('raftpad', 'cat', 'Field trip').catch(failure), patiently).toContain('and a map');
       await expect.poll(() => bo.focusedTitle().catch(failure), patiently).toContain('Raftpad');

@@ -5,6 +5,8 @@ interface DesktopTools {
   type(text: string): Command;
   /** `key` is an X keysym, such as `Return`. */
   press(key: string, modifiers: readonly string[]): Command;
+  /** Presses Enter on a control that starts an app, without waiting for the key to arrive. */
+  readonly pressToLaunch: Command;
   /** Sets the clipboard. The tool keeps running in the background to serve its contents. */
   copy(text: string): Command;
   screenshot(file: string): Command;
@@ -15,6 +17,7 @@ interface DesktopTools {
 const x11: DesktopTools = {
   type: (text) => ['xdotool', 'type', '--delay', '30', '--', text],
   press: (key, modifiers) => ['xdotool', 'key', [...modifiers, key].join('+')],
+  pressToLaunch: ['xdotool', 'key', 'Return'],
   copy: (text) => ['sh', '-c', 'printf %s "$0" | xclip -selection clipboard >/dev/null 2>&1', text],
   screenshot: (file) => ['scrot', '--overwrite', file],
   paste: ['xclip', '-selection', 'clipboard', '-out'],
@@ -34,6 +37,8 @@ const wayland: DesktopTools = {
     '-p',
     'VoidSymbol',
   ],
+  // This keyboard stays plugged in. Once the last one used has gone, Sway sends a new app no keymap, which crashes Chromium.
+  pressToLaunch: ['sh', '-c', 'wtype -k Return -s 86400000 >/dev/null 2>&1 &'],
   copy: (text) => ['sh', '-c', 'wl-copy -- "$0" >/dev/null 2>&1', text],
   screenshot: (file) => ['grim', file],
   paste: ['wl-paste', '--no-newline'],

@@ -56,6 +56,10 @@ export class UserSession extends DesktopApp {
     await this.run(...tools.press(key, modifiers));
   }
 
+  async pressToLaunch(): Promise<void> {
+    await this.run(...tools.pressToLaunch);
+  }
+
   /** Clicks a control or a test ID. A headless Wayland seat has no pointer, so there the control gets the focus and a real Enter key. */
   async activate(target: Locator | string): Promise<void> {
     const control = typeof target === 'string' ? this.get(target).first() : target;
