@@ -44,7 +44,6 @@ const checks: readonly Check[] = [
     run: 'thorough',
     command: 'node build/checks/check-vulnerabilities.ts',
   },
-  { title: 'Node.js for every platform', kind: 'lint', run: 'slow', command: 'node build/checks/check-platforms.ts' },
 ];
 
 /** Each TypeScript check needs more than half a gigabyte of memory. */

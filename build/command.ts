@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 /**
- * The entry point of the `raftpad` CLI in the npm package and the Linux packages. It must run on Node 20, with no dependencies but the other
+ * The entry point of the `raftpad` CLI in the npm package and the Linux packages. It must run with no dependencies but the other
  * bundles. Keep top-level imports few: each one slows down every subcommand.
  */
 import { createRequire } from 'node:module';

@@ -1,6 +1,6 @@
 /**
  * npm's `prepare` script: builds the bundles for `npm pack` and for installs from git. It is plain JavaScript, because
- * it may run on the user's Node 20 before any package is installed.
+ * it must be able to tell the user of an older Node to update.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -11,24 +11,17 @@ const { npm_command: command, npm_config_global: global, npm_config_location: lo
 const isGlobal = global === 'true' || location === 'global';
 const hasBundler = existsSync(new URL('../node_modules/vite', import.meta.url));
 
-if (hasBundler) await checkBundler();
+// npm before 10.9 ignores `devEngines`.
+if (Number.parseInt(process.versions.node) < 26) {
+  console.error(`Raftpad needs Node 26 or newer, but this is ${process.version}. Update Node, and then try again.`);
+  process.exit(1);
+}
 
 // npm also runs this script after a plain install in a checkout, where the other scripts build what they need.
 if (isGlobal || command === 'pack' || command === 'publish') {
   // A global installation gets no devDependencies.
   if (!hasBundler) npm('ci --include=dev --no-audit --no-fund');
   npm('run build -- --if-needed --command');
-}
-
-/** npm before 10.9 ignores `devEngines`, and silently skips the bundler's native package if Node is too old. */
-async function checkBundler() {
-  try {
-    await import('vite');
-  } catch (error) {
-    console.error(`The bundler could not be loaded: ${error.message}\n`);
-    console.error('Raftpad needs Node 20.19, or 22.12 or newer. Update Node, and then run "npm ci" again.');
-    process.exit(1);
-  }
 }
 
 function npm(line) {

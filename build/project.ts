@@ -13,14 +13,12 @@ export const outputDirectory = path.join(projectDirectory, 'out');
 
 const packageSchema = z.object({
   version: z.string(),
-  devDependencies: z.object({ electron: z.string(), node: z.string() }),
+  devDependencies: z.object({ electron: z.string() }),
 });
 const packageJson = packageSchema.parse(JSON.parse(readFileSync(path.join(projectDirectory, 'package.json'), 'utf8')));
 export const appVersion = packageJson.version;
 /** The Electron version that the installers ship. */
 export const pinnedElectronVersion = packageJson.devDependencies.electron;
-/** The Node.js version that runs scripts and tests. */
-export const pinnedNodeVersion = packageJson.devDependencies.node;
 
 /** For NODE_COMPILE_CACHE. The tests start hundreds of members and scripts, which would each compile the same code. */
 export const compileCacheDirectory = path.join(projectDirectory, 'test-results', 'compile-cache');

@@ -29,8 +29,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
-          # The members of the LAN tests use this Node, whose major version is that in Electron.
-          node-version: 24
+          node-version: 26
       - run: npm ci
       - if: runner.os != 'Linux'
         run: npm test && npm run package && npm run test:desktop -- --packaged

@@ -20,7 +20,7 @@ jobs:
           fetch-depth: 0
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: 26
       - run: npm ci
       # debootstrap verifies Debian's packages with these keys.
       - run: sudo apt-get update && sudo apt-get install --yes debian-archive-keyring

@@ -1,9 +1,10 @@
 /** Lists the packages in the bundles with their licence texts, for the About page and the vulnerability check. */
 import { globSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { findPackageJSON } from 'node:module';
 import path from 'node:path';
 import type { InlineConfig, Plugin } from 'vite';
 import { z } from 'zod';
-import { outputDirectory, projectDirectory, ScriptError } from '../project.ts';
+import { outputDirectory, ScriptError } from '../project.ts';
 
 const packageSchema = z.object({
   name: z.string(),
@@ -16,13 +17,10 @@ export type LicensedPackage = z.output<typeof packageSchema>;
 
 const manifestSchema = z.object({ name: z.string(), version: z.string(), license: z.string().optional() });
 
-/** Shipped packages that the bundler never sees: the runtime, two that docx embeds, and the word lists. */
+/** The folders of shipped packages that the bundler never sees: the runtime, the word lists, and two that docx embeds. */
 const unbundledPackages = [
-  'electron',
-  'fflate',
-  'docx/node_modules/nanoid',
-  '@cspell/dict-en_us',
-  '@cspell/dict-en-gb-mit',
+  ...['electron', '@cspell/dict-en_us', '@cspell/dict-en-gb-mit'].map((name) => folderOf(name, import.meta.url)),
+  ...['fflate', 'nanoid'].map((name) => folderOf(name, import.meta.resolve('docx'))),
 ];
 /** Notices that are not at the top level of their package. */
 const nestedNotices: Readonly<Record<string, readonly string[]>> = {
@@ -57,7 +55,7 @@ export function writeLicences(bundle: string, folders: ReadonlySet<string>): voi
   const lists = globSync('.packages-*.json', { cwd: outputDirectory });
   const packages = [
     ...lists.flatMap((list) => readLicences(path.join(outputDirectory, list))),
-    ...unbundledPackages.map((name) => licenceOf(path.join(projectDirectory, 'node_modules', name))),
+    ...unbundledPackages.map(licenceOf),
   ];
   const unique = new Map(packages.map((each) => [`${each.name} ${each.version}`, each]));
   const sorted = [...unique].sort(([a], [b]) => a.localeCompare(b, 'en')).map(([, each]) => each);
@@ -88,6 +86,12 @@ export function licenceOf(folder: string): LicensedPackage {
     licences.push(read(path.join(import.meta.dirname, 'apache-2.0.txt')));
   }
   return { name, version, identifier, text: [...licences, ...notices].join('\n\n') };
+}
+
+function folderOf(name: string, importer: string): string {
+  const manifest = findPackageJSON(name, importer);
+  if (manifest === undefined) throw new ScriptError(`${name} is not installed. Run "npm ci".`);
+  return path.dirname(manifest);
 }
 
 /** Most libp2p packages offer Apache-2.0 or MIT but include neither. Only the Apache text is complete without a copyright line. */

@@ -12,8 +12,7 @@ export async function proxyVariables(): Promise<NodeJS.ProcessEnv> {
     http_proxy: proxy,
     no_proxy: exceptions?.replace(/\s+/g, ','),
   });
-  // The first switch is for Node 24 and newer, and the second one for older versions.
-  const variables: NodeJS.ProcessEnv = { NODE_USE_ENV_PROXY: '1', ELECTRON_GET_USE_PROXY: 'true' };
+  const variables: NodeJS.ProcessEnv = { NODE_USE_ENV_PROXY: '1' };
   for (const [name, value] of settings)
     if (value !== undefined) variables[name] = variables[name.toUpperCase()] = value;
   return { ...variables, ...(certificates !== undefined && { NODE_EXTRA_CA_CERTS: certificates }) };

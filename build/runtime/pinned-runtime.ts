@@ -73,7 +73,6 @@ export async function downloadPinned(): Promise<string | null> {
  */
 async function fetchInstaller(temporary: string): Promise<string | null> {
   if (existsSync(packageDirectory)) return null;
-  if (!process.features.require_module) return 'its installer needs Node 20.19, 22.12 or newer';
   const folder = path.join(temporary, 'package');
   await mkdir(folder);
   const options = '--prefix . --global=false --ignore-scripts --no-audit --no-fund --loglevel=error --fetch-retries=1';

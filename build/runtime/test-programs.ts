@@ -1,4 +1,4 @@
-/** Programs that tests need besides the project's own Node. If micromamba is available, it installs them into the cache. */
+/** Programs that tests need besides Node. If micromamba is available, it installs them into the cache. */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
@@ -13,14 +13,6 @@ export interface TestProgram {
   /** Matches the output of `--version` if a program on the PATH can take the place of the package. */
   readonly substitute: RegExp;
 }
-
-/** The same major version as the Node embedded in the pinned Electron, which is what every app's member runs on. */
-export const electronNode: TestProgram = {
-  executable: 'node',
-  packageName: 'nodejs',
-  version: '24.16.0',
-  substitute: /^v24\./,
-};
 
 export const powerShell: TestProgram = {
   executable: 'pwsh',
@@ -45,12 +37,6 @@ export function findProgram(program: TestProgram): string | null {
 export async function ensureProgram(program: TestProgram): Promise<string | null> {
   if (hasMicromamba() && !existsSync(folderOf(program))) await install(program);
   return findProgram(program);
-}
-
-/** Makes all members started by this process or its children run on `electronNode`, if it is available. */
-export async function useElectronNodeForMembers(): Promise<void> {
-  const node = await ensureProgram(electronNode);
-  if (node !== null) process.env['RAFTPAD_NODE'] = node;
 }
 
 async function install(program: TestProgram): Promise<void> {

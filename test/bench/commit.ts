@@ -1,7 +1,6 @@
-import { execFileSync } from 'node:child_process';
 import { resolve } from 'node:path';
 import { ScriptError } from '../../build/project.ts';
-import { ControlClient, Laptops, memberNode, type MemberProcess } from '../support/members/harness.ts';
+import { ControlClient, Laptops, type MemberProcess } from '../support/members/harness.ts';
 import { ClientProcess } from './client-process.ts';
 import { expensiveClients } from './client-share.ts';
 import { EtcdCluster, etcdVersion } from './etcd.ts';
@@ -128,11 +127,10 @@ export async function benchCommit({
     }
   }
   const ratios = rivals.map(({ ratio, checkout }) => `.${ratio}: divided by ${checkout ?? etcdVersion()}`);
-  const node = execFileSync(memberNode, ['--version'], { encoding: 'utf8' }).trim();
   const problems = expensiveClients(figures);
   return {
     figures,
-    remarks: [...ratios, `The members ran on Node ${node}.`, ...problems],
+    remarks: [...ratios, `The members ran on Node ${process.version}.`, ...problems],
     hasFailed: problems.length > 0,
   };
 }

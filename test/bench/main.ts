@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { run, runScript } from '../../build/project.ts';
 import { findBrowser } from '../../build/runtime/browser.ts';
-import { useElectronNodeForMembers } from '../../build/runtime/test-programs.ts';
 import { inNetworkNamespace, requireIsolatedNetwork } from '../support/namespace.ts';
 import { exitOnCrash } from '../support/process-watch.ts';
 import { formatTable } from './bench-results.ts';
@@ -41,9 +40,8 @@ async function prepareAndRun(invocation: Invocation): Promise<number> {
   if (built !== 0) return built;
   if (against !== null && separateRuns !== null)
     return print(invocation, await sideBySide(name, against, separateRuns));
-  // A missing browser or Node cannot be installed from inside the namespace.
+  // A missing browser cannot be installed from inside the namespace.
   if (name === 'visitors') await findBrowser();
-  if (name === 'commit' || name === 'compare') await useElectronNodeForMembers();
   // If an option is repeated, the last value wins.
   const given = [...process.argv.slice(2), ...(against === null ? [] : ['--against', against])];
   const plain = [process.execPath, fileURLToPath(import.meta.url), ...given];

@@ -2,14 +2,12 @@
 import path from 'node:path';
 import { buildIfNeeded } from '../../build/build.ts';
 import { projectDirectory, runScript } from '../../build/project.ts';
-import { useElectronNodeForMembers } from '../../build/runtime/test-programs.ts';
 import { runIsolated } from './support/isolated-run.ts';
 
 const vitest = path.join(projectDirectory, 'node_modules', 'vitest', 'vitest.mjs');
 
 await runScript(async () => {
   await buildIfNeeded(['member', 'command']);
-  await useElectronNodeForMembers();
   const config = ['--config', path.join(projectDirectory, 'test', 'lan', 'vitest.config.ts')];
   return await runIsolated([process.execPath, vitest, 'run', ...config, ...process.argv.slice(2)]);
 });

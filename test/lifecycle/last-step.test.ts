@@ -1,5 +1,4 @@
 /** Injects a disk failure at each step of the operations that leave a cluster. */
-import '../../src/network/transport/polyfills.ts';
 import { cp, mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { frontMatterOf, tagPropertiesOf } from '../../src/markdown/grammar/front-matter.ts';
 import { hasOnlyPlainTags, isTagProperty } from '../../src/markdown/grammar/properties.ts';

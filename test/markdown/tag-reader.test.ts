@@ -1,5 +1,5 @@
 import { Text } from '@codemirror/state';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { tagsAndLinksOf } from '../../src/markdown/note-contents.ts';
 import { isWithin } from '../../src/markdown/tags/tag-names.ts';

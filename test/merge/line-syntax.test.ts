@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { ParsedNote } from '../../src/markdown/parsed-note.ts';
 import { isFence, isHeading, isListItem, isDelimiterRow } from '../../src/merge/words/line-syntax.ts';

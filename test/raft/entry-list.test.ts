@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EntryList } from '../../src/raft/entry-list.ts';
 import { asLogIndex, asMemberId, asSequence, asTerm, type LogEntry } from '../../src/raft/types.ts';

@@ -1,5 +1,5 @@
 /** Seeds fast-check with this run's seed. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { oneSeed } from './seeded-random.ts';
 
 fc.configureGlobal({ seed: oneSeed() });

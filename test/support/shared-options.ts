@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { TestUserConfig } from 'vitest/config';
 import type { Reporter, TestModule } from 'vitest/node';
 import { compileCacheDirectory, findAllOnPath } from '../../build/project.ts';
-import { findProgram, powerShell, electronNode } from '../../build/runtime/test-programs.ts';
+import { findProgram, powerShell } from '../../build/runtime/test-programs.ts';
 import { addToReport } from '../../build/test-runs/report.ts';
 import { reportSkipped } from '../../build/test-runs/skipped.ts';
 
@@ -44,7 +44,6 @@ const needs = [
     what: 'pwsh on the PATH, or a slow run with micromamba',
   },
   { name: 'tun', isMet: mayUseTun() && isOnPath('perl'), what: 'access to /dev/net/tun, and perl on the PATH' },
-  { name: 'users-node', isMet: findProgram(electronNode) !== null, what: 'Node 24 or micromamba on the PATH' },
 ];
 export const unmetRequirements = needs.filter(({ isMet }) => !isMet);
 

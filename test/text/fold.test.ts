@@ -1,5 +1,5 @@
 import { Text } from '@codemirror/state';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { fold, unfoldRange } from '../../src/text/fold.ts';
 import { FoldedText } from '../../src/search/folded-text.ts';

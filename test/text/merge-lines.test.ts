@@ -1,5 +1,5 @@
 import { ChangeSet, Text } from '@codemirror/state';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { mergeLines } from '../../src/text/merge-lines.ts';
 import { keepVersion, conflictAt } from '../../src/text/second-version.ts';

@@ -1,5 +1,5 @@
 import { Text } from '@codemirror/state';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { diffText, longDifferences } from '../../src/text/text-diff.ts';
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { decodeCommand, encodeCommand } from '../../src/replica/raft/command-codec.ts';
 import * as frames from '../../src/network/codec/frame-codec.ts';

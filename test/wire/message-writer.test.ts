@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { encodeMessage as encodeWithProtons } from 'protons-runtime';
 import { expect, test } from 'vitest';
 import { raftpad } from '../../src/wire/generated/raftpad.js';

@@ -1,5 +1,5 @@
 import { decodeHTML } from 'entities/decode';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { standaloneHtml } from '../../renderer/screens/files/export/note-markdown.ts';
 import { noteHtml } from '../../src/markdown/html.ts';

@@ -13,7 +13,7 @@ export const appOptions = `Options of the app:
   --version         print the version`;
 
 /** Continues a sentence that names the npm package. */
-export const npmInstallation = `which needs Node 20.19 or newer:
+export const npmInstallation = `which needs Node 26 or newer:
 
   npm install -g --install-links git+URL    (URL: the address of Raftpad's repository)
 

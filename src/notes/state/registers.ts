@@ -3,7 +3,6 @@ import type { Hash128 } from '../encoding/hash128.ts';
 import type { LazyHash } from './state-digest.ts';
 import { limits } from '../types.ts';
 import type { NoEffectReason } from '../types.ts';
-import { isWellFormed } from '../text/unicode.ts';
 
 export type RegisterResult =
   | { readonly type: 'set'; readonly value: Uint8Array }
@@ -102,7 +101,7 @@ function* hashOf(name: string, value: Uint8Array, register: Register): Generator
 
 function isName(name: string): boolean {
   if (typeof name !== 'string' || (name.startsWith(ownRegisterPrefix) && !ownNames.includes(name))) return false;
-  return name.length > 0 && name.length <= limits.registerNameLength && isWellFormed(name);
+  return name.length > 0 && name.length <= limits.registerNameLength && name.isWellFormed();
 }
 
 function refused(reason: NoEffectReason): RegisterResult {

@@ -1,4 +1,3 @@
-import { isWellFormed } from '../text/unicode.ts';
 import { limits } from '../types.ts';
 
 /** Replaces an invalid time with 0, because a wrong clock must not block a change. */
@@ -8,5 +7,5 @@ export function sanitizeTime(atMs: unknown): number {
 
 /** Returns true for a valid ID of an editor or member. */
 export function isValidId(id: unknown): id is string {
-  return typeof id === 'string' && id.length > 0 && id.length <= limits.idLength && isWellFormed(id);
+  return typeof id === 'string' && id.length > 0 && id.length <= limits.idLength && id.isWellFormed();
 }

@@ -1,6 +1,6 @@
 // The state machine depends on this file, so changing its results requires a new feature level.
 import { limits } from '../types.ts';
-import { isWellFormed, surrogateSafeLength } from './unicode.ts';
+import { surrogateSafeLength } from './unicode.ts';
 
 /**
  * Characters that are not allowed in names: control characters and line breaks, which would break the layout, and marks
@@ -16,14 +16,14 @@ export function isValidName(name: unknown): name is string {
     name.trim() !== '' &&
     name.length <= limits.nameLength &&
     !forbidden.test(name) &&
-    isWellFormed(name)
+    name.isWellFormed()
   );
 }
 
 /** Removes forbidden characters from an untrusted name. Returns `fallback` if no valid name remains. */
 export function sanitizeName(name: string, fallback: string): string {
   const fit = Array.from(name)
-    .filter((character) => !forbidden.test(character) && isWellFormed(character))
+    .filter((character) => !forbidden.test(character) && character.isWellFormed())
     .join('')
     .trim();
   return isValidName(fit) ? fit : fallback;
@@ -44,6 +44,6 @@ export function withSuffix(title: string, suffix: string): string {
 /** Returns true for a valid title of a note: one line, possibly empty. */
 export function isValidTitle(title: unknown): title is string {
   return (
-    typeof title === 'string' && title.length <= limits.titleLength && !/[\r\n]/.test(title) && isWellFormed(title)
+    typeof title === 'string' && title.length <= limits.titleLength && !/[\r\n]/.test(title) && title.isWellFormed()
   );
 }

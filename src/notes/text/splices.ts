@@ -1,6 +1,5 @@
 // The state machine depends on this file, so changing its results requires a new feature level.
 import { ChangeSet } from '@codemirror/state';
-import { isWellFormed } from './unicode.ts';
 
 /** Replaces a range with `insert`. Offsets are in UTF-16 code units of the text before all splices of the list. */
 export interface Splice {
@@ -26,7 +25,7 @@ export function changesFromSplices(splices: readonly Splice[], textLength: numbe
       return invalid(
         `${place} starts before the end of the previous one (${end}): splices must be in ascending order.`,
       );
-    if (!isWellFormed(insert)) return invalid(`${place} inserts half of a surrogate pair.`);
+    if (!insert.isWellFormed()) return invalid(`${place} inserts half of a surrogate pair.`);
     end = to;
   }
   const changes = splices.map(({ from, to, insert }) => ({ from, to, insert: insert.replace(/\r\n?/g, '\n') }));

@@ -286,12 +286,11 @@ async function readAt(file: OpenFile, position: number, length: number): Promise
 }
 
 /**
- * Frees `bytes` immediately, if the engine supports it (ES2024) and nothing else shares the buffer. This cuts the CPU
+ * Frees `bytes` immediately, if nothing else shares the buffer. This cuts the CPU
  * time for reading a 96 MB snapshot from about 0.65 s to 0.43 s, by avoiding a full garbage collection every few dozen
  * megabytes.
  */
 export function release({ buffer, byteLength }: Uint8Array): void {
   // `decompressChunk` leaves one byte unused.
-  if (buffer.byteLength > byteLength + 1) return;
-  if ('transfer' in buffer && typeof buffer.transfer === 'function') Reflect.apply(buffer.transfer, buffer, [0]);
+  if (buffer instanceof ArrayBuffer && buffer.byteLength <= byteLength + 1) buffer.transfer(0);
 }

@@ -5,7 +5,6 @@ import { writeComment } from '../../notes/text/critic-marks.ts';
 import { runToCompletion } from '../../notes/text/run-to-completion.ts';
 import type { Splice } from '../../notes/text/splices.ts';
 import { changeAt, readRewording, writeRewording } from '../../text/suggestions.ts';
-import { isWellFormed } from '../../notes/text/unicode.ts';
 import { headlessEditor } from '../../markdown/typing/headless-editor.ts';
 import { passageIn, nearestTextPosition } from '../../markdown/typing/passages.ts';
 import { excerptAround } from './excerpts.ts';
@@ -101,7 +100,7 @@ export class ReviewPassages {
       { from: previous, to: next },
     ];
     for (const range of [{ from: start, to: end }, ...neighbours, ...tight]) {
-      const isUsable = range.from < range.to && isWellFormed(text.slice(range.from, range.to));
+      const isUsable = range.from < range.to && text.slice(range.from, range.to).isWellFormed();
       const passage = isUsable ? passageIn(this.#state, this.#note.sourceOf(range)) : null;
       if (passage !== null) yield passage;
     }

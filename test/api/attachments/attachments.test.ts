@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { attachmentsIn, fileMarkdown, savedFileName, typeOfFile } from '../../../src/api/attachments/attachments.ts';
 import { isProgram, shownTypeOf } from '../../../src/api/attachments/file-kinds.ts';

@@ -1,4 +1,4 @@
-import { execFileSync, spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
+import { spawn, type ChildProcessWithoutNullStreams } from 'node:child_process';
 import { chmod, chown, cp, mkdir, mkdtemp, readdir, realpath, rm, symlink, writeFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
@@ -7,7 +7,6 @@ import { expect } from 'vitest';
 import { findAllOnPath, outputDirectory } from '../../../build/project.ts';
 import { findProgram, powerShell } from '../../../build/runtime/test-programs.ts';
 import type { ExitResult } from '../../cli/support/shell.ts';
-import { memberNode } from '../../support/members/harness.ts';
 import { sessionLoops, ShellSession } from './shell-session.ts';
 import type { Machine } from './virtual-network.ts';
 import { ProcessWatch } from '../../support/process-watch.ts';
@@ -42,10 +41,7 @@ export class Computer {
   readonly #setting: ShellSetup;
   readonly #machine: Machine;
   readonly #folder: string;
-  readonly #nodeFolder = path.resolve(
-    execFileSync(memberNode, ['-p', 'process.execPath'], { encoding: 'utf8' }),
-    '../..',
-  );
+  readonly #nodeFolder = path.resolve(process.execPath, '../..');
   #session: ShellSession | null = null;
   #member: { readonly pid: number; readonly watch: ProcessWatch } | null = null;
 

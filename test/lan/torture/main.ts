@@ -2,7 +2,6 @@
 import { fileURLToPath } from 'node:url';
 import { buildIfNeeded } from '../../../build/build.ts';
 import { ScriptError } from '../../../build/project.ts';
-import { useElectronNodeForMembers } from '../../../build/runtime/test-programs.ts';
 import { parseChoice, readCommandLine } from '../../fuzz/command-line.ts';
 import { runIsolated } from '../support/isolated-run.ts';
 import { joinAsObservers, Lan, type Laptop } from '../support/lan.ts';
@@ -47,7 +46,6 @@ else process.exitCode = await outside();
 
 async function outside(): Promise<number> {
   await buildIfNeeded(['member']);
-  await useElectronNodeForMembers();
   for (let seed = seeds.first; seed <= seeds.last; seed++) {
     const status = await runSeed(seed);
     if (status !== 0) return status;

@@ -1,5 +1,5 @@
 /** Builds notes by nesting every construct. Each part records what readers should see, independently of the parser. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 export interface NotePart {
   readonly source: string;

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { generateKeyPair } from '@libp2p/crypto/keys';
 import { peerIdFromPrivateKey } from '@libp2p/peer-id';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { encodeInviteLink, InviteLinkError, parseInviteLink } from '../../../src/network/invite/invite-link.ts';
 import type { Invitation } from '../../../src/network/types.ts';

@@ -1,5 +1,5 @@
 import type { Stream } from '@libp2p/interface';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { ProtocolError } from '../../../src/network/errors.ts';
 import { exchangeFrames, FrameDecoder, joinFrames } from '../../../src/network/transport/framing.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Uint8ArrayList } from 'uint8arraylist';
 import { takeMessages } from '../../../src/network/transport/libp2p-patches.ts';

@@ -1,5 +1,5 @@
 import { ChangeSet, Text } from '@codemirror/state';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { splicesBetween } from '../../../src/notebook/editing/replacement.ts';
 import { changeBetweenTexts } from '../../../src/notes/stamps/difference.ts';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { firstStamp } from '../../../src/notes/stamps/version-vector.ts';
 import { LineRuns, type RunReplacement } from '../../../src/notes/stamps/line-runs.ts';

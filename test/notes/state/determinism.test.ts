@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
 import { contextOf, drafts, toValidCommand, ids } from '../support/random-commands.ts';

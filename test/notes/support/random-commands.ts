@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { NotesState } from '../../../src/notes/state/state-machine.ts';
 import type { ApplyContext, Command } from '../../../src/notes/types.ts';
 

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { appVersion, projectDirectory, run, ScriptError } from '../../../build/project.ts';
 
-/** Returns the environment of a user's terminal, without this project's Node or the variables set by `npm run`. */
+/** Returns the environment of a user's terminal, without this project's programs or the variables set by `npm run`. */
 export function userEnvironment(): NodeJS.ProcessEnv {
   const folders = (process.env['PATH'] ?? '').split(path.delimiter).filter((each) => !each.includes('node_modules'));
   const ofNpmRun = /^(npm_(package_.*|lifecycle_.*|command|config_(local_prefix|global_prefix|prefix))|INIT_CWD|NODE)$/;

@@ -1,5 +1,5 @@
 import { EditorState, RangeSet } from '@codemirror/state';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { noteLanguage } from '../../../renderer/editor/syntax/markdown-language.ts';
 import { decorationsOf } from '../../markdown/support/seen-text.ts';

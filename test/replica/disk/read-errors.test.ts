@@ -1,5 +1,4 @@
 /** A failed read says nothing about a file's content, so it must not lead to a repair, a deletion or an overwrite. */
-import '../../../src/network/transport/polyfills.ts';
 import fs, { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { syncBuiltinESMExports } from 'node:module';
 import { join, sep } from 'node:path';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { isLinearizable } from '../../../src/simulation/clients/linearizability.ts';
 import type { Operation, RegisterAction } from '../../../src/simulation/clients/linearizability.ts';
 

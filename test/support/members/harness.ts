@@ -23,8 +23,6 @@ import { ProcessWatch } from '../process-watch.ts';
 
 /** The member bundle from this checkout, unless the environment overrides it. */
 const memberBundle = process.env['RAFTPAD_MEMBER'] ?? join(import.meta.dirname, '../../../out/member.cjs');
-/** The Node executable that members run on. `useElectronNodeForMembers` overrides it through the environment. */
-export const memberNode = process.env['RAFTPAD_NODE'] ?? process.execPath;
 
 /** Windows has no signal for a graceful shutdown, so closing a member's stdin emulates SIGTERM there. */
 const isWindows = process.platform === 'win32';
@@ -182,7 +180,7 @@ export class MemberProcess {
     const { snapshotEntries, trailingEntries, segmentBytes, digestCommands, awaySeconds, metricsPort } = this.options;
     const [program = process.execPath, ...args] = [
       ...within,
-      memberNode,
+      process.execPath,
       ...(isWindows ? [signalAtEndOfInput] : []),
       ...(this.options.heapMegabytes === undefined ? [] : [`--max-old-space-size=${this.options.heapMegabytes}`]),
       this.options.bundle ?? memberBundle,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { TracedState } from '../../../../src/api/cluster/trace.ts';
 import type { RecordedEvent } from '../../../../src/replica/monitoring/trace/recorded-event.ts';
