@@ -154,9 +154,9 @@
   <ul class="legend">
     {#each messageStylesIn(legend) as look (look)}
       <li>
-        <svg aria-hidden="true"
-          ><path class="message {look}" d={shapeOf(look, { x: 7, y: 6 }, look === 'snapshot' ? 0.7 : 0.9)} /></svg
-        >
+        <svg aria-hidden="true">
+          <path class="message {look}" d={shapeOf(look, { x: 7, y: 6 }, look === 'snapshot' ? 0.7 : 0.9)} />
+        </svg>
         {words.legend[look]}
       </li>
     {/each}
@@ -216,8 +216,10 @@
           title={step > 0 ? words.zoomOut : words.zoomIn}
           disabled={spansMs[zoom + step] === undefined}
           data-testid={step > 0 ? 'lab-zoom-out' : 'lab-zoom-in'}
-          onclick={() => (zoom += step)}>{step > 0 ? '−' : '+'}</button
+          onclick={() => (zoom += step)}
         >
+          {step > 0 ? '−' : '+'}
+        </button>
       {/each}
     {/if}
   </footer>
@@ -256,7 +258,7 @@
     </CompactStage>
   {/if}
   {#if selected !== null}
-    {@const { spared } = selected}
+    {const { spared } = $derived(selected)}
     <Inspected
       {view}
       {t}

@@ -77,14 +77,14 @@
         <p class="hint">{t.none}</p>
       {/if}
       {#each shown as thread (thread.thread)}
-        {@const { outcome, by, atMs, passage, comments } = thread}
-        {@const rewording = readRewording(comments[0])}
+        {const { outcome, by, atMs, passage, comments } = $derived(thread)}
+        {const rewording = $derived(readRewording(comments[0]))}
         <article data-testid="closed-thread">
           {#if rewording === null && passage !== ''}
             <blockquote class="one-line" dir="auto">{plainPreview(passage) || passage}</blockquote>
           {/if}
           {#each comments as { source, text }, index (index)}
-            {@const { signature } = readComment(source)}
+            {const { signature } = $derived(readComment(source))}
             <header><CommentByline {signature} /></header>
             {#if index === 0 && rewording !== null}
               <SuggestedWords {rewording} by={signature?.name} />
@@ -93,28 +93,28 @@
             {/if}
           {/each}
           <footer>
-            <span class="hint"
-              >{t.by[outcome](displayName(host.names.presentName(by)))} ·
-              <time title={i18n.time(atMs)}>{i18n.shortTime(atMs)}</time></span
-            >
+            <span class="hint">
+              {t.by[outcome](displayName(host.names.presentName(by)))} ·
+              <time title={i18n.time(atMs)}>{i18n.shortTime(atMs)}</time>
+            </span>
             {#if mayReopen && outcome !== 'accepted'}
-              <button type="button" class="button soft" data-testid="reopen-thread" onclick={() => void reopen(thread)}
-                >{t.reopen}</button
-              >
+              <button type="button" class="button soft" data-testid="reopen-thread" onclick={() => void reopen(thread)}>
+                {t.reopen}
+              </button>
             {/if}
           </footer>
         </article>
       {/each}
       {#if threads.length > limit}
-        <button type="button" class="button quiet" onclick={() => (limit += pageLength)}
-          >{i18n.messages.forMe.more(i18n.number(threads.length - limit))}</button
-        >
+        <button type="button" class="button quiet" onclick={() => (limit += pageLength)}>
+          {i18n.messages.forMe.more(i18n.number(threads.length - limit))}
+        </button>
       {/if}
     </section>
     <div class="actions">
-      <button type="button" class="button" data-testid="close-dialog" onclick={closeDialog}
-        >{i18n.messages.app.close}</button
-      >
+      <button type="button" class="button" data-testid="close-dialog" onclick={closeDialog}>
+        {i18n.messages.app.close}
+      </button>
     </div>
   </Dialog>
 {/if}

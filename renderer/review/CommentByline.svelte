@@ -13,7 +13,7 @@
 {#if signature === null}
   <span class="hint">{i18n.messages.comments.unsigned}</span>
 {:else}
-  {@const atMs = Date.parse(signature.time)}
+  {const atMs = $derived(Date.parse(signature.time))}
   <CommentAuthor name={signature.name} />
   <b><PersonName name={reviewers.of(signature.name).name} /></b>
   {#if atMs > 0}

@@ -28,7 +28,7 @@
 <p dir="auto" class:shortened={isShortened}>
   {#each partsOfComment(readableComment(text)) as part, index (index)}
     {#if part.isAddress}
-      {@const address = addUrlScheme(part.text)}
+      {const address = $derived(addUrlScheme(part.text))}
       <a href={address} draggable="false" onclick={(event) => open(event, address)}>{part.text}</a>
     {:else}
       {#each splitAtMentions(part.text) as { words, name }, at (at)}

@@ -244,7 +244,7 @@
 <div hidden>
   <div class="cards" class:comment-margin={hasMargin} bind:this={layer}>
     {#each cards as card (card.key)}
-      {@const isOnlyBubble = !hasMargin && card.key !== opened && !isQuestion(card)}
+      {const isOnlyBubble = $derived(!hasMargin && card.key !== opened && !isQuestion(card))}
       <div
         class="place"
         data-active={card.key === active}
@@ -254,13 +254,13 @@
         {#if hasMargin}
           {@render wholeCard(card, card.key === active)}
         {:else}
-          {@const isOpen = card.key === opened}
-          {@const onclick = () => (isOpen ? closeSheet() : turnTo(card.key, true))}
+          {const isOpen = $derived(card.key === opened)}
+          {const onclick = $derived(() => (isOpen ? closeSheet() : turnTo(card.key, true)))}
           {#if isQuestion(card)}
-            {@const title = 'warning' in card ? i18n.messages.warnings.title : i18n.messages.versions.choice}
-            <Bubble label={title} words={title} {isOpen} testId="question-bubble" {onclick}
-              ><Icon name="warning" /></Bubble
-            >
+            {const title = $derived('warning' in card ? i18n.messages.warnings.title : i18n.messages.versions.choice)}
+            <Bubble label={title} words={title} {isOpen} testId="question-bubble" {onclick}>
+              <Icon name="warning" />
+            </Bubble>
           {:else}
             <ThreadBubble {card} {isOpen} {onclick} />
           {/if}
@@ -277,8 +277,10 @@
         aria-label={i18n.messages.app.close}
         title={i18n.messages.app.close}
         data-testid="close-comments"
-        onclick={closeSheet}><Icon name="close" /></button
+        onclick={closeSheet}
       >
+        <Icon name="close" />
+      </button>
     {/each}
   </div>
 </div>

@@ -68,7 +68,7 @@
   <header class="heading"><Icon name="warning" size={16} /><b>{title}</b></header>
   {#each hints as hint (hint)}<p class="hint">{hint}</p>{/each}
   {#each sides as { name, label, atMs, text, answer }, side (side)}
-    {@const other = sides[1 - side]?.text ?? null}
+    {const other = $derived(sides[1 - side]?.text ?? null)}
     <div class="side" data-testid="question-side">
       <header>
         <CommentAuthor {name} />
@@ -82,8 +82,10 @@
             class="button soft"
             aria-label={text === null ? undefined : t.takeOf(label ?? name)}
             data-testid={answer.testId}
-            onclick={answer.choose}>{text === null ? t.remove : t.take}</button
+            onclick={answer.choose}
           >
+            {text === null ? t.remove : t.take}
+          </button>
         {/if}
       </header>
       {#if text === null}
@@ -97,9 +99,9 @@
       {/if}
     </div>
   {/each}
-  {#if neither !== null}<button type="button" class="button" data-testid={neither.testId} onclick={neither.choose}
-      >{neither.label}</button
-    >{/if}
+  {#if neither !== null}<button type="button" class="button" data-testid={neither.testId} onclick={neither.choose}>
+      {neither.label}
+    </button>{/if}
 </div>
 
 <style>

@@ -17,14 +17,14 @@
 
 <button type="button" role="menuitem" class="item" data-testid="review-item" {onclick}>
   {#if isQuestion(card)}
-    {@const text = 'warning' in card ? card.warning.text : card.first}
-    <span class="byline merge"
-      ><Icon name="warning" size={20} /><b>{'warning' in card ? t.warnings.title : t.versions.choice}</b></span
-    >
+    {const text = $derived('warning' in card ? card.warning.text : card.first)}
+    <span class="byline merge">
+      <Icon name="warning" size={20} /><b>{'warning' in card ? t.warnings.title : t.versions.choice}</b>
+    </span>
     <span class="excerpt" dir="auto">{plainPreview(withoutCriticMarks(text).slice(0, maxExcerptLength))}</span>
   {:else}
-    {@const [first, ...replies] = card.comments}
-    {@const rewording = readRewording(first)}
+    {const [first, ...replies] = $derived(card.comments)}
+    {const rewording = $derived(readRewording(first))}
     {#if first !== undefined}
       <span class="byline">
         <CommentByline signature={first.signature} />

@@ -116,9 +116,9 @@
 </script>
 
 {#snippet button(icon: IconName, label: string, testId: string, onclick: () => void)}
-  <button type="button" class="button quiet square" aria-label={label} title={label} data-testid={testId} {onclick}
-    ><Icon name={icon} size={16} /></button
-  >
+  <button type="button" class="button quiet square" aria-label={label} title={label} data-testid={testId} {onclick}>
+    <Icon name={icon} size={16} />
+  </button>
 {/snippet}
 
 <div
@@ -133,8 +133,8 @@
   {@attach (element) => on(element, 'click', turnTo)}
 >
   {#each comments as comment, index (comment.source)}
-    {@const { signature } = comment}
-    {@const edit = hasField && card.edit?.comment.source === comment.source ? card.edit : null}
+    {const { signature } = $derived(comment)}
+    {const edit = $derived(hasField && card.edit?.comment.source === comment.source ? card.edit : null)}
     <div class="comment" data-testid="comment">
       <header>
         <CommentByline {signature} />
@@ -187,12 +187,12 @@
     <SuggestedWords rewording={{ before: card.replaces, after: card.draft }} />
     <div class="actions">
       <button type="button" class="button quiet" onclick={discard}>{i18n.messages.app.cancel}</button>
-      <button type="button" class="button primary" disabled={isReadOnly} data-testid="send-comment" onclick={send}
-        >{t.suggestions.send}</button
-      >
+      <button type="button" class="button primary" disabled={isReadOnly} data-testid="send-comment" onclick={send}>
+        {t.suggestions.send}
+      </button>
     </div>
   {:else if hasField && card.edit === null}
-    {@const isNew = card.status === 'new'}
+    {const isNew = $derived(card.status === 'new')}
     <CommentField
       text={card.draft}
       label={isNew ? t.write : t.reply}

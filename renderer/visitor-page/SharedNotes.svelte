@@ -66,14 +66,14 @@
   </label>
   <ul bind:this={list} {@attach gridKeys}>
     {#each virtual.rows as { item, index, attributes } (item.line.note)}
-      {@const { line, titleMatches, match } = item}
+      {const { line, titleMatches, match } = $derived(item)}
       <li aria-posinset={index + 1} aria-setsize={rows.length} {...attributes}>
         <button type="button" data-testid="note-item" onclick={() => open(item)}>
           <span class="first">
             {#if line.pinned}<Icon name="pin" size={15} />{/if}
-            <b class="one-line" dir="auto"
-              ><MarkedText text={line.title || t.notes.untitled} matches={titleMatches} /></b
-            >
+            <b class="one-line" dir="auto">
+              <MarkedText text={line.title || t.notes.untitled} matches={titleMatches} />
+            </b>
             <Faces people={visit.presence.peopleIn(line.note)} size={20} most={3} />
             {#if line.changedAtMs > 0}<small>{i18n.shortTime(line.changedAtMs)}</small>{/if}
           </span>
@@ -82,9 +82,9 @@
                 t.notes.noText}{:else}<MarkedText text={match.context} matches={match.contextMatches} />{/if}
           </span>
           {#if visit.unsent.isHeldIn(line)}
-            <span class="unsent" data-testid="unsent-mark"
-              ><Icon name="warning" size={15} />{t.visitorPage.unsent.title}</span
-            >
+            <span class="unsent" data-testid="unsent-mark">
+              <Icon name="warning" size={15} />{t.visitorPage.unsent.title}
+            </span>
           {/if}
         </button>
       </li>

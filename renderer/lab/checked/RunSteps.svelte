@@ -40,22 +40,24 @@
           aria-label={t.close}
           title={t.close}
           data-testid="run-close"
-          onclick={onclose}><Icon name="close" size={16} /></button
+          onclick={onclose}
         >
+          <Icon name="close" size={16} />
+        </button>
       {/if}
       <p>{t.origin(t.stages[run.stage], run.seed)} · {servers.join(', ')}</p>
       {#each findings.filter(({ isRepeated }) => !isRepeated) as { kind, step, title } (title)}
-        {@const isCut = run.omittedSteps > 0 && step === player.lastStep}
-        <button type="button" class="link" data-testid="run-to-{kind}" onclick={() => player.show(step)}
-          >{isCut ? t.atOrLater(step, title) : t.at(step, title)}</button
-        >
+        {const isCut = $derived(run.omittedSteps > 0 && step === player.lastStep)}
+        <button type="button" class="link" data-testid="run-to-{kind}" onclick={() => player.show(step)}>
+          {isCut ? t.atOrLater(step, title) : t.at(step, title)}
+        </button>
       {/each}
     </header>{/if}
   <ol bind:this={list} aria-label={t.steps}>
     {#each steps as step, position (position)}
-      {@const { number, received, prints } = step}
-      {@const isLastOfNumber = steps[position + 1]?.number !== number}
-      {@const hint = hints.find((each) => each.step === number)}
+      {const { number, received, prints } = $derived(step)}
+      {const isLastOfNumber = $derived(steps[position + 1]?.number !== number)}
+      {const hint = $derived(hints.find((each) => each.step === number))}
       <li class:later={number > shown} data-testid="run-step">
         <button type="button" aria-current={number === shown ? 'step' : undefined} onclick={() => player.show(number)}>
           <span class="number">{number}</span>
@@ -65,7 +67,7 @@
           </span>
         </button>
         {#if command !== undefined && hint !== undefined}
-          {@const say = i18n.messages.lab.played.hints[hint.type]}
+          {const say = $derived(i18n.messages.lab.played.hints[hint.type])}
           <p class="note ignored" data-testid="run-ignored">{say(handlerName(hint.event, command))}</p>
         {/if}
         {#if prints !== ''}<pre data-testid="run-prints">{prints.trimEnd()}</pre>{/if}

@@ -69,7 +69,7 @@
       {@render details(member)}
     {/if}
   {:else if message !== null}
-    {@const { rpc, because, followsNewerTerm, end, from, to, fate } = message}
+    {const { rpc, because, followsNewerTerm, end, from, to, fate } = $derived(message)}
     {#if rpc !== undefined}<p class="caption">
         {rpc.isResponse ? words.response(rpc.name) : words.request(rpc.name)}
       </p>{/if}

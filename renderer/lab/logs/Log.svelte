@@ -53,16 +53,16 @@
 </script>
 
 {#if snapshotIndex >= origin}
-  {@const width = xOf(Math.min(snapshotIndex, end) + 1) - gap}
-  {@const position = words.snapshot(snapshotIndex, snapshot?.lastTerm ?? null)}
-  {@const members = snapshot && !member.reported ? initials(snapshot.group.voters) : ''}
+  {const width = $derived(xOf(Math.min(snapshotIndex, end) + 1) - gap)}
+  {const position = $derived(words.snapshot(snapshotIndex, snapshot?.lastTerm ?? null))}
+  {const members = $derived(snapshot && !member.reported ? initials(snapshot.group.voters) : '')}
   <g class="snapshot" style:--term={termColor(snapshot?.lastTerm ?? 0)} data-testid="lab-snapshot">
     <rect {width} {height} rx="3" />
     {#if snapshot}<rect class="edge" x={width - 5} width="5" {height} rx="2" />{/if}
     {#if height >= 22}
-      <text class="strong" x={width / 2} y={height / 2 - 2}
-        >{truncateToWidth(`${words.snapshotName} ${members}`, width - 8, 10.5)}</text
-      >
+      <text class="strong" x={width / 2} y={height / 2 - 2}>
+        {truncateToWidth(`${words.snapshotName} ${members}`, width - 8, 10.5)}
+      </text>
     {/if}
     <text x={width / 2} y={height / 2 + (height >= 22 ? 10 : 4)}>{truncateToWidth(position, width - 8, 10.5)}</text>
   </g>
@@ -70,7 +70,7 @@
   <text class="behind" y={height / 2 + 4}>{words.behind(lastIndex)}</text>
 {/if}
 {#each log.filter(({ index }) => index > snapshotIndex && isVisible(index)) as entry (entry.index - origin)}
-  {@const isCommitted = entry.index <= commitIndex}
+  {const isCommitted = $derived(entry.index <= commitIndex)}
   <Entry
     {entry}
     word={wordOf(entry)}
@@ -96,7 +96,7 @@
   />
 {/if}
 {#if progress !== undefined && progress.nextIndex >= origin && progress.nextIndex <= end + 1}
-  {@const x = progress.nextIndex <= end ? middleOf(progress.nextIndex) : xOf(end + 1)}
+  {const x = $derived(progress.nextIndex <= end ? middleOf(progress.nextIndex) : xOf(end + 1))}
   <path class="next" d="M{x} {height + markerGap}l4 6h-8z" data-testid="lab-next" />
 {/if}
 

@@ -116,13 +116,15 @@
         type="button"
         class="link"
         data-testid="lab-earlier"
-        onclick={() => scroller.scrollBy(-(cells - 1) * cellWidth, 0)}>{words.earlier}</button
+        onclick={() => scroller.scrollBy(-(cells - 1) * cellWidth, 0)}
       >
+        {words.earlier}
+      </button>
     {/if}
     {#if origin < latestOrigin}
-      <button type="button" class="link" data-testid="lab-latest" onclick={() => (chosenOrigin = null)}
-        >{words.latest}</button
-      >
+      <button type="button" class="link" data-testid="lab-latest" onclick={() => (chosenOrigin = null)}>
+        {words.latest}
+      </button>
     {/if}
   </header>
   <!-- Focusable, because it scrolls. The SVG stays in place and redraws the visible entries. -->
@@ -152,11 +154,11 @@
         {#if valueWidth > 0}<text class="caption end" x={width} y={rulerBaseline}>{words[valueKind]}</text>{/if}
       </g>
       {#each rows as row, position (position)}
-        {@const { log, power, commitIndex, lastIndex, applied } = row.shown}
-        {@const names = namesOf(row)}
-        {@const value = valueOf(row.shown)}
-        {@const summary = words.summary(i18n.list(names), lastIndex, commitIndex)}
-        {@const middle = boxHeight / 2 + 4.5}
+        {const { log, power, commitIndex, lastIndex, applied } = $derived(row.shown)}
+        {const names = $derived(namesOf(row))}
+        {const value = $derived(valueOf(row.shown))}
+        {const summary = $derived(words.summary(i18n.list(names), lastIndex, commitIndex))}
+        {const middle = $derived(boxHeight / 2 + 4.5)}
         <g
           class:off={power === 'off'}
           transform="translate(0 {Math.round(rulerHeight + rowHeight * position)})"
@@ -167,9 +169,9 @@
           data-commit={commitIndex}
           data-texts={log.flatMap(({ text }) => (text === '' ? [] : [text])).join(' · ')}
         >
-          <text class="name" y={middle - (names.length > 1 ? 7 : 0)}
-            >{truncateToWidth(shortenName(names[0] ?? ''), nameWidth - 3, 13)}</text
-          >
+          <text class="name" y={middle - (names.length > 1 ? 7 : 0)}>
+            {truncateToWidth(shortenName(names[0] ?? ''), nameWidth - 3, 13)}
+          </text>
           {#if names.length > 1}<text class="others" y={middle + 8}>{words.others(names.length - 1)}</text>{/if}
           <g transform="translate({nameWidth})">
             <Log
@@ -186,13 +188,13 @@
             />
           </g>
           {#if applied !== undefined && valueWidth > 0}
-            {@const size = fontSizeToFit(value ?? '–', valueWidth - 14, 9, 12.5)}
-            {@const pill = Math.min(24, boxHeight)}
+            {const size = $derived(fontSizeToFit(value ?? '–', valueWidth - 14, 9, 12.5))}
+            {const pill = $derived(Math.min(24, boxHeight))}
             <g class="value" class:empty={value === undefined} transform="translate({width - valueWidth + 6})">
               {#key value}<rect y={(boxHeight - pill) / 2} width={valueWidth - 6} height={pill} rx={pill / 2} />{/key}
-              <text x={(valueWidth - 6) / 2} y={middle - 0.5} style:font-size="{size}px" data-testid="lab-value"
-                >{truncateToWidth(value ?? '–', valueWidth - 9, size)}</text
-              >
+              <text x={(valueWidth - 6) / 2} y={middle - 0.5} style:font-size="{size}px" data-testid="lab-value">
+                {truncateToWidth(value ?? '–', valueWidth - 9, size)}
+              </text>
             </g>
           {/if}
         </g>

@@ -51,15 +51,17 @@
         class="button quiet"
         disabled={!isWaiting || shown.length === 0}
         data-testid="play-{type}-all"
-        onclick={() => actOnWaiting(play, type)}>{type === 'deliver' ? actions.deliverAll : actions.dropAll}</button
+        onclick={() => actOnWaiting(play, type)}
       >
+        {type === 'deliver' ? actions.deliverAll : actions.dropAll}
+      </button>
     {/each}
   </header>
   <div>
     <ul {@attach rovingTabIndex}>
       {#each shown as posted (posted.message.id)}
-        {@const { id } = posted.message}
-        {@const { route, content } = describe(posted)}
+        {const { id } = $derived(posted.message)}
+        {const { route, content } = $derived(describe(posted))}
         <li data-testid="play-message">
           <button
             type="button"
@@ -67,8 +69,9 @@
             disabled={!network.canArrive(posted)}
             data-testid="play-deliver"
             onclick={() => play.act(() => [{ type: 'deliver', id }])}
-            ><b>{route}</b> <span>{content}</span> <small>{delivery}</small></button
           >
+            <b>{route}</b> <span>{content}</span> <small>{delivery}</small>
+          </button>
           {#if isWaiting}
             <button
               type="button"
@@ -76,8 +79,10 @@
               aria-label={words.named(actions.drop, `${route} ${content}`)}
               title={actions.drop}
               data-testid="play-drop"
-              onclick={() => play.act(() => [{ type: 'drop', id }])}><Icon name="close" size={16} /></button
+              onclick={() => play.act(() => [{ type: 'drop', id }])}
             >
+              <Icon name="close" size={16} />
+            </button>
           {/if}
         </li>
       {/each}

@@ -18,8 +18,8 @@
   {:else if remark?.type === 'differs'}
     <Banner title={words.differs(remark.step)} text={words.differsText} testId="play-differs" />
   {:else if remark !== null}
-    {@const { verdict, changedSteps } = remark}
-    {@const isGood = verdict === 'gone' || verdict === 'none'}
+    {const { verdict, changedSteps } = $derived(remark)}
+    {const isGood = $derived(verdict === 'gone' || verdict === 'none')}
     <Banner
       title={words.verdicts[verdict]}
       text={t.checked.sentences(

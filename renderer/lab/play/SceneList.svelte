@@ -18,8 +18,8 @@
 <section bind:this={list} class="pane" aria-label={t.course} data-testid="scenes">
   <p class="hint">{words.hint}</p>
   {#each course.stages as stage (stage)}
-    {@const lessons = course.lessons.filter((each) => each.stage === stage)}
-    {@const passed = lessons.filter(({ result }) => result === 'passed').length}
+    {const lessons = $derived(course.lessons.filter((each) => each.stage === stage))}
+    {const passed = $derived(lessons.filter(({ result }) => result === 'passed').length)}
     <details open data-testid="scenes-{stage}">
       <summary>
         {t.checked.stages[stage]}

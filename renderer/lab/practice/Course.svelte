@@ -21,8 +21,8 @@
 
 <ol aria-label={t.course} data-testid="lessons">
   {#each lessons as { id } (id)}
-    {@const words = t.lessons[id]}
-    {@const isPassed = practice.passed.includes(id)}
+    {const words = $derived(t.lessons[id])}
+    {const isPassed = $derived(practice.passed.includes(id))}
     {#if current?.lesson === id}
       <li aria-current="step">
         <LessonCard title={words?.title} data-testid="lesson" data-task={current.task} data-done={current.ticked}>
@@ -39,7 +39,7 @@
     {/if}
   {/each}
   {#each [false, true] as isChallenge (isChallenge)}
-    {@const title = isChallenge ? t.bugs.challenge : t.bugs.title}
+    {const title = $derived(isChallenge ? t.bugs.challenge : t.bugs.title)}
     {#if example !== null && (example.mode === 'challenge') === isChallenge}
       <li aria-current="step">
         <LessonCard {title} data-testid={isChallenge ? 'challenge' : 'bug-example'}>
@@ -52,8 +52,9 @@
           data-testid={isChallenge ? 'lesson-challenge' : 'lesson-bugs'}
           onclick={() =>
             practice.beginExample({ bug: example?.bug ?? 'half-quorum', mode: isChallenge ? 'challenge' : 'on' })}
-          ><Icon name={isChallenge ? 'cut' : 'warning'} />{title}</LessonName
         >
+          <Icon name={isChallenge ? 'cut' : 'warning'} />{title}
+        </LessonName>
       </li>
     {/if}
   {/each}
@@ -65,9 +66,9 @@
     </li>
   {:else}
     <li>
-      <LessonName data-testid="lesson-free" onclick={() => practice.beginFreely(5)}
-        ><Icon name="flask" />{t.play}</LessonName
-      >
+      <LessonName data-testid="lesson-free" onclick={() => practice.beginFreely(5)}>
+        <Icon name="flask" />{t.play}
+      </LessonName>
     </li>
   {/if}
 </ol>

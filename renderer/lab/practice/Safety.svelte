@@ -38,12 +38,12 @@
   <h3>{t.title}</h3>
   <ul>
     {#each guarantees as guarantee (guarantee)}
-      {@const harm = harms.find(({ kind }) => brokenGuarantees[kind] === guarantee)}
+      {const harm = $derived(harms.find(({ kind }) => brokenGuarantees[kind] === guarantee))}
       <li class:broken={harm !== undefined}>
         <Icon name={harm === undefined ? 'check' : 'close'} size={16} />
-        <span
-          >{t[guarantee]}{#if harm !== undefined}<br />{violationSentence(harm, i18n.messages.lab)}{/if}</span
-        >
+        <span>
+          {t[guarantee]}{#if harm !== undefined}<br />{violationSentence(harm, i18n.messages.lab)}{/if}
+        </span>
       </li>
     {/each}
   </ul>

@@ -110,7 +110,7 @@
 >
   <svg {viewBox} role="group" aria-label={t.ring}>
     {#each pairs as { a, b, path, isUsed, cuts, isPoor } (`${a} ${b}`)}
-      {@const select = (event: MouseEvent | KeyboardEvent) => onselect({ type: 'link', a, b }, event)}
+      {const select = $derived((event: MouseEvent | KeyboardEvent) => onselect({ type: 'link', a, b }, event))}
       <g
         class="link"
         class:used={isUsed}
@@ -130,7 +130,7 @@
         <path class="wire" d={path} />
         {#each isCrowd ? [] : cuts as { from, to } (from)}
           <!-- A one-way cut is drawn near the sender. -->
-          {@const { x, y } = pointOnCurve(placeOf(from), placeOf(to), cuts.length === 2 ? 0.5 : 0.3, ring)}
+          {const { x, y } = $derived(pointOnCurve(placeOf(from), placeOf(to), cuts.length === 2 ? 0.5 : 0.3, ring))}
           <path class="cross" d="M{x - 4.5} {y - 4.5}l9 9m0 -9l-9 9" />
         {/each}
       </g>
@@ -139,10 +139,10 @@
     {#if tally !== null}<Dial {tally} {t} room={ring.freeRadius} />{/if}
 
     {#each ring.seats as seat, number (number)}
-      {@const member = members[number]}
-      {@const role = roles[number]}
+      {const member = $derived(members[number])}
+      {const role = $derived(roles[number])}
       {#if member !== undefined && role !== undefined}
-        {@const ballot = ballotOf(member, members)}
+        {const ballot = $derived(ballotOf(member, members))}
         <Member
           name={nameOf(number, t)}
           initials={initialsOf(number, t)}

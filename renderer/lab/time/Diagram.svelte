@@ -86,15 +86,15 @@
       <path class="lane" class:thin={!isNamed} d="M{left} {y}H{right}" data-testid="lab-lane" />
     {/each}
     {#if isCrowd}
-      <text y={(bottom + Math.min(...lanes.filter(({ isNamed }) => !isNamed).map(({ y }) => y))) / 2}
-        >{words.others(count - named.length)}</text
-      >
+      <text y={(bottom + Math.min(...lanes.filter(({ isNamed }) => !isNamed).map(({ y }) => y))) / 2}>
+        {words.others(count - named.length)}
+      </text>
     {/if}
     {#each bars as { member, state, term, fromMs, toMs }, position (position)}
-      {@const lane = lanes[member]}
-      {@const x = shownX(fromMs)}
-      {@const length = Math.max(3, shownX(toMs) - x)}
-      {@const thickness = lane?.isNamed === true ? 8 : 3}
+      {const lane = $derived(lanes[member])}
+      {const x = $derived(shownX(fromMs))}
+      {const length = $derived(Math.max(3, shownX(toMs) - x))}
+      {const thickness = $derived(lane?.isNamed === true ? 8 : 3)}
       {#if lane !== undefined}
         <rect
           class="role-bar {state}"
@@ -113,8 +113,8 @@
       <text y={clientY + 4}>{words.client}</text>
       <path class="lane thin" d="M{left} {clientY}H{right}" />
       {#each requests.filter(({ endedAtMs }) => (endedAtMs ?? atMs) > fromMs) as request (request.id)}
-        {@const y = lanes[request.member]?.y ?? 0}
-        {@const [asked, ended] = [shownX(request.sentAtMs), shownX(request.endedAtMs ?? atMs)]}
+        {const y = $derived(lanes[request.member]?.y ?? 0)}
+        {const [asked, ended] = $derived([shownX(request.sentAtMs), shownX(request.endedAtMs ?? atMs)])}
         <g class="client {request.state}">
           <path class="wait" d="M{asked} {clientY}H{ended}" />
           {#if request.sentAtMs >= fromMs}
@@ -136,7 +136,7 @@
   </svg>
   <svg role="group" aria-label={t.laptops}>
     {#each lanes.filter(({ isNamed }) => isNamed) as { member, y } (member)}
-      {@const select = (event: MouseEvent | KeyboardEvent) => onselect({ type: 'member', member }, event)}
+      {const select = $derived((event: MouseEvent | KeyboardEvent) => onselect({ type: 'member', member }, event))}
       <g
         class="member"
         role="button"

@@ -93,17 +93,17 @@
 </script>
 
 <div class="actions">
-  <button type="button" class="button" disabled={work.busy} data-testid="save-backup" onclick={save}
-    >{t.backup.save}</button
-  >
+  <button type="button" class="button" disabled={work.busy} data-testid="save-backup" onclick={save}>
+    {t.backup.save}
+  </button>
   {#if canImport}
-    <button type="button" class="button" disabled={work.busy} data-testid="import-backup" onclick={choose}
-      >{t.backup.import}</button
-    >
+    <button type="button" class="button" disabled={work.busy} data-testid="import-backup" onclick={choose}>
+      {t.backup.import}
+    </button>
   {:else}
-    <button type="button" class="button" disabled={work.busy} data-testid="export-notes" onclick={exportNotes}
-      >{t.backup.export}</button
-    >
+    <button type="button" class="button" disabled={work.busy} data-testid="export-notes" onclick={exportNotes}>
+      {t.backup.export}
+    </button>
   {/if}
 </div>
 {#if chosen === null}<BackupProgress />{/if}
@@ -113,7 +113,7 @@
 </div>
 
 {#if inTheWay !== null}
-  {@const { path, name } = inTheWay}
+  {const { path, name } = $derived(inTheWay)}
   <ConfirmDialog
     title={t.backup.setAside.title}
     confirmLabel={t.backup.setAside.confirm}

@@ -65,7 +65,7 @@
 </div>
 <ul aria-label={words.label} bind:this={list} {@attach gridKeys}>
   {#each virtual.rows as { item: line, attributes } (line.note)}
-    {@const title = line.title || t.notes.untitled}
+    {const title = $derived(line.title || t.notes.untitled)}
     <li {...attributes} data-testid="backup-note">
       <label>
         <input
@@ -88,8 +88,10 @@
         aria-label={words.previewOf(title)}
         aria-expanded={previewed === line.note}
         data-testid="preview-note"
-        onclick={() => (previewed = previewed === line.note ? null : line.note)}>{words.preview}</button
+        onclick={() => (previewed = previewed === line.note ? null : line.note)}
       >
+        {words.preview}
+      </button>
       {#if previewed === line.note}<BackupPreview {ticket} {line} {title} />{/if}
     </li>
   {:else}

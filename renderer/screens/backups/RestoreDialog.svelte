@@ -54,7 +54,7 @@
 </script>
 
 {#if mayStillExist && !insistsOnStarting}
-  {@const words = i18n.messages.restore.stillExists}
+  {const words = $derived(i18n.messages.restore.stillExists)}
   <ConfirmDialog
     title={words.title(file.backup.clusterName)}
     confirmLabel={words.join}
@@ -66,9 +66,9 @@
     <BackupFacts backup={file.backup} />
     <p>{isNearby ? words.nearby : words.elsewhere}</p>
     <p>
-      <button type="button" class="link" data-testid="start-anew" onclick={() => (insistsOnStarting = true)}
-        >{words.instead}</button
-      >
+      <button type="button" class="link" data-testid="start-anew" onclick={() => (insistsOnStarting = true)}>
+        {words.instead}
+      </button>
     </p>
   </ConfirmDialog>
 {:else}

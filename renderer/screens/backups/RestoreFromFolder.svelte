@@ -54,7 +54,7 @@
     {chosen.found.unreadable.length > 0 ? t.restore.allDamaged : t.restore.noBackups}
   </p>
 {:else if chosen !== null}
-  {@const { ticket, found } = chosen}
+  {const { ticket, found } = $derived(chosen)}
   {#await import('./FolderDialog.svelte') then { default: FolderDialog }}
     <FolderDialog {ticket} {found} onclose={() => (chosen = null)} />
   {/await}

@@ -80,19 +80,21 @@
     {@attach leadsToResults(() => list)}
   />
   {#if selected.length > 0}
-    {@const erase = command(app, 'erase', { notes: selected })}
+    {const erase = $derived(command(app, 'erase', { notes: selected }))}
     <div class="selected" data-testid="bin-selection">
       <span role="status">{t.list.selected(selected.length)}</span>
       <button
         type="button"
         class="button soft"
         data-testid="restore-selected"
-        onclick={() => void app.toast.catching(restoreSelected)}>{t.bin.restore}</button
+        onclick={() => void app.toast.catching(restoreSelected)}
       >
+        {t.bin.restore}
+      </button>
       {#if app.deletion.canErase}
-        <button type="button" class="button danger" data-testid="erase-selected" onclick={erase.run}
-          >{erase.label}</button
-        >
+        <button type="button" class="button danger" data-testid="erase-selected" onclick={erase.run}>
+          {erase.label}
+        </button>
       {/if}
     </div>
   {/if}
@@ -102,7 +104,7 @@
 {:else}
   <ul bind:this={list} {@attach gridKeys}>
     {#each virtual.rows as { item: line, index, attributes } (line.note)}
-      {@const title = line.title === '' ? t.notes.untitled : line.title}
+      {const title = $derived(line.title === '' ? t.notes.untitled : line.title)}
       <li data-testid="bin-item" aria-posinset={index + 1} aria-setsize={shown.length} {...attributes}>
         <label>
           <input
@@ -138,8 +140,10 @@
           class="button"
           aria-label={t.bin.restoreNamed(title)}
           data-testid="restore-note"
-          onclick={() => void app.deletion.restoreAndOpen(line.note)}>{t.bin.restore}</button
+          onclick={() => void app.deletion.restoreAndOpen(line.note)}
         >
+          {t.bin.restore}
+        </button>
       </li>
     {/each}
   </ul>

@@ -44,7 +44,7 @@
   {#if line !== undefined}<p class="hint">{deletionSentence(line, app.member)}</p>{/if}
   <div class="text">
     {#if content.answer !== null}
-      {@const { text } = content.answer}
+      {const { text } = $derived(content.answer)}
       <VersionText {note} {title} shown={{ text, other: text }} />
     {:else if content.failure !== null}
       <Failure of={content} />
@@ -54,14 +54,14 @@
   </div>
   <div class="actions">
     {#if app.deletion.canErase}
-      <button type="button" class="button danger" data-testid="erase-previewed" onclick={erase.run}
-        >{erase.label}</button
-      >
+      <button type="button" class="button danger" data-testid="erase-previewed" onclick={erase.run}>
+        {erase.label}
+      </button>
     {/if}
     <button type="button" class="button" data-testid="cancel-button" onclick={closeDialog}>{t.app.close}</button>
-    <button type="button" class="button primary" data-testid="restore-previewed" onclick={restore}
-      >{t.bin.restore}</button
-    >
+    <button type="button" class="button primary" data-testid="restore-previewed" onclick={restore}>
+      {t.bin.restore}
+    </button>
   </div>
 </Dialog>
 

@@ -31,13 +31,13 @@
 </script>
 
 {#if isOffered}
-  <button type="button" class="button quiet" data-testid="empty-bin" onclick={() => void app.toast.catching(ask)}
-    >{t.open}</button
-  >
+  <button type="button" class="button quiet" data-testid="empty-bin" onclick={() => void app.toast.catching(ask)}>
+    {t.open}
+  </button>
 {/if}
 
 {#if asked !== null}
-  {@const { index, erased, kept, keptFor } = asked}
+  {const { index, erased, kept, keptFor } = $derived(asked)}
   {#snippet whatStays()}
     {#if kept > 0}<p data-testid="kept-notes">{t.keeps(kept, keptFor)}</p>{/if}
   {/snippet}

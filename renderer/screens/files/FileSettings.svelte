@@ -56,7 +56,7 @@
   <p class="hint">{t.hint}</p>
   <div class="actions">
     {#each importCommands as id (id)}
-      {@const { label, run } = command(app, id)}
+      {const { label, run } = $derived(command(app, id))}
       <button type="button" class="button" data-testid={id} onclick={run}>{label}</button>
     {/each}
     <button
@@ -64,10 +64,13 @@
       class="button"
       disabled={!hasNotes}
       data-testid="export-all"
-      onclick={() => app.files.export(null)}>{command(app, 'export-all').label}</button
+      onclick={() => app.files.export(null)}
     >
-    <button type="button" class="button" disabled={!hasNotes} onclick={() => app.files.print(null)}>{t.printAll}</button
-    >
+      {command(app, 'export-all').label}
+    </button>
+    <button type="button" class="button" disabled={!hasNotes} onclick={() => app.files.print(null)}>
+      {t.printAll}
+    </button>
   </div>
 </section>
 
@@ -75,7 +78,7 @@
   <h2>{t.mirror}</h2>
   <p class="hint">{t.mirrorHint}</p>
   {#if mirror !== null}
-    {@const { folder, isFailing, changedFiles } = mirror}
+    {const { folder, isFailing, changedFiles } = $derived(mirror)}
     <FolderCard {folder} testId="mirror">
       {#if isFailing}
         <p class="error" role="alert">{t.mirrorFailing}</p>
@@ -94,8 +97,10 @@
       class="button"
       data-testid="mirror-switch"
       bind:this={mirrorSwitch}
-      onclick={() => void toggle()}>{isOn ? t.mirrorStop : t.mirrorStart}</button
+      onclick={() => void toggle()}
     >
+      {isOn ? t.mirrorStop : t.mirrorStart}
+    </button>
     {#if slow.holds}<Spinner label={t.mirrorChecking} />{/if}
   </div>
   {#if failure !== null}

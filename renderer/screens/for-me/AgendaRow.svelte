@@ -59,10 +59,10 @@
       <bdi>{line.title || t.notes.untitled}</bdi>
     </small>
     {#if dayEndMs !== null}
-      {@const isOverdue = i18n.isPastDay(dayEndMs)}
-      <time datetime={due} class:overdue={isOverdue}
-        >{i18n.date(dayEndMs)}{isOverdue ? ` · ${t.forMe.overdue}` : ''}</time
-      >
+      {const isOverdue = $derived(i18n.isPastDay(dayEndMs))}
+      <time datetime={due} class:overdue={isOverdue}>
+        {i18n.date(dayEndMs)}{isOverdue ? ` · ${t.forMe.overdue}` : ''}
+      </time>
     {/if}
   {/snippet}
 </InboxRow>

@@ -143,15 +143,16 @@
       class="button quiet"
       data-testid="dismiss-deletions"
       onclick={() => void dismiss(deletions[kind].total === lists.deletions.total ? 'all' : deletions[kind].lines)}
-      >{t.bin.forMe.dismissAll}</button
     >
+      {t.bin.forMe.dismissAll}
+    </button>
   {/if}
 {/snippet}
 
 {#snippet warningRow(line: InGroup<DoubtLine | TwoVersionsLine>, attributes: HTMLLiAttributes)}
-  {@const names = line.sides.map((side) => ('by' in side ? side.by?.name : side.name) ?? t.warnings.unknown)}
-  {@const text = 'doubt' in line ? line.text : line.sides[0].text || line.sides[1].text}
-  {@const authors = isOwnMerge(line) ? t.ownLaptops.merged : t.warnings.mergedFrom(names)}
+  {const names = $derived(line.sides.map((side) => ('by' in side ? side.by?.name : side.name) ?? t.warnings.unknown))}
+  {const text = $derived('doubt' in line ? line.text : line.sides[0].text || line.sides[1].text)}
+  {const authors = $derived(isOwnMerge(line) ? t.ownLaptops.merged : t.warnings.mergedFrom(names))}
   <AgendaRow
     {line}
     text={plainPreview(text) || text}
@@ -164,7 +165,7 @@
 {/snippet}
 
 {#snippet taskRow(task: InGroup<TaskLine | InboxTask>, attributes: HTMLLiAttributes)}
-  {@const text = wordsOf(task)}
+  {const text = $derived(wordsOf(task))}
   <AgendaRow line={task} {text} author={authorOf(task)} {attributes} testId="task">
     <label>
       <input
@@ -183,14 +184,15 @@
     class="button quiet"
     data-testid="mark-done"
     onclick={() => (isDone ? reopen(row) : void app.toast.catching(() => finish(row, text)))}
-    >{isDone ? t.forMe.reopen : t.forMe.markDone}</button
   >
+    {isDone ? t.forMe.reopen : t.forMe.markDone}
+  </button>
 {/snippet}
 
 {#snippet mentionRow({ key, lines, isDone, isNested }: MentionRow, attributes: HTMLLiAttributes)}
   {#if lines.length > 1}
-    {@const isExpanded = expanded[key] === true}
-    {@const summary = reviewSummary(lines)}
+    {const isExpanded = $derived(expanded[key] === true)}
+    {const summary = $derived(reviewSummary(lines))}
     <AgendaRow {...summary} {attributes} testId="review">
       <button
         type="button"
@@ -199,12 +201,14 @@
         title={t.forMe.expand}
         aria-expanded={isExpanded}
         data-testid="expand-review"
-        onclick={() => (expanded[key] = !isExpanded)}><Icon name={isExpanded ? 'down' : 'turn'} size={16} /></button
+        onclick={() => (expanded[key] = !isExpanded)}
       >
+        <Icon name={isExpanded ? 'down' : 'turn'} size={16} />
+      </button>
       {#snippet action()}{@render doneButton(lines, summary.text, isDone)}{/snippet}
     </AgendaRow>
   {:else}
-    {@const [line] = lines}
+    {const [line] = $derived(lines)}
     <AgendaRow {line} text={wordsOf(line)} author={authorOf(line)} {isNested} {attributes} testId="mention">
       <span><Icon name={iconOf(line)} /></span>
       {#snippet action()}{@render doneButton(lines, wordsOf(line), isDone)}{/snippet}

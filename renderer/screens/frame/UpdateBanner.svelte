@@ -12,7 +12,7 @@
 
 <div role="status">
   {#if settings.update?.isNew === true}
-    {@const { version, laptop, isInstalled = false } = settings.update}
+    {const { version, laptop, isInstalled = false } = $derived(settings.update)}
     <Banner
       title={isInstalled ? t.update.installed(version) : t.update.available(version)}
       text={isInstalled ? t.update.installedText : t.update.source(laptop)}

@@ -63,9 +63,9 @@
     <SavedState {line} {hasUnpublished} {hasUnconfirmed} />
     <span class="edited">
       {#if line !== null && line.changedAtMs > 0}
-        {@const author = { name: line.changedBy, visitor: line.changedByVisitor }}
-        {@const by = isOwnChange(line, app.member) ? null : authorName(author)}
-        {@const time = i18n.isJustNow(line.changedAtMs) ? null : i18n.shortTime(line.changedAtMs)}
+        {const author = $derived({ name: line.changedBy, visitor: line.changedByVisitor })}
+        {const by = $derived(isOwnChange(line, app.member) ? null : authorName(author))}
+        {const time = $derived(i18n.isJustNow(line.changedAtMs) ? null : i18n.shortTime(line.changedAtMs))}
         <PersonName name={t.window.edited(time, by)} />
       {/if}
     </span>

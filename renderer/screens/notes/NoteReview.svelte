@@ -56,7 +56,7 @@
 </script>
 
 {#if view !== null}
-  {@const shown = view}
+  {const shown = $derived(view)}
   {#key view}
     <Comments
       {view}

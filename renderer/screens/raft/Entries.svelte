@@ -24,7 +24,7 @@
     <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
     <ol tabindex="0" aria-label={t.live.entries}>
       {#each [...member.log].reverse() as entry (entry.index)}
-        {@const line = lineOf(entry)}
+        {const line = $derived(lineOf(entry))}
         <li class:waiting={entry.index > member.commitIndex} data-testid="log-row">
           <code>{entry.index}</code>
           <span title={line && logTooltip(t, line)}>{entry.text}</span>

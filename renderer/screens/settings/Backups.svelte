@@ -62,7 +62,7 @@
     <FolderCard {folder}>
       <ul aria-live="polite">
         {#each lines as line (line.folder)}
-          {@const { text, problem } = stateOf(line.folder)}
+          {const { text, problem } = $derived(stateOf(line.folder))}
           <li data-testid="group-backup">
             <b class="one-line">{groups.nameOf(line.folder)}</b>
             <span>{text}</span>
@@ -78,12 +78,14 @@
         type="button"
         class="button"
         data-testid="back-up-now"
-        onclick={() => lines.forEach((line) => void backUp(line.folder))}>{t.now}</button
+        onclick={() => lines.forEach((line) => void backUp(line.folder))}
       >
+        {t.now}
+      </button>
     {/if}
-    <button type="button" class="button" data-testid="choose-backup-folder" onclick={() => choice.choose()}
-      >{folder === null ? t.choose : t.change}</button
-    >
+    <button type="button" class="button" data-testid="choose-backup-folder" onclick={() => choice.choose()}>
+      {folder === null ? t.choose : t.change}
+    </button>
     {#if folder !== null}
       <button type="button" class="button" data-testid="stop-backups" onclick={() => choice.decline()}>{t.stop}</button>
     {/if}

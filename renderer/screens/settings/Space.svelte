@@ -19,7 +19,7 @@
   <p class="hint">{t.space.hint}</p>
   <AwaitedLaptops {space} />
   {#if space.answer !== null}
-    {@const { bytes, limitBytes, count, largest } = space.answer}
+    {const { bytes, limitBytes, count, largest } = $derived(space.answer)}
     <div class="card">
       <label>
         {t.space.used(i18n.bytes(bytes), i18n.bytes(limitBytes), count)}
@@ -37,8 +37,9 @@
                   type="button"
                   class="link one-line"
                   onclick={() => app.navigation.openNote(shownIn.note, [shownIn.at, shownIn.at])}
-                  >{shownIn.title || t.notes.untitled}</button
                 >
+                  {shownIn.title || t.notes.untitled}
+                </button>
               {/if}
               <span class="hint">{i18n.bytes(size)}</span>
             </li>

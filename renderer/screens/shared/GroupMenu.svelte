@@ -24,8 +24,8 @@
 </script>
 
 {#snippet item(folder: GroupFolder, icon: IconName, line: GroupLine | undefined)}
-  {@const isShown = folder === app.groups.shown}
-  {@const isFormer = line?.state === 'former'}
+  {const isShown = $derived(folder === app.groups.shown)}
+  {const isFormer = $derived(line?.state === 'former')}
   <button
     type="button"
     role="menuitem"

@@ -15,7 +15,9 @@
 
 <div role="status">
   {#each links as link (link.visit)}
-    {@const subject = app.projector.hidesNotes && link.scope.type !== 'lab' ? null : subjectOf(link.scope, app.notes)}
+    {const subject = $derived(
+      app.projector.hidesNotes && link.scope.type !== 'lab' ? null : subjectOf(link.scope, app.notes),
+    )}
     <Banner
       title={t.sharing.endsAt(subject, i18n.timeOfDay(link.expiresAtMs))}
       text={t.sharing.codeStays}
@@ -26,8 +28,10 @@
         type="button"
         class="button quiet"
         data-testid="let-share-end"
-        onclick={() => (accepted = [...accepted, link.expiresAtMs])}>{t.sharing.letEnd}</button
+        onclick={() => (accepted = [...accepted, link.expiresAtMs])}
       >
+        {t.sharing.letEnd}
+      </button>
     </Banner>
   {/each}
 </div>

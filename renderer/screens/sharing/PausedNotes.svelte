@@ -13,7 +13,7 @@
 </script>
 
 {#each reasons as reason (reason)}
-  {@const titles = pauses.filter((pause) => pause.reason === reason).map(({ note }) => titleOf(note))}
+  {const titles = $derived(pauses.filter((pause) => pause.reason === reason).map(({ note }) => titleOf(note)))}
   <p role="status" data-testid="paused-notes">{t.sharing.paused.notes[reason](titles)}</p>
 {/each}
 

@@ -34,7 +34,7 @@
   {#key link?.visit ?? page}
     <div class="page" {@attach takeFocus}>
       {#if app.groups.isPrivate}
-        {@const isLab = page.type !== 'overview' && page.scope.type === 'lab'}
+        {const isLab = $derived(page.type !== 'overview' && page.scope.type === 'lab')}
         <p data-testid="share-private">{isLab ? t.sharing.privateLab : t.sharing.privateNotes}</p>
         <div class="actions">
           <button type="button" class="button primary" onclick={closeDialog}>{t.app.close}</button>
@@ -46,12 +46,12 @@
       {:else if link !== undefined}
         <RunningShare {link} />
       {:else}
-        {@const { scope } = page}
+        {const { scope } = $derived(page)}
         <p role="status" data-testid="share-ended">{t.sharing.ended}</p>
         <div class="actions">
-          <button type="button" class="button" onclick={() => (shares.page = { type: 'new', scope })}
-            >{t.sharing.another}</button
-          >
+          <button type="button" class="button" onclick={() => (shares.page = { type: 'new', scope })}>
+            {t.sharing.another}
+          </button>
           <button type="button" class="button primary" onclick={closeDialog}>{t.app.close}</button>
         </div>
       {/if}

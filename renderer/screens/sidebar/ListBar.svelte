@@ -35,19 +35,19 @@
     {#each importCommands as id (id)}<CommandItem {id} />{/each}
     <CommandItem id="mark-read" data-testid="mark-read" />
     {#if app.listFilter.tag !== null}
-      {@const { tag } = app.listFilter}
-      <button type="button" role="menuitem" onclick={() => app.shares.share({ type: 'tag', tag })}
-        ><Icon name="phone" />{t.sharing.shareTag}</button
-      >
+      {const { tag } = $derived(app.listFilter)}
+      <button type="button" role="menuitem" onclick={() => app.shares.share({ type: 'tag', tag })}>
+        <Icon name="phone" />{t.sharing.shareTag}
+      </button>
     {:else if scope === undefined}
-      <button type="button" role="menuitem" onclick={() => app.shares.share({ type: 'all' })}
-        ><Icon name="phone" />{t.sharing.shareAll}</button
-      >
+      <button type="button" role="menuitem" onclick={() => app.shares.share({ type: 'all' })}>
+        <Icon name="phone" />{t.sharing.shareAll}
+      </button>
     {/if}
     {#if app.tags.canUndo}
-      <button type="button" role="menuitem" data-testid="undo-tags" onclick={() => void app.tags.undo()}
-        ><Icon name="again" />{t.tags.undo}</button
-      >
+      <button type="button" role="menuitem" data-testid="undo-tags" onclick={() => void app.tags.undo()}>
+        <Icon name="again" />{t.tags.undo}
+      </button>
     {/if}
     {#if scope?.type !== 'search'}
       <hr />
@@ -57,8 +57,10 @@
           role="menuitemradio"
           aria-checked={order === app.list.order}
           data-testid="sort-by-{order}"
-          onclick={() => (app.list.order = order)}><Icon name="check" />{t.list.sortBy[order]}</button
+          onclick={() => (app.list.order = order)}
         >
+          <Icon name="check" />{t.list.sortBy[order]}
+        </button>
       {/each}
     {/if}
     {#if app.tags.tree?.tags.length && app.sidebar.maxWidth >= sidebarWidths.forColumns}
@@ -68,8 +70,10 @@
         role="menuitemcheckbox"
         aria-checked={app.sidebar.isWide}
         data-testid="tag-column"
-        onclick={() => (app.sidebar.width = app.sidebar.otherWidth)}><Icon name="check" />{t.panes.tagColumn}</button
+        onclick={() => (app.sidebar.width = app.sidebar.otherWidth)}
       >
+        <Icon name="check" />{t.panes.tagColumn}
+      </button>
     {/if}
   </Menu>
 </div>

@@ -188,12 +188,12 @@
       <div class="message"><Spinner label={t.app.loadingShort} /></div>
     {:else}
       {#each groups as { heading, start, end } (heading)}
-        {@const rows = virtual.rows.filter(({ index }) => index >= start && index < end)}
+        {const rows = $derived(virtual.rows.filter(({ index }) => index >= start && index < end))}
         <h2>{textOf(heading)}</h2>
         <ul>
           {#each rows as { item, index, attributes } (item.line.note)}
-            {@const { line, atMs } = shown.upToDate(item)}
-            {@const { note } = line}
+            {const { line, atMs } = $derived(shown.upToDate(item))}
+            {const { note } = $derived(line)}
             <li aria-posinset={index - start + 1} aria-setsize={end - start} {...attributes}>
               <NoteRow
                 {line}
@@ -221,7 +221,7 @@
         <div class="message">
           <p class="hint" data-testid="notes-empty">{emptyText()}</p>
           {#if filter === null}
-            {@const { label, run } = command(app, 'from-template')}
+            {const { label, run } = $derived(command(app, 'from-template'))}
             <button type="button" class="link" data-testid="from-template" onclick={run}>{label}</button>
           {/if}
         </div>

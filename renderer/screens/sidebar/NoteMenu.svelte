@@ -19,24 +19,28 @@
 <ContextMenu {label} {...place}>
   {#if isOne}<CommandItem id="rename" {notes} />{/if}
   <CommandItem id="pin" isHeld {notes} />
-  <button type="button" role="menuitem" onclick={() => (app.tags.question = { type: 'add', notes })}
-    ><Icon name="tag" />{t.tags.add}</button
-  >
+  <button type="button" role="menuitem" onclick={() => (app.tags.question = { type: 'add', notes })}>
+    <Icon name="tag" />{t.tags.add}
+  </button>
   {#if app.listFilter.tag !== null}
-    {@const { tag } = app.listFilter}
+    {const { tag } = $derived(app.listFilter)}
     <button
       type="button"
       role="menuitem"
       data-testid="move-to-tag"
-      onclick={() => (app.tags.question = { type: 'move', notes, tag })}><Icon name="folder" />{t.tags.move}</button
+      onclick={() => (app.tags.question = { type: 'move', notes, tag })}
     >
+      <Icon name="folder" />{t.tags.move}
+    </button>
   {/if}
   <button
     type="button"
     role="menuitem"
     data-testid="take-tag"
-    onclick={() => (app.tags.question = { type: 'remove', notes })}><Icon name="close" />{t.tags.take}</button
+    onclick={() => (app.tags.question = { type: 'remove', notes })}
   >
+    <Icon name="close" />{t.tags.take}
+  </button>
   <hr />
   {#if isOne && notes[0] === app.notes.selected}
     <CommandItem id="beside" />

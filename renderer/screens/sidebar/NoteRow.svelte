@@ -43,8 +43,8 @@
   class:is-shared={links.length > 0 || waits}
   {...attributes}
 >
-  <strong dir="auto"
-    >{#if !isOpen && app.unread.has(line)}<i
+  <strong dir="auto">
+    {#if !isOpen && app.unread.has(line)}<i
         role="img"
         aria-label={t.forMe.unread}
         title={t.forMe.unread}
@@ -52,20 +52,21 @@
       ></i>{/if}<MarkedText
       text={line.title || t.notes.untitled}
       matches={hit?.line.title === line.title ? hit.titleMatches : []}
-    /></strong
-  >
+    />
+  </strong>
   {#if !isOpen && app.unsent.has(line.note)}
-    <b class="unsent" role="img" aria-label={t.notes.hasUnsent} title={t.notes.hasUnsent} data-testid="unsent-words"
-      ><Icon name="pen" size={16} /></b
-    >
+    <b class="unsent" role="img" aria-label={t.notes.hasUnsent} title={t.notes.hasUnsent} data-testid="unsent-words">
+      <Icon name="pen" size={16} />
+    </b>
   {:else if !isOpen && seenComments.hasUnseen(line)}
-    <b role="img" aria-label={t.comments.unseen} title={t.comments.unseen} data-testid="unseen-comments"
-      ><Icon name="comment" /></b
-    >
+    <b role="img" aria-label={t.comments.unseen} title={t.comments.unseen} data-testid="unseen-comments">
+      <Icon name="comment" />
+    </b>
   {:else if people.length > 0}
-    {@const names = t.presence.inNote(people.map(({ name }) => name))}
-    <b role="img" aria-label={names} title={names} data-testid="people-in-note"><Faces {people} size={20} most={3} /></b
-    >
+    {const names = $derived(t.presence.inNote(people.map(({ name }) => name)))}
+    <b role="img" aria-label={names} title={names} data-testid="people-in-note">
+      <Faces {people} size={20} most={3} />
+    </b>
   {:else if time !== null}
     <time>{time}</time>
   {/if}
@@ -75,18 +76,20 @@
     <span>{firstWords || t.notes.noText}</span>
   {/if}
   {#if links.length > 0}
-    {@const visitors = visitorCount(links)}
-    <small role="img" aria-label={sharedLabel(links)} title={sharedLabel(links)} data-testid="shared-note"
-      >{#if visitors > 0}{visitors}{/if}<Icon name="phone" size={15} /></small
-    >
+    {const visitors = $derived(visitorCount(links))}
+    <small role="img" aria-label={sharedLabel(links)} title={sharedLabel(links)} data-testid="shared-note">
+      {#if visitors > 0}{visitors}{/if}<Icon name="phone" size={15} />
+    </small>
   {:else if waits}
     <small
       class="waits"
       role="img"
       aria-label={t.sharing.waiting.title}
       title={t.sharing.waiting.title}
-      data-testid="waiting-note">…<Icon name="phone" size={15} /></small
+      data-testid="waiting-note"
     >
+      …<Icon name="phone" size={15} />
+    </small>
   {/if}
 </button>
 

@@ -225,45 +225,48 @@
         ondragleave={() => (dropTarget = null)}
         ondrop={(event) => drop(event, row)}
       >
-        <i class="arrow"
-          >{#if row.isUnfolded !== undefined}<Icon name={row.isUnfolded ? 'down' : 'turn'} size={14} />{/if}</i
-        ><span class="one-line" class:untagged={row.id === untagged} dir="auto">{row.label}</span><small
-          >{tags.tree.isComplete ? i18n.number(row.notes) : '…'}</small
-        >
+        <i class="arrow">
+          {#if row.isUnfolded !== undefined}<Icon name={row.isUnfolded ? 'down' : 'turn'} size={14} />{/if}
+        </i><span class="one-line" class:untagged={row.id === untagged} dir="auto">{row.label}</span><small>
+          {tags.tree.isComplete ? i18n.number(row.notes) : '…'}
+        </small>
       </div>
     {/each}
   </div>
 {/if}
 {#if tags.progress !== null}
-  {@const { done, total } = tags.progress}
+  {const { done, total } = $derived(tags.progress)}
   <label class="hint" data-testid="tag-progress">
     {t.tags.progress(done, total)}<progress value={done} max={total}></progress>
   </label>
 {/if}
 
 {#if menu !== null}
-  {@const { place, branch } = menu}
+  {const { place, branch } = $derived(menu)}
   {#key menu}
     <ContextMenu label="#{branch.name}" {...place} onclose={() => (menu = null)}>
-      <button type="button" role="menuitem" onclick={() => (tags.question = { type: 'rename', branch })}
-        ><Icon name="pen" />{t.tags.rename}<kbd>F2</kbd></button
-      >
+      <button type="button" role="menuitem" onclick={() => (tags.question = { type: 'rename', branch })}>
+        <Icon name="pen" />{t.tags.rename}<kbd>F2</kbd>
+      </button>
       <button
         type="button"
         role="menuitem"
         data-testid="nest-tag"
-        onclick={() => (tags.question = { type: 'nest', branch })}><Icon name="folder" />{t.tags.nest}</button
+        onclick={() => (tags.question = { type: 'nest', branch })}
       >
+        <Icon name="folder" />{t.tags.nest}
+      </button>
       <button
         type="button"
         role="menuitem"
         data-testid="share-tag"
         onclick={() => app.shares.share({ type: 'tag', tag: branch.name })}
-        ><Icon name="phone" />{t.sharing.shareTag}</button
       >
-      <button type="button" role="menuitem" class="danger" onclick={() => void tags.remove(branch.name)}
-        ><Icon name="trash" />{t.tags.remove}</button
-      >
+        <Icon name="phone" />{t.sharing.shareTag}
+      </button>
+      <button type="button" role="menuitem" class="danger" onclick={() => void tags.remove(branch.name)}>
+        <Icon name="trash" />{t.tags.remove}
+      </button>
     </ContextMenu>
   {/key}
 {/if}

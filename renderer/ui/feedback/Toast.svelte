@@ -25,7 +25,7 @@
 
 <div class="toasts" role="status">
   {#if shown !== null}
-    {@const { text, action } = shown}
+    {const { text, action } = $derived(shown)}
     <!-- svelte-ignore a11y_no_static_element_interactions -->
     <div
       class="toast"
@@ -46,8 +46,10 @@
           onclick={() => {
             isHeld = false;
             toast.act();
-          }}>{action.label}</button
+          }}
         >
+          {action.label}
+        </button>
       {/if}
     </div>
   {/if}

@@ -34,9 +34,9 @@
 </script>
 
 {#snippet show(texts: 'waiting' | 'returned')}
-  <button type="button" class="button quiet" data-testid="show-{texts}" onclick={() => (dialog = texts)}
-    >{t.unsent.show}</button
-  >
+  <button type="button" class="button quiet" data-testid="show-{texts}" onclick={() => (dialog = texts)}>
+    {t.unsent.show}
+  </button>
 {/snippet}
 
 <header>
@@ -48,21 +48,25 @@
       aria-label={t.copy.title}
       title={t.copy.title}
       data-testid="save-copy"
-      onclick={onsave}><Icon name="export" size={20} /></button
+      onclick={onsave}
     >
+      <Icon name="export" size={20} />
+    </button>
   {/if}
   <button
     type="button"
     class="button quiet square"
     aria-label={t.name.change}
     data-testid="preferences"
-    onclick={() => (dialog = 'name')}><Icon name="settings" size={20} /></button
+    onclick={() => (dialog = 'name')}
   >
+    <Icon name="settings" size={20} />
+  </button>
 </header>
 
 <div class="warnings" role="status">
   {#if away.holds}
-    {@const isFull = link.standing === 'full'}
+    {const isFull = $derived(link.standing === 'full')}
     <Banner
       title={isFull ? t.obstacles.full.title : t.away(link.welcome?.hostName ?? '')}
       text={t.sentences(isFull ? '' : t.mayHaveEnded, hasUnsent ? whereabouts : '')}
@@ -95,13 +99,13 @@
     </div>
     <div class="actions">
       {#if dialog === 'returned'}
-        <button type="button" class="button danger" data-testid="discard-text" onclick={discard}
-          >{t.unsent.discard}</button
-        >
+        <button type="button" class="button danger" data-testid="discard-text" onclick={discard}>
+          {t.unsent.discard}
+        </button>
       {/if}
-      <button type="button" class="button" data-testid="close-dialog" onclick={closeDialog}
-        >{i18n.messages.app.close}</button
-      >
+      <button type="button" class="button" data-testid="close-dialog" onclick={closeDialog}>
+        {i18n.messages.app.close}
+      </button>
     </div>
   </Dialog>
 {/if}

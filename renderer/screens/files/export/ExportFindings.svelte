@@ -12,7 +12,7 @@
 
 <ul>
   {#each findings as { count, words, titles } (words)}
-    {@const named = titles.slice(0, maxNamedNotes)}
+    {const named = $derived(titles.slice(0, maxNamedNotes))}
     <li>
       <div>
         {words}

@@ -30,7 +30,7 @@
 </script>
 
 {#if question !== null}
-  {@const checks = question}
+  {const checks = $derived(question)}
   <ConfirmDialog
     title={t.unclear.printTitle}
     confirmLabel={t.unclear.print}

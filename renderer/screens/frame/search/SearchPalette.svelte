@@ -133,7 +133,7 @@
 </script>
 
 {#snippet noteOption({ line, titleMatches, match }: SearchHit, index: number)}
-  {@const context = match?.context ?? previewBelowTitle(line)}
+  {const context = $derived(match?.context ?? previewBelowTitle(line))}
   <!-- svelte-ignore a11y_click_events_have_key_events, a11y_interactive_supports_focus -->
   <div
     class="option"
@@ -146,9 +146,9 @@
   >
     <Icon name="note" />
     <b><MarkedText text={line.title || t.notes.untitled} matches={titleMatches} /></b>
-    {#if line.changedAtMs > 0}<time
-        >{i18n.isJustNow(line.changedAtMs) ? t.window.now : i18n.shortTime(line.changedAtMs)}</time
-      >{/if}
+    {#if line.changedAtMs > 0}<time>
+        {i18n.isJustNow(line.changedAtMs) ? t.window.now : i18n.shortTime(line.changedAtMs)}
+      </time>{/if}
     {#if context !== ''}<span><MarkedText text={context} matches={match?.contextMatches ?? []} /></span>{/if}
   </div>
 {/snippet}
@@ -220,7 +220,7 @@
       <div role="group" aria-labelledby="{id}-commands">
         <div class="caption" id="{id}-commands">{t.search.commands}</div>
         {#each commands as { id: command, icon, label, shortcut }, position (command)}
-          {@const index = answer.hits.length + position}
+          {const index = $derived(answer.hits.length + position)}
           <div
             class="option"
             role="option"
@@ -251,9 +251,10 @@
       </div>
     {/if}
     {#each elsewhere.answers ?? [] as { folder, hits, failure } (folder)}
-      {@const first = ownCount + hitsElsewhere.findIndex((each) => each.folder === folder)}
-      {@const outcome =
-        failure !== null ? t.failures[failure] : hits === null ? t.groups.searching : t.groups.nothingFound}
+      {const first = $derived(ownCount + hitsElsewhere.findIndex((each) => each.folder === folder))}
+      {const outcome = $derived(
+        failure !== null ? t.failures[failure] : hits === null ? t.groups.searching : t.groups.nothingFound,
+      )}
       <div role="group" aria-labelledby="{id}-{folder}" data-testid="hits-elsewhere">
         <div class="caption" id="{id}-{folder}">
           {isolate(app.groups.nameOf(folder))}{hits?.length ? '' : ` · ${outcome}`}
@@ -269,15 +270,15 @@
     <span><kbd>↑ ↓</kbd>{t.search.choose}</span>
     <span><kbd>Enter</kbd>{t.search.open}</span>
     {#if isQuery && answer.hits.length > 0}
-      <button type="button" class="link" data-testid="all-hits" onclick={() => void showAllHits()}
-        ><kbd>{shortcutName(allHitsKey)}</kbd>{t.list.allHits}</button
-      >
+      <button type="button" class="link" data-testid="all-hits" onclick={() => void showAllHits()}>
+        <kbd>{shortcutName(allHitsKey)}</kbd>{t.list.allHits}
+      </button>
     {:else}
       <span class="operators">{t.list.operators}</span>
     {/if}
-    <span class="visually-hidden" role="status"
-      >{isQuery ? t.search.found(answer.hits.length + hitsElsewhere.length) : ''}</span
-    >
+    <span class="visually-hidden" role="status">
+      {isQuery ? t.search.found(answer.hits.length + hitsElsewhere.length) : ''}
+    </span>
   </footer>
 </Dialog>
 

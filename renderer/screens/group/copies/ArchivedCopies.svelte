@@ -18,7 +18,7 @@
     <h2>{words.kept}</h2>
     <ul class="pane">
       {#each shown as line (line.copy)}
-        {@const time = i18n.shortTime(line.atMs)}
+        {const time = $derived(i18n.shortTime(line.atMs))}
         <li>
           <span class="who">
             <b>{line.clusterName}</b>
@@ -29,8 +29,10 @@
             class="button"
             aria-label={words.openNamed(line.clusterName, time)}
             data-testid="open-copy"
-            onclick={() => app.copies.show(line.copy)}>{words.open}</button
+            onclick={() => app.copies.show(line.copy)}
           >
+            {words.open}
+          </button>
         </li>
       {/each}
     </ul>

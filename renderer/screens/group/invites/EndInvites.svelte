@@ -10,7 +10,7 @@
 </script>
 
 {#each audiences as audience (audience)}
-  {@const count = invites.filter((invite) => audienceOf(invite) === audience).length}
+  {const count = $derived(invites.filter((invite) => audienceOf(invite) === audience).length)}
   {#if count > 0}
     <label class="labelled">
       <input

@@ -21,7 +21,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <ul tabindex="0" aria-label={t.guests.list} data-testid="guest-list">
   {#each guests as { member, name, fingerprint } (member)}
-    {@const { color = 0, offline = false, initials } = people.get(member) ?? {}}
+    {const { color = 0, offline = false, initials } = $derived(people.get(member) ?? {})}
     <li title={i18n.isTechnical ? `${isolate(name)} · ${fingerprint}` : name}>
       <Face {name} {color} {initials} {offline} size={22} />
       <span class:one-line={names.get(member) === name} dir="auto">{names.get(member)}</span>

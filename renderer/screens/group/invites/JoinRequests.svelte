@@ -81,8 +81,9 @@
       <p>{t.join.compareSeveral}</p>
       <ul>
         {#each requests as request, index (request.member)}
-          {@const busy =
-            decisions.get(request.member)?.action.busy === true || (together.busy && compared.has(keyOf(request)))}
+          {const busy = $derived(
+            decisions.get(request.member)?.action.busy === true || (together.busy && compared.has(keyOf(request))),
+          )}
           <li data-testid="join-request">
             <label>
               <input
@@ -106,8 +107,10 @@
               disabled={busy}
               aria-label={t.join.refuseNamed(request.name)}
               data-testid="refuse"
-              onclick={() => decide(request, 'refuse')}>{t.join.refuse}</button
+              onclick={() => decide(request, 'refuse')}
             >
+              {t.join.refuse}
+            </button>
             {@render fingerprintOf(request)}
             <Failure of={decisions.get(request.member)?.action} />
           </li>
@@ -121,14 +124,15 @@
           disabled={together.busy || ticked.length === 0}
           data-testid="approve-ticked"
           onclick={() => void together.run(() => approve(ticked))}
-          >{together.busy ? t.join.approving : t.join.approveTicked(ticked.length)}</button
         >
+          {together.busy ? t.join.approving : t.join.approveTicked(ticked.length)}
+        </button>
       </div>
     </details>
   {:else}
     {#each requests as request (request.member)}
-      {@const decision = decisions.get(request.member)}
-      {@const busy = decision?.action.busy === true}
+      {const decision = $derived(decisions.get(request.member))}
+      {const busy = $derived(decision?.action.busy === true)}
       <details class="request" open data-testid="join-request">
         <summary>
           <Face name={request.name} color={colorOf(request, 0)} size={34} />
@@ -146,15 +150,18 @@
             disabled={busy}
             data-testid="approve"
             onclick={() => decide(request, 'approve')}
-            >{busy && decision.verdict === 'approve' ? t.join.approving : t.join.approve}</button
           >
+            {busy && decision.verdict === 'approve' ? t.join.approving : t.join.approve}
+          </button>
           <button
             type="button"
             class="button"
             disabled={busy}
             data-testid="refuse"
-            onclick={() => decide(request, 'refuse')}>{t.join.refuse}</button
+            onclick={() => decide(request, 'refuse')}
           >
+            {t.join.refuse}
+          </button>
         </div>
       </details>
     {/each}

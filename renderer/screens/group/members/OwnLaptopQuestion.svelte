@@ -33,21 +33,21 @@
   {#if laptop !== undefined && answerState === 'other'}
     <Banner title={words.sharedName.title(laptop.name)} text={words.sharedName.text} isNews testId="shared-name">
       <button type="button" class="button" data-testid="change-name" onclick={rename}>{words.sharedName.change}</button>
-      <button type="button" class="button" data-testid="keep-name" onclick={() => (answered = null)}
-        >{words.sharedName.keep}</button
-      >
+      <button type="button" class="button" data-testid="keep-name" onclick={() => (answered = null)}>
+        {words.sharedName.keep}
+      </button>
     </Banner>
   {:else if laptop?.connected === false && answerState === 'own' && cluster !== null && !isLocalObserver(cluster)}
     <RetirementOffer {laptop} {...words.offline} testId="retired-laptop" onkeep={() => (answered = null)} />
   {:else if asked !== undefined}
-    {@const question = asked.isFormer ? words.formerQuestion : words.question}
+    {const question = $derived(asked.isFormer ? words.formerQuestion : words.question)}
     <Banner title={question(asked.name, asked.fingerprint)} text={words.effect} isNews testId="own-laptop-question">
-      <button type="button" class="button" data-testid="own-laptop-yes" onclick={() => answer(asked, true)}
-        >{words.yes}</button
-      >
-      <button type="button" class="button" data-testid="own-laptop-no" onclick={() => answer(asked, false)}
-        >{words.no}</button
-      >
+      <button type="button" class="button" data-testid="own-laptop-yes" onclick={() => answer(asked, true)}>
+        {words.yes}
+      </button>
+      <button type="button" class="button" data-testid="own-laptop-no" onclick={() => answer(asked, false)}>
+        {words.no}
+      </button>
     </Banner>
   {/if}
 </div>

@@ -29,7 +29,7 @@
   <h2 class="caption">{t.title}</h2>
   <ul>
     {#each report.interfaces as line (line.name)}
-      {@const kind = kindOf(line)}
+      {const kind = $derived(kindOf(line))}
       <li data-testid="interface" data-kind={line.kind}>
         <div class="name">
           <b>{line.name}</b>
@@ -47,9 +47,9 @@
             <small>{t.noAddress}</small>
           {/each}
           {#if line.multicast !== null}
-            <small class:warn={line.multicast.type === 'failed' || line.multicast.type === 'not-heard'}
-              >{multicastWords(line.multicast)}</small
-            >
+            <small class:warn={line.multicast.type === 'failed' || line.multicast.type === 'not-heard'}>
+              {multicastWords(line.multicast)}
+            </small>
           {/if}
         </div>
       </li>

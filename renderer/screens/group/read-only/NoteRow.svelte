@@ -25,8 +25,8 @@
     {#await read(line.note)}
       <Spinner label={t.app.loadingShort} />
     {:then note}
-      {@const shown = splitByPending(note)}
-      {@const waiting = shown.filter(({ waits }) => waits).map(({ text }) => text)}
+      {const shown = $derived(splitByPending(note))}
+      {const waiting = $derived(shown.filter(({ waits }) => waits).map(({ text }) => text))}
       {#if waiting.length > 0}<p class="hint" data-testid="text-waiting">{t.copies.textWaiting}</p>{/if}
       <div class="text" data-testid="read-only-text">
         {#each shown as { text, waits }, index (index)}{#if waits}<mark>{text}</mark>{:else}{text}{/if}{/each}

@@ -48,7 +48,7 @@
 </div>
 
 {#if asked !== null}
-  {@const blocked = asked}
+  {const blocked = $derived(asked)}
   <RemoveDialog
     title={words.barTitle(blocked.map(({ name }) => name))}
     confirmLabel={words.barAction}

@@ -28,7 +28,7 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <ul class="pane" class:long={isLong} tabindex={isLong ? 0 : undefined} aria-label={label}>
   {#each isLong ? [...laptops].sort(byName) : laptops as { member, fingerprint, text } (member)}
-    {@const name = names.get(member) ?? fingerprint}
+    {const name = $derived(names.get(member) ?? fingerprint)}
     <li data-testid={testId}>
       <b>{name}</b>
       {#if i18n.isTechnical && !name.includes(fingerprint)}<code class="fingerprint">{fingerprint}</code>{/if}

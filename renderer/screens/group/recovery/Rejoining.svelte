@@ -30,7 +30,7 @@
     <Receiving step={phase.step} {cluster} />
   {/if}
   {#if phase.copy !== undefined}
-    {@const copy = phase.copy}
+    {const copy = $derived(phase.copy)}
     <button type="button" class="button large" data-testid="read-meanwhile" onclick={() => app.copies.show(copy)}>
       {words.readMeanwhile}
     </button>

@@ -14,7 +14,7 @@
   <Fold icon="notes" title={t.welcome.kept} testId="kept-copies">
     <ul>
       {#each copies as { copy, clusterName, atMs } (copy)}
-        {@const time = i18n.shortTime(atMs)}
+        {const time = $derived(i18n.shortTime(atMs))}
         <li>
           <button
             type="button"

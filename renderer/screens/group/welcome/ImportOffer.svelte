@@ -11,7 +11,7 @@
 <div data-testid="import-offer">
   <p>{i18n.messages.files.importOffer}</p>
   {#each importCommands as id (id)}
-    {@const { icon, label, run } = command(app, id)}
+    {const { icon, label, run } = $derived(command(app, id))}
     <button type="button" class="button" onclick={run}><Icon name={icon} />{label}</button>
   {/each}
 </div>

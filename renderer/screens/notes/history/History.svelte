@@ -111,13 +111,13 @@
 <svelte:window onkeydown={keydown} />
 
 {#if shown !== null || sinceSeen !== null}
-  {@const title = line === null || line.title === '' ? t.notes.untitled : line.title}
+  {const title = $derived(line === null || line.title === '' ? t.notes.untitled : line.title)}
   <div class="screen version">
     <div class="bar">
       <span><PersonName name={shown === null ? t.history.sinceSeen : versionName(shown.line, app.member)} /></span>
-      <button type="button" class="button soft" data-testid="back-to-note" onclick={showNote}
-        >{t.history.backToNote}</button
-      >
+      <button type="button" class="button soft" data-testid="back-to-note" onclick={showNote}>
+        {t.history.backToNote}
+      </button>
     </div>
     {#if shown !== null}
       <VersionText {note} {title} {shown} />
@@ -134,8 +134,10 @@
       type="button"
       class="button quiet square"
       aria-label={t.history.close}
-      onclick={() => app.notes.toggleHistory()}><Icon name="close" /></button
+      onclick={() => app.notes.toggleHistory()}
     >
+      <Icon name="close" />
+    </button>
   </header>
 
   <div class="list" bind:this={list}>
@@ -145,8 +147,10 @@
         class="row-button"
         aria-current={sinceSeen === null ? undefined : 'true'}
         data-testid="since-seen-row"
-        onclick={showSinceSeen}><Icon name="follow" />{t.history.sinceSeen}</button
+        onclick={showSinceSeen}
       >
+        <Icon name="follow" />{t.history.sinceSeen}
+      </button>
     {/if}
     {#if waiting.holds}<p class="message hint">{t.history.waiting}</p>{/if}
     {#if failure !== null}
@@ -168,8 +172,8 @@
   </div>
 
   {#if versions !== null && versions.length > 0}
-    {@const place = Math.max(0, position)}
-    {@const names = versions.map((version) => versionName(version, app.member))}
+    {const place = $derived(Math.max(0, position))}
+    {const names = $derived(versions.map((version) => versionName(version, app.member)))}
     <footer>
       <!-- Negative values put the newest version on the right. -->
       <input
@@ -196,8 +200,10 @@
         class="button"
         disabled={shown === null || line === null || position === 0}
         data-testid="restore-version"
-        onclick={() => void restoring.run(restore)}>{t.history.restore}</button
+        onclick={() => void restoring.run(restore)}
       >
+        {t.history.restore}
+      </button>
       <Failure of={restoring} />
     </footer>
   {/if}

@@ -50,8 +50,8 @@
 
 <ol>
   {#each virtual.rows as { item: version, index: place, attributes } (version.index)}
-    {@const { authors, atMs, what } = version}
-    {@const newer = versions[place - 1]}
+    {const { authors, atMs, what } = $derived(version)}
+    {const newer = $derived(versions[place - 1])}
     <li aria-posinset={place + 1} aria-setsize={versions.length} {...attributes}>
       {#if newer === undefined || dayOf(newer) !== dayOf(version)}<h3>{dayOf(version)}</h3>{/if}
       <button

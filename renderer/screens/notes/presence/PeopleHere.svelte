@@ -21,7 +21,7 @@
 {#if first !== undefined}
   <div role="group" aria-label={t.here} data-testid="people-here">
     {#if people.length === 1 && !isOpen}
-      {@const { member, name, color, initials } = first}
+      {const { member, name, color, initials } = $derived(first)}
       <button
         type="button"
         class="person"

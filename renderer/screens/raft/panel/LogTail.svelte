@@ -16,8 +16,8 @@
 
 <ol aria-label={t.live.panel.log} style:gap="{cell.gap}px" bind:clientWidth={width}>
   {#each shown as line (line.index)}
-    {@const { index, term, what, committed } = line}
-    {@const title = t.live.panel.entry(index, term, committed, logTooltip(t, line))}
+    {const { index, term, what, committed } = $derived(line)}
+    {const title = $derived(t.live.panel.entry(index, term, committed, logTooltip(t, line)))}
     <li data-testid="raft-entry" data-committed={committed}>
       <svg role="img" aria-label={title} width={cell.width} height={cell.height + 15}>
         <Entry

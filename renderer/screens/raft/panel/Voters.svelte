@@ -23,7 +23,7 @@
 
 <ul class:dots={voters.length > maxNamedVoters} aria-label={label}>
   {#each voters as { member, answer, afterMs } (member)}
-    {@const name = app.member.distinctNameOf(member)}
+    {const name = $derived(app.member.distinctNameOf(member))}
     <li
       title={t.answers[answer](name)}
       data-testid="raft-voter"
