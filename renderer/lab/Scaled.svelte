@@ -11,7 +11,7 @@
 
 <!-- Not `zoom`, under which browsers disagree about the positions of elements. -->
 <div class="outer" bind:clientWidth={outerWidth} bind:clientHeight={outerHeight}>
-  <div class="inner" class:scaled={scale > 1} style:--scale={scale}>{@render children()}</div>
+  <div class={['inner', { scaled: scale > 1 }]} style:--scale={scale}>{@render children()}</div>
 </div>
 
 <style>

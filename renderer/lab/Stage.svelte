@@ -190,7 +190,7 @@
 {/snippet}
 
 {#snippet footer()}
-  <footer class:short={isTraced || (compact !== undefined && requests.length === 0)}>
+  <footer class={{ short: isTraced || (compact !== undefined && requests.length === 0) }}>
     <div>
       {#if selected === null && followed?.end && view.atMs - followed.end.atMs < outcomeMs && !inspected?.end}
         <div class="outcome" role="status">
@@ -238,9 +238,8 @@
 <div class="stage" bind:this={stage}>
   {#if compact === undefined}
     <div
-      class="grid"
+      class={['grid', { wide: picture === 'diagram' || isCrowd }]}
       style:--height="{members.length <= 5 ? 385 : isCrowd ? 420 : 455}px"
-      class:wide={picture === 'diagram' || isCrowd}
     >
       <div class="top">{@render headline()}{@render pictureSwitch()}{@render menu()}</div>
       <section class="pane picture">{@render messageLegend()}{@render drawing()}{@render footer()}</section>

@@ -25,7 +25,7 @@
   }
 </script>
 
-<p dir="auto" class:shortened={isShortened}>
+<p dir="auto" class={{ shortened: isShortened }}>
   {#each partsOfComment(readableComment(text)) as part, index (index)}
     {#if part.isAddress}
       {const address = $derived(addUrlScheme(part.text))}

@@ -242,7 +242,7 @@
 
 <!-- Svelte unmounts a component by removing everything between its first and last node, so moved elements need a wrapper. -->
 <div hidden>
-  <div class="cards" class:comment-margin={hasMargin} bind:this={layer}>
+  <div class={['cards', { 'comment-margin': hasMargin }]} bind:this={layer}>
     {#each cards as card (card.key)}
       {const isOnlyBubble = $derived(!hasMargin && card.key !== opened && !isQuestion(card))}
       <div
@@ -268,7 +268,7 @@
       </div>
     {/each}
   </div>
-  <div class="sheet" class:open={inSheet !== undefined} data-testid="comment-sheet" bind:this={sheet}>
+  <div class={['sheet', { open: inSheet !== undefined }]} data-testid="comment-sheet" bind:this={sheet}>
     {#each inSheet === undefined ? [] : [inSheet] as card (card.key)}
       {@render wholeCard(card, true)}
       <button

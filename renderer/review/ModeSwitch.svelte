@@ -17,14 +17,14 @@
 
 <button
   type="button"
-  class={['button', isOn ? 'soft' : 'quiet']}
-  class:square={isCompact}
+  class={['button', isOn ? 'soft' : 'quiet', { square: isCompact }]}
   aria-label={label}
   title={label}
   data-testid="mode-switch"
   onclick={toggle}
-  ><Icon name={isOn ? 'suggest' : 'pen'} />{#if !isCompact}{isOn ? t.suggesting : t.editing}{/if}</button
 >
+  <Icon name={isOn ? 'suggest' : 'pen'} />{#if !isCompact}{isOn ? t.suggesting : t.editing}{/if}
+</button>
 
 <style>
   button:not(.square) {

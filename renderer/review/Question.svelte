@@ -56,8 +56,7 @@
 
 <!-- The card itself takes focus, so that typing a space cannot press a button. -->
 <div
-  class="question"
-  class:active={isActive}
+  class={['question', { active: isActive }]}
   role="group"
   aria-label={title}
   tabindex="-1"
@@ -72,7 +71,7 @@
     <div class="side" data-testid="question-side">
       <header>
         <CommentAuthor {name} />
-        <div class="who" class:stacked={label !== undefined}>
+        <div class={['who', { stacked: label !== undefined }]}>
           <b class="one-line" dir="auto">{label ?? name}</b>
           {#if atMs > 0}<time class="hint one-line" title={i18n.time(atMs)}>{i18n.shortTime(atMs)}</time>{/if}
         </div>

@@ -77,30 +77,30 @@
 )}
   {#if cards.length > 0}
     <hr />
-    <button type="button" role="menuitem" class="next" data-testid="next-{id}" onclick={next}
-      >{title}{#if key}<kbd>{key}</kbd>{/if}</button
-    >
+    <button type="button" role="menuitem" class="next" data-testid="next-{id}" onclick={next}>
+      {title}{#if key}<kbd>{key}</kbd>{/if}
+    </button>
     {#each isMenuOpen ? cards.slice(0, limit) : [] as card (card.key)}
       <ReviewItem {card} onclick={() => goTo(card, cards === open.suggestions)} />
     {/each}
     {#if cards.length > limit}
-      <button type="button" role="menuitem" class="more" data-testid="more-review-items" onclick={showMore}
-        >{t.forMe.more(i18n.number(cards.length - limit))}</button
-      >
+      <button type="button" role="menuitem" class="more" data-testid="more-review-items" onclick={showMore}>
+        {t.forMe.more(i18n.number(cards.length - limit))}
+      </button>
     {/if}
   {/if}
 {/snippet}
 
 {#if isMenuOpen || total > 0 || changes !== undefined || closed?.hasAny()}
-  <div class:merges={merges > 0} onbeforetogglecapture={toggled}>
+  <div class={{ merges: merges > 0 }} onbeforetogglecapture={toggled}>
     <Menu label={t.comments.review} {summary} icon={merges > 0 ? 'warning' : 'comment'} {text} testId="review-button">
       {#if changes !== undefined}
-        <button type="button" role="menuitem" data-testid="since-seen" onclick={() => changes.show()}
-          ><Icon name="follow" />{t.history.sinceSeen}<span class="dot"></span></button
-        >
-        <button type="button" role="menuitem" data-testid="dismiss-since-seen" onclick={() => changes.dismiss()}
-          ><Icon name="check" />{t.history.dismissChanges}</button
-        >
+        <button type="button" role="menuitem" data-testid="since-seen" onclick={() => changes.show()}>
+          <Icon name="follow" />{t.history.sinceSeen}<span class="dot"></span>
+        </button>
+        <button type="button" role="menuitem" data-testid="dismiss-since-seen" onclick={() => changes.dismiss()}>
+          <Icon name="check" />{t.history.dismissChanges}
+        </button>
       {/if}
       {@render section(open.merges, t.comments.nextMerge(merges), 'question', host.keys?.nextComment, () =>
         nextCard(view, open.merges),
@@ -109,21 +109,21 @@
         nextSuggestion(view),
       )}
       {#if mayDecide && suggestions > 1}
-        <button type="button" role="menuitem" data-testid="accept-all-listed" onclick={() => acceptAllIn(view, host)}
-          ><Icon name="check" />{t.comments.suggestions.acceptAll}</button
-        >
-        <button type="button" role="menuitem" data-testid="reject-all-listed" onclick={() => rejectAllIn(view, host)}
-          ><Icon name="close" />{t.comments.suggestions.rejectAll}</button
-        >
+        <button type="button" role="menuitem" data-testid="accept-all-listed" onclick={() => acceptAllIn(view, host)}>
+          <Icon name="check" />{t.comments.suggestions.acceptAll}
+        </button>
+        <button type="button" role="menuitem" data-testid="reject-all-listed" onclick={() => rejectAllIn(view, host)}>
+          <Icon name="close" />{t.comments.suggestions.rejectAll}
+        </button>
       {/if}
       {@render section(open.comments, t.comments.next(comments), 'comment', host.keys?.nextComment, () =>
         nextCard(view, open.comments),
       )}
       {#if closed?.hasAny()}
         <hr />
-        <button type="button" role="menuitem" data-testid="show-closed-threads" onclick={showClosed}
-          ><Icon name="resolved" />{t.comments.closed.title}</button
-        >
+        <button type="button" role="menuitem" data-testid="show-closed-threads" onclick={showClosed}>
+          <Icon name="resolved" />{t.comments.closed.title}
+        </button>
       {/if}
     </Menu>
     {#if changes !== undefined}<span class="dot" data-testid="unseen-changes"></span>{/if}

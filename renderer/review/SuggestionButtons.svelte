@@ -24,27 +24,31 @@
   }
 </script>
 
-<div class:wide={offersAll && !isOutdated}>
+<div class={{ wide: offersAll && !isOutdated }}>
   {#if !isOutdated}
     <button
       type="button"
       class="button soft"
       title={host.keys?.accept}
       data-testid="accept-suggestion"
-      onclick={() => choose('accepted')}>{t.accept}</button
+      onclick={() => choose('accepted')}
     >
+      {t.accept}
+    </button>
   {/if}
   <button
     type="button"
     class="button"
     title={host.keys?.reject}
     data-testid="reject-suggestion"
-    onclick={() => choose('rejected')}>{t.reject}</button
+    onclick={() => choose('rejected')}
   >
+    {t.reject}
+  </button>
   {#if offersAll && !isOutdated}
-    <button type="button" class="button quiet" data-testid="accept-all" onclick={() => acceptAllIn(view, host)}
-      >{t.acceptAll}</button
-    >
+    <button type="button" class="button quiet" data-testid="accept-all" onclick={() => acceptAllIn(view, host)}>
+      {t.acceptAll}
+    </button>
   {/if}
 </div>
 

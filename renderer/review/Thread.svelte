@@ -122,10 +122,8 @@
 {/snippet}
 
 <div
-  class="thread"
-  class:active={isActive}
+  class={['thread', { active: isActive, suggestion: rewording !== null || isSavedSuggestion }]}
   role="group"
-  class:suggestion={rewording !== null || isSavedSuggestion}
   aria-label={rewording !== null || isSavedSuggestion ? t.suggestions.card : t.thread}
   style:--ring={reviewer === undefined ? undefined : reviewers.colorOf(reviewer)}
   data-testid="comment-thread"
@@ -203,7 +201,7 @@
       onescape={leave}
     />
   {:else if !hasField && (unsent !== '' || card.status === 'new')}
-    <p class="hint unsent" class:one-line={!isActive} dir="auto" data-testid="unsent-comment">{t.unsent(unsent)}</p>
+    <p class={['hint unsent', { 'one-line': !isActive }]} dir="auto" data-testid="unsent-comment">{t.unsent(unsent)}</p>
   {/if}
 </div>
 

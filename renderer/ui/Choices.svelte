@@ -14,7 +14,7 @@
   const id = $props.id();
 </script>
 
-<div class="choices" class:scrolls role="radiogroup" aria-label={label} style:--columns={columns}>
+<div class={['choices', { scrolls }]} role="radiogroup" aria-label={label} style:--columns={columns}>
   {#each choices as { value, name, description } (value)}
     <label class="pane labelled">
       <input

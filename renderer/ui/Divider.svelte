@@ -45,7 +45,7 @@
   aria-valuenow={width}
   aria-valuemin={least}
   aria-valuemax={most}
-  class:dragged={originX !== null}
+  class={{ dragged: originX !== null }}
   style:left="{width}px"
   data-testid={testId}
   onmousedown={(event) => event.preventDefault()}

@@ -33,7 +33,7 @@
       </thead>
       <tbody>
         {#each calls as { request, step, response } (step)}
-          <tr class="client" class:answered={response !== null} data-testid="run-call">
+          <tr class={['client', { answered: response !== null }]} data-testid="run-call">
             <td>{request.client}</td>
             <td>{callText(request)}</td>
             <td class="response">{response === null ? t.waits : t.values([...response.values])}</td>

@@ -32,7 +32,7 @@
 
 <section class="pane" data-testid="run" data-step={shown}>
   {#if hasHeader}<header>
-      <h2 class:part={onclose === undefined}>{onclose === undefined ? t.steps : t.title}</h2>
+      <h2 class={{ part: onclose === undefined }}>{onclose === undefined ? t.steps : t.title}</h2>
       {#if onclose !== undefined}
         <button
           type="button"
@@ -58,7 +58,7 @@
       {const { number, received, prints } = $derived(step)}
       {const isLastOfNumber = $derived(steps[position + 1]?.number !== number)}
       {const hint = $derived(hints.find((each) => each.step === number))}
-      <li class:later={number > shown} data-testid="run-step">
+      <li class={{ later: number > shown }} data-testid="run-step">
         <button type="button" aria-current={number === shown ? 'step' : undefined} onclick={() => player.show(number)}>
           <span class="number">{number}</span>
           <span>

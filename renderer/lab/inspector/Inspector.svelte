@@ -75,11 +75,13 @@
       class="button quiet square"
       aria-label={i18n.messages.app.close}
       data-testid="inspector-close"
-      onclick={() => popover.hidePopover()}><Icon name="close" size={16} /></button
+      onclick={() => popover.hidePopover()}
     >
+      <Icon name="close" size={16} />
+    </button>
   </div>
   <!-- A disclosure among the facts changes the size. -->
-  <div class="columns" class:narrow={isNarrow} ontogglecapture={place}>
+  <div class={['columns', { narrow: isNarrow }]} ontogglecapture={place}>
     {#if !startsWithActions}{@render contents()}{/if}
     {#if page.items.length > 0}
       <div class="menu items" role="menu" aria-label={page.title}>

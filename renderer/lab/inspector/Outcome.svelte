@@ -12,7 +12,7 @@
   let { caption, outcome, isTermAdopted = false }: Props = $props();
 </script>
 
-<p class:refusal={isRefusal(outcome) || outcome === 'unanswered'} data-testid="lab-outcome" data-outcome={outcome}>
+<p class={{ refusal: isRefusal(outcome) || outcome === 'unanswered' }} data-testid="lab-outcome" data-outcome={outcome}>
   <strong>{caption}</strong>
   {#if isTermAdopted}{i18n.messages.lab.outcome['newer-term']}{/if}
   {i18n.messages.lab.outcome[outcome]}

@@ -33,12 +33,13 @@
     {#each choices as choice (choice)}
       <button
         type="button"
-        class="button"
-        class:primary={prediction === choice}
+        class={['button', { primary: prediction === choice }]}
         aria-pressed={prediction === choice}
         data-testid="predict-{choice}"
-        onclick={() => onpredict(choice)}>{labels[choice]}</button
+        onclick={() => onpredict(choice)}
       >
+        {labels[choice]}
+      </button>
     {/each}
   {/if}
 </div>

@@ -31,9 +31,7 @@
 </script>
 
 <g
-  class="{isCommitted ? 'committed' : 'waiting'} {entry.kind}"
-  class:unwritten={!isOnDisk}
-  class:contradicted={isContradicted}
+  class={[isCommitted ? 'committed' : 'waiting', entry.kind, { unwritten: !isOnDisk, contradicted: isContradicted }]}
   style:--term={termColor(entry.term)}
   transform="translate({x})"
   data-term={entry.term}
@@ -44,13 +42,13 @@
   {:else}
     <rect {width} {height} rx={Math.min(6, height / 4)} />
   {/if}
-  <text class="term" x={width / 2} y={height / 2 + (hasWord ? -1.5 : termSize * 0.36)} font-size={termSize}
-    >{String(entry.term).slice(-3)}</text
-  >
+  <text class="term" x={width / 2} y={height / 2 + (hasWord ? -1.5 : termSize * 0.36)} font-size={termSize}>
+    {String(entry.term).slice(-3)}
+  </text>
   {#if hasWord}
-    <text x={width / 2} y={height / 2 + Math.min(wordSize, height / 2 - 2.5)} font-size={wordSize}
-      >{truncateToWidth(word, width + 2, wordSize)}</text
-    >
+    <text x={width / 2} y={height / 2 + Math.min(wordSize, height / 2 - 2.5)} font-size={wordSize}>
+      {truncateToWidth(word, width + 2, wordSize)}
+    </text>
   {/if}
 </g>
 

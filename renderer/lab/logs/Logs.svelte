@@ -108,7 +108,7 @@
   style:--rows={Math.min(rows.length, 9)}
   style:--least="{rulerHeight + lowestRow * rows.length + 1}px"
 >
-  <header class:visually-hidden={isBare && latestOrigin === first}>
+  <header class={{ 'visually-hidden': isBare && latestOrigin === first }}>
     <h2>{words.title}</h2>
     <span>{isBare ? '' : words.hint}</span>
     {#if origin > first}
@@ -160,7 +160,7 @@
         {const summary = $derived(words.summary(i18n.list(names), lastIndex, commitIndex))}
         {const middle = $derived(boxHeight / 2 + 4.5)}
         <g
-          class:off={power === 'off'}
+          class={{ off: power === 'off' }}
           transform="translate(0 {Math.round(rulerHeight + rowHeight * position)})"
           role="img"
           aria-label={value === undefined ? summary : `${summary} ${words[valueKind]}: ${value}`}
@@ -190,7 +190,7 @@
           {#if applied !== undefined && valueWidth > 0}
             {const size = $derived(fontSizeToFit(value ?? '–', valueWidth - 14, 9, 12.5))}
             {const pill = $derived(Math.min(24, boxHeight))}
-            <g class="value" class:empty={value === undefined} transform="translate({width - valueWidth + 6})">
+            <g class={['value', { empty: value === undefined }]} transform="translate({width - valueWidth + 6})">
               {#key value}<rect y={(boxHeight - pill) / 2} width={valueWidth - 6} height={pill} rx={pill / 2} />{/key}
               <text x={(valueWidth - 6) / 2} y={middle - 0.5} style:font-size="{size}px" data-testid="lab-value">
                 {truncateToWidth(value ?? '–', valueWidth - 9, size)}

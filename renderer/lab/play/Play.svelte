@@ -119,20 +119,22 @@
       <header>
         <h1>{words.title} <code title={play.command}>{play.command}</code></h1>
         {#if isByHand}{#if hasFailedRun}
-            <button type="button" class="button" data-testid="play-failed" onclick={() => void openFailedRun()}
-              ><Icon name="warning" size={16} />{words.openFailed}</button
-            >
+            <button type="button" class="button" data-testid="play-failed" onclick={() => void openFailedRun()}>
+              <Icon name="warning" size={16} />{words.openFailed}
+            </button>
           {/if}
-          <button type="button" class="button" data-testid="play-new" onclick={() => (dialog = 'new')}
-            >{words.newRun.item}</button
-          >
+          <button type="button" class="button" data-testid="play-new" onclick={() => (dialog = 'new')}>
+            {words.newRun.item}
+          </button>
           <button
             type="button"
             class="button"
             disabled={!play.canUndo}
             data-testid="play-undo"
-            onclick={() => play.undo()}>{words.undo}</button
-          >{/if}
+            onclick={() => play.undo()}
+          >
+            {words.undo}
+          </button>{/if}
         <button
           type="button"
           class="button soft"
@@ -140,8 +142,9 @@
           disabled={play.isReplaying}
           data-testid="play-replay"
           onclick={() => shown.replay()}
-          ><Icon name="again" size={16} />{play.isReplaying ? words.replaying : words.replay}</button
         >
+          <Icon name="again" size={16} />{play.isReplaying ? words.replaying : words.replay}
+        </button>
         <Segments
           label={t.views}
           choices={[
@@ -154,7 +157,7 @@
         />
         {@render children()}
       </header>
-      <div class="side" class:over={play.isOver}>
+      <div class={['side', { over: play.isOver }]}>
         {#if isByHand}
           <PlayRemark {play} />
           <PlayMessages {play} />
@@ -169,31 +172,36 @@
           pageOf={isByHand ? (target: FaultTarget) => playPage(target, play, t) : undefined}
         >
           {#if isByHand && play.isPast && !play.player.isPlaying}
-            <button type="button" class="button soft" data-testid="lab-continue" onclick={() => play.continueFromHere()}
-              >{t.continue}</button
+            <button
+              type="button"
+              class="button soft"
+              data-testid="lab-continue"
+              onclick={() => play.continueFromHere()}
             >
+              {t.continue}
+            </button>
           {/if}
           {#snippet menuItems()}
             {#each commands.filter(({ isInMenu }) => isInMenu) as { id, icon, label, keys, run } (id)}
-              <button type="button" role="menuitem" data-testid="lab-{id}" onclick={run}
-                ><Icon name={icon} />{label}<kbd>{keys[0]?.toUpperCase()}</kbd></button
-              >
+              <button type="button" role="menuitem" data-testid="lab-{id}" onclick={run}>
+                <Icon name={icon} />{label}<kbd>{keys[0]?.toUpperCase()}</kbd>
+              </button>
             {/each}
             <hr />
-            <button type="button" role="menuitem" data-testid="copy-moment" onclick={() => void copyLink()}
-              ><Icon name="copy" />{t.checked.copy}</button
-            >
-            <button type="button" role="menuitem" data-testid="play-save" onclick={saveFile}
-              ><Icon name="export" />{words.save}</button
-            >
+            <button type="button" role="menuitem" data-testid="copy-moment" onclick={() => void copyLink()}>
+              <Icon name="copy" />{t.checked.copy}
+            </button>
+            <button type="button" role="menuitem" data-testid="play-save" onclick={saveFile}>
+              <Icon name="export" />{words.save}
+            </button>
             {#if isByHand}
-              <button type="button" role="menuitem" data-testid="open-moment" onclick={() => (dialog = 'open')}
-                ><Icon name="link" />{words.open.item}</button
-              >
+              <button type="button" role="menuitem" data-testid="open-moment" onclick={() => (dialog = 'open')}>
+                <Icon name="link" />{words.open.item}
+              </button>
             {/if}
-            <button type="button" role="menuitem" data-testid="lab-keys" onclick={() => (dialog = 'keys')}
-              ><Icon name="info" />{t.menu.keys}<kbd>?</kbd></button
-            >
+            <button type="button" role="menuitem" data-testid="lab-keys" onclick={() => (dialog = 'keys')}>
+              <Icon name="info" />{t.menu.keys}<kbd>?</kbd>
+            </button>
           {/snippet}
         </RunStage>
       </div>

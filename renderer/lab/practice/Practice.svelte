@@ -131,12 +131,12 @@
 <svelte:window onkeydown={(event: KeyboardEvent) => handleKey(event, commands, () => (dialog = 'keys'))} />
 
 {#snippet openAndKeys()}
-  <button type="button" role="menuitem" data-testid="open-moment" onclick={() => (dialog = 'open-moment')}
-    ><Icon name="link" />{t.menu.openMoment}</button
-  >
-  <button type="button" role="menuitem" data-testid="lab-keys" onclick={() => (dialog = 'keys')}
-    ><Icon name="info" />{t.menu.keys}<kbd>?</kbd></button
-  >
+  <button type="button" role="menuitem" data-testid="open-moment" onclick={() => (dialog = 'open-moment')}>
+    <Icon name="link" />{t.menu.openMoment}
+  </button>
+  <button type="button" role="menuitem" data-testid="lab-keys" onclick={() => (dialog = 'keys')}>
+    <Icon name="info" />{t.menu.keys}<kbd>?</kbd>
+  </button>
 {/snippet}
 
 {#snippet requestedButtons()}
@@ -145,34 +145,31 @@
       type="button"
       class="button {practice.isWaiting ? 'primary' : 'soft'}"
       data-testid="requested-{id}"
-      onclick={run}>{label}</button
+      onclick={run}
     >
+      {label}
+    </button>
   {/each}
 {/snippet}
 
 <main data-testid="practice" ontogglecapture={menuToggled}>
-  <Scaled width={1200} height={memberCount <= 5 ? 720 : 770}
-    ><div class="page" class:checked={player !== null}>
+  <Scaled width={1200} height={memberCount <= 5 ? 720 : 770}>
+    <div class={['page', { checked: player !== null }]}>
       {#if !isHeaderBelow}{@render children()}{/if}
       {#if player !== null}
         <div class="course"><RunSteps {player} onclose={() => (practice.openedRun = null)} /></div>
         <div class="pictures">
           <RunStage {player}>
             {#snippet menuItems()}
-              <button type="button" role="menuitem" data-testid="copy-moment" onclick={() => void copyMoment()}
-                ><Icon name="copy" />{t.checked.copy}</button
-              >
+              <button type="button" role="menuitem" data-testid="copy-moment" onclick={() => void copyMoment()}>
+                <Icon name="copy" />{t.checked.copy}
+              </button>
               {@render openAndKeys()}
             {/snippet}
           </RunStage>
         </div>
       {:else if practice.openedRun === null}
-        <div
-          class="course"
-          class:open={showsLessons}
-          class:lesson={practice.task !== null}
-          onclickcapture={foldLessons}
-        >
+        <div class={['course', { open: showsLessons, lesson: practice.task !== null }]} onclickcapture={foldLessons}>
           <div class="corner">
             <!-- The playback controls are below the first screen, and only lessons have their own way to continue. -->
             {#if practice.task === null && view !== null && !practice.isPlaying}
@@ -181,8 +178,10 @@
                 class="button primary square"
                 aria-label={t.start}
                 data-testid="lab-resume"
-                onclick={() => practice.play()}><Icon name="play" /></button
+                onclick={() => practice.play()}
               >
+                <Icon name="play" />
+              </button>
             {/if}
             <button
               type="button"
@@ -190,13 +189,14 @@
               aria-expanded={showsLessons}
               data-testid="lessons-button"
               onclick={() => (showsLessons = !showsLessons)}
-              ><Icon name="list" size={16} />{i18n.messages.stage.lessons}</button
             >
+              <Icon name="list" size={16} />{i18n.messages.stage.lessons}
+            </button>
           </div>
           <Course {practice} oncopy={() => void copyMoment()} />
         </div>
         {#if view !== null}
-          <div class="pictures" class:compact bind:offsetWidth={stageWidth} {@attach returnToRing}>
+          <div class={['pictures', { compact }]} bind:offsetWidth={stageWidth} {@attach returnToRing}>
             <Stage
               {view}
               {t}
@@ -221,9 +221,9 @@
                   </button>
                 {/each}
                 <hr />
-                <button type="button" role="menuitem" data-testid="copy-moment" onclick={() => void copyMoment()}
-                  ><Icon name="copy" />{t.menu.copyMoment}</button
-                >
+                <button type="button" role="menuitem" data-testid="copy-moment" onclick={() => void copyMoment()}>
+                  <Icon name="copy" />{t.menu.copyMoment}
+                </button>
                 {@render openAndKeys()}
               {/snippet}
               {#snippet time()}
@@ -237,8 +237,10 @@
                       type="button"
                       class="button soft"
                       data-testid="lab-continue"
-                      onclick={() => practice.continueFromHere()}>{t.continue}</button
+                      onclick={() => practice.continueFromHere()}
                     >
+                      {t.continue}
+                    </button>
                   {/if}
                   {#if compact === undefined}{@render requestedButtons()}{/if}
                   {#snippet end()}<Safety {view} />{/snippet}
@@ -260,8 +262,8 @@
           {/if}
         {/if}
       {/if}
-    </div></Scaled
-  >
+    </div>
+  </Scaled>
 </main>
 
 {#if dialog === 'keys'}

@@ -26,8 +26,7 @@
 <button
   bind:this={button}
   type="button"
-  class="button quiet"
-  class:broken={isBroken}
+  class={['button quiet', { broken: isBroken }]}
   title={t.hint}
   popovertarget={id}
   data-testid="safety"
@@ -39,7 +38,7 @@
   <ul>
     {#each guarantees as guarantee (guarantee)}
       {const harm = $derived(harms.find(({ kind }) => brokenGuarantees[kind] === guarantee))}
-      <li class:broken={harm !== undefined}>
+      <li class={{ broken: harm !== undefined }}>
         <Icon name={harm === undefined ? 'check' : 'close'} size={16} />
         <span>
           {t[guarantee]}{#if harm !== undefined}<br />{violationSentence(harm, i18n.messages.lab)}{/if}

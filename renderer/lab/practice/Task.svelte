@@ -52,11 +52,15 @@
 </script>
 
 <div
-  class="task"
-  class:begun={current.ticked > 0 || isStuck}
-  class:followed={current.isFollowed}
-  class:stuck={isStuck}
-  class:undecided={current.answer === null}
+  class={[
+    'task',
+    {
+      begun: current.ticked > 0 || isStuck,
+      followed: current.isFollowed,
+      stuck: isStuck,
+      undecided: current.answer === null,
+    },
+  ]}
 >
   <div class="setting">
     <p class="note" data-testid="lesson-core">
@@ -72,9 +76,9 @@
   {#if current.isBorrowed}
     <p class="warning" data-testid="lesson-borrowed">
       {t.borrowed}
-      <button type="button" class="link" data-testid="lesson-own" onclick={() => practice.begin(current.lesson)}
-        >{t.doItMyself}</button
-      >
+      <button type="button" class="link" data-testid="lesson-own" onclick={() => practice.begin(current.lesson)}>
+        {t.doItMyself}
+      </button>
     </p>
   {/if}
   <p class="text" data-testid="lesson-text">{current.isWaiting ? words?.waiting : words?.text}</p>
@@ -91,12 +95,12 @@
   {#if statements.length > 0}<p class="caption">{t.watch}</p>{/if}
   <ul aria-live="polite">
     {#each statements as statement, number (statement.id)}
-      <li class:current={isCurrent(number)} data-testid="lesson-statement">
+      <li class={{ current: isCurrent(number) }} data-testid="lesson-statement">
         <Tick state={number < current.ticked ? 'yes' : number === current.ticked ? 'next' : 'open'} />
-        <span
-          >{words?.statements[statement.id]}
-          {#if number < current.ticked}<span class="visually-hidden">({t.passed})</span>{/if}</span
-        >
+        <span>
+          {words?.statements[statement.id]}
+          {#if number < current.ticked}<span class="visually-hidden">({t.passed})</span>{/if}
+        </span>
       </li>
     {/each}
   </ul>
@@ -104,26 +108,28 @@
 </div>
 <div class="actions">
   {#if isDone || (isPausedAtTick && !isStuck)}
-    <button type="button" class="button primary onward" data-testid="lesson-next" onclick={next}
-      >{isDone && isLast ? (position === lessons.length - 1 ? t.play : t.nextLesson) : t.next}</button
-    >
+    <button type="button" class="button primary onward" data-testid="lesson-next" onclick={next}>
+      {isDone && isLast ? (position === lessons.length - 1 ? t.play : t.nextLesson) : t.next}
+    </button>
   {:else if position === 0 && !practice.isPlaying && practice.endMs === 0}
-    <button type="button" class="button primary onward" data-testid="lesson-start" onclick={() => practice.play()}
-      >{t.startLesson}</button
-    >
+    <button type="button" class="button primary onward" data-testid="lesson-start" onclick={() => practice.play()}>
+      {t.startLesson}
+    </button>
   {:else if (current.isSolving || current.isFollowed) && practice.isPlaying}
     <p class="now-watch">{t.nowWatch}</p>
   {:else}
-    <button type="button" class="button soft" data-testid="lesson-solve" onclick={unlessDoubleClick(solve)}
-      >{current.isWaiting ? t.chooseForMe : words?.solve}</button
-    >
+    <button type="button" class="button soft" data-testid="lesson-solve" onclick={unlessDoubleClick(solve)}>
+      {current.isWaiting ? t.chooseForMe : words?.solve}
+    </button>
     {#if isStuck}
       <button
         type="button"
         class="button primary onward"
         data-testid="lesson-restart"
-        onclick={unlessDoubleClick(() => practice.restartTask())}>{t.restartTask}</button
+        onclick={unlessDoubleClick(() => practice.restartTask())}
       >
+        {t.restartTask}
+      </button>
     {/if}
   {/if}
 </div>

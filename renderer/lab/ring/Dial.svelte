@@ -32,11 +32,11 @@
 
 {#snippet arcs({ count, voters }: VoterCount, radius: number)}
   {#each { length: voters }, position}
-    <path class:counted={position < count} class:thin={old !== null || voters > 20} d={arc(position, voters, radius)} />
+    <path class={{ counted: position < count, thin: old !== null || voters > 20 }} d={arc(position, voters, radius)} />
   {/each}
 {/snippet}
 
-<g class={tally.type} class:small={isSmall} transform="scale({scale})">
+<g class={[tally.type, { small: isSmall }]} transform="scale({scale})">
   <circle r={old === null ? 46 : 54} />
   {#if old === null}
     {@render arcs(share, 45)}
@@ -45,12 +45,12 @@
   {:else}
     {@render arcs(share, 52)}
     {@render arcs(old, 45)}
-    <text class="joint" class:short={!hasMajority(old)} y={isSmall ? -4 : -13} data-testid="lab-dial"
-      >{`${words.old} ${old.count}/${old.voters} `}</text
-    >
-    <text class="joint" class:short={!hasMajority(share)} y={isSmall ? 17 : 2} data-testid="lab-dial"
-      >{`${words.new} ${share.count}/${share.voters} `}</text
-    >
+    <text class={['joint', { short: !hasMajority(old) }]} y={isSmall ? -4 : -13} data-testid="lab-dial">
+      {`${words.old} ${old.count}/${old.voters} `}
+    </text>
+    <text class={['joint', { short: !hasMajority(share) }]} y={isSmall ? 17 : 2} data-testid="lab-dial">
+      {`${words.new} ${share.count}/${share.voters} `}
+    </text>
     {#each lines as line, row (row)}<text y={15 + 11.5 * row}>{line}</text>{/each}
   {/if}
 </g>

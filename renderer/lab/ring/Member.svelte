@@ -55,10 +55,7 @@
 </script>
 
 <g
-  class="member {role}"
-  class:selected={isSelected}
-  class:voted={ballot?.isGranted}
-  class:small={label.type === 'spoke'}
+  class={['member', role, { selected: isSelected, voted: ballot?.isGranted, small: label.type === 'spoke' }]}
   transform="translate({seat.x} {seat.y})"
   role="button"
   tabindex="0"
@@ -88,12 +85,13 @@
   {#if label.type === 'spoke'}
     <title>{isolate(name)}: {way === undefined ? roleName : `${roleName} · ${way}`}</title>
     <text
-      class="name"
-      class:left={label.isLeft}
+      class={['name', { left: label.isLeft }]}
       transform="rotate({label.turn})"
       x={(label.isLeft ? -1 : 1) * (radius + 6)}
-      y="4.5">{truncateToWidth(name, label.width, 12.5)}</text
+      y="4.5"
     >
+      {truncateToWidth(name, label.width, 12.5)}
+    </text>
     {#if role === 'leader'}<path class="star" d={star} transform="scale({radius / 10})" />{/if}
   {:else}
     {#if label.type === 'role'}
@@ -105,9 +103,9 @@
       <text class="role" x={label.x} y={label.y + 26}>{roleName}</text>
     {/if}
     {#if way !== undefined}
-      <text class="role" x={label.x} y={label.y + 39} data-testid="lab-way"
-        >{` ${truncateToWidth(way, label.width, 11.5)}`}</text
-      >
+      <text class="role" x={label.x} y={label.y + 39} data-testid="lab-way">
+        {` ${truncateToWidth(way, label.width, 11.5)}`}
+      </text>
     {/if}
     {#if member.term > 0}
       <text class="term" y="12" style:font-size="{Math.min(11, radius * 0.44)}px">{` ${t.term(member.term)}`}</text>
@@ -134,9 +132,9 @@
       </g>
     {/if}
     {#if request !== undefined}
-      <g class="client {request}" transform="translate({-corner - 8} {corner + 3})"
-        ><circle r="10" /><path d={person} /></g
-      >
+      <g class="client {request}" transform="translate({-corner - 8} {corner + 3})">
+        <circle r="10" /><path d={person} />
+      </g>
     {/if}
     {#if member.disk !== 'normal'}
       <g class="disk" transform="translate({-corner} {-corner})">

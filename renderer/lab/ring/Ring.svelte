@@ -102,8 +102,7 @@
 </script>
 
 <div
-  class:passive={!hasFaults}
-  class:crowd={isCrowd}
+  class={{ passive: !hasFaults, crowd: isCrowd }}
   bind:clientWidth={width}
   bind:clientHeight={height}
   onclickcapture={selectMessage}
@@ -112,11 +111,15 @@
     {#each pairs as { a, b, path, isUsed, cuts, isPoor } (`${a} ${b}`)}
       {const select = $derived((event: MouseEvent | KeyboardEvent) => onselect({ type: 'link', a, b }, event))}
       <g
-        class="link"
-        class:used={isUsed}
-        class:poor={isPoor}
-        class:cut={cuts.length > 0}
-        class:selected={selected?.type === 'link' && selected.a === a && selected.b === b}
+        class={[
+          'link',
+          {
+            used: isUsed,
+            poor: isPoor,
+            cut: cuts.length > 0,
+            selected: selected?.type === 'link' && selected.a === a && selected.b === b,
+          },
+        ]}
         role="button"
         tabindex="-1"
         aria-hidden={!hasFaults}

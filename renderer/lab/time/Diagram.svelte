@@ -80,10 +80,10 @@
   const describe = ({ kind, from, to }: PastMessage): string => t.message(t.kind[kind], nameOf(from, t), nameOf(to, t));
 </script>
 
-<div bind:clientWidth={width} bind:clientHeight={height} class:crowd={isCrowd} data-testid="lab-diagram">
+<div bind:clientWidth={width} bind:clientHeight={height} class={{ crowd: isCrowd }} data-testid="lab-diagram">
   <svg aria-hidden="true">
     {#each lanes as { member, y, isNamed } (member)}
-      <path class="lane" class:thin={!isNamed} d="M{left} {y}H{right}" data-testid="lab-lane" />
+      <path class={['lane', { thin: !isNamed }]} d="M{left} {y}H{right}" data-testid="lab-lane" />
     {/each}
     {#if isCrowd}
       <text y={(bottom + Math.min(...lanes.filter(({ isNamed }) => !isNamed).map(({ y }) => y))) / 2}>

@@ -79,7 +79,7 @@
       {/if}
     {/each}
     {#each labels as name, member (member)}
-      <text y={yOf(member) + 4} class:small={members > 6}>{shortenName(name)}</text>
+      <text y={yOf(member) + 4} class={{ small: members > 6 }}>{shortenName(name)}</text>
       <path class="follower" d="M{left + 2} {yOf(member)}H{Math.max(left + 2, endX - 2)}" />
     {/each}
     {#each bars as { member, state, fromMs, toMs }, position (position)}

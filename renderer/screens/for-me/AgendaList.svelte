@@ -42,7 +42,7 @@
 {/snippet}
 
 {#if list.total > 0}
-  <section class:folded={isFolded} data-testid={testId}>
+  <section class={{ folded: isFolded }} data-testid={testId}>
     <h2>
       {#if isFolded}
         <button
@@ -51,8 +51,9 @@
           aria-expanded={isOpen}
           data-testid="unfold"
           onclick={() => (openFolds[testId] = !isOpen)}
-          ><Icon name={isOpen ? 'down' : 'turn'} size={16} /><span>{@render heading()}</span></button
         >
+          <Icon name={isOpen ? 'down' : 'turn'} size={16} /><span>{@render heading()}</span>
+        </button>
       {:else}
         {@render heading()}
       {/if}
@@ -64,9 +65,9 @@
         {/each}
       </ul>
       {#if hidden > 0}
-        <button type="button" class="button quiet" onclick={onmore}
-          >{i18n.messages.forMe.more(i18n.number(hidden))}</button
-        >
+        <button type="button" class="button quiet" onclick={onmore}>
+          {i18n.messages.forMe.more(i18n.number(hidden))}
+        </button>
       {/if}
       {@render children?.()}
     {/if}

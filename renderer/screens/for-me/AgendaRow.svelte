@@ -60,7 +60,7 @@
     </small>
     {#if dayEndMs !== null}
       {const isOverdue = $derived(i18n.isPastDay(dayEndMs))}
-      <time datetime={due} class:overdue={isOverdue}>
+      <time datetime={due} class={{ overdue: isOverdue }}>
         {i18n.date(dayEndMs)}{isOverdue ? ` · ${t.forMe.overdue}` : ''}
       </time>
     {/if}

@@ -24,13 +24,13 @@
 </script>
 
 {#snippet words()}
-  <span dir="auto" class:new={isNew}
-    >{#if isNew}<i class="dot" role="img" aria-label={i18n.messages.forMe.isNew}></i>{/if}{text}</span
-  >
+  <span dir="auto" class={{ new: isNew }}>
+    {#if isNew}<i class="dot" role="img" aria-label={i18n.messages.forMe.isNew}></i>{/if}{text}
+  </span>
   {@render details()}
 {/snippet}
 
-<li class:nested={isNested} data-testid={testId} data-new={isNew} {...attributes}>
+<li class={{ nested: isNested }} data-testid={testId} data-new={isNew} {...attributes}>
   {@render children()}
   {#if onopen === null}
     <div class="words">{@render words()}</div>

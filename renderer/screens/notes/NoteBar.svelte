@@ -52,7 +52,7 @@
   }
 </script>
 
-<div class="bar" class:narrow={isNarrow}>
+<div class={['bar', { narrow: isNarrow }]}>
   {#if leadsBack || (leadsForward && fitsForward)}
     <div class="trail">
       <CommandButton id="back" disabled={!leadsBack} data-testid="go-back" />

@@ -61,7 +61,7 @@
   }
 </script>
 
-<div class="text" class:narrow={isNarrow} bind:this={parent}>
+<div class={['text', { narrow: isNarrow }]} bind:this={parent}>
   <div class="heading" bind:this={heading}>
     <NoteTitle {note} {title} disabled={editing.isDeleted} ondone={continueInText} />
   </div>

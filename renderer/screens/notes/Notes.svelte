@@ -30,7 +30,7 @@
     </section>
   {/if}
   <!-- While the notes are reloading, the editor is hidden but keeps any typed text. -->
-  <div class="open" class:hidden={isReloading} inert={isReloading}>
+  <div class={['open', { hidden: isReloading }]} inert={isReloading}>
     {#if selected !== null}
       <NotePanes />
     {:else if app.notes.notes?.length === 0}

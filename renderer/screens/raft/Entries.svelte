@@ -25,7 +25,7 @@
     <ol tabindex="0" aria-label={t.live.entries}>
       {#each [...member.log].reverse() as entry (entry.index)}
         {const line = $derived(lineOf(entry))}
-        <li class:waiting={entry.index > member.commitIndex} data-testid="log-row">
+        <li class={{ waiting: entry.index > member.commitIndex }} data-testid="log-row">
           <code>{entry.index}</code>
           <span title={line && logTooltip(t, line)}>{entry.text}</span>
           <small>{line?.by?.name}</small>

@@ -34,8 +34,10 @@
       class="button quiet square"
       aria-label={i18n.messages.app.back}
       data-testid="back"
-      onclick={back}><Icon name="back" /></button
+      onclick={back}
     >
+      <Icon name="back" />
+    </button>
   {/if}
   {#if hasOneView}
     <h1>{recording ?? t.practice}</h1>
@@ -56,13 +58,12 @@
   {#if app.navigation.screen === 'practice' && recording === undefined}
     <button
       type="button"
-      class="button"
-      class:quiet={!isShared}
-      class:soft={isShared}
+      class={['button', { quiet: !isShared, soft: isShared }]}
       data-testid="share-lab"
       onclick={() => app.shares.share({ type: 'lab' })}
-      ><Icon name="phone" />{isShared ? sharing.shared : sharing.shareLab}</button
     >
+      <Icon name="phone" />{isShared ? sharing.shared : sharing.shareLab}
+    </button>
   {/if}
   <WordsSwitch onchoose={(words: Settings['words']) => void app.settings.change({ words })} />
   {@render children?.()}

@@ -67,15 +67,15 @@
     <LabBar>
       <button
         type="button"
-        class="button square"
-        class:quiet={!isPresenting}
-        class:soft={isPresenting}
+        class={['button square', { quiet: !isPresenting, soft: isPresenting }]}
         aria-label={t.live.present}
         aria-pressed={isPresenting}
         title={t.live.present}
         data-testid="live-present"
-        onclick={() => (app.projector.isChosen = !isPresenting)}><Icon name="projector" /></button
+        onclick={() => (app.projector.isChosen = !isPresenting)}
       >
+        <Icon name="projector" />
+      </button>
     </LabBar>
   {/snippet}
   {#snippet stage()}

@@ -28,7 +28,7 @@
 <main data-testid={testId}>
   {@render bar()}
   <div class="scrolling">
-    <div class="stage" class:empty={playback === null} style:--least="{height}px">
+    <div class={['stage', { empty: playback === null }]} style:--least="{height}px">
       {#if playback === null}{@render stage()}{:else}<Scaled width={1000} {height}>{@render stage()}</Scaled>{/if}
     </div>
     {@render children?.()}

@@ -25,8 +25,7 @@
 
 <button
   type="button"
-  class="button quiet"
-  class:unplugged={untilMs !== null}
+  class={['button quiet', { unplugged: untilMs !== null }]}
   aria-disabled={untilMs !== null}
   data-testid="unplug"
   onclick={unplug}

@@ -23,9 +23,7 @@
 
 <button
   type="button"
-  class="button"
-  class:quiet={iconOnly}
-  class:primary={isPrimary}
+  class={['button', { quiet: iconOnly, primary: isPrimary }]}
   aria-label={copied ? t.app.copied : label}
   title={label}
   onclick={copy}

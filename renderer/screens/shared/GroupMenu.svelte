@@ -41,7 +41,7 @@
   </button>
 {/snippet}
 
-<div class="groups" class:marked={needsPerson} data-testid="groups" data-needs-person={needsPerson}>
+<div class={['groups', { marked: needsPerson }]} data-testid="groups" data-needs-person={needsPerson}>
   <Menu
     label={needsPerson ? words.menuNeedsYou : words.menu}
     icon="down"

@@ -55,13 +55,15 @@
           type="button"
           class="button"
           data-testid="another-share"
-          onclick={() => (shares.page = { type: 'new', scope: link.scope })}>{t.sharing.another}</button
+          onclick={() => (shares.page = { type: 'new', scope: link.scope })}
         >
+          {t.sharing.another}
+        </button>
       {/if}
       {#if url !== undefined}
-        <button type="button" class="button" data-testid="project-share" onclick={() => (isProjected = true)}
-          ><Icon name="projector" size={16} />{t.sharing.enlarge}</button
-        >
+        <button type="button" class="button" data-testid="project-share" onclick={() => (isProjected = true)}>
+          <Icon name="projector" size={16} />{t.sharing.enlarge}
+        </button>
       {/if}
     </div>
     {#if link.scope.type !== 'lab'}<Visitors {link} />{/if}
@@ -102,15 +104,18 @@
     class="button danger"
     disabled={ending.busy}
     data-testid="end-share"
-    onclick={() => void ending.run(() => shares.end(link))}>{t.sharing.end}</button
+    onclick={() => void ending.run(() => shares.end(link))}
   >
+    {t.sharing.end}
+  </button>
   <button
     type="button"
-    class="button"
-    class:primary={url === undefined}
+    class={['button', { primary: url === undefined }]}
     data-testid="close-button"
-    onclick={closeDialog}>{t.app.close}</button
+    onclick={closeDialog}
   >
+    {t.app.close}
+  </button>
 </div>
 
 <style>

@@ -27,7 +27,7 @@
   onclick={() => app.navigation.show('laptops')}
 >
   <svg width="18" height="18" viewBox="0 0 18 18" aria-hidden="true" focusable="false">
-    {#each dots as [x, y], at (at)}<circle cx={x} cy={y} r="2.6" class:faint={at >= lit} />{/each}
+    {#each dots as [x, y], at (at)}<circle cx={x} cy={y} r="2.6" class={{ faint: at >= lit }} />{/each}
   </svg>
   <span class="one-line">
     {app.groups.isPrivate

@@ -19,7 +19,7 @@
   }
 </script>
 
-<div class:filtering={scope !== undefined} bind:this={bar}>
+<div class={{ filtering: scope !== undefined }} bind:this={bar}>
   {#if scope !== undefined}
     <button type="button" class="button scope" title={t.organizing.showAll} data-testid="list-filter" onclick={clear}>
       {#if scope.type === 'search'}

@@ -10,9 +10,14 @@
 </script>
 
 {#if count > 0}
-  <span role="img" aria-label={i18n.messages.forMe.newLines(count)} class:on-icon={isOnIcon} data-testid="new-count"
-    >{count > 99 ? '99+' : count}</span
+  <span
+    role="img"
+    aria-label={i18n.messages.forMe.newLines(count)}
+    class={{ 'on-icon': isOnIcon }}
+    data-testid="new-count"
   >
+    {count > 99 ? '99+' : count}
+  </span>
 {/if}
 
 <style>

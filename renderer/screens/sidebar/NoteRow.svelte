@@ -37,10 +37,12 @@
   aria-current={isOpen && line.note === app.notes.selected ? 'page' : undefined}
   data-testid="note-item"
   data-note={line.note}
-  class:is-open={isOpen}
-  class:has-menu={hasMenu}
-  class:is-hit={Boolean(hit?.match)}
-  class:is-shared={links.length > 0 || waits}
+  class={{
+    'is-open': isOpen,
+    'has-menu': hasMenu,
+    'is-hit': Boolean(hit?.match),
+    'is-shared': links.length > 0 || waits,
+  }}
   {...attributes}
 >
   <strong dir="auto">

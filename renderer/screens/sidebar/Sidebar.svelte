@@ -40,10 +40,12 @@
 
 <nav
   id="sidebar"
-  class:hidden={!app.sidebar.isShown}
-  class:waiting={cluster === null}
-  class:covering={app.sidebar.isNarrow}
-  class:columns={hasColumns}
+  class={{
+    hidden: !app.sidebar.isShown,
+    waiting: cluster === null,
+    covering: app.sidebar.isNarrow,
+    columns: hasColumns,
+  }}
   style:width={app.sidebar.isNarrow ? undefined : `${app.sidebar.width}px`}
   {@attach closeAfterChoice}
   aria-label={t.app.navigation}
@@ -87,8 +89,10 @@
       class="button quiet for-me"
       aria-current={current('for-me')}
       data-testid="nav-for-me"
-      onclick={forMe.run}><Icon name="mention" />{forMe.label}<NewCount /></button
+      onclick={forMe.run}
     >
+      <Icon name="mention" />{forMe.label}<NewCount />
+    </button>
     <CommandButton id="sidebar" data-testid="hide-sidebar" />
   </div>
   <div class="tags">

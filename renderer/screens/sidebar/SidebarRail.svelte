@@ -10,7 +10,7 @@
   const t = $derived(i18n.messages);
 </script>
 
-<nav id="sidebar-rail" aria-label={t.sidebarRail} class:above={app.sidebar.isNarrow} inert={app.sidebar.isShown}>
+<nav id="sidebar-rail" aria-label={t.sidebarRail} class={{ above: app.sidebar.isNarrow }} inert={app.sidebar.isShown}>
   <CommandButton id="sidebar" data-testid="show-sidebar" />
   {#if app.sidebar.isNarrow}<strong class="one-line">{app.groups.isPrivate ? t.groups.private : groupName}</strong>{/if}
   <CommandButton id="search" />

@@ -206,7 +206,7 @@
         aria-selected={row.id === shownId}
         tabindex={row.id === tabStop ? 0 : -1}
         title={row.branch === null ? undefined : `#${row.branch.name}`}
-        class:is-target={row.id === (dropTarget ?? menu?.branch.tag)}
+        class={{ 'is-target': row.id === (dropTarget ?? menu?.branch.tag) }}
         style:--indent={Math.min(6, Math.max(0, row.level - 2))}
         data-testid="tag-item"
         data-tag={row.branch?.tag}
@@ -227,7 +227,7 @@
       >
         <i class="arrow">
           {#if row.isUnfolded !== undefined}<Icon name={row.isUnfolded ? 'down' : 'turn'} size={14} />{/if}
-        </i><span class="one-line" class:untagged={row.id === untagged} dir="auto">{row.label}</span><small>
+        </i><span class={['one-line', { untagged: row.id === untagged }]} dir="auto">{row.label}</span><small>
           {tags.tree.isComplete ? i18n.number(row.notes) : '…'}
         </small>
       </div>

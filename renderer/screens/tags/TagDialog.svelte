@@ -78,5 +78,5 @@
       {#each suggestions as branch (branch.tag)}<option value={branch.name}></option>{/each}
     </datalist>
   </div>
-  <p id="{id}-hint" class:error={problem !== null} aria-live="polite">{problem ?? form.hint}</p>
+  <p id="{id}-hint" class={{ error: problem !== null }} aria-live="polite">{problem ?? form.hint}</p>
 </ConfirmDialog>

@@ -44,15 +44,13 @@
   <Failure of={action} />
   <div class="actions">
     {#if cancelLabel !== null}
-      <button type="button" class="button" data-testid="cancel-button" onclick={closeDialog}
-        >{cancelLabel ?? t.app.cancel}</button
-      >
+      <button type="button" class="button" data-testid="cancel-button" onclick={closeDialog}>
+        {cancelLabel ?? t.app.cancel}
+      </button>
     {/if}
     <button
       type="button"
-      class="button"
-      class:danger
-      class:primary={!danger}
+      class={['button', { danger, primary: !danger }]}
       disabled={disabled || action.busy}
       data-testid="confirm-button"
       onclick={onconfirm}

@@ -40,6 +40,6 @@
 <svelte:window onkeydown={keydown} />
 
 <dialog bind:this={dialog} aria-labelledby={titleId} {...attributes}>
-  <h2 id={titleId} class:visually-hidden={hidesTitle} aria-live="polite">{title}</h2>
+  <h2 id={titleId} class={{ 'visually-hidden': hidesTitle }} aria-live="polite">{title}</h2>
   {@render children?.()}
 </dialog>

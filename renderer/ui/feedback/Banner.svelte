@@ -17,7 +17,7 @@
   let { title, text = '', isGrave = false, isNews = false, testId, type, children }: Props = $props();
 </script>
 
-<div class="banner" class:grave={isGrave} class:news={isNews} data-testid={testId} data-type={type}>
+<div class={['banner', { grave: isGrave, news: isNews }]} data-testid={testId} data-type={type}>
   <Icon name={isNews ? 'info' : 'warning'} />
   <p><strong>{title}</strong> {text}</p>
   {#if children !== undefined}<div class="choices">{@render children()}</div>{/if}

@@ -59,8 +59,7 @@
 <button
   bind:this={button}
   type="button"
-  class="button quiet"
-  class:square={text === undefined && face === undefined}
+  class={['button quiet', { square: text === undefined && face === undefined }]}
   aria-label={face === undefined ? summary : undefined}
   title={shortcut === null ? summary : `${summary} (${shortcut})`}
   aria-haspopup="menu"
@@ -68,8 +67,9 @@
   popovertarget={id}
   data-testid={testId}
 >
-  {#if face === undefined}<Icon name={icon} />{:else}{@render face()}<span class="visually-hidden">{summary}</span
-    >{/if}{text}
+  {#if face === undefined}<Icon name={icon} />{:else}{@render face()}<span class="visually-hidden">
+      {summary}
+    </span>{/if}{text}
 </button>
 <!-- svelte-ignore a11y_interactive_supports_focus -->
 <div

@@ -20,15 +20,15 @@
 </script>
 
 <span
-  class="face"
-  class:offline
-  class:visitor={isVisitor}
+  class={['face', { offline, visitor: isVisitor }]}
   title={name}
   aria-hidden="true"
   style:--size={`${size}px`}
   style:--person={`var(--p${color + 1})`}
-  data-initials={letters}>{letters === undefined ? initialOf(name) : ''}</span
+  data-initials={letters}
 >
+  {letters === undefined ? initialOf(name) : ''}
+</span>
 
 <style>
   .face {

@@ -31,7 +31,7 @@
   );
 </script>
 
-<span class="faces" class:apart={hasInitials}>
+<span class={['faces', { apart: hasInitials }]}>
   {#each shown as { member, name, color, initials, offline = false } (member)}<Face
       {name}
       {color}
@@ -39,9 +39,9 @@
       {size}
       {offline}
     />{/each}
-  {#if shown.length < total && (shown.length > 0 || people.length === 0)}<span class="more"
-      >+{total - shown.length}</span
-    >{/if}
+  {#if shown.length < total && (shown.length > 0 || people.length === 0)}<span class="more">
+      +{total - shown.length}
+    </span>{/if}
 </span>
 
 <style>

@@ -18,7 +18,7 @@
 </script>
 
 <span class="details">
-  <span class:program={isProgram(fileName)} data-testid="file-state">
+  <span class={{ program: isProgram(fileName) }} data-testid="file-state">
     {[isProgram(fileName) ? t.chips.program(type) : type, saving.busy ? t.app.loadingShort : size]
       .filter((fact) => fact !== '')
       .join(' · ')}
@@ -31,8 +31,10 @@
       disabled={saving.busy}
       data-testid="save-file"
       onmousedown={(event) => event.preventDefault()}
-      onclick={() => void saving.run(onsave)}><Icon name="export" /></button
+      onclick={() => void saving.run(onsave)}
     >
+      <Icon name="export" />
+    </button>
   {/if}
 </span>
 

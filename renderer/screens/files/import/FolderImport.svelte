@@ -106,7 +106,7 @@
       {/if}
     </div>
     <div class="actions">
-      <button type="button" class="button" class:primary={isComplete} onclick={closeDialog}>{t.app.close}</button>
+      <button type="button" class={['button', { primary: isComplete }]} onclick={closeDialog}>{t.app.close}</button>
       {#if !isComplete}
         <button type="button" class="button primary" onclick={() => void run()}>
           {importing.failure === null ? t.files.continue : t.app.tryAgain}

@@ -78,11 +78,11 @@
   </div>
   <div class="actions">
     {#if report?.textDiffers === true || importing.failure === 'no-place-for-review'}
-      <button type="button" class="button" data-testid="review-as-note" onclick={() => app.files.importFrom(source)}
-        >{t.review.asNote}</button
-      >
+      <button type="button" class="button" data-testid="review-as-note" onclick={() => app.files.importFrom(source)}>
+        {t.review.asNote}
+      </button>
     {/if}
-    <button type="button" class="button" class:primary={!importing.busy} onclick={closeDialog}>
+    <button type="button" class={['button', { primary: !importing.busy }]} onclick={closeDialog}>
       {importing.busy ? t.app.cancel : t.app.close}
     </button>
   </div>

@@ -24,7 +24,7 @@
     {const { color = 0, offline = false, initials } = $derived(people.get(member) ?? {})}
     <li title={i18n.isTechnical ? `${isolate(name)} · ${fingerprint}` : name}>
       <Face {name} {color} {initials} {offline} size={22} />
-      <span class:one-line={names.get(member) === name} dir="auto">{names.get(member)}</span>
+      <span class={{ 'one-line': names.get(member) === name }} dir="auto">{names.get(member)}</span>
       {#if offline}<span class="visually-hidden">{t.people.away}</span>{/if}
     </li>
   {/each}

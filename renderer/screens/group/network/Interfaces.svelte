@@ -47,7 +47,7 @@
             <small>{t.noAddress}</small>
           {/each}
           {#if line.multicast !== null}
-            <small class:warn={line.multicast.type === 'failed' || line.multicast.type === 'not-heard'}>
+            <small class={{ warn: line.multicast.type === 'failed' || line.multicast.type === 'not-heard' }}>
               {multicastWords(line.multicast)}
             </small>
           {/if}

@@ -13,11 +13,11 @@
 <div class="route" aria-hidden="true">
   <div class="stop reached"><span><Icon name="laptop" size={24} /></span>{t.thisLaptop}</div>
   <i class={toNetwork}></i>
-  <div class="stop" class:reached={toNetwork === 'works'}>
+  <div class={['stop', { reached: toNetwork === 'works' }]}>
     <span><Icon name="network" size={24} /></span>{t.network}
   </div>
-  <i class={toOthers} class:travelling={toOthers === 'searching'}></i>
-  <div class="stop others" class:reached={toOthers === 'works'}>
+  <i class={[toOthers, { travelling: toOthers === 'searching' }]}></i>
+  <div class={['stop others', { reached: toOthers === 'works' }]}>
     <span><Icon name="cluster" size={24} /></span>{t.others}
   </div>
 </div>

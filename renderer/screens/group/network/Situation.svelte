@@ -51,18 +51,19 @@
   <div class="actions">
     {#if finding?.type === 'newer-peers'}<UpdateOffer colleague={finding.names[0]} />{/if}
     {#if canUseInvite && !usesInvite}
-      <button type="button" class="button primary large" data-testid="use-invite" onclick={() => (usesInvite = true)}
-        >{t.useInvite}</button
-      >
+      <button type="button" class="button primary large" data-testid="use-invite" onclick={() => (usesInvite = true)}>
+        {t.useInvite}
+      </button>
     {/if}
     <button
       type="button"
-      class="button large"
-      class:quiet={canUseInvite}
+      class={['button large', { quiet: canUseInvite }]}
       disabled={isChecking}
       data-testid="check-again"
-      onclick={oncheck}>{t.checkAgain}</button
+      onclick={oncheck}
     >
+      {t.checkAgain}
+    </button>
   </div>
 </section>
 

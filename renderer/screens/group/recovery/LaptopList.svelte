@@ -26,7 +26,7 @@
 
 <!-- A long list scrolls to keep the buttons below it visible, and must then be focusable. -->
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
-<ul class="pane" class:long={isLong} tabindex={isLong ? 0 : undefined} aria-label={label}>
+<ul class={['pane', { long: isLong }]} tabindex={isLong ? 0 : undefined} aria-label={label}>
   {#each isLong ? [...laptops].sort(byName) : laptops as { member, fingerprint, text } (member)}
     {const name = $derived(names.get(member) ?? fingerprint)}
     <li data-testid={testId}>

@@ -24,15 +24,16 @@
   <div class="actions">
     <button
       type="button"
-      class="button large"
-      class:primary={isDone}
+      class={['button large', { primary: isDone }]}
       data-testid="leave-restore"
-      onclick={() => void app.restore.leave()}>{isDone ? words.open : words.later}</button
+      onclick={() => void app.restore.leave()}
     >
+      {isDone ? words.open : words.later}
+    </button>
     {#if toJoin.length > 0}
-      <button type="button" class="link" data-testid="find-out-why" onclick={() => app.navigation.show('network')}
-        >{i18n.messages.welcome.nearby.cannotFind}</button
-      >
+      <button type="button" class="link" data-testid="find-out-why" onclick={() => app.navigation.show('network')}>
+        {i18n.messages.welcome.nearby.cannotFind}
+      </button>
     {/if}
   </div>
 </section>

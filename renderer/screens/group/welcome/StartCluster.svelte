@@ -20,7 +20,7 @@
 
 <details bind:open={isOpen} data-testid="start-group" ontoggle={() => field.focus()}>
   <summary>
-    <span class="button large" class:primary={isMain && !isOpen}><Icon name="plus" />{words.title}</span>
+    <span class={['button large', { primary: isMain && !isOpen }]}><Icon name="plus" />{words.title}</span>
     <span class="hint">{words.term}</span>
   </summary>
   <form class="line" onsubmit={submit}>
@@ -37,8 +37,10 @@
     <button
       class="button primary large"
       disabled={laptopName === '' || start.busy || clusterName.trim() === ''}
-      data-testid="create-button">{start.busy ? words.busy : words.action}</button
+      data-testid="create-button"
     >
+      {start.busy ? words.busy : words.action}
+    </button>
   </form>
   <Failure of={start} />
 </details>

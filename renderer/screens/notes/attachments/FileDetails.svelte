@@ -30,14 +30,16 @@
     title={`${t[action]} (${shortcutName(key)})\n${whereabouts ?? ''}`}
     data-testid="{action}-file"
     onmousedown={(event) => event.preventDefault()}
-    onclick={() => void actOnFile(app, action, name, label)}><Icon name={icon} size={16} /></button
+    onclick={() => void actOnFile(app, action, name, label)}
   >
+    <Icon name={icon} size={16} />
+  </button>
 {/snippet}
 
 <span class="details" title={whereabouts}>
   {#if isProgram(fileName)}<strong data-testid="file-program">{t.program(type)}</strong>{/if}
   <span class="facts-of-file" data-testid="file-state">
-    {#if !isProgram(fileName) && type !== ''}<span class:optional={label === fileName}>{type}</span>{/if}
+    {#if !isProgram(fileName) && type !== ''}<span class={{ optional: label === fileName }}>{type}</span>{/if}
     {#if line !== null}<span class="optional">{i18n.bytes(line.bytes)}</span>{/if}
     {#if line?.here === true}<PictureState {app} {name} />{:else}{line === null ? t.missing : t.arriving}{/if}
   </span>

@@ -25,13 +25,12 @@
 </script>
 
 <Voters label={t.election.voters} voters={step.voters.map(labelOf)} />
-<div class:failed={hasFailed} data-testid="raft-election" data-step={step.type} data-stage={step.stage}>
+<div class={{ failed: hasFailed }} data-testid="raft-election" data-step={step.type} data-stage={step.stage}>
   <strong>{t.election.title}</strong>
   <ol aria-label={t.election.title}>
     {#each electionStages as stage (stage)}
       <li
-        class={stage}
-        class:reached={step.stages.includes(stage)}
+        class={[stage, { reached: step.stages.includes(stage) }]}
         aria-current={stage === step.stage ? 'step' : undefined}
       >
         {t.election.stages[stage]}

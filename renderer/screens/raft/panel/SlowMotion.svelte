@@ -13,9 +13,7 @@
 </script>
 
 <div
-  class="replay"
-  class:on={isOn}
-  class:election={replayed?.type === 'election'}
+  class={['replay', { on: isOn, election: replayed?.type === 'election' }]}
   data-testid="raft-replay"
   data-steps={stepNumber}
 >

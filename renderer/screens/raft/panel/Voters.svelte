@@ -21,7 +21,7 @@
   const t = $derived(i18n.messages.live.panel.slowMotion);
 </script>
 
-<ul class:dots={voters.length > maxNamedVoters} aria-label={label}>
+<ul class={{ dots: voters.length > maxNamedVoters }} aria-label={label}>
   {#each voters as { member, answer, afterMs } (member)}
     {const name = $derived(app.member.distinctNameOf(member))}
     <li

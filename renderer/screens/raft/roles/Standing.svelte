@@ -30,15 +30,17 @@
     <span class="warn">{t.observers.waitsFor(app.member.distinctNameOf(host.member))}</span>
   {:else if lone === null}
     {t.cluster.standing(voters, fullMembers.length - voters, spareVoters(cluster.members), keepsVotes)}
-    <span class:warn={blocker !== null}>{blocker === null ? t.cluster.writable : t.cluster.notWritable[blocker]}</span>
+    <span class={{ warn: blocker !== null }}>
+      {blocker === null ? t.cluster.writable : t.cluster.notWritable[blocker]}
+    </span>
   {:else if lone.self}
     <span class="warn">{t.attendance.decidesHere}</span>
   {:else}
-    <span class="warn"
-      >{lone.connected
+    <span class="warn">
+      {lone.connected
         ? t.attendance.decidesThere(app.member.distinctNameOf(lone.member))
-        : t.attendance.waitsFor(app.member.distinctNameOf(lone.member))}</span
-    >
+        : t.attendance.waitsFor(app.member.distinctNameOf(lone.member))}
+    </span>
   {/if}
 </p>
 {#if observers > 0}
