@@ -1,6 +1,6 @@
 /** Lists the packages in the bundles with their licence texts, for the About page and the vulnerability check. */
 import { globSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { findPackageJSON } from 'node:module';
+import { createRequire, findPackageJSON } from 'node:module';
 import path from 'node:path';
 import type { InlineConfig, Plugin } from 'vite';
 import { z } from 'zod';
@@ -20,7 +20,7 @@ const manifestSchema = z.object({ name: z.string(), version: z.string(), license
 /** The folders of shipped packages that the bundler never sees: the runtime, the word lists, and two that docx embeds. */
 const unbundledPackages = [
   ...['electron', '@cspell/dict-en_us', '@cspell/dict-en-gb-mit'].map((name) => folderOf(name, import.meta.url)),
-  ...['fflate', 'nanoid'].map((name) => folderOf(name, import.meta.resolve('docx'))),
+  ...['fflate', 'nanoid'].map((name) => folderOf(name, createRequire(import.meta.url).resolve('docx'))),
 ];
 /** Notices that are not at the top level of their package. */
 const nestedNotices: Readonly<Record<string, readonly string[]>> = {
