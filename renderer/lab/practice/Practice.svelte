@@ -169,7 +169,11 @@
           </RunStage>
         </div>
       {:else if practice.openedRun === null}
-        <div class={['course', { open: showsLessons, lesson: practice.task !== null }]} onclickcapture={foldLessons}>
+        <div
+          class={['course', { open: showsLessons, lesson: practice.task !== null }]}
+          role="presentation"
+          onclickcapture={foldLessons}
+        >
           <div class="corner">
             <!-- The playback controls are below the first screen, and only lessons have their own way to continue. -->
             {#if practice.task === null && view !== null && !practice.isPlaying}

@@ -103,6 +103,7 @@
 
 <div
   class={{ passive: !hasFaults, crowd: isCrowd }}
+  role="presentation"
   bind:clientWidth={width}
   bind:clientHeight={height}
   onclickcapture={selectMessage}

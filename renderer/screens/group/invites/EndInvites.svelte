@@ -7,6 +7,10 @@
   /** `chosen` holds the audiences whose invites will be revoked. */
   let { invites, chosen = $bindable() }: { invites: readonly InviteLine[]; chosen: Audience[] } = $props();
   const words = $derived(i18n.messages.access);
+
+  function choose(audience: Audience, isChosen: boolean): void {
+    chosen = audiences.filter((each) => (each === audience ? isChosen : chosen.includes(each)));
+  }
 </script>
 
 {#each audiences as audience (audience)}
@@ -16,8 +20,7 @@
       <input
         type="checkbox"
         class="tick-box"
-        value={audience}
-        bind:group={chosen}
+        bind:checked={() => chosen.includes(audience), (isChecked) => choose(audience, isChecked)}
         data-testid="end-{audience}-invites"
       />
       <b>{words.endInvites[audience](count)}</b>
