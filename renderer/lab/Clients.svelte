@@ -13,9 +13,9 @@
 <ul>
   {#each shownRequests(requests) as request (request.id)}
     <li class="client {request.state}" data-testid="lab-request" data-state={request.state}>
-      <Icon name={icons[request.state]} size={15} /><span
-        >{i18n.messages.stage.clientAt(nameOf(request.member, t))}{requestSentence(request, t)}</span
-      >
+      <Icon name={icons[request.state]} size={15} /><span>
+        {i18n.messages.stage.clientAt(nameOf(request.member, t))}{requestSentence(request, t)}
+      </span>
     </li>
   {/each}
 </ul>

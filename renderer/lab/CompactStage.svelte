@@ -35,8 +35,10 @@
       aria-label={label}
       title={label}
       data-testid="lab-show-controls"
-      onclick={() => below.scrollIntoView({ block: 'start' })}><Icon name="down" /></button
+      onclick={() => below.scrollIntoView({ block: 'start' })}
     >
+      <Icon name="down" />
+    </button>
   </div>
   <div class="below" bind:this={below}>{@render children()}</div>
 </div>

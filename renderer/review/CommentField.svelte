@@ -84,9 +84,9 @@
 {#if action !== null}
   <div class="actions">
     <button type="button" class="button quiet" onclick={oncancel}>{i18n.messages.app.cancel}</button>
-    <button type="button" class="button primary" disabled={!canSend} data-testid="send-comment" onclick={onsend}
-      >{action}</button
-    >
+    <button type="button" class="button primary" disabled={!canSend} data-testid="send-comment" onclick={onsend}>
+      {action}
+    </button>
   </div>
 {/if}
 

@@ -48,9 +48,9 @@
   data-testid="suggested-words"
 >
   {#each changes as { from, removed, added }, index (from)}
-    {contextBefore(index)}{#if removed.length > 0}<del>{@render styled(removed)}</del>{/if}{#if added.length > 0}<ins
-        >{@render styled(added)}</ins
-      >{/if}
+    {contextBefore(index)}{#if removed.length > 0}<del>{@render styled(removed)}</del>{/if}{#if added.length > 0}<ins>
+        {@render styled(added)}
+      </ins>{/if}
   {/each}{end}
 </p>
 {#if !changesWords}<p class="hint">{t.layoutOnly}</p>{/if}

@@ -4,9 +4,9 @@
   let { name, size = 18 }: { name: IconName; size?: number } = $props();
 </script>
 
-<svg width={size} height={size} viewBox="0 0 20 20" aria-hidden="true" focusable="false"
-  ><path d={iconPaths[name]} /></svg
->
+<svg width={size} height={size} viewBox="0 0 20 20" aria-hidden="true" focusable="false">
+  <path d={iconPaths[name]} />
+</svg>
 
 <style>
   svg {

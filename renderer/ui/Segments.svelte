@@ -16,8 +16,10 @@
       type="button"
       aria-pressed={value === current}
       data-testid="{testId}-{value}"
-      onclick={() => value !== current && onchoose(value)}>{name}</button
+      onclick={() => value !== current && onchoose(value)}
     >
+      {name}
+    </button>
   {/each}
 </div>
 

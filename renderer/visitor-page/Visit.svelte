@@ -69,9 +69,9 @@
 
 {#if link.standing === 'replaced'}
   <Obstacle kind="replaced">
-    <button type="button" class="button primary large" data-testid="continue-here" onclick={continueHere}
-      >{t.continueHere}</button
-    >
+    <button type="button" class="button primary large" data-testid="continue-here" onclick={continueHere}>
+      {t.continueHere}
+    </button>
     {#if !unsent.isStored}<TextsToCopy texts={unsent.all} hint={t.unsent.unconfirmed} />{/if}
   </Obstacle>
 {:else if link.standing === 'ended' || link.standing === 'overdue'}
@@ -93,9 +93,9 @@
 {:else if line === null}
   <Obstacle kind="unshared">
     {#if visit.hasList}
-      <button type="button" class="button primary large" data-testid="to-list" onclick={() => visit.show(null)}
-        >{t.toList}</button
-      >
+      <button type="button" class="button primary large" data-testid="to-list" onclick={() => visit.show(null)}>
+        {t.toList}
+      </button>
     {/if}
     {@render leftOut(unsent.stranded, t.unsent.closed)}
   </Obstacle>

@@ -69,9 +69,9 @@
 </script>
 
 {#snippet action(label: string, icon: IconName, run: (view: EditorView) => boolean)}
-  <button type="button" class="button quiet square" aria-label={label} title={label} onclick={() => run(view)}
-    ><Icon name={icon} /></button
-  >
+  <button type="button" class="button quiet square" aria-label={label} title={label} onclick={() => run(view)}>
+    <Icon name={icon} />
+  </button>
 {/snippet}
 
 {#snippet option(label: string, icon: IconName, name: 'caseSensitive' | 'wholeWord' | 'regexp')}
@@ -81,8 +81,10 @@
     aria-label={label}
     title={label}
     aria-pressed={query[name]}
-    onclick={() => change({ [name]: !query[name] })}><Icon name={icon} /></button
+    onclick={() => change({ [name]: !query[name] })}
   >
+    <Icon name={icon} />
+  </button>
 {/snippet}
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
@@ -106,9 +108,9 @@
     {@render option(t['match case'], 'letterCase', 'caseSensitive')}
     {@render option(t['by word'], 'word', 'wholeWord')}
     {@render option(t.regexp, 'pattern', 'regexp')}
-    <button type="button" class="button quiet" aria-expanded={isReplacing} onclick={() => (isReplacing = !isReplacing)}
-      >{t.showReplace}</button
-    >
+    <button type="button" class="button quiet" aria-expanded={isReplacing} onclick={() => (isReplacing = !isReplacing)}>
+      {t.showReplace}
+    </button>
     {@render action(t.close, 'close', closeFind)}
   </div>
   {#if isReplacing}

@@ -17,9 +17,9 @@
         {value}
       {:else}
         {#each value.slice(0, shownEntries) as { index, term, kind, text } (index)}
-          <span style:--term={termColor(term)}
-            >{words.logs.entry(index, term, kind === 'command' ? text : words.logs[kind])}</span
-          >
+          <span style:--term={termColor(term)}>
+            {words.logs.entry(index, term, kind === 'command' ? text : words.logs[kind])}
+          </span>
         {/each}
         {#if value.length > shownEntries}{words.logs.others(value.length - shownEntries)}{/if}
       {/if}

@@ -51,13 +51,18 @@
       </p>{/if}
   </div>
   <div class="buttons">
-    <button type="button" class="button" data-testid="lesson-close" onclick={() => course.close()}
-      >{t.checked.close}</button
-    >
+    <button type="button" class="button" data-testid="lesson-close" onclick={() => course.close()}>
+      {t.checked.close}
+    </button>
     {#if mainAction !== undefined}
-      <button type="button" class="button primary" data-testid="lesson-next" onclick={unlessDoubleClick(mainAction.run)}
-        >{mainAction.label}</button
+      <button
+        type="button"
+        class="button primary"
+        data-testid="lesson-next"
+        onclick={unlessDoubleClick(mainAction.run)}
       >
+        {mainAction.label}
+      </button>
     {/if}
   </div>
 </LessonCard>

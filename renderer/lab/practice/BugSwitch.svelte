@@ -63,8 +63,10 @@
         class="button soft"
         disabled={!practice.isPast}
         data-testid="bug-skip"
-        onclick={() => practice.seek(Infinity)}>{t.skip}</button
+        onclick={() => practice.seek(Infinity)}
       >
+        {t.skip}
+      </button>
     {:else}
       <p class="result" role="status" data-testid="bug-rule">{words.rule}</p>
     {/if}

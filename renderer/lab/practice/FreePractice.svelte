@@ -17,12 +17,12 @@
 <div>
   <p class="text">{t.playText}</p>
   <div class="network">
-    <button type="button" class="button soft" data-testid="free-split" onclick={() => practice.splitNetwork()}
-      >{t.menu.split}</button
-    >
-    <button type="button" class="button soft" data-testid="free-repair" onclick={() => practice.repairAll()}
-      >{t.menu.repairAll}</button
-    >
+    <button type="button" class="button soft" data-testid="free-split" onclick={() => practice.splitNetwork()}>
+      {t.menu.split}
+    </button>
+    <button type="button" class="button soft" data-testid="free-repair" onclick={() => practice.repairAll()}>
+      {t.menu.repairAll}
+    </button>
   </div>
   <p class="caption">{t.laptops}</p>
   <Segments

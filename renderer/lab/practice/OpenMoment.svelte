@@ -46,15 +46,15 @@
       bind:value={text}
     />
     <p class="error" id="{id}-error" role="alert">{isInvalid ? words.invalid : ''}</p>
-    <label
-      >{t.lab.checked.file}
-      <input type="file" accept=".{runFileExtension}" data-testid="run-file" onchange={openFile} /></label
-    >
+    <label>
+      {t.lab.checked.file}
+      <input type="file" accept=".{runFileExtension}" data-testid="run-file" onchange={openFile} />
+    </label>
     <div class="actions">
       <button type="button" class="button" onclick={closeDialog}>{t.app.cancel}</button>
-      <button type="submit" class="button primary" disabled={text.trim() === ''} data-testid="moment-open"
-        >{t.lab.openMoment.action}</button
-      >
+      <button type="submit" class="button primary" disabled={text.trim() === ''} data-testid="moment-open">
+        {t.lab.openMoment.action}
+      </button>
     </div>
   </form>
 </Dialog>

@@ -35,31 +35,39 @@
     title={player.isPlaying ? t.pause : t.start}
     data-testid="lab-play"
     data-playing={player.isPlaying}
-    onclick={() => player.toggle()}><Icon name={player.isPlaying ? 'pause' : 'play'} /></button
+    onclick={() => player.toggle()}
   >
+    <Icon name={player.isPlaying ? 'pause' : 'play'} />
+  </button>
   <button
     type="button"
     class="button quiet square"
     aria-label={t.stepBack}
     title={t.stepBack}
-    onclick={() => player.step(true)}><Icon name="previous" /></button
+    onclick={() => player.step(true)}
   >
+    <Icon name="previous" />
+  </button>
   <button
     type="button"
     class="button quiet square"
     aria-label={t.step}
     title={t.step}
     data-testid="lab-step"
-    onclick={() => player.step()}><Icon name="next" /></button
+    onclick={() => player.step()}
   >
+    <Icon name="next" />
+  </button>
   <button
     type="button"
     class="button quiet square"
     aria-label={t.again}
     title={t.again}
     data-testid="lab-again"
-    onclick={() => player.beginAgain()}><Icon name="again" /></button
+    onclick={() => player.beginAgain()}
   >
+    <Icon name="again" />
+  </button>
   <span class="speed">
     <button type="button" data-testid="lab-slower" onclick={() => player.changeSpeed(-1)}>{t.slower}</button>
     <output aria-label={t.speed(speed)}>{speed}</output>

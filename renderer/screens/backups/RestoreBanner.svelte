@@ -16,9 +16,9 @@
 </script>
 
 {#snippet close(label: string)}
-  <button type="button" class="button quiet" data-testid="close-restore" onclick={() => void restore.postpone()}
-    >{label}</button
-  >
+  <button type="button" class="button quiet" data-testid="close-restore" onclick={() => void restore.postpone()}>
+    {label}
+  </button>
 {/snippet}
 
 {#if failed !== undefined}
@@ -39,8 +39,10 @@
       class="button"
       disabled={groups.free === null}
       data-testid="continue-restore"
-      onclick={() => void restore.showSteps()}>{words.next}</button
+      onclick={() => void restore.showSteps()}
     >
+      {words.next}
+    </button>
     {@render close(words.later)}
   </Banner>
 {:else if restore.unfinished.length > 0}

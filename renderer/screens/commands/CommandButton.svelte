@@ -17,5 +17,7 @@
   aria-label={label}
   title={shortcut === null ? label : `${label} (${shortcut})`}
   onclick={run}
-  {...attributes}><Icon name={icon} /></button
+  {...attributes}
 >
+  <Icon name={icon} />
+</button>

@@ -21,7 +21,6 @@
   const isForEdited = $derived(notes?.every((note) => note === app.panes.edited?.note) ?? true);
 </script>
 
-<button type="button" role="menuitem" onclick={run} {...attributes}
-  ><Icon name={icon} />{label}{#if shortcut !== null && isForEdited}<kbd>{shortcut}</kbd
-    >{/if}{@render children?.()}</button
->
+<button type="button" role="menuitem" onclick={run} {...attributes}>
+  <Icon name={icon} />{label}{#if shortcut !== null && isForEdited}<kbd>{shortcut}</kbd>{/if}{@render children?.()}
+</button>

@@ -59,17 +59,17 @@
   {#snippet action()}
     <div>
       {#if line.type === 'deleted' || line.type === 'moved'}
-        <button type="button" class="button soft" data-testid="restore-deleted" onclick={() => open('restore')}
-          >{t.restore}</button
-        >
+        <button type="button" class="button soft" data-testid="restore-deleted" onclick={() => open('restore')}>
+          {t.restore}
+        </button>
       {:else if line.type === 'erased'}
-        <button type="button" class="button soft" data-testid="open-backups" onclick={() => goTo({ type: 'backups' })}
-          >{t.forMe.backups}</button
-        >
+        <button type="button" class="button soft" data-testid="open-backups" onclick={() => goTo({ type: 'backups' })}>
+          {t.forMe.backups}
+        </button>
       {/if}
-      <button type="button" class="button quiet" data-testid="dismiss-deletion" onclick={ondismiss}
-        >{t.forMe.dismiss}</button
-      >
+      <button type="button" class="button quiet" data-testid="dismiss-deletion" onclick={ondismiss}>
+        {t.forMe.dismiss}
+      </button>
     </div>
   {/snippet}
 </InboxRow>

@@ -28,9 +28,9 @@
     </small>
   {/snippet}
   {#snippet action()}
-    <button type="button" class="button soft" data-testid="review-recovered" onclick={open}
-      >{t.bin.recovered.review}</button
-    >
+    <button type="button" class="button soft" data-testid="review-recovered" onclick={open}>
+      {t.bin.recovered.review}
+    </button>
   {/snippet}
 </InboxRow>
 

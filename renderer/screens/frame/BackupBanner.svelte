@@ -33,12 +33,12 @@
     </Banner>
   {:else if unprotectedSinceMs !== null && i18n.isPastDay(unprotectedSinceMs + offerAfterMs)}
     <Banner title={t.offer} text={choice.problem ?? t.offerText} isNews testId="backup-offer">
-      <button type="button" class="button" data-testid="accept-backups" onclick={() => choice.choose()}
-        >{t.choose}</button
-      >
-      <button type="button" class="button quiet" data-testid="decline-backups" onclick={() => choice.decline()}
-        >{t.decline}</button
-      >
+      <button type="button" class="button" data-testid="accept-backups" onclick={() => choice.choose()}>
+        {t.choose}
+      </button>
+      <button type="button" class="button quiet" data-testid="decline-backups" onclick={() => choice.decline()}>
+        {t.decline}
+      </button>
     </Banner>
   {/if}
 </div>

@@ -19,16 +19,18 @@
     <p class="lead">{t.text}</p>
     <div class="actions">
       {#if app.navigation.isPractising}
-        <button type="button" class="button primary large" onclick={() => app.navigation.show('practice')}
-          >{t.toPractice}</button
-        >
+        <button type="button" class="button primary large" onclick={() => app.navigation.show('practice')}>
+          {t.toPractice}
+        </button>
       {:else if app.member.cluster !== null && !app.groups.isPrivate}
         <button
           type="button"
           class="button primary large"
           data-testid="to-raft"
-          onclick={() => app.navigation.show('raft')}>{t.toRaft}</button
+          onclick={() => app.navigation.show('raft')}
         >
+          {t.toRaft}
+        </button>
       {/if}
       <button type="button" class="button large" data-testid="show-notes" onclick={showNotes}>{t.show}</button>
     </div>

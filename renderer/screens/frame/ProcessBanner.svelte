@@ -21,9 +21,9 @@
 
 <div role="status">
   {#if outdated !== null}
-    <Banner title={t.outdated.title} text={t.outdated.kept} isGrave testId="outdated" type={outdated}
-      ><UpdateOffer /></Banner
-    >
+    <Banner title={t.outdated.title} text={t.outdated.kept} isGrave testId="outdated" type={outdated}>
+      <UpdateOffer />
+    </Banner>
   {:else if process.type === 'failed'}
     <Banner title={t.process.failed} text="{t.process.kept} {process.detail}" isGrave testId="process-banner">
       <ReportButton />

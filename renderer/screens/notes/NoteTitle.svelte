@@ -132,9 +132,9 @@
   {#if isLeftOver}
     <p class="remark" data-testid="unsent-title">
       {t.notes.unsentTitle(title || t.notes.untitled)}
-      <button type="button" class="link" data-testid="save-title" onclick={() => void rename().then(ondone)}
-        >{t.comments.save}</button
-      >
+      <button type="button" class="link" data-testid="save-title" onclick={() => void rename().then(ondone)}>
+        {t.comments.save}
+      </button>
       <button
         type="button"
         class="link"
@@ -142,8 +142,10 @@
         onclick={() => {
           cancel();
           ondone();
-        }}>{t.notes.discardUnsent}</button
+        }}
       >
+        {t.notes.discardUnsent}
+      </button>
     </p>
   {:else if isTaken}<p class="remark" data-testid="title-taken">{t.organizing.titleTaken}</p>{/if}
 </div>

@@ -81,8 +81,10 @@
       title={heading.words}
       data-testid="outline-item"
       style:--depth={heading.level - topLevel}
-      onclick={() => goTo(heading.place)}><span class="one-line" dir="auto">{heading.words}</span></button
+      onclick={() => goTo(heading.place)}
     >
+      <span class="one-line" dir="auto">{heading.words}</span>
+    </button>
   {:else}
     <button type="button" role="menuitem" aria-disabled="true" class="hint">{i18n.messages.outline.empty}</button>
   {/each}

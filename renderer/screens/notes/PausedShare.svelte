@@ -29,9 +29,9 @@
       <b>{t.unclearTitle}</b>
       <p class="hint">{t.unclearHint(unclear.line)}</p>
       {#snippet buttons()}
-        <button type="button" class="button soft" data-testid="show-unclear" onclick={() => goToLine(unclear.line)}
-          >{t.showLine}</button
-        >
+        <button type="button" class="button soft" data-testid="show-unclear" onclick={() => goToLine(unclear.line)}>
+          {t.showLine}
+        </button>
       {/snippet}
     </SharingCard>
   {/if}

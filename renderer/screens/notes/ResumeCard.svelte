@@ -63,8 +63,9 @@
         {#each preview.answer.lines as line, index (index)}
           <li>
             <button type="button" dir="auto" onclick={() => onreveal(line.line)}>
-              {#each partsOf(line) as { text, isAdded }, part (part)}{#if isAdded}<ins>{text}</ins
-                  >{:else}{text}{/if}{/each}
+              {#each partsOf(line) as { text, isAdded }, part (part)}{#if isAdded}<ins>
+                    {text}
+                  </ins>{:else}{text}{/if}{/each}
             </button>
           </li>
         {/each}
@@ -75,9 +76,9 @@
     {/if}
   </div>
   {#snippet buttons()}
-    <button type="button" class="button soft" data-testid="share-now" disabled={isNew} onclick={shareNow}
-      >{t.waiting.shareNow}</button
-    >
+    <button type="button" class="button soft" data-testid="share-now" disabled={isNew} onclick={shareNow}>
+      {t.waiting.shareNow}
+    </button>
   {/snippet}
 </SharingCard>
 

@@ -116,9 +116,9 @@
     data-waiting={isEarly ? undefined : waitingEdits}
   >
     <Icon name={icons[standing]} size={15} />
-    <span class="words"
-      >{sentence(cluster)}{#if namesEntry}{t.upToEntry(cluster.commitIndex)}{/if}</span
-    >
+    <span class="words">
+      {sentence(cluster)}{#if namesEntry}{t.upToEntry(cluster.commitIndex)}{/if}
+    </span>
   </span>
 {/if}
 

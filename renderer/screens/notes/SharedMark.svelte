@@ -23,9 +23,11 @@
     title={sharedLabel(links)}
     data-testid="shared-mark"
     onclick={() => shares.show(links)}
-    ><Icon name="phone" size={16} /><span class="one-line">{words}{visitors > 0 ? ' ·' : ''}</span
-    >{#if visitors > 0}{visitors}{/if}</button
   >
+    <Icon name="phone" size={16} /><span class="one-line">
+      {words}{visitors > 0 ? ' ·' : ''}
+    </span>{#if visitors > 0}{visitors}{/if}
+  </button>
 {/if}
 
 <style>

@@ -46,9 +46,9 @@
         <h2 class="title">{t.live.file.invalid}</h2>
         <p class="lead">{t.live.file[problem]}</p>
         {#if problem === 'newerText'}<UpdateOffer />{/if}
-        <button type="button" class="button primary" data-testid="open-recording" onclick={open}
-          >{command(app, 'recording').label}</button
-        >
+        <button type="button" class="button primary" data-testid="open-recording" onclick={open}>
+          {command(app, 'recording').label}
+        </button>
       </div>
     {:else}
       <Spinner label={t.app.loadingShort} />

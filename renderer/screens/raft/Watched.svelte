@@ -123,24 +123,24 @@
 >
   {#snippet menuItems()}
     {#if onsave !== undefined}
-      <button type="button" role="menuitem" data-testid="save-recording" onclick={onsave}
-        ><Icon name="box" />{t.live.file.save}</button
-      >
+      <button type="button" role="menuitem" data-testid="save-recording" onclick={onsave}>
+        <Icon name="box" />{t.live.file.save}
+      </button>
     {/if}
-    <button type="button" role="menuitem" data-testid="open-recording" onclick={onopen}
-      ><Icon name="play" />{command(app, 'recording').label}</button
-    >
-    <button type="button" role="menuitem" onclick={() => (showsKeys = true)}
-      ><Icon name="info" />{t.lab.menu.keys}<kbd>?</kbd></button
-    >
+    <button type="button" role="menuitem" data-testid="open-recording" onclick={onopen}>
+      <Icon name="play" />{command(app, 'recording').label}
+    </button>
+    <button type="button" role="menuitem" onclick={() => (showsKeys = true)}>
+      <Icon name="info" />{t.lab.menu.keys}<kbd>?</kbd>
+    </button>
   {/snippet}
   {#snippet belowLogs()}<Entries member={shown.members[0]} {lineOf} isLive={playback.isLive} />{/snippet}
   {#snippet time()}
     <Controls player={playback} {atMs} time={moment} end={children}>
       {#if playback.isLive && !playback.isFollowing}
-        <button type="button" class="button soft" data-testid="live-now" onclick={() => playback.follow()}
-          >{t.live.toNow}</button
-        >
+        <button type="button" class="button soft" data-testid="live-now" onclick={() => playback.follow()}>
+          {t.live.toNow}
+        </button>
       {/if}
     </Controls>
     <Timeline

@@ -52,9 +52,9 @@
     {/if}
   </div>
   <div class="buttons">
-    <button type="button" class="button" data-testid="show-help" onclick={() => (app.help = 'guide')}
-      >{t.help.title}</button
-    >
+    <button type="button" class="button" data-testid="show-help" onclick={() => (app.help = 'guide')}>
+      {t.help.title}
+    </button>
     <ReportButton />
     <button type="button" class="button" data-testid="show-licences" onclick={() => (showsLicences = true)}>
       {t.licences.title}

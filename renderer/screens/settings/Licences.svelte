@@ -20,12 +20,12 @@
       {:then packages}
         {#each packages as { name, version, identifier, text } (`${name}@${version}`)}
           <details class="fold" data-testid="licence">
-            <summary
-              >{name} <span class="hint">{version}</span><span class="hint kind">{identifier}</span><Icon
+            <summary>
+              {name} <span class="hint">{version}</span><span class="hint kind">{identifier}</span><Icon
                 name="turn"
                 size={16}
-              /></summary
-            >
+              />
+            </summary>
             <p class="text" lang="en">{text}</p>
           </details>
         {/each}

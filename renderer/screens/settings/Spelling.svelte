@@ -33,9 +33,9 @@
     <ul aria-labelledby="own-words" data-testid="own-words" {@attach rovingTabIndex}>
       {#each words as word (word)}
         <li>
-          <button type="button" class="button" aria-label={t.remove(word)} onclick={() => void remove(word)}
-            >{word}<Icon name="close" size={14} /></button
-          >
+          <button type="button" class="button" aria-label={t.remove(word)} onclick={() => void remove(word)}>
+            {word}<Icon name="close" size={14} />
+          </button>
         </li>
       {/each}
     </ul>

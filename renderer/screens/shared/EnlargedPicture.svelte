@@ -59,13 +59,13 @@
 <Dialog {title} class="enlarged-picture" data-testid="enlarged-picture" onclick={click} onkeydown={keydown} {onclose}>
   <div class="buttons">
     {#if canZoom}
-      <button type="button" class="button" data-testid="zoom-picture" onclick={() => void toggleZoom()}
-        >{isZoomed ? t.formatting.picture.fit : t.formatting.picture.actualSize}</button
-      >
+      <button type="button" class="button" data-testid="zoom-picture" onclick={() => void toggleZoom()}>
+        {isZoomed ? t.formatting.picture.fit : t.formatting.picture.actualSize}
+      </button>
     {/if}
-    <button type="button" class="button square" aria-label={t.app.close} title={t.app.close} onclick={closeDialog}
-      ><Icon name="close" /></button
-    >
+    <button type="button" class="button square" aria-label={t.app.close} title={t.app.close} onclick={closeDialog}>
+      <Icon name="close" />
+    </button>
   </div>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
   <div

@@ -25,9 +25,15 @@
 <main class="solo" data-testid="solo">
   <header>
     {#if onback !== undefined}
-      <button type="button" class="button quiet square back" aria-label={t.app.back} data-testid="back" onclick={onback}
-        ><Icon name="back" /></button
+      <button
+        type="button"
+        class="button quiet square back"
+        aria-label={t.app.back}
+        data-testid="back"
+        onclick={onback}
       >
+        <Icon name="back" />
+      </button>
     {:else}
       <span class="mark"><Icon name="cluster" /></span>
     {/if}
@@ -38,8 +44,10 @@
       class="button quiet"
       lang={otherLanguage}
       data-testid="language-{otherLanguage}"
-      onclick={() => void app.settings.change({ language: otherLanguage })}>{endonyms[otherLanguage]}</button
+      onclick={() => void app.settings.change({ language: otherLanguage })}
     >
+      {endonyms[otherLanguage]}
+    </button>
     <CommandButton id="scheme" data-testid="scheme-button" />
   </header>
   <div class="column" style:margin-top={top}>{@render children()}</div>

@@ -15,8 +15,10 @@
   type="button"
   class="button"
   data-testid="extend-share-{duration}"
-  onclick={() => void extending.run(() => shares.extend(link, duration))}>{t.sharing.extend[duration]}</button
+  onclick={() => void extending.run(() => shares.extend(link, duration))}
 >
+  {t.sharing.extend[duration]}
+</button>
 {#if extending.failure !== null}
   <span class="error" role="alert">
     {extending.failure === 'refused' ? t.sharing.ended : t.failures[extending.failure]}

@@ -31,11 +31,13 @@
     title={t.selectionMenu}
     aria-haspopup="menu"
     data-testid="selection-menu"
-    onclick={openMenu}><Icon name="more" /></button
+    onclick={openMenu}
   >
-  <button type="button" class="button quiet square" aria-label={t.deselect} title={t.deselect} onclick={clear}
-    ><Icon name="close" /></button
-  >
+    <Icon name="more" />
+  </button>
+  <button type="button" class="button quiet square" aria-label={t.deselect} title={t.deselect} onclick={clear}>
+    <Icon name="close" />
+  </button>
 </div>
 
 {#if menu !== null}<NoteMenu {...menu} notes={list.chosenNotes} onclose={() => (menu = null)} />{/if}

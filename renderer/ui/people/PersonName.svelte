@@ -8,11 +8,11 @@
   const rest = $derived(after.join(label));
 </script>
 
-<span
-  ><bdi class="one-line">{before}</bdi>{after.length > 0 ? label : ''}{#if rest !== ''}<bdi class="one-line rest"
-      >{rest}</bdi
-    >{/if}</span
->
+<span>
+  <bdi class="one-line">{before}</bdi>{after.length > 0 ? label : ''}{#if rest !== ''}<bdi class="one-line rest">
+      {rest}
+    </bdi>{/if}
+</span>
 
 <style>
   span {

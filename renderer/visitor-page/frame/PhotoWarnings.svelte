@@ -21,8 +21,10 @@
         class="button quiet"
         data-testid="dismiss-photos"
         onmousedown={(event) => event.preventDefault()}
-        onclick={() => photos.dismiss()}>{t.app.close}</button
+        onclick={() => photos.dismiss()}
       >
+        {t.app.close}
+      </button>
     </Banner>
   </div>
 {/if}

@@ -42,9 +42,9 @@
       data-testid="text-to-copy"
       value={joined}
       bind:this={field}></textarea>
-    <button type="button" class="button soft" data-testid="copy-text" onclick={copy}
-      >{copied === joined ? t.app.copied : t.app.copy}</button
-    >
+    <button type="button" class="button soft" data-testid="copy-text" onclick={copy}>
+      {copied === joined ? t.app.copied : t.app.copy}
+    </button>
   </div>
 {:else if texts.length > 0}
   <p>{t.visitorPage.unsent.onlyDeletions}</p>

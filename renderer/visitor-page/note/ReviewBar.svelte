@@ -38,12 +38,17 @@
     aria-disabled={!canUndoOrRedo(editor, redoDepth)}
     onclick={() => redoOnce(view)}
   />
-  <button type="button" class="button soft" data-testid="bar-comment" onclick={comment}
-    ><Icon name="comment" />{comments.send}</button
+  <button type="button" class="button soft" data-testid="bar-comment" onclick={comment}>
+    <Icon name="comment" />{comments.send}
+  </button>
+  <button
+    type="button"
+    class="button soft"
+    data-testid="bar-suggest"
+    onclick={() => startSuggesting(view, visit.toast)}
   >
-  <button type="button" class="button soft" data-testid="bar-suggest" onclick={() => startSuggesting(view, visit.toast)}
-    ><Icon name="suggest" />{comments.suggestions.send}</button
-  >
+    <Icon name="suggest" />{comments.suggestions.send}
+  </button>
 </div>
 
 <style>

@@ -69,8 +69,10 @@
       class="button primary"
       disabled={lacksHost || saving.busy}
       data-testid="confirm-copy"
-      onclick={() => void saving.run(save)}>{words.save}</button
+      onclick={() => void saving.run(save)}
     >
+      {words.save}
+    </button>
   </div>
 </Dialog>
 

@@ -88,10 +88,10 @@
         onchoose={(chosen: ExportFormat) => (format = chosen)}
       />
       {#if format !== 'markdown'}
-        <label
-          ><input type="checkbox" class="tick-box" bind:checked={hasComments} data-testid="export-comments" />{i18n
-            .messages.comments.inExport}</label
-        >
+        <label>
+          <input type="checkbox" class="tick-box" bind:checked={hasComments} data-testid="export-comments" />{i18n
+            .messages.comments.inExport}
+        </label>
       {/if}
     </div>
     {#if unclear.length > 0}<UnclearMarks notes={unclear} />{/if}

@@ -102,8 +102,10 @@
         data-testid="confirm-button"
         bind:this={confirmButton}
         aria-busy={checking.busy}
-        onclick={() => void checking.run(confirm)}>{t.backup.importAction(0)}</button
+        onclick={() => void checking.run(confirm)}
       >
+        {t.backup.importAction(0)}
+      </button>
     {/if}
   </div>
 </Dialog>

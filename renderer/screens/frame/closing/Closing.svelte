@@ -23,9 +23,9 @@
       <p>{t.nowText}</p>
     </div>
     <div class="actions">
-      <button type="button" class="button" data-testid="close-now" onclick={() => void app.closing.now()}
-        >{t.now}</button
-      >
+      <button type="button" class="button" data-testid="close-now" onclick={() => void app.closing.now()}>
+        {t.now}
+      </button>
     </div>
   {/if}
 </Dialog>

@@ -97,8 +97,10 @@
             class="button large"
             disabled={restoring.busy}
             data-testid="restore-copied"
-            onclick={startNewGroup}>{words.moved.startNew}</button
+            onclick={startNewGroup}
           >
+            {words.moved.startNew}
+          </button>
         {/if}
       </div>
     {/if}

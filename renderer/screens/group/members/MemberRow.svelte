@@ -79,9 +79,9 @@
   {:else if member.foreign !== null}
     <span class="warn" data-testid="member-foreign">{t.network.peers.foreign[member.foreign]}</span>
   {:else if member.appVersion !== null && member.appVersion !== ownVersion}
-    <span class="warn" data-testid="member-version"
-      >{t.network.peers.versionDiffers(member.appVersion, ownVersion)}</span
-    >
+    <span class="warn" data-testid="member-version">
+      {t.network.peers.versionDiffers(member.appVersion, ownVersion)}
+    </span>
   {/if}
   {#if member.differs}<span class="warn" data-testid="member-differs">{t.cluster.differs}</span>{/if}
   {#if member.disk === 'full'}<span class="warn" data-testid="member-disk">{t.cluster.diskFull}</span>

@@ -18,9 +18,9 @@
 </script>
 
 <Banner {title} {text} isNews {testId}>
-  <button type="button" class="button" data-testid="remove-previous" onclick={() => (isAsked = true)}
-    >{words.remove}</button
-  >
+  <button type="button" class="button" data-testid="remove-previous" onclick={() => (isAsked = true)}>
+    {words.remove}
+  </button>
   <button type="button" class="button" data-testid="keep-previous" onclick={onkeep}>{words.keep}</button>
 </Banner>
 

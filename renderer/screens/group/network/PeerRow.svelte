@@ -56,8 +56,10 @@
       class="button"
       aria-label={words.testNamed(peer.name)}
       data-testid="test-peer"
-      onclick={ontest}>{words.test}</button
+      onclick={ontest}
     >
+      {words.test}
+    </button>
   {/if}
   <p class="facts">
     {#each facts as fact (fact)}<span>{fact}</span>{/each}
@@ -65,8 +67,9 @@
       <span class="warn" data-testid="peer-foreign">{words.foreign[peer.foreign]}</span>
     {:else if peer.appVersion !== null}
       {#if peer.appVersion === ownVersion}<span>{words.version(peer.appVersion)}</span>
-      {:else}<span class="warn" data-testid="peer-version">{words.versionDiffers(peer.appVersion, ownVersion)}</span
-        >{/if}
+      {:else}<span class="warn" data-testid="peer-version">
+          {words.versionDiffers(peer.appVersion, ownVersion)}
+        </span>{/if}
     {/if}
   </p>
   <Failure of={{ failure }} />

@@ -67,19 +67,19 @@
         bind:value={address}
       />
       {#if test !== null && test.verdict === null}
-        <button type="button" class="button" onclick={() => network.cancel(test.target)}
-          >{t.network.peers.cancel}</button
-        >
+        <button type="button" class="button" onclick={() => network.cancel(test.target)}>
+          {t.network.peers.cancel}
+        </button>
       {:else}
-        <button class="button" disabled={address.trim() === ''} data-testid="test-address-button"
-          >{t.network.peers.test}</button
-        >
+        <button class="button" disabled={address.trim() === ''} data-testid="test-address-button">
+          {t.network.peers.test}
+        </button>
       {/if}
     </div>
     {#if failure !== null}
-      <span class="error" id="test-address-hint" role="alert" data-testid="test-address-error"
-        >{t.failures[failure]}</span
-      >
+      <span class="error" id="test-address-hint" role="alert" data-testid="test-address-error">
+        {t.failures[failure]}
+      </span>
     {:else}
       <span class="hint" id="test-address-hint">{t.network.peers.testAddressHint}</span>
     {/if}

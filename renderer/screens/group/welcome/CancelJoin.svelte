@@ -14,8 +14,10 @@
   class="button large"
   disabled={cancel.busy}
   data-testid="cancel-join"
-  onclick={() => void cancel.run(() => app.connection.call('cancelJoin', {}))}>{label}</button
+  onclick={() => void cancel.run(() => app.connection.call('cancelJoin', {}))}
 >
+  {label}
+</button>
 
 <style>
   div > :global(.error) {

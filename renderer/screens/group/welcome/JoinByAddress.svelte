@@ -45,8 +45,10 @@
   <button
     class="button large"
     disabled={laptopName === '' || ask.busy || address.trim() === ''}
-    data-testid="join-address-button">{ask.busy ? words.busy : isInvite ? words.open : words.action}</button
+    data-testid="join-address-button"
   >
+    {ask.busy ? words.busy : isInvite ? words.open : words.action}
+  </button>
   <div {id} aria-live="polite">
     {#if ask.failure !== null}
       <Failure of={ask} testId="join-address-error" />

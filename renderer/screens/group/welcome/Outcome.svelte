@@ -49,8 +49,10 @@
     class="button primary large"
     disabled={dismiss.busy}
     data-testid="dismiss"
-    onclick={() => void dismiss.run(() => app.connection.call('dismiss', {}))}>{t.welcome.back}</button
+    onclick={() => void dismiss.run(() => app.connection.call('dismiss', {}))}
   >
+    {t.welcome.back}
+  </button>
   {#if phase.type === 'copied'}
     <Details><p class="path">{t.welcome.copied.keptIn} {phase.keptIn}</p></Details>
   {/if}

@@ -42,15 +42,18 @@
         class="button primary large"
         disabled={restoring.busy}
         data-testid="restore-private"
-        onclick={restore}>{words.copied.restore}</button
+        onclick={restore}
       >
+        {words.copied.restore}
+      </button>
       {#if restoring.failure !== null}
         <button
           type="button"
           class="button large"
           onclick={() => void app.toast.catching(() => app.connection.call('dismiss', {}))}
-          >{words.copied.startEmpty}</button
         >
+          {words.copied.startEmpty}
+        </button>
       {/if}
     </div>
     <Details><p class="path">{t.welcome.copied.keptIn} {phase.keptIn}</p></Details>

@@ -30,8 +30,10 @@
   class="row-button"
   disabled={laptopName === '' || choosing.busy}
   data-testid="restore-backup"
-  onclick={choose}><Icon name="box" />{t.welcome.backup}</button
+  onclick={choose}
 >
+  <Icon name="box" />{t.welcome.backup}
+</button>
 <Failure of={choosing} testId="restore-error" />
 <UpdateOffer after={choosing.failure} />
 {#if chosen === null}

@@ -77,16 +77,20 @@
       type="button"
       class="row-button"
       data-testid="open-recording"
-      onclick={() => app.openedFiles.chooseRecording()}><Icon name="play" />{command(app, 'recording').label}</button
+      onclick={() => app.openedFiles.chooseRecording()}
     >
+      <Icon name="play" />{command(app, 'recording').label}
+    </button>
   </Fold>
   <div class="fold">
     <button
       type="button"
       class="row-button"
       data-testid="practice-without-group"
-      onclick={() => app.navigation.show('practice')}><Icon name="flask" />{i18n.messages.lab.practiceWithRaft}</button
+      onclick={() => app.navigation.show('practice')}
     >
+      <Icon name="flask" />{i18n.messages.lab.practiceWithRaft}
+    </button>
   </div>
   <FormerGroups />
 </div>

@@ -24,8 +24,9 @@
     aria-setsize={links.length}
     {...attributes}
     onclick={(event) => app.navigation.openNote(link.note, link.place, { isBeside: opensToSide(event) })}
-    ><Icon name="link" /><span class="one-line" dir="auto">{link.title || t.notes.untitled}</span></button
   >
+    <Icon name="link" /><span class="one-line" dir="auto">{link.title || t.notes.untitled}</span>
+  </button>
 {/each}
 
 <style>

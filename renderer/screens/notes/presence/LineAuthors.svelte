@@ -90,9 +90,9 @@
 
 <div class="place">
   <p role="status" data-testid="cursor-author">
-    {#if author !== null && author.color !== null}<span aria-hidden="true"
-        ><Face name={author.name} color={author.color} initials={author.initials} size={20} /></span
-      >{/if}
+    {#if author !== null && author.color !== null}<span aria-hidden="true">
+        <Face name={author.name} color={author.color} initials={author.initials} size={20} />
+      </span>{/if}
     {sentence}
   </p>
   <button
@@ -102,8 +102,10 @@
     onclick={() => {
       authorsToggle.isOn = false;
       view.focus();
-    }}>{t.hide}</button
+    }}
   >
+    {t.hide}
+  </button>
 </div>
 
 <style>

@@ -73,8 +73,10 @@
       aria-label={hide.label}
       title={hide.label}
       data-testid="hide-raft-panel"
-      onclick={hide.run}><Icon name="close" /></button
+      onclick={hide.run}
     >
+      <Icon name="close" />
+    </button>
   </div>
 </section>
 

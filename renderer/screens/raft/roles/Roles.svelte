@@ -30,9 +30,9 @@
       <h2>{t.live.members.title}</h2>
       <Standing {cluster} />
     </div>
-    <button type="button" class="link" data-testid="to-laptops" onclick={() => app.navigation.show('laptops')}
-      >{t.live.members.toLaptops}</button
-    >
+    <button type="button" class="link" data-testid="to-laptops" onclick={() => app.navigation.show('laptops')}>
+      {t.live.members.toLaptops}
+    </button>
   </header>
   <ul aria-label={t.live.members.title}>
     {#each cluster.members as member (member.member)}
