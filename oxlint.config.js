@@ -16,8 +16,11 @@ const impure = [
   ['FinalizationRegistry', 'Garbage collection is not deterministic.'],
 ];
 
+const notInOxlint = ['@typescript-eslint/no-unsafe-in', '@typescript-eslint/no-unused-destructure-type-properties'];
 /** Oxlint rejects the name of a rule that it lacks, even if the rule is off. */
-const rules = Object.fromEntries(Object.entries(commonRules).filter(([, level]) => level !== 'off'));
+const rules = Object.fromEntries(
+  Object.entries(commonRules).filter(([name, level]) => level !== 'off' && !notInOxlint.includes(name)),
+);
 const withoutTypes = Object.fromEntries(
   Object.entries(ts.configs.disableTypeChecked.rules).filter(([name]) => name in rules),
 );

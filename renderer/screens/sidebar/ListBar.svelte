@@ -35,7 +35,7 @@
     {#each importCommands as id (id)}<CommandItem {id} />{/each}
     <CommandItem id="mark-read" data-testid="mark-read" />
     {#if app.listFilter.tag !== null}
-      {const { tag } = $derived(app.listFilter)}
+      {const tag = $derived(app.listFilter.tag)}
       <button type="button" role="menuitem" onclick={() => app.shares.share({ type: 'tag', tag })}>
         <Icon name="phone" />{t.sharing.shareTag}
       </button>

@@ -23,7 +23,7 @@
     <Icon name="tag" />{t.tags.add}
   </button>
   {#if app.listFilter.tag !== null}
-    {const { tag } = $derived(app.listFilter)}
+    {const tag = $derived(app.listFilter.tag)}
     <button
       type="button"
       role="menuitem"

@@ -21,9 +21,10 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <ul tabindex="0" aria-label={t.guests.list} data-testid="guest-list">
   {#each guests as { member, name, fingerprint } (member)}
-    {const { color = 0, offline = false, initials } = $derived(people.get(member) ?? {})}
+    {const face = $derived(people.get(member))}
+    {const offline = $derived(face?.offline ?? false)}
     <li title={i18n.isTechnical ? `${isolate(name)} · ${fingerprint}` : name}>
-      <Face {name} {color} {initials} {offline} size={22} />
+      <Face {name} color={face?.color ?? 0} initials={face?.initials} {offline} size={22} />
       <span class={{ 'one-line': names.get(member) === name }} dir="auto">{names.get(member)}</span>
       {#if offline}<span class="visually-hidden">{t.people.away}</span>{/if}
     </li>

@@ -151,7 +151,7 @@
             data-testid="approve"
             onclick={() => decide(request, 'approve')}
           >
-            {busy && decision.verdict === 'approve' ? t.join.approving : t.join.approve}
+            {busy && decision?.verdict === 'approve' ? t.join.approving : t.join.approve}
           </button>
           <button
             type="button"
