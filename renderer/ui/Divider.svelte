@@ -36,7 +36,6 @@
 </script>
 
 <!-- A focusable separator is an interactive widget. Dragging it with the mouse leaves focus in the editor. -->
-<!-- svelte-ignore a11y_no_noninteractive_tabindex, a11y_no_noninteractive_element_interactions -->
 <div
   role="separator"
   tabindex="0"

@@ -10,9 +10,9 @@ import { randomNote } from './support/random-notes.ts';
 import { normalizeText, editorText, exportedText } from './support/seen-text.ts';
 import { oneSeed } from '../support/seeded-random.ts';
 
-it('the editor, export, search and member all interpret a random note as intended', () => {
+it('the editor, export, search and member all interpret a random note as intended', async () => {
   const seed = oneSeed();
-  fc.assert(
+  await fc.assert(
     fc.property(randomNote, ({ source, shown, exported, tags, links }) => {
       expect(normalizeText(editorText(source))).toBe(normalizeText(shown));
       expect(normalizeText(exportedText(source))).toBe(normalizeText(exported));

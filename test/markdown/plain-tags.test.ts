@@ -29,8 +29,8 @@ const property = fc
   .tuple(name, value, fc.array(laterLine, { maxLength: 3 }))
   .map(([name, value, lines]) => [name + value, ...lines].join('\n'));
 
-it(`tags are the same with and without the YAML parser (seed ${oneSeed()})`, () => {
-  fc.assert(
+it(`tags are the same with and without the YAML parser (seed ${oneSeed()})`, async () => {
+  await fc.assert(
     fc.property(fc.array(property, { minLength: 1, maxLength: 3 }), (properties) => {
       const text = `---\n${properties.join('\n')}\n---\nText`;
       expect(tagPropertiesOf(text).properties).toEqual(frontMatterOf(text)?.properties.filter(isTagProperty) ?? []);

@@ -50,8 +50,8 @@ function wordsOf(text: string): string[] {
   return new VisibleText(ParsedNote.of(body)).text.replaceAll('#', '').match(/\S+/g) ?? [];
 }
 
-it('adding, moving, renaming and removing tags leaves all other visible words unchanged', () => {
-  fc.assert(
+it('adding, moving, renaming and removing tags leaves all other visible words unchanged', async () => {
+  await fc.assert(
     fc.property(note, fc.array(edit, { minLength: 1, maxLength: 4 }), (source, edits) => {
       for (const each of edits) {
         if (each.type === 'move' && !hasTag(tagsAndLinksOf(source).tags, each.tag)) continue;

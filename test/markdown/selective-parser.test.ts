@@ -36,11 +36,11 @@ const jumbledNote = fc
 it.each([
   ['well-formed notes', randomNote.map(({ source }) => source), 200],
   ['notes with unbalanced marks', jumbledNote, 5_000],
-])('finds the same nodes as the full parser in %s', (_kind, notes, numRuns) => {
+])('finds the same nodes as the full parser in %s', async (_kind, notes, numRuns) => {
   const agrees = (text: string): void => {
     expect(nodesIn(runToCompletion(parser.parse(text)))).toEqual(nodesIn(ParsedNote.of(text)));
   };
-  fc.assert(fc.property(notes, agrees), { numRuns });
+  await fc.assert(fc.property(notes, agrees), { numRuns });
 });
 
 it('does not parse blocks that cannot match', () => {

@@ -30,12 +30,12 @@ const piece = fc.constantFrom(
   ...['%%', '<!--', '-->', '---\n', 'tags: c\n', '|', '\n-|-\n', '[^1]: ', '[x]: ', '{==', '==}'],
 );
 
-it('the incremental tag reader finds the same tags as a full parse', () => {
+it('the incremental tag reader finds the same tags as a full parse', async () => {
   const edits = fc.array(fc.tuple(fc.nat(), fc.nat(2), fc.array(piece, { maxLength: 2 })), {
     minLength: 12,
     maxLength: 12,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece, { minLength: 10, maxLength: 40 }), edits, (pieces, changes) => {
       const reader = new TagReader(16);
       for (const [at, deleted, inserted] of changes) {

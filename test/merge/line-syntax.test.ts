@@ -9,9 +9,9 @@ import { fixedSeed } from '../support/seeded-random.ts';
 const otherSpellings =
   '\n\n* * *\n\n+ a\n+\n\n~~~\na\n~~~\n\n```a``` b\n\n$$a$$\n\n#tag\n\na | b\n:-|-\n[[c|d]] | e\\|f\n\\\\| g';
 
-it("the merge's line scanner agrees with the Markdown parser on list markers, headings, fences and cells", () => {
+it("the merge's line scanner agrees with the Markdown parser on list markers, headings, fences and cells", async () => {
   const seed = fixedSeed(1);
-  fc.assert(
+  await fc.assert(
     fc.property(randomNote, ({ source }) => {
       const text = source + otherSpellings;
       const expected = linesByGrammar(text);

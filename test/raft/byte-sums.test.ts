@@ -11,8 +11,8 @@ const operation = fc.oneof(
 );
 
 describe('The sums of entry sizes', () => {
-  it('equal those of a plain list after any appends, truncations and compactions', () => {
-    fc.assert(
+  it('equal those of a plain list after any appends, truncations and compactions', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(1_000), { maxLength: 4 }), fc.array(operation), (restored, operations) => {
         const sums = new ByteSums();
         sums.restore(restored.length);

@@ -24,7 +24,7 @@ const entriesAfter = (index: number, count: number): LogEntry[] =>
 const textOf = (entry: LogEntry | undefined): string =>
   JSON.stringify(entry?.kind === 'command' ? { ...entry, payload: entry.payload.join() } : (entry ?? null));
 
-test('an EntryList matches a plain array after any sequence of pushes, packs, truncations and drops', () => {
+test('an EntryList matches a plain array after any sequence of pushes, packs, truncations and drops', async () => {
   const step = fc.tuple(fc.constantFrom('push', 'pack', 'truncate', 'drop'), fc.integer({ min: 0, max: 300 }));
   const property = fc.property(fc.nat(200), fc.array(step, { minLength: 8, maxLength: 16 }), (restored, steps) => {
     const list = new EntryList();
@@ -50,7 +50,7 @@ test('an EntryList matches a plain array after any sequence of pushes, packs, tr
       expect(list.slice(0, list.length + 1).map(textOf)).toEqual(expected.map(textOf));
     }
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
 test('packed entries do not retain the buffers they arrived in', () => {

@@ -27,8 +27,8 @@ import { A, configurationOf, entry, logOf } from './support/test-member.ts';
 const membersOf = (count: number) => Array.from({ length: count }, (_, position) => asMemberId(`m${position}`));
 
 describe('A majority', () => {
-  it('agrees on the largest number that more than half of the members have reached', () => {
-    fc.assert(
+  it('agrees on the largest number that more than half of the members have reached', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(20), { minLength: 1, maxLength: 9 }), (reached) => {
         const members = membersOf(reached.length);
         const agreed = majority(members).agreed((member) => reached[members.indexOf(member)]!);
@@ -39,8 +39,8 @@ describe('A majority', () => {
     );
   });
 
-  it('wins with more than half of the votes, and loses when that is no longer possible', () => {
-    fc.assert(
+  it('wins with more than half of the votes, and loses when that is no longer possible', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.constantFrom(true, false, undefined), { minLength: 1, maxLength: 9 }), (votes) => {
         const members = membersOf(votes.length);
         const outcome = majority(members).outcome((member) => votes[members.indexOf(member)]);
@@ -62,8 +62,8 @@ describe('A joint quorum', () => {
   const names = ['a', 'b', 'c', 'd', 'e', 'f', 'g'];
   const sides = fc.tuple(fc.subarray(names, { minLength: 1 }), fc.subarray(names, { minLength: 1 }));
 
-  it('decides only with a majority of each side, and any two deciding sets share a member of each side', () => {
-    fc.assert(
+  it('decides only with a majority of each side, and any two deciding sets share a member of each side', async () => {
+    await fc.assert(
       fc.property(sides, fc.subarray(names), fc.subarray(names), ([one, other], firstSet, secondSet) => {
         const first = (member: string): boolean => firstSet.includes(member);
         const second = (member: string): boolean => secondSet.includes(member);
@@ -91,8 +91,8 @@ describe('The log', () => {
     fc.record({ complete: fc.nat(3) }),
   );
 
-  it('always knows which entries are durable on a slow disk', () => {
-    fc.assert(
+  it('always knows which entries are durable on a slow disk', async () => {
+    await fc.assert(
       fc.property(fc.nat(9), fc.array(move, { maxLength: 40 }), (restored, moves) => {
         let model: LogEntry[] = Array.from({ length: restored }, (_, position) => entry(position + 1, 1));
         let disk = [...model];
@@ -134,8 +134,8 @@ describe('The log', () => {
     );
   });
 
-  it('returns the same results after compaction, for the remaining entries', () => {
-    fc.assert(
+  it('returns the same results after compaction, for the remaining entries', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.nat(2), { minLength: 2, maxLength: 20 }), fc.nat(), fc.nat(), (steps, cut, probe) => {
         let term = 1;
         const entries = steps.map((step, position) => entry(position + 1, (term += step)));
@@ -157,9 +157,9 @@ describe('The log', () => {
     );
   });
 
-  it('finds the last position with at most a given term, like a linear search', () => {
+  it('finds the last position with at most a given term, like a linear search', async () => {
     const terms = fc.array(fc.integer({ min: 1, max: 5 }), { maxLength: 12 }).map((list) => list.sort((a, b) => a - b));
-    fc.assert(
+    await fc.assert(
       fc.property(terms, fc.nat(14), fc.nat(6), (sorted, index, term) => {
         const log = new Log(sorted.map((of, position) => entry(position + 1, of)));
         let expected = Math.min(index, sorted.length);
@@ -201,8 +201,8 @@ describe('A log with configurations', () => {
     fc.record({ reset: fc.integer({ min: 1, max: 3 }) }),
   );
 
-  it('knows the latest configuration, and the one at each index, after any truncation, compaction and reset', () => {
-    fc.assert(
+  it('knows the latest configuration, and the one at each index, after any truncation, compaction and reset', async () => {
+    await fc.assert(
       fc.property(fc.nat(9), fc.array(move, { maxLength: 40 }), (restored, moves) => {
         const naive = new NaiveLog();
         for (let index = 1; index <= restored; index += 1)
@@ -285,8 +285,8 @@ describe('A configuration change', () => {
   const deciding = (configuration: Configuration) =>
     subsets.filter((set) => quorumOf(configuration).outcome((member) => set.includes(member)) === 'won');
 
-  it('has the requested result, and any two successive majorities share a member', () => {
-    fc.assert(
+  it('has the requested result, and any two successive majorities share a member', async () => {
+    await fc.assert(
       fc.property(before, asked, (old, changes) => {
         const possible = changes.filter(
           (change) => hasEffect(old, change) && (change.type === 'add-learner' || isMember(old, change.member)),
@@ -315,13 +315,13 @@ describe('A configuration change', () => {
 });
 
 describe("A follower's replication progress", () => {
-  it('tracks exactly the unacknowledged appends as in flight, matching a plain list', () => {
+  it('tracks exactly the unacknowledged appends as in flight, matching a plain list', async () => {
     const happening = fc.oneof(
       fc.record({ send: fc.integer({ min: 1, max: 4 }), bytes: fc.integer({ min: 1, max: limits.inFlightBytes / 4 }) }),
       fc.record({ accept: fc.nat(6) }),
       fc.constant({ reconnect: true }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(happening, { maxLength: 60 }), (happenings) => {
         const progress = new Progress(asLogIndex(1), 1, 0);
         let naive: { last: number; bytes: number }[] = [];
@@ -355,14 +355,14 @@ describe("A follower's replication progress", () => {
     );
   });
 
-  it('keeps matchIndex below nextIndex for any order of answers, and matchIndex decreases only when probing restarts', () => {
+  it('keeps matchIndex below nextIndex for any order of answers, and matchIndex decreases only when probing restarts', async () => {
     const answer = fc.oneof(
       fc.record({ accepted: fc.nat(30) }),
       fc.record({ rejected: fc.nat(30), hint: fc.nat(30) }),
       fc.constant({ restart: true }),
       fc.record({ send: fc.integer({ min: 1, max: 5 }) }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 30 }), fc.array(answer, { maxLength: 40 }), (next, answers) => {
         const progress = new Progress(asLogIndex(next), 1, 0);
         let match = 0;
@@ -397,8 +397,8 @@ describe("A follower's replication progress", () => {
 });
 
 describe('Client sessions', () => {
-  it('apply every command once and in order, even if commands are repeated, lost or reordered', () => {
-    fc.assert(
+  it('apply every command once and in order, even if commands are repeated, lost or reordered', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.record({ session: fc.integer({ min: 1, max: 3 }), n: fc.integer({ min: 1, max: 5 }) })),
         (log) => {

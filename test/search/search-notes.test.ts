@@ -110,8 +110,8 @@ it.each([
   expect(parseQuery(text)).toMatchObject(meaning);
 });
 
-it('the search prefilter accepts every visible word, even one with markup inside it', () => {
-  fc.assert(
+it('the search prefilter accepts every visible word, even one with markup inside it', async () => {
+  await fc.assert(
     fc.property(randomLine, ({ source }) => {
       const text = `${source.replaceAll(' ', '')}\n\n[site]: /a\n[picture]: /b\n[^1]: c`;
       const shown = fold(new VisibleText(ParsedNote.of(text)).text);
@@ -122,8 +122,8 @@ it('the search prefilter accepts every visible word, even one with markup inside
   );
 });
 
-it('the plain-text fast path finds everything that the parser does', () => {
-  fc.assert(
+it('the plain-text fast path finds everything that the parser does', async () => {
+  await fc.assert(
     fc.property(randomLine, ({ source }) => {
       const shown = fold(new VisibleText(ParsedNote.of(source)).text)
         .split(/\s+/)

@@ -43,8 +43,8 @@ const anyText = fc.string({
   maxLength: 30,
 });
 
-it('every position in folded text maps back to the characters it came from', () => {
-  fc.assert(
+it('every position in folded text maps back to the characters it came from', async () => {
+  await fc.assert(
     fc.property(anyText, fc.nat(), fc.nat(), (text, a, b) => {
       const folded = fold(text);
       fc.pre(folded.length > 0);

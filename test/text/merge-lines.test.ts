@@ -36,9 +36,9 @@ it('a large reordering does not conflict with edits to lines that stayed in plac
   expect(merged(base, edit(base), reordered)).toBe(edit(reordered));
 });
 
-it('every line that either side added or changed appears exactly once in the result', () => {
+it('every line that either side added or changed appears exactly once in the result', async () => {
   const action = fc.constantFrom('$', '$', '$@', '@', '$|@', '|$', '', null);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(action, action), { minLength: 1, maxLength: 12 }), (actions) => {
       const base = actions.map((_, i) => `line ${i}`).join('|');
       const [theirs = '', own = ''] = [0, 1].map((side) =>

@@ -7,10 +7,10 @@ const text = (value: string): Text => Text.of(value.split('\n'));
 const changed = (before: string, after: string): readonly unknown[] => diffText(text(before), text(after)).toJSON();
 
 describe('the text diff', () => {
-  test('transforms any random text into any other', () => {
+  test('transforms any random text into any other', async () => {
     const pieces = fc.constantFrom('a', 'b', '\n', '😀', '😁', '二', 'word ');
     const texts = fc.array(pieces, { maxLength: 60 }).map((each) => each.join(''));
-    fc.assert(
+    await fc.assert(
       fc.property(texts, texts, (before, after) => {
         expect(diffText(text(before), text(after)).apply(text(before)).toString()).toBe(after);
       }),

@@ -82,7 +82,7 @@ describe("a visitor's edit", () => {
     expect(edited(`a‹${'b'.repeat(limits.noteLength)}›`).refused).toBe('too-large');
   });
 
-  it('never changes protected tags, and never splits an emoji', () => {
+  it('never changes protected tags, and never splits an emoji', async () => {
     const piece = fc.constantFrom(
       ...'#|work|#work|#template|/|a| |\n|\n\n|`|```|---\n|tags: |$$|%%|<!--|    |😀|{==|==}'.split('|'),
     );
@@ -92,7 +92,7 @@ describe("a visitor's edit", () => {
     });
     const tagsOf = (text: Text): string[] =>
       guarded.filter((tag) => tagsAndLinksOf(text.toString()).tags.some((name) => isWithin(name, tag)));
-    fc.assert(
+    await fc.assert(
       fc.property(pieces, (all) => {
         let source = '';
         const splices = all.flatMap(([text, fate]) => {

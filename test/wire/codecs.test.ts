@@ -74,27 +74,27 @@ function attempt(decode: (bytes: Uint8Array) => unknown, bytes: Uint8Array): unk
 }
 
 describe.each(subjects)('$name', ({ values, encode, decode }) => {
-  test('round-trips through its encoding', () => {
-    fc.assert(
+  test('round-trips through its encoding', async () => {
+    await fc.assert(
       fc.property(values, (value) => {
         expect(comparable(decode(encode(value)))).toEqual(comparable(value));
       }),
     );
   });
 
-  test('either decodes or throws DecodeError, given random bytes', () => {
-    fc.assert(
+  test('either decodes or throws DecodeError, given random bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => void attempt(decode, bytes)),
       { numRuns: 500 },
     );
   });
 
-  test('either decodes or throws DecodeError if it is truncated or has flipped bits', () => {
+  test('either decodes or throws DecodeError if it is truncated or has flipped bits', async () => {
     const damage = fc.record({
       keep: fc.double({ min: 0, max: 1, noNaN: true }),
       flips: fc.array(fc.nat(), { maxLength: 4 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(values, damage, (value, { keep, flips }) => {
         const encoded = encode(value);
         const bytes = encoded.slice(0, Math.ceil(encoded.length * keep));

@@ -18,8 +18,8 @@ const entries = fc.record({ proposers: fc.array(text), entries: fc.array(entry, 
 
 const hex = (encoded: Uint8Array): string => Buffer.from(encoded).toString('hex');
 
-test('messages encode to the same bytes as with protons, and are not overwritten by later ones', () => {
-  fc.assert(
+test('messages encode to the same bytes as with protons, and are not overwritten by later ones', async () => {
+  await fc.assert(
     fc.property(fc.array(entries, { maxLength: 4 }), (messages) => {
       const encoded = messages.map((message) => raftpad.Entries.encode(message));
       expect(encoded.map(hex)).toEqual(messages.map((each) => hex(encodeWithProtons(each, raftpad.Entries.codec()))));

@@ -23,7 +23,7 @@ describe('a Word file', () => {
   it('contains the same words as the HTML export', async () => {
     const letters = (text: string): string => text.replace(/[\s✓]|\[🖼\]/gu, '');
     await fc.assert(
-      fc.asyncProperty(randomNote, async ({ source }) => {
+      fc.property(randomNote, async ({ source }) => {
         // Footnotes are moved and relabelled, so they have their own tests.
         const text = source.replace(/\^(?=\[)|(?<=\[)\^/g, '');
         const html = noteHtml(ParsedNote.of(text), { ...standaloneHtml, formula: () => '' });

@@ -42,8 +42,7 @@ export class DocumentFootnotes {
       madeAt: (position) => made.get(position),
       definedAt: (position) => defined.get(position),
       referenceTo: (position) => references.get(position),
-      // Word allows tables in footnotes, but the library's types do not.
-      fill: (number, blocks) => (this.all[number] = { children: blocks as readonly Paragraph[] }),
+      fill: (number, blocks) => (this.all[number] = { children: blocks }),
     };
   }
 

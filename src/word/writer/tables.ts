@@ -61,7 +61,7 @@ export function tableOf(
     rows: rows.map((cells, index) => rowOf(cells, index === 0)),
     layout: 'fixed',
     width: { size: sum(widths), type: 'dxa' },
-    indent: { size: indent, type: 'dxa' },
+    indent: { size: indent },
     columnWidths: widths,
     margins: { left: paddingTwips, right: paddingTwips },
     borders: Object.fromEntries(sides.map((side) => [side, hairline])),

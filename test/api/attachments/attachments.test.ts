@@ -48,7 +48,7 @@ it.each([
   expect([shownTypeOf(fileName), isProgram(fileName)]).toEqual([shown, isRun]);
 });
 
-it('Markdown syntax in a file name is shown literally in the note', () => {
+it('Markdown syntax in a file name is shown literally in the note', async () => {
   const marks = [
     '**',
     '_',
@@ -78,6 +78,6 @@ it('Markdown syntax in a file name is shown literally in the note', () => {
     expect(tagsAndLinksOf(text)).toMatchObject({ tags: [], links: [] });
     expect(attachmentsIn(text)).toEqual([named('pdf')]);
   });
-  fc.assert(property, { numRuns: 500, seed: 1 });
+  await fc.assert(property, { numRuns: 500, seed: 1 });
   expect(fileMarkdown(named('exe'), 'my_a\u202efdp.exe')).toBe(`[my_a fdp.exe](attachments/${named('exe')})`);
 });

@@ -51,7 +51,7 @@ it('leaves a file without a location unchanged', () => {
     expect(cleaned(file)).toEqual(file);
 });
 
-it('never throws on a corrupt photo', () => {
+it('never throws on a corrupt photo', async () => {
   const photos = fc.constantFrom(...[jpeg, plainPng, webp].map((image) => withExif(image, 6)), heic(exif(6)));
   const changes = fc.array(fc.tuple(fc.nat(160), fc.nat(255)), { maxLength: 4 });
   const property = fc.property(photos, changes, fc.nat(250), (photo, bytes, length) => {
@@ -60,5 +60,5 @@ it('never throws on a corrupt photo', () => {
     expect(withoutLocation(damaged).length).toBeLessThanOrEqual(damaged.length);
     expect(orientationOf(damaged)).toBeLessThanOrEqual(8);
   });
-  fc.assert(property, { numRuns: 1_000, seed: 1 });
+  await fc.assert(property, { numRuns: 1_000, seed: 1 });
 });

@@ -145,13 +145,13 @@ test('no error contains the pasted text, which may be a secret', () => {
   }
 });
 
-test('arbitrary pasted text either parses as an invitation or fails with a known error', () => {
+test('arbitrary pasted text either parses as an invitation or fails with a known error', async () => {
   const around = fc.tuple(fc.nat(link.length), fc.nat(8), fc.string({ maxLength: 8 }));
   const mangled = around.map(([at, length, put]) => link.slice(0, at) + put + link.slice(at + length));
   const bodies = fc.uint8Array({ maxLength: 400 }).map((body) => linkOf(body));
   const scheme = fc.string({ unit: 'binary', maxLength: 200 }).map((text) => `raftpad://join/${text}`);
   const anything = fc.oneof(fc.string({ unit: 'binary', maxLength: 200 }), scheme, mangled, bodies);
-  fc.assert(
+  await fc.assert(
     fc.property(anything, (pasted) => {
       expect(problemOf(pasted)).toMatch(/^(?:none|not-an-invite|cut-off|damaged|newer)$/);
     }),

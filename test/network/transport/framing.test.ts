@@ -5,9 +5,9 @@ import { ProtocolError } from '../../../src/network/errors.ts';
 import { exchangeFrames, FrameDecoder, joinFrames } from '../../../src/network/transport/framing.ts';
 import { RateLimit } from '../../../src/network/shared/rate-limit.ts';
 
-test('frames are decoded correctly, however the bytes are split', () => {
+test('frames are decoded correctly, however the bytes are split', async () => {
   const frames = fc.array(fc.uint8Array({ maxLength: 50 }), { maxLength: 10 });
-  fc.assert(
+  await fc.assert(
     fc.property(frames, fc.array(fc.integer({ min: 1, max: 40 }), { minLength: 1 }), (sent, cuts) => {
       const bytes = joinFrames(sent);
       const decoder = new FrameDecoder(50);

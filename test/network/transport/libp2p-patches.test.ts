@@ -7,10 +7,10 @@ import { takeMessages } from '../../../src/network/transport/libp2p-patches.ts';
 const framed = (message: Uint8Array): Uint8Array =>
   Uint8Array.of(message.length >> 8, message.length & 255, ...message);
 
-test('Noise messages are decoded correctly, however the bytes are split', () => {
+test('Noise messages are decoded correctly, however the bytes are split', async () => {
   const messages = fc.array(fc.uint8Array({ minLength: 1, maxLength: 600 }), { maxLength: 6 });
   const cuts = fc.array(fc.integer({ min: 1, max: 500 }), { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(messages, cuts, fc.boolean(), (sent, sizes, asList) => {
       const bytes = Uint8Array.from(sent.flatMap((message) => [...framed(message)]));
       const buffer = new Uint8ArrayList();

@@ -17,7 +17,7 @@ const replacement = (before: Text, after: Text): ChangeSet =>
 
 it.each(Object.entries({ replacement, diffText, changeBetweenTexts }))(
   '%s never cuts into a comment',
-  (_name, diff) => {
+  async (_name, diff) => {
     const property = fc.property(notes, notes, (before, after) => {
       const changes = diff(before, after);
       expect(changes.apply(before).toString()).toBe(after.toString());
@@ -26,7 +26,7 @@ it.each(Object.entries({ replacement, diffText, changeBetweenTexts }))(
           expect(withoutCriticMarks(piece.toString())).not.toMatch(/[{}]/);
       });
     });
-    fc.assert(property, { numRuns: 1_000 });
+    await fc.assert(property, { numRuns: 1_000 });
   },
 );
 

@@ -10,8 +10,8 @@ const runsOf = (ids: readonly number[]): LineRun[] => ids.map((id) => runOf({ id
 const ids = (minLength: number, maxLength: number) => fc.array(fc.nat(3), { minLength, maxLength, size: 'max' });
 const changes = fc.array(fc.record({ gap: fc.nat(80), length: fc.integer({ min: 1, max: 80 }), added: ids(1, 50) }));
 
-it('replacing many ranges at once gives the correct runs for the resulting lines', () => {
-  fc.assert(
+it('replacing many ranges at once gives the correct runs for the resulting lines', async () => {
+  await fc.assert(
     fc.property(ids(1, 600), changes, fc.array(fc.nat(600)), (before, wanted, starts) => {
       const places: RunReplacement[] = [];
       const after: number[] = [];

@@ -6,10 +6,10 @@ import { seeds } from '../support/random.ts';
 import { snapshotOf } from '../support/snapshots.ts';
 
 describe('applying random commands', () => {
-  it('never throws, and gives the same state and outcomes on two members', () => {
+  it('never throws, and gives the same state and outcomes on two members', async () => {
     const seed = seeds(1)[0]!;
     let edited = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(drafts, (chosen) => {
         const [one, two] = [new NotesState(), new NotesState()];
         for (const state of [one, two]) state.configured(['m', 'ann']);

@@ -43,11 +43,11 @@ describe('a restored state', () => {
       expect(restored.register(`r${register}`)).toEqual(value(register));
   });
 
-  it('equals the original, even after further commands', () => {
+  it('equals the original, even after further commands', async () => {
     const seed = seeds(1)[0]!;
     let editedAfter = 0;
     let packedLateEdits = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(
         drafts,
         fc.double({ min: 0, max: 1, noNaN: true }),
@@ -216,9 +216,9 @@ describe('a snapshot', () => {
     expect(restoredCount).toBeGreaterThan(500);
   });
 
-  it('with random corruption never crashes the reader', () => {
+  it('with random corruption never crashes the reader', async () => {
     const bytes = snapshotOf(small());
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.nat(bytes.length), fc.nat(6), fc.uint8Array({ maxLength: 6 })), {
           minLength: 1,
@@ -249,9 +249,9 @@ describe('the digest', () => {
     expect(seen.has(machine.digest())).toBe(false);
   });
 
-  it('describes the captured state, however many commands are applied while it is computed', () => {
+  it('describes the captured state, however many commands are applied while it is computed', async () => {
     const seed = seeds(1)[0]!;
-    fc.assert(
+    await fc.assert(
       fc.property(drafts, fc.array(fc.nat(12), { minLength: 1, maxLength: 40 }), (chosen, delays) => {
         const state = new NotesState();
         const twin = new NotesState();

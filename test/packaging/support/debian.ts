@@ -1,4 +1,4 @@
-import { execFile, type ExecFileException } from 'node:child_process';
+import { execFile, type ExecException } from 'node:child_process';
 import { existsSync, lstatSync, readFileSync } from 'node:fs';
 import { mkdir, mkdtemp, readdir } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -110,7 +110,7 @@ export class InstalledApp extends DesktopApp {
 
 function execute(program: string, args: readonly string[]): Promise<string> {
   return new Promise((resolve, reject) => {
-    execFile(program, [...args], { maxBuffer: 64 * 1024 * 1024 }, (error: ExecFileException | null, stdout, stderr) => {
+    execFile(program, [...args], { maxBuffer: 64 * 1024 * 1024 }, (error: ExecException | null, stdout, stderr) => {
       if (error === null) resolve(stdout);
       else reject(new Error(`${args.at(-1)} failed with status ${error.code}:\n${stdout}${stderr}`));
     });

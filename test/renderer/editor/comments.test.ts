@@ -62,7 +62,7 @@ describe('A new comment', () => {
     },
   );
 
-  it('never changes the visible text, whatever its passage and content, and can be resolved', () => {
+  it('never changes the visible text, whatever its passage and content, and can be resolved', async () => {
     const signs = [
       '{>>',
       '<<}',
@@ -105,7 +105,7 @@ describe('A new comment', () => {
       expect(withoutCriticMarks(keys.state.doc.toString())).toBe(withoutCriticMarks(source));
       expect(keys.state.doc.toString()).not.toContain(time);
     });
-    fc.assert(property, { seed, endOnFailure: true, numRuns: Number(process.env['RAFTPAD_RUNS'] ?? 40) });
+    await fc.assert(property, { seed, endOnFailure: true, numRuns: Number(process.env['RAFTPAD_RUNS'] ?? 40) });
   });
 
   it('can overlap another passage, and each thread is resolved independently', () => {

@@ -109,10 +109,10 @@ const pieces = fc.constantFrom(
   ],
 );
 
-it('random edits produce only valid decorations, and cached decorations match fresh ones', () => {
+it('random edits produce only valid decorations, and cached decorations match fresh ones', async () => {
   const edit = fc.record({ at: fc.nat(), removed: fc.nat({ max: 8 }), insert: pieces });
   const text = fc.array(pieces, { maxLength: 40 }).map((all) => all.join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(text, fc.array(edit, { maxLength: 8 }), (start, edits) => {
       let state = stateOf(start);
       shownText(state);

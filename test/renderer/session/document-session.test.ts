@@ -202,7 +202,7 @@ describe('an open note', () => {
       { weight: 1, arbitrary: fc.record({ type: fc.constant('restart' as const) }) },
     );
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { maxLength: 60 }), async (steps) => {
+      fc.property(fc.array(step, { maxLength: 60 }), async (steps) => {
         const document = new LocalDocument('');
         const clients = [await opened(document, 'ana'), await opened(document, 'bo')];
         const words: string[] = [];

@@ -68,7 +68,7 @@ describe('The history of a register', () => {
     expect(['a', 'ab', 'abb', 'ba'].map(endingWith)).toEqual([true, true, false, false]);
   });
 
-  it('gets the same verdict as a brute-force search of all orders', () => {
+  it('gets the same verdict as a brute-force search of all orders', async () => {
     const value = fc.constantFrom('a', 'b', 'c');
     const seen = fc.option(value, { nil: null });
     const action: fc.Arbitrary<RegisterAction> = fc.oneof(
@@ -87,7 +87,7 @@ describe('The history of a register', () => {
       }),
     );
     const drawn = fc.record({ at: fc.integer({ min: 0, max: 20 }), for: fc.integer({ min: 1, max: 10 }), action });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(drawn, { maxLength: 5 }), (list) => {
         const history = list.map(({ at, for: duration, action: drawnAction }, place): Operation => {
           const isUnknown = drawnAction.type === 'compare-and-set' && drawnAction.outcome.type === 'unknown';

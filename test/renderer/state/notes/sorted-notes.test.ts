@@ -55,7 +55,7 @@ it.each<[string, (step: number) => Partial<NoteLine>]>([
   expect(reads).toBe(0);
 });
 
-it('the list and its groups always match a full re-sort', () => {
+it('the list and its groups always match a full re-sort', async () => {
   const noteCount = 4;
   const rarely = fc.nat(7).map((number) => number === 3);
   const anyEdit = fc.record({
@@ -68,7 +68,7 @@ it('the list and its groups always match a full re-sort', () => {
     isDated: rarely,
     isAhead: rarely,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(anyEdit, { minLength: 30, maxLength: 30 }), (edits) => {
       let expected = sortByLastChanged(
         Array.from({ length: noteCount }, (_, number) => lineOf(number, { changedAtMs: 0 })),

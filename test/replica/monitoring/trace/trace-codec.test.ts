@@ -43,10 +43,10 @@ describe('encoded trace events', () => {
     expect(decodeTraceAnswer(encodeTraceAnswer(answer))).toEqual(answer);
   });
 
-  it('either decode validly or cause an error when corrupted', () => {
+  it('either decode validly or cause an error when corrupted', async () => {
     const bytes = encodeTraceAnswer(answer);
     const damage = fc.array(fc.tuple(fc.nat(bytes.length - 1), fc.nat(255)), { minLength: 1, maxLength: 5 });
-    fc.assert(
+    await fc.assert(
       fc.property(damage, (changes) => {
         const damaged = Uint8Array.from(bytes);
         for (const [at, value] of changes) damaged[at] = value;
