@@ -113,6 +113,19 @@ it('reparsing a long text after a change reuses the unaffected sections', () => 
   expect(before.children.length - reused.length).toBeLessThan(4);
 });
 
+it('reparsing a list without blank lines reuses the items above and below the change', () => {
+  const text = '- item\n'.repeat(200);
+  const at = text.length / 2 + 3;
+  const before = sectioned.parse(text);
+  const fragments = TreeFragment.applyChanges(TreeFragment.addTree(before), [
+    { fromA: at, toA: at, fromB: at, toB: at + 1 },
+  ]);
+  const after = sectioned.parse(`${text.slice(0, at)}x${text.slice(at)}`, fragments);
+  const itemsOf = (tree: Tree) => tree.topNode.firstChild!.firstChild!.getChildren('ListItem').map((item) => item.tree);
+  const old = new Set(itemsOf(before));
+  expect(itemsOf(after).filter((item) => old.has(item)).length).toBeGreaterThan(190);
+});
+
 it('the first section has the offset 0 and not -0, which would make V8 store all positions as floating-point numbers', () => {
   const text = 'One.\n\nTwo.\n\nThree.\n\nFour';
   const change = { fromA: text.length, toA: text.length, fromB: text.length, toB: text.length + 1 };

@@ -204,12 +204,13 @@ class SectionedParse implements PartialParse {
         if (sectionStart > to) break;
         if (!(section instanceof Tree) || section.type !== sectionType) continue;
         const first = Math.max(sectionStart, start, from);
-        const last = Math.min(sectionStart + section.length, end);
+        // Leaves out the block that reaches the last complete line, because the next section may extend it.
+        const last = this.#startOfLine(Math.min(sectionStart + section.length, end)) - 2;
         if (last <= first || first > to) continue;
         // `-sectionStart` could be -0, after which V8 stores every position of the editor as a floating-point number.
         const sectionOffset = 0 - sectionStart;
-        // With an open end, the parser does not reuse the last block. The next section may extend it.
-        result.push(new TreeFragment(first, last, section, sectionOffset, first > sectionStart, true));
+        // With an open end, the parser would reuse nothing after the last blank line, and so no item of a tight list.
+        result.push(new TreeFragment(first, last, section, sectionOffset, first > sectionStart, false));
       }
     }
     return result;

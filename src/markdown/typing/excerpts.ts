@@ -60,11 +60,8 @@ export function keepsContextAt({ startState, state, changes }: ExcerptStep, posi
 function contextAt(state: EditorState, position: number): string {
   const line = state.doc.lineAt(position);
   const isIndentedBy = (node: SyntaxNode): boolean => node.from < line.from && isOneOf(node.name, containers);
-  // Lezer ends an item whose first line is empty at the next blank line.
-  const startsEmpty = (node: SyntaxNode): boolean =>
-    state.doc.lineAt(node.from).text.trimEnd() === marksOf(state.doc, node).trimEnd();
   return nodesAround(state, position, 1)
-    .map((node) => (isIndentedBy(node) ? `${marksOf(state.doc, node)}${startsEmpty(node)}` : node.name))
+    .map((node) => (isIndentedBy(node) ? marksOf(state.doc, node) : node.name))
     .join(' ');
 }
 
