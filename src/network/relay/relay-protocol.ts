@@ -8,7 +8,7 @@ import { timeout } from '../shared/timeout.ts';
 import { DialRace, type DialTimeouts } from '../transport/dialing.ts';
 import { exchangeFrames, readFrame, writeFrame } from '../transport/framing.ts';
 import type { Host } from '../transport/host.ts';
-import { ping, reduceWindowUpdates, skipEventsWithoutListeners } from '../transport/libp2p-patches.ts';
+import { ping, skipEventsWithoutListeners } from '../transport/libp2p-patches.ts';
 import { networkLimits, protocols } from '../protocols.ts';
 import type { PeerDirectory } from '../types.ts';
 import { RelayedConnection, onStreamEnd } from './relayed-connection.ts';
@@ -163,7 +163,6 @@ export class RelayProtocol {
   }
 
   #legOf(stream: Stream, connection: Connection): Leg {
-    reduceWindowUpdates(stream);
     skipEventsWithoutListeners(stream);
     // Bound the write buffer, because a neighbour could send acknowledgements without ever extending this stream's
     // window.

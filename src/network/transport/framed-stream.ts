@@ -3,7 +3,7 @@ import { Uint8ArrayList } from 'uint8arraylist';
 import { DecodeError } from '../../wire/checks.ts';
 import { ProtocolError } from '../errors.ts';
 import { frameHeader, FrameDecoder, joinFrames } from './framing.ts';
-import { reduceWindowUpdates, skipEventsWithoutListeners } from './libp2p-patches.ts';
+import { skipEventsWithoutListeners } from './libp2p-patches.ts';
 import { recordRead } from './stream-activity.ts';
 
 export interface FramedStreamOptions {
@@ -41,7 +41,6 @@ export class FramedStream {
     this.#stream = stream;
     this.#options = options;
     this.#decoder = new FrameDecoder(options.maxFrameBytes);
-    reduceWindowUpdates(stream);
     skipEventsWithoutListeners(stream);
     stream.addEventListener('close', () => this.#onClose());
     stream.addEventListener('remoteCloseWrite', () => this.#onEnd());

@@ -348,8 +348,8 @@ class LibP2PHost implements Host {
   }
 
   /**
-   * Dials until it gets a connection with the requested `use`. Even with `force`, libp2p can return the result of a
-   * pending dial to the same peer. The first caller decides how that connection is used, so the second must dial again.
+   * Dials until it gets a connection with the requested `use`. Without `force`, libp2p can return an open connection or
+   * join a pending dial. The first caller decides how that connection is used, so the second must dial again.
    */
   async #dialOne(
     dialer: Pick<HostInternals['transportManager'], 'dial'>,

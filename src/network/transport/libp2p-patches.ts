@@ -1,17 +1,14 @@
 /**
- * Patches libp2p's Noise and yamux, whose per-message overhead otherwise exceeds the cost of the cryptography. Removing
- * a patch increases the CPU time of a round trip (a frame and its reply, across both members) by 35% for Noise writes,
- * 44% for Noise reads or 40% for yamux. An implementation with different internals is left unpatched.
+ * Patches libp2p, whose per-message overhead otherwise exceeds the cost of the cryptography. An implementation with
+ * different internals is left unpatched.
  */
-import type { Connection, ConnectionEncrypter, MessageStream, SecuredConnection, Stream } from '@libp2p/interface';
+import type { Connection, ConnectionEncrypter, MessageStream, SecuredConnection } from '@libp2p/interface';
 import { Uint8ArrayList } from 'uint8arraylist';
 
 /**
- * Makes the connections of `encrypter` (noise) cheaper.
- *
- * - Noise passes each message to TCP in two pieces, the length and the rest. TCP sends two packets, and the receiver
- *   wakes up twice. Joined, the pieces are one packet.
- * - After the last message of each packet, noise throws and catches an error to find that no complete length follows.
+ * Makes the connections of `encrypter` (noise) cheaper. After the last message of each packet, noise throws and catches
+ * an error to find that no complete length follows. Without this patch, a round trip (a frame and its reply, across
+ * both members) takes 44% more CPU time.
  */
 export function patchNoise<E, C extends ConnectionEncrypter<E>>(encrypter: C): C {
   const secureInbound = encrypter.secureInbound.bind(encrypter);
@@ -23,6 +20,7 @@ export function patchNoise<E, C extends ConnectionEncrypter<E>>(encrypter: C): C
   return encrypter;
 }
 
+/** Noise passes each message to TCP in two pieces, the length and the rest. Joined, they need only one `write` call. */
 function joiningWrites(connection: MessageStream): MessageStream {
   const send = connection.send.bind(connection);
   connection.send = (data) => send(data.subarray());
@@ -101,36 +99,4 @@ export async function ping(connection: Connection): Promise<void> {
 
 function isPinging(muxer: unknown): muxer is { ping(): Promise<number> } {
   return typeof muxer === 'object' && muxer !== null && 'ping' in muxer && typeof muxer.ping === 'function';
-}
-
-/** Internals of a yamux stream. */
-interface YamuxStream extends Stream {
-  /** Bytes that the peer may send without a window update. */
-  recvWindow: number;
-  /** The unused part of `recvWindow`. */
-  recvWindowCapacity: number;
-  sendWindowUpdate(): void;
-}
-
-/**
- * Sends a window update only when half the window is used, as other yamux implementations do. libp2p's yamux answers
- * every frame with an update, and each update wakes the sender.
- */
-export function reduceWindowUpdates(stream: Stream): void {
-  if (!isYamuxStream(stream)) return;
-  const sendWindowUpdate = stream.sendWindowUpdate.bind(stream);
-  stream.sendWindowUpdate = () => {
-    if (stream.recvWindowCapacity <= stream.recvWindow / 2) sendWindowUpdate();
-  };
-}
-
-function isYamuxStream(stream: Stream): stream is YamuxStream {
-  return (
-    'sendWindowUpdate' in stream &&
-    typeof stream.sendWindowUpdate === 'function' &&
-    'recvWindow' in stream &&
-    typeof stream.recvWindow === 'number' &&
-    'recvWindowCapacity' in stream &&
-    typeof stream.recvWindowCapacity === 'number'
-  );
 }

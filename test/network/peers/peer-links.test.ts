@@ -34,7 +34,6 @@ test('two members that know each other exchange frames in order', async () => {
   expect(b.connected).toEqual([a.self]);
 });
 
-// Unpatched libp2p needs four writes: two pieces of the message, and a window update for each.
 test('sending a frame takes one socket write, and triggers no write in response', async () => {
   const [a, b] = await startPair();
   makeMembers([a, b]);
@@ -53,7 +52,7 @@ test('sending a frame takes one socket write, and triggers no write in response'
   }
 });
 
-test('a stream can carry many times its flow-control window, even with fewer window updates', async () => {
+test('a stream can carry many times its flow-control window', async () => {
   const [a, b] = await startPair();
   makeMembers([a, b]);
   await waitUntilConnected([a, b]);
