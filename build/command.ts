@@ -18,6 +18,8 @@ const commands = [
 const isInElectron = 'electron' in process.versions;
 /** These start other programs, or must outlive signals that Electron handles itself. */
 const unavailable = isInElectron ? ['check', 'demo', 'member'] : [];
+/** npm only warns when it installs a tarball on an old Node. The fallback Electron has Node 24, and the Wine tests 22. */
+const isNodeTooOld = Number.parseInt(process.versions.node) < 22;
 
 const usage = `${appUsage}
        raftpad COMMAND [ARGUMENTS]      see raftpad COMMAND --help
@@ -31,7 +33,12 @@ async function main(args: readonly string[]): Promise<void> {
   const [first = '', ...rest] = args;
   const listed = subcommands.find(({ name }) => name === first);
   const intent = intentOf(args);
-  if (unavailable.includes(first)) {
+  if (isNodeTooOld) {
+    console.error(
+      `Raftpad needs Node 26 or newer, but this is Node ${process.versions.node}. Update Node, and then try again.`,
+    );
+    process.exitCode = exitStatus.usage;
+  } else if (unavailable.includes(first)) {
     console.error(`Nothing was done: “raftpad ${first}” is only in the npm package, ${npmInstallation}`);
     process.exitCode = exitStatus.usage;
   } else if (listed !== undefined) {
