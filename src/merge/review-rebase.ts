@@ -17,7 +17,6 @@ import type { Review } from './warnings/review.ts';
 import type { TextSpan } from './warnings/statements.ts';
 import { canMergeByPosition, mergeByRules, type Closeness } from './can-merge-by-position.ts';
 import { quotesIn } from './passages/quotes.ts';
-import { groupBy } from './places/group-by.ts';
 import { isBlank } from './words/line-syntax.ts';
 import { mapSides } from './words/sides.ts';
 
@@ -91,12 +90,12 @@ export function reviewRebase(
 function disputedPassages({ base, own, theirs, rebased }: RebasedEdits, present: Text): TextSpan[] {
   const { text, warnings } = mergeByRules(base, theirs, own.changes).note;
   const flagged = flaggedLines(text, warnings);
-  const approved = groupBy(
+  const approved = Map.groupBy(
     meaningsOf(text).filter((_, i) => !flagged.has(i + 1)),
     (meaning) => meaning,
   );
   const meanings = meaningsOf(present);
-  const copies = groupBy(meanings, (meaning) => meaning);
+  const copies = Map.groupBy(meanings, (meaning) => meaning);
   const isDisputed = (meaning = ''): boolean =>
     meaning !== '' && (copies.get(meaning)?.length ?? 0) > (approved.get(meaning)?.length ?? 0);
   const remaining = new Set(present.toJSON());

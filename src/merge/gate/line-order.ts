@@ -3,7 +3,6 @@ import { derivedId, type LineId, type StampedLine } from '../../notes/stamps/lin
 import { pairEqualKeys, applyPairings, type Pairing } from '../../notes/stamps/pair-lines.ts';
 import { textOf } from '../passages/merge-passage.ts';
 import { quotesIn } from '../passages/quotes.ts';
-import { groupBy } from '../places/group-by.ts';
 import { frontMatterLineCount } from '../structure/property-pairs.ts';
 import { hasBodyText } from '../words/line-syntax.ts';
 import type { PlainMerge } from './plain-merge.ts';
@@ -32,7 +31,7 @@ export class LineOrder {
     if (inPlace.size === expected.length) return null;
     const [first] = inPlace;
     let anchor = first;
-    const groups = groupBy(expected, (line) => (anchor = inPlace.has(line) ? line : anchor));
+    const groups = Map.groupBy(expected, (line) => (anchor = inPlace.has(line) ? line : anchor));
     const grouped = new Set(expected);
     return lines.flatMap((line) => groups.get(line) ?? (grouped.has(line) ? [] : line));
   }
@@ -59,11 +58,11 @@ export class LineOrder {
 
   /** Finds the agreed lines in a proposal by their text, in the agreed order. Only a unique text identifies a line. */
   #recognizedIn(lines: readonly StampedLine[]): StampedLine[] {
-    const written = groupBy(this.#plain.lines.flat(), ({ text }) => text);
+    const written = Map.groupBy(this.#plain.lines.flat(), ({ text }) => text);
     // Property order doesn't matter, and the versions in a conflict must stay together.
     const inConflicts = new Set(quotesIn(lines, ({ text }) => text).flatMap(({ first, all }) => [...first, ...all]));
     const movable = lines.slice(frontMatterLineCount(textOf(lines))).filter((line) => !inConflicts.has(line));
-    const proposed = groupBy(movable, ({ text }) => text);
+    const proposed = Map.groupBy(movable, ({ text }) => text);
     return [...this.#agreed].flatMap((id) => {
       const text = this.#plain.keptLine(id)?.text ?? '';
       const found = proposed.get(text) ?? [];

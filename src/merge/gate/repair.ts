@@ -15,7 +15,6 @@ import { tagKey, withParentTags } from '../../notes/text/tags-and-links.ts';
 import { textOf } from '../passages/merge-passage.ts';
 import { quotesIn, siblingQuotes, unquote } from '../passages/quotes.ts';
 import { firstAddedId, lastChanged, type ConflictSigner } from '../passages/settle-passage.ts';
-import { groupBy } from '../places/group-by.ts';
 import { frontMatterLineCount } from '../structure/property-pairs.ts';
 import { mapSides, sides, type Side } from '../words/sides.ts';
 import { removedOrRenamedTags } from './exceptions.ts';
@@ -140,7 +139,7 @@ function withSecondVersions(
     return { at, isBelowHeir, added, finding: { kind: 'two-versions' as const, line: id, editors: each.editors } };
   });
   versions.sort((a, b) => Number(b.isBelowHeir) - Number(a.isBelowHeir));
-  const byPosition = groupBy(versions, ({ at }) => at);
+  const byPosition = Map.groupBy(versions, ({ at }) => at);
   const addedAt = (at: number): StampedLine[] => byPosition.get(at)?.flatMap(({ added }) => added) ?? [];
   return {
     lines: [...addedAt(0), ...lines.flatMap((line, i) => [line, ...addedAt(i + 1)])],

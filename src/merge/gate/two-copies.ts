@@ -5,7 +5,6 @@
 import { isLogWriter, stampKey } from '../../notes/stamps/version-vector.ts';
 import type { StampedLine } from '../../notes/stamps/lines.ts';
 import { isRepeated } from '../../notes/stamps/repeated-edits.ts';
-import { groupBy } from '../places/group-by.ts';
 import { isTouchedBy, textOn, type LinePlace } from '../places/places.ts';
 import { isProse, parentsOf } from '../words/line-syntax.ts';
 import { mapSides, otherSide, sides, type Side } from '../words/sides.ts';
@@ -71,7 +70,7 @@ const keyOf = ({ id, stamp }: StampedLine): string => `${id} ${stampKey(stamp)}`
  * if the copies are under different headings.
  */
 function lastCopies(missing: WordCounts, { places }: TouchedLines, { lines }: PlainMerge): WordCounts {
-  const deletions = mapSides((side) => groupBy(places, (place) => deletedSentences(place, side)));
+  const deletions = mapSides((side) => Map.groupBy(places, (place) => deletedSentences(place, side)));
   const twice = [...deletions[0].keys()].filter((text) => text !== '' && deletions[1].has(text));
   if (twice.length === 0) return new WordCounts();
   const parents = mapSides((side) => {

@@ -9,7 +9,6 @@
  *                 Ana 2         Ana 2
  */
 import { isRepeated } from '../../notes/stamps/repeated-edits.ts';
-import { groupBy } from '../places/group-by.ts';
 import type { AlignedLines, LinePlace } from '../places/places.ts';
 
 /** Numbers the lines that both sides have, in the order of side 0. The gap above a line has the number of that line. */
@@ -23,7 +22,7 @@ export function preserveAuthorOrder(alignment: AlignedLines): void {
   if (crossed.length === 0) return;
 
   const gaps = new Map(crossed.flatMap((crossing) => gapsOfNewLines(crossing, numbers)));
-  const linesInGap = groupBy([...gaps.keys()], (place) => gaps.get(place));
+  const linesInGap = Map.groupBy([...gaps.keys()], (place) => gaps.get(place));
   const above = (place: LinePlace): LinePlace[] => linesInGap.get(numbers.get(place)) ?? [];
   const others = places.filter((place) => !gaps.has(place));
   alignment.places = [...others.flatMap((place) => [...above(place), place]), ...(linesInGap.get(numbers.size) ?? [])];

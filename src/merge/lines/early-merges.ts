@@ -14,7 +14,6 @@ import { wordsOf } from '../../text/tokens.ts';
 import { mergePassage } from '../passages/merge-passage.ts';
 import { unquote } from '../passages/quotes.ts';
 import { firstAddedId } from '../passages/settle-passage.ts';
-import { groupBy } from '../places/group-by.ts';
 import type { LineHistories } from '../places/line-histories.ts';
 import { isPasted } from '../places/origins.ts';
 import { newLine, noUncertainty, textOn, vacate, type AlignedLines, type LinePlace } from '../places/places.ts';
@@ -46,7 +45,7 @@ export function undoEarlyMerges(alignment: AlignedLines, budget: DiffBudget): vo
   for (const side of sides) {
     const order = alignment.orders[side];
     const isDropped = ({ id, replacedBy }: EarlierLine): boolean => replacedBy === null && !byId.get(id)?.lines[side];
-    const droppedByMerge = groupBy(alignment.notes[side].earlier.filter(isDropped), ({ until }) => stampKey(until));
+    const droppedByMerge = Map.groupBy(alignment.notes[side].earlier.filter(isDropped), ({ until }) => stampKey(until));
     const outlived = outlivedDeletions(order, side);
     for (const [i, place] of order.entries()) {
       const [line, other] = [place.lines[side], otherSide(side)];

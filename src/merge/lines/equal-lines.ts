@@ -5,7 +5,6 @@
  */
 import type { Stamp } from '../../notes/stamps/version-vector.ts';
 import { sameEdit } from '../../notes/stamps/lines.ts';
-import { groupBy } from '../places/group-by.ts';
 import { isPasted } from '../places/origins.ts';
 import { haveSameParent, isInCode, newLine, resultText } from '../places/places.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
@@ -36,7 +35,7 @@ export function dropRepeatedChanges({ places, stamp }: AlignedLines, parents: Pe
   for (const side of sides) {
     const changed = single.filter((place) => place.isChanged[side] && hasBodyText(place.base ?? ''));
     if (changed.length === 0) continue;
-    const added = groupBy(
+    const added = Map.groupBy(
       single.filter((place) => newLine(place, otherSide(side)) !== null),
       resultText,
     );

@@ -3,7 +3,6 @@
  * the **farm**`), and then with an added sentence (`- [ ] Pay the farm. Ask Eva.`). `- [ ] Pay the old farm` doesn't
  * match: it is merely similar, and may be about something else.
  */
-import { groupBy } from '../places/group-by.ts';
 import { newLine, textOn, type LinePlace } from '../places/places.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { isRow, hasBodyText } from '../words/line-syntax.ts';
@@ -28,7 +27,7 @@ export function findMovedLines(
     if (place !== undefined && free.delete(place)) found.set(old, place);
   };
   const pairEqual = (keyOf: (text: string) => string): void => {
-    const byKey = groupBy([...free].reverse(), (place) => keyOf(textOn(place, side)));
+    const byKey = Map.groupBy([...free].reverse(), (place) => keyOf(textOn(place, side)));
     for (const old of missing()) pair(old, byKey.get(keyOf(old.text))?.pop());
   };
   if (oldTexts.length === 0) return found;
@@ -36,7 +35,7 @@ export function findMovedLines(
   pairEqual((text) => WordBag.of(text).words.join(' '));
 
   const sentences = [...free].flatMap((place) => sentencesOf(textOn(place, side)).map((key) => ({ key, place })));
-  const bySentence = groupBy(sentences, ({ key }) => key);
+  const bySentence = Map.groupBy(sentences, ({ key }) => key);
   for (const old of missing()) {
     const candidates = sentencesOf(old.text).flatMap((key) => bySentence.get(key) ?? []);
     if (!budget.spend(candidates.length * old.text.length)) break;

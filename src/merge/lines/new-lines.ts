@@ -1,7 +1,6 @@
 /** Puts new lines where their authors meant them to be. A *gap* is the space between two lines that both sides have. */
 import type { Stamp } from '../../notes/stamps/version-vector.ts';
 import { isConflictHeading } from '../../text/second-version.ts';
-import { groupBy } from '../places/group-by.ts';
 import { newLine, resultText, textOn, type AlignedLines, type LinePlace, type Parents } from '../places/places.ts';
 import { isBlank, isHeading, parentsOf, hasBodyText } from '../words/line-syntax.ts';
 import { otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
@@ -46,7 +45,7 @@ export function gapsIn(places: readonly LinePlace[]): Gap[] {
  */
 export function followMoves(alignment: AlignedLines, moved: ReadonlySet<LinePlace>, parents: PerSide<Parents>): void {
   const leaders = new Map(sides.flatMap((side) => leadersOn(side, alignment.orders[side], moved, parents[side])));
-  const followers = groupBy(leaders.keys(), (place) => leaders.get(place));
+  const followers = Map.groupBy(leaders.keys(), (place) => leaders.get(place));
   alignment.places = alignment.places.flatMap((place) =>
     leaders.has(place) ? [] : [place, ...(followers.get(place) ?? [])],
   );
@@ -97,7 +96,7 @@ function leadersOn(
  *                                  # Gear
  */
 function arrange(gap: Gap, stamp: Stamp, areTwoAmounts: KeepBothPredicate): LinePlace[] {
-  const runs = [...groupBy(gap.lines, ({ owner }) => owner).values()].sort((a, b) => b.length - a.length);
+  const runs = [...Map.groupBy(gap.lines, ({ owner }) => owner).values()].sort((a, b) => b.length - a.length);
   const [longer, shorter] = runs;
   if (longer === undefined || shorter === undefined) return gap.lines;
   // Each `take…` removes its lines from the runs.
@@ -173,7 +172,7 @@ function takeItems(run: Run): LinePlace[] {
 }
 
 function keepEqualItemsOnce([first, second]: PerSide<Run>, areOneLine: TwinTest, stamp: Stamp): void {
-  const twins = groupBy(plainItems(second), resultText);
+  const twins = Map.groupBy(plainItems(second), resultText);
   for (const place of plainItems(first)) {
     const twin = twins.get(resultText(place))?.pop();
     if (twin !== undefined && areOneLine(place, twin)) dropDuplicate(place, twin, twin.owner ?? 0, stamp);

@@ -12,7 +12,6 @@
 import { firstIdOf } from '../../notes/stamps/lines.ts';
 import { pairEqualKeys } from '../../notes/stamps/pair-lines.ts';
 import { isConflictHeading } from '../../text/second-version.ts';
-import { groupBy } from '../places/group-by.ts';
 import { isPasted } from '../places/origins.ts';
 import { haveSameParent, newLine, textOn } from '../places/places.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
@@ -35,7 +34,7 @@ export function deduplicateRestoredText(
 ): void {
   const blocks = mapSides((side) => blocksOf(alignment.orders[side], side));
   const linesOfSecond = blocks[1].flatMap((block) => block.map((place) => ({ block, text: textOn(place, 1) })));
-  const byText = groupBy(linesOfSecond, ({ text }) => text);
+  const byText = Map.groupBy(linesOfSecond, ({ text }) => text);
   const regions = regionsOf(alignment.places);
   const used = new Set<Block>();
   for (const block of blocks[0]) {
@@ -61,7 +60,7 @@ function blocksOf(order: readonly LinePlace[], side: Side): Block[] {
     const line = place.lines[side];
     return line?.edit && isWritten(place) ? [{ index, line, place, edit: firstIdOf(line.edit) }] : [];
   });
-  const blocks = [...groupBy(written, ({ edit }) => edit).values()].flatMap((lines) => {
+  const blocks = [...Map.groupBy(written, ({ edit }) => edit).values()].flatMap((lines) => {
     if (!lines.some(({ line, place }) => newLine(place, side) !== null && isPasted(line))) return [];
     // A line that was changed later is attributed to another edit, but keeps the ID it got in the block.
     const firstId = lines[0]?.edit ?? 0;
@@ -220,7 +219,7 @@ function followersOf(
     return keptTwins.has(place) || newLine(place, side) === null ? [] : [{ leader, place }];
   });
   const byLeader = new Map<LinePlace | null, LinePlace[]>();
-  for (const [key, group] of groupBy(followers, (each) => each.leader)) {
+  for (const [key, group] of Map.groupBy(followers, (each) => each.leader)) {
     const run = group.map(({ place }) => place);
     // Drop trailing blank lines, which the kept block already has.
     while (key !== null && run.slice(-1).some((place) => block.includes(place) && isBlank(textOn(place, side))))

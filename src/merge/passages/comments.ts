@@ -7,7 +7,6 @@ import { CommentFreeText } from '../../text/comment-free-text.ts';
 import { createUniqueNamer, marksOfPlace, threadsOf } from '../../text/comment-threads.ts';
 import { labelOf, passageStart, readComment, type CriticMark } from '../../notes/text/critic-marks.ts';
 import { tokensOf } from '../../text/tokens.ts';
-import { groupBy } from '../places/group-by.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { splitMarker } from '../words/line-syntax.ts';
 import type { MergedText } from '../words/merged-text.ts';
@@ -112,7 +111,7 @@ function arranged(marks: readonly PlacedMark[], old: readonly PlacedMark[]): Pla
     Number(readComment(source).signature?.time.replace(/\D/g, '') ?? 0);
   const rank = (mark: PlacedMark): number =>
     mark.type === 'end' ? -1 : (oldPlaces.get(mark.id) ?? oldPlaces.get(signed(mark)) ?? old.length + timeOf(mark));
-  const groups = [...groupBy(marks, ({ thread }) => thread).values()].flatMap((thread) => {
+  const groups = [...Map.groupBy(marks, ({ thread }) => thread).values()].flatMap((thread) => {
     const starts = thread.filter(({ type }) => type === 'start');
     const tail = thread.filter(({ type }) => type !== 'start').sort((a, b) => rank(a) - rank(b));
     const at = tail[0]?.at ?? Infinity;

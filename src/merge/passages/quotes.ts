@@ -12,7 +12,6 @@ import { Text } from '@codemirror/state';
 import { sameStamp, type Stamp } from '../../notes/stamps/version-vector.ts';
 import type { StampedLine } from '../../notes/stamps/lines.ts';
 import { isConflictHeading, conflictAt } from '../../text/second-version.ts';
-import { groupBy } from '../places/group-by.ts';
 import type { LineHistories } from '../places/line-histories.ts';
 
 export interface Quote<Line> {
@@ -41,7 +40,7 @@ export function quotesIn<Line>(lines: readonly Line[], textOf: (line: Line) => s
 /** Groups the quotes that have the same first version. */
 export function siblingQuotes(lines: readonly StampedLine[]): Quote<StampedLine>[][] {
   const quotes = quotesIn(lines, ({ text }) => text);
-  return [...groupBy(quotes, ({ first }) => first.at(-1)).values()];
+  return [...Map.groupBy(quotes, ({ first }) => first.at(-1)).values()];
 }
 
 export function unquote(line: string): string {

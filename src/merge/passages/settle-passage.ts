@@ -3,7 +3,6 @@ import { isLogWriter, type Stamp } from '../../notes/stamps/version-vector.ts';
 import { derivedId, type EditRef, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
 import { quoteMark, quoteVersion, type VersionAuthor } from '../../text/second-version.ts';
 import { hasWords } from '../../text/tokens.ts';
-import { groupBy } from '../places/group-by.ts';
 import { newLine, textOn, vacate, type AlignedLines, type LinePlace } from '../places/places.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { isDelimiterRow } from '../words/line-syntax.ts';
@@ -52,7 +51,7 @@ export function resolvePassages(
     quotesIn(orders[side], (place) => textOn(place, side)).map((quote) => ({ ...quote, side })),
   );
   const members = quotes.flatMap((quote) => [...quote.first, ...quote.second].map((place) => ({ place, quote })));
-  const byPlace = groupBy(members, ({ place }) => place);
+  const byPlace = Map.groupBy(members, ({ place }) => place);
   const quotesAt = (place: LinePlace): OldQuote[] => byPlace.get(place)?.map(({ quote }) => quote) ?? [];
   const quoted = mapSides((side) => new Set(quotes.flatMap((quote) => (quote.side === side ? quote.all : []))));
   const isQuoted = (place: LinePlace, side: Side): boolean => quoted[side].has(place);

@@ -5,7 +5,6 @@
  */
 import type { CommentFreeText } from '../../text/comment-free-text.ts';
 import type { CriticMark } from '../../notes/text/critic-marks.ts';
-import { groupBy } from '../places/group-by.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { mapSides, type PerSide } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
@@ -43,7 +42,7 @@ export function nameUnsignedComments(
     pairUp(inBase, inSide, [isUnchanged, isMoved, isReworded, isMovedAndReworded], budget),
   );
   // If only one side seems to have kept a comment, the merge removes it, so a guess could lose a new comment.
-  const kept = [...groupBy(paired, ([{ mark }]) => mark).values()].flatMap((pairs) =>
+  const kept = [...Map.groupBy(paired, ([{ mark }]) => mark).values()].flatMap((pairs) =>
     pairs.length > 1 ? pairs : pairs.filter(([original, copy]) => !mayBeAnother(original, copy)),
   );
   const added = mapSides((side) => unpaired(inSides[side], kept));
@@ -74,7 +73,7 @@ function pairWhere<Comment extends UnsignedComment>(
   second: readonly Comment[],
   match: Match<Comment>,
 ): Pair[] {
-  const bySource = groupBy(second, ({ mark }) => mark.source);
+  const bySource = Map.groupBy(second, ({ mark }) => mark.source);
   return first.flatMap((each): Pair[] => {
     const candidates = bySource.get(each.mark.source) ?? [];
     const index = candidates.findIndex((candidate) => match(each, candidate));

@@ -2,7 +2,6 @@
  * Finds splits and joins. Two lines are *linked* if, on one side, one lost words that the other gained, with no
  * unchanged line of text between them. In a split, a new line gains the words; in a join, a deleted line loses them.
  */
-import { groupBy } from '../places/group-by.ts';
 import { isTouchedBy, textOn, type AlignedLines, type DeletedLine, type LinePlace } from '../places/places.ts';
 import type { DiffBudget } from '../words/diff-budget.ts';
 import { isReplaced } from '../words/likeness.ts';
@@ -174,7 +173,7 @@ function isWrittenOver(place: LinePlace, side: Side): boolean {
 
 /** Puts each line that both sides deleted below the line that was above it. */
 function withDeletedLines(places: readonly LinePlace[], deleted: readonly DeletedLine[]): LinePlace[] {
-  const below = groupBy(deleted, ({ above }) => above);
+  const below = Map.groupBy(deleted, ({ above }) => above);
   const deletedBelow = (id: LinePlace['id'] | null): LinePlace[] => {
     const lines = [...(below.get(id) ?? [])];
     for (const line of lines) for (const next of below.get(line.id) ?? []) lines.push(next);

@@ -16,7 +16,6 @@ import { sameEdit, type EditRef, type LineId, type StampedLine } from '../../not
 import { isRepeated } from '../../notes/stamps/repeated-edits.ts';
 import { linesOf, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { mapSides, otherSide, sides, type PerSide, type Side } from '../words/sides.ts';
-import { groupBy } from './group-by.ts';
 import { isCreatedBy, isPasted } from './origins.ts';
 
 export class LineHistories {
@@ -32,7 +31,7 @@ export class LineHistories {
   constructor(notes: PerSide<StampedNote>, arrived: readonly EditRef[] = []) {
     this.#arrived = arrived;
     this.#notes = notes;
-    this.#earlier = mapSides((side) => groupBy(notes[side].earlier, ({ id }) => id));
+    this.#earlier = mapSides((side) => Map.groupBy(notes[side].earlier, ({ id }) => id));
   }
 
   ids(): LineId[] {

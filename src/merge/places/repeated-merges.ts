@@ -15,7 +15,6 @@ import { wordsOf } from '../../text/tokens.ts';
 import { hasBodyText } from '../words/line-syntax.ts';
 import { mapSides, otherSide, type PerSide, type Side } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
-import { groupBy } from './group-by.ts';
 import type { LineHistories } from './line-histories.ts';
 
 /** Limits on the search for repeated merges. Beyond them, a merge's result is treated as an ordinary change. */
@@ -69,13 +68,13 @@ function wasSettled(line: StampedLine, side: Side, histories: LineHistories): bo
 function mergedRuns(note: StampedNote, lines: readonly StampedLine[], histories: LineHistories): MergedRun[] {
   const isInput = ({ replacedBy, until }: EarlierLine): boolean =>
     replacedBy === null && !isLogWriter(until.writer) && !histories.isCommon(until);
-  const byMerge = groupBy(note.earlier.filter(isInput), ({ until }) => stampKey(until));
+  const byMerge = Map.groupBy(note.earlier.filter(isInput), ({ until }) => stampKey(until));
   if (byMerge.size === 0) return [];
   const keyOf = (id: LineId, merge: Stamp): string => `${stampKey(merge)} ${id}`;
   const written = new Set([...lines, ...note.earlier].map(({ id, stamp }) => keyOf(id, stamp)));
   // Each input is keyed by the line that the merge produced from it. Dropped lines are keyed by the merge's stamp
   // alone.
-  const inputsOf = groupBy([...byMerge.values()].flat(), ({ id, until }) =>
+  const inputsOf = Map.groupBy([...byMerge.values()].flat(), ({ id, until }) =>
     written.has(keyOf(id, until)) ? keyOf(id, until) : stampKey(until),
   );
   const inputsAt = ({ id }: StampedLine, merge: Stamp): EarlierLine[] => inputsOf.get(keyOf(id, merge)) ?? [];

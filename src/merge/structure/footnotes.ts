@@ -7,7 +7,6 @@
  *     [^1]: Cat book    [^1]: Dog book    [^1]: Cat book
  *                                         [^2]: Dog book
  */
-import { groupBy } from '../places/group-by.ts';
 import { textOn, type AlignedLines } from '../places/places.ts';
 import { definedLabel } from '../words/line-syntax.ts';
 import { mapSides, sides } from '../words/sides.ts';
@@ -17,7 +16,7 @@ const footnoteLabel = /\[\^[^\s[\]]{1,100}\]/g;
 export function renumberFootnotes({ places, orders, stamp }: AlignedLines): void {
   const changed = mapSides((side) => orders[side].filter((place) => place.isChanged[side]));
   const written = mapSides((side) =>
-    groupBy(
+    Map.groupBy(
       changed[side].map((place) => textOn(place, side)),
       definedLabel,
     ),

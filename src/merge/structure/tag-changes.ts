@@ -4,7 +4,6 @@ import { isWithin, renamedTag } from '../../markdown/tags/tag-names.ts';
 import { taggedLines, tagsOnlyIn, type TaggedLine } from '../../markdown/tags/tagged-lines.ts';
 import { isMechanical, type EditRef } from '../../notes/stamps/lines.ts';
 import { tagKey } from '../../notes/text/tags-and-links.ts';
-import { groupBy } from '../places/group-by.ts';
 import type { AlignedLines } from '../places/places.ts';
 import type { Side } from '../words/sides.ts';
 
@@ -87,7 +86,7 @@ export function countAsWord(tag: string, text: string): number {
 
 /** Includes tags that merely occur more often, as when `#a and #b` becomes `#b and #b`. */
 function gainedTags(before: TaggedLine, after: TaggedLine): string[] {
-  const [old, present] = [groupBy(before.tags, String), groupBy(after.tags, String)];
+  const [old, present] = [Map.groupBy(before.tags, String), Map.groupBy(after.tags, String)];
   return [...present].flatMap(([tag, { length }]) => (length > (old.get(tag)?.length ?? 0) ? tag : []));
 }
 

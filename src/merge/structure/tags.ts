@@ -20,7 +20,6 @@ import { isLogWriter, type Stamp } from '../../notes/stamps/version-vector.ts';
 import { isMechanical } from '../../notes/stamps/lines.ts';
 import { linesOf } from '../../notes/stamps/stamped-note.ts';
 import { tagKey, withParentTags } from '../../notes/text/tags-and-links.ts';
-import { groupBy } from '../places/group-by.ts';
 import {
   flagStructure,
   isTouchedBy,
@@ -211,7 +210,7 @@ function editContestedLines(order: readonly LinePlace[], side: Side, edit: TagEd
  */
 function inOrder(changes: readonly SideTagEdit[]): SideTagEdit[] {
   const keyOf = ({ edit, side }: SideTagEdit): string => `${JSON.stringify(edit)} ${side}`;
-  const distinct = [...groupBy(changes, keyOf).values()].flatMap((equal) => equal.slice(0, 1));
+  const distinct = [...Map.groupBy(changes, keyOf).values()].flatMap((equal) => equal.slice(0, 1));
   const renames = distinct.filter(({ edit }) => edit.type === 'rename').slice(0, maxChanges);
   const isRenamed = ({ edit: { tag }, side }: SideTagEdit): boolean =>
     renames.some((each) => each.side === side && areRelated(tag, each.edit.tag));

@@ -5,7 +5,6 @@
 import { criticMarksOf } from '../../markdown/note-comments.ts';
 import { ParsedNote } from '../../markdown/parsed-note.ts';
 import { criticMarksIn } from '../../notes/text/critic-marks.ts';
-import { groupBy } from '../places/group-by.ts';
 import { flagStructure, isInCode, isTouchedBy, resultLines, textOn } from '../places/places.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
 import { definedLabel } from '../words/line-syntax.ts';
@@ -60,10 +59,10 @@ export function flagCommentsInCode({ places, notes }: AlignedLines): void {
 
 /** Warns about a footnote or link label that the result defines more often than either side does. */
 export function flagDuplicateDefinitions({ places, notes }: AlignedLines): void {
-  const definitions = groupBy(resultLines(places), ({ line }) => definedLabel(line.text));
+  const definitions = Map.groupBy(resultLines(places), ({ line }) => definedLabel(line.text));
   const repeated = [...definitions].filter(([label, lines]) => label !== undefined && lines.length > 1);
   if (repeated.length === 0) return;
-  const before = notes.map(({ text }) => groupBy(text.iterLines(), definedLabel));
+  const before = notes.map(({ text }) => Map.groupBy(text.iterLines(), definedLabel));
   for (const [label, lines] of repeated) {
     const last = lines.at(-1);
     if (last && before.every((each) => (each.get(label)?.length ?? 0) < lines.length))

@@ -2,7 +2,6 @@
 import { isDistinctive } from '../lines/blocks.ts';
 import { gapsIn, plainItems } from '../lines/new-lines.ts';
 import { splitParts } from '../lines/split-lines.ts';
-import { groupBy } from '../places/group-by.ts';
 import { flagStructure, isInCode, parentsIn, resultText, textOn } from '../places/places.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
 import { isReplaced } from '../words/likeness.ts';
@@ -69,7 +68,7 @@ export function flagEqualLines({ places }: AlignedLines, parents: PerSide<Parent
     ...run.filter((place) => isDistinctive(resultText(place))),
   ];
   let gap = 0;
-  const gaps = groupBy(places, ({ owner }) => (gap += Number(owner === null)));
+  const gaps = Map.groupBy(places, ({ owner }) => (gap += Number(owner === null)));
   for (const lines of gaps.values()) {
     if (lines.length < 2) continue;
     const runs = mapSides((side) => lines.filter(({ owner, result }) => owner === side && result.length > 0));

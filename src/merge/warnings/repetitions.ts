@@ -3,7 +3,6 @@
  * at the three texts.
  */
 import type { Text } from '@codemirror/state';
-import { groupBy } from '../places/group-by.ts';
 import { DiffBudget } from '../words/diff-budget.ts';
 import { mapSides, type PerSide } from '../words/sides.ts';
 import { WordBag } from '../words/word-bag.ts';
@@ -49,7 +48,7 @@ export function differing<Part extends { readonly text: string }>(readings: read
  */
 function withSimilarHeadings(sections: Readings): Readings {
   const wordsOf = ({ context }: NoteStatement): string[] => [...new Set(WordBag.of(context).words)];
-  const byWord = groupBy(sections.at(-1)?.flatMap(wordsOf) ?? [], String);
+  const byWord = Map.groupBy(sections.at(-1)?.flatMap(wordsOf) ?? [], String);
   const isShared = (word: string): boolean => (byWord.get(word)?.length ?? 0) > 1;
   const mayRepeat = sections.at(-1)?.some((each) => each.context !== '' && wordsOf(each).every(isShared)) === true;
   return mayRepeat ? sections.map((list) => list.filter((each) => wordsOf(each).some(isShared))) : [];

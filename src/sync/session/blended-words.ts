@@ -4,7 +4,6 @@
  */
 import { ChangeSet, type Text } from '@codemirror/state';
 import { mergeNotes } from '../../merge/merge-notes.ts';
-import { groupBy } from '../../merge/places/group-by.ts';
 import type { RebasedEdits } from '../../merge/review-rebase.ts';
 import { stampWhole, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { applyStep } from '../../notes/stamps/steps.ts';
@@ -35,7 +34,7 @@ const maxLines = 4;
  * would not fit, or would take a version away from its typist's cursor, as in a property.
  */
 export function separateBlendedWords(edits: RebasedEdits, present: Text, authors: ConflictAuthors): ChangeSet | null {
-  const byLine = groupBy(blendsOf(edits, present), ({ from }) => present.lineAt(from).number);
+  const byLine = Map.groupBy(blendsOf(edits, present), ({ from }) => present.lineAt(from).number);
   const splices = [...byLine.values()].slice(0, maxLines).flatMap((blends) => {
     const [first] = blends;
     if (first === undefined) return [];

@@ -10,7 +10,6 @@ import type { SourceRange } from '../../markdown/parsed-note.ts';
 import { nearestText } from '../../markdown/review/around-comments.ts';
 import { headlessEditor } from '../../markdown/typing/headless-editor.ts';
 import { nodeAround } from '../../markdown/typing/nodes.ts';
-import { groupBy } from '../../merge/places/group-by.ts';
 import { splitMarker } from '../../merge/words/line-syntax.ts';
 import { CommentFreeText } from '../../text/comment-free-text.ts';
 import { labelOf, mayHaveCriticMarks, readComment, type CriticMark } from '../../notes/text/critic-marks.ts';
@@ -74,7 +73,7 @@ function runsAtEdges(line: Line): SourceRange[] {
   if (!mayHaveCriticMarks(line.text)) return [];
   const bare = new CommentFreeText(line.text);
   const markerLength = splitMarker(bare.text).marker.join('').length;
-  const runs = groupBy(bare.marks, ({ from }) => bare.positionOf(from));
+  const runs = Map.groupBy(bare.marks, ({ from }) => bare.positionOf(from));
   return [...runs].flatMap(([position, marks]) => {
     const [first, last] = [marks[0], marks.at(-1)];
     if (first === undefined || last === undefined || !marks.some(namesThread)) return [];
