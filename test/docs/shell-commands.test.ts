@@ -8,9 +8,11 @@ it.each([...pages, ...filesAt('.github/*.md')])('the commands in %s have no comm
 });
 
 // npm silently skips an optional package that does not support the Node version it runs on.
-it('a checkout requires the same Node versions as the bundler, and the READMEs name them', () => {
-  const required: string = JSON.parse(read('package.json')).devEngines.runtime.version;
-  expect(required).toBe(JSON.parse(read('package-lock.json')).packages['node_modules/rolldown'].engines.node);
-  for (const page of filesAt('README*.md'))
-    for (const [version] of required.matchAll(/\d+\.\d+/g)) expect(read(page)).toContain(version);
+it('the package and a checkout require the Node that Electron contains, and the manual names it', () => {
+  // Electron depends on the `@types/node` version that matches its Node.
+  const { dependencies } = JSON.parse(read('package-lock.json')).packages['node_modules/electron'];
+  const [major] = /\d+/.exec(dependencies['@types/node'])!;
+  const { engines, devEngines } = JSON.parse(read('package.json'));
+  expect([engines.node, devEngines.runtime.version]).toEqual([`>=${major}`, `>=${major}`]);
+  for (const page of [...filesAt('README*.md'), 'docs/command.md']) expect(read(page)).toContain(`Node ${major} `);
 });
