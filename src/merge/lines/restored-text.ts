@@ -55,7 +55,7 @@ export function deduplicateRestoredText(
 
 function blocksOf(order: readonly LinePlace[], side: Side): Block[] {
   const isWritten = ({ isChanged, result, lines }: LinePlace): boolean =>
-    isChanged[side] && result.length > 0 && result.some(({ text }) => text === lines[side]?.text);
+    isChanged[side] && result.some(({ text }) => text === lines[side]?.text);
   const written = order.flatMap((place, index) => {
     const line = place.lines[side];
     return line?.edit && isWritten(place) ? [{ index, line, place, edit: firstIdOf(line.edit) }] : [];
