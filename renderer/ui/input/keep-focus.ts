@@ -14,6 +14,8 @@
  * but an arrow key moves there.
  */
 export function keepFocus(root: HTMLElement): void {
+  // Svelte would move a focused field with this method. In Chromium 146, the field then loses its cursor and ignores typing.
+  Reflect.deleteProperty(Element.prototype, 'moveBefore');
   const keeper = new FocusKeeper();
   addEventListener('focusin', ({ target }) => target instanceof HTMLElement && keeper.focused(target));
   // CSS can hide a control without triggering an observer. The newly focused element is only known after the event.
