@@ -12,6 +12,7 @@ import { isParsed } from '../../../src/markdown/typing/nodes.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { heldThreads } from '../suggesting/held-threads.ts';
 import { heldTextOf, keepAsComment } from '../suggesting/mode-state.ts';
+import { passageAfter } from './moved-passage.ts';
 import { questionAt, questionsOf, type QuestionCard } from './questions.ts';
 
 /** Null until the note contains a comment mark. Until then, each keystroke only needs to scan the inserted text. */
@@ -90,12 +91,11 @@ export const dropDraft = StateEffect.define<string>();
 export const draftsField = StateField.define<readonly CommentDraft[]>({
   create: () => [],
   update(drafts, transaction) {
-    const { changes, docChanged, effects } = transaction;
+    const { docChanged, effects } = transaction;
     if (docChanged && drafts.length > 0)
       drafts = drafts.map((draft) => {
         const thread = threadsIn(transaction.state).find(({ key }) => key === draft.key);
-        const [from, to] = [changes.mapPos(draft.from, 1), changes.mapPos(draft.to, -1)];
-        const range = thread?.places[0] ?? { from: Math.min(from, to), to: Math.max(from, to) };
+        const range = thread?.places[0] ?? passageAfter(draft, transaction);
         return { ...draft, from: range.from, to: range.to, earlier: thread?.comments ?? draft.earlier };
       });
     for (const effect of effects) {

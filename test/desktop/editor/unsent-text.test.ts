@@ -41,6 +41,17 @@ describe('unsent text', () => {
       await app.untilText(`${meeting}\n${hall}`);
       expect(await focused()).toEqual(['With tax?', 9, 9]);
 
+      // The moved line is now the one with the unsent comment.
+      const moves = [
+        { from: 0, to: 0, insert: `${hall}\n` },
+        { from: meeting.length, to: (await app.text()).length, insert: '' },
+      ];
+      await client.call('notes.edit', { note, splices: moves });
+      await app.untilText(`${hall}\n${meeting}`);
+      expect(await app.get('passage').allInnerTexts()).toEqual(['800', 'nine']);
+      await client.call('notes.edit', { note, splices });
+      await app.untilText(`${meeting}\n${hall}`);
+
       await app.page.keyboard.press('F2');
       await expect.poll(focused, patience).toEqual(['Trip', 0, 4]);
       await client.call('notes.rename', { note, title: 'Outing' });
