@@ -1,4 +1,3 @@
-/** `raftpad demo`. */
 import { CommandFailure } from '../../src/cli/shared/failure.ts';
 import { subcommand, type Subcommand } from '../../src/cli/shared/subcommand.ts';
 import type { Terminal } from '../../src/cli/shared/terminal.ts';

@@ -286,9 +286,8 @@ async function readAt(file: OpenFile, position: number, length: number): Promise
 }
 
 /**
- * Frees `bytes` immediately, if nothing else shares the buffer. This cuts the CPU
- * time for reading a 96 MB snapshot from about 0.65 s to 0.43 s, by avoiding a full garbage collection every few dozen
- * megabytes.
+ * Frees `bytes` immediately, if nothing else shares the buffer. This cuts the CPU time for reading a 96 MB snapshot
+ * from about 0.65 s to 0.43 s, by avoiding a full garbage collection every few dozen megabytes.
  */
 export function release({ buffer, byteLength }: Uint8Array): void {
   // `decompressChunk` leaves one byte unused.
