@@ -131,6 +131,7 @@ async function organize(talk: Recorder): Promise<void> {
   const { note: secret } = await talk.call('Ana', 'notes.create', { note: '7'.repeat(32), title: 'Secret' });
   await talk.call('Ana', 'bin.previewErase', { notes: [secret] });
   await talk.call('Ana', 'bin.erase', { notes: [secret] });
+  await talk.call('Ana', 'bin.erased', { notes: [secret, plan] });
   await talk.call('Ana', 'inbox.dismiss', {});
   await talk.call('Ana', 'metrics', {});
 }
@@ -169,6 +170,7 @@ async function shareTag(talk: Recorder): Promise<void> {
   await talk.fails('Ana', 'tags.rename', { tag: 'home', to: 'travel' }, 'shares-more');
   await talk.call('Ana', 'visits.extend', { visit });
   await talk.call('Ana', 'visits.preview', { step: { type: 'add-tag', tag: 'travel', notes: [chores] } });
+  await talk.call('Ana', 'visits.previewResume', { note: plan });
   await talk.call('Ana', 'visits.shareNow', { notes: [chores] });
   await talk.fails('Ana', 'tags.move', { tag: 'home', to: 'travel', notes: [chores] }, 'shares-more');
   await talk.call('Ana', 'tags.move', { tag: 'home/garden', to: 'home/shed', notes: [chores] });
@@ -230,6 +232,9 @@ async function useReviews(talk: Recorder, files: string): Promise<void> {
 async function useFiles(talk: Recorder, files: string, backup: string): Promise<void> {
   await talk.call('Ana', 'backup.save', { path: backup });
   await talk.call('Ana', 'backup.inspect', { path: backup });
+  await talk.call('Ana', 'backup.scan', { path: await talk.folder() });
+  await talk.fails('Ana', 'backup.now', {}, 'refused');
+  await talk.call('Ana', 'backup.recover', { path: backup });
   await talk.call('Ana', 'backup.compare', { path: backup });
   await talk.call('Ana', 'backup.read', { path: backup, note: plan });
   await talk.call('Ana', 'backup.import', { path: backup, mark: ' (imported)' });
@@ -294,6 +299,7 @@ async function admit(talk: Recorder, ana: { member: string; address: string }): 
   await talk.until('Ana', allVote(2));
   await talk.until('Bo', allVote(2));
 
+  await talk.call('Ana', 'setOwnLaptop', { member, isMine: false });
   await talk.call('Ana', 'testPeer', { address });
   await talk.event('Ana', 'peerTest');
   await talk.call('Ana', 'cancelTest', { target: member });
@@ -360,9 +366,10 @@ async function leave(talk: Recorder, bo: string, folder: string): Promise<void> 
   await talk.call('Ana', 'remove', { members: [bo] });
   await talk.until('Bo', inPhase('removed'));
   const { copies } = await talk.call('Bo', 'copies.list', {});
-  const { copy } = copies[0]!;
+  const { copy, clusterId } = copies[0]!;
   await talk.call('Bo', 'copies.open', { copy });
   await talk.call('Bo', 'copies.read', { copy, note: plan });
+  await talk.call('Bo', 'copies.erase', { clusterId, notes: [{ note: plan, erasedBy: 'Ana Lima' }] });
   await talk.call('Bo', 'copies.delete', { copy });
   await talk.fails('Bo', 'copies.open', { copy }, 'unknown-copy');
 
@@ -400,6 +407,7 @@ async function recoverText(talk: Recorder, backup: string): Promise<void> {
   await talk.call('Bo', 'found.read', { id: texts[0]!.id });
   await talk.call('Bo', 'found.add', { id: texts[0]!.id, title: 'From Bo' });
   await talk.call('Bo', 'found.discard', { id: texts[1]!.id });
+  await talk.call('Bo', 'found.keep', { note: quote, title: 'Quote', text: 'Tents and maps' });
 }
 
 async function startAfterDamage(talk: Recorder): Promise<void> {

@@ -9,6 +9,7 @@ const commits: ReadonlyMap<string, string> = new Map([
   ['0.7', '63a29cb'],
   ['0.8', '7687124'],
   ['0.9', '98f2a95'],
+  ['0.10', 'd2bb5b7'],
 ]);
 
 /** Oldest first. */
