@@ -2,14 +2,14 @@ import type { DiskState } from '../network/types.ts';
 import { isVoter, quorumOf } from '../raft/configuration.ts';
 import type { MemberId } from '../raft/types.ts';
 import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
-import type { Consensus } from '../replica/raft/consensus.ts';
+import type { NotesConsensus } from '../replica/raft/notes-consensus.ts';
 import type { Disk } from '../replica/disk/disk.ts';
 import { obstacles, SavingPausedError, type ApiError } from '../rpc/errors.ts';
 
 export interface DiskQuorumOptions {
   readonly self: MemberId;
   readonly disk: Disk;
-  readonly consensus: Pick<Consensus, 'status' | 'input' | 'transferLeadership'>;
+  readonly consensus: Pick<NotesConsensus, 'status' | 'input' | 'transferLeadership'>;
   readonly connected: ConnectedPeers;
 }
 

@@ -15,7 +15,7 @@ import type { Cluster } from '../cluster/cluster.ts';
 import { requireDiskSpace, nothingChangedError } from '../replica/disk/disk-trial.ts';
 import type { Removal } from '../membership/admissions.ts';
 import { ApiError, messageOf, noClusterError } from '../rpc/errors.ts';
-import { deadlineOf } from '../rpc/time-limits.ts';
+import { deadlineOf } from '../system/time-limits.ts';
 import { archivedCopyOfRejoin, withArchivedCopy, type SelfRepair } from './repair/self-repair.ts';
 import type { CurrentCluster, MemberParts } from './current-cluster.ts';
 import { saveRecoveredTexts } from './recovered-text/save-recovered-texts.ts';

@@ -11,7 +11,7 @@ import { openSnapshotStore, snapshotFileName } from '../../storage/snapshot/snap
 import { noteOfKey } from '../../sync/session/outbox-records.ts';
 import { collectReferences, referencesInHistory } from '../../notebook/attachments/references.ts';
 import { lastPurgedNote, PurgeRecord } from '../../replica/disk/purge-record.ts';
-import { encodeSnapshotMetadata, interruptible } from '../../replica/disk/restore-state.ts';
+import { encodeSnapshotMetadata, interruptible } from '../../consensus/snapshot-format.ts';
 import { readCommand } from '../../replica/raft/command-codec.ts';
 import { readArchiveFiles, readErasures, saveErasures } from './archive-contents.ts';
 import type { ArchiveContents, ArchivePlace } from './archive-contents.ts';

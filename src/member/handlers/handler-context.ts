@@ -1,6 +1,6 @@
 import type { ClusterParts } from '../../cluster/cluster-parts.ts';
 import type { Lifecycle } from '../../lifecycle/lifecycle.ts';
-import type { TimeLimit } from '../../rpc/time-limits.ts';
+import type { TimeLimit } from '../../system/time-limits.ts';
 import type { Member } from '../member.ts';
 
 /** What the handlers of all areas share. */

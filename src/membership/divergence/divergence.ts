@@ -6,7 +6,7 @@ import type { Configuration, MemberId } from '../../raft/types.ts';
 import { nextTurn, type Clock, type Timer } from '../../system/clock.ts';
 import type { MemberDirectory } from '../peers/member-directory.ts';
 import type { DigestCommand } from '../../replica/raft/command-codec.ts';
-import type { Consensus } from '../../replica/raft/consensus.ts';
+import type { NotesConsensus } from '../../replica/raft/notes-consensus.ts';
 import type { ClusterEvents } from '../../rpc/cluster-events.ts';
 import { ApiError } from '../../rpc/errors.ts';
 import { Emitter } from '../../system/emitter.ts';
@@ -36,7 +36,7 @@ export interface DivergenceOptions {
   readonly self: MemberId;
   readonly policy: DigestPolicy;
   readonly notes: Pick<NotesState, 'captureDigest'>;
-  readonly consensus: Pick<Consensus, 'status' | 'propose' | 'slowness'>;
+  readonly consensus: Pick<NotesConsensus, 'status' | 'propose' | 'slowness'>;
   readonly directory: Pick<MemberDirectory, 'nameOf'>;
   readonly events: Pick<ClusterEvents, 'notice' | 'updateStatus'>;
 }

@@ -7,7 +7,7 @@ import type { NoteId } from '../../notes/types.ts';
 import type { MemberId } from '../../raft/types.ts';
 import { required } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
-import type { Consensus } from '../../replica/raft/consensus.ts';
+import type { NotesConsensus } from '../../replica/raft/notes-consensus.ts';
 import { SerialQueue } from '../../system/serial-queue.ts';
 
 /** Each list holds the latest entry per laptop, oldest first. */
@@ -77,13 +77,13 @@ const writeTimeoutMs = 15_000;
 /** The register that records how each laptop was admitted, and which ones were removed. */
 export class AdmissionRecord {
   readonly #notes: Pick<NotesState, 'register'>;
-  readonly #consensus: Pick<Consensus, 'run'>;
+  readonly #consensus: Pick<NotesConsensus, 'run'>;
   readonly #writes = new SerialQueue();
   readonly #waiting: RecordEdit[] = [];
   #nextWrite: Promise<void> | null = null;
   #decoded: { readonly bytes: Uint8Array | null; readonly record: RecordedAdmissions } = { bytes: null, record: empty };
 
-  constructor(notes: Pick<NotesState, 'register'>, consensus: Pick<Consensus, 'run'>) {
+  constructor(notes: Pick<NotesState, 'register'>, consensus: Pick<NotesConsensus, 'run'>) {
     this.#notes = notes;
     this.#consensus = consensus;
   }

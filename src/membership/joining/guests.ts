@@ -2,7 +2,7 @@ import type { Results } from '../../api/contract.ts';
 import { isMember, isObserver, membersOf } from '../../raft/configuration.ts';
 import type { ConfigurationChange, MemberId } from '../../raft/types.ts';
 import type { Clock } from '../../system/clock.ts';
-import type { Consensus } from '../../replica/raft/consensus.ts';
+import type { NotesConsensus } from '../../replica/raft/notes-consensus.ts';
 import { ApiError } from '../../rpc/errors.ts';
 import type { AdmissionRecord, Guest } from './admission-record.ts';
 import type { Removals } from './removals.ts';
@@ -20,7 +20,7 @@ export interface GuestsOptions {
   readonly self: MemberId;
   readonly record: AdmissionRecord;
   readonly removals: Pick<Removals, 'around'>;
-  readonly consensus: Pick<Consensus, 'status' | 'change' | 'transferLeadership'>;
+  readonly consensus: Pick<NotesConsensus, 'status' | 'change' | 'transferLeadership'>;
   readonly connected: Pick<ConnectedPeers, 'has'>;
   readonly recovery: Pick<MajorityRecovery, 'facts'>;
 }

@@ -1,13 +1,13 @@
 import { isOpen, isOpenOrReopenable } from '../../notes/state/invite-table.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { MemberId } from '../../raft/types.ts';
-import type { Consensus } from '../../replica/raft/consensus.ts';
+import type { NotesConsensus } from '../../replica/raft/notes-consensus.ts';
 import { ApiError } from '../../rpc/errors.ts';
 import type { AdmissionRecord } from './admission-record.ts';
 
 export interface RemovalsOptions {
   readonly notes: Pick<NotesState, 'invites'>;
-  readonly consensus: Pick<Consensus, 'read'>;
+  readonly consensus: Pick<NotesConsensus, 'read'>;
   readonly record: AdmissionRecord;
 }
 

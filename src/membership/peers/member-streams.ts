@@ -1,7 +1,7 @@
 import type { Network } from '../../network/network.ts';
 import type { MemberId } from '../../raft/types.ts';
 import type { Clock, Timer } from '../../system/clock.ts';
-import type { Consensus } from '../../replica/raft/consensus.ts';
+import type { NotesConsensus } from '../../replica/raft/notes-consensus.ts';
 import type { ClusterEvents } from '../../rpc/cluster-events.ts';
 import { Emitter } from '../../system/emitter.ts';
 import type { ConnectedPeers } from './connected-peers.ts';
@@ -19,7 +19,7 @@ const introductionDelayMs = 2_000;
 export interface MemberStreamsOptions {
   readonly clock: Clock;
   readonly network: Pick<Network, 'self' | 'setMembers' | 'announce'>;
-  readonly consensus: Pick<Consensus, 'status'>;
+  readonly consensus: Pick<NotesConsensus, 'status'>;
   readonly directory: Pick<MemberDirectory, 'peers' | 'membershipFrame'>;
   readonly connected: Pick<ConnectedPeers, 'areMany' | 'broadcast'>;
   readonly progress: Pick<ReplicationProgress, 'matchIndexOf'>;

@@ -5,14 +5,14 @@ import { supportedFeatureLevel } from '../../notes/supported-level.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { membersOf } from '../../raft/configuration.ts';
 import type { MemberId } from '../../raft/types.ts';
-import type { Consensus } from '../../replica/raft/consensus.ts';
+import type { NotesConsensus } from '../../replica/raft/notes-consensus.ts';
 import type { ConnectedPeers } from './connected-peers.ts';
 import type { MemberDirectory } from './member-directory.ts';
 
 interface VersionSources {
   readonly network: Pick<Network, 'self' | 'nearby'>;
   readonly notes: Pick<NotesState, 'member'>;
-  readonly consensus: Pick<Consensus, 'status'>;
+  readonly consensus: Pick<NotesConsensus, 'status'>;
   readonly connected: Pick<ConnectedPeers, 'has'>;
   readonly directory: Pick<MemberDirectory, 'nameOf'>;
 }

@@ -3,7 +3,7 @@ import type { PeerFrame } from '../../network/types.ts';
 import { membersOf } from '../../raft/configuration.ts';
 import { asLogIndex, type MemberId, type RaftStatus } from '../../raft/types.ts';
 import type { Clock } from '../../system/clock.ts';
-import type { Consensus } from '../../replica/raft/consensus.ts';
+import type { NotesConsensus } from '../../replica/raft/notes-consensus.ts';
 import type { ClusterEvents } from '../../rpc/cluster-events.ts';
 import { Throttle } from '../../system/emitter.ts';
 import type { ConnectedPeers } from './connected-peers.ts';
@@ -16,7 +16,7 @@ const behindAfterMs = 5_000;
 /** Every member's match index, for status reports. Only the leader knows these, so it broadcasts them. */
 export class ReplicationProgress {
   readonly #clock: Clock;
-  readonly #consensus: Pick<Consensus, 'status'>;
+  readonly #consensus: Pick<NotesConsensus, 'status'>;
   readonly #peers: Pick<ConnectedPeers, 'broadcast' | 'has' | 'pace'>;
   readonly #events: Pick<ClusterEvents, 'updateCounters'>;
   readonly #throttle: Throttle;
@@ -28,7 +28,7 @@ export class ReplicationProgress {
 
   constructor(
     clock: Clock,
-    consensus: Pick<Consensus, 'status'>,
+    consensus: Pick<NotesConsensus, 'status'>,
     peers: Pick<ConnectedPeers, 'broadcast' | 'has' | 'pace'>,
     events: Pick<ClusterEvents, 'updateCounters'>,
   ) {

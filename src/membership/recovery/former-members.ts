@@ -4,7 +4,7 @@ import { ownRegisters } from '../../notes/state/registers.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { isMember } from '../../raft/configuration.ts';
 import { asMemberId, type MemberId } from '../../raft/types.ts';
-import type { Consensus } from '../../replica/raft/consensus.ts';
+import type { NotesConsensus } from '../../replica/raft/notes-consensus.ts';
 import type { ClusterEvents } from '../../rpc/cluster-events.ts';
 import { ApiError } from '../../rpc/errors.ts';
 import { fingerprint } from '../../rpc/names.ts';
@@ -15,7 +15,7 @@ import { encodeFacts } from './recovery-facts.ts';
 export interface FormerMembersOptions {
   readonly network: Pick<Network, 'self'>;
   readonly notes: Pick<NotesState, 'register'>;
-  readonly consensus: Pick<Consensus, 'status' | 'run'>;
+  readonly consensus: Pick<NotesConsensus, 'status' | 'run'>;
   readonly recovery: Pick<MajorityRecovery, 'epoch' | 'facts' | 'nearbyOfEarlierEpochs'>;
   readonly directory: Pick<MemberDirectory, 'nameOf'>;
   /** Looks up laptops that joined with a room invite. */

@@ -1,14 +1,14 @@
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import type { MemberId } from '../../raft/types.ts';
 import { delay, type Clock } from '../../system/clock.ts';
-import type { Consensus } from '../../replica/raft/consensus.ts';
+import type { NotesConsensus } from '../../replica/raft/notes-consensus.ts';
 import type { ClusterEvents } from '../../rpc/cluster-events.ts';
 import type { ConnectedPeers } from '../peers/connected-peers.ts';
 
 export interface NeighboursWithLeaderOptions {
   readonly clock: Clock;
   readonly notes: Pick<NotesState, 'hasStamps'>;
-  readonly consensus: Pick<Consensus, 'status' | 'slowness'>;
+  readonly consensus: Pick<NotesConsensus, 'status' | 'slowness'>;
   readonly connected: Pick<ConnectedPeers, 'all'>;
   readonly events: Pick<ClusterEvents, 'updateStatus'>;
 }

@@ -1,9 +1,9 @@
 import type { Invite } from '../../notes/state/invite-table.ts';
 import type { MemberId } from '../../raft/types.ts';
-import type { Consensus } from '../../replica/raft/consensus.ts';
+import type { NotesConsensus } from '../../replica/raft/notes-consensus.ts';
 
 export interface SuspendedInvitesOptions {
-  readonly consensus: Pick<Consensus, 'run'>;
+  readonly consensus: Pick<NotesConsensus, 'run'>;
 }
 
 /**

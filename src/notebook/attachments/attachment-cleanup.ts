@@ -3,7 +3,7 @@ import { ClockJumpDetector, maxAgeingWhileOffMs } from '../../system/durations.t
 import { logger } from '../../system/logger.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import type { Divergence } from '../../membership/divergence/divergence.ts';
-import type { Consensus } from '../../replica/raft/consensus.ts';
+import type { NotesConsensus } from '../../replica/raft/notes-consensus.ts';
 import type { MajorityRecovery } from '../../membership/recovery/majority-recovery.ts';
 import type { ClusterEvents } from '../../rpc/cluster-events.ts';
 import { ApiError, messageOf } from '../../rpc/errors.ts';
@@ -12,7 +12,7 @@ import type { AttachmentUsage } from './attachment-usage.ts';
 export interface AttachmentCleanupOptions {
   readonly clock: Clock;
   readonly attachmentStore: AttachmentStore;
-  readonly consensus: Pick<Consensus, 'read'>;
+  readonly consensus: Pick<NotesConsensus, 'read'>;
   readonly divergence: Pick<Divergence, 'hasDiverged'>;
   readonly recovery: Pick<MajorityRecovery, 'facts'>;
   readonly events: Pick<ClusterEvents, 'isOver'>;

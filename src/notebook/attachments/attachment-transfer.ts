@@ -3,7 +3,7 @@ import { typeOfAttachment } from '../../api/attachments/attachments.ts';
 import { ProtocolError, UnreachableError } from '../../network/errors.ts';
 import { networkLimits } from '../../network/protocols.ts';
 import type { RequestResponder, RequestStream } from '../../network/types.ts';
-import type { ProgressClock } from '../../rpc/time-limits.ts';
+import type { ProgressClock } from '../../system/time-limits.ts';
 import { DecodeError, guardDecode, required, wholeNumber } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 import { delay, type Clock } from '../../system/clock.ts';

@@ -19,7 +19,7 @@ import type { ConnectedPeers } from '../../membership/peers/connected-peers.ts';
 import { ApiError, missingAttachmentError } from '../../rpc/errors.ts';
 import { fileError } from '../../rpc/file-errors.ts';
 import type { MemberEvents } from '../../rpc/member-events.ts';
-import { scheduleTimeout, ProgressClock } from '../../rpc/time-limits.ts';
+import { scheduleTimeout, ProgressClock } from '../../system/time-limits.ts';
 import { AttachmentCleanup, type AttachmentCleanupOptions } from './attachment-cleanup.ts';
 import { AttachmentFetcher, type AttachmentFetcherOptions } from './attachment-fetcher.ts';
 import { AttachmentHolders } from './attachment-holders.ts';

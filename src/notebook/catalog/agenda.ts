@@ -22,7 +22,7 @@ import type { Clock } from '../../system/clock.ts';
 import type { Documents } from '../editing/documents.ts';
 import type { MemberDirectory } from '../../membership/peers/member-directory.ts';
 import { ApiError } from '../../rpc/errors.ts';
-import type { TimeLimit } from '../../rpc/time-limits.ts';
+import type { TimeLimit } from '../../system/time-limits.ts';
 import type { ComparedLine } from './changed-lines.ts';
 import { outcomeLines } from './closed-thread-lines.ts';
 import { TopItems } from './top-items.ts';

@@ -1,6 +1,6 @@
 import type { NoteId } from '../../notes/types.ts';
 import type { ApiError } from '../../rpc/errors.ts';
-import { scheduleTimeout, type TimeLimit } from '../../rpc/time-limits.ts';
+import { scheduleTimeout, type TimeLimit } from '../../system/time-limits.ts';
 import type { Clock } from '../../system/clock.ts';
 
 interface CommitWaiter {

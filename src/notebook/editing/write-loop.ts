@@ -5,7 +5,7 @@ import type { AppliedFile } from '../../storage/applied-file.ts';
 import type { EditOutbox } from '../../storage/types.ts';
 import type { Clock } from '../../system/clock.ts';
 import { diskAdvice, type Disk } from '../../replica/disk/disk.ts';
-import type { Consensus } from '../../replica/raft/consensus.ts';
+import type { NotesConsensus } from '../../replica/raft/notes-consensus.ts';
 import type { ClusterEvents } from '../../rpc/cluster-events.ts';
 import { ApiError, messageOf } from '../../rpc/errors.ts';
 import type { RejectedTexts } from './rejected-texts.ts';
@@ -15,7 +15,7 @@ export interface WriteLoopOptions {
   readonly outbox: EditOutbox;
   readonly appliedFile: Pick<AppliedFile, 'write'>;
   readonly rejectedTexts: Pick<RejectedTexts, 'keep'>;
-  readonly consensus: Pick<Consensus, 'syncApplied' | 'persistCommitIndex'>;
+  readonly consensus: Pick<NotesConsensus, 'syncApplied' | 'persistCommitIndex'>;
   readonly disk: Pick<Disk, 'path'>;
   readonly events: Pick<ClusterEvents, 'halt' | 'refusal'>;
 }

@@ -7,9 +7,9 @@ import type { LinksCommand } from '../../notes/state/link-update.ts';
 import { lateSplices } from '../../text/late-changes.ts';
 import { limits, type NoteId, type TitleRecord } from '../../notes/types.ts';
 import type { Clock } from '../../system/clock.ts';
-import type { Consensus } from '../../replica/raft/consensus.ts';
+import type { NotesConsensus } from '../../replica/raft/notes-consensus.ts';
 import { ApiError } from '../../rpc/errors.ts';
-import type { ProgressClock } from '../../rpc/time-limits.ts';
+import type { ProgressClock } from '../../system/time-limits.ts';
 import { inPacedBatches } from '../../system/paced-batches.ts';
 import { runInSlices } from '../../system/time-slices.ts';
 import { sliceMs } from '../catalog/local-texts.ts';
@@ -19,7 +19,7 @@ export interface LinkRewriterOptions {
   readonly clock: Clock;
   readonly documents: Pick<Documents, 'use' | 'retag'>;
   readonly commitProgress: ProgressClock;
-  readonly consensus: Pick<Consensus, 'run'>;
+  readonly consensus: Pick<NotesConsensus, 'run'>;
   /** See `LinkContents`. */
   readonly visitorLinks: { titleExposure(): Promise<(note: NoteId, target: NoteId) => boolean> };
 }

@@ -4,7 +4,7 @@ import { sharingLimits, type PeerFrame, type SharingDecision, type SharingUpdate
 import type { MemberId } from '../../raft/types.ts';
 import type { Clock } from '../../system/clock.ts';
 import type { Disk } from '../../replica/disk/disk.ts';
-import type { Consensus } from '../../replica/raft/consensus.ts';
+import type { NotesConsensus } from '../../replica/raft/notes-consensus.ts';
 import type { ConnectedPeers } from '../../membership/peers/connected-peers.ts';
 import { Throttle } from '../../system/emitter.ts';
 import { SerialQueue } from '../../system/serial-queue.ts';
@@ -24,7 +24,7 @@ export interface SharingExchangeOptions {
   readonly self: MemberId;
   readonly network: Pick<Network, 'send'>;
   readonly connected: Pick<ConnectedPeers, 'broadcast' | 'areMany'>;
-  readonly consensus: Pick<Consensus, 'read'>;
+  readonly consensus: Pick<NotesConsensus, 'read'>;
   readonly disk: Pick<Disk, 'status'>;
   readonly links: GroupLinks;
   readonly decisions: Decisions;

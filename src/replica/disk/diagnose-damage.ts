@@ -8,7 +8,7 @@ import { salvageLog, type SalvagedLog } from '../../storage/log/log-salvage.ts';
 import { openSnapshotStore } from '../../storage/snapshot/snapshot-store.ts';
 import type { MemberAddress, MemberFile, SnapshotStore } from '../../storage/types.ts';
 import { decodeCommand } from '../raft/command-codec.ts';
-import { decodeSnapshotMetadata, SnapshotMissingError } from './restore-state.ts';
+import { decodeSnapshotMetadata, SnapshotMissingError } from '../../consensus/snapshot-format.ts';
 
 /**
  * How a corrupt log or snapshot can be handled.

@@ -8,7 +8,8 @@ import { guardDecode, required } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 import { decodeCommand } from '../raft/command-codec.ts';
 import { lastPurgedNote } from './purge-record.ts';
-import { decodeSnapshotMetadata, encodeSnapshotMetadata, interruptible, restoreState } from './restore-state.ts';
+import { restoreState } from './restore-state.ts';
+import { decodeSnapshotMetadata, encodeSnapshotMetadata, interruptible } from '../../consensus/snapshot-format.ts';
 import { LogReplay } from './log-replay.ts';
 import { replayUpTo } from './salvage-notes.ts';
 

@@ -8,7 +8,8 @@ import type { StoragePorts } from '../../storage/data-directory.ts';
 import type { SnapshotStore } from '../../storage/types.ts';
 import type { Clock } from '../../system/clock.ts';
 import { isIoError } from '../../storage/errors.ts';
-import { decodeSnapshotMetadata, restoreState } from './restore-state.ts';
+import { restoreState } from './restore-state.ts';
+import { decodeSnapshotMetadata } from '../../consensus/snapshot-format.ts';
 import { LogReplay } from './log-replay.ts';
 
 /** The readable notes of a member whose log or snapshots are damaged. */

@@ -12,7 +12,7 @@ import {
 import { methodTraits } from '../../api/method-traits.ts';
 import { logger } from '../../system/logger.ts';
 import { ApiError, BackupInTheWayError, NoteLimitError, messageOf, obstacleOf } from '../errors.ts';
-import { ReadTimeoutError } from '../time-limits.ts';
+import { ReadTimeoutError } from '../timeout-errors.ts';
 import type { FileUse } from './chosen-files.ts';
 
 /** The parameters after validation, with trimmed strings. */

@@ -1,6 +1,6 @@
 import { open, rm } from 'node:fs/promises';
 import { writeSync } from 'node:fs';
-import { encodeSnapshotMetadata } from '../../../src/replica/disk/restore-state.ts';
+import { encodeSnapshotMetadata } from '../../../src/consensus/snapshot-format.ts';
 import { defaultDigestPolicy } from '../../../src/membership/divergence/divergence.ts';
 import { decodeCommand, type DigestCommand } from '../../../src/replica/raft/command-codec.ts';
 import { migrateNotes } from '../../../src/replica/raft/migrate-notes.ts';

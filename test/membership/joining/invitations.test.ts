@@ -7,6 +7,7 @@ import type { JoinAnswer } from '../../../src/network/types.ts';
 import type { Invite } from '../../../src/notes/state/invite-table.ts';
 import { restoreState } from '../../../src/notes/state/state-restorer.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
+import type { Command } from '../../../src/notes/types.ts';
 import { asLogIndex, asMemberId, asTerm, type MemberId, type RaftStatus } from '../../../src/raft/types.ts';
 import { ApiError } from '../../../src/rpc/errors.ts';
 import { newKey } from '../../network/support/apps.ts';
@@ -65,7 +66,7 @@ class FakeCluster {
           this.before = null;
           await before?.();
           this.#index += 1;
-          const { outcome } = this.notes.apply(command, { index: this.#index, member: self });
+          const { outcome } = this.notes.apply(command as Command, { index: this.#index, member: self });
           for (const member of this.#members) member.changed();
           return { index: this.#index, outcome };
         },

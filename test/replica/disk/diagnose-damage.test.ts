@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { openCluster } from '../../../src/replica/disk/open-cluster.ts';
 import { diagnoseDamage, type DamageDiagnosis } from '../../../src/replica/disk/diagnose-damage.ts';
-import { encodeSnapshotMetadata } from '../../../src/replica/disk/restore-state.ts';
+import { encodeSnapshotMetadata } from '../../../src/consensus/snapshot-format.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
 import { createCluster } from '../../../src/raft/raft.ts';
 import { asLogIndex, asMemberId, asTerm, type Configuration } from '../../../src/raft/types.ts';

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 import { encodeCommand } from '../../../src/replica/raft/command-codec.ts';
 import { openOrDiagnose } from '../../../src/replica/disk/open-cluster.ts';
 import { openMember } from '../../../src/lifecycle/open-member.ts';
-import { encodeSnapshotMetadata } from '../../../src/replica/disk/restore-state.ts';
+import { encodeSnapshotMetadata } from '../../../src/consensus/snapshot-format.ts';
 import { NotesState } from '../../../src/notes/state/state-machine.ts';
 import type { Command } from '../../../src/notes/types.ts';
 import {

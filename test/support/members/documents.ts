@@ -56,7 +56,7 @@ export function testDocuments(options: TestDocumentsOptions): { documents: Docum
         options.propose(command as Command);
         queueMicrotask(() => settled?.({ index: 0, outcome: { type: 'applied' } })); // `catchUp` does the waiting
       },
-      withdraw: (command) => options.withdraw?.(command),
+      withdraw: (command) => options.withdraw?.(command as Command),
       read: () => options.catchUp?.() ?? Promise.resolve(),
       syncApplied: () => {
         // Like the real applied position, the commit index is durable before the outbox records in the same write.

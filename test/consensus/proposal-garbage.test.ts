@@ -2,12 +2,12 @@ import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
 
-const source = (file: string): string => new URL(`../../../src/${file}`, import.meta.url).href;
+const source = (file: string): string => new URL(`../../src/${file}`, import.meta.url).href;
 
 it("completed commands do not accumulate in the heap's old generation", async () => {
   const script = `
     import { getHeapSpaceStatistics } from 'node:v8';
-    import { Proposals } from '${source('replica/raft/proposals.ts')}';
+    import { Proposals } from '${source('consensus/proposals.ts')}';
     import { systemClock } from '${source('system/clock.ts')}';
     import { allocateAllObjectsYoung } from '${source('system/young-objects.ts')}';
     allocateAllObjectsYoung();

@@ -1,14 +1,16 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { Proposals, type AppliedCommand } from '../../../src/replica/raft/proposals.ts';
-import { asSequence } from '../../../src/raft/types.ts';
-import { ApiError } from '../../../src/rpc/errors.ts';
-import { ProgressClock, type TimeLimit } from '../../../src/rpc/time-limits.ts';
-import { systemClock, type Clock, type Timer } from '../../../src/system/clock.ts';
+import { Proposals } from '../../src/consensus/proposals.ts';
+import type { AppliedCommand } from '../../src/replica/raft/outcomes.ts';
+import { asSequence } from '../../src/raft/types.ts';
+import { ApiError } from '../../src/rpc/errors.ts';
+import { ProgressClock, type TimeLimit } from '../../src/system/time-limits.ts';
+import { systemClock, type Clock, type Timer } from '../../src/system/clock.ts';
+import { apiErrorOf } from '../../src/replica/raft/api-errors.ts';
 
 const command = { type: 'name-cluster', name: 'Room 4' } as const;
 const applied: AppliedCommand = { index: 7, outcome: { type: 'applied' } };
 
-let proposals: Proposals;
+let proposals: Proposals<typeof command, AppliedCommand, ApiError>;
 let outcomes: string[];
 
 /** Count timers ourselves, because Vitest would include those started by libraries from an earlier test file. */
@@ -36,7 +38,7 @@ beforeEach(() => {
   vi.useFakeTimers();
   let sequence = 0;
   outcomes = [];
-  proposals = new Proposals(countingClock, () => asSequence(++sequence));
+  proposals = new Proposals(countingClock, () => asSequence(++sequence), apiErrorOf);
 });
 afterEach(() => {
   proposals.stop(new ApiError('not-a-member', 'stopped'));

@@ -1,14 +1,15 @@
 import { expect, it } from 'vitest';
-import { encodeSnapshotMetadata } from '../../../src/replica/disk/restore-state.ts';
-import { defaultSnapshotPolicy, Snapshots } from '../../../src/replica/disk/snapshots.ts';
-import type { SnapshotOffer, SnapshotReception } from '../../../src/network/types.ts';
-import { NotesState } from '../../../src/notes/state/state-machine.ts';
-import { asLogIndex, asMemberId, asTerm, type Input, type SnapshotMetadata } from '../../../src/raft/types.ts';
-import { DiskFullError, SnapshotDamagedError } from '../../../src/storage/errors.ts';
-import { openSnapshotStore } from '../../../src/storage/snapshot/snapshot-store.ts';
-import type { SnapshotId, SnapshotSink, SnapshotStore } from '../../../src/storage/types.ts';
-import { systemClock } from '../../../src/system/clock.ts';
-import { SimulatedDisk } from '../../storage/support/simulated-disk.ts';
+import { notesFormat } from '../../src/replica/disk/restore-state.ts';
+import { encodeSnapshotMetadata } from '../../src/consensus/snapshot-format.ts';
+import { defaultSnapshotPolicy, Snapshots } from '../../src/consensus/snapshots.ts';
+import type { SnapshotOffer, SnapshotReception } from '../../src/network/types.ts';
+import { NotesState } from '../../src/notes/state/state-machine.ts';
+import { asLogIndex, asMemberId, asTerm, type Input, type SnapshotMetadata } from '../../src/raft/types.ts';
+import { DiskFullError, SnapshotDamagedError } from '../../src/storage/errors.ts';
+import { openSnapshotStore } from '../../src/storage/snapshot/snapshot-store.ts';
+import type { SnapshotId, SnapshotSink, SnapshotStore } from '../../src/storage/types.ts';
+import { systemClock } from '../../src/system/clock.ts';
+import { SimulatedDisk } from '../storage/support/simulated-disk.ts';
 
 const from = asMemberId('12D3KooWEyoppNCUx8Yx66oV9fJnriXwCcXwDDUA2kj6vnc6iDEp');
 const offer = { session: 4, index: asLogIndex(9), term: asTerm(2), totalBytes: 10, check: 1 };
@@ -17,7 +18,7 @@ const unused = (): never => {
 };
 
 /** Creates a member that expects the snapshot `offer`, and whose disk behaves like `sink`. */
-function receiver(sink: Partial<SnapshotSink>, failed: (error: unknown) => void): Snapshots {
+function receiver(sink: Partial<SnapshotSink>, failed: (error: unknown) => void): Snapshots<NotesState> {
   const whole: SnapshotSink = {
     offset: 0,
     write: unused,
@@ -45,8 +46,9 @@ function expecting(
   { index, term, session }: Pick<SnapshotOffer, 'index' | 'term' | 'session'>,
   input: (input: Input) => void,
   failed: (error: unknown) => void,
-): Snapshots {
+): Snapshots<NotesState> {
   const snapshots = new Snapshots({
+    format: notesFormat(systemClock),
     clock: systemClock,
     store,
     network: { sendSnapshot: unused },

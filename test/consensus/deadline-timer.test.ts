@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { DeadlineTimer } from '../../../src/replica/raft/deadline-timer.ts';
-import { systemClock } from '../../../src/system/clock.ts';
+import { DeadlineTimer } from '../../src/consensus/deadline-timer.ts';
+import { systemClock } from '../../src/system/clock.ts';
 
 let firedAtMs: number[];
 let timer: DeadlineTimer;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { TrustedPeers } from '../../../src/membership/peers/trusted-peers.ts';
-import { asLogIndex, asMemberId, type Configuration } from '../../../src/raft/types.ts';
+import { TrustedPeers } from '../../src/consensus/trusted-peers.ts';
+import { asLogIndex, asMemberId, type Configuration } from '../../src/raft/types.ts';
 
 const [ana, bo, chen, dana, emil] = ['Ana', 'Bo', 'Chen', 'Dana', 'Emil'].map(asMemberId) as never[] as [
   never,

@@ -1,10 +1,12 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, it } from 'vitest';
-import { Snapshots } from '../../../src/replica/disk/snapshots.ts';
-import { StateCapture } from '../../../src/notes/state/state-capture.ts';
-import { asLogIndex, asTerm, type LogIndex } from '../../../src/raft/types.ts';
-import type { SnapshotStore } from '../../../src/storage/types.ts';
-import { systemClock } from '../../../src/system/clock.ts';
+import { Snapshots } from '../../src/consensus/snapshots.ts';
+import { StateCapture } from '../../src/notes/state/state-capture.ts';
+import type { NotesState } from '../../src/notes/state/state-machine.ts';
+import { asLogIndex, asTerm, type LogIndex } from '../../src/raft/types.ts';
+import type { SnapshotStore } from '../../src/storage/types.ts';
+import { systemClock } from '../../src/system/clock.ts';
+import { notesFormat } from '../../src/replica/disk/restore-state.ts';
 
 const unused = (): never => {
   throw new Error('not used here');
@@ -18,7 +20,7 @@ class Taker {
   /** The indexes of the started snapshots, in order. */
   readonly begun: LogIndex[] = [];
   #end: { readonly resolve: () => void; readonly reject: (error: Error) => void } | null = null;
-  readonly #snapshots: Snapshots;
+  readonly #snapshots: Snapshots<NotesState>;
 
   constructor(options: { readonly coreTakesInput?: boolean } = {}) {
     const store: SnapshotStore = {
@@ -36,6 +38,7 @@ class Taker {
       sink: unused,
     };
     this.#snapshots = new Snapshots({
+      format: notesFormat(systemClock),
       clock: systemClock,
       store,
       network: { sendSnapshot: unused },
