@@ -1,4 +1,5 @@
 import { fitName } from '../../api/shared/names.ts';
+import type { SessionCounter } from '../../consensus/sequences.ts';
 import { isValidName } from '../../notes/text/names.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import type { FileLayer } from '../../storage/files/file-layer.ts';
@@ -55,8 +56,8 @@ export class MemberRecord {
    * Resolves when the changes are durable. If `changes` is a function, it receives the contents after all earlier
    * saves.
    */
-  save(changes: Partial<MemberFile> | ((file: MemberFile) => Partial<MemberFile>)): Promise<void> {
-    return this.#saved(async () => {
+  async save(changes: Partial<MemberFile> | ((file: MemberFile) => Partial<MemberFile>)): Promise<void> {
+    await this.#saved(async () => {
       const changed = typeof changes === 'function' ? changes(this.#file) : changes;
       // A new cluster needs a new session, because its log restarts the seal counter: see
       // `RestoreDetector.saveSealCounter`.
@@ -72,14 +73,22 @@ export class MemberRecord {
     await this.#restoreDetector?.saveSealCounter(this.#file.session, counter);
   }
 
-  startSession(): Promise<void> {
-    return this.#saved(() => startSession(this.#path, this.#file.name, this.#files));
+  /** Resolves with the new session once it is durable. */
+  async startSession(): Promise<number> {
+    const { session } = await this.#saved(() => startSession(this.#path, this.#file.name, this.#files));
+    return session;
   }
 
-  #saved(write: () => Promise<MemberFile>): Promise<void> {
+  /** Returns the counter for numbering commands, starting with the current session. */
+  sessions(): SessionCounter {
+    return { first: this.#file.session, next: () => this.startSession() };
+  }
+
+  #saved(write: () => Promise<MemberFile>): Promise<MemberFile> {
     return this.#queue.run(async () => {
       this.#file = await write();
       await this.#restoreDetector?.save(this.#file);
+      return this.#file;
     });
   }
 }
