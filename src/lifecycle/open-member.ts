@@ -1,8 +1,7 @@
 import { readFile, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { generateKeyPair, privateKeyFromProtobuf, privateKeyToProtobuf } from '@libp2p/crypto/keys';
-import { peerIdFromPrivateKey } from '@libp2p/peer-id';
-import { asMemberId, type MemberId } from '../raft/types.ts';
+import { memberOf } from '../network/shared/member-id.ts';
 import { MemberRecord } from '../replica/disk/member-record.ts';
 import { openDataDirectory, type DataDirectory, type DataDirectoryOptions } from '../storage/data-directory.ts';
 import { hasLegacyFiles } from '../storage/legacy-files.ts';
@@ -134,10 +133,6 @@ async function generateIdentity(): Promise<Uint8Array> {
 function checkIdentity(bytes: Uint8Array): void {
   const key = privateKeyFromProtobuf(bytes);
   if (key.type !== 'Ed25519') throw new Error(`the key is of type ${key.type}, not Ed25519`);
-}
-
-export function memberOf(key: Uint8Array): MemberId {
-  return asMemberId(peerIdFromPrivateKey(privateKeyFromProtobuf(key)).toString());
 }
 
 /** The directory belongs to a member, but its key is missing. Nothing was changed. */

@@ -9,7 +9,7 @@ import { DiskFullError, SnapshotDamagedError } from '../../src/storage/errors.ts
 import { openSnapshotStore } from '../../src/storage/snapshot/snapshot-store.ts';
 import type { SnapshotId, SnapshotSink, SnapshotStore } from '../../src/storage/types.ts';
 import { systemClock } from '../../src/system/clock.ts';
-import { SimulatedDisk } from '../storage/support/simulated-disk.ts';
+import { SimulatedDisk } from '../../src/virtual/simulated-disk.ts';
 
 const from = asMemberId('12D3KooWEyoppNCUx8Yx66oV9fJnriXwCcXwDDUA2kj6vnc6iDEp');
 const offer = { session: 4, index: asLogIndex(9), term: asTerm(2), totalBytes: 10, check: 1 };

@@ -4,7 +4,7 @@ import { Sequences } from '../../src/consensus/sequences.ts';
 import { numberInSession, sessionOf, SessionTable } from '../../src/raft/sessions.ts';
 import { asMemberId, type Sequence } from '../../src/raft/types.ts';
 import { MemberRecord } from '../../src/replica/disk/member-record.ts';
-import { SimulatedDisk } from '../storage/support/simulated-disk.ts';
+import { SimulatedDisk } from '../../src/virtual/simulated-disk.ts';
 
 const place = (sequence: Sequence | null): string =>
   sequence === null ? 'refused' : `${sessionOf(sequence)}.${numberInSession(sequence)}`;

@@ -1,7 +1,8 @@
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { memberOf, type OpenedMember, openMember } from '../../../src/lifecycle/open-member.ts';
+import { type OpenedMember, openMember } from '../../../src/lifecycle/open-member.ts';
+import { memberOf } from '../../../src/network/shared/member-id.ts';
 import type { LogEntry } from '../../../src/raft/types.ts';
 import type { MemberFile } from '../../../src/storage/types.ts';
 import { openLogStore } from '../../../src/storage/log/log-store.ts';
