@@ -74,7 +74,7 @@ export function clusterStatus(parts: StatusParts): ClusterStatus {
       heldBackBy: outdatedMembers(parts, returning),
     },
     votes: raft.configuration.votes ?? null,
-    writable: isLeaderReachable && diskQuorum.refusal() === null,
+    writable: isLeaderReachable && diskQuorum.obstacle() === null,
     ...(parts.noteSync.isGroupSlow && { slow: true }),
   };
 }

@@ -4,7 +4,7 @@ import { SnapshotDamagedError } from '../storage/errors.ts';
 import type { OpenedSnapshots } from '../storage/snapshot/snapshot-store.ts';
 import type { LogPosition } from '../storage/types.ts';
 import { nextTurn, type Clock } from '../system/clock.ts';
-import { logger } from '../system/logger.ts';
+import type { Warn } from '../system/warn.ts';
 import { DecodeError, guardDecode } from '../wire/checks.ts';
 import { raftpad } from '../wire/generated/raftpad.js';
 
@@ -42,6 +42,7 @@ export async function restoreNewestSnapshot<State>(
   format: SnapshotFormat<State>,
   { store, damaged }: OpenedSnapshots,
   base: LogPosition,
+  warn: Warn,
 ): Promise<{ readonly snapshot: SnapshotMetadata; readonly state: State } | null> {
   for (const stored of store.all) {
     if (stored.id.index < base.index) break;
@@ -51,7 +52,7 @@ export async function restoreNewestSnapshot<State>(
     } catch (error) {
       const isUnreadable = error instanceof SnapshotDamagedError || error instanceof DecodeError;
       if (!isUnreadable && format.problemOf(error) !== 'damaged') throw error;
-      logger.error(`the snapshot of entry ${stored.id.index} cannot be read: ${String(error)}`);
+      warn(`the snapshot of entry ${stored.id.index} cannot be read: ${String(error)}`);
     }
   }
   if (base.index > 0) throw new SnapshotMissingError(base, damaged);

@@ -1,4 +1,4 @@
-import { readFile, stat } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { generateKeyPair, privateKeyFromProtobuf, privateKeyToProtobuf } from '@libp2p/crypto/keys';
 import { memberOf } from '../network/shared/member-id.ts';
@@ -11,6 +11,8 @@ import { readMemberFile } from '../storage/identity/member-file.ts';
 import { hashedMachineId } from '../storage/identity/machine-id.ts';
 import { archiveCopiedMember, hasClusterFiles } from '../storage/archive.ts';
 import { RestoreDetector } from '../storage/restore-detector.ts';
+import { Witness } from '../storage/witness.ts';
+import { logger } from '../system/logger.ts';
 import { migrationFile, writeClusterFile } from './cluster-file.ts';
 import { listCopiedDirectories } from './copies/copied-directories.ts';
 
@@ -23,7 +25,7 @@ export interface OpenedMember {
 }
 
 export interface OpeningOptions extends Pick<DataDirectoryOptions, 'logSizes'> {
-  /** The operating system's app state directory, for `RestoreDetector`, or null to do without. */
+  /** The operating system's app state directory, for the `Witness`, or null to do without. */
   readonly stateDirectory?: string | null;
   readonly machine?: () => Promise<string | null>;
 }
@@ -44,7 +46,9 @@ export async function openMember(
   const openIdentity = (): Promise<Uint8Array> =>
     loadIdentity(directory.identityPath, () => newIdentity(directory), checkIdentity);
   const openRestoreDetector = async (key: Uint8Array): Promise<RestoreDetector | null> =>
-    stateDirectory === null ? null : await RestoreDetector.open(stateDirectory, memberOf(key), directory);
+    stateDirectory === null
+      ? null
+      : new RestoreDetector(await Witness.open(stateDirectory, memberOf(key), directory, logger.warn));
   try {
     if (await hasLegacyFiles(directory)) {
       const { convertDirectory } = await import('../replica/disk/conversion/convert-directory.ts');
@@ -54,7 +58,7 @@ export async function openMember(
     let copied = (await isFromElsewhere(directory, machine)) ? await archiveCopy(directory) : null;
     let privateKey = await openIdentity();
     let restoreDetector = await openRestoreDetector(privateKey);
-    if (await isCopyOf(directory, restoreDetector?.otherDirectory ?? null)) {
+    if (await restoreDetector?.witness.isCopy((other) => hasSameKey(directory, other))) {
       copied = await archiveCopy(directory);
       privateKey = await openIdentity();
       restoreDetector = await openRestoreDetector(privateKey);
@@ -96,19 +100,9 @@ async function archiveCopy(directory: DataDirectory): Promise<string> {
   return await archiveCopiedMember(directory, Date.now());
 }
 
-/** Detects a copy on the same machine: `other`, where this member last ran, still exists as a separate directory. */
-async function isCopyOf({ path, identityPath }: DataDirectory, other: string | null): Promise<boolean> {
-  if (other === null) return false;
-  try {
-    const [here, there] = await Promise.all([path, other].map((each) => stat(each, { bigint: true })));
-    if (here?.ino === there?.ino && here?.dev === there?.dev) return false; // a link to the same directory
-    const [own, others] = await Promise.all(
-      [identityPath, join(other, basename(identityPath))].map((each) => readFile(each)),
-    );
-    return own !== undefined && others !== undefined && own.equals(others);
-  } catch {
-    return false; // the directory was moved, not copied
-  }
+async function hasSameKey({ identityPath }: DataDirectory, other: string): Promise<boolean> {
+  const [own, others] = await Promise.all([readFile(identityPath), readFile(join(other, basename(identityPath)))]);
+  return own.equals(others);
 }
 
 /** Only creates a key for a new member, so that an existing directory never silently changes its identity. */

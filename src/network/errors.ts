@@ -28,6 +28,13 @@ export class IncompatibleVersionError extends UnreachableError {
 /** This laptop cannot listen on the given address. */
 export class ListenError extends Error {
   override readonly name = 'ListenError';
+  /** The system's error code, such as `EADDRINUSE`, if it is known. */
+  readonly code: string | null;
+
+  constructor(message: string, code: string | null) {
+    super(message);
+    this.code = code;
+  }
 }
 
 /** A peer violated a protocol. Only the affected stream is closed. */

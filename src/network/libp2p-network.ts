@@ -1,4 +1,3 @@
-import './transport/guard-interfaces.ts';
 import { privateKeyFromProtobuf } from '@libp2p/crypto/keys';
 import type { MemberId } from '../raft/types.ts';
 import { NetworkDiagnosis } from './diagnosis/network-diagnosis.ts';

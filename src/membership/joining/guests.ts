@@ -6,7 +6,7 @@ import type { NotesConsensus } from '../../replica/raft/notes-consensus.ts';
 import { ApiError } from '../../rpc/errors.ts';
 import type { AdmissionRecord, Guest } from './admission-record.ts';
 import type { Removals } from './removals.ts';
-import type { ConnectedPeers } from '../peers/connected-peers.ts';
+import type { ConnectedPeers } from '../../consensus/connected-peers.ts';
 import type { MajorityRecovery } from '../recovery/majority-recovery.ts';
 
 /** How many former guests the log remembers. The oldest are dropped first. */

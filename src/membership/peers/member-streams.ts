@@ -4,7 +4,7 @@ import type { Clock, Timer } from '../../system/clock.ts';
 import type { NotesConsensus } from '../../replica/raft/notes-consensus.ts';
 import type { ClusterEvents } from '../../rpc/cluster-events.ts';
 import { Emitter } from '../../system/emitter.ts';
-import type { ConnectedPeers } from './connected-peers.ts';
+import type { ConnectedPeers } from '../../consensus/connected-peers.ts';
 import type { MemberDirectory } from './member-directory.ts';
 import type { ReplicationProgress } from './replication-progress.ts';
 

@@ -6,7 +6,7 @@ import type { NotesState } from '../../notes/state/state-machine.ts';
 import { membersOf } from '../../raft/configuration.ts';
 import type { MemberId } from '../../raft/types.ts';
 import type { NotesConsensus } from '../../replica/raft/notes-consensus.ts';
-import type { ConnectedPeers } from './connected-peers.ts';
+import type { ConnectedPeers } from '../../consensus/connected-peers.ts';
 import type { MemberDirectory } from './member-directory.ts';
 
 interface VersionSources {

@@ -6,7 +6,7 @@ import type { Clock } from '../../system/clock.ts';
 import type { NotesConsensus } from '../../replica/raft/notes-consensus.ts';
 import type { ClusterEvents } from '../../rpc/cluster-events.ts';
 import { Throttle } from '../../system/emitter.ts';
-import type { ConnectedPeers } from './connected-peers.ts';
+import type { ConnectedPeers } from '../../consensus/connected-peers.ts';
 
 type ProgressFrame = Extract<PeerFrame, { type: 'progress' }>;
 

@@ -3,7 +3,7 @@ import type { MemberId } from '../../raft/types.ts';
 import { delay, type Clock } from '../../system/clock.ts';
 import type { NotesConsensus } from '../../replica/raft/notes-consensus.ts';
 import type { ClusterEvents } from '../../rpc/cluster-events.ts';
-import type { ConnectedPeers } from '../peers/connected-peers.ts';
+import type { ConnectedPeers } from '../../consensus/connected-peers.ts';
 
 export interface NeighboursWithLeaderOptions {
   readonly clock: Clock;

@@ -210,7 +210,7 @@ export function snapshotToWire(snapshot: SnapshotMetadata): raftpad.SnapshotMeta
   };
 }
 /** The session table contains every member that ever proposed a command. This limit still fits into one message. */
-const maxSessions = 16 * maxMembers;
+export const maxSessions = 16 * maxMembers;
 export function snapshotFromWire(wire: raftpad.SnapshotMetadata): SnapshotMetadata {
   if (wire.sessions.length > maxSessions) throw new DecodeError(`sessions are more than ${maxSessions}`);
   return {

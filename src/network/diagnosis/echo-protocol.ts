@@ -36,7 +36,7 @@ export class EchoProtocol {
   async start(): Promise<void> {
     const handler = (stream: Stream, { remotePeer }: Connection): void =>
       void this.#answer(stream, remotePeer.toString());
-    await this.#host.libp2p.handle(protocols.echo, handler, { maxInboundStreams: 2, maxOutboundStreams: 4 });
+    await this.#host.libp2p.handle(this.#host.protocols.echo, handler, { maxInboundStreams: 2, maxOutboundStreams: 4 });
   }
 
   async #answer(stream: Stream, peer: string): Promise<void> {

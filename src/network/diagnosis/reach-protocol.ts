@@ -15,7 +15,7 @@ import { RateLimit } from '../shared/rate-limit.ts';
 import { decodeReachAnswer, decodeReachAsk, encodeReachAnswer, encodeReachAsk, lowestPort } from './reach-codec.ts';
 import type { ReachAnswer } from './reach-codec.ts';
 import { timeout } from '../shared/timeout.ts';
-import { networkLimits, protocols } from '../protocols.ts';
+import { networkLimits } from '../protocols.ts';
 import type { PeerDirectory } from '../types.ts';
 
 export type Reachability =
@@ -58,7 +58,10 @@ export class ReachProtocol {
 
   async start(): Promise<void> {
     const handler = (stream: Stream, connection: Connection): void => void this.#answer(stream, connection);
-    await this.#host.libp2p.handle(protocols.reach, handler, { maxInboundStreams: 2, maxOutboundStreams: 4 });
+    await this.#host.libp2p.handle(this.#host.protocols.reach, handler, {
+      maxInboundStreams: 2,
+      maxOutboundStreams: 4,
+    });
   }
 
   /** Asks the peer to dial back to `port`. Throws UnreachableError only if `signal` aborts. */
@@ -66,7 +69,7 @@ export class ReachProtocol {
     const timed = timeout(signal, answerTimeoutMs);
     const askedAtMs = performance.now();
     try {
-      const stream = await connection.newStream(protocols.reach, { signal: timed.signal });
+      const stream = await connection.newStream(this.#host.protocols.reach, { signal: timed.signal });
       const request = encodeReachAsk({ port });
       const frame = await exchangeLastFrames(stream, request, networkLimits.publicFrameBytes, timed.signal);
       const answer = decodeReachAnswer(frame);

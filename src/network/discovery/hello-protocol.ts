@@ -12,7 +12,7 @@ import { timeout } from '../shared/timeout.ts';
 import { parseAddress } from '../transport/addresses.ts';
 import { exchangeLastFrames, readFrame, writeFrame } from '../transport/framing.ts';
 import type { Host } from '../transport/host.ts';
-import { networkLimits, protocols } from '../protocols.ts';
+import { networkLimits } from '../protocols.ts';
 import { blankHello } from '../types.ts';
 import type { LocalMember, MembershipStatus, NearbyPeer, PeerListener } from '../types.ts';
 
@@ -53,7 +53,10 @@ export class HelloProtocol {
 
   async start(): Promise<void> {
     const handler = (stream: Stream, connection: Connection): void => void this.#answer(stream, connection);
-    await this.#host.libp2p.handle(protocols.hello, handler, { maxInboundStreams: 4, maxOutboundStreams: 4 });
+    await this.#host.libp2p.handle(this.#host.protocols.hello, handler, {
+      maxInboundStreams: 4,
+      maxOutboundStreams: 4,
+    });
   }
 
   /** Whether `peer` gets a blank hello, because this laptop runs with `--announce` and does not know it. */
@@ -100,7 +103,7 @@ export class HelloProtocol {
     const peer = asMemberId(connection.remotePeer.toString());
     const timed = timeout(signal, networkLimits.helloTimeoutMs);
     try {
-      const stream = await connection.newStream(protocols.hello, { signal: timed.signal });
+      const stream = await connection.newStream(this.#host.protocols.hello, { signal: timed.signal });
       const sentAtMs = performance.now();
       const ownHello = this.#ownHello(peer, this.#member.membershipOf(peer));
       const reply = await exchangeLastFrames(
@@ -117,7 +120,7 @@ export class HelloProtocol {
       return nearby;
     } catch (error) {
       if (isUnsupported(error)) {
-        const mismatch = await detectNewerVersion(connection, protocols.hello, timed.signal);
+        const mismatch = await detectNewerVersion(connection, this.#host.protocols.hello, timed.signal);
         this.#listener.onHelloUnsupported(peer, mismatch);
         throw new IncompatibleVersionError(mismatch);
       }

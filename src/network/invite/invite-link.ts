@@ -59,6 +59,11 @@ const maxLinkLength = 4_096;
  * scan.
  */
 export function encodeInviteLink(invitation: Invitation, featureLevel = 1): string {
+  return linkStart + encodeInviteCode(invitation, featureLevel);
+}
+
+/** Returns the part of a link after the last slash. */
+export function encodeInviteCode(invitation: Invitation, featureLevel = 1): string {
   const { clusterId, clusterName, secret, inviter, others, isForRoom, isForObservers } = invitation;
   const inviterKey = rawKeyOf(inviter.member);
   if (inviterKey === null) throw new Error('the inviter has no Ed25519 key');
@@ -81,13 +86,19 @@ export function encodeInviteLink(invitation: Invitation, featureLevel = 1): stri
   const body = raftpad.InviteLink.encode(wire);
   const header = Buffer.from([featureLevel, body.byteLength >> 8, body.byteLength & 255]);
   const checked = Buffer.concat([header, body]);
-  return linkStart + Buffer.concat([checked, checkOf(checked)]).toString('base64url');
+  return Buffer.concat([checked, checkOf(checked)]).toString('base64url');
 }
 
 /** Parses a pasted link, ignoring surrounding whitespace and punctuation. Throws InviteLinkError. */
 export function parseInviteLink(pasted: string, supportedLevel = 1): Invitation {
   if (pasted.length > maxLinkLength) throw new InviteLinkError('not-an-invite');
-  const bytes = bytesOf(pasted);
+  return parseInviteCode(codeOf(pasted), supportedLevel);
+}
+
+/** Throws InviteLinkError. */
+export function parseInviteCode(code: string, supportedLevel = 1): Invitation {
+  if (!/^[\w-]*$/.test(code)) throw new InviteLinkError('damaged');
+  const bytes = Buffer.from(code, 'base64url');
   const [first, high, low] = bytes;
   if (first === undefined) throw new InviteLinkError('cut-off');
   if (first === 0) throw new InviteLinkError('damaged');
@@ -107,14 +118,12 @@ export function parseInviteLink(pasted: string, supportedLevel = 1): Invitation 
   }
 }
 
-function bytesOf(pasted: string): Buffer {
+function codeOf(pasted: string): string {
   // Mail clients wrap long lines, and some programs add a trailing slash.
   const link = cleanTypedText(pasted).replace(/\s+|\/+$/g, '');
   const prefix = /^raftpad:(?:\/\/)?join(?:\/|$)/i.exec(link);
   if (prefix === null) throw new InviteLinkError('not-an-invite');
-  const encoded = link.slice(prefix[0].length);
-  if (!/^[\w-]*$/.test(encoded)) throw new InviteLinkError('damaged');
-  return Buffer.from(encoded, 'base64url');
+  return link.slice(prefix[0].length);
 }
 
 function invitationFromWire(body: Uint8Array): Invitation {

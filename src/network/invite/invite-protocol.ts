@@ -23,7 +23,7 @@ import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
 import { detectNewerVersion, isUnsupported } from '../shared/protocol-versions.ts';
 import { OpenRequestLimit, RateLimit, remoteHost } from '../shared/rate-limit.ts';
 import { timeout } from '../shared/timeout.ts';
-import { networkLimits, protocols } from '../protocols.ts';
+import { networkLimits } from '../protocols.ts';
 import type { Invitation, InviteAnswer, InviteRegistry, LocalMember } from '../types.ts';
 
 /**
@@ -60,7 +60,10 @@ export class InviteProtocol {
 
   async start(): Promise<void> {
     const handler = (stream: Stream, connection: Connection): void => void this.#serve(stream, connection);
-    await this.#host.libp2p.handle(protocols.invite, handler, { maxInboundStreams: 2, maxOutboundStreams: 2 });
+    await this.#host.libp2p.handle(this.#host.protocols.invite, handler, {
+      maxInboundStreams: 2,
+      maxOutboundStreams: 2,
+    });
   }
 
   /** Throws IncompatibleVersionError or UnreachableError, even if the exchange fails after connecting. */
@@ -75,10 +78,12 @@ export class InviteProtocol {
     try {
       const connection = await this.#host.connect(peer, knownAddresses, connecting.signal, longDialTimeouts);
       stream = await connection
-        .newStream(protocols.invite, { signal: connecting.signal })
+        .newStream(this.#host.protocols.invite, { signal: connecting.signal })
         .catch(async (error: unknown) => {
           if (!isUnsupported(error)) throw error;
-          throw new IncompatibleVersionError(await detectNewerVersion(connection, protocols.invite, connecting.signal));
+          throw new IncompatibleVersionError(
+            await detectNewerVersion(connection, this.#host.protocols.invite, connecting.signal),
+          );
         });
       return await this.#prove(stream, peer, invitation, {
         connecting: connecting.signal,

@@ -20,7 +20,7 @@ import { commitmentTo, isCommittedTo, joinCode } from './verification-code.ts';
 import { maxApprovalBytes } from '../shared/approval-size.ts';
 import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
 import { timeout } from '../shared/timeout.ts';
-import { networkLimits, protocols } from '../protocols.ts';
+import { networkLimits } from '../protocols.ts';
 import type { JoinAnswer, LocalMember, RequestHandler } from '../types.ts';
 
 /** The member that receives the request. */
@@ -54,7 +54,7 @@ export class JoinProtocol {
   async start(): Promise<void> {
     const handler = (stream: Stream, connection: Connection): void => void this.#responder.serve(stream, connection);
     const limits = { maxInboundStreams: 2, maxOutboundStreams: 2 };
-    await this.#host.libp2p.handle(protocols.join, handler, limits);
+    await this.#host.libp2p.handle(this.#host.protocols.join, handler, limits);
   }
 
   stop(): void {
@@ -114,7 +114,7 @@ export class JoinProtocol {
     let stream: Stream | null = null;
     try {
       const connection = await this.#host.connect(peer, addresses, timed.signal, longDialTimeouts);
-      stream = await connection.newStream(protocols.join, { signal: timed.signal });
+      stream = await connection.newStream(this.#host.protocols.join, { signal: timed.signal });
       const conversation = new FrameConversation(stream, maxApprovalBytes);
       return await talk(conversation, timed.signal);
     } catch (error) {

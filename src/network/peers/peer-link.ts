@@ -5,12 +5,14 @@ import { decodePeerFrame, encodePeerFrame } from '../codec/frame-codec.ts';
 import { FramedStream } from '../transport/framed-stream.ts';
 import { lastReadMs } from '../transport/stream-activity.ts';
 import { timeout } from '../shared/timeout.ts';
-import { networkLimits, protocols } from '../protocols.ts';
+import { networkLimits } from '../protocols.ts';
 import type { NearbyPeer, PeerFrame } from '../types.ts';
 import { smallClusterMaxLinks, KeepAlive, keepAliveFrame, defaultSilenceMs } from './keep-alive.ts';
 
 /** Connects to the peer of a link. */
 export interface PeerDialer {
+  /** The name of the raft stream's protocol. */
+  readonly protocol: string;
   /** May return a connection through a relay. */
   connect(signal: AbortSignal): Promise<Connection>;
   connectDirectly(signal: AbortSignal): Promise<Connection>;
@@ -244,10 +246,10 @@ export class PeerLink {
 
   async #openOver(connection: Connection, signal: AbortSignal): Promise<Stream> {
     try {
-      return await connection.newStream(protocols.raft, { signal });
+      return await connection.newStream(this.#dialer.protocol, { signal });
     } catch (error) {
       if (isUnsupported(error)) {
-        this.#listener.onVersionMismatch(await detectNewerVersion(connection, protocols.raft, signal));
+        this.#listener.onVersionMismatch(await detectNewerVersion(connection, this.#dialer.protocol, signal));
       }
       throw error;
     }
@@ -256,7 +258,7 @@ export class PeerLink {
   /** After repeated failures, checks whether the peer isn't opening the stream because it has a newer protocol version. */
   async #checkVersion(connection: Connection, signal: AbortSignal): Promise<void> {
     if (this.#failures < failuresBeforeVersionCheck) return;
-    const mismatch = await detectNewerVersion(connection, protocols.raft, signal);
+    const mismatch = await detectNewerVersion(connection, this.#dialer.protocol, signal);
     if (mismatch === 'newer' && this.#open === null) this.#listener.onVersionMismatch(mismatch);
   }
 

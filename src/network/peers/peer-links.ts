@@ -6,7 +6,6 @@ import type { PeerDiscovery, Reconnector } from '../discovery/peer-discovery.ts'
 import { ProtocolError } from '../errors.ts';
 import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
 import type { Host } from '../transport/host.ts';
-import { protocols } from '../protocols.ts';
 import type { PeerFrame, PeerListener } from '../types.ts';
 import { RelayFallback } from './relay-fallback.ts';
 import { PeerLink, type PeerDialer } from './peer-link.ts';
@@ -32,7 +31,7 @@ export class PeerLinks implements Reconnector {
 
   async start(): Promise<void> {
     const handler = (stream: Stream, connection: Connection): void => this.#accept(stream, connection);
-    await this.#host.libp2p.handle(protocols.raft, handler, { maxInboundStreams: 4, maxOutboundStreams: 4 });
+    await this.#host.libp2p.handle(this.#host.protocols.raft, handler, { maxInboundStreams: 4, maxOutboundStreams: 4 });
     this.#host.libp2p.addEventListener('connection:open', ({ detail: { direct, remotePeer } }) => {
       if (!direct) this.#links.get(asMemberId(remotePeer.toString()))?.onRelayed();
     });
@@ -95,6 +94,7 @@ export class PeerLinks implements Reconnector {
   #createLink(peer: MemberId): PeerLink {
     const opensStream = this.#host.self < peer;
     const dialer: PeerDialer = {
+      protocol: this.#host.protocols.raft,
       connect: (signal) => {
         // A relay works in both directions, so only one side needs to look for one.
         if (opensStream) this.#detours.dialing(peer, this.#count);

@@ -4,7 +4,7 @@ import { ProtocolError } from '../errors.ts';
 import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
 import { FramedStream } from '../transport/framed-stream.ts';
 import type { Host } from '../transport/host.ts';
-import { networkLimits, protocols } from '../protocols.ts';
+import { networkLimits } from '../protocols.ts';
 import { decodeNeighbours, encodeNeighbours } from './relay-codec.ts';
 
 interface DirectNeighbour {
@@ -47,7 +47,10 @@ export class NeighboursProtocol {
 
   async start(): Promise<void> {
     const handler = (stream: Stream, connection: Connection): void => this.#accept(stream, connection);
-    await this.#host.libp2p.handle(protocols.neighbours, handler, { maxInboundStreams: 2, maxOutboundStreams: 2 });
+    await this.#host.libp2p.handle(this.#host.protocols.neighbours, handler, {
+      maxInboundStreams: 2,
+      maxOutboundStreams: 2,
+    });
   }
 
   /** Registers `peer` as a neighbour. Call this when its raft stream opens on a direct connection. */
@@ -89,7 +92,7 @@ export class NeighboursProtocol {
   async #ask(peer: MemberId, neighbour: DirectNeighbour): Promise<void> {
     neighbour.isAsked = true;
     try {
-      const stream = await neighbour.connection.newStream(protocols.neighbours);
+      const stream = await neighbour.connection.newStream(this.#host.protocols.neighbours);
       if (this.#neighbours.get(peer) !== neighbour) return stream.abort(new Error('no longer a neighbour'));
       neighbour.tells = new FramedStream(stream, {
         ...frameLimits,

@@ -9,7 +9,7 @@ import { DialRace, type DialTimeouts } from '../transport/dialing.ts';
 import { exchangeFrames, readFrame, writeFrame } from '../transport/framing.ts';
 import type { Host } from '../transport/host.ts';
 import { ping, skipEventsWithoutListeners } from '../transport/libp2p-patches.ts';
-import { networkLimits, protocols } from '../protocols.ts';
+import { networkLimits } from '../protocols.ts';
 import type { PeerDirectory } from '../types.ts';
 import { RelayedConnection, onStreamEnd } from './relayed-connection.ts';
 import { decodeRelayRequest, encodeRelayRequest, type RelayRequest } from './relay-codec.ts';
@@ -61,7 +61,7 @@ export class RelayProtocol {
   async start(): Promise<void> {
     const handler = (stream: Stream, connection: Connection): void => void this.#answer(stream, connection);
     const limits = { maxInboundStreams: maxStreams, maxOutboundStreams: maxStreams };
-    await this.#host.libp2p.handle(protocols.relay, handler, limits);
+    await this.#host.libp2p.handle(this.#host.protocols.relay, handler, limits);
   }
 
   /** Stops relaying for laptops that are no longer members. */
@@ -95,7 +95,7 @@ export class RelayProtocol {
   async #ask(neighbour: MemberId, ask: RelayRequest, signal: AbortSignal): Promise<Leg> {
     const connection = this.#neighbours.connectionWith(neighbour);
     if (connection === null) throw new UnreachableError('no neighbour');
-    const stream = await connection.newStream(protocols.relay, { signal });
+    const stream = await connection.newStream(this.#host.protocols.relay, { signal });
     try {
       await exchangeFrames(stream, encodeRelayRequest(ask), networkLimits.publicFrameBytes, signal);
     } catch (error) {

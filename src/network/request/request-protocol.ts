@@ -8,7 +8,7 @@ import { RateLimit } from '../shared/rate-limit.ts';
 import { timeout } from '../shared/timeout.ts';
 import { FrameConversation } from '../transport/frame-conversation.ts';
 import type { Host } from '../transport/host.ts';
-import { networkLimits, protocols } from '../protocols.ts';
+import { networkLimits } from '../protocols.ts';
 import type { PeerDirectory, RequestResponder, RequestStream } from '../types.ts';
 
 const openTimeoutMs = 5_000;
@@ -61,7 +61,7 @@ export class RequestProtocol {
   async start(): Promise<void> {
     const handler = (stream: Stream, connection: Connection): void => void this.#accept(stream, connection);
     const limits = { maxInboundStreams: streamsPerMember, maxOutboundStreams: streamsPerMember };
-    await this.#host.libp2p.handle(protocols[this.#service.name], handler, limits);
+    await this.#host.libp2p.handle(this.#host.protocols[this.#service.name], handler, limits);
   }
 
   /** Throws UnreachableError. */
@@ -70,7 +70,7 @@ export class RequestProtocol {
     if (connection === null) throw new UnreachableError('The member is not connected.');
     const timed = timeout(null, openTimeoutMs);
     try {
-      const stream = await connection.newStream(protocols[this.#service.name], { signal: timed.signal });
+      const stream = await connection.newStream(this.#host.protocols[this.#service.name], { signal: timed.signal });
       const conversation = new FrameConversation(stream, networkLimits.requestFrameBytes);
       return {
         ask: (request, decode) => this.#ask(peer, conversation, request, decode),

@@ -8,7 +8,7 @@ import { RateLimit } from '../shared/rate-limit.ts';
 import { SnapshotReceiver } from './snapshot-receiver.ts';
 import { sendSnapshot } from './snapshot-sender.ts';
 import { timeout } from '../shared/timeout.ts';
-import { networkLimits, protocols } from '../protocols.ts';
+import { networkLimits } from '../protocols.ts';
 import type { PeerDirectory, RequestHandler, SnapshotOffer, SnapshotReader, SnapshotSendOptions } from '../types.ts';
 
 const connectTimeoutMs = 10_000;
@@ -45,7 +45,10 @@ export class SnapshotProtocol {
 
   async start(): Promise<void> {
     const handler = (stream: Stream, connection: Connection): void => this.#accept(stream, connection);
-    await this.#host.libp2p.handle(protocols.snapshot, handler, { maxInboundStreams: 2, maxOutboundStreams: 2 });
+    await this.#host.libp2p.handle(this.#host.protocols.snapshot, handler, {
+      maxInboundStreams: 2,
+      maxOutboundStreams: 2,
+    });
   }
 
   /** Ends the transfers with peers that are no longer members. */
@@ -107,7 +110,10 @@ export class SnapshotProtocol {
     try {
       const connection = await this.#connect(to, timed.signal);
       try {
-        return { stream: await connection.newStream(protocols.snapshot, { signal: timed.signal }), connection };
+        return {
+          stream: await connection.newStream(this.#host.protocols.snapshot, { signal: timed.signal }),
+          connection,
+        };
       } catch (error) {
         if (this.#host.isDedicated(connection)) connection.abort(new Error('no stream'));
         throw error;
@@ -140,7 +146,7 @@ export class SnapshotProtocol {
       return;
     }
     // A sender that cannot dial us shares the raft stream's connection instead.
-    const shared = connection.streams.some(({ protocol }) => protocol === protocols.raft);
+    const shared = connection.streams.some(({ protocol }) => protocol === this.#host.protocols.raft);
     if (!shared) this.#host.dedicate(connection);
     void this.#receive(peer, stream).then(() => {
       if (!shared) connection.abort(new Error('done'));

@@ -98,6 +98,14 @@ export function hostOf(address: Multiaddr): string | null {
   return address.getComponents()[0]?.value ?? null;
 }
 
+/** Returns a multiaddr as `host:port`, or unchanged if it is invalid. */
+export function hostAndPortOf(address: string): string {
+  const parsed = tryMultiaddr(address);
+  if (parsed === null) return address;
+  const host = hostOf(parsed) ?? '';
+  return `${isIPv6(host) ? `[${host}]` : host}:${portOf(parsed)}`;
+}
+
 interface HostAndPort {
   readonly host: string;
   readonly port: number | null;

@@ -25,6 +25,7 @@ import { ListenError, reasonOf, UnreachableError } from '../errors.ts';
 import { ConnectionLimiter, connectionLimits } from './connection-limiter.ts';
 import type { InterfaceChange } from './interface-watcher.ts';
 import { interfaceAddresses, isInSubnet } from './interface-watcher.ts';
+import { appService, type Service } from '../service.ts';
 import type { NetworkOptions } from '../types.ts';
 import { dropLateFrames } from './late-frames.ts';
 import { patchNoise } from './libp2p-patches.ts';
@@ -42,6 +43,7 @@ export type HostInternals = MulticastDNSComponents & {
 export interface Host {
   readonly self: MemberId;
   readonly libp2p: Libp2p;
+  readonly protocols: Service['protocols'];
   readonly internals: HostInternals;
   readonly limiter: Pick<ConnectionLimiter, 'closeIdle' | 'isUnplugged'>;
   /** True if this laptop has an address from `--announce`. Its port may then face the internet. */
@@ -93,7 +95,7 @@ export const maxStoredPeers = 300;
 /** Enough for everything that `AddressBook` stores per member. */
 const maxDialedAddresses = 48;
 
-type HostOptions = Pick<NetworkOptions, 'privateKey' | 'listen' | 'firstPort' | 'announce'> & {
+type HostOptions = Pick<NetworkOptions, 'privateKey' | 'listen' | 'firstPort' | 'announce' | 'service'> & {
   readonly member: Pick<NetworkOptions['member'], 'membershipOf'>;
 };
 
@@ -184,10 +186,10 @@ async function startAt(options: HostOptions, hosts: readonly string[], port: num
   try {
     await libp2p.start();
   } catch (error) {
-    throw new ListenError(await listenErrorMessage(hosts, port, error));
+    throw await listenErrorOf(hosts, port, error);
   }
   if (captured.internals === null) throw new Error('libp2p did not create its services');
-  return new LibP2PHost(libp2p, captured.internals, limiter, announce);
+  return new LibP2PHost(libp2p, captured.internals, limiter, options);
 }
 
 /**
@@ -213,6 +215,7 @@ function limitStoredPeers(libp2p: Libp2p): void {
 class LibP2PHost implements Host {
   readonly self: MemberId;
   readonly libp2p: Libp2p;
+  readonly protocols: Service['protocols'];
   readonly internals: HostInternals;
   readonly limiter: ConnectionLimiter;
   readonly #announced: readonly string[];
@@ -220,7 +223,9 @@ class LibP2PHost implements Host {
   /** The dials that `connect` has in progress, mapped to their peers. */
   readonly #races = new Map<DialRace<Multiaddr, Connection>, string>();
 
-  constructor(libp2p: Libp2p, internals: HostInternals, limiter: ConnectionLimiter, announce: string | undefined) {
+  constructor(libp2p: Libp2p, internals: HostInternals, limiter: ConnectionLimiter, options: HostOptions) {
+    const { announce, service = appService } = options;
+    this.protocols = service.protocols;
     this.limiter = limiter;
     this.self = asMemberId(libp2p.peerId.toString());
     this.libp2p = libp2p;
@@ -376,18 +381,26 @@ function candidates(addresses: Iterable<string>, peer: MemberId): Multiaddr[] {
   return dialable.slice(0, maxDialedAddresses);
 }
 
-async function listenErrorMessage(hosts: readonly string[], port: number, error: unknown): Promise<string> {
+async function listenErrorOf(hosts: readonly string[], port: number, error: unknown): Promise<ListenError> {
   for (const host of hosts) {
-    switch ((await tryListening(host, port)) ?? '') {
-      case 'EADDRINUSE':
-        return `TCP port ${port} at ${host} is in use: another program, or another Raftpad, listens there. Close that program, choose another port, or start Raftpad without --listen: then Raftpad finds a free port.`;
-      case 'EADDRNOTAVAIL':
-        return `No interface of this laptop has the address ${host}. Connect to the network with that address, or start Raftpad without --listen: then Raftpad listens on all interfaces.`;
-      case 'EACCES':
-        return `This system does not allow Raftpad to listen on TCP port ${port}. Choose a port from 1024 on.`;
-    }
+    const code = await tryListening(host, port);
+    const message = listenAdvice(code, host, port);
+    if (message !== null) return new ListenError(message, code);
   }
-  return `Cannot listen at ${hosts.join(' and ')}, port ${port}: ${reasonOf(error)}`;
+  return new ListenError(`Cannot listen at ${hosts.join(' and ')}, port ${port}: ${reasonOf(error)}`, null);
+}
+
+function listenAdvice(code: string | null, host: string, port: number): string | null {
+  switch (code ?? '') {
+    case 'EADDRINUSE':
+      return `TCP port ${port} at ${host} is in use: another program, or another Raftpad, listens there. Close that program, choose another port, or start Raftpad without --listen: then Raftpad finds a free port.`;
+    case 'EADDRNOTAVAIL':
+      return `No interface of this laptop has the address ${host}. Connect to the network with that address, or start Raftpad without --listen: then Raftpad listens on all interfaces.`;
+    case 'EACCES':
+      return `This system does not allow Raftpad to listen on TCP port ${port}. Choose a port from 1024 on.`;
+    default:
+      return null;
+  }
 }
 
 async function isFree(hosts: readonly string[], port: number): Promise<boolean> {

@@ -5,7 +5,7 @@ import type { Clock } from '../../system/clock.ts';
 import { logger } from '../../system/logger.ts';
 import type { AttachmentStore } from './attachment-store.ts';
 import type { Attachment } from './identify-image.ts';
-import type { ConnectedPeers } from '../../membership/peers/connected-peers.ts';
+import type { ConnectedPeers } from '../../consensus/connected-peers.ts';
 import type { Disk } from '../../replica/disk/disk.ts';
 import type { ClusterEvents } from '../../rpc/cluster-events.ts';
 import { messageOf } from '../../rpc/errors.ts';

@@ -15,7 +15,7 @@ import {
   type Attachment,
 } from './identify-image.ts';
 import type { NoteListChanges } from '../editing/note-list-changes.ts';
-import type { ConnectedPeers } from '../../membership/peers/connected-peers.ts';
+import type { ConnectedPeers } from '../../consensus/connected-peers.ts';
 import { ApiError, missingAttachmentError } from '../../rpc/errors.ts';
 import { fileError } from '../../rpc/file-errors.ts';
 import type { MemberEvents } from '../../rpc/member-events.ts';

@@ -7,7 +7,7 @@ import { sanitizeName } from '../../notes/text/names.ts';
 import type { TextSelection } from '../../text/selections.ts';
 import type { MemberId } from '../../raft/types.ts';
 import type { Clock } from '../../system/clock.ts';
-import type { ConnectedPeers } from '../../membership/peers/connected-peers.ts';
+import type { ConnectedPeers } from '../../consensus/connected-peers.ts';
 import type { OwnLaptops } from '../../membership/peers/own-laptops.ts';
 import { ApiError } from '../../rpc/errors.ts';
 import type { MemberEvents } from '../../rpc/member-events.ts';

@@ -11,7 +11,7 @@ import { sliceMs } from '../catalog/local-texts.ts';
 import type { NoteList } from '../catalog/note-list.ts';
 import type { NoteVersions } from '../catalog/note-versions.ts';
 import type { Presence } from '../editing/presence.ts';
-import type { ConnectedPeers } from '../../membership/peers/connected-peers.ts';
+import type { ConnectedPeers } from '../../consensus/connected-peers.ts';
 import type { MemberDirectory } from '../../membership/peers/member-directory.ts';
 import { ApiError } from '../../rpc/errors.ts';
 import { runInSlices } from '../../system/time-slices.ts';

@@ -5,7 +5,7 @@ import type { MemberId } from '../../raft/types.ts';
 import type { Clock } from '../../system/clock.ts';
 import type { Disk } from '../../replica/disk/disk.ts';
 import type { NotesConsensus } from '../../replica/raft/notes-consensus.ts';
-import type { ConnectedPeers } from '../../membership/peers/connected-peers.ts';
+import type { ConnectedPeers } from '../../consensus/connected-peers.ts';
 import { Throttle } from '../../system/emitter.ts';
 import { SerialQueue } from '../../system/serial-queue.ts';
 import type { Decisions } from './decisions.ts';

@@ -60,7 +60,7 @@ export class MemberRecord {
     await this.#saved(async () => {
       const changed = typeof changes === 'function' ? changes(this.#file) : changes;
       // A new cluster needs a new session, because its log restarts the seal counter: see
-      // `RestoreDetector.saveSealCounter`.
+      // `Witness.saveSealCounter`.
       const session = this.#file.session + (changed.cluster ? 1 : 0);
       const file = { ...this.#file, session, ...changed };
       await writeMemberFile(this.#path, file, this.#files);
@@ -70,7 +70,7 @@ export class MemberRecord {
 
   /** Records that the log was sealed for the `counter`th time. */
   async sealed(counter: number): Promise<void> {
-    await this.#restoreDetector?.saveSealCounter(this.#file.session, counter);
+    await this.#restoreDetector?.witness.saveSealCounter(this.#file.session, counter);
   }
 
   /** Resolves with the new session once it is durable. */

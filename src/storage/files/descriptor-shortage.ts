@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { logger } from '../../system/logger.ts';
+import type { Warn } from '../../system/warn.ts';
 import { errorCode, isOutOfDescriptors } from '../errors.ts';
 
 const retryMs = 200;
@@ -12,15 +12,16 @@ export class DescriptorShortage {
   readonly #listeners = new Set<() => void>();
   /** The number of operations whose retry has failed too. */
   #stalled = 0;
-  #isEnabled = false;
+  /** Null until waiting is enabled. */
+  #warn: Warn | null = null;
 
   get isOngoing(): boolean {
     return this.#stalled > 0;
   }
 
   /** Until this is called, failures are reported immediately, so that startup does not hang. */
-  enableWaiting(): void {
-    this.#isEnabled = true;
+  enableWaiting(warn: Warn): void {
+    this.#warn = warn;
   }
 
   /** Calls `listener` when `isOngoing` changes. Returns a function that stops this. */
@@ -37,7 +38,7 @@ export class DescriptorShortage {
         try {
           return await open();
         } catch (error) {
-          if (!isOutOfDescriptors(error) || !this.#isEnabled) throw error;
+          if (!isOutOfDescriptors(error) || this.#warn === null) throw error;
           failures += 1;
           if (failures === 2) this.#stall(error);
           await delay(retryMs);
@@ -51,7 +52,7 @@ export class DescriptorShortage {
   #stall(error: unknown): void {
     this.#stalled += 1;
     if (this.#stalled > 1) return;
-    logger.warn(`waiting until files can be opened again (${errorCode(error)})`);
+    this.#warn?.(`waiting until files can be opened again (${errorCode(error)})`);
     for (const listener of this.#listeners) listener();
   }
 

@@ -1,5 +1,5 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { ConnectedPeers } from '../../../src/membership/peers/connected-peers.ts';
+import { ConnectedPeers } from '../../../src/consensus/connected-peers.ts';
 import { MemberStreams } from '../../../src/membership/peers/member-streams.ts';
 import { asMemberId, type MemberId, type RaftStatus } from '../../../src/raft/types.ts';
 import { systemClock } from '../../../src/system/clock.ts';

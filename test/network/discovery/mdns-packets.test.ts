@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest';
-import {
-  announcementsIn,
-  encodeQuery,
-  knownAnswersOf,
-  serviceTag,
-} from '../../../src/network/discovery/mdns/packets.ts';
+import { announcementsIn, encodeQuery, knownAnswersOf } from '../../../src/network/discovery/mdns/packets.ts';
+import { appService } from '../../../src/network/service.ts';
+
+const serviceTag = appService.mdnsTag;
 
 test('a query names as many known apps as fit into 1,400 bytes, at least 40', () => {
-  const packet = encodeQuery(Array.from({ length: 500 }, (_, at) => String(at).padStart(8, '0')));
+  const packet = encodeQuery(
+    serviceTag,
+    Array.from({ length: 500 }, (_, at) => String(at).padStart(8, '0')),
+  );
   expect(packet.length).toBeLessThanOrEqual(1_400);
   const answerCount = packet.readUInt16BE(6);
   expect(answerCount).toBeGreaterThanOrEqual(40);
@@ -18,7 +19,7 @@ test('only fresh Raftpad records count as known answers', () => {
   const pointer = (name: string, ttl: number) => ({ type: 'PTR', name, ttl, data: `app${ttl}.${name}` }) as const;
   const answers = [pointer(serviceTag, 60), pointer(serviceTag, 59), pointer('_ipp._tcp.local', 120)];
   const asking = (name: string) =>
-    knownAnswersOf({ type: 'query', questions: [{ name, type: 'PTR' }], answers }, 'self');
+    knownAnswersOf(serviceTag, { type: 'query', questions: [{ name, type: 'PTR' }], answers }, 'self');
   expect(asking(serviceTag)).toEqual(['app60']);
   expect(asking('_ipp._tcp.local')).toBeNull();
 });
@@ -28,7 +29,7 @@ test('a question is answered wherever it is in the packet, and in whatever case'
   const shouted = serviceTag.toUpperCase();
   const answers = [{ type: 'PTR', name: shouted, ttl: 120, data: `ANA.${shouted}` } as const];
   const asking = (name: string, type: 'PTR' | 'TXT' | 'A') =>
-    knownAnswersOf({ questions: [printers, { name, type }], answers }, 'Ana');
+    knownAnswersOf(serviceTag, { questions: [printers, { name, type }], answers }, 'Ana');
   expect(asking(shouted, 'PTR')).toEqual(['Ana']);
   expect(asking(`ana.${serviceTag}`, 'TXT')).toEqual([]);
   expect(asking(`Bo.${serviceTag}`, 'TXT')).toBeNull();
@@ -44,7 +45,7 @@ test('a response is split by app, and a goodbye is no announcement', () => {
     pointer('Bo', 0),
     pointer('A4', 120, '_ipp._tcp.local'),
   ];
-  expect(announcementsIn({ answers, additionals: [text('Chen'), text('Ana')] })).toMatchObject([
+  expect(announcementsIn(serviceTag, { answers, additionals: [text('Chen'), text('Ana')] })).toMatchObject([
     { instance: 'Ana', isGoodbye: false, records: [{ name: serviceTag }, text('Ana')] },
     { instance: 'Bo', isGoodbye: true },
   ]);

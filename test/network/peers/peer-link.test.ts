@@ -2,6 +2,7 @@ import type { Connection, Stream } from '@libp2p/interface';
 import type { Uint8ArrayList } from 'uint8arraylist';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { PeerLink, type PeerLinkListener } from '../../../src/network/peers/peer-link.ts';
+import { protocols } from '../../../src/network/protocols.ts';
 import { sampleFrame } from '../support/apps.ts';
 
 /** Connects both ends of one stream without a network. */
@@ -50,7 +51,7 @@ beforeEach(() => {
     const fail = (): Promise<never> => Promise.reject(new Error('no network'));
     return new PeerLink(
       'accepts-stream',
-      { connect: fail, connectDirectly: fail, sayHello: fail },
+      { protocol: protocols.raft, connect: fail, connectDirectly: fail, sayHello: fail },
       { ...deafListener, onOverdue: () => (overdue[at] = true), onAnswered: () => (overdue[at] = false) },
       () => linkCount,
     );
@@ -80,7 +81,7 @@ test('a stream without traffic goes idle and stays open', async () => {
 test('links stagger their first dials when there are many, but one with a frame to send dials immediately', async () => {
   const connect = vi.fn(() => new Promise<never>(ignore));
   const random = vi.spyOn(Math, 'random').mockReturnValue(0.5);
-  const dialer = { connect, connectDirectly: connect, sayHello: connect };
+  const dialer = { protocol: protocols.raft, connect, connectDirectly: connect, sayHello: connect };
   const many = [1, 2].map(() => new PeerLink('opens-stream', dialer, deafListener, () => 38));
   random.mockRestore();
   links.push(...many);

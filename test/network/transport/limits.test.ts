@@ -88,7 +88,13 @@ async function handlerOf(start: (host: Host) => { start(): Promise<void> }): Pro
     handlers.push(handler);
     return Promise.resolve();
   };
-  await start({ self, libp2p: { handle }, addresses: () => [], dialAlone: never } as unknown as Host).start();
+  await start({
+    self,
+    protocols,
+    libp2p: { handle },
+    addresses: () => [],
+    dialAlone: never,
+  } as unknown as Host).start();
   const [handler] = handlers;
   if (handler === undefined) throw new Error('it handles nothing');
   return handler;

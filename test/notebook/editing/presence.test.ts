@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { DocumentState, Events, PersonLine } from '../../../src/api/contract.ts';
 import type { LocalNote } from '../../../src/notebook/editing/documents.ts';
 import { Presence } from '../../../src/notebook/editing/presence.ts';
-import { ConnectedPeers } from '../../../src/membership/peers/connected-peers.ts';
+import { ConnectedPeers } from '../../../src/consensus/connected-peers.ts';
 import type { SharedSelection, PeerFrame } from '../../../src/network/types.ts';
 import { NoteSession } from '../../../src/sync/session/note-session.ts';
 import { asMemberId, type MemberId } from '../../../src/raft/types.ts';

@@ -2,7 +2,7 @@ import { createSocket } from 'node:dgram';
 import type { Socket } from 'node:dgram';
 import { isIPv4 } from 'node:net';
 import multicastDNS from 'multicast-dns';
-import { logger } from '../../../system/logger.ts';
+import type { Warn } from '../../../system/warn.ts';
 import type { Records } from './packets.ts';
 
 export interface IPv6Listener {
@@ -17,6 +17,7 @@ const groupIPv6 = 'ff02::fb';
 /** Sends mDNS packets on one interface. For IPv6 it also receives, because libp2p opens an IPv4 socket only. */
 export class InterfaceSocket {
   readonly #address: string;
+  readonly #warn: Warn;
   readonly #group: string;
   readonly #udp: Socket;
   readonly #dns: multicastDNS.MulticastDNS;
@@ -24,10 +25,11 @@ export class InterfaceSocket {
   #isClosed = false;
 
   /** @param address an IPv4 address of the interface, or its link-local IPv6 address with the zone */
-  constructor(address: string, listener: IPv6Listener) {
+  constructor(address: string, listener: IPv6Listener, warn: Warn) {
     const isIPv6 = !isIPv4(address);
     const type = isIPv6 ? 'udp6' : 'udp4';
     this.#address = address;
+    this.#warn = warn;
     this.#group = isIPv6 ? groupIPv6 : groupIPv4;
     this.#udp = createSocket({ type, reuseAddr: true, ipv6Only: isIPv6 });
     // macOS lets several sockets use port 5353 only if all of them are bound to the same address.
@@ -72,7 +74,7 @@ export class InterfaceSocket {
   #report(error: Error | null | undefined): void {
     if (!error) return;
     const line = `mDNS does not work on ${this.#address}: ${error.message}`;
-    if (!reportedFailures.has(line)) logger.warn(line);
+    if (!reportedFailures.has(line)) this.#warn(line);
     reportedFailures.add(line);
   }
 }

@@ -6,7 +6,7 @@ import type multicastDNS from 'multicast-dns';
 import { asMemberId } from '../../../raft/types.ts';
 import type { MemberId } from '../../../raft/types.ts';
 import type { HostInternals } from '../../transport/host.ts';
-import { announcementsIn, compactAnswer, instanceName, maxAddresses, serviceTag } from './packets.ts';
+import { announcementsIn, compactAnswer, instanceName, maxAddresses } from './packets.ts';
 import type { Records } from './packets.ts';
 
 export interface Libp2pMdnsListener {
@@ -28,6 +28,7 @@ const neverMs = 2 ** 31 - 1;
  */
 export class Libp2pMdns {
   readonly #internals: HostInternals;
+  readonly #serviceTag: string;
   readonly #listener: Libp2pMdnsListener;
   readonly #service: PeerDiscovery;
   /** Exists while the service is started. */
@@ -37,8 +38,9 @@ export class Libp2pMdns {
   /** The last answer that libp2p wrote. */
   #records: Records = [];
 
-  constructor(internals: HostInternals, self: MemberId, listener: Libp2pMdnsListener) {
+  constructor(internals: HostInternals, self: MemberId, serviceTag: string, listener: Libp2pMdnsListener) {
     this.#internals = internals;
+    this.#serviceTag = serviceTag;
     this.#listener = listener;
     this.#service = mdns({ serviceTag, peerName: instanceName(self), interval: neverMs })(internals);
     // libp2p's own `peer:discovery` fires only once for each PeerId, and would hide a change of address.
@@ -84,13 +86,13 @@ export class Libp2pMdns {
   /** Returns this app's answer records. Empty while the service is stopped or the app has no address. */
   answer(): Records {
     this.#records = [];
-    this.#socket?.emit('query', { questions: [{ name: serviceTag, type: 'PTR' }] });
+    this.#socket?.emit('query', { questions: [{ name: this.#serviceTag, type: 'PTR' }] });
     return compactAnswer(this.#records, this.ownAddresses());
   }
 
   /** Handles a response from any socket. libp2p would take a goodbye for an announcement. */
   receive(response: multicastDNS.ResponsePacket): void {
-    for (const { instance, isGoodbye, records } of announcementsIn(response)) {
+    for (const { instance, isGoodbye, records } of announcementsIn(this.#serviceTag, response)) {
       if (isGoodbye) this.#listener.onGoodbye(instance);
       else for (const read of this.#readers) read({ answers: records, additionals: [] });
     }

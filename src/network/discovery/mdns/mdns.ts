@@ -10,7 +10,9 @@ import { networkInterfaces } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
 import type multicastDNS from 'multicast-dns';
 import type { MemberId } from '../../../raft/types.ts';
-import type { HostInternals } from '../../transport/host.ts';
+import type { Warn } from '../../../system/warn.ts';
+import { appService } from '../../service.ts';
+import type { Host } from '../../transport/host.ts';
 import {
   interfaceAddresses,
   isInSubnet,
@@ -18,7 +20,8 @@ import {
   multicastAddressesIPv6,
 } from '../../transport/interface-watcher.ts';
 import type { InterfaceAddress } from '../../transport/interface-watcher.ts';
-import { InterfaceSocket } from './interface-socket.ts';
+import type { NetworkOptions } from '../../types.ts';
+import { InterfaceSocket, type IPv6Listener } from './interface-socket.ts';
 import { KnownApps } from './known-apps.ts';
 import type { ConnectedApps } from './known-apps.ts';
 import { Libp2pMdns } from './libp2p-mdns.ts';
@@ -56,6 +59,8 @@ interface Channel extends ChannelPlace {
 }
 
 export class Mdns {
+  readonly #serviceTag: string;
+  readonly #warn: Warn;
   readonly #apps: KnownApps;
   readonly #libp2p: Libp2pMdns;
   #channels = new Map<string, Channel>();
@@ -71,9 +76,15 @@ export class Mdns {
   #isPaused = false;
   #stopped = false;
 
-  constructor(internals: HostInternals, self: MemberId, listener: MdnsListener) {
+  constructor(
+    { internals, self }: Pick<Host, 'internals' | 'self'>,
+    { service = appService, warn = () => undefined }: Pick<NetworkOptions, 'service' | 'warn'>,
+    listener: MdnsListener,
+  ) {
+    this.#serviceTag = service.mdnsTag;
+    this.#warn = warn;
     this.#apps = new KnownApps(self, listener);
-    this.#libp2p = new Libp2pMdns(internals, self, {
+    this.#libp2p = new Libp2pMdns(internals, self, this.#serviceTag, {
       onQuery: (query, from) => this.#onQuery(this.#channelsTo(from), query, from),
       onAnswer: (peer, addresses) => {
         this.#apps.heard(peer);
@@ -157,10 +168,11 @@ export class Mdns {
       const kept = this.#channels.get(key);
       const channel = kept ?? this.#createChannel(place);
       channels.set(key, channel);
-      channel.socket = new InterfaceSocket(place.address, {
+      const listener: IPv6Listener = {
         onQuery: (query, from) => this.#onQuery([channel], query, from),
         onResponse: (response) => this.#libp2p.receive(response),
-      });
+      };
+      channel.socket = new InterfaceSocket(place.address, listener, this.#warn);
       if (kept === undefined || this.#hasSlept) {
         this.#begin(channel);
       } else {
@@ -213,7 +225,7 @@ export class Mdns {
 
   #query(channel: Channel, known: ReadonlySet<string>): void {
     if (channel.socket === null) return;
-    channel.socket.query(encodeQuery(known));
+    channel.socket.query(encodeQuery(this.#serviceTag, known));
     // A busy process runs timers before reading its sockets, so wait one more event loop iteration for the echo.
     const timer = setTimeout(() => setImmediate(() => this.#checkEcho(channel, timer)), echoTimeoutMs);
     stopAwaitingEcho(channel);
@@ -238,7 +250,7 @@ export class Mdns {
 
   #onQuery(channels: readonly Channel[], query: multicastDNS.QueryPacket, from: string): void {
     if (this.#stopped) return;
-    const known = knownAnswersOf(query, this.#apps.self);
+    const known = knownAnswersOf(this.#serviceTag, query, this.#apps.self);
     if (known === null) return;
     // Every app lists itself as the first known answer, which identifies our own queries.
     const isOwn = known[0] === this.#apps.self;

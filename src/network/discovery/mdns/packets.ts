@@ -4,7 +4,6 @@ import type { MemberId } from '../../../raft/types.ts';
 
 export type Records = multicastDNS.ResponseOutgoingPacket['answers'];
 
-export const serviceTag = '_raftpad._udp.local';
 export const maxAddresses = 16;
 /** A record may be listed as a known answer during the first half of its TTL (section 7.1). */
 export const knownAnswerLifetimeMs = 60_000;
@@ -30,7 +29,7 @@ export function instanceName(peer: MemberId): string {
  * Encodes a query with as many known answers as will fit (59). We do this by hand because `dns-packet` cannot compress
  * names.
  */
-export function encodeQuery(known: Iterable<string>): Buffer {
+export function encodeQuery(serviceTag: string, known: Iterable<string>): Buffer {
   const question = Buffer.concat([
     ...serviceTag.split('.').map(label),
     Buffer.of(0),
@@ -51,6 +50,7 @@ export function encodeQuery(known: Iterable<string>): Buffer {
  * combine several questions in one packet (section 5.3).
  */
 export function knownAnswersOf(
+  serviceTag: string,
   { questions = [], answers = [] }: Partial<multicastDNS.QueryPacket>,
   self: string,
 ): readonly string[] | null {
@@ -58,7 +58,7 @@ export function knownAnswersOf(
     questions.some((question) => isSameName(question.name, name) && [type, 'ANY'].includes(question.type));
   const asksForAddresses = asksFor(`${self}.${serviceTag}`, 'TXT');
   if (!asksForAddresses && !asksFor(serviceTag, 'PTR')) return null;
-  const known = answers.filter(isPointer).filter(({ ttl = 0 }) => ttl >= ttlSeconds / 2);
+  const known = pointersIn(answers, serviceTag).filter(({ ttl = 0 }) => ttl >= ttlSeconds / 2);
   const names = known.map(instanceOf).map((name) => (isSameName(name, self) ? self : name));
   return asksForAddresses ? names.filter((name) => name !== self) : names;
 }
@@ -73,12 +73,12 @@ export interface MdnsAnnouncement {
 }
 
 /** A reflector or proxy may combine several apps and services in one response. */
-export function announcementsIn({
-  answers = [],
-  additionals = [],
-}: Partial<multicastDNS.ResponsePacket>): MdnsAnnouncement[] {
+export function announcementsIn(
+  serviceTag: string,
+  { answers = [], additionals = [] }: Partial<multicastDNS.ResponsePacket>,
+): MdnsAnnouncement[] {
   const texts = [...answers, ...additionals].filter((record) => record.type === 'TXT' && record.ttl !== 0);
-  return answers.filter(isPointer).map((pointer) => ({
+  return pointersIn(answers, serviceTag).map((pointer) => ({
     instance: instanceOf(pointer),
     isGoodbye: pointer.ttl === 0,
     records: [{ ...pointer, name: serviceTag }, ...texts.filter(({ name }) => isSameName(name, pointer.data))],
@@ -108,8 +108,8 @@ export function compactAnswer(records: Records, ownAddresses: readonly string[])
 
 type Pointer = Records[number] & { readonly type: 'PTR'; readonly data: string; readonly ttl?: number };
 
-const isPointer = (record: Records[number]): record is Pointer =>
-  record.type === 'PTR' && isSameName(record.name, serviceTag);
+const pointersIn = (records: Records, serviceTag: string): Pointer[] =>
+  records.filter((record): record is Pointer => record.type === 'PTR' && isSameName(record.name, serviceTag));
 const instanceOf = ({ data }: Pointer): string => data.replace(/\..*/s, '');
 /** Section 16. */
 const isSameName = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();

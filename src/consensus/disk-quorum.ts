@@ -1,15 +1,13 @@
 import type { DiskState } from '../network/types.ts';
 import { isVoter, quorumOf } from '../raft/configuration.ts';
 import type { MemberId } from '../raft/types.ts';
-import type { ConnectedPeers } from '../membership/peers/connected-peers.ts';
-import type { NotesConsensus } from '../replica/raft/notes-consensus.ts';
-import type { Disk } from '../replica/disk/disk.ts';
-import { obstacles, SavingPausedError, type ApiError } from '../rpc/errors.ts';
+import type { ConnectedPeers } from './connected-peers.ts';
+import type { Consensus } from './consensus.ts';
 
 export interface DiskQuorumOptions {
   readonly self: MemberId;
-  readonly disk: Disk;
-  readonly consensus: Pick<NotesConsensus, 'status' | 'input' | 'transferLeadership'>;
+  readonly disk: { readonly hasRoom: boolean; status(): { readonly state: DiskState } };
+  readonly consensus: Pick<Consensus<unknown, unknown, Error>, 'status' | 'input' | 'transferLeadership'>;
   readonly connected: ConnectedPeers;
 }
 
@@ -20,7 +18,7 @@ export class DiskQuorum {
   readonly #options: DiskQuorumOptions;
   /** The disk state that each connected member last reported. */
   readonly #others = new Map<MemberId, DiskState>();
-  /** The disk state that this laptop last reported. */
+  /** The disk state that this member last reported. */
   #reported: DiskState = 'ok';
   #isTransferring = false;
 
@@ -41,7 +39,7 @@ export class DiskQuorum {
     this.#others.delete(peer);
   }
 
-  /** Called when this laptop's disk status changes. */
+  /** Called when this member's disk status changes. */
   diskChanged(): void {
     const { disk, connected } = this.#options;
     const { state } = disk.status();
@@ -51,14 +49,14 @@ export class DiskQuorum {
     if (!disk.hasRoom) void this.#giveUpLeadership();
   }
 
-  /** Returns the reason why commands are currently refused, or null if they are accepted. */
-  refusal(): ApiError | null {
-    if (!this.#options.disk.hasRoom) return new SavingPausedError(this.#options.disk.obstacle);
+  /** Says whose full disks prevent commands, or returns null if they are accepted. */
+  obstacle(): 'own-disk' | 'other-disks' | 'leader-disk' | null {
+    if (!this.#options.disk.hasRoom) return 'own-disk';
     // This runs for every command, so the quorum is only computed if a disk is full.
     if (!this.#isAnotherFull()) return null;
+    if (!this.#hasQuorum()) return 'other-disks';
     const { leader } = this.#options.consensus.status();
-    const isLeaderFull = leader !== null && this.#others.get(leader) === 'full';
-    return isLeaderFull || !this.#hasQuorum() ? new SavingPausedError(obstacles.otherDisks) : null;
+    return leader !== null && this.#others.get(leader) === 'full' ? 'leader-disk' : null;
   }
 
   #updateCore(): void {

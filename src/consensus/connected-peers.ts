@@ -1,8 +1,8 @@
-import { smallClusterSize } from '../../raft/small-cluster.ts';
-import type { Network } from '../../network/network.ts';
-import type { PeerFrame } from '../../network/types.ts';
-import type { MemberId } from '../../raft/types.ts';
-import type { TrustedPeers } from '../../consensus/trusted-peers.ts';
+import { smallClusterSize } from '../raft/small-cluster.ts';
+import type { Network } from '../network/network.ts';
+import type { PeerFrame } from '../network/types.ts';
+import type { MemberId } from '../raft/types.ts';
+import type { TrustedPeers } from './trusted-peers.ts';
 
 /** The other members that this laptop has a stream with. */
 export class ConnectedPeers {

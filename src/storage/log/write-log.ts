@@ -1,0 +1,30 @@
+import type { Clock } from '../../system/clock.ts';
+import type { FileLayer } from '../files/file-layer.ts';
+import type { LogWrite, SpaceState } from '../types.ts';
+import { openLogStore, type LogStoreOptions, type OpenedLog } from './log-store.ts';
+
+export interface LogLocation {
+  readonly logPath: string;
+  readonly logSizes: Pick<LogStoreOptions, 'segmentBytes' | 'spareBytes'>;
+  readonly files: FileLayer;
+  readonly clock: Clock;
+}
+
+/**
+ * Opens or creates a log for one write. Unlike the log of a running cluster, it fails on a full disk instead of waiting
+ * for space.
+ */
+export async function writeLog(
+  { logPath, logSizes, files, clock }: LogLocation,
+  write: LogWrite | null,
+): Promise<void> {
+  const onSpace = (space: SpaceState): void => {
+    if (space === 'full') store.close().catch(() => undefined); // the write reports the failure
+  };
+  const { store }: OpenedLog = await openLogStore(logPath, { ...logSizes, files, clock, onSpace });
+  try {
+    if (write !== null) await store.write(write);
+  } finally {
+    await store.close();
+  }
+}
