@@ -50,7 +50,7 @@ export default defineConfig({
     },
     {
       files: [
-        'src/{cluster,notebook,membership,replica/raft}/**/*.ts',
+        'src/{cluster,notebook,membership,replica/raft,consensus,library/node}/**/*.ts',
         'src/rpc/*.ts',
         'src/system/{emitter,serial-queue,time-slices,paced-batches}.ts',
       ],

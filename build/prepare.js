@@ -4,11 +4,14 @@
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
+import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const project = fileURLToPath(new URL('..', import.meta.url));
 const { npm_command: command, npm_config_global: global, npm_config_location: location } = process.env;
 const isGlobal = global === 'true' || location === 'global';
+// npm names the project that it was run in. For a dependency from git, that is not this one.
+const isDependency = path.relative(project, process.env['npm_config_local_prefix'] ?? project) !== '';
 const hasBundler = existsSync(new URL('../node_modules/vite', import.meta.url));
 
 // npm before 10.9 ignores `devEngines`.
@@ -18,7 +21,7 @@ if (Number.parseInt(process.versions.node) < 26) {
 }
 
 // npm also runs this script after a plain install in a checkout, where the other scripts build what they need.
-if (isGlobal || command === 'pack' || command === 'publish') {
+if (isGlobal || isDependency || command === 'pack' || command === 'publish') {
   // A global installation gets no devDependencies.
   if (!hasBundler) npm('ci --include=dev --no-audit --no-fund');
   npm('run build -- --if-needed --command');

@@ -37,12 +37,17 @@ export function collectPackages(folders: Set<string>): InlineConfig {
     name: 'collect-packages',
     renderChunk(_code, { moduleIds }) {
       for (const id of moduleIds) {
-        const [folder] = /^[^\0]*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(id.replaceAll(path.sep, '/')) ?? [];
+        const folder = packageFolderOf(id);
         if (folder !== undefined) folders.add(folder);
       }
     },
   };
   return { plugins: [plugin], worker: { plugins: () => [plugin] } };
+}
+
+/** Returns the folder of the package that a bundled module belongs to, if any. */
+export function packageFolderOf(moduleId: string): string | undefined {
+  return /^[^\0]*\/node_modules\/(@[^/]+\/)?[^/]+/.exec(moduleId.replaceAll(path.sep, '/'))?.[0];
 }
 
 /**

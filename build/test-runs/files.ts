@@ -19,6 +19,8 @@ export const slowUnitPaths = [
   'test/compatibility/stored-files',
   'test/crash/',
   'test/docs/api-examples',
+  'test/docs/library',
+  'test/library/',
   'test/notebook/catalog/',
   'test/cluster/cluster.',
   'test/cluster/disk-failures',

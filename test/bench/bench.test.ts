@@ -10,7 +10,9 @@ test('the commit benchmark prints a JSON object with a figure for every cluster 
   const { stdout } = await promisify(execFile)(process.execPath, [program, 'commit', ...options]);
   const { bench, figures } = JSON.parse(stdout) as { bench: string; figures: Record<string, number> };
   expect(bench).toBe('commit');
-  const loads = [3, 5].flatMap((size) => ['1', '64', '512', 'registers'].map((load) => `${size}.${load}`));
+  const loads = [3, 5].flatMap((size) =>
+    ['1', '64', '512', 'registers', 'library1', 'library'].map((load) => `${size}.${load}`),
+  );
   const cpu = ['leader', 'follower', 'client'].map((process) => `${process}CpuMicros`);
   const names = loads.flatMap((load) =>
     ['perSecond', 'p50Ms', 'p99Ms', ...cpu].map((unit) => `commit.${load}.${unit}`),

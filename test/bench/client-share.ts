@@ -6,7 +6,7 @@ const maxClientShare = 0.25;
 
 /** Describes each client of the commit benchmark that used too much of the CPU time at full load. */
 export function expensiveClients(figures: BenchResults): string[] {
-  const atFullLoad = new RegExp(`^(\\w+\\.(\\d+)\\.(?:${maxInFlight}|registers))\\.clientCpuMicros$`);
+  const atFullLoad = new RegExp(`^(\\w+\\.(\\d+)\\.(?:${maxInFlight}|registers|library))\\.clientCpuMicros$`);
   return Object.entries(figures).flatMap(([name, client]) => {
     const [, load, members] = atFullLoad.exec(name) ?? [];
     if (load === undefined) return [];

@@ -13,18 +13,24 @@ import {
   versionOption,
   type Values,
 } from './command-line/options.ts';
+import { LibraryCluster } from './library-cluster.ts';
 import { maxInFlight, type Load, type LoadResult } from './load.ts';
 import { measureSync, RoundTripProbe } from './machine.ts';
 import type { Report } from './types.ts';
 import { cpuSeconds, pidOf } from './usage.ts';
 
-type Writes = 'edits' | 'registers';
+type Writes = 'edits' | 'registers' | 'library';
 
 /** The loads for each part. `name` is used in the names of the results. */
 const loads: Record<Writes, readonly { readonly name: string; readonly inFlight: number }[]> = {
   edits: [1, 64, maxInFlight].map((inFlight) => ({ name: String(inFlight), inFlight })),
   registers: [{ name: 'registers', inFlight: maxInFlight }],
+  library: [
+    { name: 'library1', inFlight: 1 },
+    { name: 'library', inFlight: maxInFlight },
+  ],
 };
+const appParts: readonly Writes[] = ['edits', 'registers'];
 const laptopNames = ['Ana', 'Bo', 'Chen', 'Dana', 'Eli'];
 const etcdSize = 3;
 
@@ -42,6 +48,8 @@ interface Rival {
 interface System {
   /** The prefix for the names of this system's results. */
   readonly name: string;
+  /** The parts that this system takes part in. */
+  readonly parts: readonly Writes[];
   /** Returns a client connected to the current leader. An etcd client always puts 100 bytes. */
   readonly client: (writes: Writes) => Promise<ClientProcess>;
   /** The process IDs of all servers, the leader's first. */
@@ -53,6 +61,7 @@ export const commitOptions = {
   parts: partsOption<Writes>({
     edits: `note edits, with 1, 64 and ${maxInFlight} in flight`,
     registers: `100-byte register writes, with ${maxInFlight} in flight`,
+    library: `the same writes to a key–value server on raftpad/raft, with 1 and ${maxInFlight} in flight`,
   }),
   members: countsOption(`the cluster sizes, up to ${laptopNames.length}`, [3, 5], { max: laptopNames.length }),
   rounds: countOption('the number of rounds', 5),
@@ -71,7 +80,7 @@ export function checkEtcdSize({ against, members }: Values<typeof commitOptions>
 }
 
 /**
- * Measures commit performance for keystrokes, then for registers. Each figure is the median over all rounds. Every
+ * Measures commit performance for keystrokes, registers and the library. Each figure is the median over all rounds. Every
  * round measures the systems in turn, so that background load affects them equally.
  */
 export async function benchCommit({
@@ -94,18 +103,21 @@ export async function benchCommit({
     for (const size of members) {
       const systems: System[] = [];
       try {
-        systems.push(await raftpad('commit', size, laptops, null));
+        const needsApp = parts.some((part) => appParts.includes(part));
+        if (needsApp) systems.push(await raftpad('commit', size, laptops, null));
+        if (parts.includes('library')) systems.push(await library(size, folder));
         for (const { name, checkout } of rivals) {
-          if (checkout !== null) systems.push(await raftpad(name, size, laptops, checkout));
-          else if (size === etcdSize) systems.push(await etcd(size, folder));
+          if (checkout !== null && needsApp) systems.push(await raftpad(name, size, laptops, checkout));
+          else if (checkout === null && size === etcdSize) systems.push(await etcd(size, folder));
         }
         for (const writes of parts) {
+          const measured = systems.filter((system) => system.parts.includes(writes));
           const warmUp = { inFlight: maxInFlight, seconds: 2 * seconds };
-          for (const { client } of systems) await (await client(writes)).apply(warmUp);
+          for (const { client } of measured) await (await client(writes)).apply(warmUp);
           for (let round = 0; round < rounds; round += 1) {
             record('fdatasync.p50Ms', measureSync(folder, 300));
             record('roundTrip.p50Ms', await probe.measure(1_000));
-            const inTurn = round % 2 === 0 ? systems : [...systems].reverse();
+            const inTurn = round % 2 === 0 ? measured : measured.toReversed();
             for (const [figure, value] of await measureRound(inTurn, writes, seconds)) record(figure, value);
           }
         }
@@ -169,6 +181,7 @@ async function raftpad(prefix: string, size: number, laptops: Laptops, otherChec
   let clientWrites: Writes | null = null;
   return {
     name: `${prefix}.${size}`,
+    parts: appParts,
     pids() {
       const isLeader = (member: MemberProcess): boolean => member.dataDirectory === client?.target;
       return [...members.filter(isLeader), ...members.filter((member) => !isLeader(member))].map(pidOf);
@@ -201,11 +214,33 @@ async function leaderDirectory(members: readonly MemberProcess[]): Promise<strin
   }
 }
 
+async function library(size: number, folder: string): Promise<System> {
+  const cluster = await LibraryCluster.start(size, folder);
+  let client: ClientProcess | null = null;
+  return {
+    name: `commit.${size}`,
+    parts: ['library'],
+    pids: () => cluster.pids,
+    async client() {
+      const port = String(await cluster.leaderPort());
+      if (client?.target === port) return client;
+      await client?.stop();
+      client = new ClientProcess('library-client.ts', port);
+      return client;
+    },
+    async stop() {
+      await client?.stop();
+      await cluster.stop();
+    },
+  };
+}
+
 async function etcd(size: number, folder: string): Promise<System> {
   const cluster = await EtcdCluster.start(size, folder);
   const client = new ClientProcess('etcd-client.ts', cluster.leaderEndpoint);
   return {
     name: `etcd.${size}`,
+    parts: [...appParts, 'library'],
     client: () => Promise.resolve(client),
     pids: () => cluster.pids,
     async stop() {

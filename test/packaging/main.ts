@@ -6,6 +6,7 @@
  * - RAFTPAD_PACKAGES: the paths of the packages
  * - RAFTPAD_DEBIAN: the Debian root file system
  * - RAFTPAD_COMMANDS: the paths of the installed CLIs
+ * - RAFTPAD_PROJECTS: projects that have installed the package as a dependency
  * - RAFTPAD_WINDOWS_NODE: the folder with Node.js for Windows and its Wine prefix
  */
 import { mkdtemp, rm } from 'node:fs/promises';
@@ -51,7 +52,14 @@ async function testRelease(runtime: ElectronRuntime, npmFolder: string): Promise
     debianImage(),
     windowsNode(),
   ]);
-  process.env['RAFTPAD_COMMANDS'] = JSON.stringify({ 'the git URL': fromGit, 'the packed file': packed });
+  process.env['RAFTPAD_COMMANDS'] = JSON.stringify({
+    'the git URL': fromGit.command,
+    'the packed file': packed.command,
+  });
+  process.env['RAFTPAD_PROJECTS'] = JSON.stringify({
+    'the git URL': fromGit.project,
+    'the packed file': packed.project,
+  });
   // The tests' isolated network cannot reach any server.
   process.env['ELECTRON_OVERRIDE_DIST_PATH'] = runtime.directory;
   notRun.push('the download of Electron by the command raftpad: the tests have no internet');

@@ -1,5 +1,5 @@
-/** Installs the `raftpad` CLI with npm, in both documented ways. Needs the package registry. */
-import { mkdir } from 'node:fs/promises';
+/** Installs the `raftpad` package with npm, in both documented ways. Needs the package registry. */
+import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { appVersion, projectDirectory, run, ScriptError } from '../../../build/project.ts';
@@ -12,21 +12,32 @@ export function userEnvironment(): NodeJS.ProcessEnv {
   return { ...Object.fromEntries(kept), PATH: folders.join(path.delimiter) };
 }
 
-/** Packs this checkout, installs the tarball into `folder`, and returns the CLI's path. */
-export async function installPacked(folder: string): Promise<string> {
+export interface Installation {
+  /** The path of the globally installed CLI. */
+  readonly command: string;
+  /** A project that has the package as a dependency. */
+  readonly project: string;
+}
+
+/** Packs this checkout, and installs the tarball into `folder`. */
+export async function installPacked(folder: string): Promise<Installation> {
   await npm(['pack', '--pack-destination', folder], projectDirectory);
   return await install(path.join(folder, `raftpad-${appVersion}.tgz`), path.join(folder, 'packed'));
 }
 
-/** Installs this checkout's latest commit into `folder`, and returns the CLI's path. */
-export function installFromGit(folder: string): Promise<string> {
+/** Installs this checkout's latest commit into `folder`. */
+export function installFromGit(folder: string): Promise<Installation> {
   return install(`git+${pathToFileURL(projectDirectory).href}`, path.join(folder, 'git'));
 }
 
-async function install(source: string, prefix: string): Promise<string> {
+async function install(source: string, prefix: string): Promise<Installation> {
   await mkdir(prefix);
   await npm(['install', '-g', '--install-links', '--prefix', prefix, source], prefix);
-  return path.join(prefix, 'bin', 'raftpad');
+  const project = `${prefix}-project`;
+  await mkdir(project);
+  await writeFile(path.join(project, 'package.json'), '{ "type": "module" }');
+  await npm(['install', source], project);
+  return { command: path.join(prefix, 'bin', 'raftpad'), project };
 }
 
 async function npm(args: readonly string[], cwd: string): Promise<void> {

@@ -6,7 +6,7 @@ import { memberOf } from '../../../src/network/shared/member-id.ts';
 import type { LogEntry } from '../../../src/raft/types.ts';
 import type { MemberFile } from '../../../src/storage/types.ts';
 import { openLogStore } from '../../../src/storage/log/log-store.ts';
-import { defaultStateDirectory } from '../../../src/storage/restore-detector.ts';
+import { defaultStateDirectory } from '../../../src/storage/witness.ts';
 import { memoryFolder } from '../../support/memory-folder.ts';
 import { append, command } from '../../storage/log/log-helpers.ts';
 import { isCopyable } from '../../storage/support/data-files.ts';
