@@ -3,13 +3,7 @@ import { logger } from '../system/logger.ts';
 import { errorCode, nullIfMissing } from './errors.ts';
 import { crc32c } from './files/crc32c.ts';
 import { readWholeFile, type FileLayer, type OpenFile } from './files/file-layer.ts';
-
-/** Identifies the last log entry that a member had applied. */
-export interface AppliedMark {
-  readonly epoch: number;
-  readonly index: number;
-  readonly term: number;
-}
+import type { AppliedMark } from './types.ts';
 
 const markBytes = 24;
 const fileBytes = markBytes + 4;

@@ -6,6 +6,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { outputDirectory } from '../../build/project.ts';
 import { keptKeys } from '../../src/library/machine/replicated-state.ts';
 import { snapshotEveryBytes } from '../../src/library/node/node-parts.ts';
+import { maxNodesEver } from '../../src/library/node/invites.ts';
 import { maxKeyLength } from '../../src/library/node/running-node.ts';
 import { maxSessions } from '../../src/network/codec/message-codec.ts';
 import { limits } from '../../src/raft/limits.ts';
@@ -95,11 +96,13 @@ it('the limits equal their constants, and every error code is listed', () => {
 
   expect(rows.map((row) => Number(row.replace(',', '')))).toEqual([
     limits.members,
-    maxSessions,
+    maxNodesEver,
     limits.payloadBytes / 1024,
     limits.outstandingProposals,
+    limits.outstandingProposalBytes / 2 ** 20,
     keptKeys,
   ]);
+  expect(maxNodesEver + limits.members).toBeLessThan(maxSessions);
   expect(page).toContain(`up to ${maxKeyLength} characters`);
   expect(page).toContain(`after ${snapshotEveryBytes / 2 ** 20} MiB of log`);
   expect(codes.filter((code) => !page.includes(`\`${code}\``))).toEqual([]);

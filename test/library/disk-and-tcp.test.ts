@@ -51,7 +51,7 @@ describe('A folder', () => {
 
     for (let attempt = 0; attempt < 3; attempt++)
       await expect(start('a')).rejects.toThrow('restored from an older copy');
-    expect(await (await start('a', { recover: true })).propose('boats')).toBe(2);
+    expect(await (await start('a', { recover: true, timeoutMs: 100 })).propose('boats')).toBe(2);
   });
 
   it('is refused after it was restored from earlier in the same run', async () => {
@@ -90,6 +90,13 @@ describe('A folder', () => {
     await start('a', { create: true, warn, storage: disk(at('a'), { witness: at('file/witness') }) });
 
     expect(warn.mock.calls).toEqual([[expect.stringContaining('cannot be detected')]]);
+  });
+
+  it('that was only partly emptied is not used for a new cluster', async () => {
+    await closedWith('tents');
+    for (const name of ['node', 'log']) await rm(join(at('a'), name), { recursive: true });
+
+    await expect(start('a', { create: true })).rejects.toThrow('snapshots, but no file named node');
   });
 
   it('that cannot be created gives a RaftError', async () => {
@@ -135,6 +142,16 @@ describe('Over TCP', () => {
     await (await start('c')).propose('tents', { timeoutMs: 60_000 });
     expect(await failureOf(newer.read(() => 0, { timeoutMs: 2_000 }))).toBe('timeout no');
     expect(newer.state).toEqual([]);
+  });
+
+  it.each([1, 2])('a copy cannot be recovered with version %i while its original runs', async (version) => {
+    const a = await start('a', { create: true });
+    await a.propose('tents');
+    await cp(at('a'), at('copy'), { recursive: true });
+
+    const recovering = start('copy', { machine: { ...words, version }, recover: true, timeoutMs: 60_000 });
+    await expect(recovering).rejects.toThrow(`The node ${a.id} is still running.`);
+    expect(await a.propose('boats')).toBe(2);
   });
 
   it('a node that was removed while it was offline is told so', async () => {

@@ -61,6 +61,25 @@ it('a throw from apply stops the node, which continues once the machine is fixed
   expect(await nodes.run(fixed.read((list) => list.join()))).toBe('good,bad');
 });
 
+it('binary data keeps its type and owns its bytes, in results and after a snapshot', async () => {
+  const views = () => [Buffer.from('hi'), Uint8Array.of(1, 2), Float64Array.of(0.5), new DataView(new ArrayBuffer(3))];
+  const binary: StateMachine<NodeJS.ArrayBufferView[], null, unknown> = {
+    name: 'binary',
+    initial: views,
+    apply: (state) => state,
+  };
+  const nodes = new VirtualNodes(binary, often);
+  const a = await nodes.open('a', { create: true });
+  for (let count = 0; count < 30; count++) await nodes.run(a.propose(null, { key: String(count) }));
+  const b = await nodes.open('b', { join: await a.invite() });
+
+  expect(nodes.network.snapshotsSent).toBe(1);
+  for (const copy of [b.state, await nodes.run(a.propose(null)), await nodes.run(b.propose(null, { key: '0' }))]) {
+    expect(copy).toStrictEqual(views());
+    expect((copy as NodeJS.ArrayBufferView[]).map(({ buffer }) => buffer.byteLength)).toEqual([2, 2, 8, 3]);
+  }
+});
+
 describe('Snapshots of your own', () => {
   const chunkPerWord = {
     save: (list: string[]) => list.map((word) => Buffer.from(word)),
@@ -127,6 +146,19 @@ describe('Names and versions', () => {
     await nodes.run(a.close());
     await expect(nodes.open('a', { machine: other })).rejects.toThrow('belongs to the machine words, not other');
     await expect(nodes.open('a', { machine: words })).rejects.toThrow('was used by version 2');
+  });
+
+  it('a version that cannot replay the log leaves the storage to the old one', async () => {
+    const nodes = new VirtualNodes(words);
+    const a = await nodes.open('a', { create: true });
+    await nodes.run(a.propose('tents'));
+    await nodes.run(a.close());
+    const broken = { ...words, version: 2, apply: (_: string[], word: string) => JSON.parse(word) as number };
+
+    expect(await nodes.fails(nodes.begin('a', { machine: broken }))).toBe('machine-failed no');
+    await nodes.run((await nodes.open('a')).close());
+    await nodes.run((await nodes.open('a', { machine: { ...words, version: 2 } })).close());
+    expect(await nodes.fails(nodes.begin('a'))).toBe('invalid no');
   });
 
   it('a cluster is upgraded one node at a time, and the side with a majority carries on', async () => {

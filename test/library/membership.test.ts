@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { failure } from '../../src/virtual/simulated-disk.ts';
-import { VirtualNodes, words } from './support/nodes.ts';
+import { failureOf, VirtualNodes, words } from './support/nodes.ts';
 
 describe('Opening', () => {
   it('needs exactly the option that fits the storage', async () => {
@@ -22,7 +22,7 @@ describe('Opening', () => {
     for (const spaceBytes of [0, 600, 9_000]) {
       nodes.disk('a').spaceBytes = spaceBytes;
       const outcome = await nodes.fails(nodes.begin('a', { create: true }));
-      expect(outcome, `with ${spaceBytes} bytes`).toBe('storage-failed no');
+      expect(outcome, `with ${spaceBytes} bytes`).toMatch(/^storage-failed (no|maybe)$/);
     }
     nodes.disk('a').spaceBytes = Infinity;
     expect(await nodes.run((await nodes.open('a', { create: true })).propose('tents'))).toBe(1);
@@ -43,6 +43,21 @@ describe('Opening', () => {
 });
 
 describe('Joining', () => {
+  it('says if it failed after the admission, and works again after that node was removed', async () => {
+    const nodes = new VirtualNodes(words);
+    const a = await nodes.open('a', { create: true });
+    const join = await a.invite();
+    nodes.disk('b').spaceBytes = 600;
+    expect(await nodes.fails(nodes.begin('b', { join }))).toBe('storage-failed yes');
+    const leftover = a.status.members.find(({ id }) => id !== a.id)!.id;
+    await nodes.run(a.remove(leftover));
+
+    nodes.disk('b').spaceBytes = Infinity;
+    const b = await nodes.open('b', { join });
+    await nodes.time.pass(5_000);
+    expect([b.id, await nodes.run(b.propose('tents'))]).toEqual([leftover, 1]);
+  });
+
   it('resolves only once the cluster can survive on the new vote', async () => {
     const nodes = new VirtualNodes(words);
     const [, b, c] = await nodes.three();
@@ -187,12 +202,27 @@ describe('Recovering', () => {
     expect(await nodes.run(d.propose('new'))).toBe(26);
   });
 
-  it('is refused while a majority answers, so the option cannot stay in a script', async () => {
-    const { nodes } = await withLostMajority();
+  it('is refused while another node answers, so the option cannot stay in a script', async () => {
+    const { nodes, old } = await withLostMajority();
+    const recovering = failureOf(nodes.begin('c', { recover: true }));
+    await nodes.time.pass(5_000);
     await nodes.open('a');
-    expect(await nodes.fails(nodes.begin('c', { recover: true }))).toBe('refused no');
+    expect(await nodes.run(recovering)).toBe('refused no');
 
-    expect(await nodes.run((await nodes.open('c')).propose('more'))).toBe(26);
+    const c = await nodes.open('c');
+    expect([c.id, await nodes.run(c.propose('more'))]).toEqual([old.id, 26]);
+  });
+
+  it('is refused for a node that is a majority on its own, or was removed from a working cluster', async () => {
+    const nodes = new VirtualNodes(words);
+    const a = await nodes.open('a', { create: true });
+    const b = await nodes.open('b', { join: await a.invite() });
+    await nodes.run(a.remove(b.id));
+    await nodes.run(b.closed);
+    expect(await nodes.fails(nodes.begin('b', { recover: true }))).toBe('refused no');
+
+    await nodes.run(a.close());
+    expect(await nodes.fails(nodes.begin('a', { recover: true }))).toBe('refused no');
   });
 
   it('loses nothing to a power cut at any step', async () => {

@@ -1,6 +1,6 @@
 import { inspect } from 'node:util';
 
-/** `json` is what `JSON.stringify` preserves, and `clone` what `structuredClone` and `v8.serialize` preserve. */
+/** `json` is what `JSON.stringify` preserves, and `clone` what `cloning.ts` preserves. */
 export type DataFormat = 'json' | 'clone';
 
 interface Alteration {

@@ -1,7 +1,7 @@
 /** Saves and loads the user's state, with their codec or the default one. */
-import { deserialize, serialize } from 'node:v8';
 import { RaftError } from '../api/errors.ts';
 import type { SnapshotCodec } from '../api/node.ts';
+import { deserialize, serialize } from './cloning.ts';
 import { machineError } from './machine-errors.ts';
 import { PlainDataCheck } from './plain-data.ts';
 

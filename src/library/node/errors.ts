@@ -105,7 +105,7 @@ export function newerFormatError(path: string): RaftError {
   return new RaftError('storage-failed', 'no', `${path} was written by a newer release of this library.`);
 }
 
-/** Returns the same error for a call that cannot have had an effect. */
-export function withoutEffect({ code, message, cause }: RaftError): RaftError {
-  return new RaftError(code, 'no', message, cause === undefined ? {} : { cause });
+/** Returns the same error for another call. A node's stop reason says `maybe`, which is only right for pending changes. */
+export function withEffect({ code, message, cause }: RaftError, applied: RaftError['applied']): RaftError {
+  return new RaftError(code, applied, message, cause === undefined ? {} : { cause });
 }

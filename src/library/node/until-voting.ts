@@ -18,7 +18,11 @@ export async function untilVoting<State extends object, Command, Result>(
   };
   const timer = scheduleTimeout(clock, progress.stallLimit(timeoutMs), () =>
     reject(
-      new RaftError('join-failed', 'yes', 'The node was admitted, but has not caught up. Open the same storage again.'),
+      new RaftError(
+        'join-failed',
+        'maybe',
+        'The node was admitted, but has not caught up. Open the same storage again, or empty it if the node has been removed since.',
+      ),
     ),
   );
   using listeners = new DisposableStack();

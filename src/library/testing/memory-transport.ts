@@ -32,7 +32,9 @@ export class MemoryTransport {
       this.#network.remove(network);
       return network.stop();
     };
-    return { network, [Symbol.asyncDispose]: stop };
+    const findRunning: NodeConnection['findRunning'] = (nodes) =>
+      Promise.resolve(nodes.find(({ member }) => this.#network.reach(network, member) !== null)?.member ?? null);
+    return { network, findRunning, [Symbol.asyncDispose]: stop };
   }
 
   partition(cutOff: readonly string[]): void {
@@ -65,7 +67,7 @@ export class RealTimeTransport {
       running.clock.end();
       this.#running = null;
     };
-    return { network: connection.network, [Symbol.asyncDispose]: stop };
+    return { ...connection, [Symbol.asyncDispose]: stop };
   }
 
   partition(cutOff: readonly string[]): void {

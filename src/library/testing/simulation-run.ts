@@ -7,7 +7,7 @@ import { validateMachine } from '../machine/validate-machine.ts';
 import { describeEntry, requireEqual, SimulationFinding } from './differences.ts';
 import { RecordedLog, type NumberedCommand } from './recorded-log.ts';
 import { replayLog } from './replay-log.ts';
-import { expectReply, SimulatedCluster } from './simulated-cluster.ts';
+import { expectReply, FaultyCluster } from './faulty-cluster.ts';
 import type { Reply } from './simulated-host.ts';
 
 const clients = 4;
@@ -44,7 +44,7 @@ class SimulationRun<State extends object, Command, Result> {
   readonly #time = new VirtualTime();
   readonly #random: Random;
   readonly #log: RecordedLog<State, Command, Result>;
-  readonly #cluster: SimulatedCluster<State, NumberedCommand, Result | null>;
+  readonly #cluster: FaultyCluster<State, NumberedCommand, Result | null>;
   readonly #nodeFailure = Promise.withResolvers<never>();
   /** What the clients were told about each command, by number. */
   readonly #replies = new Map<number, Reply<Result | null>>();
@@ -55,7 +55,7 @@ class SimulationRun<State extends object, Command, Result> {
     this.#durationMs = durationMs;
     this.#random = new Random(options.seed);
     this.#log = new RecordedLog(this.#time, options.machine, options.check ?? (() => undefined));
-    this.#cluster = new SimulatedCluster(this.#time, this.#random.fork(), this.#log.machine, this.#nodeFailure.reject);
+    this.#cluster = new FaultyCluster(this.#time, this.#random.fork(), this.#log.machine, this.#nodeFailure.reject);
   }
 
   async run(): Promise<SimulateReport<State, Command, Result>> {

@@ -9,7 +9,7 @@
  */
 import { isCount, isRecord } from '../../sync/session/listed-commands.ts';
 import { appliedKey, decodeJson, type OutboxEntries } from '../../sync/session/outbox-records.ts';
-import type { AppliedMark } from '../../storage/applied-file.ts';
+import type { AppliedMark } from '../../storage/types.ts';
 import type { LogContents } from '../../storage/types.ts';
 
 /** Raises the commit index to the later of the two marks. */

@@ -20,7 +20,6 @@ export const words: StateMachine<string[], string, number> = {
   initial: () => [],
   apply: (list, word) => list.push(word),
 };
-export type WordsNode = RaftNode<string[], string, number>;
 
 /** Opens a real node, which is closed after the test. */
 export async function open<State extends object, Command, Result>(options: NodeOptions<State, Command, Result>) {

@@ -23,7 +23,7 @@ const expectedCodes: readonly RaftErrorCode[] = [
 ];
 
 /** Real nodes on simulated computers, and everything that can happen to them. */
-export class SimulatedCluster<State extends object, Command, Result> {
+export class FaultyCluster<State extends object, Command, Result> {
   readonly transport: MemoryTransport;
   readonly #time: VirtualTime;
   readonly #random: Random;
