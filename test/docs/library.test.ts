@@ -7,7 +7,7 @@ import { outputDirectory } from '../../build/project.ts';
 import { keptKeys } from '../../src/library/machine/replicated-state.ts';
 import { snapshotEveryBytes } from '../../src/library/node/node-parts.ts';
 import { maxNodesEver } from '../../src/library/node/invites.ts';
-import { maxKeyLength } from '../../src/library/node/running-node.ts';
+import { maxKeyLength } from '../../src/library/node/call-options.ts';
 import { maxSessions } from '../../src/network/codec/message-codec.ts';
 import { limits } from '../../src/raft/limits.ts';
 import { KeyValueServer } from '../library/support/key-value-server.ts';
@@ -79,7 +79,7 @@ it('the three servers work as the page describes', async () => {
 
   expect([await b!.type('set colour teal'), await c!.type('get colour')]).toEqual(['was null', '"teal"']);
   expect([await (await fetch(url, put)).text(), await (await fetch(url, put)).text()]).toEqual(['teal', 'teal']);
-  expect(await c!.type('status')).toBe(`${a.id} leader`);
+  expect(await c!.type('status')).toBe(withFreePorts(`${a.id} 127.0.0.1:7001 leader`));
   await a.watch.end('SIGKILL');
   expect(await b!.type('swap colour teal red')).toBe('still "gold"');
   const restarted = await start(first!.replace(' --create', ''));

@@ -132,16 +132,18 @@ describe('Over TCP', () => {
     expect(await movedB.propose('tents', { timeoutMs: 60_000 })).toBe(1);
   });
 
-  it('nodes of different versions do not connect', async () => {
+  it('nodes of different versions do not connect, and say so', async () => {
     const a = await start('a', { create: true });
     const invite = await a.invite();
     const [b, c] = [await start('b', { join: invite }), await start('c', { join: invite })];
     await Promise.all([b.close(), c.close()]);
 
-    const newer = await start('b', { machine: { ...words, version: 2 } });
+    const warn = vi.fn();
+    const newer = await start('b', { machine: { ...words, version: 2 }, warn });
     await (await start('c')).propose('tents', { timeoutMs: 60_000 });
     expect(await failureOf(newer.read(() => 0, { timeoutMs: 2_000 }))).toBe('timeout no');
     expect(newer.state).toEqual([]);
+    await expect.poll(() => warn.mock.calls.join()).toContain(`${a.id} runs another version`);
   });
 
   it.each([1, 2])('a copy cannot be recovered with version %i while its original runs', async (version) => {
@@ -172,6 +174,7 @@ it('in memory, a storage serves one node at a time, and outlives it and the netw
   const bOptions = { ...options, storage: memoryStorage() };
   const b = await open({ ...bOptions, join: await a.invite() });
   await b.propose('tents');
+  expect(() => options.transport.partition('a')).toThrow('nodes of this network');
   expect(await failureOf(open(options))).toBe('storage-in-use no');
   await Promise.all([a.close(), b.close()]);
 

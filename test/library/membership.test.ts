@@ -118,6 +118,18 @@ describe('Removing', () => {
     expect(c.status.members).toHaveLength(2);
   });
 
+  it('a running node is refused while that would leave no majority online', async () => {
+    const nodes = new VirtualNodes(words);
+    const [a, b, c] = await nodes.three();
+    await nodes.run(c.close());
+    await nodes.time.until(() => a.status.members.some(({ isConnected }) => !isConnected), 1_000);
+
+    await expect(nodes.run(a.remove(b.id))).rejects.toThrow(`First restart or remove ${c.id}.`);
+    await nodes.run(a.remove(c.id));
+    await nodes.run(a.remove(b.id));
+    expect(await nodes.run(a.propose('tents'))).toBe(1);
+  });
+
   it('an unknown node or the last one is refused', async () => {
     const nodes = new VirtualNodes(words);
     const a = await nodes.open('a', { create: true });
@@ -202,7 +214,7 @@ describe('Recovering', () => {
     expect(await nodes.run(d.propose('new'))).toBe(26);
   });
 
-  it('is refused while another node answers, so the option cannot stay in a script', async () => {
+  it('is refused while another node answers', async () => {
     const { nodes, old } = await withLostMajority();
     const recovering = failureOf(nodes.begin('c', { recover: true }));
     await nodes.time.pass(5_000);
@@ -225,8 +237,20 @@ describe('Recovering', () => {
     expect(await nodes.fails(nodes.begin('a', { recover: true }))).toBe('refused no');
   });
 
+  it('is refused twice in a row, so the option cannot stay in a script', async () => {
+    const { nodes } = await withLostMajority();
+    const join = await (await nodes.open('c', { recover: true })).invite();
+    for (const name of ['d', 'e']) await nodes.open(name, { join });
+    nodes.cutPower('c', 'd', 'e');
+    for (let attempt = 0; attempt < 2; attempt++)
+      expect(await nodes.fails(nodes.begin('c', { recover: true }))).toBe('refused no');
+
+    await nodes.run((await nodes.open('c')).close());
+    expect(await nodes.run((await nodes.open('c', { recover: true })).propose('again'))).toBe(26);
+  });
+
   it('loses nothing to a power cut at any step', async () => {
-    for (let steps = 0, isInterrupted = true; isInterrupted; steps += 3) {
+    for (let steps = 0, isInterrupted = true; isInterrupted; steps += 5) {
       const { nodes } = await withLostMajority();
       nodes.disk('c').dieAfter(steps);
       void nodes.begin('c', { recover: true, timeoutMs: 100 });

@@ -52,8 +52,8 @@ it.each<[string, Partial<typeof accounts>, RegExp]>([
     /apply is not deterministic.*9 => \d+/s,
   ],
   [
-    'a clock that is read rarely',
-    { apply: (balances) => (balances.set(9, balances.get(9) ?? performance.now()), 0) },
+    'a comparison with the clock',
+    { apply: () => (new Date() < new Date('2200') && Date.now() > 1 ? 0 : 'refused') },
     /apply is not deterministic/,
   ],
   [
@@ -94,6 +94,11 @@ it("a broken rule of the machine's own is reported with its command", async () =
   await expect(simulate({ ...transfers, machine: { ...accounts, apply }, seed: 5 })).rejects.toThrow(
     /^Seed 5: check failed after entry \d+, \{ from: \d, to: \d, amount: \d+ \}: Error: the total is \d+$/,
   );
+});
+
+it('a check that returns false fails, and an async one is refused', async () => {
+  await expect(simulate({ ...transfers, check: () => false, seed: 5 })).rejects.toThrow('it returned false');
+  await expect(simulate({ ...transfers, check: async () => true, seed: 5 })).rejects.toThrow('must not be async');
 });
 
 function* lazily(balances: Balances): Generator<Uint8Array> {

@@ -9,6 +9,9 @@ import type { DiskOptions } from '../api/node.ts';
 import { invalidError } from '../machine/machine-errors.ts';
 import type { NodeFolder } from '../node/ports.ts';
 
+/** A node that has just stopped may still be closing its files. */
+const lockWaitMs = 1_000;
+
 /** Creates the folder if necessary, and locks it. */
 export async function openDisk(folder: string, { witness = defaultWitness() }: DiskOptions): Promise<NodeFolder> {
   if (!isPath(folder)) throw invalidError('disk needs the path of a folder.');
@@ -16,7 +19,7 @@ export async function openDisk(folder: string, { witness = defaultWitness() }: D
   const path = resolve(folder);
   await makeFolderDurably(path);
   const watched = witness === false ? null : { folder: resolve(witness), computer: await hashedMachineId() };
-  const lock = await acquireLock(path);
+  const lock = await acquireLock(path, { waitMs: lockWaitMs });
   return {
     path,
     files: nodeFiles,

@@ -34,6 +34,11 @@ export async function requireLostCluster(
   const { old, mayRun, restored } = lost;
   if (restored.snapshot === null && restored.entries.length === 0)
     throw refused('This node never received any data. Recover another one.');
+  // Left in a script, the option would split the cluster whenever this node starts first.
+  if (mayRun && old.file.isFreshlyRecovered)
+    throw refused(
+      'This storage has been recovered already. Omit recover. To recover it again, first open it once without.',
+    );
   const voters = votersOf(new Log(restored.entries, restored.snapshot).configuration);
   if (mayRun && voters.every((voter) => voter === old.id))
     throw refused('This node is a majority on its own. Omit recover.');

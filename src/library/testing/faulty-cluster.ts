@@ -1,7 +1,7 @@
 import type { Random } from '../../simulation/shared/random.ts';
 import type { VirtualTime } from '../../virtual/virtual-time.ts';
 import type { RaftError, RaftErrorCode } from '../api/errors.ts';
-import type { StateMachine } from '../api/node.ts';
+import type { RaftNode, StateMachine } from '../api/node.ts';
 import { MemoryTransport } from './memory-transport.ts';
 import { SimulatedHost, type HostSurroundings, type Reply } from './simulated-host.ts';
 
@@ -123,14 +123,12 @@ export class FaultyCluster<State extends object, Command, Result> {
 
   async #removeMember(): Promise<void> {
     const leaving = this.#random.pick(this.#members);
-    await this.retry(async () => {
-      const reply = await this.#random
-        .pick(this.#members)
-        .call((node) => node.remove(leaving.id, { timeoutMs: 2_000 }));
-      // An earlier attempt that got no answer has succeeded.
-      const isGone = reply !== 'nothing' && 'error' in reply && reply.error.code === 'refused';
-      return isGone ? { value: undefined } : reply;
-    });
+    const remove = async (node: RaftNode<State, Command, Result>): Promise<void> => {
+      await node.read(() => undefined, { timeoutMs: 2_000 });
+      // An earlier attempt that got no answer may have succeeded.
+      if (node.status.members.some(({ id }) => id === leaving.id)) await node.remove(leaving.id, { timeoutMs: 2_000 });
+    };
+    await this.retry(() => this.#random.pick(this.#members).call(remove));
     this.#members = this.#members.filter((host) => host !== leaving);
     leaving.kill();
   }

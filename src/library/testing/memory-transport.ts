@@ -5,6 +5,7 @@ import { Endpoint } from '../../virtual/endpoint.ts';
 import { MemoryNetwork } from '../../virtual/memory-network.ts';
 import { ProcessClock } from '../../virtual/process-clock.ts';
 import type { Time } from '../../virtual/virtual-time.ts';
+import { invalidError } from '../machine/machine-errors.ts';
 import type { ConnectOptions, NodeConnection } from '../node/ports.ts';
 
 /** Connects nodes by their IDs, and can cut some of them off. */
@@ -52,6 +53,7 @@ interface RunningTransport {
 
 /** A `MemoryTransport` on the real clock. Its timers only run while a node is connected. */
 export class RealTimeTransport {
+  readonly #seen = new Set<string>();
   #running: RunningTransport | null = null;
   #cutOff: readonly string[] = [];
 
@@ -60,6 +62,7 @@ export class RealTimeTransport {
     running.transport.partition(this.#cutOff);
     running.nodes += 1;
     const connection = running.transport.connect(options, running.clock);
+    this.#seen.add(connection.network.self);
     const stop = async (): Promise<void> => {
       await connection[Symbol.asyncDispose]();
       running.nodes -= 1;
@@ -71,6 +74,8 @@ export class RealTimeTransport {
   }
 
   partition(cutOff: readonly string[]): void {
+    if (!cutOff.every((id) => this.#seen.has(id)))
+      throw invalidError('partition needs nodes of this network, or their IDs.');
     this.#cutOff = cutOff;
     this.#running?.transport.partition(cutOff);
   }

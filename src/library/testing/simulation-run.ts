@@ -1,3 +1,4 @@
+import { types } from 'node:util';
 import { Random } from '../../simulation/shared/random.ts';
 import { VirtualTime } from '../../virtual/virtual-time.ts';
 import { RaftError } from '../api/errors.ts';
@@ -20,9 +21,10 @@ const settleMs = 300_000;
 export async function runSimulation<State extends object, Command, Result>(
   options: SimulateOptions<State, Command, Result>,
 ): Promise<SimulateReport<State, Command, Result>> {
-  const { machine, seed, command, seconds = 60 } = options;
+  const { machine, seed, command, check, seconds = 60 } = options;
   if (!Number.isSafeInteger(seed)) throw invalidError('seed must be an integer.');
   if (typeof command !== 'function') throw invalidError('command must be a function that returns the next command.');
+  if (types.isAsyncFunction(check)) throw invalidError('check must not be async.');
   if (!(seconds > 0 && Number.isFinite(seconds))) throw invalidError('seconds must be a number above 0.');
   try {
     validateMachine(machine);
@@ -78,7 +80,7 @@ class SimulationRun<State extends object, Command, Result> {
           'A node ends in another state than a later replay of the log. Does apply read the clock, or anything else outside its arguments?',
       );
     for (const [number, reply] of this.#replies) this.#checkReply(number, reply);
-    const history = entries.map(({ command, result }) => ({ command: command(), result }));
+    const history = entries.map(({ index, command, result }) => ({ index, command: command(), result }));
     return { state, history, ...counts, snapshotsSent: this.#cluster.transport.snapshotsSent };
   }
 
@@ -94,7 +96,9 @@ class SimulationRun<State extends object, Command, Result> {
     ]);
     // A node's commands are applied in order, so this flushes those whose callers have given up.
     await Promise.all(cluster.members.map((host) => cluster.retry(() => host.call((node) => node.propose(null)))));
-    const reads = cluster.members.map((host) => cluster.retry(() => host.call((node) => node.read((state) => state))));
+    const reads = cluster.members.map((host) =>
+      cluster.retry(() => host.call((node) => node.read(() => undefined).then(() => node.state))),
+    );
     return { states: await Promise.all(reads), faults, membershipChanges };
   }
 
@@ -112,7 +116,7 @@ class SimulationRun<State extends object, Command, Result> {
     const cluster = this.#cluster;
     const host = this.#random.pick(cluster.members);
     if (host.node === null) return;
-    const command = this.#log.number(this.#options.command(this.#random.next, host.node.state));
+    const command = this.#log.number(this.#options.command(this.#random.next, host.node.state, this.#time.nowMs));
     const key = this.#random.chance(0.5) ? String(command.number) : undefined;
     const sendTo = (target: typeof host): Promise<Reply<Result | null>> =>
       target.call((node) => node.propose(command, { key, timeoutMs: callTimeoutMs }));

@@ -20,16 +20,8 @@ export async function expectExamplesWork(project: string): Promise<void> {
   expect(blocks).toHaveLength(page.match(/^```ts$/gm)!.length);
   for (const [, code, name] of blocks) await writeFile(join(project, name!), code!);
   await copyFile(join(projectDirectory, 'docs', 'examples', 'key-value.ts'), join(project, 'key-value.ts'));
-  const compilerOptions = {
-    target: 'esnext',
-    module: 'nodenext',
-    strict: true,
-    exactOptionalPropertyTypes: true,
-    noEmit: true,
-    allowImportingTsExtensions: true,
-    types: ['node'],
-    typeRoots: [join(projectDirectory, 'node_modules', '@types')],
-  };
+  const { compilerOptions } = JSON.parse(/^```json\n(.*?)^```/ms.exec(page)![1]!);
+  compilerOptions.typeRoots = [join(projectDirectory, 'node_modules', '@types')];
   await writeFile(join(project, 'tsconfig.json'), JSON.stringify({ compilerOptions }));
 
   const tsc = join(projectDirectory, 'node_modules', '@typescript', 'native', 'bin', 'tsc');
