@@ -156,6 +156,19 @@ describe('Over TCP', () => {
     expect(await a.propose('boats')).toBe(2);
   });
 
+  it("recovering is refused if any other node answers at a seed, but not for the node's own address", async () => {
+    const a = await start('a', { create: true });
+    await cp(at('a'), at('copy'), { recursive: true });
+    const [listen] = a.status.members[0]!.addresses;
+    await a.close();
+    const other = await start('other', { create: true, machine: { ...words, version: 2 } });
+    const recover = (seeds: readonly string[], timeoutMs: number) =>
+      start('copy', { recover: true, timeoutMs, transport: tcp({ listen: listen!, seeds }) });
+
+    await expect(recover(other.status.members[0]!.addresses, 60_000)).rejects.toThrow('is still running');
+    expect(await (await recover([listen!], 1_000)).propose('tents')).toBe(1);
+  });
+
   it('a node that was removed while it was offline is told so', async () => {
     const a = await start('a', { create: true });
     const invite = await a.invite();

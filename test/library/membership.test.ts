@@ -7,6 +7,7 @@ describe('Opening', () => {
     const nodes = new VirtualNodes(words);
     expect(await nodes.fails(nodes.begin('a'))).toBe('no-cluster no');
     expect(await nodes.fails(nodes.begin('a', { recover: true }))).toBe('no-cluster no');
+    expect(await nodes.fails(nodes.begin('a', { create: true, timeout: 5 } as object))).toBe('invalid no');
     expect(await nodes.fails(nodes.begin('a', { create: true, recover: true }))).toBe('invalid no');
     const a = await nodes.open('a', { create: true });
     await nodes.run(a.close());
@@ -118,16 +119,26 @@ describe('Removing', () => {
     expect(c.status.members).toHaveLength(2);
   });
 
-  it('a running node is refused while that would leave no majority online', async () => {
+  it.each([0, 2_000, 10_000])('a running node is refused %i ms after another has lost power', async (afterMs) => {
     const nodes = new VirtualNodes(words);
     const [a, b, c] = await nodes.three();
-    await nodes.run(c.close());
-    await nodes.time.until(() => a.status.members.some(({ isConnected }) => !isConnected), 1_000);
+    nodes.cutPower('c');
+    await nodes.time.pass(afterMs);
 
     await expect(nodes.run(a.remove(b.id))).rejects.toThrow(`First restart or remove ${c.id}.`);
     await nodes.run(a.remove(c.id));
     await nodes.run(a.remove(b.id));
     expect(await nodes.run(a.propose('tents'))).toBe(1);
+  });
+
+  it('two nodes at once removes only one, because each check would count on the other', async () => {
+    const nodes = new VirtualNodes(words);
+    const [a, b, c] = await nodes.three();
+
+    expect(await nodes.run(Promise.all([b, c].map(({ id }) => failureOf(a.remove(id)))))).toEqual([
+      'succeeded',
+      'busy no',
+    ]);
   });
 
   it('an unknown node or the last one is refused', async () => {
@@ -247,6 +258,14 @@ describe('Recovering', () => {
 
     await nodes.run((await nodes.open('c')).close());
     expect(await nodes.run((await nodes.open('c', { recover: true })).propose('again'))).toBe(26);
+  });
+
+  it('with a version that cannot replay the log leaves the storage to the old one', async () => {
+    const { nodes } = await withLostMajority();
+    const machine = { ...words, version: 2, apply: (_: string[], word: string) => JSON.parse(word) as number };
+
+    expect(await nodes.fails(nodes.begin('c', { machine, recover: true }))).toBe('machine-failed yes');
+    expect(await nodes.run((await nodes.open('c')).propose('new'))).toBe(26);
   });
 
   it('loses nothing to a power cut at any step', async () => {

@@ -22,7 +22,7 @@ export function decodeUserCommand<Command>(codec: CommandCodec<Command> | undefi
 }
 
 function encodeJson(command: unknown): Uint8Array {
-  const problem = new PlainDataCheck('json').problemIn(command, 'command');
+  const problem = new PlainDataCheck('command').problemIn(command);
   if (problem !== null)
     throw invalidError(
       `${problem}, which JSON would alter. Use plain JSON data, or give the machine a commands codec.`,

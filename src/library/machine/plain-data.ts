@@ -1,7 +1,7 @@
 import { inspect } from 'node:util';
 
-/** `json` is what `JSON.stringify` preserves, and `clone` what `cloning.ts` preserves. */
-export type DataFormat = 'json' | 'clone';
+/** Commands travel as JSON. Results and states are copied by `cloning.ts`. */
+export type DataKind = 'command' | 'result' | 'state';
 
 interface Alteration {
   /** Such as `.locks.get("door")`. */
@@ -12,21 +12,23 @@ interface Alteration {
 /** Classes are compared by name, because some test runners give each file its own copies of the built-in ones. */
 const clonedWhole = /^(Date|RegExp|Buffer|ArrayBuffer|DataView|(Big)?(Int|Uint|Float)\d+(Clamped)?Array)$/;
 
-/** Finds the first part of a value that a format would drop or silently turn into something else. */
+/** Finds the first part of a value that copying would drop or silently turn into something else. */
 export class PlainDataCheck {
   /** The number of values that have been inspected. */
   visited = 0;
+  readonly #kind: DataKind;
   readonly #isJson: boolean;
   readonly #seen = new Set<object>();
 
-  constructor(format: DataFormat) {
-    this.#isJson = format === 'json';
+  constructor(kind: DataKind) {
+    this.#kind = kind;
+    this.#isJson = kind === 'command';
   }
 
   /** Returns a clause such as `state.door is an instance of Lock`, or null if the value survives. */
-  problemIn(value: unknown, name: string): string | null {
+  problemIn(value: unknown): string | null {
     const found = this.#inspect(value);
-    return found && `${name}${found.path} is ${found.what}`;
+    return found && `${this.#kind}${found.path} is ${found.what}`;
   }
 
   #inspect(value: unknown): Alteration | null {
@@ -55,9 +57,8 @@ export class PlainDataCheck {
     const prototype = Object.getPrototypeOf(value) as object | null;
     const type = prototype?.constructor.name;
     // A restored dictionary would inherit keys such as `constructor`, which the original does not have.
-    if (type === undefined)
-      return this.#isJson ? this.#inspectFields(value) : { path: '', what: 'an object without a prototype' };
-    if (type === 'Object') return this.#inspectFields(value);
+    if (type === undefined && this.#kind === 'state') return { path: '', what: 'an object without a prototype' };
+    if (type === undefined || type === 'Object') return this.#inspectFields(value);
     if (type === 'Array') return this.#inspectItems(value as readonly unknown[]);
     if (!this.#isJson) {
       if (type === 'Set') return this.#inspectItems(value as ReadonlySet<unknown>);

@@ -16,8 +16,8 @@ interface Snapshotting<State> {
  */
 export function requireSavable<State>({ snapshots }: Snapshotting<State>, state: State): number {
   if (snapshots !== undefined) return 0;
-  const check = new PlainDataCheck('clone');
-  const problem = check.problemIn(state, 'state');
+  const check = new PlainDataCheck('state');
+  const problem = check.problemIn(state);
   if (problem === null) return check.visited;
   const message = `${problem}, which a snapshot would alter. Use plain data, or give the machine a snapshots codec.`;
   throw new RaftError('machine-failed', 'maybe', message);

@@ -7,10 +7,12 @@ export const maxKeyLength = 200;
 /** The longest delay that Node's timers support. */
 export const longestTimerMs = 2 ** 31 - 1;
 
-/** An ignored typo would leave a command without its key, and so unsafe to retry. */
-export function requireKnownOptions(options: CallOptions | undefined): void {
-  const unknown = Object.keys(options ?? {}).find((name) => name !== 'timeoutMs' && name !== 'key');
-  if (unknown !== undefined) throw invalidError(`There is no option ${unknown}, only timeoutMs and key.`);
+/** An ignored typo could leave a command without its key, and so unsafe to retry. */
+export function requireKnownOptions(options: unknown, known: readonly string[]): void {
+  if (options === undefined) return;
+  if (typeof options !== 'object' || options === null) throw invalidError('The options must be an object.');
+  const unknown = Object.keys(options).find((name) => !known.includes(name));
+  if (unknown !== undefined) throw invalidError(`There is no option ${unknown}. The options are ${known.join(', ')}.`);
 }
 
 /** Throws RaftError unless the timeout is finite, so that no call can hang. */

@@ -4,6 +4,7 @@ import type { TrustedPeers } from '../../consensus/trusted-peers.ts';
 import type { PeerFrame, StartupId } from '../../network/types.ts';
 import type { MemberId } from '../../raft/types.ts';
 import type { Clock, Timer } from '../../system/clock.ts';
+import { Emitter } from '../../system/emitter.ts';
 import type { Warn } from '../../system/warn.ts';
 import { staleError } from './errors.ts';
 import type { NodeEvents } from './node-events.ts';
@@ -31,6 +32,7 @@ const counterStep = 1_000;
 export class CounterExchange {
   readonly #options: CounterExchangeOptions;
   readonly #starts: StartupCounters;
+  readonly #answered = new Emitter<MemberId>();
   #timer: Timer | null = null;
   #hasPassedCheck = false;
 
@@ -43,9 +45,27 @@ export class CounterExchange {
     return this.#starts.hasCompared(peer);
   }
 
-  /** Sends the first frame of a stream. */
-  connected(peer: MemberId): void {
-    this.#options.network.send(peer, { type: 'start-known', latest: this.#starts.latestOf(peer), isPair: false });
+  /** Asks for a peer's counter, and lets it check its own. This must be the first frame of a stream. */
+  ask(peer: MemberId): boolean {
+    return this.#options.network.send(peer, {
+      type: 'start-known',
+      latest: this.#starts.latestOf(peer),
+      isPair: false,
+    });
+  }
+
+  /** Resolves with whether a peer sends its counter in time when asked. */
+  async answers(peer: MemberId, timeoutMs: number): Promise<boolean> {
+    if (!this.ask(peer)) return false;
+    const { promise, resolve } = Promise.withResolvers<boolean>();
+    const timer = this.#options.clock.after(timeoutMs, () => resolve(false));
+    const stopListening = this.#answered.listen((from) => {
+      if (from === peer) resolve(true);
+    });
+    const hasAnswered = await promise;
+    timer.cancel();
+    stopListening();
+    return hasAnswered;
   }
 
   /** Returns false, and stops the node, if the peer has seen a later counter than this storage has. */
@@ -60,6 +80,8 @@ export class CounterExchange {
 
   heard(peer: MemberId, start: StartupId): void {
     const { node, trusted } = this.#options;
+    this.#answered.emit(peer);
+    if (this.#starts.latestOf(peer)?.session === start.session) return;
     this.#starts.heard(peer, start);
     const members = [...trusted.peers().keys()].map((member) => ({ member }));
     node.save(() => ({ starts: this.#starts.ofAll(members) })).catch((error: unknown) => this.#failed(error));

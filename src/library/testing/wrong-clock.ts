@@ -3,8 +3,8 @@ export function withClockAt<Value>(nowMs: number, run: () => Value): Value {
   const real = Date;
   globalThis.Date = new Proxy(real, {
     get: (target, key): unknown => (key === 'now' ? () => nowMs : Reflect.get(target, key)),
-    construct: (target, args: unknown[]): object =>
-      Reflect.construct(target, args.length === 0 ? [nowMs] : args) as object,
+    construct: (target, args: unknown[], subclass): object =>
+      Reflect.construct(target, args.length === 0 ? [nowMs] : args, subclass) as object,
   });
   try {
     return run();
