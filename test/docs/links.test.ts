@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { projectDirectory } from '../../build/project.ts';
 import { anchorsIn, filesAt, linksIn, pages, read } from './support/pages.ts';
 
-const sources = filesAt('*.{ts,cjs}', '{src,electron,renderer,build,test}/**/*.{ts,svelte}');
+const sources = filesAt('*.{ts,cjs}', '{src,electron,renderer,build,test,docs}/**/*.{ts,svelte}');
 const exists = (file: string): boolean => existsSync(path.join(projectDirectory, file));
 
 const { files } = JSON.parse(read('package.json')) as { files: string[] };
