@@ -15,7 +15,7 @@ import { LinkResolver } from './link-resolver.ts';
 export interface NoteLinksOptions {
   readonly clock: Clock;
   readonly notes: Pick<NotesState, 'texts' | 'document' | 'allTitles' | 'find'>;
-  readonly documents: Pick<Documents, 'local' | 'arrivingNotes' | 'isArriving' | 'deletedNotes' | 'waitingNotes'>;
+  readonly documents: Pick<Documents, 'local' | 'arrivingNotes' | 'isArriving' | 'deletedNotes'>;
   readonly noteIndex: Pick<NoteIndex, 'linksTo'>;
 }
 
@@ -31,8 +31,6 @@ export const uncommitted = Number.MAX_SAFE_INTEGER;
 /** Resolves links between the notes that this laptop shows, including its drafts and pending changes. */
 export class NoteLinks {
   readonly #options: NoteLinksOptions;
-  /** Every new note asks `wasTitle`, and normalising is most of its cost. */
-  readonly #keys = new WeakMap<TitleRecord, string>();
 
   constructor(options: NoteLinksOptions) {
     this.#options = options;
@@ -125,18 +123,6 @@ export class NoteLinks {
     return title === undefined ? null : this.#titlesOf({ note, title });
   }
 
-  /** A quick test for whether any note has given up one of these title keys. */
-  wasTitle(keys: ReadonlySet<string>): boolean {
-    const { notes, documents } = this.#options;
-    const renaming = documents.waitingNotes().flatMap((note) => {
-      const title = documents.local(note)?.title ?? null;
-      return title === null ? [] : this.#titlesOf({ note, title });
-    });
-    const hadOne = ({ titles }: NoteTitles): boolean =>
-      titles.some((held, i) => i < titles.length - 1 && keys.has(this.#keyOf(held)));
-    return renaming.some(hadOne) || notes.allTitles().some(hadOne);
-  }
-
   #resolver(texts: readonly SearchableNote[]): LinkResolver {
     return new LinkResolver(this.#options.notes, this.titles(texts));
   }
@@ -144,12 +130,6 @@ export class NoteLinks {
   async #linksIn({ text }: SearchableNote): Promise<readonly WrittenLink[]> {
     const steps = findTagsAndLinksIncrementally(text.toString());
     return (await runInSlices(this.#options.clock, steps, sliceMs, {}))?.links ?? [];
-  }
-
-  #keyOf(held: TitleRecord): string {
-    let key = this.#keys.get(held);
-    if (key === undefined) this.#keys.set(held, (key = titleKey(held.title)));
-    return key;
   }
 
   /** Includes uncommitted local titles. At feature level 1, all titles are equally old. */
