@@ -7,9 +7,9 @@
  */
 export const protocols = {
   hello: '/raftpad/hello/1',
-  join: '/raftpad/join/2',
-  invite: '/raftpad/invite/2',
-  raft: '/raftpad/raft/2',
+  join: '/raftpad/join/3',
+  invite: '/raftpad/invite/3',
+  raft: '/raftpad/raft/3',
   snapshot: '/raftpad/snapshot/1',
   reach: '/raftpad/reach/1',
   echo: '/raftpad/echo/1',

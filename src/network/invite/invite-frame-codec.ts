@@ -1,4 +1,4 @@
-/** Encodes and decodes the frames of `/raftpad/invite/2`. Decoders throw only DecodeError. */
+/** Encodes and decodes the frames of `/raftpad/invite/3`. Decoders throw only DecodeError. */
 import { DecodeError, guardDecode, lookUpEnum, required, text, checkStrings } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
 import { invertTable } from '../codec/entry-codec.ts';

@@ -1,5 +1,5 @@
 /**
- * Keys and proofs of `/raftpad/invite/2`. See "invite" in docs/development/protocol.md.
+ * Keys and proofs of `/raftpad/invite/3`. See "invite" in docs/development/protocol.md.
  *
  * The secret of a link is the seed of an Ed25519 key pair. The cluster stores only the public key, which can check a
  * newcomer's signature but cannot create one. A stolen log, disk or backup therefore admits nobody. A member proves to a

@@ -35,7 +35,7 @@ const connectTimeoutMs = 5_000;
 const admissionTimeoutMs = 25_000;
 
 /**
- * `/raftpad/invite/2` lets any member admit a newcomer that holds an invite, without approval. First the member proves
+ * `/raftpad/invite/3` lets any member admit a newcomer that holds an invite, without approval. First the member proves
  * that it knows the invite, then the newcomer does. A peer that cannot prove this learns nothing.
  */
 export class InviteProtocol {

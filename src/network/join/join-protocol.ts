@@ -30,7 +30,7 @@ interface Target {
 }
 
 /**
- * The newcomer's side of `/raftpad/join/2`. It sends the request, agrees on a verification code with the member, and
+ * The newcomer's side of `/raftpad/join/3`. It sends the request, agrees on a verification code with the member, and
  * waits for someone to decide. `JoinResponder` is the member's side.
  */
 export class JoinProtocol {

@@ -11,7 +11,7 @@ import type { PeerFrame, PeerListener } from '../types.ts';
 import { RelayFallback } from './relay-fallback.ts';
 import { PeerLink, type PeerDialer } from './peer-link.ts';
 
-/** `/raftpad/raft/2`: one link to each other member. Rejects everyone else. */
+/** `/raftpad/raft/3`: one link to each other member. Rejects everyone else. */
 export class PeerLinks implements Reconnector {
   readonly #host: Host;
   readonly #discovery: PeerDiscovery;

@@ -16,7 +16,7 @@ const commits: ReadonlyMap<string, string> = new Map([
 export const releaseNames = [...commits.keys()];
 
 /** The last release with earlier rules. Later ones sync with the current version, and their data needs no migration. */
-export const lastOutdatedRelease = '0.8';
+export const lastOutdatedRelease = '0.10';
 
 export function isAfter(release: string, other: string): boolean {
   return releaseNames.indexOf(release) > releaseNames.indexOf(other);

@@ -56,7 +56,7 @@ test.each(['opens the stream', 'waits for it'])(
       const info = { appVersion: '9.0.0', name: 'Dana', cluster: null };
       writeFrame(stream, encodeHello({ info, addresses: [], admissions: [], membership: { type: 'member' } }));
     });
-    await other.libp2p.handle('/raftpad/raft/3', (stream) => stream.abort(new Error('not spoken here')));
+    await other.libp2p.handle('/raftpad/raft/4', (stream) => stream.abort(new Error('not spoken here')));
     app.network.setMembers(new Map([[peer, [other.libp2p.getMultiaddrs()[0]!.toString()]]]));
     await app.until(() => app.network.versionMismatch(peer) === 'newer', 'the newer version is recognized');
   },
@@ -65,14 +65,14 @@ test.each(['opens the stream', 'waits for it'])(
 test('an outdated member that checks for a newer raft protocol is connected only after its update', async () => {
   await other.stop();
   other = await HostilePeer.start([app.self]);
-  const cluster = { id: 'a', name: 'Team', memberCount: 2, featureLevel: 8 };
+  const cluster = { id: 'a', name: 'Team', memberCount: 2, featureLevel: 9 };
   app.info = { ...app.info, cluster };
   app.memberships.set(other.self, { type: 'member' });
   app.network.setMembers(new Map([[other.self, []]]));
   const appAddress = app.network.addresses()[0]!;
 
-  await other.hello(appAddress, [], { type: 'member' }, { ...cluster, featureLevel: 7 });
-  expect(await detectNewerVersion(await other.connect(appAddress), '/raftpad/raft/1', never)).toBe('newer');
+  await other.hello(appAddress, [], { type: 'member' }, { ...cluster, featureLevel: 8 });
+  expect(await detectNewerVersion(await other.connect(appAddress), '/raftpad/raft/2', never)).toBe('newer');
   await other.openRaft(appAddress);
   expect(app.connected).toEqual([]);
 
