@@ -13,6 +13,7 @@ import { ApiError, messageOf, noClusterError } from '../rpc/errors.ts';
 import type { CurrentCluster, MemberParts } from './current-cluster.ts';
 import type { Approval } from './joining/join-by-request.ts';
 import type { LeaveCoordinator } from './leave-coordinator.ts';
+import { archivedLog } from './recovered-text/find-texts.ts';
 import { mergeAbandonedEpoch } from './rejoin/merge-abandoned-epoch.ts';
 
 /**
@@ -178,12 +179,14 @@ export class ClusterOpener {
       over === undefined
         ? { found: 0, isComplete: true }
         : await this.#parts.diskWait.retry(() => mergeAbandonedEpoch(this.#parts, cluster, keptIn, over));
+    const damagedLog = over === undefined ? await archivedLog(keptIn, this.#parts.directory.files) : null;
     await this.#current.transitions.run(async () => {
       if (merge === null || cluster.parts.events.isOver) return;
       const { found, isComplete } = merge;
       await this.#parts.diskWait.retry(() => this.#selfRepair.finish(isComplete));
       events.archiveMerged.emit();
       cluster.restoreEdits();
+      if (damagedLog !== null) cluster.parts.linkUpdates.repaired(damagedLog.reachedIndex);
       cluster.parts.attachments.release.repaired();
       events.notice(
         over === undefined

@@ -15,13 +15,15 @@ import { runInSlices } from '../../system/time-slices.ts';
 import { sliceMs } from '../catalog/local-texts.ts';
 import type { Documents } from '../editing/documents.ts';
 
+type TitleExposure = (note: NoteId, target: NoteId) => boolean;
+
 export interface LinkRewriterOptions {
   readonly clock: Clock;
   readonly documents: Pick<Documents, 'use' | 'retag'>;
   readonly commitProgress: ProgressClock;
   readonly consensus: Pick<NotesConsensus, 'run'>;
   /** See `LinkContents`. */
-  readonly visitorLinks: { titleExposure(): Promise<(note: NoteId, target: NoteId) => boolean> };
+  readonly visitorLinks: { titleExposure(): Promise<TitleExposure> };
 }
 
 /** A note's text as it was when its links became outdated. `version` is absent for a local text. */
@@ -62,7 +64,7 @@ const commitWaitMs = 500;
 
 /**
  * Writes new titles into links. The command `update-links` leaves no trace in a note, but only changes `[[links]]` in
- * committed text. All other links are changed by a mechanical edit, like a renamed tag.
+ * committed text. All other links are changed by a mechanical edit, which is nobody's writing either.
  */
 export class LinkRewriter {
   readonly #options: LinkRewriterOptions;
@@ -81,13 +83,7 @@ export class LinkRewriter {
     for (const each of notes) {
       const { note, version: base } = each;
       const text = each.text.toString();
-      const contents = await runInSlices(clock, findTagsAndLinksIncrementally(text), sliceMs, {});
-      const outdated = (contents?.links ?? []).flatMap((link) => {
-        const renamed = newTitleOf(link, each);
-        return renamed === undefined || hasRemark(renamed) || wouldExpose(note, renamed.target)
-          ? []
-          : { link, renamed };
-      });
+      const outdated = await this.#outdatedIn(each, newTitleOf, wouldExpose);
       const edited = outdated.filter(({ link }) => base === undefined || link.address !== undefined);
       if (edited.length > 0) edits.push({ ...each, changes: changesIn(text, edited) });
       if (base === undefined) continue;
@@ -101,6 +97,23 @@ export class LinkRewriter {
     }
     // The oldest note comes first, so that the edited notes keep their order in the list.
     await inPacedBatches(clock, edits.reverse(), (batch) => Promise.resolve(batch.map((edit) => this.#edit(edit))));
+  }
+
+  /** Like `rewrite`, but only returns the changes, for a text that is not in its note yet. */
+  async changesFor(note: LinkingNote, newTitleOf: NewTitleOf): Promise<ChangeSet> {
+    const wouldExpose = await this.#options.visitorLinks.titleExposure();
+    return changesIn(note.text.toString(), await this.#outdatedIn(note, newTitleOf, wouldExpose));
+  }
+
+  async #outdatedIn(source: LinkingNote, newTitleOf: NewTitleOf, wouldExpose: TitleExposure): Promise<OutdatedLink[]> {
+    const steps = findTagsAndLinksIncrementally(source.text.toString());
+    const contents = await runInSlices(this.#options.clock, steps, sliceMs, {});
+    return (contents?.links ?? []).flatMap((link) => {
+      const renamed = newTitleOf(link, source);
+      return renamed === undefined || hasRemark(renamed) || wouldExpose(source.note, renamed.target)
+        ? []
+        : { link, renamed };
+    });
   }
 
   async #edit({ note, text, changes }: NoteChanges): Promise<void> {

@@ -16,13 +16,21 @@ export async function outcomeOf(group: SplitGroup, ana: Laptop, chen: Laptop) {
   const titleOf = (id: string) => notes.find(({ note }) => note === id)?.title;
   const { targets } = await group.call(ana, 'links.targets', {});
   const links = Object.fromEntries(targets.map(({ title, note }) => [title, titleOf(note)]));
-  const withCurrentTitles = (text: string) =>
-    text.replace(/(?<=\[\[)\w+/g, (title) => links[title.toLowerCase()] ?? title);
+  const withCurrentTitles = async (note: string): Promise<string> => {
+    const text = await group.read(ana, note);
+    const wikiLinks = /\[\[(\w+)/g;
+    const current = new Map<number, string | undefined>();
+    for (const { 1: title = '', index: at } of text.matchAll(wikiLinks)) {
+      const [target] = (await group.call(ana, 'links.targets', { title, note, at })).targets;
+      current.set(at, target && titleOf(target.note));
+    }
+    return text.replace(wikiLinks, (_link, title: string, at: number) => `[[${current.get(at) ?? title}`);
+  };
   const contents: Record<string, unknown> = {};
   for (const { note, title, pinned } of notes) {
     const { threads } = await group.call(ana, 'threads.closed', { note });
     contents[title] = {
-      text: withCurrentTitles(withoutTimesAndIds(await group.read(ana, note))),
+      text: withoutTimesAndIds(await withCurrentTitles(note)),
       pinned,
       closedThreads: threads.map(({ by, passage, outcome }) => [by, passage, outcome]),
       warnings: group.office.warningsIn(note).length,

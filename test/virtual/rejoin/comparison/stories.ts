@@ -87,6 +87,18 @@ export const stories: Readonly<Record<string, Story>> = {
     ana: [rename('Tour'), append('index', 'Or [[Tour]]')],
     chen: [rename('Trip'), append('diary', 'Also [[Trip]]')],
   },
+  'a new link versus a rename and a new note with that title': {
+    ana: [rename('Trip'), create('Plan', 'Next year.\n'), append('diary', 'Later: [[Plan]]')],
+    chen: [replace('diary', 'Mine alone.', 'Mine alone. Also [[Plan]] and [this](Plan.md).')],
+  },
+  'a new note with a link versus a rename and a new note with that title': {
+    ana: [rename('Trip'), create('Plan', 'Next year.\n')],
+    chen: [create('Notes', 'See [[Plan]].\n')],
+  },
+  'a rename and a new note with that title versus a new link': {
+    ana: [append('diary', 'Also [[Plan]]')],
+    chen: [rename('Trip'), create('Plan', 'Next year.\n'), create('Later', 'See [[Plan]].\n')],
+  },
   'a link to an intermediate title': { chen: [rename('Trip'), append('diary', 'Also [[Trip]]'), rename('Tour')] },
   'a rename versus deleting the link': {
     ana: [replace('index', 'See [[Plan]] for details.\n', '')],
