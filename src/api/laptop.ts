@@ -11,6 +11,8 @@ export const laptopMethods = {
   /** Sets the events that this connection receives, replacing any previous subscription. */
   subscribe: z.object({ topics: z.array(z.enum(eventTopics)).max(20) }).strict(),
   setName: z.object({ name }).strict(),
+  /** Sets what tells this laptop from others with the same name. Only members learn it. */
+  setLabel: z.object({ label: name }).strict(),
   /**
    * Prepares this laptop for sleep. It hands over leadership and then gives up its vote, so that the others can
    * continue without it. Resolves within 2 s, or `timeoutMs`. The laptop regains its vote after `wake`, or if it is
@@ -39,6 +41,7 @@ export interface LaptopResults {
   status: MemberStatus;
   subscribe: Record<string, never>;
   setName: Record<string, never>;
+  setLabel: Record<string, never>;
   /**
    * - `resting`: the others continue without this laptop.
    * - `last`: no other member was awake.

@@ -94,6 +94,7 @@ function describeCommand(payload: Uint8Array, notes: NotesState): What {
     case 'begin-revision':
     case 'merge-note':
     case 'add-history':
+    case 'spare-note':
     case 'settle-doubt':
     case 'record-threads':
     case 'update-links':

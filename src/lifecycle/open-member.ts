@@ -25,6 +25,8 @@ export interface OpenedMember {
 export interface OpeningOptions extends Pick<DataDirectoryOptions, 'logSizes'> {
   /** The operating system's app state directory, for `RestoreDetector`, or null to do without. */
   readonly stateDirectory?: string | null;
+  /** The label of a member that has none yet. */
+  readonly defaultLabel?: string;
   readonly machine?: () => Promise<string | null>;
 }
 
@@ -38,7 +40,7 @@ export interface OpeningOptions extends Pick<DataDirectoryOptions, 'logSizes'> {
 export async function openMember(
   path: string,
   nameIfNew: string,
-  { logSizes, stateDirectory = null, machine: readMachine = hashedMachineId }: OpeningOptions = {},
+  { logSizes, defaultLabel, stateDirectory = null, machine: readMachine = hashedMachineId }: OpeningOptions = {},
 ): Promise<OpenedMember> {
   const directory = await openDataDirectory(path, logSizes === undefined ? {} : { logSizes });
   const openIdentity = (): Promise<Uint8Array> =>
@@ -60,7 +62,7 @@ export async function openMember(
       restoreDetector = await openRestoreDetector(privateKey);
     }
     await requireRecord(directory);
-    const record = await MemberRecord.open(directory, nameIfNew, restoreDetector);
+    const record = await MemberRecord.open(directory, nameIfNew, restoreDetector, defaultLabel);
     const changes = { ...(copied === null ? {} : { copied }), ...(machine === null ? {} : { machine }) };
     if (copied !== null || (machine !== null && machine !== record.file.machine)) await record.save(changes);
     await listCopiedDirectories(directory, record);

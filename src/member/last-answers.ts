@@ -73,9 +73,10 @@ function statusAtRest({ self, phase, keptCopies }: MemberStatus, cluster: Cluste
 }
 
 function memberAtRest(line: MemberLine): MemberLine {
-  const { member, fingerprint, name, formerNames = [], person, color, self, vote, guest, observer } = line;
+  const { member, fingerprint, name, label, formerNames = [], person, color, self, vote, guest, observer } = line;
   return {
     ...{ member, fingerprint, name, formerNames, color, self, vote, guest, observer },
+    ...(label !== undefined && { label }),
     ...(person !== undefined && { person }),
     role: self ? 'follower' : 'away',
     connected: self,

@@ -8,7 +8,8 @@ import type { Stamp } from '../notes/stamps/version-vector.ts';
 import { linesOf, type StampedNote } from '../notes/stamps/stamped-note.ts';
 import { applyChanges } from '../notes/text/apply-changes.ts';
 import { reasonOf } from '../text/warning-reasons.ts';
-import { warningLimits, type MergeWarning } from '../notes/text/merge-warnings.ts';
+import { fitWarnings } from '../notes/text/fit-warnings.ts';
+import type { MergeWarning } from '../notes/text/merge-warnings.ts';
 import type { Edit } from '../notes/text/rebase.ts';
 import type { EditorId } from '../notes/types.ts';
 import { findSuspectSentences } from './warnings/suspect-sentences.ts';
@@ -61,9 +62,9 @@ export function reviewRebase(
     present.text,
     warnings.filter(({ id }) => reasonOf(id) !== 'merged'),
   );
-  const passages = disputedPassages(edits, present.text)
-    .filter((passage) => !lineNumbers(present.text, mapped(passage, rebased)).some((number) => flagged.has(number)))
-    .slice(0, warningLimits.warnings);
+  const passages = disputedPassages(edits, present.text).filter(
+    (passage) => !lineNumbers(present.text, mapped(passage, rebased)).some((number) => flagged.has(number)),
+  );
   if (passages.length === 0) return null;
 
   const [stamp, lines] = [nextStamp(), linesOf(present)];
@@ -80,7 +81,14 @@ export function reviewRebase(
       finding: { kind: 'warning', line, editors: editors.filter((editor) => editor !== null) } as const,
     };
   });
-  return { stamp, warnings: added.map(({ warning }) => warning), findings: added.map(({ finding }) => finding) };
+  return {
+    stamp,
+    warnings: fitWarnings(
+      added.map(({ warning }) => warning),
+      present.text,
+    ),
+    findings: added.map(({ finding }) => finding),
+  };
 }
 
 /**

@@ -96,11 +96,14 @@ describe('a headless member', () => {
     const [desk, travel] = (await laptops.cluster('Ana', 'Travel')) as [MemberProcess, MemberProcess];
     const shell = Shell.of(desk);
     expect(await shell.run('mine', 'Travel')).toMatchObject(failure(66, 'No other laptop is called “Ana”'));
+    await travel.call('setLabel', { label: 'Travel' });
     await travel.call('setName', { name: 'Ana' });
     await desk.until('it is asked', ({ cluster }) => cluster?.namesakes !== undefined);
-    const label = `Ana (${travel.status.self.fingerprint})`;
+    const label = `Ana (Travel) (${travel.status.self.fingerprint})`;
     expect(await shell.output('status')).toContain('raftpad mine');
     expect(await shell.output('mine')).toBe(`${label}: not answered\n`);
+    expect(await shell.output('status')).toContain(`  ${label}: `);
+    expect(await shell.output('mine', 'ana (travel)')).toBe(`${label}: yours\n`);
     expect(await shell.output('mine', 'Ana')).toBe(`${label}: yours\n`);
     expect(await shell.output('mine', idOf(travel), '--no')).toBe(`${label}: not yours\n`);
     expect(await shell.run('mine', '--no')).toMatchObject(failure(64, 'needs a LAPTOP'));

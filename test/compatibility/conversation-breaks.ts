@@ -1,5 +1,5 @@
 /** The documented behaviour that has changed since the last release, and how its conversation is adapted to that. */
-import type { Step } from './conversation-steps.ts';
+import type { Json, Step } from './conversation-steps.ts';
 
 interface Break {
   /** Words from the changelog's entry. */
@@ -10,4 +10,20 @@ interface Break {
   readonly fields?: readonly string[];
 }
 
-export const breaks: readonly Break[] = [];
+export const breaks: readonly Break[] = [
+  {
+    changelog: '`readInvite` no longer returns `expiresAtMs` and `expired`',
+    adapt: (step) => [withoutInviteExpiry(step)],
+  },
+];
+
+function withoutInviteExpiry(step: Step): Step {
+  if (step.type !== 'call' || step.method !== 'readInvite') return step;
+  const { result } = step.answer as { readonly result?: Json };
+  return result === undefined ? step : { ...step, answer: { result: withoutExpiry(result) } };
+}
+
+export function withoutExpiry(invitation: unknown): Record<string, Json> {
+  const fields = Object.entries(invitation as Record<string, Json>);
+  return Object.fromEntries(fields.filter(([name]) => name !== 'expiresAtMs' && name !== 'expired'));
+}

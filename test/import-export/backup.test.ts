@@ -160,8 +160,6 @@ describe('A backup', () => {
     const saved = await ana!.call('backup.save', { path });
     expect(saved).toMatchObject({ notes: 1, waiting: 0 });
     expect((await stateIn(path)).note(note)?.text).toBe('waiting tents');
-    expect(await ana!.call('backup.save', { path, local: true })).toMatchObject({ notes: 1, waiting: 0 });
-    await expect(ana!.client.request('backup.save', { path, local: false })).rejects.toThrow('always includes unsent');
   });
 
   it('contains no address, and nothing that lets another person act as a member', async () => {

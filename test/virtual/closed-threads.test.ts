@@ -12,7 +12,7 @@ const comment = (name: string, text: string): string =>
 const [question, answer] = [comment('Bo', 'How many?'), comment('Ana', 'Order twenty.')];
 const onChairs = (...comments: string[]): string => `{==chairs==}${comments.join('')}`;
 
-type Flags = Pick<Params<'notes.push'>['updates'][number], 'intent' | 'retracts'>;
+type Flags = Pick<Params<'notes.push'>['updates'][number], 'intent'>;
 
 async function report(passage: string, access: VisitAccess = 'suggest') {
   const scene = await setUpSharedTag(access);
@@ -100,7 +100,7 @@ it('a reopened thread is no longer listed as closed, even if its authors then de
   await replace(bo, onChairs(question), 'chairs');
   expect(await closedFor(ana)).toEqual([['resolved by Bo', 'How many?']]);
   await replace(bo, 'chairs', onChairs(question));
-  await replace(bo, onChairs(question), 'chairs', { retracts: true });
+  await replace(bo, onChairs(question), 'chairs', { intent: 'retract' });
   expect(await closedFor(ana)).toEqual([]);
 });
 
@@ -128,7 +128,7 @@ describe('only explicit decisions are recorded as decisions', () => {
 
   it.each<[string, string, string, string, Flags]>([
     ['pasting the same word over a thread', onChairs(question), '', 'chairs', { intent: 'edit' }],
-    ['retracting another person’s comment', onChairs(question), '', 'chairs', { retracts: true }],
+    ['retracting another person’s comment', onChairs(question), '', 'chairs', { intent: 'retract' }],
     ['deleting the sentence of a suggested deletion', onChairs(comment('Bo', '"chairs" → ""')), ' soon.', '', {}],
     ['deleting the sentence of a thread without a passage', question, ' soon.', '', {}],
     ['a rewrite that happens to contain the suggested word', suggestion, ' soon.', 'no seats at all.', {}],
@@ -142,7 +142,7 @@ describe('only explicit decisions are recorded as decisions', () => {
 it('the history does not describe a deleted comment as resolved', async () => {
   const { bo, note, call, replace } = await report(onChairs(question));
   await replace(bo, 'soon', 'now');
-  await replace(bo, onChairs(question), 'chairs', { retracts: true });
+  await replace(bo, onChairs(question), 'chairs', { intent: 'retract' });
   const { what } = (await call(bo, 'history.list', { note })).versions[0]!;
   expect([what.type, 'closed' in what]).toEqual(['changed', false]);
 });
@@ -241,9 +241,9 @@ describe("a visitor who takes someone else's name", () => {
 
   it("can neither erase that person's comment nor read their closed thread, even with write access", async () => {
     const { mia, tom, replace, closedFor } = await withNamesake('write');
-    await replace(tom, onChairs(byMia), 'chairs', { retracts: true });
+    await replace(tom, onChairs(byMia), 'chairs', { intent: 'retract' });
     await replace(tom, 'chairs', onChairs(byMia), { intent: 'undo' });
-    await replace(tom, onChairs(byMia), 'chairs', { retracts: true });
+    await replace(tom, onChairs(byMia), 'chairs', { intent: 'retract' });
     expect([await closedFor(mia), await closedFor(tom)]).toEqual([[['removed by Mia (visitor)', 'Which ones?']], []]);
   });
 });

@@ -24,15 +24,39 @@ describe('two laptops with one name', () => {
     expect([desk, travel, bo].map(statesOn)).toEqual([['own'], ['other'], []]);
   });
 
-  it('have one colour on every laptop, that of the lower ID', async () => {
-    await open();
-    const [first, second] = [desk, travel].map(({ member }) => member.self).sort();
-    const { notes } = bo.member.lifecycle.requireCluster().parts;
-    for (const laptop of [desk, travel, bo]) {
-      const lines = new Map(clusterOf(laptop).members.map((line) => [line.member, line]));
-      expect(lines.get(second!)).toMatchObject({ person: first, color: notes.colorOf(first!) });
-      expect(new Set(Array.from(lines.values(), ({ color }) => color)).size).toBe(2);
+  it.each([
+    ['Ana', 0, 2],
+    ['Bo', 1, 2],
+    ['Ana', 0, 1],
+  ])('have the colour that %s had with one laptop (%i, joined by %i)', async (name, first, second) => {
+    group = await SplitGroup.open({ laptops: 3 });
+    const laptops: readonly Laptop[] = group.laptops;
+    const before = colorsOn(laptops[first]!).get(laptops[first]!.member.self);
+    await call(laptops[second]!, 'setName', { name });
+    await group.arrange('ABC');
+    for (const laptop of laptops) {
+      const colors = colorsOn(laptop);
+      expect([first, second].map((each) => colors.get(laptops[each]!.member.self))).toEqual([before, before]);
+      expect(new Set(colors.values()).size).toBe(2);
     }
+  });
+
+  it('keep that colour once the first has been removed', async () => {
+    await open();
+    const before = colorsOn(bo).get(desk.member.self);
+    await group.remove(bo, desk);
+    expect(colorsOn(bo).get(travel.member.self)).toBe(before);
+  });
+
+  it('have labels, which start as the names of their computers', async () => {
+    await open();
+    await call(desk, 'setLabel', { label: 'Office' });
+    await group.restart(desk);
+    await group.arrange('ABC');
+    const labels = clusterOf(bo).members.map(({ label }) => label);
+    expect(labels.sort()).toEqual(['Bo-computer', 'Chen-computer', 'Office']);
+    expect(clusterOf(travel).namesakes).toMatchObject([{ label: 'Office' }]);
+    await expect(call(desk, 'setLabel', { label: 'two\nlines' })).rejects.toMatchObject({ code: 'invalid-request' });
   });
 
   it('are strangers until they answer', async () => {
@@ -47,6 +71,20 @@ describe('two laptops with one name', () => {
     await expect(answer(desk, desk, false)).rejects.toMatchObject({ code: 'refused' });
     await expect(answer(desk, await group.addLaptop(), true)).rejects.toMatchObject({ code: 'unknown-member' });
   });
+});
+
+it('everyone keeps their colour through a recovery, in whichever order they rejoin', async () => {
+  group = await SplitGroup.open({ laptops: 3 });
+  const [ana, second, third] = group.laptops;
+  const before = colorsOn(ana);
+  await group.arrange('AB');
+  await group.recover(third);
+  await group.arrange('BC');
+  await group.rejoin(second);
+  await group.arrange('ABC');
+  await group.rejoin(ana);
+  await group.arrange('ABC');
+  expect(colorsOn(third)).toEqual(before);
 });
 
 describe('after Yes', () => {
@@ -349,3 +387,7 @@ async function toldTo(laptop: Laptop): Promise<string[]> {
 
 const statesOn = (laptop: Laptop) => (clusterOf(laptop).namesakes ?? []).map(({ state }) => state);
 const newCountOn = ({ member }: Laptop): number => member.lifecycle.requireCluster().parts.inbox.newCount;
+
+function colorsOn(laptop: Laptop): Map<string, number | null> {
+  return new Map(clusterOf(laptop).members.map(({ member, color }) => [member, color]));
+}

@@ -34,6 +34,8 @@ export function logSentence(t: Messages, { what, term }: Pick<LogLine, 'what' | 
       return t.access.withheld.logEntry(what.title);
     case 'update-links':
       return t.organizing.linksEntry(what.title);
+    case 'spare-note':
+      return t.returnedNotes.spareEntry(what.title);
     case 'empty-bin':
       return t.returnedNotes.emptyBinEntry;
     case 'edit-note':

@@ -20,6 +20,7 @@ export interface LogLine {
           | 'begin-revision'
           | 'merge-note'
           | 'add-history'
+          | 'spare-note'
           | 'settle-doubt'
           | 'record-threads'
           | 'withhold-lines'

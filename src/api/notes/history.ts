@@ -76,7 +76,7 @@ export interface VersionLine {
   readonly authors: readonly AuthorLine[];
   /** The time of the last edit on its author's clock, but never in the future. 0 if unknown. */
   readonly atMs: number;
-  /** `oldest` is the text before the oldest retained revision, whose authors and time are no longer known. */
+  /** `oldest` means that earlier versions were dropped. It is the text that they led to, without authors or a time. */
   readonly what: { readonly type: 'began' | 'restored' | 'oldest' } | ChangeSummary;
   /** Set if the version is uncommitted, in which case `index` is not a log index. Only occurs with `local`. */
   readonly waiting?: true;

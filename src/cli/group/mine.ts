@@ -1,9 +1,9 @@
 /** `raftpad mine`. */
-import type { NamesakeLine } from '../../api/contract.ts';
+import type { MemberStatus, NamesakeLine } from '../../api/contract.ts';
 import { findMember, memberOptions, requireGroup } from '../members/find-member.ts';
 import { CommandFailure } from '../shared/failure.ts';
 import { subcommand } from '../shared/subcommand.ts';
-import { findLaptop, labelOf } from './find-laptop.ts';
+import { describeLaptop, findLaptop } from './find-laptop.ts';
 
 const states: Readonly<Record<NamesakeLine['state'], string>> = {
   own: 'yours',
@@ -28,7 +28,10 @@ export const mine = subcommand({
       await member.call('setOwnLaptop', { member: findLaptop(namesakes, wanted).member, isMine: !options.no });
       ({ namesakes = [] } = requireGroup(await member.status()));
     }
-    terminal.result({ namesakes }, namesakes.map(lineOf));
+    terminal.result(
+      { namesakes },
+      namesakes.map((laptop) => lineOf(laptop, status.self)),
+    );
     if (namesakes.length === 0) terminal.remark(noneOf(status.self.name));
     return 'done';
   },
@@ -36,6 +39,6 @@ export const mine = subcommand({
 
 const noneOf = (name: string): string => `No other laptop is called “${name}”.`;
 
-function lineOf(laptop: NamesakeLine): string {
-  return `${labelOf(laptop)}${laptop.isFormer ? ', no longer in the group' : ''}: ${states[laptop.state]}`;
+function lineOf(laptop: NamesakeLine, self: MemberStatus['self']): string {
+  return `${describeLaptop(laptop, [self])}${laptop.isFormer ? ', no longer in the group' : ''}: ${states[laptop.state]}`;
 }

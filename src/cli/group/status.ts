@@ -4,6 +4,7 @@ import type { MemberLine, MemberStatus } from '../../api/contract.ts';
 import { problemsOf, describeMembership, warningsOf } from '../../api/cluster/condition.ts';
 import { findMember, memberOptions, type FoundMember } from '../members/find-member.ts';
 import { subcommand } from '../shared/subcommand.ts';
+import { describeLaptop } from './find-laptop.ts';
 
 /** How long to wait for a leader, so that an ordinary election does not raise an alarm. */
 const electionGraceMs = 3_000;
@@ -59,7 +60,7 @@ function linesOf(current: MemberStatus): string[] {
   return [
     `${self.name} (${self.fingerprint}) ${describeMembership(current)}.`,
     ...(cluster?.writable === false ? ['Changes wait until a majority of the laptops can store them.'] : []),
-    ...members.map((line) => `  ${line.name} (${line.fingerprint}): ${stateOf(line, members)}`),
+    ...members.map((line) => `  ${describeLaptop(line, members)}: ${stateOf(line, members)}`),
     ...problems.map(({ text }) => text),
     ...warningsOf(current),
     ...(cluster?.namesakes?.some(({ state }) => state === 'unanswered') === true

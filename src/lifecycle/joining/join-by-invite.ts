@@ -216,8 +216,6 @@ export function invitationLine(
     clusterName: sanitizeName(clusterName, clusterId.slice(0, 8)),
     inviter: sanitizeName(inviter.name, fingerprint(inviter.member)),
     inviterFingerprint: fingerprint(inviter.member),
-    expiresAtMs: null,
-    expired: false,
     standing: ownClusterId === null ? 'none' : ownClusterId === clusterId ? 'same' : 'other',
   };
 }

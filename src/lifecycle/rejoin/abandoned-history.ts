@@ -3,11 +3,10 @@ import { Text } from '@codemirror/state';
 import { allVersionsOf, originKey, versionsOf, type PortableVersion } from '../../text/history/portable-versions.ts';
 import { rebaseVersions } from '../../text/history/rebase-versions.ts';
 import type { VersionHistory } from '../../notes/revisions/versions.ts';
-import { transferWarnings } from '../../notes/stamps/draft-warnings.ts';
+import { combineDraftWarnings, transferWarnings } from '../../notes/stamps/draft-warnings.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { covers, newestStamp } from '../../notes/stamps/version-vector.ts';
 import { parseAuthorId, withoutAlias } from '../../notes/text/author-ids.ts';
-import { joinWarnings } from '../../notes/text/merge-warnings.ts';
 import type { NoteId } from '../../notes/types.ts';
 import type { ArrivingHistory } from '../../notebook/editing/add-history.ts';
 import type { AbandonedEpoch } from './abandoned-epoch.ts';
@@ -30,7 +29,10 @@ export function withLoggedWarnings(
   if (logged === null || !covers(version.vector, logged.vector)) return version;
   const stamp = newestStamp(logged.vector);
   const stamped = transferWarnings(warnings, logged, version).map((warning) => ({ ...warning, stamp }));
-  return { ...version, warnings: joinWarnings(stamped, version.warnings) };
+  return {
+    ...version,
+    warnings: combineDraftWarnings(stamped, version.warnings, version.text, newestStamp(version.vector)),
+  };
 }
 
 /** Returns the warnings that the surviving side already has, or has reviewed. */

@@ -2,8 +2,8 @@ import { memberId } from '../../network/codec/entry-codec.ts';
 import { decodeAdmissions, encodeAdmissions } from '../../network/codec/frame-codec.ts';
 import type { SignedAdmission } from '../../network/types.ts';
 import { ownRegisters } from '../../notes/state/registers.ts';
+import type { SparedNote } from '../../notes/types.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
-import type { NoteId } from '../../notes/types.ts';
 import type { MemberId } from '../../raft/types.ts';
 import { required } from '../../wire/checks.ts';
 import { raftpad } from '../../wire/generated/raftpad.js';
@@ -21,6 +21,7 @@ export interface RecordedAdmissions {
   /** See rejoin-record.ts for this field and the next two. */
   readonly mergedEpochs: readonly MergedEpoch[];
   readonly carriedRemovals: readonly CarriedRemoval[];
+  /** Only added by release 0.10. A note now records this itself. */
   readonly sparedNotes: readonly SparedNote[];
 }
 
@@ -40,14 +41,6 @@ export interface CarriedRemoval {
   readonly member: MemberId;
   /** The rejoining laptop that proposed the removal. Only set while it awaits confirmation. */
   readonly proposedBy?: MemberId;
-}
-
-/** A note that was erased in an abandoned epoch, and that a rejoin has kept because of changes that its eraser had not seen. */
-export interface SparedNote {
-  readonly epoch: number;
-  readonly note: NoteId;
-  /** Empty if the erasure does not name its author. */
-  readonly erasedBy: string;
 }
 
 export interface Guest {

@@ -17,7 +17,7 @@ export interface FormerMembersOptions {
   readonly notes: Pick<NotesState, 'register'>;
   readonly consensus: Pick<NotesConsensus, 'status' | 'run'>;
   readonly recovery: Pick<MajorityRecovery, 'epoch' | 'facts' | 'nearbyOfEarlierEpochs'>;
-  readonly directory: Pick<MemberDirectory, 'nameOf'>;
+  readonly directory: Pick<MemberDirectory, 'nameOf' | 'labelOf'>;
   /** Looks up laptops that joined with a room invite. */
   readonly guests: { find(member: MemberId): { readonly invite: string } | undefined };
   readonly events: Pick<ClusterEvents, 'notice' | 'updateStatus'>;
@@ -101,7 +101,12 @@ export class FormerMembers {
     const facts = recovery.facts();
     if (facts === null) return null;
     const seen = recovery.nearbyOfEarlierEpochs();
-    const laptop = (member: MemberId) => ({ member, fingerprint: fingerprint(member), name: directory.nameOf(member) });
+    const laptop = (member: MemberId) => ({
+      member,
+      fingerprint: fingerprint(member),
+      name: directory.nameOf(member),
+      ...directory.labelOf(member),
+    });
     return {
       by: facts.by === network.self ? directory.nameOf(facts.by) : facts.byName,
       bySelf: facts.by === network.self,

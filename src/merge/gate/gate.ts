@@ -7,13 +7,13 @@
  * 3. Lines that both sides have in the same order keep that order.
  * 4. Each side's line IDs keep their order.
  */
+import { combineDraftWarnings } from '../../notes/stamps/draft-warnings.ts';
 import { covers, isLogWriter, newestStamp, type VersionVector, type Stamp } from '../../notes/stamps/version-vector.ts';
 import { mergeEarlierLines } from '../../notes/stamps/earlier-lines.ts';
 import { maxFindingsPerKind, type MergeFinding, type VersionWithFindings } from '../../notes/stamps/findings.ts';
 import { derivedId, type LineId, type StampedLine } from '../../notes/stamps/lines.ts';
 import { mergedVersion, mergeVersions } from '../../notes/stamps/merge.ts';
 import type { DraftWarning, StampedNote } from '../../notes/stamps/stamped-note.ts';
-import { joinWarnings } from '../../notes/text/merge-warnings.ts';
 import type { ConflictSigner } from '../passages/settle-passage.ts';
 import { sides, type PerSide } from '../words/sides.ts';
 import { LineOrder } from './line-order.ts';
@@ -81,10 +81,14 @@ export function restampedVersion(
 }
 
 /** Adds this merge's warnings, and the earlier texts that the next merge will need. */
-function completed(note: StampedNote, warnings: readonly DraftWarning[], { histories }: PlainMerge): StampedNote {
+function completed(
+  note: StampedNote,
+  warnings: readonly DraftWarning[],
+  { histories, stamp }: PlainMerge,
+): StampedNote {
   const replacedInLog = sides.flatMap((side) => histories.replacedInLog(side));
   const earlier = replacedInLog.length === 0 ? note.earlier : mergeEarlierLines(replacedInLog, note.earlier);
-  return { ...note, earlier, warnings: joinWarnings(note.warnings, warnings) };
+  return { ...note, earlier, warnings: combineDraftWarnings(note.warnings, warnings, note.text, stamp) };
 }
 
 /** Returns false if one version covers the other, or if the note is too long. */

@@ -4,7 +4,8 @@ import { derivedId, type EditRef, type LineId } from '../../notes/stamps/lines.t
 import { linesOf, type DraftWarning, type StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { withoutCriticMarks } from '../../notes/text/critic-marks.ts';
 import { reasonOf, warningId } from '../../text/warning-reasons.ts';
-import { warningLimits, truncateWarning, type MergeWarning } from '../../notes/text/merge-warnings.ts';
+import { fitWarnings } from '../../notes/text/fit-warnings.ts';
+import { truncateWarning, type MergeWarning } from '../../notes/text/merge-warnings.ts';
 import type { Passage } from '../passages/passages.ts';
 import type { AlignedLines, LinePlace } from '../places/places.ts';
 import { DiffBudget } from '../words/diff-budget.ts';
@@ -20,7 +21,7 @@ export function collectMergeWarnings(
   alignment: AlignedLines,
   passages: readonly Passage[],
   merged: StampedNote,
-): DraftWarning[] {
+): readonly DraftWarning[] {
   const budget = new DiffBudget();
   const flagged = findWarningLocations(alignment, passages, budget);
   const texts = mapSides((side) => alignment.notes[side].text);
@@ -33,16 +34,16 @@ export function collectMergeWarnings(
     chosen.push(range);
     for (const place of range.places) place.finding ??= 'warning';
   };
-  for (const each of flagged)
-    if (chosen.length < warningLimits.warnings && judge.isReal(each)) add(ranges.ofPlace(each));
+  for (const each of flagged) if (judge.isReal(each)) add(ranges.ofPlace(each));
   for (const copies of repetitions) {
     const isMarked = copies.some((copy) => chosen.some((each) => overlap(each, copy)));
-    if (chosen.length < warningLimits.warnings && !isMarked) add(ranges.ofRepetition(copies, chosen));
+    if (!isMarked) add(ranges.ofRepetition(copies, chosen));
   }
-  return chosen.map(({ places, ...range }) => {
+  const warnings = chosen.map(({ places, ...range }) => {
     const edits = mapSides((side) => nearestEdit(places[side], side, alignment));
     return warningOf(range, { line: Math.min(places[0].id, places[1].id), edits, stamp: alignment.stamp }, merged);
   });
+  return fitWarnings(warnings, merged.text);
 }
 
 export function warningOf(

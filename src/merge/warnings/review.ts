@@ -6,7 +6,7 @@ import type { Stamp } from '../../notes/stamps/version-vector.ts';
 import type { MergeFinding } from '../../notes/stamps/findings.ts';
 import type { EditRef } from '../../notes/stamps/lines.ts';
 import { linesOf, type DraftWarning, type StampedNote } from '../../notes/stamps/stamped-note.ts';
-import { warningLimits } from '../../notes/text/merge-warnings.ts';
+import { fitWarnings } from '../../notes/text/fit-warnings.ts';
 import type { Passage } from '../passages/passages.ts';
 import type { AlignedLines, LinePlace, Parents } from '../places/places.ts';
 import type { PerSide } from '../words/sides.ts';
@@ -60,7 +60,7 @@ export function reviewRepetitions(
   const editors = edits.flatMap((edit) => edit?.editor ?? []);
   const [warnings, findings]: [DraftWarning[], MergeFinding[]] = [[], []];
   const marked: TextSpan[] = [];
-  for (const copies of repetitionsIn(merged.text, [notes[0].text, notes[1].text]).slice(0, warningLimits.warnings)) {
+  for (const copies of repetitionsIn(merged.text, [notes[0].text, notes[1].text])) {
     const range = repeatedRange(merged.text, copies, marked);
     const line = lines[merged.text.lineAt(range.from).number - 1]?.id;
     if (line === undefined || marked.some((each) => overlap(each, range))) continue;
@@ -68,7 +68,7 @@ export function reviewRepetitions(
     warnings.push(warningOf(range, { line, edits, stamp }, merged));
     findings.push({ kind: 'warning', line, editors });
   }
-  return { warnings, findings };
+  return { warnings: fitWarnings(warnings, merged.text), findings };
 }
 
 function findingsAt({ finding: kind, result, lines }: LinePlace): MergeFinding[] {

@@ -5,22 +5,28 @@ import {
   sharingLimits,
   type AnnouncedLink,
   type SharingDecision,
+  type SharingPause,
   type SharingUpdate,
   type SharingReport,
 } from '../types.ts';
 import { memberId } from './entry-codec.ts';
 
-const { links, visitors, watched, cursors, held, decisions } = sharingLimits;
-export const sharingWireLimits = { report: { links, links$: { visitors }, watched, cursors, held }, decisions };
+const { links, visitors, watched, cursors, held, decisions, pauses } = sharingLimits;
+export const sharingWireLimits = { report: { links, links$: { visitors }, watched, cursors, held }, decisions, pauses };
 /** Maximum field lengths, in UTF-16 code units. */
 const lengths = { name: 80, tag: 400 } as const;
 
-export function sharingToWire({ report, decisions, isCatchUp }: SharingUpdate): raftpad.Sharing {
-  return { ...(report && { report: reportToWire(report) }), decisions: [...decisions], isCatchUp };
+export function sharingToWire({ report, decisions, pauses, isCatchUp }: SharingUpdate): raftpad.Sharing {
+  return { ...(report && { report: reportToWire(report) }), decisions: [...decisions], pauses: [...pauses], isCatchUp };
 }
 
-export function sharingFromWire({ report, decisions, isCatchUp = false }: raftpad.Sharing): SharingUpdate {
-  return { ...(report && { report: reportFromWire(report) }), decisions: decisions.map(decisionFromWire), isCatchUp };
+export function sharingFromWire({ report, decisions, pauses, isCatchUp = false }: raftpad.Sharing): SharingUpdate {
+  return {
+    ...(report && { report: reportFromWire(report) }),
+    decisions: decisions.map(decisionFromWire),
+    pauses: pauses.map(pauseFromWire),
+    isCatchUp,
+  };
 }
 
 function reportToWire({ links, watched, cursors, held, ...report }: SharingReport): raftpad.SharingReport {
@@ -79,6 +85,16 @@ function decisionFromWire({ visit, note, round, isShared }: raftpad.SharingDecis
     note: id(note, 'decision.note'),
     round: wholeNumber(round, 'decision.round'),
     isShared: required(isShared, 'decision.isShared'),
+  };
+}
+
+function pauseFromWire({ visit, note, hasLostMark, count, isResumed }: raftpad.SharingPause): SharingPause {
+  return {
+    visit: id(visit, 'pause.visit'),
+    note: id(note, 'pause.note'),
+    hasLostMark: required(hasLostMark, 'pause.hasLostMark'),
+    count: wholeNumber(count, 'pause.count'),
+    isResumed: required(isResumed, 'pause.isResumed'),
   };
 }
 

@@ -10,8 +10,8 @@ type WatchedNotes = Pick<NotesState, 'document' | 'roster' | 'purgedNotes' | 'to
 const maxWatchedErasures = 1_000;
 
 /**
- * Finds the notes in which this user's erased notes continue. Either someone has added their recovered text, or a laptop
- * that runs 0.9 has rescued its changes by itself.
+ * Finds the notes in which this user's erased notes continue. Either someone has added their recovered text, or release
+ * 0.9 rescued their changes before the laptop was updated.
  */
 export class RescuedNotes {
   readonly #self: MemberId;

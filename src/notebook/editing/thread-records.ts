@@ -12,7 +12,6 @@ import type { NoteComment } from '../../notes/text/critic-marks.ts';
 import { threadRemovals, type EditIntent, type ThreadRemoval } from '../../text/removed-threads.ts';
 import { surrogateSafeLength } from '../../notes/text/unicode.ts';
 import type { ClosedThread, NoteId } from '../../notes/types.ts';
-import { sparingDiscussions } from './spare-discussions.ts';
 
 /** The person who makes an edit. */
 export interface Commenter {
@@ -41,7 +40,10 @@ export function localClosedThreads(
   note: NoteId,
   session: Pick<NoteSession, 'threadChanges'> | null,
 ): readonly ClosedThread[] {
-  return (session?.threadChanges ?? []).reduce(applyThreadChanges, notes.find(note)?.closedThreads ?? noClosedThreads);
+  return (session?.threadChanges ?? []).reduce(
+    (threads, changes) => applyThreadChanges(threads, changes),
+    notes.find(note)?.closedThreads ?? noClosedThreads,
+  );
 }
 
 /** Call this right after the session has accepted the edit, so that both are saved in one write. */
@@ -76,21 +78,12 @@ export function recordClosedThreads(notes: NotesState, session: NoteSession, edi
   const closed = removals
     .filter((removal) => !isRetraction(removal) && !isTakenBack(removal))
     .map((removal) => ({ ...describeThread(removal, before, bare), by: by.name, atMs }));
-  queueClosedThreads(notes, session, closed, atMs);
+  queueClosedThreads(session, closed, atMs);
 }
 
 /** Splits the threads into commands that are small enough for a slow network. The state machine rejoins the parts of a thread. */
-export function queueClosedThreads(
-  notes: Pick<NotesState, 'find'>,
-  session: NoteSession,
-  threads: readonly ClosedThread[],
-  atMs: number,
-): void {
-  const { closed: fitting, retracted: evicted } = sparingDiscussions(
-    localClosedThreads(notes, session.note, session),
-    threads,
-  );
-  queueRetractions(session, evicted, atMs);
+export function queueClosedThreads(session: NoteSession, threads: readonly ClosedThread[], atMs: number): void {
+  const fitting = applyThreadChanges(noClosedThreads, { closed: threads, retracted: [] });
   // Clone the threads, because their substrings would keep the whole note in memory.
   const parts = structuredClone(fitting).flatMap((thread) =>
     lengthOfThreads([thread]) <= maxCommandLength

@@ -8,7 +8,7 @@ type LinkName = Pick<TagLink, 'visit'>;
 type DecisionOrigin = 'here' | 'live' | 'catch-up';
 
 /** Rounds are 32-bit on the wire. */
-const lastRound = 2 ** 32 - 1;
+export const lastRound = 2 ** 32 - 1;
 /**
  * The maximum number of decisions per link. It exceeds the note limit because deleted notes keep theirs until the link
  * ends.

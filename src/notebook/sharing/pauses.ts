@@ -1,6 +1,6 @@
-import type { SharingDecision } from '../../network/types.ts';
+import type { SharingDecision, SharingPause } from '../../network/types.ts';
 import type { NoteId } from '../../notes/types.ts';
-import { Decisions } from './decisions.ts';
+import { Decisions, lastRound } from './decisions.ts';
 import type { GroupLink } from './group-links.ts';
 
 type LinkName = Pick<GroupLink, 'visit'>;
@@ -56,10 +56,16 @@ export class Pauses {
 
 export const startsPause = ({ round, isShared }: SharingDecision): boolean => round > lossRound && !isShared;
 
-/**
- * Converts a pause to or from its form on the wire: a decision whose link ID has every bit flipped. Release 0.9 ignores
- * decisions about links that it does not know.
- */
-export function withFlippedLink(decision: SharingDecision): SharingDecision {
-  return { ...decision, visit: decision.visit.replace(/./g, (digit) => (15 - parseInt(digit, 16)).toString(16)) };
+/** Describes a round for the other members. */
+export function pauseOf({ visit, note, round, isShared }: SharingDecision): SharingPause {
+  return { visit, note, hasLostMark: round >= lossRound, count: Math.max(0, round - lossRound), isResumed: isShared };
+}
+
+export function roundOf({ visit, note, hasLostMark, count, isResumed }: SharingPause): SharingDecision {
+  return {
+    visit,
+    note,
+    round: hasLostMark || count > 0 ? Math.min(lossRound + count, lastRound) : 0,
+    isShared: isResumed,
+  };
 }

@@ -11,7 +11,7 @@ import { SerialQueue } from '../../system/serial-queue.ts';
 import type { Decisions } from './decisions.ts';
 import type { GroupLinks, StoredReport, SavedReports } from './group-links.ts';
 import type { HeldNotes, SavedHolds } from './held-notes.ts';
-import { withFlippedLink, type Pauses } from './pauses.ts';
+import { pauseOf, roundOf, type Pauses } from './pauses.ts';
 
 export interface SavedSharing extends SavedReports {
   readonly decisions: readonly SharingDecision[];
@@ -34,13 +34,8 @@ export interface SharingExchangeOptions {
   readonly save: (saved: SavedSharing) => Promise<void>;
 }
 
-/** A set of decisions, and the conversion to and from their form on the wire. */
-interface Gossip {
-  readonly store: Decisions;
-  readonly convert: (decision: SharingDecision) => SharingDecision;
-}
-
 const saveIntervalMs = 500;
+const noNews: SharingUpdate = { decisions: [], pauses: [], isCatchUp: false };
 
 /**
  * Gossips reports, decisions and pauses between members, and persists them. They bypass the log, because they must work without
@@ -49,7 +44,6 @@ const saveIntervalMs = 500;
  */
 export class SharingExchange {
   readonly #options: SharingExchangeOptions;
-  readonly #gossip: readonly Gossip[];
   readonly #saving: Throttle;
   readonly #writes = new SerialQueue();
   #isUnsaved = false;
@@ -58,41 +52,34 @@ export class SharingExchange {
   constructor(options: SharingExchangeOptions) {
     const { clock, self, links, decisions, pauses, held } = options;
     this.#options = options;
-    this.#gossip = [
-      { store: decisions, convert: (decision) => decision },
-      { store: pauses.rounds, convert: withFlippedLink },
-    ];
     this.#saving = new Throttle(clock, saveIntervalMs, () => void this.save());
     links.reported.listen(({ report, isNewer }) => {
       if (isNewer) this.#changed();
       if (isNewer || report.member === self) this.#sendReport(report);
     });
     held.changed.listen(() => this.#changed());
-    for (const { store, convert } of this.#gossip)
+    for (const store of [decisions, pauses.rounds])
       store.made.listen(({ decisions: made, origin }) => {
         this.#changed();
         // Save immediately, so that a crash cannot leave a closed note's text on disk without the decision.
         if (made.some(({ isShared }) => !isShared) && !this.#isStopped) void this.save();
-        for (const news of inFrames(made.map(convert), origin === 'catch-up')) this.#broadcast(news, origin === 'here');
+        const isCatchUp = origin === 'catch-up';
+        const updates = store === decisions ? inFrames(made, [], isCatchUp) : inFrames([], made, isCatchUp);
+        for (const news of updates) this.#broadcast(news, origin === 'here');
       });
   }
 
   connected(peer: MemberId): void {
-    const { network, links } = this.#options;
-    const decisions = this.#gossip.flatMap(({ store, convert }) => store.all().map(convert));
-    const reports = links.reports().map((each) => ({ report: links.forSending(each), decisions: [], isCatchUp: true }));
-    for (const news of [...reports, ...inFrames(decisions, true)]) network.send(peer, this.#frameOf(news));
+    const { network, links, decisions, pauses } = this.#options;
+    const reports = links.reports().map((each) => ({ ...noNews, report: links.forSending(each), isCatchUp: true }));
+    for (const news of [...reports, ...inFrames(decisions.all(), pauses.rounds.all(), true)])
+      network.send(peer, this.#frameOf(news));
   }
 
-  received(from: MemberId, { report, decisions, isCatchUp }: SharingUpdate): void {
-    const { links } = this.#options;
-    if (report !== undefined) links.take(report, from, isCatchUp);
-    for (const { store, convert } of this.#gossip) {
-      const heard = decisions.map(convert);
-      const running = new Set([...new Set(heard.map(({ visit }) => visit))].filter((linkId) => links.knows(linkId)));
-      const known = heard.filter(({ visit }) => running.has(visit));
-      store.take(this.#withLateSharing(store, known, isCatchUp), isCatchUp ? 'catch-up' : 'live');
-    }
+  received(from: MemberId, { report, decisions, pauses, isCatchUp }: SharingUpdate): void {
+    if (report !== undefined) this.#options.links.take(report, from, isCatchUp);
+    this.#take(this.#options.decisions, decisions, isCatchUp);
+    this.#take(this.#options.pauses.rounds, pauses.map(roundOf), isCatchUp);
   }
 
   /** Resolves once all changes so far have been written, or the write has failed. */
@@ -101,7 +88,7 @@ export class SharingExchange {
     return this.#writes.run(async () => {
       if (!this.#isUnsaved) return;
       this.#isUnsaved = false;
-      for (const { store } of this.#gossip) store.keepOnly((linkId) => links.knows(linkId));
+      for (const store of [decisions, pauses.rounds]) store.keepOnly((linkId) => links.knows(linkId));
       await save({ ...links.toSave(), decisions: decisions.all(), pauses: pauses.rounds.all(), holds: held.toSave() });
     });
   }
@@ -112,6 +99,13 @@ export class SharingExchange {
     // The clock may have been corrected since the links' expiry times were saved.
     this.#isUnsaved ||= this.#options.links.all().length > 0;
     return this.save();
+  }
+
+  #take(store: Decisions, heard: readonly SharingDecision[], isCatchUp: boolean): void {
+    const { links } = this.#options;
+    const running = new Set([...new Set(heard.map(({ visit }) => visit))].filter((linkId) => links.knows(linkId)));
+    const known = heard.filter(({ visit }) => running.has(visit));
+    store.take(this.#withLateSharing(store, known, isCatchUp), isCatchUp ? 'catch-up' : 'live');
   }
 
   /**
@@ -142,7 +136,7 @@ export class SharingExchange {
 
   #sendReport(report: StoredReport): void {
     const { self, links } = this.#options;
-    this.#broadcast({ report: links.forSending(report), decisions: [], isCatchUp: false }, report.member === self);
+    this.#broadcast({ ...noNews, report: links.forSending(report) }, report.member === self);
   }
 
   /** In a large cluster, second-hand news is only forwarded to hosts. */
@@ -158,10 +152,15 @@ export class SharingExchange {
   }
 }
 
-function inFrames(decisions: readonly SharingDecision[], isCatchUp: boolean): SharingUpdate[] {
-  const size = sharingLimits.decisions;
-  return Array.from({ length: Math.ceil(decisions.length / size) }, (_, index) => ({
-    decisions: decisions.slice(index * size, (index + 1) * size),
+function inFrames(
+  decisions: readonly SharingDecision[],
+  pauseRounds: readonly SharingDecision[],
+  isCatchUp: boolean,
+): SharingUpdate[] {
+  const frames = Math.max(decisions.length / sharingLimits.decisions, pauseRounds.length / sharingLimits.pauses);
+  return Array.from({ length: Math.ceil(frames) }, (_, i) => ({
+    decisions: decisions.slice(i * sharingLimits.decisions, (i + 1) * sharingLimits.decisions),
+    pauses: pauseRounds.slice(i * sharingLimits.pauses, (i + 1) * sharingLimits.pauses).map(pauseOf),
     isCatchUp,
   }));
 }

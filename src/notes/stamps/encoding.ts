@@ -198,7 +198,7 @@ function decoded<Value>(
     const input = new StampReader(bytes, [], format as StampFormat);
     const value = read(bytes, input);
     const warnings =
-      format < 3 ? [] : input.list(warningLimits.warnings, () => ({ stamp: input.stamp(), ...readWarning(bytes) }));
+      format < 3 ? [] : input.list(warningLimits.joined, () => ({ stamp: input.stamp(), ...readWarning(bytes) }));
     const readFormerTitle = () => ({ stamp: input.stamp(), edit: input.edit(), text: readTitle(bytes) });
     const titles = format < 4 ? {} : { formerTitles: input.list(maxFormerTitles, readFormerTitle) };
     const readClosing = () => ({

@@ -16,7 +16,7 @@ export interface EditRef extends Author {
   readonly atMs: number;
 }
 
-/** Reserved for *mechanical* edits, which rename or remove a tag and don't count as anyone's writing. */
+/** Reserved for *mechanical* edits, which rename or remove a tag, or update a link, and don't count as anyone's writing. */
 export const mechanicalSequence = 0;
 
 export function isMechanical(edit: EditRef | null): boolean {

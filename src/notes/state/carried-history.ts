@@ -81,7 +81,7 @@ export function decodeHistory(data: Uint8Array): CarriedHistory | null {
       })),
       names: list(limits.rosterEntries, () => ({ member: bytes.text(), name: bytes.text() })),
       formerTitles: list(limits.titles, () => bytes.text()),
-      warnings: list(warningLimits.warnings, () => readWarning(bytes)),
+      warnings: list(warningLimits.joined, () => readWarning(bytes)),
     };
     bytes.end();
     return history.formerTitles.every(isValidTitle) ? history : null;

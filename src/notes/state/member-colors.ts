@@ -1,11 +1,12 @@
 import { Hasher } from '../encoding/hash128.ts';
 import type { Hash128 } from '../encoding/hash128.ts';
+import type { LevelRules } from '../feature-levels.ts';
 import { isValidId } from './valid-values.ts';
 import { limits } from '../types.ts';
 import type { NoEffectReason } from '../types.ts';
 
 /**
- * Assigns each current member a colour index. The assignment is derived from the log, so a person has the same colour
+ * Assigns each member a colour index. The assignment is derived from the log, so a person has the same colour
  * in every window.
  */
 export class MemberColors {
@@ -15,14 +16,17 @@ export class MemberColors {
     return this.#colors.get(member) ?? null;
   }
 
-  entries(): (readonly [member: string, color: number])[] {
-    return [...this.#colors];
+  get all(): ReadonlyMap<string, number> {
+    return this.#colors;
   }
 
-  /** Gives each new member the colour that the fewest members have. Other members keep their colour. */
-  configured(members: readonly string[]): void {
-    for (const member of this.#colors.keys()) if (!members.includes(member)) this.#colors.delete(member);
-    for (const member of members) if (!this.#colors.has(member)) this.#colors.set(member, this.#leastUsed());
+  /** Gives each new member a colour. The others keep theirs, even while a recovery has left them out. */
+  configured(members: readonly string[], { keepsFormerColors }: Pick<LevelRules, 'keepsFormerColors'>): void {
+    const current = new Set(members);
+    const former = [...this.#colors.keys()].filter((member) => !current.has(member));
+    for (const member of keepsFormerColors ? former.slice(0, -limits.rosterEntries) : former)
+      this.#colors.delete(member);
+    for (const member of members) if (!this.#colors.has(member)) this.#colors.set(member, this.#leastUsed(current));
   }
 
   /** Adds an entry from a snapshot. */
@@ -39,9 +43,11 @@ export class MemberColors {
     return hasher.finish();
   }
 
-  #leastUsed(): number {
+  /** Returns the colour that the fewest members have. Former members only break a tie. */
+  #leastUsed(current: ReadonlySet<string>): number {
     const uses = Array.from({ length: limits.colors }, () => 0);
-    for (const color of this.#colors.values()) uses[color] = (uses[color] ?? 0) + 1;
+    for (const [member, color] of this.#colors)
+      uses[color] = (uses[color] ?? 0) + (current.has(member) ? this.#colors.size : 1);
     return uses.indexOf(Math.min(...uses));
   }
 }

@@ -45,12 +45,19 @@ function head(block: ByteWriter, note: NoteCapture): Uint8Array {
     note.closedThreads.length > 0,
     note.restoredIndex > 0,
     note.pinnedIndex > 0,
+    note.revisions.isTruncated,
+    note.sparings.length > 0,
   ];
   block.number(flags.reduce((sum, isSet, bit) => sum + Number(isSet) * 2 ** bit, 0));
   writeChange(block, note);
   if (note.beforeRetag !== null) writeChange(block, note.beforeRetag);
   if (note.restoredIndex > 0) block.number(note.restoredIndex);
   if (note.pinnedIndex > 0) block.number(note.pinnedIndex);
+  if (note.sparings.length > 0) block.number(note.sparings.length);
+  for (const { epoch, erasedBy } of note.sparings) {
+    block.number(epoch);
+    block.text(erasedBy);
+  }
   block.number(note.text.length);
   block.number(version);
   block.number(weights.length);

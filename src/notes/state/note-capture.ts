@@ -2,7 +2,7 @@ import type { Text } from '@codemirror/state';
 import type { PackedEdits } from '../recent-edits/edit-window.ts';
 import type { Revisions } from '../revisions/revisions.ts';
 import type { MergeWarning } from '../text/merge-warnings.ts';
-import type { ClosedThread, EditorId, TitleRecord, NoteId } from '../types.ts';
+import type { ClosedThread, EditorId, TitleRecord, NoteId, Sparing } from '../types.ts';
 import type { NoteStamps } from './note-stamps.ts';
 
 /** The progress of one editor in one note. */
@@ -32,6 +32,8 @@ export interface LastChangeInfo {
   readonly changedAtMs: number;
 }
 
+export const noSparings: readonly Sparing[] = [];
+
 /** An immutable view of a note at one point in time. It shares its data with the note. */
 export interface NoteCapture extends LastChangeInfo {
   readonly id: NoteId;
@@ -46,6 +48,8 @@ export interface NoteCapture extends LastChangeInfo {
   readonly restoredIndex: number;
   /** From feature level 7 on: the log index of the last pin or unpin, or 0. These leave no stamp either. */
   readonly pinnedIndex: number;
+  /** Oldest first. Empty below feature level 9. */
+  readonly sparings: readonly Sparing[];
   /** Sorted by number. */
   readonly editors: ReadonlyMap<EditorId, EditorProgress>;
   readonly history: PackedEdits;

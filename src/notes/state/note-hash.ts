@@ -33,6 +33,8 @@ export function* hashOfNote(capture: NoteCapture, history: Hash128): Generator<v
     hasher.number(beforeRetag.changedIndex).text(beforeRetag.changedBy).number(beforeRetag.changedAtMs);
   if (capture.restoredIndex > 0 || capture.pinnedIndex > 0)
     hasher.number(capture.restoredIndex).number(capture.pinnedIndex);
+  if (capture.revisions.isTruncated) hasher.text('truncated');
+  for (const { epoch, erasedBy } of capture.sparings) hasher.number(epoch).text(erasedBy);
   // Hash lines, because the structure of CodeMirror's tree depends on earlier edits.
   hasher.number(text.lines);
   let unitsInStep = 0;

@@ -11,7 +11,7 @@ import { HistoryBudget } from './history-budget.ts';
 import type { LinksCommand } from './link-update.ts';
 import { Note, previewOf } from './note.ts';
 import type { NoteCapture } from './note-capture.ts';
-import { sanitizeTime } from './valid-values.ts';
+import { isValidId, sanitizeTime } from './valid-values.ts';
 import type {
   CreateCommand,
   DeleteCommand,
@@ -48,9 +48,11 @@ import type {
   NotesEvent,
   NoteSummary,
   NoteTitles,
+  SparedNote,
 } from '../types.ts';
 
 type EmptyBinCommand = Extract<Command, { type: 'empty-bin' }>;
+type SpareCommand = Extract<Command, { type: 'spare-note' }>;
 type EraseCommand = Extract<Command, { type: 'erase-notes' }>;
 
 /** All notes, the bin, and the tombstones of permanently deleted notes. */
@@ -61,6 +63,8 @@ export class NoteTable {
   readonly #historyBudget = new HistoryBudget();
   /** Permanently deleted notes. The oldest are dropped beyond the limit. */
   readonly #tombstones = new Map<NoteId, Tombstone>();
+  /** The notes that have `sparings`. */
+  readonly #spared = new Set<Note>();
   #purgedHash: Hash128 | null = null;
   #writer: Writer | null;
 
@@ -121,7 +125,7 @@ export class NoteTable {
   recordThreads(command: ThreadsCommand, context: ApplyContext, rules: LevelRules): ApplyResult {
     if (!rules.keepsClosedThreads || !isThreadChanges(command.threads)) return noEffect('bad-command');
     const note = this.#require(command.note);
-    const refusal = typeof note === 'string' ? note : note.recordThreads(command, context);
+    const refusal = typeof note === 'string' ? note : note.recordThreads(command, context, rules);
     return refusal === null ? applied({ type: 'threads-recorded', note: command.note }) : noEffect(refusal);
   }
 
@@ -131,7 +135,7 @@ export class NoteTable {
     const { revisions } = note;
     const result = note.edit(command, context, rules, this.#writer);
     if (result.type === 'refused') return noEffect(result.reason);
-    this.#countEdited(note, revisions);
+    this.#countEdited(note, revisions, rules);
     const { edit } = result;
     return {
       outcome: { type: 'edited', version: edit.version },
@@ -161,7 +165,7 @@ export class NoteTable {
     const { revisions, title } = note;
     const edit = note.merge(merge, context, rules);
     if (isNew) this.#notes.set(id, note);
-    this.#countEdited(note, revisions);
+    this.#countEdited(note, revisions, rules);
     const events: NotesEvent[] = isNew ? [{ type: 'note-created', note: id }] : [];
     const isWriting = merge.isWriting || !rules.knowsMechanicalEdits;
     if (merge.lastChange !== null && isWriting) events.push(...this.#comeBack(note, merge.lastChange));
@@ -173,13 +177,13 @@ export class NoteTable {
   }
 
   /** Leaves a deleted note in the bin. */
-  addHistory(id: NoteId, ...carried: Parameters<Note['addHistory']>): ApplyResult {
+  addHistory(id: NoteId, ...[history, sender, rules]: Parameters<Note['addHistory']>): ApplyResult {
     const note = this.#require(id);
     if (typeof note === 'string') return noEffect(note);
     const { revisions } = note;
-    const refusal = note.addHistory(...carried);
+    const refusal = note.addHistory(history, sender, rules);
     if (refusal !== null) return noEffect(refusal);
-    this.#revisionBudget.changed(note, revisions);
+    this.#revisionBudget.changed(note, revisions, rules);
     return applied({ type: 'history-added', note: id });
   }
 
@@ -192,7 +196,7 @@ export class NoteTable {
     const { revisions } = note;
     const result = note.updateLinks(command, context, rules, this.#writer);
     if (result.type === 'refused') return noEffect(result.reason);
-    this.#countEdited(note, revisions);
+    this.#countEdited(note, revisions, rules);
     const { edit } = result;
     return {
       outcome: { type: 'edited', version: edit.version },
@@ -206,7 +210,7 @@ export class NoteTable {
     const { revisions } = note;
     const refusal = note.beginRevision(command, context, rules);
     if (refusal !== null) return noEffect(refusal);
-    this.#revisionBudget.changed(note, revisions);
+    this.#revisionBudget.changed(note, revisions, rules);
     return applied();
   }
 
@@ -262,6 +266,20 @@ export class NoteTable {
       events.push({ type: 'note-purged', note: id });
     }
     return applied(...events);
+  }
+
+  spare({ note: id, epoch, erasedBy }: SpareCommand, rules: LevelRules): ApplyResult {
+    if (!rules.recordsSparings || !Number.isSafeInteger(epoch) || epoch < 0) return noEffect('bad-command');
+    if (erasedBy !== '' && !isValidId(erasedBy)) return noEffect('bad-id');
+    const note = this.find(id);
+    if (note === undefined) return noEffect(this.isPurged(id) ? 'note-deleted' : 'unknown-note');
+    note.spare({ epoch, erasedBy });
+    this.#spared.add(note);
+    return applied();
+  }
+
+  sparedNotes(): SparedNote[] {
+    return [...this.#spared].flatMap(({ id, sparings }) => sparings.map((sparing) => ({ note: id, ...sparing })));
   }
 
   /** See `NotesState.discard`. */
@@ -412,13 +430,14 @@ export class NoteTable {
     if (this.#writer !== null) yield new Hasher().text(this.#writer).finish();
   }
 
-  #countEdited(note: Note, before: Revisions): void {
-    this.#revisionBudget.changed(note, before);
+  #countEdited(note: Note, before: Revisions, rules: LevelRules): void {
+    this.#revisionBudget.changed(note, before, rules);
     this.#historyBudget.count(note);
     this.#historyBudget.enforce();
   }
 
   #countRestored(note: Note): NoEffectReason | null {
+    if (note.sparings.length > 0) this.#spared.add(note);
     this.#historyBudget.count(note);
     this.#revisionBudget.add(note);
     return this.#revisionBudget.isExceeded ? 'too-large' : null;
@@ -452,6 +471,7 @@ export class NoteTable {
   #purge(note: Note, tombstone: Tombstone): void {
     this.#notes.delete(note.id);
     this.#bin.remove(note.id);
+    this.#spared.delete(note);
     this.#historyBudget.remove(note);
     this.#revisionBudget.remove(note);
     this.#setTombstone(note.id, tombstone);

@@ -26,6 +26,7 @@ export function isAllowedForObservers(command: Command, { member }: ApplyContext
     case 'introduce-member':
       return command.member === member;
     case 'erase-notes':
+    case 'spare-note':
     case 'raise-feature-level':
     case 'name-cluster':
     case 'create-invite':

@@ -10,12 +10,13 @@
  *                in format 2: writer of the log, staged merges
  *     then for each note
  *       head     = id, title, flags, last change, if the flags say so: the change before the retag and the log indexes of the last restore and pin,
+ *                  if the flags say so: sparings, (epoch, eraser)*,
  *                  text units, version, edits,
  *                  in format 2: former titles, (former title, log index)*, log index of the title,
  *                  (editor, sequence, last accepted sequence, version, atMs, if the flags say so: other edit)*
  *       other edit = 0, or sequence and atMs
  *       flags    = the sum of 1 (pinned), in format 2: 2 (dated), in format 4: 4 (warnings) and 8 (retagged last), in format 6: 16 (other edits) and 32 (threads),
- *                  in format 7: 64 (restored) and 128 (pinned or unpinned)
+ *                  in format 7: 64 (restored) and 128 (pinned or unpinned), in format 9: 256 (has lost revisions) and 512 (spared)
  *       change   = changedIndex, changedBy, changedAtMs
  *       text*    = up to `textBlockLength` UTF-16 code units of the text, as UTF-8 to the end of the block
  *       edits*   = record* (edit-record.ts): the latest edits of the note, oldest first
@@ -28,9 +29,9 @@
  *       tombstone = writers, (writer, step)*, edits, (editor, sequence, atMs)*, in format 8: erasure?
  *       erasure   = member, atMs, authors, author*
  *     for each register: name, value to the end of the block
- *     for each member:   id, name, feature level, in format 4: former names, former name*; then address*
+ *     for each member:   id, name, feature level, in format 9: label or an empty text, in format 4: former names, former name*; then address*
  *     for each invite:   id, public key, inviter, duration, state, member, and in format 6 a 1 for an automatic revocation
- *     colours  = (member, colour)*
+ *     colours  = (member, colour)*, in format 9 also of former members
  *     for each staged merge: member, note, hash of the delta, parts, log index*; then a block for each log index
  *
  * The feature level decides the format version (feature-levels.ts). In format 2, `past` may be larger, and has two more kinds of

@@ -13,9 +13,9 @@ import { InviteTable, inviteKeyBytes } from './invite-table.ts';
 import type { InviteState } from './invite-table.ts';
 import { MemberColors } from './member-colors.ts';
 import { isValidId } from './valid-values.ts';
-import type { EditorProgress, LastChangeInfo, NoteCapture } from './note-capture.ts';
+import { noSparings, type EditorProgress, type LastChangeInfo, type NoteCapture } from './note-capture.ts';
 import { isLogWriter, isVouchingLog, isWriter } from '../stamps/version-vector.ts';
-import { parseWarnings } from './note-warnings.ts';
+import { maxWarningBytes, parseWarnings } from './note-warnings.ts';
 import { packedStamps, type SnapshotOrigin } from './note-stamps.ts';
 import { parseStaged, StagedMerges } from './staged-merges.ts';
 import { NoteTable } from './note-table.ts';
@@ -34,11 +34,11 @@ import { NotesState } from './state-machine.ts';
 import { blankTombstone, readTombstone } from './tombstone.ts';
 import { isValidTitle } from '../text/names.ts';
 import { limits } from '../types.ts';
-import type { EditorId, TitleRecord, NoEffectReason, NoteId } from '../types.ts';
+import type { EditorId, TitleRecord, NoEffectReason, NoteId, Sparing } from '../types.ts';
 
 const newestRules = rulesOf(supportedFeatureLevel);
-/** The largest blocks contain edits or revisions. */
-const maxBlockBytes = Math.max(historyBlockBytes + maxRecordBytes + 8, newestRules.noteRevisionBytes);
+/** The largest blocks contain edits, revisions or merge warnings. */
+const maxBlockBytes = Math.max(historyBlockBytes + maxRecordBytes + 8, newestRules.noteRevisionBytes, maxWarningBytes);
 /** An upper bound on a note's encoded stamps. In the worst case, every line has a different writer and editor. */
 const maxStampBytes = 512 * limits.noteLength;
 const headerLength = magic.length + 1;
@@ -177,12 +177,13 @@ function* parseState(format: number, origin: SnapshotOrigin): BlockParser<NotesS
     if (roster.entry(member) !== undefined) throw damagedSnapshotError('a member exists twice');
     const name = reader.text();
     const level = reader.number();
-    const formerCount = rulesOf(featureLevel).keepsFormerNames ? reader.number(limits.formerNames) : 0;
+    const label = rules.labelsLaptops ? reader.text() : '';
+    const formerCount = rules.keepsFormerNames ? reader.number(limits.formerNames) : 0;
     const formerNames = Array.from({ length: formerCount }, () => reader.text());
     const addresses: string[] = [];
     while (!reader.atEnd && addresses.length <= limits.addresses) addresses.push(reader.text());
     reader.end();
-    accept(roster.restore({ member, name, addresses, featureLevel: level, formerNames }));
+    accept(roster.restore({ member, name, label, addresses, featureLevel: level, formerNames }));
   }
   const invites = new InviteTable();
   for (let i = 0; i < inviteCount; i += 1) {
@@ -254,6 +255,7 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
     throw damagedSnapshotError('a note lacks the restore that its flags announce');
   const pinnedIndex = hasFlag(128) ? head.number() : 0;
   if (hasFlag(128) && pinnedIndex === 0) throw damagedSnapshotError('a note lacks the pin that its flags announce');
+  const sparings = hasFlag(512) ? readSparings(head) : noSparings;
   const units = head.number(limits.noteLength);
   const version = head.number();
   const edits = head.number(Math.min(limits.historyLength, version));
@@ -263,9 +265,9 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
   const text = yield* parseText(units);
   const history = new HistoryReader(edits, version, [...editors.values()], rules.hasStamps);
   while (!history.complete) history.read(yield);
-  const revisions = Revisions.decode(yield, text.length, rules);
+  const revisions = Revisions.decode(yield, text.length, rules, hasFlag(256));
   const stamps = rules.hasStamps ? packedStamps(yield* parseStamps(), text, editors, origin) : null;
-  const warnings = hasFlag(4) ? parseWarnings(yield, text) : [];
+  const warnings = hasFlag(4) ? parseWarnings(yield, text, rules) : [];
   const closedThreads = hasFlag(32) ? decodeClosedThreads(yield) : noClosedThreads;
   return {
     id,
@@ -277,6 +279,7 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
     beforeRetag,
     restoredIndex,
     pinnedIndex,
+    sparings,
     editors,
     history: history.finish(text.length),
     revisions,
@@ -287,7 +290,8 @@ function* parseNote(rules: LevelRules, origin: SnapshotOrigin): BlockParser<Note
   };
 }
 
-function allNoteFlags({ recordsPins, keepsTombstones, storesWarnings }: LevelRules): number {
+function allNoteFlags({ recordsSparings, recordsPins, keepsTombstones, storesWarnings }: LevelRules): number {
+  if (recordsSparings) return 1023;
   if (recordsPins) return 255;
   if (keepsTombstones) return 63;
   return storesWarnings ? 15 : 3;
@@ -297,6 +301,14 @@ function readChange(reader: ByteReader): LastChangeInfo {
   const change = { changedIndex: reader.number(), changedBy: reader.text(), changedAtMs: reader.number() };
   if (!isValidId(change.changedBy)) throw damagedSnapshotError('the author of a change has no valid ID');
   return change;
+}
+
+function readSparings(reader: ByteReader): Sparing[] {
+  const length = reader.number(limits.sparings);
+  const sparings = Array.from({ length }, () => ({ epoch: reader.number(), erasedBy: reader.text() }));
+  if (length === 0 || !sparings.every(({ erasedBy }) => erasedBy === '' || isValidId(erasedBy)))
+    throw damagedSnapshotError('the record of a spared note is invalid');
+  return sparings;
 }
 
 function readTitles(reader: ByteReader, present: string): TitleRecord[] {

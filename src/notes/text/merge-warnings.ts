@@ -18,7 +18,7 @@ export interface MergeWarning {
   /** The flagged text, including any later edits. */
   readonly text: string;
   readonly sides: readonly [MergeWarningSide, MergeWarningSide];
-  /** Whether any of the texts was truncated, in which case neither side can be chosen as a replacement. */
+  /** True if a text was truncated, or several warnings were joined. Then neither side can be chosen as a replacement. */
   readonly isCut: boolean;
 }
 
@@ -32,11 +32,14 @@ export interface MergeWarningSide {
   readonly text: string | null;
 }
 
-/**
- * Limits on the number of warnings per note and the length of each of their texts. The total is smaller than the
- * longest note.
- */
-export const warningLimits = { warnings: 100, textLength: 2_000 } as const;
+export const warningLimits = {
+  /** Beyond this number in a note, neighbouring warnings are joined (fit-warnings.ts). */
+  warnings: 100,
+  /** The hard limit, which is enough to cover the longest note. */
+  joined: 1_000,
+  /** The length of each of a warning's texts. */
+  textLength: 2_000,
+} as const;
 
 const sentenceEnd = /[.!?。！？] ?$/;
 
@@ -77,19 +80,30 @@ export function fitsText({ from, text }: MergeWarning, note: Text): boolean {
 
 /**
  * Combines both lists, oldest first. A newer warning replaces an older one about the same people and range, whose merge
- * happened while they were still typing. Beyond the limit, hidden warnings are dropped first, then the oldest.
+ * happened while they were still typing. A joined warning stands for other ranges too, so only a wider one replaces it.
  */
-export function joinWarnings<Each extends MergeWarning>(
-  older: readonly Each[],
-  newer: readonly Each[],
-): readonly Each[] {
-  const all = [...older, ...newer].filter(
-    (warning, i, list) =>
-      !list.some((later, j) => j > i && (later.id === warning.id || isAboutSameChanges(warning, later))),
+export function combineWarnings<Each extends MergeWarning>(older: readonly Each[], newer: readonly Each[]): Each[] {
+  return withoutReplaced(
+    [...older, ...newer],
+    (warning, later) => isAboutSameChanges(warning, later) && (!warning.isCut || encloses(later, warning)),
   );
+}
+
+/** Only for replaying logs below feature level 9. Beyond the limit, hidden warnings are dropped first, then the oldest. */
+export function newestWarnings(older: readonly MergeWarning[], newer: readonly MergeWarning[]): MergeWarning[] {
+  const all = withoutReplaced([...older, ...newer], isAboutSameChanges);
   const byWorth = [...all.filter(({ from }) => from === null), ...all.filter(({ from }) => from !== null)];
   const kept = new Set(byWorth.slice(-warningLimits.warnings));
   return all.filter((warning) => kept.has(warning));
+}
+
+function withoutReplaced<Each extends MergeWarning>(
+  warnings: readonly Each[],
+  isReplaced: (warning: Each, later: Each) => boolean,
+): Each[] {
+  return warnings.filter(
+    (warning, i) => !warnings.some((later, j) => j > i && (later.id === warning.id || isReplaced(warning, later))),
+  );
 }
 
 /** Truncates any text that exceeds the limit. */
@@ -137,10 +151,18 @@ function startIn(insertions: readonly Insertion[], text: string): number | null 
 function isAboutSameChanges(a: MergeWarning, b: MergeWarning): boolean {
   if (a.from === null || b.from === null) return false;
   if (a.from + a.text.length <= b.from || b.from + b.text.length <= a.from) return false;
-  const authorsOf = ({ sides }: MergeWarning): string =>
-    sides
-      .map(({ editor }) => editor ?? '')
-      .sort()
-      .join(' ');
   return authorsOf(a) === authorsOf(b);
+}
+
+function encloses(outer: MergeWarning, inner: MergeWarning): boolean {
+  if (outer.from === null || inner.from === null) return false;
+  return outer.from <= inner.from && inner.from + inner.text.length <= outer.from + outer.text.length;
+}
+
+/** Returns a key that is the same for all warnings about the same two people. */
+export function authorsOf({ sides }: MergeWarning): string {
+  return sides
+    .map(({ editor }) => editor ?? '')
+    .sort()
+    .join(' ');
 }

@@ -146,6 +146,7 @@ export class LogReplay {
       case 'delete-note':
       case 'restore-note':
       case 'erase-notes':
+      case 'spare-note':
       case 'empty-bin':
       case 'set-register':
       case 'introduce-member':

@@ -31,10 +31,12 @@ export class MemberRecord {
     { memberFilePath, files }: Pick<DataDirectory, 'memberFilePath' | 'files'>,
     nameIfNew: string,
     restoreDetector: RestoreDetector | null = null,
+    labelIfMissing?: string,
   ): Promise<MemberRecord> {
     const file = await startSession(memberFilePath, fitName(nameIfNew, fallbackName), files, (found) => ({
       ...(restoreDetector?.correct(found) ?? found),
       name: isValidName(found.name) ? found.name : fitName(found.name, fallbackName),
+      ...(labelIfMissing !== undefined && { label: found.label ?? fitName(labelIfMissing, fallbackName) }),
     }));
     await restoreDetector?.save(file);
     return new MemberRecord(memberFilePath, files, restoreDetector, file);

@@ -39,12 +39,17 @@ export function levelOf(payload: Uint8Array): number {
   }
 }
 
-/** Throws DecodeError unless the bytes are a command of this release, or of `featureLevel` or below. */
+/** Whether a command that carries this level migrates the notes to it. Earlier releases used `raise-feature-level`. */
+export function isMigratingLevel(level: number): boolean {
+  return level >= 8 && level <= supportedFeatureLevel;
+}
+
+/** Throws DecodeError unless the bytes are a command that migrates the notes, or one of `featureLevel` or below. */
 export function decodeCommand(bytes: Uint8Array, featureLevel = supportedFeatureLevel): LogCommand {
   return guardDecode('command', () => {
     const envelope = raftpad.CommandEnvelope.decode(bytes);
     const needed = wholeNumber(envelope.featureLevel, 'command.featureLevel');
-    const isKnown = needed === supportedFeatureLevel || (needed > 0 && needed <= featureLevel);
+    const isKnown = isMigratingLevel(needed) || (needed > 0 && needed <= featureLevel);
     if (!isKnown) throw new DecodeError(`command needs feature level ${needed}`);
     return commandFromWire(raftpad.Command.decode(required(envelope.body, 'command.body'), { limits: countLimits }));
   });
@@ -108,6 +113,8 @@ function commandToWire(command: LogCommand): raftpad.Command {
       const optional = { ...(upTo !== undefined && { upTo }), ...(tombstone && { tombstone }) };
       return { eraseNotes: { notes: [...notes], ...optional, ...timeToWire(command) } };
     }
+    case 'spare-note':
+      return { spareNote: { note: command.note, epoch: command.epoch, erasedBy: command.erasedBy } };
     case 'empty-bin':
       return { emptyBin: { upTo: command.upTo, ...onlyMark(command) } };
     case 'edit-note': {
@@ -136,8 +143,16 @@ function commandToWire(command: LogCommand): raftpad.Command {
       return { compareAndSetRegister: expected === null ? { name, value } : { name, expected, value } };
     }
     case 'introduce-member': {
-      const { member, name, addresses, featureLevel } = command;
-      return { introduceMember: { member, name, addresses: [...addresses], featureLevel } };
+      const { member, name, label, addresses, featureLevel } = command;
+      return {
+        introduceMember: {
+          member,
+          name,
+          ...(label !== undefined && { label }),
+          addresses: [...addresses],
+          featureLevel,
+        },
+      };
     }
     case 'raise-feature-level':
       return { raiseFeatureLevel: { level: command.level } };
@@ -229,6 +244,15 @@ function commandFromWire(wire: raftpad.Command): LogCommand {
       ...visitorMark(wire.beginRevision),
     };
   if (wire.eraseNotes) return erasureFromWire(wire.eraseNotes);
+  if (wire.spareNote) {
+    const { note, epoch, erasedBy } = wire.spareNote;
+    return {
+      type: 'spare-note',
+      note: text(note, shortText, 'spare.note'),
+      epoch: wholeNumber(epoch, 'spare.epoch'),
+      erasedBy: text(erasedBy, shortText, 'spare.erasedBy'),
+    };
+  }
   if (wire.emptyBin)
     return { type: 'empty-bin', upTo: wholeNumber(wire.emptyBin.upTo, 'upTo'), ...onlyMark(wire.emptyBin) };
   if (wire.setRegister) {
@@ -249,11 +273,12 @@ function commandFromWire(wire: raftpad.Command): LogCommand {
     };
   }
   if (wire.introduceMember) {
-    const { member, name, addresses, featureLevel } = wire.introduceMember;
+    const { member, name, label, addresses, featureLevel } = wire.introduceMember;
     return {
       type: 'introduce-member',
       member: text(member, shortText, 'member'),
       name: text(name, shortText, 'member.name'),
+      ...(label !== undefined && { label: text(label, shortText, 'member.label') }),
       addresses: addresses.map((address) => text(address, shortText, 'member.addresses')),
       featureLevel: wholeNumber(featureLevel, 'member.featureLevel'),
     };

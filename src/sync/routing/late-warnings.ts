@@ -1,13 +1,13 @@
 import { ChangeSet } from '@codemirror/state';
 import type { Review } from '../../merge/warnings/review.ts';
-import { transferWarnings } from '../../notes/stamps/draft-warnings.ts';
+import { combineDraftWarnings, transferWarnings } from '../../notes/stamps/draft-warnings.ts';
 import type { LateEdits } from '../session/late-edits.ts';
 import { vectorAfter, type Stamp } from '../../notes/stamps/version-vector.ts';
 import { maxFindingsPerKind, type VersionWithFindings } from '../../notes/stamps/findings.ts';
 import type { StampedNote } from '../../notes/stamps/stamped-note.ts';
 import { mergeCommands } from '../../notes/state/merge-commands.ts';
 import type { MergeCommand } from '../../notes/state/staged-merges.ts';
-import { joinWarnings, locateWarnings } from '../../notes/text/merge-warnings.ts';
+import { locateWarnings } from '../../notes/text/merge-warnings.ts';
 import type { NoteId } from '../../notes/types.ts';
 import type { DraftExchange } from './draft-exchange.ts';
 import type { DraftManager } from './draft-manager.ts';
@@ -162,9 +162,11 @@ export class LateWarnings {
 /** Adds the warnings about `reviewed` to that version or a later one, as the step `stamp`. */
 function withWarnings(present: StampedNote, reviewed: StampedNote, review: Review, stamp: Stamp): VersionWithFindings {
   const stamped = review.warnings.map((warning) => ({ ...warning, stamp }));
-  const warnings = joinWarnings(
+  const warnings = combineDraftWarnings(
     present.warnings,
     present === reviewed ? stamped : transferWarnings(stamped, reviewed, present),
+    present.text,
+    stamp,
   );
   return {
     note: { ...present, vector: vectorAfter(present.vector, stamp), warnings },

@@ -58,3 +58,24 @@ it('the oldest closed threads are dropped when their count or total length excee
   const long = many.slice(0, 3).map((each) => ({ ...each, comments: ['x'.repeat(0.4 * limits.closedThreadsLength)] }));
   expect(closeAll(long).map(({ id }) => id)).toEqual(['1', '2']);
 });
+
+it.each([
+  [9, ['discussion', 'rejected', 'answered', '1']],
+  [8, ['answered', '0', '1', '2']],
+])('at feature level %i, a full note keeps %j first', (level, expected) => {
+  const suggestion = '{>>"nine" → "ten"<<}';
+  const accepted = (id: string): ClosedThread => ({ ...thread, id, outcome: 'accepted', comments: [suggestion] });
+  const older: ClosedThread[] = [
+    { ...thread, id: 'discussion' },
+    { ...accepted('rejected'), outcome: 'rejected' },
+    { ...accepted('answered'), comments: [suggestion, '{>>Why?<<}'] },
+  ];
+  const corrections = Array.from({ length: limits.closedThreads - (level === 9 ? 2 : 1) }, (_, i) =>
+    accepted(String(i)),
+  );
+  const machine = machineWithNote('Plan', level);
+  for (const [i, closed] of [older, corrections].entries())
+    machine.run({ type: 'record-threads', note, sequence: i + 1, threads: { closed, retracted: [] } });
+  const ids = machine.find(note)!.closedThreads.map(({ id }) => id);
+  expect([ids.length, ids.slice(0, 4)]).toEqual([limits.closedThreads, expected]);
+});

@@ -1,6 +1,13 @@
 import { ChangeSet, Text } from '@codemirror/state';
 import { describe, expect, it } from 'vitest';
-import { warningLimits, mapWarnings, joinWarnings, type MergeWarning } from '../../../src/notes/text/merge-warnings.ts';
+import { fitWarnings } from '../../../src/notes/text/fit-warnings.ts';
+import {
+  combineWarnings,
+  fitsText,
+  warningLimits,
+  mapWarnings,
+  type MergeWarning,
+} from '../../../src/notes/text/merge-warnings.ts';
 import { takeSide } from '../../../src/text/take-side.ts';
 
 const sideOf = (editor: string) => ({ editor, atMs: 0, text: '' });
@@ -53,15 +60,38 @@ describe("a merge warning's range", () => {
 });
 
 describe("a note's merge warnings", () => {
-  it('stay within the limit, dropping hidden ones before the oldest', () => {
-    const many = Array.from({ length: warningLimits.warnings }, (_, i) => warningAt(i === 5 ? null : 2 * i, 'ab', i));
-    const joined = joinWarnings(many, [warningAt(900, 'ab', 900), warningAt(902, 'ab', 902)]);
-    expect(joined).toHaveLength(warningLimits.warnings);
-    expect(joined.slice(0, 5).map(({ id }) => id)).toEqual([1, 2, 3, 4, 6]);
+  it('lose hidden ones before any are joined', () => {
+    const many = Array.from({ length: warningLimits.warnings + 1 }, (_, i) =>
+      warningAt(i === 5 ? null : 2 * i, 'ab', i),
+    );
+    expect(fitWarnings(many, textOf('ab'.repeat(many.length)))).toEqual(many.toSpliced(5, 1));
+  });
+
+  it.each([
+    ['close together', 150, 40, 30, 100],
+    ['too far apart to join', 400, 2_400, 30, 400],
+    ['all over the longest note', 24_000, 41, 30, 1_000],
+    ['long and overlapping', 3_000, 300, 1_900, 1_000],
+  ])('still cover all flagged text if they are %s', (_case, count, step, length, most) => {
+    const text = textOf('x'.repeat(count * step + length));
+    const many = Array.from({ length: count }, (_, i) =>
+      warningAt(i * step, 'x'.repeat(length), i, i % 7 === 0 ? 'Chen' : 'Bo'),
+    );
+    const fitted = fitWarnings(many, text);
+    const isMarked = new Uint8Array(text.length);
+    for (const { from, text: flagged } of fitted) isMarked.fill(1, from!, from! + flagged.length);
+    expect(many.filter(({ from }) => isMarked.subarray(from!, from! + length).includes(0))).toEqual([]);
+    expect(fitted.length).toBeLessThanOrEqual(most);
+    expect(fitted.every((each) => fitsText(each, text) && each.text.length <= warningLimits.textLength)).toBe(true);
+  });
+
+  it('keep a joined one when a newer warning covers only a part of it', () => {
+    const joined = { ...warningAt(0, 'abcdef', 1), isCut: true };
+    expect(combineWarnings([joined], [warningAt(1, 'bc', 2)]).map(({ id }) => id)).toEqual([1, 2]);
   });
 
   it('are replaced by a newer warning in the same place only if it involves the same people', () => {
-    const joined = joinWarnings([warningAt(0, 'abc', 1), warningAt(0, 'abc', 2, 'Chen')], [warningAt(1, 'bc', 3)]);
+    const joined = combineWarnings([warningAt(0, 'abc', 1), warningAt(0, 'abc', 2, 'Chen')], [warningAt(1, 'bc', 3)]);
     expect(joined.map(({ id }) => id)).toEqual([2, 3]);
   });
 });

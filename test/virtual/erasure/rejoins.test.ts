@@ -4,7 +4,6 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { Notice } from '../../../src/api/contract.ts';
-import { AdmissionRecord } from '../../../src/membership/joining/admission-record.ts';
 import { foldersWith } from '../support/decoded-files.ts';
 import type { Laptop } from '../support/laptop.ts';
 import { binOn, mergeBasesOn, notesOn, SplitGroup, textsOn } from '../rejoin/split-group.ts';
@@ -114,21 +113,9 @@ describe('When Ana continues alone, and Chen’s side writes in the note that sh
   });
 });
 
-/** Does what a laptop on release 0.9 does when it rewrites the admissions. */
-function dropSparedNotes(group: SplitGroup, { member }: Laptop): Promise<void> {
-  const { notes, consensus } = member.lifecycle.requireCluster().parts;
-  const dropped = new AdmissionRecord(notes, consensus).change((record) => ({ ...record, sparedNotes: [] }));
-  return group.office.time.finish(dropped);
-}
-
-it.each([
-  ['in the bin', 'kept'],
-  ['restored', 'kept'],
-  ['in the bin', 'dropped'],
-  ['restored', 'dropped'],
-])(
-  'a laptop that missed the erasure adds no erased text to a spared note that is %s, and whose record was %s',
-  async (state, record) => {
+it.each(['in the bin', 'restored'])(
+  'a laptop that missed the erasure adds no erased text to a spared note that is %s',
+  async (state) => {
     const group = await SplitGroup.open({ laptops: 5 });
     const [ana, bo, chen] = group.laptops;
     const note = await group.office.createNote('Router\n\nPrinter\n');
@@ -142,7 +129,6 @@ it.each([
     await group.purge(bo, note);
     await group.arrange('BC');
     await group.rejoin(bo);
-    if (record === 'dropped') await dropSparedNotes(group, chen);
     if (state === 'restored') await group.call(chen, 'bin.restore', { note });
     await group.arrange('ABC');
     await group.rejoin(ana);
@@ -201,16 +187,16 @@ it.each(['in the bin', 'restored'])(
 );
 
 describe('When Ana misses Bo’s erasure, edits offline and rejoins after him, her version stays private', () => {
-  it.each(['in the bin', 'restored'])('without a record of the spared note, which is %s', async (state) => {
+  it.each(['in the bin', 'restored'])('after a restart, if the spared note is %s', async (state) => {
     const { group, bo, chen, note, expectPrivate } = await missedErasure();
     await group.arrange('BC');
     await group.rejoin(bo);
-    await dropSparedNotes(group, chen);
+    await group.restart(chen);
     if (state === 'restored') await group.call(chen, 'bin.restore', { note });
     expect(await expectPrivate()).toMatchObject({ excerpt: '' });
   });
 
-  it('without a record of the spared note, which an offline edit has taken out of the bin', async () => {
+  it('if an offline edit has taken the spared note out of the bin', async () => {
     const { group, bo, chen, note, expectPrivate } = await missedErasure();
     const newcomer = await group.addLaptop();
     await group.arrange('CF');
@@ -219,7 +205,6 @@ describe('When Ana misses Bo’s erasure, edits offline and rejoins after him, h
     await group.office.time.finish(newcomer.quit());
     await group.arrange('BC');
     await group.rejoin(bo);
-    await dropSparedNotes(group, chen);
     await group.office.time.finish(newcomer.start());
     await group.replace(newcomer, note, 'Scanner', 'Copier');
     await group.arrange('BCF');

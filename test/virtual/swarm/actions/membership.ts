@@ -57,6 +57,7 @@ export const administration = {
     const setting = turn.random.pick(['keep', 'shrink', 'name'] as const);
     if (setting === 'name' && hasTakenName(turn.laptop)) throw new Skip();
     turn.say(setting);
+    if (setting === 'name') await turn.call('setLabel', { label: `Desk ${turn.step.id}` });
     if (setting === 'name') await turn.call('setName', { name: `${turn.laptop.name}${turn.step.id}` });
     else await turn.call('setVotes', { votes: setting });
   },
