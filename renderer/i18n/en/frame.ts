@@ -16,12 +16,10 @@ export const frameEn = {
 
   /** The sidebar, the note's header, the bin and toasts. */
   window: {
-    /** `saysLaptops` is for a group in which the count could be mistaken for the number of people. */
-    here: (reachable: number, members: number, saysLaptops: boolean): string => {
-      const here = saysLaptops ? 'laptops here' : 'here';
-      if (members === 1) return 'Only you';
-      if (reachable < members) return `${reachable} of ${members} ${here}`;
-      return members === 2 ? `Both ${here}` : `All ${members} ${here}`;
+    here: (here: number, people: number): string => {
+      if (people === 1) return 'Only you';
+      if (here < people) return `${here} of ${people} here`;
+      return people === 2 ? 'Both here' : `All ${people} here`;
     },
     leads: (name: string | null, term: number): string =>
       name === null ? `No leader, term ${term}` : `${name} leads, term ${term}`,

@@ -17,7 +17,8 @@ export const warningsEn = {
   label: 'This footnote or link was defined on two laptops, but only one definition is used.',
   property: 'This line was a property, but ended up outside the properties block.',
   tag: 'This line lost a tag because someone removed that tag from the note.',
-  isCut: 'These versions are too long to show here. See the history for the full text.',
+  isCut:
+    'This passage is too long, or has too many changes, to choose a version here. Check it in the note, or see the history.',
   laterEdits: 'These versions include edits made since the merge.',
   unknown: 'Someone',
   withoutLine: 'Did not have this text',

@@ -235,8 +235,10 @@ export const networkEn = {
       }
     },
     proving: (address: string): string => `Checking which laptop has ${address}…`,
-    proved: (fingerprint: string, ms: number): string => `Its fingerprint is ${fingerprint} (${milliseconds(ms)})`,
-    otherPeer: (fingerprint: string, address: string): string => `Another laptop has ${address} now: ${fingerprint}`,
+    proved: (fingerprint: string | null, ms: number): string =>
+      `${fingerprint === null ? 'It proved its identity' : `Its fingerprint is ${fingerprint}`} (${milliseconds(ms)})`,
+    otherPeer: (fingerprint: string | null, address: string): string =>
+      `Another laptop has ${address} now${fingerprint === null ? '' : `: ${fingerprint}`}`,
     notRaftpad: (address: string): string => `Another program is listening at ${address}`,
     greeting: 'Waiting for Raftpad to respond…',
     answered: (name: string, ms: number): string => `${name} answered in ${milliseconds(ms)}`,

@@ -2,10 +2,11 @@ import { count } from './grammar.ts';
 
 /** One person with several laptops. */
 export const ownLaptopsEn = {
-  question: (name: string, fingerprint: string): string =>
-    `Another laptop is called ${name} (${fingerprint}). Is it yours?`,
-  formerQuestion: (name: string, fingerprint: string): string =>
-    `An earlier laptop was called ${name} (${fingerprint}). Was it yours?`,
+  question: (laptop: string): string => `Another laptop has your name: ${laptop}. Is it yours?`,
+  formerQuestion: (laptop: string): string => `An earlier laptop had your name: ${laptop}. Was it yours?`,
+  unknown: 'Another laptop',
+  label: 'Laptop label',
+  labelHint: (example: string): string => `Shown only if several laptops have your name: ${example}`,
   effect: 'If so, what was written on it counts as yours.',
   yes: 'Yes',
   no: 'No',

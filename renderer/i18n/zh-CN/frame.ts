@@ -16,9 +16,9 @@ export const frameZhCN: typeof frameEn = {
   },
 
   window: {
-    here: (reachable, members) => {
-      if (members === 1) return '只有你';
-      return reachable === members ? `${members} 台均在线` : `${reachable}/${members} 台在线`;
+    here: (here, people) => {
+      if (people === 1) return '只有你';
+      return here === people ? `${people} 人均在线` : `${here}/${people} 人在线`;
     },
     leads: (name, term) => (name === null ? `没有领导者，任期 ${term}` : `领导者：${name}，任期 ${term}`),
     now: '刚刚',

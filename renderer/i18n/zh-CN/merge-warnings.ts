@@ -14,7 +14,7 @@ export const warningsZhCN: typeof warningsEn = {
   label: '两台电脑都定义了这个脚注或链接，但只有一个定义有效。',
   property: '这一行原本是属性，现在位于属性区域之外。',
   tag: '有人从笔记中移除了一个标签，所以这一行也不再带有该标签。',
-  isCut: '文字太长，卡片中无法完整显示。完整内容在历史记录中。',
+  isCut: '这段文字太长或改动太多，无法在这里选择版本。请直接在笔记中核对，或查看历史记录。',
   laterEdits: '以下版本包含合并之后的改动。',
   unknown: '某人',
   withoutLine: '没有这段文字',

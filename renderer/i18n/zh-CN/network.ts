@@ -192,8 +192,10 @@ export const networkZhCN: typeof networkEn = {
       }
     },
     proving: (address) => `正在查看 ${address} 是哪台电脑…`,
-    proved: (fingerprint, ms) => `对方的指纹是 ${fingerprint}（${milliseconds(ms)}）`,
-    otherPeer: (fingerprint, address) => `${address} 现在属于另一台电脑：${fingerprint}`,
+    proved: (fingerprint, ms) =>
+      `${fingerprint === null ? '对方已验明身份' : `对方的指纹是 ${fingerprint}`}（${milliseconds(ms)}）`,
+    otherPeer: (fingerprint, address) =>
+      `${address} 现在属于另一台电脑${fingerprint === null ? '' : `：${fingerprint}`}`,
     notRaftpad: (address) => `${address} 上响应的是别的程序`,
     greeting: '正在等待 Raftpad 响应…',
     answered: (name, ms) => `${name}响应了，用时 ${milliseconds(ms)}`,

@@ -1,8 +1,11 @@
 import type { ownLaptopsEn } from '../en/own-laptops.ts';
 
 export const ownLaptopsZhCN: typeof ownLaptopsEn = {
-  question: (name, fingerprint) => `另一台电脑也叫“${name}”（${fingerprint}）。是你的吗？`,
-  formerQuestion: (name, fingerprint) => `以前有一台电脑也叫“${name}”（${fingerprint}）。是你的吗？`,
+  question: (laptop) => `另一台电脑与你同名：${laptop}。是你的吗？`,
+  formerQuestion: (laptop) => `以前有一台电脑与你同名：${laptop}。是你的吗？`,
+  unknown: '另一台电脑',
+  label: '电脑名称',
+  labelHint: (example) => `只在多台电脑与你同名时显示：${example}`,
   effect: '如果是，在那台电脑上写的内容都算作你的。',
   yes: '是',
   no: '不是',

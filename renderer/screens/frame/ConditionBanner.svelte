@@ -31,7 +31,7 @@
     if (disk.state === 'full') return { type: 'disk-full', title: words.diskFull, text: words.diskFullText };
     const full = members.filter((member) => !member.self && member.disk === 'full');
     if (full.length > 0 && !writable && leader !== null) {
-      const names = i18n.list(full.map(({ member }) => app.member.nameOf(member)));
+      const names = i18n.list(app.member.namesOf(full));
       return { type: 'other-disks-full', title: words.otherDisksFull(names), text: words.otherDisksFullText };
     }
     if (disk.state === 'low') {

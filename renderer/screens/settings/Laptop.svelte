@@ -7,6 +7,7 @@
   import Failure from '../../ui/feedback/Failure.svelte';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
+  import LaptopLabel from './LaptopLabel.svelte';
 
   let { self }: { self: MemberStatus['self'] } = $props();
   const app = useApp();
@@ -54,6 +55,7 @@
       <p class="hint" data-testid="rename-other-laptop">{t.ownLaptops.renameOther(paused.name, self.name)}</p>
     {/if}
     {#if !app.groups.isPrivate}
+      <LaptopLabel {self} />
       <button type="button" class="way" data-testid="check-network" onclick={() => app.navigation.show('network')}>
         <Icon name="network" />
         {t.network.open}

@@ -1,4 +1,4 @@
-<!-- Shows how many laptops are online, and links to the Laptops page. -->
+<!-- Shows how many people are here, and links to the Laptops page. -->
 <script lang="ts">
   import type { ClusterStatus } from '../../../src/api/contract.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
@@ -7,32 +7,30 @@
   let { cluster }: { cluster: ClusterStatus } = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
-  const here = $derived(app.member.laptopsHere);
-  const all = $derived(app.member.laptops.length);
+  const here = $derived(app.member.peopleHere);
+  const all = $derived(app.member.people.length);
   const dots = [
     [9, 3.6],
     [3.9, 12.6],
     [14.1, 12.6],
   ] as const;
-  /** The proportion of members that are online, as one to three dots. */
+  /** The proportion of people who are here, as one to three dots. */
   const lit = $derived(Math.max(1, Math.floor((dots.length * here) / Math.max(2, all))));
-  const leader = $derived(cluster.leader === null ? null : app.member.nameOf(cluster.leader));
+  const leader = $derived(cluster.leader === null ? null : app.member.distinctNameOf(cluster.leader));
 </script>
 
 <button
   type="button"
   aria-current={app.navigation.screen === 'laptops' ? 'page' : undefined}
   data-testid="nav-cluster"
-  data-here="{here}/{all}"
+  data-here="{app.member.laptopsHere}/{app.member.laptops.length}"
   onclick={() => app.navigation.show('laptops')}
 >
   <svg width="18" height="18" viewBox="0 0 18 18" aria-hidden="true" focusable="false">
     {#each dots as [x, y], at (at)}<circle cx={x} cy={y} r="2.6" class={{ faint: at >= lit }} />{/each}
   </svg>
   <span class="one-line">
-    {app.groups.isPrivate
-      ? t.groups.onlyHere
-      : t.window.here(here, all, app.member.people.length < all)}{#if i18n.isTechnical && !app.groups.isPrivate}
+    {app.groups.isPrivate ? t.groups.onlyHere : t.window.here(here, all)}{#if i18n.isTechnical && !app.groups.isPrivate}
       <small>{t.window.leads(leader, cluster.term)}</small>
     {/if}
   </span>

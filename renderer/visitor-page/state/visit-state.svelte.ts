@@ -1,6 +1,7 @@
 import type { EditorState } from '@codemirror/state';
 import type { LinkKeys } from '../../../src/visitor-channel/link-keys.ts';
 import { MemberConnection } from '../../client/rpc.ts';
+import { i18n } from '../../i18n/i18n.svelte.ts';
 import { MemberState } from '../../state/group/member-state.svelte.ts';
 import { NoteListState } from '../../state/notes/note-list-state.svelte.ts';
 import { PresenceState } from '../../state/notes/presence-state.svelte.ts';
@@ -26,7 +27,7 @@ type WantedPlace = Range | string;
 /** The root state for one link. It is the visitor's equivalent of `AppState`, and is built from the same parts. */
 export class VisitState {
   readonly connection = new MemberConnection();
-  readonly member = new MemberState(this.connection, null);
+  readonly member = new MemberState(this.connection, null, () => i18n.messages.ownLaptops.unknown);
   readonly notes = new NoteListState(this.connection);
   readonly search = new SearchState(this.connection, this.notes);
   readonly presence = new PresenceState({ connection: this.connection, member: this.member, notes: this.notes });

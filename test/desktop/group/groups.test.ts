@@ -268,11 +268,12 @@ describe('leaving one of two groups', () => {
     const namesake = await desktop.members.start({ name: lecture.status.self.name });
     await namesake.call('joinByInvite', { link: (await lecture.call('createInvite', {})).link });
     await everyoneVotes([lecture], 3);
-    const { name, fingerprint } = namesake.status.self;
-    await (await app.memberCard(`${name} (${fingerprint})`)).getByTestId('remove-member').click();
+    await namesake.call('setLabel', { label: 'Spare' });
+    const { name } = namesake.status.self;
+    await (await app.memberCard(`${name} (Spare)`)).getByTestId('remove-member').click();
     await app
       .get('confirm-dialog')
-      .filter({ hasText: `Remove ${name} (${fingerprint})?` })
+      .filter({ hasText: `Remove ${name} (Spare)?` })
       .waitFor();
     await app.get('cancel-button').click();
 

@@ -41,7 +41,7 @@ describe('one person with several laptops', () => {
       await bo.get('person-card').filter({ hasText: '2 laptops' }).waitFor();
       expect(await bo.get('person-card').getByTestId('remove-member').count()).toBe(2);
       expect(await bo.get('nav-people').locator('.face').count()).toBeLessThanOrEqual(2);
-      expect(await bo.get('nav-cluster').textContent()).toContain('3 laptops');
+      expect(await bo.get('nav-cluster').textContent()).toContain('Both here');
       const name = bo.get('nav-people').locator('strong');
       expect(await name.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth)).toBe(0);
       await captureScreen(bo, 'own-4-colleague');
@@ -144,7 +144,15 @@ describe('one person with several laptops', () => {
     });
 
     await step('a new laptop takes over from a lost one', async () => {
-      const lost = (await call(desk, 'status', {})).self.fingerprint;
+      await desk.get('nav-settings').click();
+      await desk.get('laptop-label').fill('Office');
+      await checkScreen(desk, 'own-7-label');
+      await desk.get('laptop-label').press('Enter');
+      await bo.get('nav-cluster').click();
+      await bo.get('member-card').filter({ hasText: 'Ana (Office)' }).waitFor();
+      expect(await bo.page.locator('body').innerText()).not.toContain('12D3');
+      await checkScreen(bo, 'own-7-labelled');
+      const lost = 'Ana (Office)';
       await desk.kill();
       const replacement = await desktop.start('New', '--no-mdns');
       await replacement.joinApp(bo, 'Ana');

@@ -92,6 +92,22 @@ describe('the history', () => {
     await ana.get('version').filter({ hasText: 'Created the note' }).waitFor();
   });
 
+  it('says when older versions were dropped', async () => {
+    const { note: status } = await bo.call('notes.create', { title: 'Status' });
+    // Each replaced text takes 360 kB of the note's 8 MiB.
+    const length = 120_000;
+    for (let round = 0; round < 26; round += 1) {
+      const insert = `${String.fromCharCode(0x4e00 + round).repeat(99)}\n`.repeat(length / 100);
+      await bo.call('notes.edit', { note: status, splices: [{ from: 0, to: 0, insert }], committed: true });
+      await bo.call('notes.edit', { note: status, splices: [{ from: 0, to: length, insert: '' }], committed: true });
+    }
+    await appendText(bo, status, 'All is well.');
+    await ana.openNote('Status');
+    await ana.get('history-button').click();
+    await ana.get('versions-dropped').waitFor();
+    await checkScreen(ana, 'history-dropped');
+  });
+
   it("lets a new member read, compare and restore other people's versions", story, async () => {
     await step('reaches a new member, with authors and descriptions', async () => {
       await ana.openNote('Offsite');

@@ -3,6 +3,7 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import OwnLaptopSwitch from './OwnLaptopSwitch.svelte';
+  import Fingerprint from '../../shared/Fingerprint.svelte';
 
   const app = useApp();
   const former = $derived(app.member.namesakes.filter(({ isFormer }) => isFormer));
@@ -14,7 +15,7 @@
     <ul>
       {#each former as laptop (laptop.member)}
         <li>
-          <p><bdi>{laptop.name}</bdi> <code class="fingerprint">{laptop.fingerprint}</code></p>
+          <p><bdi>{app.member.namesakeNameOf(laptop)}</bdi> <Fingerprint of={laptop} /></p>
           <OwnLaptopSwitch {laptop} />
         </li>
       {/each}

@@ -6,6 +6,7 @@
   import { moveOnAfterLeaving } from '../../../state/after-leaving.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import Fingerprint from '../../shared/Fingerprint.svelte';
 
   let { status, cluster, onclose }: { status: MemberStatus; cluster: ClusterStatus; onclose: () => void } = $props();
   const app = useApp();
@@ -50,7 +51,7 @@
       {#if cluster.role === 'leader'}<p>{t.cluster.leaveLeader}</p>{/if}
     {/if}
   {/if}
-  <p>{status.self.name} <code class="fingerprint">{status.self.fingerprint}</code></p>
+  <p><bdi>{app.member.distinctNameOf(status.self.member)}</bdi> <Fingerprint of={status.self} /></p>
   {#if status.waitingEdits > 0}<p class="waiting">{t.cluster.leaveWaiting}</p>{/if}
 </ConfirmDialog>
 

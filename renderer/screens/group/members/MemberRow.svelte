@@ -6,6 +6,7 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { isLocalObserver } from '../../../client/quorum.ts';
   import OwnLaptopSwitch from './OwnLaptopSwitch.svelte';
+  import Fingerprint from '../../shared/Fingerprint.svelte';
 
   interface Props {
     cluster: ClusterStatus;
@@ -23,7 +24,7 @@
   const isSelf = $derived(member?.self === true);
   const name = $derived(app.member.distinctNameOf(laptop.member));
   const namesake = $derived(app.member.namesakes.find((each) => each.member === laptop.member));
-  const label = $derived.by(() => {
+  const whose = $derived.by(() => {
     if (isSelf) return t.ownLaptops.thisLaptop;
     return app.member.isOwn(laptop.member) ? t.ownLaptops.otherLaptop : null;
   });
@@ -41,10 +42,11 @@
   <div class="who">
     {#if face !== undefined}
       <b dir="auto">{name}</b>
-    {:else if label === null}
+    {:else if whose === null}
       <bdi>{name}</bdi>
     {:else}
-      {label} <code class="fingerprint">{laptop.fingerprint}</code>
+      {whose}
+      · <bdi>{name}</bdi>
     {/if}
     <p>
       <span class="one-line" data-testid="member-whereabouts">{whereabouts}</span>
@@ -86,7 +88,7 @@
   {#if member.differs}<span class="warn" data-testid="member-differs">{t.cluster.differs}</span>{/if}
   {#if member.disk === 'full'}<span class="warn" data-testid="member-disk">{t.cluster.diskFull}</span>
   {:else if member.disk === 'low'}<span data-testid="member-disk">{t.cluster.diskLow}</span>{/if}
-  {#if i18n.isTechnical && !name.includes(member.fingerprint)}<code class="fingerprint">{member.fingerprint}</code>{/if}
+  <Fingerprint of={member} />
 {/snippet}
 
 <style>

@@ -41,7 +41,7 @@
     <RetirementOffer {laptop} {...words.offline} testId="retired-laptop" onkeep={() => (answered = null)} />
   {:else if asked !== undefined}
     {const question = $derived(asked.isFormer ? words.formerQuestion : words.question)}
-    <Banner title={question(asked.name, asked.fingerprint)} text={words.effect} isNews testId="own-laptop-question">
+    <Banner title={question(app.member.namesakeNameOf(asked))} text={words.effect} isNews testId="own-laptop-question">
       <button type="button" class="button" data-testid="own-laptop-yes" onclick={() => answer(asked, true)}>
         {words.yes}
       </button>

@@ -30,7 +30,7 @@
     onchange={({ currentTarget }) => void change(currentTarget)}
   />
   {laptop.isFormer ? words.wasMine : words.isMine}
-  <span class="visually-hidden">{laptop.fingerprint}</span>
+  <span class="visually-hidden">{app.member.namesakeNameOf(laptop)}</span>
 </label>
 
 <style>

@@ -2,7 +2,9 @@
 <script lang="ts">
   import type { NewcomerLine } from '../../../../src/api/contract.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
   import Banner from '../../../ui/feedback/Banner.svelte';
+  import Fingerprint from '../../shared/Fingerprint.svelte';
 
   interface Props {
     laptop: NewcomerLine;
@@ -12,6 +14,7 @@
     onkeep: () => void;
   }
   let { laptop, title, text, testId, onkeep }: Props = $props();
+  const app = useApp();
   const t = $derived(i18n.messages);
   const words = $derived(t.copies.previous);
   let isAsked = $state(false);
@@ -28,7 +31,7 @@
   {#await import('../invites/RemoveDialog.svelte') then { default: RemoveDialog }}
     <RemoveDialog title={words.removeTitle} members={[laptop.member]} onclose={() => (isAsked = false)}>
       <p>{t.cluster.removeText}</p>
-      <p>{laptop.name} <code class="fingerprint">{laptop.fingerprint}</code></p>
+      <p><bdi>{app.member.distinctNameOf(laptop.member)}</bdi> <Fingerprint of={laptop} /></p>
     </RemoveDialog>
   {/await}
 {/if}

@@ -5,6 +5,7 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import TestSteps from './TestSteps.svelte';
   import Failure from '../../../ui/feedback/Failure.svelte';
+  import Fingerprint from '../../shared/Fingerprint.svelte';
 
   interface Props {
     peer: PeerLine;
@@ -24,7 +25,7 @@
   const hostOf = (address: string): string => address.replace(/:\d+$/, '');
 
   function wayOf({ address, direction, through }: NonNullable<PeerLine['connection']>): string {
-    if (through !== undefined) return t.attendance.through(app.member.nameOf(through));
+    if (through !== undefined) return t.attendance.through(app.member.distinctNameOf(through));
     return direction === 'incoming' ? words.theyDialed(hostOf(address)) : words.weDialed(address);
   }
 
@@ -40,12 +41,17 @@
     }
     return said;
   });
+  const name = $derived.by(() => {
+    if (peer.name === peer.fingerprint) return t.ownLaptops.unknown;
+    const isListed = app.member.laptops.some(({ member }) => member === peer.member);
+    return isListed ? app.member.distinctNameOf(peer.member) : peer.name;
+  });
 </script>
 
 <li data-testid="peer" data-member={peer.member}>
   <div class="who">
-    <b>{peer.name}</b>
-    {#if peer.name !== peer.fingerprint}<code class="fingerprint">{peer.fingerprint}</code>{/if}
+    <b>{name}</b>
+    <Fingerprint of={peer} />
     <small>{peer.isMember ? words.member : words.nearby}</small>
   </div>
   {#if isTesting}

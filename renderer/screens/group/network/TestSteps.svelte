@@ -66,9 +66,9 @@
       case undefined:
         return { mark: null, text: t.steps.proving(address) };
       case 'proved':
-        return { mark: 'good', text: t.steps.proved(result.fingerprint, result.tookMs) };
+        return { mark: 'good', text: t.steps.proved(i18n.isTechnical ? result.fingerprint : null, result.tookMs) };
       case 'other-peer':
-        return { mark: 'bad', text: t.steps.otherPeer(result.fingerprint, address) };
+        return { mark: 'bad', text: t.steps.otherPeer(i18n.isTechnical ? result.fingerprint : null, address) };
       case 'not-raftpad':
         return { mark: 'bad', text: t.steps.notRaftpad(address) };
     }

@@ -8,7 +8,7 @@
   let { laptops }: { laptops: readonly OutdatedMember[] } = $props();
   const { member, settings } = useApp();
   const t = $derived(i18n.messages.update);
-  const names = $derived(laptops.map((each) => member.nameOf(each.member)));
+  const names = $derived(member.namesOf(laptops));
 </script>
 
 {#if names.length > 0}

@@ -13,7 +13,7 @@
   const t = $derived(i18n.messages);
   const words = $derived(t.recovery);
   const rejoining = new Action();
-  const names = $derived(elsewhere.laptops.map(({ name }) => name));
+  const names = $derived([...new Set(elsewhere.laptops.map(({ name }) => name))]);
 
   async function rejoin(): Promise<void> {
     if (app.notes.notes !== null) app.unread.forgetIndexes(app.notes.notes);

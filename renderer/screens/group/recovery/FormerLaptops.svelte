@@ -4,6 +4,7 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import RemoveDialog from '../invites/RemoveDialog.svelte';
+  import { distinctNames } from '../../../ui/people/distinct-names.ts';
   import LaptopList from './LaptopList.svelte';
 
   type Former = { readonly member: string; readonly name: string };
@@ -18,6 +19,7 @@
       return { ...laptop, text: laptop.seen ? `${words.here} · ${right}` : right };
     }),
   );
+  const names = $derived(distinctNames([...app.member.laptops, ...recovery.former]));
   let asked = $state.raw<readonly Former[] | null>(null);
 </script>
 
@@ -43,14 +45,14 @@
     <button type="button" class="button" data-testid="bar-all" onclick={() => (asked = laptops)}>{words.barAll}</button>
   {/if}
   {#if recovery.returned.length > 0}
-    <p data-testid="returned-laptops">{words.returned(recovery.returned.map(({ name }) => name))}</p>
+    <p data-testid="returned-laptops">{words.returned(app.member.namesOf(recovery.returned))}</p>
   {/if}
 </div>
 
 {#if asked !== null}
   {const blocked = $derived(asked)}
   <RemoveDialog
-    title={words.barTitle(blocked.map(({ name }) => name))}
+    title={words.barTitle(blocked.map(({ member, name }) => names.get(member) ?? name))}
     confirmLabel={words.barAction}
     members={blocked.map(({ member }) => member)}
     onclose={() => (asked = null)}

@@ -1,16 +1,17 @@
 <!-- Laptops that are not here, and what is known about each. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { distinctNames } from '../../../ui/people/distinct-names.ts';
   import { byName } from '../../../ui/people/person.ts';
+  import Fingerprint from '../../shared/Fingerprint.svelte';
 
   interface Props {
     label: string;
     laptops: readonly {
       readonly member: string;
       readonly name: string;
+      readonly label?: string;
       readonly fingerprint: string;
       readonly text: string;
     }[];
@@ -28,10 +29,10 @@
 <!-- svelte-ignore a11y_no_noninteractive_tabindex -->
 <ul class={['pane', { long: isLong }]} tabindex={isLong ? 0 : undefined} aria-label={label}>
   {#each isLong ? [...laptops].sort(byName) : laptops as { member, fingerprint, text } (member)}
-    {const name = $derived(names.get(member) ?? fingerprint)}
+    {const name = $derived(names.get(member) ?? '')}
     <li data-testid={testId}>
       <b>{name}</b>
-      {#if i18n.isTechnical && !name.includes(fingerprint)}<code class="fingerprint">{fingerprint}</code>{/if}
+      <Fingerprint of={{ fingerprint }} />
       <span>{text}</span>
       {@render action?.({ member, name })}
     </li>

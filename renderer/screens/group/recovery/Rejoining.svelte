@@ -17,7 +17,7 @@
   const app = useApp();
   const t = $derived(i18n.messages);
   const words = $derived(t.recovery.rejoining);
-  const undecided = $derived(cluster?.proposedRemovals?.map(({ name }) => name) ?? []);
+  const undecided = $derived(cluster?.proposedRemovals?.map(({ member }) => app.member.distinctNameOf(member)) ?? []);
   const cancelling = new Action();
 </script>
 

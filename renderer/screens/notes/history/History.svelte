@@ -167,7 +167,11 @@
       </div>
     {:else}
       <VersionList {history} {versions} marksWaiting={waiting.holds} />
-      {#if versions.length === 1}<p class="message hint">{t.history.onlyOne}</p>{/if}
+      {#if versions.at(-1)?.what.type === 'oldest'}
+        <p class="message hint" data-testid="versions-dropped">{t.history.dropped}</p>
+      {:else if versions.length === 1}
+        <p class="message hint">{t.history.onlyOne}</p>
+      {/if}
     {/if}
   </div>
 

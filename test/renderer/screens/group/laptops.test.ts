@@ -1,15 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { en } from '../../../../renderer/i18n/en/index.ts';
 import { safetySentence } from '../../../../renderer/screens/group/members/safety-sentence.ts';
-import { distinctNames } from '../../../../renderer/ui/people/distinct-names.ts';
+import { distinctNames, namesOfPeople } from '../../../../renderer/ui/people/distinct-names.ts';
 import type { MemberLine } from '../../../../src/api/contract.ts';
 
 describe('the names of laptops', () => {
-  const laptop = (name: string, position: number) => ({ member: `id${position}`, name, fingerprint: `f${position}` });
-  const shown = (...names: string[]): string[] => [...distinctNames(names.map(laptop)).values()];
+  const laptop = (name: string, position: number, label?: string) => ({
+    member: `id${position}`,
+    name,
+    ...(label !== undefined && { label }),
+  });
+  const shown = (...names: string[]): string[] => [
+    ...distinctNames(names.map((name, i) => laptop(name, i, `L${i}`))).values(),
+  ];
 
-  it('get a fingerprint only if they could be confused', () => {
-    expect(shown('Ana', 'Bo', 'Ana', '')).toEqual(['Ana (f0)', 'Bo', 'Ana (f2)', 'f3']);
+  it('get a label only if they could be confused', () => {
+    expect(shown('Ana', 'Bo', 'Ana')).toEqual(['Ana (L0)', 'Bo', 'Ana (L2)']);
   });
 
   it.each([
@@ -17,11 +23,24 @@ describe('the names of laptops', () => {
     ['Zoë', 'Zoe\u0308'],
     ['Bo', 'B\u200bo'],
   ])('%s and %s look the same', (first, second) => {
-    expect(shown(first, second)).toEqual([`${first} (f0)`, `${second} (f1)`]);
+    expect(shown(first, second)).toEqual([`${first} (L0)`, `${second} (L1)`]);
+  });
+
+  it('are numbered by ID if their labels are the same or missing', () => {
+    const laptops = [laptop('Ana', 1, 'Air'), laptop('Ana', 0, 'air'), laptop('Bo', 2), laptop('Bo', 3)];
+    expect([...distinctNames(laptops).values()]).toEqual(['Ana (Air 2)', 'Ana (air 1)', 'Bo (1)', 'Bo (2)']);
   });
 
   it('do not treat a laptop that is listed twice as two', () => {
     expect([...distinctNames([laptop('Ana', 0), laptop('Ana', 0)]).values()]).toEqual(['Ana']);
+  });
+
+  it('name a person once if a sentence is about all their laptops', () => {
+    const group = [laptop('Ana', 0, 'Office'), { ...laptop('Ana', 1, 'Home'), person: 'id0' }, laptop('Bo', 2, 'Air')];
+    expect(namesOfPeople(['id0', 'id1', 'id2'], group)).toEqual(['Ana', 'Bo']);
+    expect(namesOfPeople(['id1', 'id2'], group)).toEqual(['Ana (Home)', 'Bo']);
+    const guests = [laptop('Li', 0, 'Air'), laptop('Li', 1, 'Pro')];
+    expect(namesOfPeople(['id0', 'id1'], guests)).toEqual(['Li (Air)', 'Li (Pro)']);
   });
 });
 
