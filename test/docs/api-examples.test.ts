@@ -114,6 +114,7 @@ it('every example has the same fields as the real response or event', async () =
 
 async function startGroup(examples: ExampleRunner, ana: MemberProcess): Promise<void> {
   await examples.run(ana, 'setName');
+  await examples.run(ana, 'setLabel');
   await examples.run(ana, 'create');
   await ana.until('it leads at its highest feature level', ({ cluster }) => {
     return cluster !== null && cluster.featureLevel.current === cluster.featureLevel.supported;

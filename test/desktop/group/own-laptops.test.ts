@@ -146,6 +146,7 @@ describe('one person with several laptops', () => {
     await step('a new laptop takes over from a lost one', async () => {
       await desk.get('nav-settings').click();
       await desk.get('laptop-label').fill('Office');
+      await desk.get('check-network').scrollIntoViewIfNeeded();
       await checkScreen(desk, 'own-7-label');
       await desk.get('laptop-label').press('Enter');
       await bo.get('nav-cluster').click();
