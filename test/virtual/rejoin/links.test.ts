@@ -4,9 +4,9 @@ import { writeFileDurably } from '../../../src/storage/files/durable-file.ts';
 import type { Laptop } from '../support/laptop.ts';
 import { SplitGroup } from './split-group.ts';
 
-const cases = (['an outage', 'a restart', 'a repair', 'a rejoin', 'a rejoin with unsent work'] as const).flatMap(
-  (separation) => (['links', 'renames'] as const).map((role) => [separation, role] as const),
-);
+const cases = (
+  ['an outage', 'a restart', 'a repair', 'a rejoin', 'a rejoin of the side that was left behind'] as const
+).flatMap((separation) => (['links', 'renames'] as const).map((role) => [separation, role] as const));
 
 it.each(cases)('every link keeps its note after %s, if the laptop that was away %s', async (separation, role) => {
   const group = await SplitGroup.open({ laptops: 3 });
@@ -15,7 +15,7 @@ it.each(cases)('every link keeps its note after %s, if the laptop that was away 
   const index = await group.office.createNote('Old: [[This week]]\n\nMiddle\n\nEnd', 'Index');
   await group.arrange('AC');
   if (separation === 'a rejoin') await group.recover(bo);
-  if (separation === 'a rejoin with unsent work') {
+  if (separation === 'a rejoin of the side that was left behind') {
     await group.arrange('A');
     await group.recover(ana);
   }
