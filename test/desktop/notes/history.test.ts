@@ -104,7 +104,7 @@ describe('the history', () => {
     await appendText(bo, status, 'All is well.');
     await ana.openNote('Status');
     await ana.get('history-button').click();
-    await ana.get('versions-dropped').waitFor();
+    await ana.get('versions-dropped').scrollIntoViewIfNeeded();
     await checkScreen(ana, 'history-dropped');
   });
 
