@@ -2,8 +2,11 @@
  * An offline laptop cannot empty the bin, so these stories spell out their results instead of comparing with offline
  * editing.
  */
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Notice } from '../../../src/api/contract.ts';
+import { AdmissionRecord } from '../../../src/membership/joining/admission-record.ts';
+import { applied } from '../../../src/notes/state/apply-result.ts';
+import { NoteTable } from '../../../src/notes/state/note-table.ts';
 import { foldersWith } from '../support/decoded-files.ts';
 import type { Laptop } from '../support/laptop.ts';
 import { binOn, mergeBasesOn, notesOn, SplitGroup, textsOn } from '../rejoin/split-group.ts';
@@ -192,6 +195,32 @@ describe('When Ana misses Bo’s erasure, edits offline and rejoins after him, h
     await group.arrange('BC');
     await group.rejoin(bo);
     await group.restart(chen);
+    if (state === 'restored') await group.call(chen, 'bin.restore', { note });
+    expect(await expectPrivate()).toMatchObject({ excerpt: '' });
+  });
+
+  /** Rejoins as release 0.10 did, which left no record in the note. Returns what it would have recorded elsewhere. */
+  async function rejoinAsBefore(group: SplitGroup, laptop: Laptop) {
+    const spare = vi.spyOn(NoteTable.prototype, 'spare').mockReturnValue(applied());
+    onTestFinished(() => spare.mockRestore());
+    await group.arrange('BC');
+    await group.rejoin(laptop);
+    const [{ epoch, note, erasedBy }] = spare.mock.lastCall!;
+    return { epoch, note, erasedBy };
+  }
+
+  it('if release 0.10 has recorded the spared note beside the admissions', async () => {
+    const { group, bo, chen, expectPrivate } = await missedErasure();
+    const sparedNotes = [await rejoinAsBefore(group, bo)];
+    const { notes, consensus } = chen.member.lifecycle.requireCluster().parts;
+    await group.office.time.finish(new AdmissionRecord(notes, consensus).change((all) => ({ ...all, sparedNotes })));
+    await group.restart(chen);
+    expect(await expectPrivate()).toMatchObject({ excerpt: '', erasedBy: 'Bo' });
+  });
+
+  it.each(['in the bin', 'restored'])('without a record of the spared note, which is %s', async (state) => {
+    const { group, bo, chen, note, expectPrivate } = await missedErasure();
+    await rejoinAsBefore(group, bo);
     if (state === 'restored') await group.call(chen, 'bin.restore', { note });
     expect(await expectPrivate()).toMatchObject({ excerpt: '' });
   });
