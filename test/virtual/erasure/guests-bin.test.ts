@@ -23,3 +23,27 @@ it.each([
     expect([method, isAllowed]).toEqual([method, titles.includes('Answers')]);
   }
 });
+
+it('a window that lists the bin while a guest catches up is told to list it again', async () => {
+  const group = await SplitGroup.open({ laptops: 1 });
+  const [ana] = group.laptops;
+  const note = await group.create(ana, 'Answers', '1 b, 2 d');
+  await group.call(ana, 'notes.delete', { note });
+  // These separate the deletion from the guest's admission, so that the two arrive in different frames.
+  for (const title of ['Monday', 'Tuesday', 'Friday']) await group.create(ana, title, 'Long text. '.repeat(40_000));
+  const guest = await group.addLaptop();
+  await group.arrange('AB');
+  const { time } = group.office;
+  const titles = async () => (await guest.call('bin.list', {})).notes.map(({ title }) => title);
+  let shown: Promise<string[]> | undefined;
+  guest.member.events.binChanged.listen(() => void (shown = titles()));
+  const joining = guest.call('joinByInvite', { link: (await group.call(ana, 'createInvite', { room: true })).link });
+  while (guest.member.lifecycle.cluster?.parts.notes.isDeleted(note) !== true) await time.pass(1);
+  await group.arrange('A');
+  expect(await time.finish(shown!)).toEqual(['Answers']);
+
+  await group.arrange('AB');
+  await time.finish(joining);
+  await group.rejoined(guest);
+  expect(await time.finish(shown!)).toEqual([]);
+});
