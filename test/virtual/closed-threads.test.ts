@@ -12,7 +12,7 @@ const comment = (name: string, text: string): string =>
 const [question, answer] = [comment('Bo', 'How many?'), comment('Ana', 'Order twenty.')];
 const onChairs = (...comments: string[]): string => `{==chairs==}${comments.join('')}`;
 
-type Flags = Pick<Params<'notes.push'>['updates'][number], 'intent'>;
+type Flags = Pick<Params<'notes.push'>['updates'][number], 'intent' | 'retracts'>;
 
 async function report(passage: string, access: VisitAccess = 'suggest') {
   const scene = await setUpSharedTag(access);
@@ -270,4 +270,12 @@ it.each([
   const closed = await closedFor(bo);
   expect(closed.at(-1)).toEqual(['resolved by Ana', 'How many?', 'Order twenty.']);
   expect(closed[0]).toEqual(['accepted by Ana', '"teh" → "the"']);
+});
+
+it('an update with `retracts` is refused with its replacement, instead of leaving a record', async () => {
+  const { office, replace, closedFor } = await report(onChairs(question));
+  const bo = office.laptops[1];
+  const pushed = replace(bo, onChairs(question), 'chairs', { retracts: true as false });
+  await expect(pushed).rejects.toThrow('"intent":"retract"');
+  expect(await closedFor(bo)).toEqual([]);
 });
