@@ -12,7 +12,7 @@ export function requireName(name: string): void {
 
 /**
  * Abbreviates a PeerId for display. The first four characters identify the key type, and the last eight carry about 46
- * random bits. Anyone can claim any name, so every screen that asks for a trust decision also shows the fingerprint.
+ * random bits. Anyone can claim any name, so with Raft terms, every screen that asks for a trust decision shows it too.
  */
 export function fingerprint(member: string): string {
   return member.length <= 14 ? member : `${member.slice(0, 4)}…${member.slice(-8)}`;
