@@ -13,7 +13,7 @@ import type { MergeWarning } from '../notes/text/merge-warnings.ts';
 import type { Edit } from '../notes/text/rebase.ts';
 import type { EditorId } from '../notes/types.ts';
 import { findSuspectSentences } from './warnings/suspect-sentences.ts';
-import { warningOf } from './warnings/merge-warnings.ts';
+import { warningsOf } from './warnings/merge-warnings.ts';
 import type { Review } from './warnings/review.ts';
 import type { TextSpan } from './warnings/statements.ts';
 import { canMergeByPosition, mergeByRules, type Closeness } from './can-merge-by-position.ts';
@@ -77,14 +77,14 @@ export function reviewRebase(
     const names = editors.map((editor) => (editor === null ? null : { editor, sequence: 0, atMs }));
     const origin = { line, stamp, edits: mapSides((side) => names[side] ?? null) };
     return {
-      warning: warningOf({ reason: 'merged', from, to: from + text.length, texts: versions }, origin, present),
+      warnings: warningsOf({ reason: 'merged', from, to: from + text.length, texts: versions }, origin, present),
       finding: { kind: 'warning', line, editors: editors.filter((editor) => editor !== null) } as const,
     };
   });
   return {
     stamp,
     warnings: fitWarnings(
-      added.map(({ warning }) => warning),
+      added.flatMap(({ warnings }) => warnings),
       present.text,
     ),
     findings: added.map(({ finding }) => finding),

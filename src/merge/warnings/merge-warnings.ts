@@ -5,7 +5,7 @@ import { linesOf, type DraftWarning, type StampedNote } from '../../notes/stamps
 import { withoutCriticMarks } from '../../notes/text/critic-marks.ts';
 import { reasonOf, warningId } from '../../text/warning-reasons.ts';
 import { fitWarnings } from '../../notes/text/fit-warnings.ts';
-import { truncateWarning, type MergeWarning } from '../../notes/text/merge-warnings.ts';
+import { splitWarning, type MergeWarning } from '../../notes/text/merge-warnings.ts';
 import type { Passage } from '../passages/passages.ts';
 import type { AlignedLines, LinePlace } from '../places/places.ts';
 import { DiffBudget } from '../words/diff-budget.ts';
@@ -39,24 +39,25 @@ export function collectMergeWarnings(
     const isMarked = copies.some((copy) => chosen.some((each) => overlap(each, copy)));
     if (!isMarked) add(ranges.ofRepetition(copies, chosen));
   }
-  const warnings = chosen.map(({ places, ...range }) => {
+  const warnings = chosen.flatMap(({ places, ...range }) => {
     const edits = mapSides((side) => nearestEdit(places[side], side, alignment));
-    return warningOf(range, { line: Math.min(places[0].id, places[1].id), edits, stamp: alignment.stamp }, merged);
+    return warningsOf(range, { line: Math.min(places[0].id, places[1].id), edits, stamp: alignment.stamp }, merged);
   });
   return fitWarnings(warnings, merged.text);
 }
 
-export function warningOf(
+/** Returns one warning, unless the range is too long for that. */
+export function warningsOf(
   { reason, from, to, texts }: Omit<MergeWarningRange, 'places'>,
   { line, edits, stamp }: { readonly line: LineId; readonly edits: PerSide<EditRef | null>; readonly stamp: Stamp },
   merged: StampedNote,
-): DraftWarning {
+): DraftWarning[] {
   const sides = mapSides((side) => {
     const [edit, text] = [edits[side], texts[side]];
     return { editor: edit?.editor ?? null, atMs: edit?.atMs ?? 0, text: text && withoutCriticMarks(text) };
   });
   const text = merged.text.sliceString(from, to);
-  return truncateWarning({
+  return splitWarning({
     id: warningId(reason, hashOf(line, { text, sides })),
     from,
     text,

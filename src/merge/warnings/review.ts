@@ -13,7 +13,7 @@ import type { PerSide } from '../words/sides.ts';
 import { flagCommentsInCode, flagAdjacentCodeEdits, flagDuplicateDefinitions } from './broken-structure.ts';
 import { flagDisplacedLines, flagEqualLines, flagLinesInSplits } from './displaced-lines.ts';
 import { repeatedRange } from './warning-ranges.ts';
-import { warningOf, collectMergeWarnings } from './merge-warnings.ts';
+import { warningsOf, collectMergeWarnings } from './merge-warnings.ts';
 import { overlap, repetitionsIn } from './repetitions.ts';
 import type { TextSpan } from './statements.ts';
 
@@ -65,7 +65,7 @@ export function reviewRepetitions(
     const line = lines[merged.text.lineAt(range.from).number - 1]?.id;
     if (line === undefined || marked.some((each) => overlap(each, range))) continue;
     marked.push(range);
-    warnings.push(warningOf(range, { line, edits, stamp }, merged));
+    warnings.push(...warningsOf(range, { line, edits, stamp }, merged));
     findings.push({ kind: 'warning', line, editors });
   }
   return { warnings: fitWarnings(warnings, merged.text), findings };

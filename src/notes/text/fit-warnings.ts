@@ -7,15 +7,13 @@ import { Hasher } from '../encoding/hash128.ts';
 import {
   authorsOf,
   truncateWarning,
+  warningHashes,
   warningLimits,
   type MergeWarning,
   type MergeWarningSide,
 } from './merge-warnings.ts';
 
 type Shown<Each> = Each & { readonly from: number };
-
-/** Keeps the reason in a joined warning's ID at 0, the general one. See src/text/warning-reasons.ts. */
-const hashes = 2 ** 28;
 
 /**
  * Beyond the limit, drops hidden warnings, and then joins neighbours: first those about the same people on adjacent
@@ -70,7 +68,8 @@ function joined<Each extends Shown<MergeWarning>>(first: Each, second: Each, tex
       : { ...side, text: side.text === null ? other.text : `${side.text}\n${other.text}` };
   return truncateWarning({
     ...first,
-    id: (new Hasher().number(first.id).number(second.id).finish()[0] >>> 0) % hashes,
+    // This leaves the reason at 0, the general one.
+    id: (new Hasher().number(first.id).number(second.id).finish()[0] >>> 0) % warningHashes,
     text: text.sliceString(first.from, Math.max(endOf(first), endOf(second))),
     sides: [sideOf(first.sides[0], others[0]), sideOf(first.sides[1], others[1])],
     isCut: true,

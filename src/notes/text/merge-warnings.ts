@@ -4,6 +4,7 @@
  * feature level.
  */
 import type { ChangeSet, Text } from '@codemirror/state';
+import { Hasher } from '../encoding/hash128.ts';
 import type { EditorId } from '../types.ts';
 import { surrogateSafeLength } from './unicode.ts';
 
@@ -18,7 +19,7 @@ export interface MergeWarning {
   /** The flagged text, including any later edits. */
   readonly text: string;
   readonly sides: readonly [MergeWarningSide, MergeWarningSide];
-  /** True if a text was truncated, or several warnings were joined. Then neither side can be chosen as a replacement. */
+  /** True if a text was truncated, or warnings were joined or split. Then neither side can be chosen as a replacement. */
   readonly isCut: boolean;
 }
 
@@ -41,23 +42,35 @@ export const warningLimits = {
   textLength: 2_000,
 } as const;
 
+/** The part of an ID below this is a hash, and the rest is the reason (src/text/warning-reasons.ts). */
+export const warningHashes = 2 ** 28;
+
 const sentenceEnd = /[.!?。！？] ?$/;
 
-/** Maps warnings through an edit that produces the text `after`. */
+/** Maps warnings through an edit that produces the text `after`. One that outgrows its limit is split. */
 export function mapWarnings<Each extends MergeWarning>(
   warnings: readonly Each[],
   changes: ChangeSet,
   after: Text,
+  { splitsWarnings } = { splitsWarnings: true },
 ): readonly Each[] {
   if (warnings.length === 0) return warnings;
   const insertions: Insertion[] = [];
   changes.iterChanges((_fromA, _toA, from, _to, text) => insertions.push({ from, text: text.toString() }));
+  const isInserted = ({ from, text }: Insertion): boolean =>
+    insertions.some((each) => each.from <= from && from + text.length <= each.from + each.text.length);
+  let room = warningLimits.joined - warnings.length;
   return warnings.flatMap((warning) => {
     const place = placeAfter(warning, changes, insertions);
-    if (place !== null)
-      return truncateWarning({ ...warning, from: place.from, text: after.sliceString(place.from, place.to) });
     // Drop a warning that was backspaced away character by character, or any keystroke could seem to restore it.
-    return warning.text.length < 2 ? [] : { ...warning, from: startIn(insertions, warning.text) };
+    if (place === null) return warning.text.length < 2 ? [] : { ...warning, from: startIn(insertions, warning.text) };
+    const mapped = { ...warning, from: place.from, text: after.sliceString(place.from, place.to) };
+    if (!splitsWarnings || mapped.text.length <= warningLimits.textLength) return truncateWarning(mapped);
+    const parts = splitWarning(mapped)
+      .filter((part) => !isInserted(part))
+      .slice(0, room + 1);
+    room -= parts.length - 1;
+    return parts;
   });
 }
 
@@ -104,6 +117,29 @@ function withoutReplaced<Each extends MergeWarning>(
   return warnings.filter(
     (warning, i) => !warnings.some((later, j) => j > i && (later.id === warning.id || isReplaced(warning, later))),
   );
+}
+
+/** Covers a text that exceeds the limit with several warnings of similar length, which end between lines or words if possible. */
+export function splitWarning<Each extends MergeWarning & { readonly from: number }>(warning: Each): Each[] {
+  const { id, from, text } = warning;
+  if (text.length <= warningLimits.textLength) return [truncateWarning(warning)];
+  const parts: Each[] = [];
+  for (let start = 0; start < text.length;) {
+    const part = firstPartOf(text.slice(start));
+    const hash = (new Hasher().number(id).number(parts.length).finish()[0] >>> 0) % warningHashes;
+    const partId = id - (id % warningHashes) + hash;
+    parts.push(truncateWarning({ ...warning, id: partId, from: from + start, text: part, isCut: true }));
+    start += part.length;
+  }
+  return parts;
+}
+
+function firstPartOf(text: string): string {
+  const count = Math.ceil(text.length / warningLimits.textLength);
+  if (count === 1) return text;
+  const share = text.slice(0, surrogateSafeLength(text, Math.ceil(text.length / count)));
+  const end = ['\n', ' '].map((gap) => share.lastIndexOf(gap) + 1).find((at) => at > share.length / 2);
+  return share.slice(0, end);
 }
 
 /** Truncates any text that exceeds the limit. */

@@ -28,11 +28,12 @@ export function followWarnings<Each extends MergeWarning>(
   warnings: readonly Each[],
   changes: ChangeSet,
   after: Text,
+  rules = { splitsWarnings: true },
 ): readonly Each[] {
   if (warnings.length === 0) return warnings;
   const originals = new Map(warnings.filter(({ from }) => from !== null).map(({ id, text }) => [id, text]));
   let written: Sentence[][] | undefined;
-  return mapWarnings(warnings, changes, after).map((warning) => {
+  return mapWarnings(warnings, changes, after, rules).map((warning) => {
     const original = originals.get(warning.id);
     const remaining = warning.from === null ? '' : warning.text;
     if (original === undefined || remaining.includes(original)) return warning;

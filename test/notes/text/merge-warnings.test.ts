@@ -112,3 +112,31 @@ it.each([
   const splices = takeSide(text, marked.indexOf('['), marked.indexOf(']') - 1, wanted);
   expect(ChangeSet.of(splices, text.length).apply(text).toString()).toBe(expected);
 });
+
+describe('a warning that an edit makes too long', () => {
+  const flagged = `${'Blended words. '.repeat(130)}The end.`;
+
+  function afterInserting(insert: string, splitsWarnings = true) {
+    const changes = ChangeSet.of({ from: 15, insert }, flagged.length);
+    const text = changes.apply(textOf(flagged));
+    const warnings = mapWarnings([warningAt(0, flagged)], changes, text, { splitsWarnings });
+    expect(warnings.every((each) => fitsText(each, text) && each.text.length <= warningLimits.textLength)).toBe(true);
+    return { text: text.toString(), warnings, marked: warnings.map((each) => each.text).join('') };
+  }
+
+  it.each(['More words. '.repeat(9), '😀'.repeat(1_500)])('is split, and still covers all of its text', (insert) => {
+    const { warnings, marked } = afterInserting(insert);
+    expect([marked.slice(0, 15), marked.slice(15 - flagged.length)].join('')).toBe(flagged);
+    expect(warnings.every(({ text, isCut }) => isCut && text.isWellFormed())).toBe(true);
+    expect(new Set(warnings.map(({ id }) => id)).size).toBe(warnings.length);
+  });
+
+  it('does not spread over a long paste', () => {
+    expect(afterInserting('Pasted. '.repeat(10_000)).warnings.length).toBeLessThanOrEqual(3);
+  });
+
+  it('is truncated below feature level 9', () => {
+    const { text, warnings } = afterInserting('More words. '.repeat(9), false);
+    expect(warnings).toMatchObject([{ id: 1, text: text.slice(0, 2_000) }]);
+  });
+});
