@@ -274,7 +274,7 @@ it.each([
 
 it('an update with `retracts` is refused with its replacement, instead of leaving a record', async () => {
   const { office, replace, closedFor } = await report(onChairs(question));
-  const bo = office.laptops[1];
+  const bo = office.laptops[1]!;
   const pushed = replace(bo, onChairs(question), 'chairs', { retracts: true as false });
   await expect(pushed).rejects.toThrow('"intent":"retract"');
   expect(await closedFor(bo)).toEqual([]);
