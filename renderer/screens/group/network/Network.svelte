@@ -13,7 +13,7 @@
   import { NetworkState } from './network-state.svelte.ts';
   import Peers from './Peers.svelte';
   import Situation from './Situation.svelte';
-  import { connectivityStatusOf } from './connectivity-status.ts';
+  import { aboutPeople, connectivityStatusOf } from './connectivity-status.ts';
 
   let { status }: { status: MemberStatus } = $props();
   const app = useApp();
@@ -53,7 +53,7 @@
           <h2 class="caption">{t.network.findings}</h2>
           <ul>
             {#each others as finding (finding.type + ('interface' in finding ? finding.interface : ''))}
-              {const words = $derived(t.network.finding(finding, report.platform === 'macos'))}
+              {const words = $derived(t.network.finding(aboutPeople(finding), report.platform === 'macos'))}
               <li data-testid="finding" data-type={finding.type} data-weight={finding.weight}>
                 <b>{words.title}</b>
                 <p>{words.text}</p>

@@ -5,7 +5,7 @@
   import JoinByAddress from '../welcome/JoinByAddress.svelte';
   import CommandLine from './CommandLine.svelte';
   import Route from './Route.svelte';
-  import { connectivityStatusOf } from './connectivity-status.ts';
+  import { aboutPeople, connectivityStatusOf } from './connectivity-status.ts';
   import UpdateOffer from '../../shared/UpdateOffer.svelte';
 
   interface Props {
@@ -22,7 +22,7 @@
   const isSearching = $derived(isChecking || links[1] === 'searching');
   const canUseInvite = $derived(newcomer !== null && situation.inviteHelps);
   const words = $derived.by((): { readonly title: string; readonly text: string } => {
-    if (finding !== null) return t.finding(finding, report.platform === 'macos');
+    if (finding !== null) return t.finding(aboutPeople(finding), report.platform === 'macos');
     return isSearching
       ? { title: t.listening, text: t.listeningText }
       : { title: t.nothingFound, text: t.nothingFoundText };

@@ -69,3 +69,8 @@ const firewallsOf: { readonly [P in Platform]: readonly FirewallLine['firewall']
 function ownFirewalls({ firewalls, platform }: NetworkReport): readonly FirewallLine[] {
   return firewalls.filter(({ firewall }) => firewallsOf[platform].includes(firewall));
 }
+
+/** Names a person once, however many of their laptops the finding is about. */
+export function aboutPeople(finding: NetworkFinding): NetworkFinding {
+  return 'names' in finding ? { ...finding, names: [...new Set(finding.names)] } : finding;
+}
