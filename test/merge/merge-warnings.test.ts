@@ -61,10 +61,12 @@ describe('a merge stores a warning', () => {
     expect(decodeDraft(encodeDraft(note))?.warnings).toEqual(note.warnings);
   });
 
-  it('with overlong texts truncated', () => {
-    const [warning] = merged([`The hut ${'is far '.repeat(400)}and costs 80`, ['{hut>inn}'], ['{80>95}']]).warnings;
-    expect(warning).toMatchObject({ from: 0, isCut: true });
-    expect(warning?.text).toHaveLength(2_000);
+  it('in parts if its text is too long, with each side truncated', () => {
+    const middle = 'is far '.repeat(400);
+    const { warnings } = merged([`The hut ${middle}and costs 80`, ['{hut>inn}'], ['{80>95}']]);
+    expect(warnings).toMatchObject([{ from: 0, isCut: true }, { isCut: true }]);
+    expect(warnings.map(({ text }) => text).join('')).toBe(`The inn ${middle}and costs 95`);
+    expect(warnings[0]?.sides[0].text).toHaveLength(2_000);
   });
 });
 
