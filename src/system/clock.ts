@@ -7,7 +7,7 @@ import os from 'node:os';
 export interface Clock {
   /** Wall-clock Unix time, which jumps when the system clock is corrected. */
   dateMs(): number;
-  /** Monotonic time, which may pause while the laptop sleeps. */
+  /** Monotonic time. It pauses during sleep on Linux, but not on macOS, so it cannot prove that a laptop was awake. */
   awakeMs(): number;
   /** Time since boot, including sleep. */
   uptimeMs(): number;
