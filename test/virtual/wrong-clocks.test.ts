@@ -33,7 +33,9 @@ describe.each([
       const { versions } = await call(ana, 'history.list', { note });
       const { notes: bin } = await call(ana, 'bin.list', {});
       const { lines } = (await call(ana, 'inbox.list', { newSinceMs: dateOf(ana) })).mentions;
-      expect(rows.map(({ line }) => line.title)).toEqual(['Plan', 'Hour 2', 'Hour 1', 'Hour 0']);
+      // A clock that is behind cannot be told from offline work, so Bo's note goes where its time says.
+      const older = name === 'Bo' && errorMs < 0 ? ['Hour 0', 'Hour 1'] : ['Hour 1', 'Hour 0'];
+      expect(rows.map(({ line }) => line.title)).toEqual(['Plan', 'Hour 2', ...older]);
       expect({
         list: hours(rows.slice(1).flatMap(({ line, atMs }) => (line.changedBy === 'Chen' ? atMs : []))),
         history: hours(versions.flatMap(({ authors, atMs }) => (authors[0]?.name === 'Chen' ? atMs : []))),

@@ -1,7 +1,8 @@
+import { inListOrder } from '../../../src/api/notes/note-order.ts';
 import type { NoteLine } from '../../../src/api/contract.ts';
 import { Action } from '../../ui/action.svelte.ts';
 import { failureCode } from '../../client/failure.ts';
-import { ignoreTagRename, isBulkChange, sortByLastChanged, type ListChange } from './note-list.ts';
+import { ignoreTagRename, isBulkChange, type ListChange } from './note-list.ts';
 import type { FailureCode, MemberConnection } from '../../client/rpc.ts';
 import { Panes } from './panes.svelte.ts';
 import { SortedNotes } from './sorted-notes.ts';
@@ -189,8 +190,7 @@ export class NoteListState {
   }
 }
 
-const sortedOf = (notes: readonly NoteLine[]): SortedNotes =>
-  SortedNotes.of(sortByLastChanged(notes.map(ignoreTagRename)));
+const sortedOf = (notes: readonly NoteLine[]): SortedNotes => SortedNotes.of(inListOrder(notes.map(ignoreTagRename)));
 
 /** After this long, a change is shown as pending: saved on this disk, but not yet on a majority. */
 const writeTimeoutMs = 1_000;

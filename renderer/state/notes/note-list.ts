@@ -1,5 +1,5 @@
 import type { Events, NoteLine } from '../../../src/api/contract.ts';
-import { inListOrder, withTimes } from '../../../src/api/notes/note-order.ts';
+import { inListOrder, listedNotes, type ListedNote } from '../../../src/api/notes/note-order.ts';
 import { titleKey } from '../../../src/notes/text/tags-and-links.ts';
 
 export type ListChange = Extract<Events['notes'], { type: 'changed' }>;
@@ -27,7 +27,7 @@ export function linesByNote(lines: readonly NoteLine[]): ReadonlyMap<string, Not
 export function updateNoteList(lines: readonly NoteLine[], ...changes: readonly ListChange[]): readonly NoteLine[] {
   const mentioned = new Set(changes.flatMap(notesIn));
   const others = lines.filter(({ note }) => !mentioned.has(note));
-  return sortByLastChanged([...changes.reduce(withChange, []), ...others]);
+  return inListOrder([...changes.reduce(withChange, []), ...others]);
 }
 
 function withChange(lines: readonly NoteLine[], change: ListChange): readonly NoteLine[] {
@@ -39,41 +39,18 @@ function notesIn({ notes, deleted }: ListChange): string[] {
   return [...deleted, ...notes.map(({ note }) => note)];
 }
 
-export function sortByLastChanged(lines: readonly NoteLine[]): readonly NoteLine[] {
-  return inListOrder([...lines].sort((a, b) => b.changedIndex - a.changedIndex));
-}
-
-export interface ListedNote {
-  readonly line: NoteLine;
-  readonly atMs: number;
-}
-
 export interface NoteGroup {
   readonly heading: 'pinned' | 'today' | 'earlier' | 'titles' | 'hits';
   readonly rows: ListedNote[];
 }
 
-/**
- * Groups notes into pinned, today and earlier. Clocks may be wrong, so the log determines the order, although each note
- * shows its own timestamp. Imported notes are sorted by their original dates.
- */
+/** Groups notes into pinned, today and earlier. */
 export function groupNotes(lines: readonly NoteLine[], nowMs: number): NoteGroup[] {
-  let belowMs = 0;
-  const rows = withTimes(lines)
-    .reverse()
-    .map(({ line, atMs }) => {
-      if (line.dated === true) return { line, atMs, placeMs: atMs };
-      const placeMs = Math.max(belowMs, atMs);
-      // A pending change has no log position yet, so it only moves its own note.
-      if (!line.waiting) belowMs = placeMs;
-      return { line, atMs, placeMs };
-    });
-  rows.reverse().sort((a, b) => Number(b.line.pinned) - Number(a.line.pinned) || b.placeMs - a.placeMs);
+  const rows = listedNotes(lines).sort((a, b) => Number(b.line.pinned) - Number(a.line.pinned));
   const todayMs = new Date(nowMs).setHours(0, 0, 0, 0);
   const groups: NoteGroup[] = [];
-  for (const { line, atMs, placeMs } of rows) {
-    const row = { line, atMs };
-    const heading = line.pinned ? 'pinned' : placeMs >= todayMs ? 'today' : 'earlier';
+  for (const row of rows) {
+    const heading = row.line.pinned ? 'pinned' : row.atMs >= todayMs ? 'today' : 'earlier';
     const last = groups.at(-1);
     if (last?.heading === heading) last.rows.push(row);
     else groups.push({ heading, rows: [row] });

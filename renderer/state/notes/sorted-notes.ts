@@ -5,8 +5,8 @@ import { linesByNote, updateNoteList, type ListChange } from './note-list.ts';
 interface NoteOrder {
   readonly lines: readonly NoteLine[];
   readonly byNote: ReadonlyMap<string, NoteLine>;
-  /** The latest time and the highest log index among all notes except the newest. */
-  readonly others: { readonly atMs: number; readonly index: number };
+  /** The latest time among all notes except the newest, and whether any of them has a time from a clock that is ahead. */
+  readonly others: { readonly atMs: number; readonly hasClockAhead: boolean };
 }
 
 /**
@@ -21,11 +21,11 @@ export class SortedNotes {
   /** `lines` must be sorted already. */
   static of(lines: readonly NoteLine[]): SortedNotes {
     const newest = lines.length === 0 ? undefined : lines.reduce((a, b) => (b.changedAtMs > a.changedAtMs ? b : a));
-    const others = { atMs: -Infinity, index: -Infinity };
+    const others = { atMs: -Infinity, hasClockAhead: false };
     for (const line of lines) {
       if (line === newest) continue;
       others.atMs = Math.max(others.atMs, line.changedAtMs);
-      others.index = Math.max(others.index, line.changedIndex);
+      others.hasClockAhead ||= line.isClockAhead === true;
     }
     return new SortedNotes({ lines, byNote: linesByNote(lines), others }, newest);
   }
@@ -64,9 +64,9 @@ export class SortedNotes {
     const { others } = this.#order;
     const both = [before, after];
     const isLatest = both.every((line) => line.changedAtMs > others.atMs && !line.dated && !line.isClockAhead);
-    const isLastInLog = both.every((line) => line.changedIndex > others.index);
-    const isStillWaiting = both.every((line) => line.waiting) && before.changedIndex === after.changedIndex;
-    return isLatest && (isLastInLog || isStillWaiting);
+    // The place of a note with a wrong time depends on the order in which the others arrived.
+    const arrivesAsBefore = before.waiting === after.waiting && before.changedIndex === after.changedIndex;
+    return isLatest && (!others.hasClockAhead || arrivesAsBefore);
   }
 }
 

@@ -1,16 +1,10 @@
+import type { ListedNote } from '../../../src/api/notes/note-order.ts';
 import type { NoteLine } from '../../../src/api/contract.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import { groupKey, remember, remembered } from '../../ui/window-memory.ts';
 import type { ListFilter } from '../notes/list-filter.svelte.ts';
 import type { NoteListState } from '../notes/note-list-state.svelte.ts';
-import {
-  groupNotes,
-  groupSortedNotes,
-  linesByNote,
-  withLine,
-  type ListedNote,
-  type NoteGroup,
-} from '../notes/note-list.ts';
+import { groupNotes, groupSortedNotes, linesByNote, withLine, type NoteGroup } from '../notes/note-list.ts';
 import type { SortedNotes } from '../notes/sorted-notes.ts';
 import { TitleOrder } from '../notes/title-order.ts';
 import { NoteSelection } from './note-selection.svelte.ts';

@@ -151,8 +151,9 @@ class LastSeen {
     }
     const { notes, connection, member } = this.#app;
     const arrivals = this.#arrivals;
+    // This laptop also writes for its user outside the editor, as when it fills a new note from a template.
     const isOwnWork =
-      this.#isOtherOwnLaptop(notes.find(this.#note)?.changedByMember) &&
+      member.isOwn(notes.find(this.#note)?.changedByMember ?? '') &&
       (await isOwnWorkSince(seen, this.#note, connection, member).catch(() => false));
     if (this.#isDestroyed) return;
     if (!isOwnWork) changedSinceSeen.set(this.#note, this);

@@ -43,11 +43,19 @@ const groupsOn14th = (...lines: NoteLine[]): string[] =>
     ].join(' '),
   );
 
-it('a note with a skewed timestamp affects neither the list order nor the dates of other notes', () => {
+it('offline work that reaches the log late is listed by its own time', () => {
+  expect(groupsOn14th(changedOn('late', 3), changedOn('a', 14), changedOn('b', 11), line('c', 0))).toEqual([
+    'today a:14',
+    'earlier b:11 late:3 c',
+  ]);
+});
+
+it('a note from a clock that is ahead is listed below the next change, even an uncommitted one', () => {
   const ahead = { ...changedOn('ahead', 14), isClockAhead: true } as const;
-  const groups = groupsOn14th(changedOn('behind', 1), changedOn('a', 12), ahead, changedOn('b', 11), line('c', 0));
-  expect(groups).toEqual(['earlier behind:1 a:12 ahead:12 b:11 c']);
-  expect(groupsOn14th(ahead, changedOn('behind', 1), changedOn('a', 14))).toEqual(['today ahead:14 behind:1 a:14']);
+  const groups = groupsOn14th(changedOn('a', 12), changedOn('late', 1), ahead, changedOn('b', 11));
+  expect(groups).toEqual(['earlier a:12 ahead:12 b:11 late:1']);
+  expect(groupsOn14th(ahead, { ...changedOn('own', 13), waiting: true })).toEqual(['earlier own:13 ahead:13']);
+  expect(groupsOn14th(ahead, changedOn('a', 12))).toEqual(['today ahead:14', 'earlier a:12']);
 });
 
 it("an imported note is listed under its own date, and does not change any other note's day", () => {

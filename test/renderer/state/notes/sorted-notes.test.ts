@@ -1,13 +1,8 @@
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import {
-  groupNotes,
-  sortByLastChanged,
-  updateNoteList,
-  withLine,
-  type ListChange,
-} from '../../../../renderer/state/notes/note-list.ts';
+import { groupNotes, updateNoteList, withLine, type ListChange } from '../../../../renderer/state/notes/note-list.ts';
 import { SortedNotes } from '../../../../renderer/state/notes/sorted-notes.ts';
+import { inListOrder } from '../../../../src/api/notes/note-order.ts';
 import type { NoteLine } from '../../../../src/api/contract.ts';
 
 const midnightMs = new Date(2026, 2, 14).getTime();
@@ -45,7 +40,7 @@ it.each<[string, (step: number) => Partial<NoteLine>]>([
     },
   };
   const lines = Array.from({ length: 100 }, (_, number) => new Proxy(lineOf(number), counted));
-  let sorted = SortedNotes.of(sortByLastChanged(lines)).with([changeOf(lineOf(7, fieldsAt(100)))]);
+  let sorted = SortedNotes.of(inListOrder(lines)).with([changeOf(lineOf(7, fieldsAt(100)))]);
   reads = 0;
   for (let step = 101; step < 110; step += 1) {
     const typed = lineOf(7, fieldsAt(step));
@@ -70,7 +65,7 @@ it('the list and its groups always match a full re-sort', async () => {
   });
   await fc.assert(
     fc.property(fc.array(anyEdit, { minLength: 30, maxLength: 30 }), (edits) => {
-      let expected = sortByLastChanged(
+      let expected: readonly NoteLine[] = inListOrder(
         Array.from({ length: noteCount }, (_, number) => lineOf(number, { changedAtMs: 0 })),
       );
       let sorted = SortedNotes.of(expected);
