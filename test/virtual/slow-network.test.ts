@@ -39,7 +39,9 @@ it('an import over a slow link does not time out, and repeating it while the tex
   await withRealFiles(laptop.call('notes.import', { path }));
 
   await writeFolder(path, { 'Second.md': longText });
-  await expect(withRealFiles(laptop.call('notes.import', { path, timeoutMs: 200 }))).rejects.toThrow('1 of 2 notes');
+  await expect(withRealFiles(laptop.call('notes.import', { path, committed: true, timeoutMs: 200 }))).rejects.toThrow(
+    '1 of 2 notes',
+  );
   expect(await withRealFiles(laptop.call('notes.import', { path }))).toMatchObject({ skipped: 2 });
   expect(await office.gather()).toMatchObject([{ text: longText }, { text: longText }]);
 });

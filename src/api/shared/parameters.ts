@@ -13,6 +13,9 @@ export const wait = { timeoutMs: z.number().int().min(1).max(600_000).optional()
 /** After this long, returns a partial result based on the most recently changed notes. `isComplete` tells the two apart. */
 export const withinMs = z.number().int().min(0).max(600_000).optional();
 
+/** Waits until a majority has stored the change, and fails without one. By default, this disk is enough. */
+export const committed = z.boolean().optional();
+
 export const linearizable = z.boolean().optional();
 
 export const memberId = z

@@ -33,11 +33,12 @@ export function testDocuments(options: TestDocumentsOptions): { documents: Docum
     throw new Error(`${editor}: ${String(what)}`);
   };
   const ignore = (): void => undefined;
-  const parts: NotesDriverOptions & Omit<DocumentsOptions & NoteSyncOptions, 'driver'> = {
+  const parts: NotesDriverOptions & Omit<DocumentsOptions & NoteSyncOptions, 'driver' | 'noteSync'> = {
     metrics: { mergeCorrected: () => undefined },
     clock: systemClock,
     random: systemRandomness,
     editor,
+    self: editor,
     notes,
     outbox: {
       entries: () => outbox,
@@ -80,5 +81,5 @@ export function testDocuments(options: TestDocumentsOptions): { documents: Docum
   const driver = new NotesDriver(parts);
   const noteSync = new NoteSync({ ...parts, driver });
   noteSync.reachChanged('leader');
-  return { documents: new Documents({ ...parts, driver }), noteSync };
+  return { documents: new Documents({ ...parts, driver, noteSync }), noteSync };
 }
