@@ -3,9 +3,9 @@ import type { MemberSummary, NewMention } from '../../src/api/shell/member-summa
 import type { AvailableUpdate, MemberProcessState } from '../../src/api/shell/shell.ts';
 import type { Messages } from '../messages.ts';
 
-export type AlertTopic = 'join' | 'mention' | 'waiting' | 'link' | 'update' | 'member' | 'window';
+export type AlertTopic = 'join' | 'mention' | 'unshared' | 'link' | 'update' | 'member' | 'window';
 
-export type AlertFacts = Pick<MemberSummary, 'joinRequests' | 'waitingAtIndex' | 'linkEndsSoon'>;
+export type AlertFacts = Pick<MemberSummary, 'joinRequests' | 'hasUnsharedWork' | 'linkEndsSoon'>;
 
 export interface Notifier {
   /** Names from other laptops belong in `title`, because Linux reads `body` as markup. */
@@ -13,8 +13,6 @@ export interface Notifier {
   withdraw(topic: AlertTopic): void;
 }
 
-/** Longer than it takes to switch networks or restart another laptop. */
-export const longWaitMs = 5 * 60_000;
 /** Rate-limits join notifications, because anyone on the network can ask to join. */
 export const joinAlertIntervalMs = 10_000;
 
@@ -30,28 +28,18 @@ export class Alerts {
   /** The last mention that arrived in projector mode. */
   #heldMention: NewMention | null = null;
   #linkEndsSoon = false;
-  #waitingAtIndex: number | null = null;
-  #waitingTimer: NodeJS.Timeout | undefined;
+  #hasUnsharedWork = false;
 
   constructor(notifier: Notifier, messages: () => Messages) {
     this.#notifier = notifier;
     this.#messages = messages;
   }
 
-  summaryChanged({ joinRequests, waitingAtIndex, linkEndsSoon = false }: AlertFacts): void {
+  summaryChanged({ joinRequests, hasUnsharedWork = false, linkEndsSoon = false }: AlertFacts): void {
     this.#announceEndOfLink(linkEndsSoon);
+    this.#announceUnsharedWork(hasUnsharedWork);
     this.#joinRequests = joinRequests;
     this.#announceJoinRequests();
-    // While someone is typing, an edit is always in flight. Edits are only stuck if the commit index stops advancing.
-    if (waitingAtIndex === this.#waitingAtIndex) return;
-    this.#waitingAtIndex = waitingAtIndex;
-    clearTimeout(this.#waitingTimer);
-    this.#notifier.withdraw('waiting');
-    if (waitingAtIndex === null) return;
-    this.#waitingTimer = setTimeout(() => {
-      const { textWaits, textWaitsAdvice } = this.#messages();
-      this.#notifier.show('waiting', textWaits, textWaitsAdvice);
-    }, longWaitMs);
   }
 
   /** Each summary repeats the last mention. One that arrives while `isWanted` is false never notifies. */
@@ -92,6 +80,14 @@ export class Alerts {
     const { linkEnds, linkEndsAdvice } = this.#messages();
     if (isSoon) this.#notifier.show('link', linkEnds, linkEndsAdvice);
     else this.#notifier.withdraw('link');
+  }
+
+  #announceUnsharedWork(hasSome: boolean): void {
+    if (hasSome === this.#hasUnsharedWork) return;
+    this.#hasUnsharedWork = hasSome;
+    const { unsharedWork, unsharedWorkAdvice } = this.#messages();
+    if (hasSome) this.#notifier.show('unshared', unsharedWork, unsharedWorkAdvice);
+    else this.#notifier.withdraw('unshared');
   }
 
   #announceMention(mention: NewMention): void {

@@ -1,5 +1,5 @@
-/** Gives up this laptop's votes before the system sleeps, and stops the members before it shuts down. */
-import { app, BaseWindow, powerMonitor, type Event } from 'electron';
+/** Gives up this laptop's votes before the system sleeps, stops the members before it shuts down, and can keep it awake. */
+import { app, BaseWindow, powerMonitor, powerSaveBlocker, type Event } from 'electron';
 import { logger } from '../../src/system/logger.ts';
 import type { Groups } from '../member/groups.ts';
 
@@ -38,6 +38,19 @@ export function watchPower(groups: Pick<Groups, 'running' | 'sleep' | 'stop' | '
     receiver.on('session-end', () => stopAndBlock(groups));
     // Tools such as taskkill terminate an app by closing all its windows.
     receiver.once('closed', () => setImmediate(() => app.quit()));
+  }
+}
+
+/** Stops an idle computer from sleeping. Its screen still turns off, and closing the lid still puts it to sleep. */
+export class SleepBlocker {
+  #id: number | null = null;
+
+  setEnabled(isEnabled: boolean): void {
+    if (isEnabled) this.#id ??= powerSaveBlocker.start('prevent-app-suspension');
+    else if (this.#id !== null) {
+      powerSaveBlocker.stop(this.#id);
+      this.#id = null;
+    }
   }
 }
 

@@ -227,7 +227,7 @@ export class Groups<Process extends GroupProcess = MemberProcess> {
     const hasNotes = summary?.hasNotes ?? clusterId !== null;
     const isWaiting =
       summary !== undefined &&
-      (summary.needsPerson || summary.joinRequests.length > 0 || summary.waitingAtIndex !== null);
+      (summary.needsPerson || summary.joinRequests.length > 0 || summary.hasUnsharedWork === true);
     const isOpen = hasNotes && !hasFailed;
     const newLines = isOpen ? (summary?.newLines ?? 0) : 0;
     return {

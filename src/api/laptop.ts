@@ -33,6 +33,8 @@ export const laptopMethods = {
    * directory.
    */
   dismiss: none,
+  /** Clears `onlyHereSinceMs`. It only returns for later work, after this work has reached another laptop or a backup. */
+  dismissReminder: none,
   /** Returns the last log entries, newest first. */
   log: z.object({ limit: z.number().int().min(1).max(200).optional() }).strict(),
 } as const;
@@ -54,5 +56,6 @@ export interface LaptopResults {
   unplug: { untilMs: number };
   metrics: MetricsReport;
   dismiss: Record<string, never>;
+  dismissReminder: Record<string, never>;
   log: { entries: LogLine[] };
 }

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import { z } from 'zod';
+import type { Sighting } from '../api/cluster/member-status.ts';
 import type { MemberLine, MemberStatus } from '../api/contract.ts';
 import { membersOf } from '../raft/configuration.ts';
 import type { DataDirectory } from '../storage/data-directory.ts';
@@ -17,13 +18,26 @@ import type { CurrentCluster } from './current-cluster.ts';
 const fileName = 'seen.json';
 const unseenAfterMs = 14 * 24 * 3_600_000;
 const saveIntervalMs = 3_600_000;
+const checkIntervalMs = 60_000;
+/** After sleep, it takes this long to notice that a connection has ended. */
+const staleConnectionMs = 30_000;
 
-/** `sequence` identifies the member's latest command that this laptop had applied at that time. */
-const sightings = z.record(z.string(), z.object({ atMs: z.number(), sequence: z.number() }));
+const sightings = z.record(
+  z.string(),
+  z.object({
+    atMs: z.number(),
+    /** Identifies the member's latest command that this laptop had applied at that time. */
+    sequence: z.number(),
+    /** The last committed entry that the member is known to have. Absent up to 0.10. */
+    stored: z.object({ epoch: z.number(), cluster: z.string(), index: z.number() }).optional(),
+  }),
+);
 type Sightings = z.infer<typeof sightings>;
 
+type SightingParts = Pick<ClusterParts, 'self' | 'consensus' | 'connected' | 'progress' | 'identity' | 'recovery'>;
+
 /**
- * Records when each other member was last seen, across restarts. New commands count as well as connections, so that a
+ * Records when each other member was last seen, and what it had, across restarts. New commands count as well as connections, so that a
  * laptop returning from a long trip does not conclude that everyone else has gone.
  */
 export class LastSeen {
@@ -33,6 +47,9 @@ export class LastSeen {
   readonly #skipped: ClockJumpDetector;
   #sightings: Sightings = {};
   #savedAtMs = 0;
+  #refreshedAtMs: number | null = null;
+  #wokeAtMs = -Infinity;
+  #present: readonly string[] = [];
   #stopWatching = (): void => undefined;
 
   constructor(clock: Clock, directory: Pick<DataDirectory, 'path' | 'files'>) {
@@ -56,8 +73,14 @@ export class LastSeen {
       timer = this.#clock.after(saveIntervalMs, remind).unref();
     };
     let timer = this.#clock.after(saveIntervalMs, remind).unref();
+    const check = (): void => {
+      refresh();
+      checkTimer = this.#clock.after(checkIntervalMs, check).unref();
+    };
+    let checkTimer = this.#clock.after(checkIntervalMs, check).unref();
     this.#stopWatching = () => {
       stopListening();
+      checkTimer.cancel();
       timer.cancel();
       refresh();
     };
@@ -77,26 +100,49 @@ export class LastSeen {
     });
   }
 
+  lines(members: readonly Pick<MemberLine, 'member'>[]): Sighting[] {
+    return members.flatMap(({ member }) => {
+      const sighting = this.#sightings[member];
+      return sighting === undefined ? [] : { member, atMs: sighting.atMs, storedIndex: sighting.stored?.index ?? 0 };
+    });
+  }
+
   /** Compensates for clock changes, which must neither make a member look absent nor mask an absence for a year. */
   #followDate(): void {
     const [skippedMs, nowMs] = [this.#skipped.takeMs(), this.#clock.dateMs()];
     for (const sighting of Object.values(this.#sightings)) sighting.atMs = Math.min(sighting.atMs + skippedMs, nowMs);
   }
 
-  #refresh({ self, consensus, connected }: Pick<ClusterParts, 'self' | 'consensus' | 'connected'>): void {
+  #refresh({ self, consensus, connected, progress, identity, recovery }: SightingParts): void {
     this.#followDate();
-    const nowMs = this.#clock.dateMs();
+    const [nowMs, raft] = [this.#clock.dateMs(), consensus.status()];
+    const isAfterSleep = this.#isAfterSleep();
     const sequences = new Map(consensus.snapshotMetadata()?.sessions);
-    const before = this.#sightings;
+    const log = { cluster: identity.id, epoch: recovery.epoch };
+    const others = membersOf(raft.configuration).filter((member) => member !== self);
+    const [before, presentBefore] = [this.#sightings, this.#present];
+    this.#present = others.filter((member) => connected.has(member));
     this.#sightings = {};
-    for (const member of membersOf(consensus.status().configuration)) {
+    for (const member of others) {
       const known = before[member];
       const sequence = sequences.get(member) ?? 0;
-      const isSeen = known === undefined || connected.has(member) || sequence > known.sequence;
-      if (member !== self) this.#sightings[member] = isSeen ? { atMs: nowMs, sequence } : known;
+      const isSeen = known === undefined || (connected.has(member) && !isAfterSleep) || sequence > known.sequence;
+      const isSameLog = known?.stored?.cluster === log.cluster && known.stored.epoch === log.epoch;
+      const matched = Math.min(progress.matchIndexOf(member, raft) ?? 0, raft.commitIndex);
+      const stored = { ...log, index: Math.max(matched, isSameLog ? (known.stored?.index ?? 0) : 0) };
+      this.#sightings[member] = isSeen ? { atMs: nowMs, sequence, stored } : { ...known, stored };
     }
-    const hasNewMember = Object.keys(this.#sightings).some((member) => before[member] === undefined);
-    if (hasNewMember || Math.abs(nowMs - this.#savedAtMs) >= saveIntervalMs) void this.#save();
+    const hasNewMember = others.some((member) => before[member] === undefined);
+    const hasLeaver = this.#present.length < presentBefore.length;
+    if (hasNewMember || hasLeaver || Math.abs(nowMs - this.#savedAtMs) >= saveIntervalMs) void this.#save();
+  }
+
+  /** A laptop that wakes at home still has the office's connections, which must not count as having seen anyone. */
+  #isAfterSleep(): boolean {
+    const nowMs = this.#clock.uptimeMs();
+    if (nowMs - (this.#refreshedAtMs ?? nowMs) > 2 * checkIntervalMs) this.#wokeAtMs = nowMs;
+    this.#refreshedAtMs = nowMs;
+    return nowMs - this.#wokeAtMs < staleConnectionMs;
   }
 
   async #save(): Promise<void> {

@@ -62,6 +62,7 @@ function statusAtRest({ self, phase, keptCopies }: MemberStatus, cluster: Cluste
       featureLevel: { ...cluster.featureLevel, heldBackBy: [] },
     },
     unseen: [],
+    sightings: [],
     joinRequests: [],
     invites: [],
     waitingEdits: 0,

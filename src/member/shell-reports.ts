@@ -71,7 +71,7 @@ function summaryOf(
   { recordedCluster, lifecycle, archivedCopies, shareLinks }: Member,
   status: MemberStatus,
 ): MemberSummary {
-  const { self, phase, cluster, joinRequests, waitingEdits, foundTexts, automaticBackups } = status;
+  const { self, phase, cluster, joinRequests, onlyHereSinceMs, foundTexts, automaticBackups } = status;
   const wantedName = 'clusterName' in phase && phase.type !== 'removed' ? phase.clusterName : null;
   return {
     member: self.member,
@@ -89,7 +89,7 @@ function summaryOf(
       foundTexts > 0 ||
       status.cluster?.proposedRemovals !== undefined,
     joinRequests: joinRequests.map(({ member, name }) => ({ member, name })),
-    waitingAtIndex: cluster !== null && waitingEdits > 0 ? cluster.commitIndex : null,
+    hasUnsharedWork: onlyHereSinceMs !== undefined,
     mention: lifecycle.cluster?.parts.arrivals.latest ?? undefined,
     lastErased: lifecycle.readyCluster?.parts.notes.purgedNotes().at(-1),
     newLines: lifecycle.cluster?.parts.inbox.newCount ?? 0,

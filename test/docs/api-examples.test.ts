@@ -295,6 +295,7 @@ async function askToJoin(examples: ExampleRunner, ana: MemberProcess, bo: Member
   await examples.run(ana, 'refuse', { member: idOf(bo) });
   await bo.until('it is refused', ({ phase }) => phase.type === 'refused');
   await examples.run(bo, 'dismiss');
+  await examples.run(bo, 'dismissReminder');
 
   await requestJoinAt(ana, bo);
   const { member, code } = ana.status.joinRequests[0]!;

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { Alerts, joinAlertIntervalMs, longWaitMs, type AlertFacts } from '../../electron/background/alerts.ts';
+import { Alerts, joinAlertIntervalMs, type AlertFacts } from '../../electron/background/alerts.ts';
 import { messagesFor } from '../../electron/messages.ts';
 
 let titles: string[];
@@ -13,22 +13,13 @@ beforeEach(() => {
 afterEach(() => void vi.useRealTimers());
 
 function lasts(durationMs: number, summary: Partial<AlertFacts>): void {
-  alerts.summaryChanged({ joinRequests: [], waitingAtIndex: null, ...summary });
+  alerts.summaryChanged({ joinRequests: [], ...summary });
   vi.advanceTimersByTime(durationMs);
 }
 
-it('text that stays pending for a long time triggers one notification', () => {
-  lasts(longWaitMs - 1, { waitingAtIndex: 7 });
-  expect(titles).toEqual([]);
-  lasts(1, { waitingAtIndex: 7 });
-  lasts(10 * longWaitMs, { waitingAtIndex: 7 });
-  expect(titles).toEqual(['Too few laptops have your changes']);
-});
-
-it('continuous typing triggers no notification', () => {
-  for (const waitingAtIndex of [7, 8, 9]) lasts(longWaitMs / 2, { waitingAtIndex });
-  lasts(longWaitMs, {});
-  expect(titles).toEqual([]);
+it('work that has been only on this laptop for days triggers one notification', () => {
+  for (const hasUnsharedWork of [false, true, true, true]) lasts(3_600_000, { hasUnsharedWork });
+  expect(titles).toEqual(['Some of your work is only on this laptop']);
 });
 
 it('an expiring link triggers one notification, and another after it is extended', () => {

@@ -59,7 +59,7 @@ class ScriptedProcess implements GroupProcess {
 
   reports(groupName: string | null, formerGroups: string[] = [], more: Partial<MemberSummary> = {}): void {
     const contents = { clusterId: groupName && `id of ${groupName}`, groupName, formerGroups, laptopName: 'Mira' };
-    const quiet = { needsPerson: false, joinRequests: [], waitingAtIndex: null, otherVersions: [] };
+    const quiet = { needsPerson: false, joinRequests: [], otherVersions: [] };
     this.#listener.onSummary({
       member: `member in ${groupName}`,
       contents,
@@ -157,12 +157,12 @@ describe("the app's group manager", () => {
     expect(groups.list.lines[0]).toMatchObject({ name: 'Team', needsPerson: false });
   });
 
-  it('flags a background group that has a join request, stuck edits or a failure', () => {
+  it('flags a background group that has a join request, long-unshared work or a failure', () => {
     const groups = appWith(temporaryFolder(), 'Asked', 'Stuck', 'Failed', 'Calm', 'Shown');
     groups.running.get('member')!.reports('Asked', [], { joinRequests: [{ member: 'bo', name: 'Bo' }] });
-    groups.running.get('member-2')!.reports('Stuck', [], { waitingAtIndex: 7 });
+    groups.running.get('member-2')!.reports('Stuck', [], { hasUnsharedWork: true });
     groups.running.get('member-3')!.becomes({ type: 'failed', detail: '' });
-    groups.shownMember.reports('Shown', [], { waitingAtIndex: 7 });
+    groups.shownMember.reports('Shown', [], { hasUnsharedWork: true });
     expect(groups.list.lines.map(({ needsPerson }) => needsPerson)).toEqual([true, true, true, false, false]);
   });
 

@@ -28,6 +28,7 @@ export class VisitorStatus {
       cluster: isMember ? shownCluster(cluster) : null,
       waitingEdits,
       unseen: [],
+      sightings: [],
       joinRequests: [],
       invites: [],
       foundTexts: 0,
