@@ -26,6 +26,11 @@ export class SettingsState {
     return this.#current;
   }
 
+  /** Whether the user is watching Raft at work. Only then is a lost majority or uncommitted text worth pointing out. */
+  get showsRaft(): boolean {
+    return i18n.isTechnical || this.#current?.showRaftPanel === true;
+  }
+
   get info(): ShellInfo | null {
     return this.#info;
   }

@@ -5,15 +5,19 @@
   import Icon from './Icon.svelte';
 
   interface Props {
+    /** Makes it a section of its page. By default, it is labelled as technical details. */
+    heading?: string;
     isOpen?: boolean;
     testId?: string;
     children: Snippet;
   }
-  let { isOpen = $bindable(false), testId, children }: Props = $props();
+  let { heading, isOpen = $bindable(false), testId, children }: Props = $props();
 </script>
 
 <details class="fold" bind:open={isOpen} data-testid={testId}>
-  <summary>{i18n.messages.app.details}<Icon name="turn" size={16} /></summary>
+  <summary>
+    {#if heading === undefined}{i18n.messages.app.details}{:else}<h2>{heading}</h2>{/if}<Icon name="turn" size={16} />
+  </summary>
   <div class="inside">{@render children()}</div>
 </details>
 
@@ -30,5 +34,8 @@
   }
   details > .inside {
     padding: 4px 0 12px;
+  }
+  h2 {
+    font: inherit;
   }
 </style>

@@ -28,22 +28,6 @@ export const frameEn = {
     edited: (time: string | null, by: string | null): string =>
       `Edited ${time === null ? 'just now' : time} by ${by ?? 'you'}`,
     more: 'More',
-    savedHere: 'Saved here',
-    savedOnAll: (members: number): string => (members === 2 ? 'Saved on both' : `Saved on all ${members}`),
-    savedOn: (holders: number, members: number): string => `Saved on ${holders} of ${members}`,
-    savedOnlyHere: 'Saved on this laptop only',
-    draftOn: (holders: number, members: number): string => `Saved on ${holders} of ${members} laptops`,
-    waitingHint: 'Everyone online can keep writing. The text will be safe once enough of the group’s laptops have it.',
-    safeHint: 'A majority of the group has saved this text.',
-    /** Appended to the save status. */
-    upToEntry: (index: number): string => `, entry ${index}`,
-    saving: 'Saving…',
-    sending: 'Saved here, sending…',
-    othersSlow: 'Saved here, syncing slowly',
-    /** Shown when there is no majority. A banner says who is offline. */
-    waiting: 'Saved here',
-    reconnecting: 'Reconnecting…',
-    unsaved: 'Your latest changes are not saved yet',
 
     openHint: (shortcut: string): string => `Choose one on the left, or search with ${shortcut}.`,
 

@@ -1,5 +1,6 @@
 /** The English messages. Every other language must match their type. */
 import { accessEn } from './access.ts';
+import { aloneEn } from './alone.ts';
 import { binEn } from './bin.ts';
 import { groupEn } from './group.ts';
 import { groupsEn } from './groups.ts';
@@ -20,6 +21,7 @@ export const en = {
   ...organizingEn,
   ...welcomeEn,
   access: accessEn,
+  alone: aloneEn,
   bin: binEn,
   groups: groupsEn,
   network: networkEn,

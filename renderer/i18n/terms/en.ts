@@ -17,16 +17,6 @@ export const termsEn: Terms<Messages> = {
       'cluster-full': () => 'The cluster is full. A member has to leave first.',
     },
   },
-  window: {
-    savedHere: 'On this member',
-    savedOnAll: (members) => `On all ${members} members`,
-    savedOn: (holders, members) => `On ${holders} of ${members} members`,
-    draftOn: (holders, members) => `Draft on ${holders} of ${members} members, not committed`,
-    waitingHint: 'Connected members share a draft. Any of them can commit it once there is a majority.',
-    safeHint: 'This text is committed.',
-    sending: 'Not committed yet',
-    waiting: 'Not committed: no majority',
-  },
   lab: labTermsEn,
   live: {
     leads: (name, term) => `${name} leads term ${term}.`,

@@ -16,16 +16,6 @@ export const termsZhCN: Terms<Messages> = {
       'cluster-full': () => '集群的成员数已达上限，要先有一个退出。',
     },
   },
-  window: {
-    savedHere: '已保存在本机',
-    savedOnAll: (members) => `已保存到全部 ${members} 个成员`,
-    savedOn: (holders, members) => `已保存到 ${holders}/${members} 个成员`,
-    draftOn: (holders, members) => `草稿已同步到 ${holders}/${members} 个成员，未提交`,
-    waitingHint: '相连的成员共享一份草稿。有多数派时，任何一个成员都可以把它写入日志。',
-    safeHint: '这些文字已提交。',
-    sending: '尚未提交',
-    waiting: '未提交：没有多数派',
-  },
   lab: labTermsZhCN,
   live: {
     leads: (name, term) => `${name}是任期 ${term} 的领导者。`,

@@ -25,20 +25,6 @@ export const frameZhCN: typeof frameEn = {
 
     edited: (time, by) => `${by ?? '你'}${time === null ? '刚刚编辑过' : `编辑于${time}`}`,
     more: '更多',
-    savedHere: '已保存在本机',
-    savedOnAll: (members) => `已保存在全部 ${members} 台`,
-    savedOn: (holders, members) => `已保存在 ${members} 台中的 ${holders} 台`,
-    savedOnlyHere: '只保存在这台电脑上',
-    draftOn: (holders, members) => `已保存在 ${members} 台电脑中的 ${holders} 台`,
-    waitingHint: '在线的成员可以继续编辑。同步到足够多的电脑后，内容才算安全保存。',
-    safeHint: '小组中的多数电脑已保存这些内容。',
-    upToEntry: (index) => `，条目 ${index}`,
-    saving: '正在保存…',
-    sending: '已保存在本机，正在发送…',
-    othersSlow: '已保存在本机，其他电脑较慢',
-    waiting: '已保存在本机',
-    reconnecting: '正在重新连接…',
-    unsaved: '最近的修改还没有保存',
 
     openHint: (shortcut) => `在左侧选择一篇，或按 ${shortcut} 搜索。`,
 

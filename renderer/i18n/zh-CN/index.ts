@@ -1,6 +1,7 @@
 /** 简体中文界面的全部文字。术语：成员、投票者、学习者、领导者、跟随者、候选者、任期、日志条目、索引、提交索引、法定多数、提案。 */
 import type { Messages } from '../en/index.ts';
 import { accessZhCN } from './access.ts';
+import { aloneZhCN } from './alone.ts';
 import { binZhCN } from './bin.ts';
 import { groupZhCN } from './group.ts';
 import { groupsZhCN } from './groups.ts';
@@ -21,6 +22,7 @@ export const zhCN: Messages = {
   ...organizingZhCN,
   ...welcomeZhCN,
   access: accessZhCN,
+  alone: aloneZhCN,
   bin: binZhCN,
   groups: groupsZhCN,
   network: networkZhCN,

@@ -12,15 +12,16 @@
 
 <div role="status">
   {#if !play.isConnected}
-    <Banner title={words.ended} text={words.endedText} isGrave testId="play-ended" />
+    <Banner rank={null} title={words.ended} text={words.endedText} isGrave testId="play-ended" />
   {:else if play.isOutdated}
-    <Banner title={words.outdated} text={words.outdatedText} testId="play-outdated" />
+    <Banner rank={null} title={words.outdated} text={words.outdatedText} testId="play-outdated" />
   {:else if remark?.type === 'differs'}
-    <Banner title={words.differs(remark.step)} text={words.differsText} testId="play-differs" />
+    <Banner rank={null} title={words.differs(remark.step)} text={words.differsText} testId="play-differs" />
   {:else if remark !== null}
     {const { verdict, changedSteps } = $derived(remark)}
     {const isGood = $derived(verdict === 'gone' || verdict === 'none')}
     <Banner
+      rank={null}
       title={words.verdicts[verdict]}
       text={t.checked.sentences(
         changedSteps > 0 ? words.changedSteps(changedSteps) : '',

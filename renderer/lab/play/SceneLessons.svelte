@@ -16,7 +16,13 @@
 </script>
 
 <div class="lessons">
-  {#if !course.isConnected}<Banner title={words.ended} text={words.endedText} isGrave testId="play-ended" />{/if}
+  {#if !course.isConnected}<Banner
+      rank={null}
+      title={words.ended}
+      text={words.endedText}
+      isGrave
+      testId="play-ended"
+    />{/if}
   {#if lesson === undefined}
     <SceneList {course} />
   {:else}

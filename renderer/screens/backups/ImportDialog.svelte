@@ -8,6 +8,7 @@
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import type { ChosenBackup } from '../../state/files/opened-files-state.svelte.ts';
   import { whatStaysBehind } from '../../state/notes/stays-behind.ts';
+  import NeedsMajority from '../shared/NeedsMajority.svelte';
   import BackupNotes from './BackupNotes.svelte';
   import BackupProgress from './BackupProgress.svelte';
   import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
@@ -25,12 +26,16 @@
   const work = new Action();
   const picked = new SvelteSet<string>();
   let notes = $state.raw<readonly BackupNoteLine[] | null>(null);
-  let history = $state(false);
+  let wantsHistory = $state(false);
+  const history = $derived(wantsHistory && app.member.hasMajority);
 
   onMount(() => void work.run(compare));
 
   async function compare(): Promise<void> {
-    ({ notes, history } = await app.connection.call('backup.compare', { path: file.ticket, mark: t.mark }));
+    ({ notes, history: wantsHistory } = await app.connection.call('backup.compare', {
+      path: file.ticket,
+      mark: t.mark,
+    }));
     // Most notes that differ have simply been edited since, so nobody wants an old copy of each.
     for (const { note, differsFrom, isErased } of notes) if (differsFrom === null && !isErased) picked.add(note);
   }
@@ -71,9 +76,16 @@
   {:else if notes !== null}
     <BackupNotes ticket={file.ticket} {notes} {picked} />
     <label>
-      <input type="checkbox" class="tick-box" data-testid="include-history" bind:checked={history} />
+      <input
+        type="checkbox"
+        class="tick-box"
+        data-testid="include-history"
+        disabled={!app.member.hasMajority}
+        bind:checked={() => history, (isChecked) => (wantsHistory = isChecked)}
+      />
       <span>{t.history} <span class="hint">{t.historyHint}</span></span>
     </label>
+    <NeedsMajority />
     <p>
       {#if !app.groups.isPrivate}{t.importAudience(clusterName, history)}{/if}
       {t.addsNotes}

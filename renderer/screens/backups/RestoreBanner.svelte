@@ -22,13 +22,19 @@
 {/snippet}
 
 {#if failed !== undefined}
-  <Banner title={words.failed(nameOfChoice(failed))} text={failureOfStep(failed) ?? ''} testId="restore-banner">
+  <Banner
+    rank="restore"
+    title={words.failed(nameOfChoice(failed))}
+    text={failureOfStep(failed) ?? ''}
+    testId="restore-banner"
+  >
     <button type="button" class="button" onclick={() => restore.decide(failed, failed.action)}>{t.app.tryAgain}</button>
     <button type="button" class="button quiet" onclick={() => restore.decide(failed)}>{words.skip}</button>
     {@render close(words.later)}
   </Banner>
 {:else if toJoin.length > 0}
   <Banner
+    rank="restore"
     title={words.stillToJoin(toJoin.map(nameOfChoice))}
     text={groups.free === null ? t.groups.full : ''}
     isNews
@@ -46,9 +52,10 @@
     {@render close(words.later)}
   </Banner>
 {:else if restore.unfinished.length > 0}
-  <Banner title={words.running} isNews testId="restore-banner" />
+  <Banner rank="restore" title={words.running} isNews testId="restore-banner" />
 {:else}
   <Banner
+    rank="restore"
     title={words.doneSentence}
     text={withText.length > 0 ? words.textIn([...new Set(withText)].map((folder) => groups.nameOf(folder))) : ''}
     isNews

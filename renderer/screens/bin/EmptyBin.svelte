@@ -4,7 +4,10 @@
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { Action } from '../../ui/action.svelte.ts';
+  import NeedsMajority from '../shared/NeedsMajority.svelte';
   import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
+  import Spinner from '../../ui/feedback/Spinner.svelte';
+  import { watch } from '../../ui/watch.svelte.ts';
   import RemainingCopies from './RemainingCopies.svelte';
 
   /** `isOffered` hides only the button, so that an open dialog survives a colleague's changes. */
@@ -14,9 +17,19 @@
   const emptying = new Action();
   let asked = $state.raw<EmptiedBin | null>(null);
 
+  /** Set if the dialog was opened without a majority. The preview only counts deletions that are committed. */
+  let awaitsMajority = $state(false);
+  const isCaughtUp = $derived(app.member.cluster?.writable === true && app.member.status?.waitingEdits === 0);
+
+  watch(
+    () => awaitsMajority && isCaughtUp,
+    (isDue) => isDue && app.toast.catching(ask),
+  );
+
   async function ask(): Promise<void> {
     emptying.clear();
-    asked = await app.connection.call('bin.previewEmpty', {});
+    if (app.member.hasMajority) asked = await app.connection.call('bin.previewEmpty', {});
+    awaitsMajority = asked === null;
   }
 
   /** Notes that were deleted after the dialog opened, at log index `upTo`, stay in the bin. */
@@ -36,7 +49,18 @@
   </button>
 {/if}
 
-{#if asked !== null}
+{#if awaitsMajority}
+  <ConfirmDialog
+    title={t.title}
+    confirmLabel={t.action(app.bin.answer?.notes.length ?? 0)}
+    action={emptying}
+    disabled
+    onconfirm={() => undefined}
+    onclose={() => (awaitsMajority = false)}
+  >
+    {#if app.member.hasMajority}<Spinner label={i18n.messages.app.loadingShort} />{:else}<NeedsMajority />{/if}
+  </ConfirmDialog>
+{:else if asked !== null}
   {const { index, erased, kept, keptFor } = $derived(asked)}
   {#snippet whatStays()}
     {#if kept > 0}<p data-testid="kept-notes">{t.keeps(kept, keptFor)}</p>{/if}
@@ -58,12 +82,14 @@
       title={t.title}
       confirmLabel={t.action(erased)}
       action={emptying}
+      disabled={!app.member.hasMajority}
       onconfirm={() => void emptying.run(() => empty(index))}
       onclose={() => (asked = null)}
     >
       <p>{app.groups.isPrivate ? t.erasesPrivate(erased) : t.erases(erased)}</p>
       {@render whatStays()}
       <RemainingCopies />
+      <NeedsMajority />
     </ConfirmDialog>
   {/if}
 {/if}

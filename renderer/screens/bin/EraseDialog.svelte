@@ -4,6 +4,7 @@
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { Action } from '../../ui/action.svelte.ts';
+  import NeedsMajority from '../shared/NeedsMajority.svelte';
   import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import RemainingCopies from './RemainingCopies.svelte';
 
@@ -41,6 +42,7 @@
   title={notes.length === 1 ? t.title(title) : t.titleForSeveral(notes.length)}
   confirmLabel={t.action}
   action={erasing}
+  disabled={!app.member.hasMajority}
   onconfirm={() => void erasing.run(erase)}
   onclose={() => (app.bin.erasing = null)}
 >
@@ -49,6 +51,7 @@
   {/if}
   <p>{app.groups.isPrivate ? t.privateText(notes.length) : t.text(notes.length)}</p>
   <RemainingCopies />
+  <NeedsMajority />
 </ConfirmDialog>
 
 <style>

@@ -1,4 +1,4 @@
-<!-- Shows a guided restore, reports automatic backups that keep failing, or offers them for notes that exist only on this laptop. -->
+<!-- Shows a guided restore, reports automatic backups that keep failing, or offers them for work that exists only on this laptop. -->
 <script lang="ts">
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
@@ -8,7 +8,8 @@
   /** Rounded up to the next midnight, so the offer appears on the fourth day. */
   const offerAfterMs = 2 * 24 * 3_600_000;
 
-  const { settings, groups, shell, restore, member } = useApp();
+  const app = useApp();
+  const { settings, groups, shell, restore, member } = app;
   const t = $derived(i18n.messages.automaticBackups);
   const { unprotectedSinceMs } = $derived(settings.backups);
   const overdue = $derived(
@@ -18,6 +19,9 @@
     }),
   );
   const choice = new BackupChoice(shell);
+  const onlyHereSinceMs = $derived(member.status?.onlyHereSinceMs);
+
+  const dismissReminder = (): void => void app.toast.catching(() => app.connection.call('dismissReminder', {}));
 </script>
 
 <div role="status">
@@ -25,14 +29,34 @@
     {#await import('../backups/RestoreBanner.svelte') then { default: RestoreBanner }}<RestoreBanner />{/await}
   {:else if overdue[0] !== undefined}
     <Banner
+      rank="backups"
       title={t.overdue(i18n.list(overdue.map(({ name }) => name)))}
       text={choice.problem ?? t.reasons[overdue[0].failure.reason]}
       testId="backups-overdue"
     >
       <button type="button" class="button" onclick={() => choice.choose()}>{t.change}</button>
     </Banner>
+  {:else if onlyHereSinceMs !== undefined}
+    {const { alone, app: words } = $derived(i18n.messages)}
+    <Banner
+      rank="backups"
+      title={alone.reminder(i18n.date(onlyHereSinceMs))}
+      text={choice.problem ?? alone.reminderText}
+      isNews
+      testId="only-here-reminder"
+    >
+      <button type="button" class="button" data-testid="accept-backups" onclick={() => choice.choose()}>
+        {alone.backUp}
+      </button>
+      <button type="button" class="button" data-testid="home-guide" onclick={() => app.showGuide(alone.guide.home)}>
+        {alone.guide.home}
+      </button>
+      <button type="button" class="button quiet" data-testid="dismiss-reminder" onclick={dismissReminder}>
+        {words.close}
+      </button>
+    </Banner>
   {:else if unprotectedSinceMs !== null && i18n.isPastDay(unprotectedSinceMs + offerAfterMs)}
-    <Banner title={t.offer} text={choice.problem ?? t.offerText} isNews testId="backup-offer">
+    <Banner rank="backups" title={t.offer} text={choice.problem ?? t.offerText} isNews testId="backup-offer">
       <button type="button" class="button" data-testid="accept-backups" onclick={() => choice.choose()}>
         {t.choose}
       </button>

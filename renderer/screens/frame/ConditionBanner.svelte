@@ -45,6 +45,7 @@
 <div role="status">
   {#if condition !== null}
     <Banner
+      rank={condition.type === 'disk-low' ? 'low-disk' : 'trouble'}
       title={condition.title}
       text={condition.text}
       isGrave={condition.type !== 'disk-low'}

@@ -21,19 +21,25 @@
 
 <div role="status">
   {#if outdated !== null}
-    <Banner title={t.outdated.title} text={t.outdated.kept} isGrave testId="outdated" type={outdated}>
+    <Banner rank="process" title={t.outdated.title} text={t.outdated.kept} isGrave testId="outdated" type={outdated}>
       <UpdateOffer />
     </Banner>
   {:else if process.type === 'failed'}
-    <Banner title={t.process.failed} text="{t.process.kept} {process.detail}" isGrave testId="process-banner">
+    <Banner
+      rank="process"
+      title={t.process.failed}
+      text="{t.process.kept} {process.detail}"
+      isGrave
+      testId="process-banner"
+    >
       <ReportButton />
       <button type="button" class="button" data-testid="restart-member" onclick={() => void app.member.restart()}>
         {t.process.restart}
       </button>
     </Banner>
   {:else if process.type === 'restarting'}
-    <Banner title={t.process.restarting} text={t.process.kept} testId="process-banner" />
+    <Banner rank="process" title={t.process.restarting} text={t.process.kept} testId="process-banner" />
   {:else if slowRestart.holds || slowLaunch.holds}
-    <Banner title={t.process.starting} testId="process-starting" />
+    <Banner rank="process" title={t.process.starting} testId="process-starting" />
   {/if}
 </div>

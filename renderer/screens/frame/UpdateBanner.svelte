@@ -14,6 +14,7 @@
   {#if settings.update?.isNew === true}
     {const { version, laptop, isInstalled = false } = $derived(settings.update)}
     <Banner
+      rank="update"
       title={isInstalled ? t.update.installed(version) : t.update.available(version)}
       text={isInstalled ? t.update.installedText : t.update.source(laptop)}
       isNews

@@ -34,6 +34,7 @@
 
 {#if isAsked}
   <Banner
+    rank="update"
     title={t.update.question}
     text={saving.failure === null ? t.update.checkHint : t.background.failed}
     isNews

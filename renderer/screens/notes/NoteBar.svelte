@@ -14,7 +14,7 @@
   import CommandItem from '../commands/CommandItem.svelte';
   import PersonName from '../../ui/people/PersonName.svelte';
   import PeopleHere from './presence/PeopleHere.svelte';
-  import SavedState from './SavedState.svelte';
+  import SavedState from './saving/SavedState.svelte';
   import SharedMark from './SharedMark.svelte';
 
   interface Props {

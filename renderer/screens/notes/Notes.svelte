@@ -7,7 +7,7 @@
   import FirstSteps from '../group/welcome/FirstSteps.svelte';
   import FirstPrivateSteps from '../group/welcome/FirstPrivateSteps.svelte';
   import NotePanes from './NotePanes.svelte';
-  import SavedState from './SavedState.svelte';
+  import SavedState from './saving/SavedState.svelte';
 
   const app = useApp();
   const t = $derived(i18n.messages);

@@ -40,7 +40,7 @@ export class NoteEditing {
   #isUnsettled = $state(false);
   #pendingCount = $state(0);
   /** Most edits reach a majority before anyone could see an underline. */
-  readonly #underlinesPending = new DelayedFlag(() => this.#pendingCount > 0, 2_000);
+  readonly #isPendingLate = new DelayedFlag(() => this.#pendingCount > 0, 2_000);
 
   /** Must be called during component setup. The note is open while the component is mounted. */
   constructor(app: AppState, note: string, frame: () => EditorFrame) {
@@ -54,7 +54,7 @@ export class NoteEditing {
       return () => clearInterval(timer);
     });
     watch(
-      () => (this.#underlinesPending.holds ? (this.#session?.pendingRanges ?? []) : []),
+      () => (this.#underlinesPending ? (this.#session?.pendingRanges ?? []) : []),
       (ranges) => this.#view?.dispatch(showPending(ranges)),
     );
     // A restored note returns to the list.
@@ -93,6 +93,11 @@ export class NoteEditing {
     return this.#hasUnpublished;
   }
 
+  get #underlinesPending(): boolean {
+    const { settings, listFilter } = this.#app;
+    return this.#isPendingLate.holds && (settings.showsRaft || listFilter.active?.scope.type === 'only-here');
+  }
+
   /** The note list learns about pending edits later than the editor does. */
   get hasUnconfirmed(): boolean {
     return this.#isUnsettled || (this.#pendingCount > 0 && this.#app.notes.find(this.note)?.waiting === false);
@@ -122,7 +127,7 @@ export class NoteEditing {
       resumeEditor: (state) => show(resumeEditor(options, state)),
       showPending: (ranges) => {
         this.#pendingCount = ranges.length;
-        if (this.#underlinesPending.holds) this.#view?.dispatch(showPending(ranges));
+        if (this.#underlinesPending) this.#view?.dispatch(showPending(ranges));
       },
       onState: (phase) => (this.#phase = phase),
       whenIdle: (callback) => requestIdleCallback(callback, { timeout: 100 }),

@@ -32,6 +32,13 @@
       save={setStartAtLogin}
     />
     <Choice
+      label={t.alone.keepAwake}
+      hint={t.alone.keepAwakeHint}
+      isOn={settings.current?.keepAwake === true}
+      testId="keep-awake"
+      save={(keepAwake: boolean) => settings.change({ keepAwake, ...(keepAwake && { keepRunning: true }) })}
+    />
+    <Choice
       label={t.forMe.notify}
       hint={t.forMe.notifyHint}
       isOn={settings.current?.notifyOfMentions === true}

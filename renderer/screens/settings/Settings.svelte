@@ -3,6 +3,7 @@
   import Details from '../../ui/Details.svelte';
   import ArchivedCopies from '../group/copies/ArchivedCopies.svelte';
   import FileSettings from '../files/FileSettings.svelte';
+  import MirrorSettings from '../files/MirrorSettings.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import About from './About.svelte';
   import Background from './Background.svelte';
@@ -25,20 +26,23 @@
       <h1 class="title">{t.settings.title}</h1>
       <WindowSettings />
       <Backups clusterName={status.cluster?.name ?? ''} />
-      <Words />
       <Laptop self={status.self} />
-      <Spelling />
       <Background />
       <FileSettings />
-      <Space />
       <ArchivedCopies />
       <About self={status.self} />
-      <!-- Keyed, so that switching the terminology opens or closes it. -->
-      {#key i18n.isTechnical}
-        <Details isOpen={i18n.isTechnical} testId="settings-details">
-          <Technical self={status.self} {disk} />
-        </Details>
-      {/key}
+      <div class="folds">
+        <Spelling />
+        <Words />
+        <MirrorSettings />
+        <Space />
+        <!-- Keyed, so that switching the terminology opens or closes it. -->
+        {#key i18n.isTechnical}
+          <Details isOpen={i18n.isTechnical} testId="settings-details">
+            <Technical self={status.self} {disk} />
+          </Details>
+        {/key}
+      </div>
     </div>
   </div>
 </main>
@@ -48,7 +52,8 @@
     display: grid;
     gap: 28px;
   }
-  .page > :global(section) {
+  .page > :global(section),
+  .folds > :global(details > .inside) {
     display: grid;
     gap: 10px;
   }
@@ -59,7 +64,8 @@
   .page > :global(section > h2 + .hint) {
     margin-top: -8px;
   }
-  .page > :global(section > .actions) {
+  .page > :global(section > .actions),
+  .folds :global(.inside > .actions) {
     display: flex;
     flex-wrap: wrap;
     gap: 8px;

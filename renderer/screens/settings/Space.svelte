@@ -1,5 +1,6 @@
 <!-- The space that the attached files use, and the largest of them. -->
 <script lang="ts">
+  import Details from '../../ui/Details.svelte';
   import { onDestroy } from 'svelte';
   import { typeOfAttachment } from '../../../src/api/attachments/attachments.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
@@ -14,8 +15,7 @@
   onDestroy(() => space.stop());
 </script>
 
-<section data-testid="file-space">
-  <h2>{t.space.title}</h2>
+<Details heading={t.space.title} testId="file-space">
   <p class="hint">{t.space.hint}</p>
   <AwaitedLaptops {space} />
   {#if space.answer !== null}
@@ -50,7 +50,7 @@
   {:else}
     <Failure of={space} />
   {/if}
-</section>
+</Details>
 
 <style>
   ul {

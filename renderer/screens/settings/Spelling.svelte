@@ -1,4 +1,5 @@
 <script lang="ts">
+  import Details from '../../ui/Details.svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { Action } from '../../ui/action.svelte.ts';
@@ -17,8 +18,7 @@
   }
 </script>
 
-<section>
-  <h2>{t.title}</h2>
+<Details heading={t.title} testId="spelling-settings">
   <div class="pane">
     <Choice
       label={t.check}
@@ -41,12 +41,9 @@
     </ul>
   {/if}
   {#if removing.failure !== null}<p class="error" role="alert">{i18n.messages.background.failed}</p>{/if}
-</section>
+</Details>
 
 <style>
-  h2 {
-    outline: none;
-  }
   ul {
     display: flex;
     flex-wrap: wrap;

@@ -1,5 +1,6 @@
 <!-- The choice between plain language and Raft terms. -->
 <script lang="ts">
+  import Details from '../../ui/Details.svelte';
   import type { Settings } from '../../../src/api/shell/shell.ts';
   import Choices from '../../ui/Choices.svelte';
   import { Action } from '../../ui/action.svelte.ts';
@@ -17,8 +18,7 @@
   ] as const);
 </script>
 
-<section>
-  <h2>{t.settings.words}</h2>
+<Details heading={t.settings.words} testId="words-settings">
   <p class="hint">{t.settings.wordsHint}</p>
   <Choices
     label={t.settings.words}
@@ -29,4 +29,4 @@
     onchoose={(words: Settings['words']) => void change.run(() => app.settings.change({ words }))}
   />
   <Failure of={change} />
-</section>
+</Details>

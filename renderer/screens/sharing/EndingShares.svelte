@@ -19,6 +19,7 @@
       app.projector.hidesNotes && link.scope.type !== 'lab' ? null : subjectOf(link.scope, app.notes),
     )}
     <Banner
+      rank="link-ends"
       title={t.sharing.endsAt(subject, i18n.timeOfDay(link.expiresAtMs))}
       text={t.sharing.codeStays}
       testId="share-ends"

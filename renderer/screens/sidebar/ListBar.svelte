@@ -1,4 +1,4 @@
-<!-- The note list's menu, and its active tag or search filter. -->
+<!-- The note list's menu, and its active filter. -->
 <script lang="ts">
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
@@ -24,6 +24,8 @@
     <button type="button" class="button scope" title={t.organizing.showAll} data-testid="list-filter" onclick={clear}>
       {#if scope.type === 'search'}
         <Icon name="search" size={14} /><span class="one-line" dir="auto">{scope.text}</span>
+      {:else if scope.type === 'only-here'}
+        <Icon name="laptop" size={14} /><span class="one-line">{t.alone.onlyHere}</span>
       {:else}
         <span class="one-line" dir="auto">{scope.tag === null ? t.tags.untagged : `#${scope.tag}`}</span>
       {/if}

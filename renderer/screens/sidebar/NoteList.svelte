@@ -119,6 +119,7 @@
   function emptyText(): string {
     if (filter === null) return t.notes.empty;
     if (filter.scope.type === 'search') return t.search.none(filter.scope.text);
+    if (filter.scope.type === 'only-here') return t.alone.nothingOnlyHere;
     return filter.scope.tag === null ? t.tags.allTagged : t.organizing.noneTagged(filter.scope.tag);
   }
 

@@ -105,7 +105,6 @@
     <div>
       {#if !app.groups.isPrivate}<CommandButton id="raft" aria-current={current('raft')} data-testid="nav-raft" />{/if}
       <CommandButton id="bin" aria-current={current('bin')} data-testid="nav-bin" />
-      <CommandButton id="scheme" data-testid="scheme-button" />
       <CommandButton id="settings" aria-current={current('settings')} data-testid="nav-settings" />
     </div>
   </footer>

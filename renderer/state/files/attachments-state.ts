@@ -1,5 +1,5 @@
 import { SvelteMap, SvelteSet } from 'svelte/reactivity';
-import { attachmentAddress, isImageName } from '../../../src/api/attachments/attachments.ts';
+import { attachmentAddress, attachmentsIn, isImageName } from '../../../src/api/attachments/attachments.ts';
 import type { FileLine, ImageLine } from '../../../src/api/attachments/images.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 
@@ -12,6 +12,8 @@ export class AttachmentsState {
   readonly #uploads = new SvelteSet<Promise<string>>();
   /** The attachments that this page has added. */
   readonly #added = new SvelteSet<string>();
+  /** The attachments on this laptop that have not reached a majority, such as those from before a restart or an import. */
+  readonly #waiting = new SvelteSet<string>();
 
   constructor(connection: MemberConnection) {
     this.#connection = connection;
@@ -60,12 +62,12 @@ export class AttachmentsState {
     return this.#uploads.size > 0;
   }
 
-  /** Returns how far the attachments that this page has added to a text have spread. Files travel more slowly than text. */
+  /** Returns how far the new attachments in a text have spread. Files travel more slowly than text. */
   deliveryIn(textOf: () => string, members: number): Pick<FileLine, 'holders' | 'waiting'> {
-    const lines = [...this.#added].map((name) => this.stateOf(name) ?? { name, holders: 1, waiting: true });
-    const incomplete = lines.filter(({ holders }) => holders < members);
-    const text = incomplete.length === 0 ? '' : textOf();
-    const used = incomplete.filter(({ name }) => text.includes(name));
+    const lineOf = (name: string) => this.stateOf(name) ?? { holders: 1, waiting: true };
+    const isComplete = this.#waiting.size === 0 && [...this.#added].every((name) => lineOf(name).holders >= members);
+    const names = isComplete ? [] : attachmentsIn(textOf());
+    const used = names.filter((name) => this.#added.has(name) || this.#waiting.has(name)).map(lineOf);
     return {
       holders: Math.min(members, ...used.map(({ holders }) => holders)),
       waiting: used.some(({ waiting }) => waiting),
@@ -86,8 +88,15 @@ export class AttachmentsState {
   }
 
   #change(lines: readonly FileLine[], deleted: readonly string[]): void {
-    for (const line of lines) this.#lines.set(line.name, line);
-    for (const name of deleted) this.#lines.delete(name);
+    for (const line of lines) {
+      this.#lines.set(line.name, line);
+      if (line.here && line.waiting) this.#waiting.add(line.name);
+      else this.#waiting.delete(line.name);
+    }
+    for (const name of deleted) {
+      this.#lines.delete(name);
+      this.#waiting.delete(name);
+    }
   }
 
   /**

@@ -19,7 +19,7 @@ interface NoteWindow {
   readonly notices: NoticesState;
   readonly search: Pick<SearchState, 'answer' | 'forget'>;
   readonly bin: Pick<BinState, 'erasing'>;
-  readonly toast: Pick<ToastState, 'show'>;
+  readonly toast: Pick<ToastState, 'show' | 'shown' | 'close'>;
 }
 
 interface KeptTyping {
@@ -41,11 +41,17 @@ export class GoneNotes {
   #stored: Promise<unknown> = Promise.resolve();
   /** The parts of the status that decide whether the notes can be opened. */
   #availability = '';
+  /** Who has erased each note that this window knew, unless it was the user. */
+  readonly #erasers = new Map<string, string>();
+  #erasureToast: { readonly note: string; readonly shown: ToastState['shown'] } | null = null;
 
   constructor(window: NoteWindow) {
     this.#window = window;
     const { connection, openNotes } = window;
     connection.on('bin', () => void this.#forgetErased());
+    connection.on('notice', (notice) => {
+      if (notice.type === 'erased-text-kept') this.#withdrawToast(notice.note);
+    });
     connection.onConnected(() => void this.#forgetErased());
     connection.on('status', ({ phase, cluster }) => {
       const availability = `${phase.type} ${cluster?.agreement.state}`;
@@ -110,7 +116,11 @@ export class GoneNotes {
     const { note, title } = version;
     const id = connection.call('found.keep', version).then(
       (kept) => {
-        notices.add({ type: 'typing-kept', note, title });
+        const erasedBy = this.#erasers.get(note);
+        notices.add(
+          erasedBy === undefined ? { type: 'typing-kept', note, title } : { type: 'erased-text-kept', note, erasedBy },
+        );
+        this.#withdrawToast(note);
         return kept.id;
       },
       () => {
@@ -120,6 +130,12 @@ export class GoneNotes {
     );
     this.#stored = Promise.all([this.#stored, id]).then(() => undefined);
     return id;
+  }
+
+  /** The notice about the kept text takes over, so that one erasure brings one message. */
+  #withdrawToast(note: string): void {
+    const { toast } = this.#window;
+    if (this.#erasureToast?.note === note && this.#erasureToast.shown === toast.shown) toast.close();
   }
 
   /** If the member cannot answer, the next connection or change of the status asks again. */
@@ -144,12 +160,18 @@ export class GoneNotes {
     const isOwnErasure = bin.erasing?.includes(note) === true;
     // The dialog shows the title of a single note.
     if (isOwnErasure && bin.erasing?.length === 1) bin.erasing = null;
-    if (notes.panes.shows(note) && !isOwnErasure) toast.show(i18n.messages.bin.gone.erased(erasedBy));
+    if (!isOwnErasure) this.#erasers.set(note, erasedBy);
+    const [wasOpen, hasKeptText] = [notes.panes.shows(note), notices.tellsOfKeptText(note)];
     // The focus stays out of the other pane, where the user's next keystrokes do not belong.
     notes.panes.close(note);
     openNotes.forget(note);
     search.forget(note);
     notices.dismissThoseNaming(note);
+    if (hasKeptText && !isOwnErasure) notices.add({ type: 'erased-text-kept', note, erasedBy });
+    else if (wasOpen && !isOwnErasure) {
+      toast.show(i18n.messages.bin.gone.erased(erasedBy));
+      this.#erasureToast = { note, shown: toast.shown };
+    }
     const words = unsent.all.find((each) => each.note === note);
     if (words === undefined) return;
     const text = joinUnsentText(words);

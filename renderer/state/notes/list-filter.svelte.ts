@@ -1,10 +1,13 @@
 import type { SearchHit } from '../../../src/api/contract.ts';
+import { isOnlyHere } from '../../../src/api/notes/holders.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 import { NoteQuery } from './note-query.svelte.ts';
 
-/** A null `tag` selects untagged notes. */
+/** A null `tag` selects untagged notes, and `only-here` those whose last change no other laptop has. */
 export type ListScope =
-  { readonly type: 'tag'; readonly tag: string | null } | { readonly type: 'search'; readonly text: string };
+  | { readonly type: 'tag'; readonly tag: string | null }
+  | { readonly type: 'search'; readonly text: string }
+  | { readonly type: 'only-here' };
 
 /** The notes in a scope. For a search, each has its hit, best first. */
 type ScopedNotes = ReadonlyMap<string, SearchHit | null>;
@@ -14,7 +17,7 @@ interface ActiveFilter {
   readonly query: NoteQuery<ScopedNotes>;
 }
 
-/** Filters the note list by a tag or a search. */
+/** Filters the note list by a tag, a search, or what only this laptop has. */
 export class ListFilter {
   /** Set until the note list has taken the focus. */
   wantsFocus = $state(false);
@@ -51,6 +54,10 @@ async function notesIn(scope: ListScope, connection: MemberConnection): Promise<
   if (scope.type === 'tag') {
     const { notes } = await connection.call('tags.notes', { tag: scope.tag, colours: false });
     return byNote(notes.map((note) => [note, null]));
+  }
+  if (scope.type === 'only-here') {
+    const [{ notes }, status] = await Promise.all([connection.call('notes.list', {}), connection.call('status', {})]);
+    return byNote(notes.filter((line) => isOnlyHere(line, status)).map(({ note }) => [note, null]));
   }
   const { hits } = await connection.call('search', { text: scope.text, operators: true, all: true });
   return hits && byNote(hits.map((hit) => [hit.line.note, hit]));

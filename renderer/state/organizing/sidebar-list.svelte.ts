@@ -94,7 +94,7 @@ export class SidebarList {
     if (active === null || notes === null) return notes;
     const scoped = active.query.answer;
     if (scoped === null) return null;
-    if (active.scope.type === 'tag') return notes.filter(({ note }) => scoped.has(note));
+    if (active.scope.type !== 'search') return notes.filter(({ note }) => scoped.has(note));
     const lines = linesByNote(notes);
     return [...scoped.keys()].flatMap((note) => lines.get(note) ?? []);
   }

@@ -1,9 +1,13 @@
-<!-- A banner across the top of the window, shown for as long as something needs attention. -->
+<!-- A banner across the top of the window, shown for as long as something needs attention and no other banner is more urgent. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
   import Icon from '../Icon.svelte';
+  import { watch } from '../watch.svelte.ts';
+  import { bannerSlot, type BannerRank } from './banner-slot.ts';
 
   interface Props {
+    /** Null for a remark within a page, which does not compete with the banners. */
+    rank: BannerRank | null;
     title: string;
     text?: string;
     isGrave?: boolean;
@@ -14,14 +18,24 @@
     /** Action buttons. */
     children?: Snippet;
   }
-  let { title, text = '', isGrave = false, isNews = false, testId, type, children }: Props = $props();
+  let { rank, title, text = '', isGrave = false, isNews = false, testId, type, children }: Props = $props();
+  const id = $props.id();
+  /** Derived, so that a banner keeps its place in the queue when only its text changes. */
+  const claimed = $derived(rank);
+
+  watch(
+    () => claimed,
+    (wanted) => wanted !== null && bannerSlot.claim(id, wanted),
+  );
 </script>
 
-<div class={['banner', { grave: isGrave, news: isNews }]} data-testid={testId} data-type={type}>
-  <Icon name={isNews ? 'info' : 'warning'} />
-  <p><strong>{title}</strong> {text}</p>
-  {#if children !== undefined}<div class="choices">{@render children()}</div>{/if}
-</div>
+{#if rank === null || bannerSlot.shows(id)}
+  <div class={['banner', { grave: isGrave, news: isNews }]} data-testid={testId} data-type={type}>
+    <Icon name={isNews ? 'info' : 'warning'} />
+    <p><strong>{title}</strong> {text}</p>
+    {#if children !== undefined}<div class="choices">{@render children()}</div>{/if}
+  </div>
+{/if}
 
 <style>
   .banner {

@@ -68,6 +68,7 @@
   {#if away.holds}
     {const isFull = $derived(link.standing === 'full')}
     <Banner
+      rank="disconnected"
       title={isFull ? t.obstacles.full.title : t.away(link.welcome?.hostName ?? '')}
       text={t.sentences(isFull ? '' : t.mayHaveEnded, hasUnsent ? whereabouts : '')}
       testId="away"
@@ -75,13 +76,13 @@
       {#if hasUnsent}{@render show('waiting')}{/if}
     </Banner>
   {:else if link.end.isNear}
-    <Banner title={t.endsAt(i18n.timeOfDay(link.end.atMs))} text={t.hostCanExtend} testId="ends-soon">
+    <Banner rank="link-ends" title={t.endsAt(i18n.timeOfDay(link.end.atMs))} text={t.hostCanExtend} testId="ends-soon">
       {#if onsave !== undefined}<button type="button" class="button quiet" onclick={onsave}>{t.copy.title}</button>{/if}
     </Banner>
   {/if}
   <PhotoWarnings photos={visit.photos} />
   {#if unsent.stranded.length > 0}
-    <Banner title={t.unsent.title} testId="returned">{@render show('returned')}</Banner>
+    <Banner rank="returned-text" title={t.unsent.title} testId="returned">{@render show('returned')}</Banner>
   {/if}
 </div>
 

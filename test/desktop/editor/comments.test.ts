@@ -116,7 +116,7 @@ describe('three people in one comment thread', () => {
       await chen.get('passage').waitFor();
       await selectEnd(chen, 'ten'.length);
       await chen.page.keyboard.type('noon');
-      await chen.get('pending-mark').first().waitFor();
+      await chen.get('saved').filter({ hasText: 'Saved here' }).waitFor();
       await Promise.all([ana.start(), bo.start()]);
       await expectEverywhere('at noon', [...live, 'Fine by me', 'I bring tea']);
     });

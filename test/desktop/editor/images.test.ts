@@ -281,7 +281,9 @@ it('an image is pending until a majority has it, and missing or corrupt images a
   await ana.page.getByText('when a laptop that has it is online').waitFor();
   await checkScreen(ana, 'images-waiting');
   const state = ana.page.locator('.cm-line').first().getByTestId('picture-state');
+  await ana.page.evaluate('void raftpad.setSettings({ showRaftPanel: true })');
   expect(await state.textContent()).toContain('waiting');
   await bo.start();
   await state.waitFor({ state: 'detached' });
+  await ana.page.evaluate('void raftpad.setSettings({ showRaftPanel: false })');
 });

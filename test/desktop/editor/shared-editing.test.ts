@@ -202,7 +202,7 @@ describe('three apps on one network share a note', { tags: 'linux' }, () => {
     await chen.type(' Typed alone.');
     await chen.untilText(`${before} Typed alone.`);
     await chen.page.locator('[data-testid=saved]:not([data-waiting="0"])').waitFor();
-    await chen.page.locator('.cm-pending').first().waitFor();
+    await chen.get('saved').filter({ hasText: 'Saved here' }).waitFor();
     await chen.screenshot('without-a-majority');
     // Uncommitted edits also survive a restart.
     await chen.close();

@@ -135,6 +135,7 @@ describe('spelling', { tags: ['electron', 'no-mac'] }, () => {
     await untilUnderlined('redy');
 
     await app.get('nav-settings').click();
+    await app.unfold('spelling-settings');
     await app.get('own-words').scrollIntoViewIfNeeded();
     await checkScreen(app, 'spelling-settings');
     await app.get('own-words').getByRole('button').press('Enter');
@@ -143,6 +144,7 @@ describe('spelling', { tags: ['electron', 'no-mac'] }, () => {
     await untilUnderlined('Zorblat', 'Zorblat’s', 'redy');
 
     await app.get('nav-settings').click();
+    await app.unfold('spelling-settings');
     await app.get('check-spelling').click();
     onTestFinished(() => app.page.evaluate('void raftpad.setSettings({ checkSpelling: true })'));
     await expect.poll(() => app.page.evaluate('raftpad.getSettings()')).toMatchObject({ checkSpelling: false });

@@ -348,8 +348,8 @@ describe('switching groups', () => {
     await continueCopy();
     await untilShown(app, 'Private');
     for (const text of ['Our plan', 'North']) await app.get('note-item').filter({ hasText: text }).waitFor();
-    // Private notes have no majority for the tooltip to explain.
-    await app.page.locator('[data-testid=saved][data-standing=safe][title^=Saved]').waitFor();
+    // Private notes have no others to be safe with.
+    await app.page.locator('[data-testid=saved][data-standing=safe]').filter({ hasText: 'Saved here' }).waitFor();
   });
 });
 

@@ -34,13 +34,12 @@ describe('after losing the majority', () => {
   it('each laptop takes a turn at continuing alone, and no text is lost', story, async () => {
     await step('the window lists the missing members, and explains what still works', async () => {
       await ana.end('SIGKILL');
-      await banner('lost').waitFor();
+      await app.untilHere(1, 2);
       await app.type(' Typed without a majority.');
-      await app.get('pending-mark').waitFor();
       await expect.poll(async () => (await app.get('saved').innerText()).trim()).toBe('Saved here');
-      expect(await app.page.locator('.warn, .banner:not(.news)').count(), 'warnings').toBe(0);
+      expect(await app.page.locator('.warn, .banner').count(), 'warnings').toBe(0);
       await checkScreen(app, 'recovery-1-lost');
-      await banner('lost').getByTestId('recovery-banner-button').click();
+      await app.reportLostLaptop();
       await app.get('missing-member').filter({ hasText: 'Ana’s laptop' }).waitFor();
       await checkScreen(app, 'recovery-2-missing');
     });
@@ -76,7 +75,7 @@ describe('after losing the majority', () => {
       await ana.until('both vote', ({ cluster: now }) => now?.members.every(({ vote }) => vote) === true);
       expect(await notesOf(ana)).toEqual([['Field trip', 'Shared before it happened. Typed without a majority.']]);
       await ana.end('SIGKILL');
-      await banner('lost').waitFor();
+      await app.untilHere(1, 2);
       await app.type(' Only here.');
       await app.get('saved').filter({ hasText: 'Saved here' }).waitFor();
       await app.untilPersisted(' Only here.');

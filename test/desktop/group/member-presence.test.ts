@@ -41,20 +41,24 @@ describe('the window', () => {
       await (await app.memberCard('Bo’s ThinkPad')).getByTestId('member-since').waitFor();
     });
 
-    await step('leaves the offline member out of the saved count, and shows no other count while typing', async () => {
-      await app.createNote('Written by two');
-      const saved = app.get('saved');
-      await saved.filter({ hasText: 'Saved on 2 of 3' }).waitFor();
-      await app.page.evaluate(`{
+    await step(
+      'does not claim that the offline member has the text, and only says that it is saving while typing',
+      async () => {
+        await app.createNote('Written by two');
+        const saved = app.get('saved');
+        await saved.filter({ hasText: 'Safe with the others' }).waitFor();
+        await app.page.evaluate(`{
       const saved = document.querySelector('[data-testid=saved]');
       window.said = new Set([saved.innerText.trim()]);
       new MutationObserver(() => said.add(saved.innerText.trim())).observe(saved, { characterData: true, subtree: true });
     }`);
-      await app.get('editor').pressSequentially('Typed without a pause.', { delay: 120 });
-      await saved.filter({ hasText: 'Saved on 2 of 3' }).waitFor();
-      expect(await app.page.evaluate('[...said]')).toEqual(['Saved on 2 of 3', 'Saving…']);
-      await app.get('nav-raft').click();
-    });
+        await app.get('editor').pressSequentially('Typed without a pause.', { delay: 120 });
+        await saved.filter({ hasText: 'Safe with the others' }).waitFor();
+        expect(await app.page.evaluate('[...said]')).toEqual(['Safe with the others', 'Saving…']);
+        expect(await app.holders()).toContainEqual(expect.stringMatching(/Bo’s ThinkPad last here .* Not yet/));
+        await app.get('nav-raft').click();
+      },
+    );
 
     await step('says that new text is only on this laptop after all others have closed', async () => {
       await ana.end('SIGTERM');
@@ -62,7 +66,7 @@ describe('the window', () => {
       await app.get('cluster-attendance').filter({ hasText: 'Ana’s laptop has closed' }).waitFor();
       await rowOf('Ana’s laptop').getByTestId('member-vote').filter({ hasText: 'closed' }).waitFor();
       await app.createNote('Written alone');
-      await app.get('saved').filter({ hasText: 'on this laptop only' }).waitFor();
+      await app.get('saved').filter({ hasText: 'Saved here' }).waitFor();
       await app.get('nav-raft').click();
       await check('alone');
     });
@@ -72,7 +76,7 @@ describe('the window', () => {
       await app.get('cluster-standing').filter({ hasText: '3 voters' }).waitFor();
       await app.get('cluster-attendance').waitFor({ state: 'detached' });
       await app.get('note-item').filter({ hasText: 'Written alone' }).click();
-      await app.get('saved').filter({ hasText: 'on all 3' }).waitFor();
+      await app.get('saved').filter({ hasText: 'Safe with the others' }).waitFor();
       await app.get('nav-raft').click();
       await app.get('log-row').filter({ hasText: 'caught up and can vote' }).first().waitFor();
       await captureScreen(app, 'roles-back');

@@ -39,7 +39,7 @@ describe('a guest without a vote', () => {
     await app
       .get('saved')
       .and(app.page.locator('[data-standing="safe"]'))
-      .filter({ hasText: 'Saved on 2 laptops' })
+      .filter({ hasText: 'Safe with the others' })
       .waitFor();
     await app.close();
   });
@@ -68,7 +68,7 @@ describe('a guest without a vote', () => {
     await app.openNote('Questions');
     await app.type('Why?');
     await app.get('saved').and(app.page.locator('[data-standing="waiting"]')).waitFor();
-    await app.get('recovery-banner-button').click();
+    await app.reportLostLaptop();
     await app.get('own-group-button').click();
     await app.get('own-group-name').fill('Study group');
     await checkScreen(app, 'observers-own-group');

@@ -41,14 +41,14 @@ describe('in a group of five that the app created', () => {
         await ana.untilHere(2, 5);
         await ana.get('nav-cluster').click();
         await ana.get('invite-button').click();
-        await ana.get('make-invite').click();
-        expect(await ana.get('invite-dialog').getByRole('alert').innerText()).toMatch(/(\w+, ){2}and \w+ are offline/);
+        expect(await ana.get('needs-majority').innerText()).toMatch(/(\w+, ){2}or \w+ is here/);
+        expect(await ana.get('make-invite').isDisabled()).toBe(true);
         await ana.get('close-button').click();
       },
     );
 
     await step('the offer to continue without them says that the other laptop can rejoin', async () => {
-      await ana.get('recovery-banner-button').click();
+      await ana.reportLostLaptop();
       await ana.get('recover-button').click();
       await ana.get('confirm-dialog').filter({ hasText: 'Bo is online and can rejoin with one click' }).waitFor();
       await ana.get('cancel-button').click();

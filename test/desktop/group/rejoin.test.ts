@@ -26,7 +26,7 @@ describe('a traveller who recovers alone', () => {
 
     await step('Chen recovers in the hotel, blocks Bo and writes', async () => {
       await Promise.all([ana.kill(), bo.end('SIGKILL')]);
-      await chen.get('recovery-banner-button').click();
+      await chen.reportLostLaptop();
       await chen.get('recover-button').click();
       await chen.get('offline-needs-no-recovery').waitFor();
       await chen.get('recover-name').fill('Camp');

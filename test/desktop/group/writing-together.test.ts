@@ -19,7 +19,7 @@ it('two of five laptops write a list with an image, which is committed when one 
   await bo.join(others[0]!, 'Bo');
   await everyoneVotes(others, 5, patienceMs);
   await Promise.all(others.map((other) => other.end('SIGKILL')));
-  for (const app of [ana, bo]) await app.get('recovery-banner').filter({ hasText: 'writing together' }).waitFor();
+  for (const app of [ana, bo]) await app.untilHere(2, 5);
 
   await ana.createNote('Packing list');
   await ana.type('- tents\nrope');
@@ -53,13 +53,21 @@ it('two of five laptops write a list with an image, which is committed when one 
   await bo.untilText(text);
   const widthShown = `document.querySelector('[data-testid=picture] img')?.naturalWidth`;
   await expect.poll(() => bo.page.evaluate(widthShown), patience).toBe(320);
-  for (const app of [ana, bo]) await app.get('saved').filter({ hasText: 'Saved on 2 of 5 laptops' }).waitFor();
+  for (const app of [ana, bo]) {
+    await app.get('saved').filter({ hasText: 'Saved here' }).waitFor();
+    await expect
+      .poll(async () => (await app.holders()).filter((line) => line.includes('Has')), patience)
+      .toHaveLength(1);
+  }
   expect(await bo.get('saved').getAttribute('data-standing')).toBe('waiting');
   await checkScreen(bo, 'two-of-five');
 
   await ana.close();
   const back = await Promise.all(others.slice(0, 2).map((other) => desktop.members.restart(other)));
-  await bo.page.locator('[data-testid=saved][data-standing=safe]').filter({ hasText: 'Saved on 3 of 5' }).waitFor();
+  await bo.page
+    .locator('[data-testid=saved][data-standing=safe]')
+    .filter({ hasText: 'Safe with the others' })
+    .waitFor();
   expect(await bo.text()).toBe(text);
   for (const laptop of back)
     await expect

@@ -25,6 +25,7 @@ describe('the settings', () => {
   it('hide technical details until the user opts into Raft terms', async () => {
     await checkScreen(app, 'settings-plain');
     expect(await app.get('own-fingerprint').isVisible()).toBe(false);
+    await app.unfold('words-settings');
     await app.get('words-raft').check();
     await app.get('own-fingerprint').waitFor();
     await checkScreen(app, 'settings-raft');

@@ -101,6 +101,9 @@
       {:else if report !== null}
         {#if report.cancelled}<p>{t.files.importCancelled}</p>{/if}
         {#if report.skipped > 0}<p>{t.backup.skipped(report.skipped)}</p>{/if}
+        {#if report.waiting !== undefined && !app.member.hasMajority}
+          <p data-testid="import-waits">{t.alone.importWaits(report.waiting)}</p>
+        {/if}
         <ImportLists label={t.files.newNotes} titles={report.imported} remarks={report.remarks} />
         {#if report.omittedRemarks > 0}<p class="hint">{t.files.omitted(report.omittedRemarks)}</p>{/if}
       {/if}

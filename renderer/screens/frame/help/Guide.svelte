@@ -1,15 +1,30 @@
 <!-- The user guide from `docs/`. The list in its last section is replaced with this platform's shortcuts. -->
 <script lang="ts">
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
   import { guideHtml } from './guide-html.ts';
   import Shortcuts from './Shortcuts.svelte';
+
+  const app = useApp();
 
   /** Scrolls to a section without changing the window's URL. */
   function followLink(event: MouseEvent): void {
     const { target } = event;
     if (!(target instanceof HTMLAnchorElement)) return;
     event.preventDefault();
-    const heading = document.getElementById(decodeURIComponent(target.hash.slice(1)));
+    reveal(document.getElementById(decodeURIComponent(target.hash.slice(1))));
+  }
+
+  /** Waits for the pictures, which would push the heading down again. */
+  async function revealWantedHeading(article: HTMLElement): Promise<void> {
+    const wanted = app.guideHeading;
+    app.guideHeading = null;
+    if (wanted === null) return;
+    await Promise.allSettled(Array.from(article.querySelectorAll('img'), (image) => image.decode()));
+    reveal([...article.querySelectorAll('h2')].find(({ textContent }) => textContent === wanted) ?? null);
+  }
+
+  function reveal(heading: HTMLElement | null): void {
     if (heading === null) return;
     heading.tabIndex = -1;
     heading.focus();
@@ -19,7 +34,7 @@
 
 <!-- Enter on a link sends a click too. -->
 <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_noninteractive_element_interactions -->
-<article data-testid="guide" onclick={followLink}>
+<article data-testid="guide" onclick={followLink} {@attach (article: HTMLElement) => void revealWantedHeading(article)}>
   <!-- eslint-disable-next-line svelte/no-at-html-tags -- the guide is part of the app, and its renderer escapes HTML -->
   {@html guideHtml(i18n.language)}
 </article>

@@ -6,6 +6,7 @@
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { colorOfJoiner } from '../../../ui/people/person.ts';
+  import NeedsMajority from '../../shared/NeedsMajority.svelte';
   import Digits from '../../../ui/Digits.svelte';
   import Face from '../../../ui/people/Face.svelte';
   import Icon from '../../../ui/Icon.svelte';
@@ -104,7 +105,7 @@
             <button
               type="button"
               class="button"
-              disabled={busy}
+              disabled={busy || !app.member.hasMajority}
               aria-label={t.join.refuseNamed(request.name)}
               data-testid="refuse"
               onclick={() => decide(request, 'refuse')}
@@ -116,12 +117,13 @@
           </li>
         {/each}
       </ul>
+      <NeedsMajority />
       <Failure of={together} />
       <div class="actions">
         <button
           type="button"
           class="button primary"
-          disabled={together.busy || ticked.length === 0}
+          disabled={together.busy || !app.member.hasMajority || ticked.length === 0}
           data-testid="approve-ticked"
           onclick={() => void together.run(() => approve(ticked))}
         >
@@ -142,12 +144,13 @@
         <div class="digits"><Digits code={request.code} size={36} /></div>
         <p>{t.join.compare}</p>
         {@render fingerprintOf(request)}
+        <NeedsMajority />
         <Failure of={decisions.get(request.member)?.action} />
         <div class="actions">
           <button
             type="button"
             class="button primary"
-            disabled={busy}
+            disabled={busy || !app.member.hasMajority}
             data-testid="approve"
             onclick={() => decide(request, 'approve')}
           >
@@ -156,7 +159,7 @@
           <button
             type="button"
             class="button"
-            disabled={busy}
+            disabled={busy || !app.member.hasMajority}
             data-testid="refuse"
             onclick={() => decide(request, 'refuse')}
           >

@@ -7,6 +7,7 @@
   import { revokeInvites, guestsOf, openInvites, removeGuests, type Audience } from '../../../state/group/guests.ts';
   import { Action } from '../../../ui/action.svelte.ts';
   import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
+  import NeedsMajority from '../../shared/NeedsMajority.svelte';
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
   import Failure from '../../../ui/feedback/Failure.svelte';
   import EndInvites from './EndInvites.svelte';
@@ -28,9 +29,10 @@
   let confirmed = $state.raw<readonly InviteLine[] | null>(null);
   let staying = $state(0);
   const shown = $derived(confirmed ?? invites);
+  const isShownGroup = $derived(folder === null || folder === app.groups.shown);
   /** The guests' own invites are revoked anyway. Others are only known for the current group. */
   const otherInvites = $derived(
-    openInvites(folder === null || folder === app.groups.shown ? app.member.status : null).filter((open) =>
+    openInvites(isShownGroup ? app.member.status : null).filter((open) =>
       shown.every(({ invite }) => invite !== open.invite),
     ),
   );
@@ -62,6 +64,7 @@
       <GuestList invites={shown} />
       <p>{t.guests.notes}</p>
       <EndInvites invites={otherInvites} bind:chosen={endedAudiences} />
+      {#if isShownGroup}<NeedsMajority />{/if}
       <Failure of={removal} />
     </div>
     <div class="actions">
@@ -78,7 +81,7 @@
       <button
         type="button"
         class="button danger"
-        disabled={removal.busy}
+        disabled={removal.busy || (isShownGroup && !app.member.hasMajority)}
         data-testid="confirm-button"
         onclick={() => void remove()}
       >

@@ -1,6 +1,7 @@
 <script lang="ts">
   import type { ClusterStatus, MemberStatus } from '../../../../src/api/contract.ts';
   import { isLocalObserver } from '../../../client/quorum.ts';
+  import NeedsMajority from '../../shared/NeedsMajority.svelte';
   import ConfirmDialog from '../../../ui/dialogs/ConfirmDialog.svelte';
   import { Action } from '../../../ui/action.svelte.ts';
   import { moveOnAfterLeaving } from '../../../state/after-leaving.ts';
@@ -12,8 +13,10 @@
   const app = useApp();
   const t = $derived(i18n.messages);
   const leaving = new Action();
-  /** If the others could not be notified, leaving needs a second, explicit confirmation. */
-  const isUnheard = $derived(leaving.failure === 'no-majority' || leaving.failure === 'timeout');
+  /** An observer can leave without a majority. */
+  const lacksMajority = $derived(!app.member.hasMajority && !isLocalObserver(cluster));
+  /** Whether the others cannot be notified, so that the user can only leave anyway. */
+  const isUnheard = $derived(lacksMajority || leaving.failure === 'no-majority' || leaving.failure === 'timeout');
   const force = $derived(isUnheard || leaving.failure === 'images-unsent');
 
   async function leave(): Promise<void> {
@@ -38,6 +41,7 @@
   {onclose}
 >
   {#if isUnheard}
+    {#if lacksMajority}<NeedsMajority />{/if}
     <p>{t.cluster.leaveForceText}</p>
   {:else}
     {#if cluster.members.length === 1}

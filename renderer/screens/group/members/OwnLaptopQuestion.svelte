@@ -31,7 +31,13 @@
 
 <div role="status">
   {#if laptop !== undefined && answerState === 'other'}
-    <Banner title={words.sharedName.title(laptop.name)} text={words.sharedName.text} isNews testId="shared-name">
+    <Banner
+      rank="own-laptop"
+      title={words.sharedName.title(laptop.name)}
+      text={words.sharedName.text}
+      isNews
+      testId="shared-name"
+    >
       <button type="button" class="button" data-testid="change-name" onclick={rename}>{words.sharedName.change}</button>
       <button type="button" class="button" data-testid="keep-name" onclick={() => (answered = null)}>
         {words.sharedName.keep}
@@ -41,7 +47,13 @@
     <RetirementOffer {laptop} {...words.offline} testId="retired-laptop" onkeep={() => (answered = null)} />
   {:else if asked !== undefined}
     {const question = $derived(asked.isFormer ? words.formerQuestion : words.question)}
-    <Banner title={question(app.member.namesakeNameOf(asked))} text={words.effect} isNews testId="own-laptop-question">
+    <Banner
+      rank="own-laptop"
+      title={question(app.member.namesakeNameOf(asked))}
+      text={words.effect}
+      isNews
+      testId="own-laptop-question"
+    >
       <button type="button" class="button" data-testid="own-laptop-yes" onclick={() => answer(asked, true)}>
         {words.yes}
       </button>

@@ -20,7 +20,7 @@
   let isAsked = $state(false);
 </script>
 
-<Banner {title} {text} isNews {testId}>
+<Banner rank="own-laptop" {title} {text} isNews {testId}>
   <button type="button" class="button" data-testid="remove-previous" onclick={() => (isAsked = true)}>
     {words.remove}
   </button>

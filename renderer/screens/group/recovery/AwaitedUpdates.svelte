@@ -12,7 +12,7 @@
 </script>
 
 {#if names.length > 0}
-  <Banner title={t.neededOn(names)} text={t.mergedLater} isNews testId="awaits-update">
+  <Banner rank="awaited-update" title={t.neededOn(names)} text={t.mergedLater} isNews testId="awaits-update">
     {#if settings.releasePage !== null}
       <button type="button" class="button" onclick={() => void settings.openReleasePage()}>{t.releasePage}</button>
     {/if}

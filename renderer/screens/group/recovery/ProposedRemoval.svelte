@@ -16,6 +16,7 @@
 </script>
 
 <Banner
+  rank="removal"
   title={words.title(name)}
   text={deciding.failure === null ? words.text(name, by) : t.failures[deciding.failure]}
   testId="proposed-removal"

@@ -1,4 +1,4 @@
-<!-- Warns that an attachment has not reached a majority yet. Delayed, because most do before anyone could read it. -->
+<!-- In the Raft views, says that an attachment has not reached a majority yet. Delayed, because most do before anyone could read it. -->
 <script lang="ts">
   import type { AppState } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
@@ -9,7 +9,7 @@
   const late = new DelayedFlag(() => isWaiting, 2_000);
 </script>
 
-{#if late.holds}<span data-testid="picture-state">{i18n.messages.images.waiting}</span>{/if}
+{#if late.holds && app.settings.showsRaft}<span data-testid="picture-state">{i18n.messages.images.waiting}</span>{/if}
 
 <style>
   span {

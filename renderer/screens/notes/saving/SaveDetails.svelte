@@ -1,0 +1,99 @@
+<!-- What the save status opens: who has a note's last change, and when each of them was last here. -->
+<script lang="ts">
+  import type { MemberStatus, NewcomerLine } from '../../../../src/api/contract.ts';
+  import { isOnlyHere, otherHolders, type HeldChange } from '../../../../src/api/notes/holders.ts';
+  import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../../state/app-state.svelte.ts';
+  import Icon from '../../../ui/Icon.svelte';
+  import Face from '../../../ui/people/Face.svelte';
+  import { helpWithLostLaptop } from '../../shared/lost-laptop.ts';
+
+  interface Props {
+    status: MemberStatus;
+    change: HeldChange;
+    explanation: string;
+    /** Whether a laptop with the text may still lack one of its attachments. */
+    lacksFiles: boolean;
+    onchoose: () => void;
+  }
+  let { status, change, explanation, lacksFiles, onchoose }: Props = $props();
+  const app = useApp();
+  const t = $derived(i18n.messages.alone);
+  const others = $derived(app.member.laptops.filter(({ member }) => member !== status.self.member));
+  const holders = $derived(otherHolders(change, status));
+  /** A majority has committed it, but this laptop was not told who. */
+  const isUntold = $derived(holders.length === 0 && !isOnlyHere(change, status));
+
+  function possession(member: string): string {
+    if (holders.includes(member)) return lacksFiles ? t.hasText : t.hasIt;
+    return isUntold ? t.mayHaveIt : t.lacksIt;
+  }
+
+  function presence({ member, connected }: NewcomerLine): string {
+    const atMs = status.sightings.find((each) => each.member === member)?.atMs;
+    if (connected) return t.here;
+    return atMs === undefined ? '' : t.lastHere(i18n.shortTime(atMs));
+  }
+
+  function showOnlyHere(): void {
+    onchoose();
+    app.listFilter.set({ type: 'only-here' });
+    app.listFilter.wantsFocus = true;
+    app.sidebar.isShown = true;
+  }
+
+  function reportLoss(): void {
+    onchoose();
+    helpWithLostLaptop(app);
+  }
+</script>
+
+<p>{explanation}</p>
+{#if others.length > 0}
+  <ul>
+    {#each others as laptop (laptop.member)}
+      {const { name, color, initials, offline } = $derived(app.member.faceOf(laptop))}
+      <li data-testid="holder">
+        <Face {name} {color} {initials} {offline} size={26} />
+        <span class="who">
+          <b class="one-line" dir="auto">{app.member.distinctNameOf(laptop.member)}</b>
+          <span class="hint">{presence(laptop)}</span>
+        </span>
+        <span class={{ has: holders.includes(laptop.member) }}>{possession(laptop.member)}</span>
+      </li>
+    {/each}
+  </ul>
+  <hr />
+  <button type="button" data-testid="show-only-here" onclick={showOnlyHere}>
+    <Icon name="laptop" />{t.showOnlyHere}
+  </button>
+  <button type="button" data-testid="laptop-lost" onclick={reportLoss}><Icon name="info" />{t.laptopLost}</button>
+{/if}
+
+<style>
+  p {
+    padding: 6px 8px;
+    color: var(--ink-2);
+    line-height: 1.45;
+  }
+  li {
+    display: flex;
+    align-items: center;
+    gap: 10px;
+    padding: 4px 8px;
+    color: var(--ink-2);
+  }
+  .who {
+    display: grid;
+    flex: 1;
+    min-width: 0;
+    line-height: 1.3;
+  }
+  b {
+    color: var(--ink);
+    font-weight: 600;
+  }
+  .has {
+    color: var(--accent);
+  }
+</style>

@@ -1,0 +1,38 @@
+<!-- Says who must arrive before an action is available, and shows nothing once they have. Disable the action with `hasMajority`. -->
+<script lang="ts">
+  import { spareVoters } from '../../client/quorum.ts';
+  import { i18n } from '../../i18n/i18n.svelte.ts';
+  import { useApp } from '../../state/app-state.svelte.ts';
+  import Icon from '../../ui/Icon.svelte';
+
+  const { member } = useApp();
+  const members = $derived(member.cluster?.members ?? []);
+  const absent = $derived(
+    members
+      .filter(({ vote, self, connected }) => vote && !self && !connected)
+      .map((each) => member.distinctNameOf(each.member)),
+  );
+  const needed = $derived(Math.min(absent.length, -spareVoters(members)));
+</script>
+
+{#if !member.hasMajority}
+  <p role="status" data-testid="needs-majority">
+    <Icon name="info" size={16} />{i18n.messages.alone.needs(absent, needed)}
+  </p>
+{/if}
+
+<style>
+  p {
+    display: flex;
+    gap: 8px;
+    padding: 8px 10px;
+    border-radius: var(--radius-small);
+    background: var(--accent-soft);
+    color: var(--ink);
+  }
+  p > :global(svg) {
+    flex: none;
+    margin-top: 0.2em;
+    color: var(--accent);
+  }
+</style>

@@ -1,0 +1,42 @@
+import { SvelteMap } from 'svelte/reactivity';
+
+/** Most urgent first: trouble, then what ends soon or awaits a decision, then advice and news. */
+const ranks = [
+  'process',
+  'trouble',
+  'disconnected',
+  'photos',
+  'returned-text',
+  'paused',
+  'link-ends',
+  'split-group',
+  'removal',
+  'restore',
+  'awaited-update',
+  'low-disk',
+  'backups',
+  'own-laptop',
+  'no-majority',
+  'recovered-text',
+  'update',
+] as const;
+
+export type BannerRank = (typeof ranks)[number];
+
+/** A page shows one banner at a time: the most urgent one, and among equals, the one that came first. */
+export class BannerSlot {
+  readonly #claims = new SvelteMap<string, BannerRank>();
+
+  /** Returns a function that withdraws the claim. */
+  claim(banner: string, rank: BannerRank): () => void {
+    this.#claims.set(banner, rank);
+    return () => this.#claims.delete(banner);
+  }
+
+  shows(banner: string): boolean {
+    const [first] = [...this.#claims].sort(([, a], [, b]) => ranks.indexOf(a) - ranks.indexOf(b));
+    return first?.[0] === banner;
+  }
+}
+
+export const bannerSlot = new BannerSlot();

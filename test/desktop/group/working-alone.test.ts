@@ -1,0 +1,99 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { everyoneVotes } from '../../support/members/harness.ts';
+import { step, story } from '../../support/story.ts';
+import { checkScreen } from '../support/appearance.ts';
+import { setUpDesktop } from '../support/set-up.ts';
+
+const desktop = setUpDesktop({ noOtherNote: 'the test lists the notes that only this laptop has' });
+const warnings =
+  '.banner, .warn, .error, [data-testid=pending-mark], [data-testid=picture-state], [data-testid=notice]';
+
+it('a day alone in a group of three brings no warning, and says what needs the others', story, async () => {
+  const [ana, others] = await Promise.all([desktop.start('Ana', '--no-mdns'), desktop.members.cluster('Bo', 'Chen')]);
+  const untilStatus = (hasText: string): Promise<void> => ana.get('saved').filter({ hasText }).waitFor();
+  const setRaftPanel = (isOn: boolean) => ana.page.evaluate(`void raftpad.setSettings({ showRaftPanel: ${isOn} })`);
+  await ana.join(others[0]!, 'Ana');
+  await everyoneVotes(others, 3);
+
+  await step('her own first note has nothing to review, and is safe with the others', async () => {
+    await ana.get('first-note').first().click();
+    await untilStatus('Safe with the others');
+    await expect.poll(() => ana.holders()).toEqual(['B Bo here now Has it', 'C Chen here now Has it']);
+    expect(await ana.get('review-button').count()).toBe(0);
+    await ana.createNote('Old');
+    await ana.untilSaved();
+  });
+
+  await step('writing alone is only pointed out while the Raft panel is on', async () => {
+    await Promise.all(others.map((other) => other.end('SIGKILL')));
+    await ana.untilHere(1, 3);
+    await ana.createNote('Train');
+    await ana.type('Written on the train.');
+    await setRaftPanel(true);
+    await ana.get('pending-mark').waitFor();
+    await ana.page.locator('[data-testid=recovery-banner][data-type=lost]').waitFor();
+    await setRaftPanel(false);
+    await expect.poll(() => ana.page.locator(warnings).count()).toBe(0);
+    await untilStatus('Saved here');
+    expect(await ana.holders()).toEqual(Array(2).fill(expect.stringMatching(/last here .* Not yet$/)));
+  });
+
+  await step('an import works, and the status lists what only she has', async () => {
+    await writeFile(desktop.file('Protocol.md'), 'Rinse each bottle.\n');
+    await ana.chooseInDialogs(desktop.file('Protocol.md'));
+    await ana.get('nav-settings').click();
+    await ana.page.getByRole('button', { name: 'Import…', exact: true }).click();
+    await ana.page.getByRole('dialog').getByRole('button', { name: 'Import', exact: true }).click();
+    await ana.get('import-waits').waitFor();
+    await ana.page.keyboard.press('Escape');
+    await ana.openNote('Train');
+    await ana.get('saved').getByRole('button').press('Enter');
+    await checkScreen(ana, 'alone-status');
+    await ana.get('show-only-here').press('Enter');
+    await expect
+      .poll(() => ana.get('note-item').allInnerTexts())
+      .toEqual([expect.stringMatching(/^Protocol/), expect.stringMatching(/^Train/)]);
+    await ana.get('pending-mark').waitFor();
+    await checkScreen(ana, 'alone-only-here');
+    await ana.get('list-filter').click();
+  });
+
+  await step('after three days, she is reminded once', async () => {
+    await ana.close();
+    const spell = { sinceMs: Date.now() - 4 * 24 * 3_600_000, isDismissed: false };
+    await writeFile(join(ana.dataFolder, 'member', 'unshared.json'), JSON.stringify(spell));
+    await ana.start();
+    await ana.get('only-here-reminder').waitFor();
+    await checkScreen(ana, 'alone-reminder');
+    await ana.get('home-guide').click();
+    await ana.page.locator('h2:focus').filter({ hasText: 'Work from home' }).waitFor();
+    await ana.page.keyboard.press('Escape');
+    await ana.get('dismiss-reminder').click();
+    await ana.get('only-here-reminder').waitFor({ state: 'detached' });
+  });
+
+  await step('inviting and emptying the bin name who is needed, and come alive when he arrives', async () => {
+    await ana.get('nav-cluster').click();
+    await ana.get('invite-button').click();
+    await ana.get('needs-majority').filter({ hasText: 'when Bo or Chen is here' }).waitFor();
+    expect(await ana.get('make-invite').isDisabled()).toBe(true);
+    await checkScreen(ana, 'alone-invite');
+    await ana.get('close-button').click();
+    await ana.openNote('Old');
+    await ana.chooseInMenu('delete-note');
+    await ana.get('nav-bin').click();
+    await ana.get('empty-bin').click();
+    await ana.get('needs-majority').waitFor();
+    expect(await ana.get('confirm-button').isDisabled()).toBe(true);
+    await checkScreen(ana, 'alone-bin');
+    await desktop.members.restart(others[0]!);
+    await ana.get('remaining-copies').waitFor();
+    expect(await ana.get('needs-majority').count()).toBe(0);
+    await ana.get('confirm-button').click();
+    await ana.get('empty-bin').waitFor({ state: 'detached' });
+    await ana.openNote('Train');
+    await untilStatus('Safe with the others');
+  });
+});
