@@ -22,6 +22,13 @@ describe('the settings', () => {
     expect(await app.get('laptop-name').inputValue()).toBe('Ana');
   });
 
+  it('can keep the computer awake, which also keeps the app running', async () => {
+    await app.get('keep-awake').check();
+    await expect.poll(() => app.get('keep-running').isChecked()).toBe(true);
+    expect(await app.page.evaluate('raftpad.getSettings()')).toMatchObject({ keepAwake: true });
+    await app.page.evaluate('void raftpad.setSettings({ keepAwake: false, keepRunning: false })');
+  });
+
   it('hide technical details until the user opts into Raft terms', async () => {
     await checkScreen(app, 'settings-plain');
     expect(await app.get('own-fingerprint').isVisible()).toBe(false);
