@@ -15,7 +15,16 @@ export const breaks: readonly Break[] = [
     changelog: '`readInvite` no longer returns `expiresAtMs` and `expired`',
     adapt: (step) => [withoutInviteExpiry(step)],
   },
+  {
+    changelog: '`notes.import`, `backup.import` and `raftpad import` succeed without a majority',
+    adapt: (step) => [withCommittedImport(step)],
+  },
 ];
+
+function withCommittedImport(step: Step): Step {
+  if (step.type !== 'call' || (step.method !== 'notes.import' && step.method !== 'backup.import')) return step;
+  return { ...step, params: { ...(step.params as Record<string, Json>), committed: true } };
+}
 
 function withoutInviteExpiry(step: Step): Step {
   if (step.type !== 'call' || step.method !== 'readInvite') return step;

@@ -41,7 +41,7 @@ export const aloneEn = {
   here: 'here now',
   lastHere: (time: string): string => `last here ${time}`,
   showOnlyHere: 'Show what only I have',
-  onlyHere: 'Only on this laptop',
+  onlyHere: 'Only here',
   nothingOnlyHere: 'Every note is on another laptop too.',
   laptopLost: 'A laptop is lost…',
   /** These must match the guide's headings. */

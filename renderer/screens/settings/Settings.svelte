@@ -30,7 +30,6 @@
       <Background />
       <FileSettings />
       <ArchivedCopies />
-      <About self={status.self} />
       <div class="folds">
         <Spelling />
         <Words />
@@ -43,6 +42,7 @@
           </Details>
         {/key}
       </div>
+      <About self={status.self} />
     </div>
   </div>
 </main>

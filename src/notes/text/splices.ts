@@ -28,8 +28,13 @@ export function changesFromSplices(splices: readonly Splice[], textLength: numbe
     if (!insert.isWellFormed()) return invalid(`${place} inserts half of a surrogate pair.`);
     end = to;
   }
-  const changes = splices.map(({ from, to, insert }) => ({ from, to, insert: insert.replace(/\r\n?/g, '\n') }));
+  const changes = splices.map(({ from, to, insert }) => ({ from, to, insert: withPlainLineBreaks(insert) }));
   return { type: 'changes', changes: ChangeSet.of(changes, textLength, '\n') };
+}
+
+/** A note never contains a carriage return. */
+export function withPlainLineBreaks(text: string): string {
+  return text.replace(/\r\n?/g, '\n');
 }
 
 function invalid(message: string): SplicesResult {

@@ -242,16 +242,9 @@ describe('screens are accessible:', () => {
       await app.get('laptops-safety').filter({ hasText: 'Too few laptops' }).waitFor();
       await check('small-no-majority');
       await app.get('leave-button').click();
-      const confirm = app.get('confirm-button');
-      const label = await confirm.innerText();
-      await confirm.click();
-      // After a timeout, the dialog offers to leave without telling the others.
-      await confirm
-        .filter({ hasNotText: new RegExp(`^\\s*${label}\\s*$`) })
-        .and(app.page.locator(':enabled'))
-        .waitFor();
+      await app.get('needs-majority').waitFor();
       await check('small-leave-anyway');
-      await confirm.click();
+      await app.get('confirm-button').click();
       await app.get('welcome').waitFor();
     });
   });

@@ -58,6 +58,14 @@ describe('an import without a majority', () => {
     expect(group.office.time.nowMs - beganAtMs).toBeLessThan(15_000);
   });
 
+  it('keeps a note with carriage returns and a date before 1970, which a draft cannot store', async () => {
+    const [ana] = await group.open();
+    await group.rooms('BC');
+    await group.import(ana, [{ title: 'Diary', text: 'Rain\r\nSun\r', dateMs: Date.UTC(1960, 0, 1) }]);
+    await group.cutPower(ana);
+    expect(await group.office.gather()).toMatchObject([{ text: 'Rain\nSun\n' }]);
+  });
+
   it('adds nothing with `committed`', async () => {
     const [ana] = await group.open();
     await group.rooms('BC');

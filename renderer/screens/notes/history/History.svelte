@@ -31,7 +31,7 @@
   const { versions, position, shown, failure } = $derived(history);
   const line = $derived(app.notes.find(note));
   const lastChange = $derived(JSON.stringify([line?.version, line?.changedAtMs, line?.waiting, line?.draftHolders]));
-  const waiting = new DelayedFlag(() => line?.waiting === true, 2_000);
+  const waiting = new DelayedFlag(() => line?.waiting === true && app.settings.showsRaft, 2_000);
   const restoring = new Action();
   const lastSeen = $derived(changedSinceSeen.get(note));
   const sinceSeen = $derived(lastSeen?.shown ?? null);
