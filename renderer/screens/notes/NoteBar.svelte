@@ -36,8 +36,8 @@
   const isSplit = $derived(app.panes.other !== undefined);
   const leadsBack = $derived(pane.trail.leads('back'));
   const leadsForward = $derived(pane.trail.leads('forward'));
-  // The header has at most eight controls. People, Review, the mode, the outline and the menu always have a place, so that
-  // nothing moves when a colleague arrives. Forward and then History give way, and go into the menu.
+  // The header has at most eight controls besides the save status. People, Review, the mode, the outline and the menu always
+  // have a place, so that nothing moves when a colleague arrives. Forward and then History give way, and go into the menu.
   const fitsForward = $derived(!isShared && !isSplit);
   const fitsHistory = $derived(!(leadsBack && isShared && isSplit) || isDeleted);
   let isMenuOpen = $state(false);

@@ -4,11 +4,11 @@ import { SvelteMap } from 'svelte/reactivity';
 const ranks = [
   'process',
   'trouble',
-  'disconnected',
   'photos',
-  'returned-text',
+  'disconnected',
   'paused',
   'link-ends',
+  'returned-text',
   'split-group',
   'removal',
   'restore',

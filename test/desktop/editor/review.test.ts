@@ -85,7 +85,7 @@ it('a review by several people is readable in the default window and in a small 
     }
   });
 
-  await step('the busiest header has eight controls', async () => {
+  await step('the busiest header has eight controls besides its save status', async () => {
     for (const member of [bo, chen]) {
       const { epoch, version } = await member.call('notes.open', { note });
       await member.call('presence.show', { selection: { note, epoch, version, anchor: 0, head: 0 } });
@@ -94,7 +94,7 @@ it('a review by several people is readable in the default window and in a small 
     await client.call('visits.create', { scope: { type: 'note', note } });
     client.close();
     for (const id of ['go-back', 'shared-mark', 'more-people']) await ana.get(id).waitFor();
-    expect(await ana.page.locator('article > .bar button:visible').count()).toBe(8);
+    expect(await ana.page.locator('article > .bar button:visible:not([data-testid=saved] *)').count()).toBe(8);
     await checkScreen(ana, 'busy-header');
   });
 

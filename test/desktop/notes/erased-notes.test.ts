@@ -59,6 +59,7 @@ it('his offline changes wait in For me, hidden, until he adds them', options, as
     [ana, chen] = await Promise.all([desktop.members.restart(ana), desktop.members.restart(chen)]);
     await app.page.getByText('Ana erased a note that you had changed').waitFor();
     await expect.poll(screenText).not.toContain('crocus');
+    await expect.poll(() => app.page.locator('.banner, [data-testid=toast], [data-testid=notice]').count()).toBe(1);
   });
 
   await step('For me lists his version and the title that he was typing', async () => {

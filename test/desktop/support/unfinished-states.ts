@@ -224,6 +224,12 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
       member.close();
     },
   },
+  'the details of the save status': {
+    async begin({ app }) {
+      await app.get('saved').getByRole('button').click();
+      await app.get('show-only-here').focus();
+    },
+  },
   'the invite dialog': dialog(click('nav-people', 'invite-button'), 'select'),
   'the confirmation before leaving': dialog(onLaptops('leave-button')),
   'the confirmation before removing a laptop': dialog(onLaptops('remove-member')),
