@@ -20,6 +20,8 @@ type MessageOfType<Type> = Extract<DraftMessage, { type: Type }>;
 
 /** Dropping versions beyond this limit is safe: the neighbour offers them again after its next comparison. */
 const maxHeld = 64;
+/** Encoding thousands of drafts at once, as after an import, would block the member for most of a second. */
+const maxVersionsPerTick = 200;
 
 /**
  * Shares drafts between leaderless laptops, which form a tree rooted at the sequencer. Edits and versions travel up to
@@ -35,11 +37,14 @@ export class DraftExchange {
   readonly #asked = new Map<NoteId, { readonly id: VersionId | null; readonly atMs: number }>();
   /** Notes for which the next tick tells the neighbours who holds the draft. */
   readonly #toConfirm = new Set<NoteId>();
+  /** Notes whose offer to the parent is left to a later tick. */
+  readonly #toOffer = new Set<NoteId>();
   /** Notes to send to the forwarder on the next tick. */
   readonly #toForward = new Set<NoteId>();
   /** Each writer's newest version, held until a pause in typing lets the sequencer merge it. */
   readonly #held = new Map<NoteId, Map<Writer, StampedNote>>();
   readonly #pauses: TypingPauses;
+  #versionsLeft = maxVersionsPerTick;
 
   constructor(
     parts: LaptopParts,
@@ -69,6 +74,7 @@ export class DraftExchange {
   /** Drops pending requests and held versions. Their owners will offer them again. */
   stop(): void {
     this.#asked.clear();
+    this.#toOffer.clear();
     this.#held.clear();
     this.#pauses.clear();
   }
@@ -161,14 +167,21 @@ export class DraftExchange {
       if (parent !== null) this.#neighbourhood.send(parent, message);
       this.#neighbourhood.sendDown(message);
     }
+    this.#versionsLeft = maxVersionsPerTick;
+    for (const note of this.#toOffer) {
+      if (this.#versionsLeft === 0) break;
+      this.#offer(note);
+    }
     for (const note of this.#toForward) {
+      if (this.#versionsLeft === 0) break;
+      this.#toForward.delete(note);
       const version = this.#drafts.newest(note);
       if (forwarder === null || version === null) continue;
+      this.#versionsLeft -= 1;
       const draft = this.#inUse.open.get(note)?.session.draft ?? null;
       this.#neighbourhood.sendVersion(forwarder, note, version, { findings: draft?.findingsForAbsent.take() ?? [] });
     }
     this.#toConfirm.clear();
-    this.#toForward.clear();
   }
 
   /** Shares a draft that has changed locally since version `before`. */
@@ -192,8 +205,11 @@ export class DraftExchange {
       draft.offeredToSequencer();
     }
     const [{ parent }, version] = [this.#neighbourhood, this.#drafts.newest(note)];
-    if (parent !== null && version !== null && this.#mayAsk(note, versionId(version.vector)))
-      this.#neighbourhood.sendVersion(parent, note, version);
+    if (this.#versionsLeft === 0) return void this.#toOffer.add(note);
+    this.#toOffer.delete(note);
+    if (parent === null || version === null || !this.#mayAsk(note, versionId(version.vector))) return;
+    this.#versionsLeft -= 1;
+    this.#neighbourhood.sendVersion(parent, note, version);
   }
 
   #mayAsk(note: NoteId, id: VersionId | null): boolean {

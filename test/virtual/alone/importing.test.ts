@@ -1,5 +1,6 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { importedId, originOf } from '../../../src/import-export/import/imported-ids.ts';
+import { DraftLink } from '../../../src/sync/drafts/link.ts';
 import { seedOf } from '../../../src/sync/drafts/seed.ts';
 import type { Laptop } from '../support/laptop.ts';
 import { ScatteredGroup } from './support.ts';
@@ -56,6 +57,22 @@ describe('an import without a majority', () => {
     group.office.arrange('BC');
     expect(await group.import(ana, many)).toMatchObject({ imported: 200, waiting: 200 });
     expect(group.office.time.nowMs - beganAtMs).toBeLessThan(15_000);
+  });
+
+  it('is offered to a neighbour in slices, because encoding thousands of drafts would block the member', async () => {
+    const [ana, bo] = await group.open({ laptops: 5 });
+    // The laptop with the smaller ID becomes the sequencer.
+    const [sequencer, importer] = ana.member.self < bo.member.self ? [ana, bo] : [bo, ana];
+    const many = Array.from({ length: 500 }, (_, i) => ({ title: `Note ${i}`, text: 'Text' }));
+    await group.rooms();
+    await group.import(importer, many);
+    const packs = vi.spyOn(DraftLink.prototype, 'pack');
+    onTestFinished(() => packs.mockRestore());
+    group.office.arrange('AB');
+    while (packs.mock.calls.length === 0) await group.office.time.pass(1);
+    expect(packs.mock.calls.length).toBeLessThanOrEqual(200);
+    await group.rooms('AB');
+    expect(await group.list(sequencer)).toHaveLength(500);
   });
 
   it('keeps a note with carriage returns and a date before 1970, which a draft cannot store', async () => {
