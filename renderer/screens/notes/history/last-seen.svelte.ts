@@ -31,6 +31,8 @@ class LastSeen {
   readonly #note: string;
   readonly #view: EditorView;
   readonly #openedAtMs = performance.now();
+  /** Whether the user had never seen any text in this note. */
+  readonly #isFirstVisit: boolean;
   readonly #stops: readonly (() => void)[];
   #changes: RemoteChanges;
   /** The changes since the user last opened the comparison. Until then, the same object as `#changes`. */
@@ -47,6 +49,7 @@ class LastSeen {
   constructor(app: AppState, note: string, view: EditorView) {
     [this.#app, this.#note, this.#view] = [app, note, view];
     this.#changes = new RemoteChanges(sharedTextOf(view.state), app.seenTexts.textOf(note));
+    this.#isFirstVisit = (app.seenTexts.textOf(note) ?? '') === '';
     this.#unread = this.#changes;
     this.#hasMissed = !this.#changes.isEmpty;
     // Closing or reloading the window does not destroy the editor, so save explicitly.
@@ -151,9 +154,10 @@ class LastSeen {
     }
     const { notes, connection, member } = this.#app;
     const arrivals = this.#arrivals;
-    // This laptop also writes for its user outside the editor, as when it fills a new note from a template.
+    const writer = notes.find(this.#note)?.changedByMember;
+    // A new note can open before its first text has arrived, as from a template. Later, a script's changes are news.
     const isOwnWork =
-      member.isOwn(notes.find(this.#note)?.changedByMember ?? '') &&
+      (this.#isOtherOwnLaptop(writer) || (this.#isFirstVisit && writer === member.self)) &&
       (await isOwnWorkSince(seen, this.#note, connection, member).catch(() => false));
     if (this.#isDestroyed) return;
     if (!isOwnWork) changedSinceSeen.set(this.#note, this);
