@@ -19,7 +19,21 @@ export const breaks: readonly Break[] = [
     changelog: '`notes.import`, `backup.import` and `raftpad import` succeed without a majority',
     adapt: (step) => [withCommittedImport(step)],
   },
+  {
+    changelog: '`notes.list` is sorted by `changedAtMs` instead of by arrival',
+    adapt: (step) => [withNotesByTime(step)],
+  },
 ];
+
+function withNotesByTime(step: Step): Step {
+  if ((step.type !== 'call' && step.type !== 'poll') || step.method !== 'notes.list') return step;
+  const { result } = step.answer as {
+    readonly result?: { readonly notes: readonly { readonly changedAtMs: number }[] };
+  };
+  if (result === undefined) return step;
+  const notes = result.notes.toSorted((a, b) => b.changedAtMs - a.changedAtMs);
+  return { ...step, answer: { result: { ...result, notes } } };
+}
 
 function withCommittedImport(step: Step): Step {
   if (step.type !== 'call' || (step.method !== 'notes.import' && step.method !== 'backup.import')) return step;

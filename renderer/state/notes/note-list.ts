@@ -1,5 +1,5 @@
 import type { Events, NoteLine } from '../../../src/api/contract.ts';
-import { inListOrder, listedNotes, type ListedNote } from '../../../src/api/notes/note-order.ts';
+import { inListOrder, listedNotes, type TimedNote } from '../../../src/api/notes/note-order.ts';
 import { titleKey } from '../../../src/notes/text/tags-and-links.ts';
 
 export type ListChange = Extract<Events['notes'], { type: 'changed' }>;
@@ -41,7 +41,7 @@ function notesIn({ notes, deleted }: ListChange): string[] {
 
 export interface NoteGroup {
   readonly heading: 'pinned' | 'today' | 'earlier' | 'titles' | 'hits';
-  readonly rows: ListedNote[];
+  readonly rows: TimedNote[];
 }
 
 /** Groups notes into pinned, today and earlier. */
@@ -69,7 +69,7 @@ export function groupSortedNotes(lines: readonly NoteLine[], kind: 'titles' | 'h
 }
 
 /** Replaces an earlier version of a line without moving its row. */
-export function withLine(row: ListedNote, line: NoteLine): ListedNote {
+export function withLine(row: TimedNote, line: NoteLine): TimedNote {
   return row.line.note === line.note && row.line !== line ? { line, atMs: line.changedAtMs } : row;
 }
 

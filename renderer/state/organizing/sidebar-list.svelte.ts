@@ -1,4 +1,4 @@
-import type { ListedNote } from '../../../src/api/notes/note-order.ts';
+import type { TimedNote } from '../../../src/api/notes/note-order.ts';
 import type { NoteLine } from '../../../src/api/contract.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import { groupKey, remember, remembered } from '../../ui/window-memory.ts';
@@ -69,7 +69,7 @@ export class SidebarList {
   }
 
   /** Applies any edits that didn't affect the sort order. */
-  upToDate(row: ListedNote): ListedNote {
+  upToDate(row: TimedNote): TimedNote {
     const newest = this.#source?.newest;
     return newest === undefined ? row : withLine(row, newest);
   }

@@ -1,13 +1,13 @@
 import type { NoteLine } from './notes.ts';
 
 /** A note, and the time that the list shows for it. */
-export interface ListedNote {
+export interface TimedNote {
   readonly line: NoteLine;
   readonly atMs: number;
 }
 
 /** Sorts notes by the times that the list shows, newest first. Notes with the same time keep their order in the log. */
-export function listedNotes(lines: readonly NoteLine[]): ListedNote[] {
+export function listedNotes(lines: readonly NoteLine[]): TimedNote[] {
   return withTimes(lines.toSorted(byArrival)).sort((a, b) => b.atMs - a.atMs);
 }
 
@@ -26,7 +26,7 @@ function byArrival(a: NoteLine, b: NoteLine): number {
  * A time from a clock that is ahead would keep its note at the top, so it is capped at the time of the next change.
  * Imports and offline work that arrives late do not count, because they are older than their place in the log.
  */
-function withTimes(latestFirst: readonly NoteLine[]): ListedNote[] {
+function withTimes(latestFirst: readonly NoteLine[]): TimedNote[] {
   const rows = latestFirst.map((line) => ({ line, atMs: line.changedAtMs }));
   const uncapped: typeof rows = [];
   let latestMs = 0;
