@@ -27,8 +27,9 @@ it('without a majority, only a command whose change is pending exits with 76', a
     (await Shell.of(shelf!).run('call', method, JSON.stringify({ ...params, timeoutMs: 100 }))).status;
   expect(await statusOf('notes.append', { note, text: 'Tents', committed: true })).toBe(76);
   expect(await statusOf('notes.read', { note, linearizable: true })).toBe(75);
-  expect(await statusOf('notes.import', { path: vault })).toBe(75);
-  expect(await statusOf('backup.import', { path: backup })).toBe(75);
+  expect(await statusOf('notes.import', { path: vault, committed: true })).toBe(75);
+  expect(await statusOf('backup.import', { path: backup, committed: true })).toBe(75);
+  expect(await statusOf('notes.import', { path: vault })).toBe(0);
   // The pending edit makes the member do a read first.
   expect(await statusOf('leave', {})).toBe(75);
 });
