@@ -50,6 +50,22 @@ describe('an import without a majority', () => {
     expect(await group.office.gather()).toMatchObject([{ text: 'Three boats.\n\n- rope\n' }]);
   });
 
+  it.each([
+    ['deleted', ['Boats']],
+    ['erased', []],
+  ])('does not bring back the same file that a colleague has imported and %s', async (fate, binned) => {
+    const [ana, bo] = await group.open();
+    await group.rooms('BC');
+    await group.import(ana, [boats]);
+    await group.import(bo, [boats]);
+    const note = await group.noteTitled(bo, 'Boats');
+    await group.call(bo, 'notes.delete', { note });
+    if (fate === 'erased') await group.call(bo, 'bin.erase', { notes: [note] });
+    expect(await group.office.gather()).toEqual([]);
+    expect((await group.call(ana, 'bin.list', {})).notes.map(({ title }) => title)).toEqual(binned);
+    expect((await group.call(ana, 'found.list', {})).texts).toEqual([]);
+  });
+
   it('does not wait for each note in turn when the loss has not been noticed yet', async () => {
     const [ana] = await group.open();
     const many = Array.from({ length: 200 }, (_, i) => ({ title: `Note ${i}`, text: 'Text' }));
@@ -110,12 +126,15 @@ describe('an import without a majority', () => {
     expect(await group.office.gather()).toContainEqual(expect.objectContaining({ text: 'See [[Boats]].' }));
   });
 
-  it("adds a backup's notes with their pins, and their history once it is repeated with a majority", async () => {
+  it("adds a backup's notes with their pins, and their history and closed comments once it is repeated with a majority", async () => {
     const [ana, bo] = await group.open();
     const [note, path] = [await group.office.createNote('First'), '/stick/a.raftpad'];
     await group.call(ana, 'notes.pin', { note, pinned: true });
     await group.rooms('ABC');
     await group.call(bo, 'notes.append', { note, text: 'Second', committed: true });
+    const remark = { from: 0, to: 0, insert: '{>>Which boat?<<}' };
+    for (const splice of [remark, { from: 0, to: remark.insert.length, insert: '' }])
+      await group.call(bo, 'notes.edit', { note, splices: [splice], committed: true });
     await group.office.gather();
     await ana.disk.makeDirectory('/stick');
     await group.call(ana, 'backup.save', { path });
@@ -133,6 +152,9 @@ describe('an import without a majority', () => {
     expect(await authors()).not.toContain('"Bo"');
     expect(await group.call(ana, 'backup.import', params)).toEqual({ imported: 0, skipped: 1 });
     expect(await authors()).toContain('"Bo"');
+    await group.call(ana, 'backup.import', params);
+    const { threads } = await group.call(ana, 'threads.closed', { note: copy.note });
+    expect(threads).toMatchObject([{ comments: [{ text: 'Which boat?' }] }]);
   });
 });
 
