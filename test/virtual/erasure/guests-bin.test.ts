@@ -47,3 +47,30 @@ it('a window that lists the bin while a guest catches up is told to list it agai
   await group.rejoined(guest);
   expect(await time.finish(shown!)).toEqual([]);
 });
+
+it('a former guest who returns as a member is told to list the bin again', async () => {
+  const group = await SplitGroup.open({ laptops: 1 });
+  const [ana] = group.laptops;
+  const note = await group.create(ana, 'Answers', '1 b, 2 d');
+  await group.call(ana, 'notes.delete', { note });
+  const bo = await group.addLaptop();
+  await group.arrange('AB');
+  await group.call(bo, 'joinByInvite', { link: (await group.call(ana, 'createInvite', { room: true })).link });
+  await group.rejoined(bo);
+  await group.call(bo, 'leave', {});
+  // These separate Bo's two admissions, so that they arrive in different frames.
+  for (const title of ['Monday', 'Tuesday', 'Friday']) await group.create(ana, title, 'Long text. '.repeat(40_000));
+  const { time } = group.office;
+  const titles = async () => (await bo.call('bin.list', {})).notes.map(({ title }) => title);
+  let shown: Promise<string[]> | undefined;
+  bo.member.events.binChanged.listen(() => void (shown = titles()));
+  const joining = bo.call('joinByInvite', { link: (await group.call(ana, 'createInvite', {})).link });
+  while (bo.member.lifecycle.cluster?.parts.admissions.guests.find(bo.member.self) === undefined) await time.pass(1);
+  await group.arrange('A');
+  expect(await time.finish(shown!)).toEqual([]);
+
+  await group.arrange('AB');
+  await time.finish(joining);
+  await group.rejoined(bo);
+  expect(await time.finish(shown!)).toEqual(['Answers']);
+});
