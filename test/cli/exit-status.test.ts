@@ -29,7 +29,11 @@ it('without a majority, only a command whose change is pending exits with 76', a
   expect(await statusOf('notes.read', { note, linearizable: true })).toBe(75);
   expect(await statusOf('notes.import', { path: vault, committed: true })).toBe(75);
   expect(await statusOf('backup.import', { path: backup, committed: true })).toBe(75);
-  expect(await statusOf('notes.import', { path: vault })).toBe(0);
+  const strictImports = [vault, backup].map((source) => Shell.of(shelf!).run('import', source, '--committed'));
+  expect((await Promise.all(strictImports)).map(({ status }) => status)).toEqual([75, 75]);
+  expect(await Shell.of(shelf!).output('import', vault)).toContain(
+    'Imported 1 note. Saved on this laptop until a majority is back: 1.',
+  );
   // The pending edit makes the member do a read first.
   expect(await statusOf('leave', {})).toBe(75);
 });
