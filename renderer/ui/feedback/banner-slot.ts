@@ -1,6 +1,9 @@
 import { SvelteMap } from 'svelte/reactivity';
 
-/** Most urgent first: trouble, then what ends soon or awaits a decision, then advice and news. */
+/**
+ * Most urgent first: trouble, then what ends soon or awaits a decision, then advice and news. An awaited update cannot be
+ * closed and may last for weeks, so it must not hide a risk to the notes.
+ */
 const ranks = [
   'process',
   'trouble',
@@ -12,9 +15,9 @@ const ranks = [
   'split-group',
   'removal',
   'restore',
-  'awaited-update',
   'low-disk',
   'backups',
+  'awaited-update',
   'own-laptop',
   'no-majority',
   'recovered-text',
