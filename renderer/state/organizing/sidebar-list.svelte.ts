@@ -1,16 +1,10 @@
+import type { TimedNote } from '../../../src/api/notes/note-order.ts';
 import type { NoteLine } from '../../../src/api/contract.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import { groupKey, remember, remembered } from '../../ui/window-memory.ts';
 import type { ListFilter } from '../notes/list-filter.svelte.ts';
 import type { NoteListState } from '../notes/note-list-state.svelte.ts';
-import {
-  groupNotes,
-  groupSortedNotes,
-  linesByNote,
-  withLine,
-  type ListedNote,
-  type NoteGroup,
-} from '../notes/note-list.ts';
+import { groupNotes, groupSortedNotes, linesByNote, withLine, type NoteGroup } from '../notes/note-list.ts';
 import type { SortedNotes } from '../notes/sorted-notes.ts';
 import { TitleOrder } from '../notes/title-order.ts';
 import { NoteSelection } from './note-selection.svelte.ts';
@@ -75,7 +69,7 @@ export class SidebarList {
   }
 
   /** Applies any edits that didn't affect the sort order. */
-  upToDate(row: ListedNote): ListedNote {
+  upToDate(row: TimedNote): TimedNote {
     const newest = this.#source?.newest;
     return newest === undefined ? row : withLine(row, newest);
   }
@@ -100,7 +94,7 @@ export class SidebarList {
     if (active === null || notes === null) return notes;
     const scoped = active.query.answer;
     if (scoped === null) return null;
-    if (active.scope.type === 'tag') return notes.filter(({ note }) => scoped.has(note));
+    if (active.scope.type !== 'search') return notes.filter(({ note }) => scoped.has(note));
     const lines = linesByNote(notes);
     return [...scoped.keys()].flatMap((note) => lines.get(note) ?? []);
   }
