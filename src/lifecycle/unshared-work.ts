@@ -132,5 +132,5 @@ function workOn(parts: ClusterParts): string {
 function lastChangeCommittedAlone({ self, consensus, notes }: ClusterParts): number {
   const { configuration } = consensus.status();
   if (membersOf(configuration).length === 1 || votersOf(configuration).some((voter) => voter !== self)) return 0;
-  return notes.texts().reduce((last, { note }) => Math.max(last, notes.find(note)?.changedIndex ?? 0), 0);
+  return notes.texts().reduce((last, { note }) => Math.max(last, notes.find(note)?.touchedIndex ?? 0), 0);
 }

@@ -238,6 +238,7 @@ async function useAttachments(examples: ExampleRunner, ana: MemberProcess): Prom
   await examples.run(ana, 'images.check', { name: image.name });
   const file = await examples.run(ana, 'files.add', { path: join(folder, 'Offer.pdf') });
   await examples.run(ana, 'files.list');
+  await examples.run(ana, 'files.holders', { names: [file.name] });
   await examples.run(ana, 'files.space');
   await examples.run(ana, 'files.stopWaiting');
   await examples.run(ana, 'files.check', { name: file.name });

@@ -2,6 +2,14 @@ import { count, list, verb } from './grammar.ts';
 
 const either = (names: readonly string[]): string => new Intl.ListFormat('en', { type: 'disjunction' }).format(names);
 
+/** `needed` of the `absent` laptops must return. */
+function arrival(absent: readonly string[], needed: number): string {
+  if (needed < 1) return 'the laptops have reconnected';
+  if (needed >= absent.length) return `${verb(absent, 'is', 'are')} here`;
+  if (needed === 1 && absent.length <= 4) return `${either(absent)} is here`;
+  return `${needed} of ${list(absent)} ${needed === 1 ? 'is' : 'are'} here`;
+}
+
 /** The save status, and whatever else matters while the others are away. */
 export const aloneEn = {
   saving: 'Saving…',
@@ -43,6 +51,9 @@ export const aloneEn = {
   showOnlyHere: 'Show what only I have',
   onlyHere: 'Only here',
   nothingOnlyHere: 'Every note is on another laptop too.',
+  deletionsOnlyHere: (notes: number): string =>
+    `${count(notes, 'deleted note is', 'deleted notes are')} only in this laptop’s bin so far.`,
+  openBin: 'Open the bin',
   laptopLost: 'A laptop is lost…',
   /** These must match the guide's headings. */
   guide: { home: 'Work from home', lost: 'If a laptop is lost or stolen' },
@@ -51,13 +62,13 @@ export const aloneEn = {
   reminderText: 'Back it up, or reach the others from home.',
   backUp: 'Back up…',
 
-  /** `needed` of the `absent` laptops must return. */
-  needs: (absent: readonly string[], needed: number): string => {
-    const start = 'This needs most of the group, and becomes available when';
-    if (needed < 1) return `${start} the laptops have reconnected.`;
-    if (needed >= absent.length) return `${start} ${verb(absent, 'is', 'are')} here.`;
-    if (needed === 1 && absent.length <= 4) return `${start} ${either(absent)} is here.`;
-    return `${start} ${needed} of ${list(absent)} ${needed === 1 ? 'is' : 'are'} here.`;
+  needs: {
+    action: (absent: readonly string[], needed: number): string =>
+      `This needs most of the group, and becomes available when ${arrival(absent, needed)}.`,
+    history: (absent: readonly string[], needed: number): string =>
+      `You can import the notes now. To include their history, wait until ${arrival(absent, needed)}.`,
+    leaving: (absent: readonly string[], needed: number): string =>
+      `The group can only record that you’re leaving when ${arrival(absent, needed)}.`,
   },
   importWaits: (notes: number): string =>
     `${count(notes, 'note is', 'notes are')} saved here. The others get ${notes === 1 ? 'it' : 'them'} when you’re together again.`,

@@ -30,11 +30,12 @@ export const groupEn = {
     leaveText:
       'This laptop will stop syncing with the group. It keeps a copy of the notes that you can read and export.',
     leaveLeader: 'This laptop is the leader, so another one will take over first.',
-    leaveWaiting: 'Your latest changes haven’t reached a majority yet, so the others may not get them.',
+    leaveWaiting:
+      'Some of your work isn’t safe with the others yet. If you leave now, they won’t get what only you have. It stays in this laptop’s copy of the notes.',
     leaveLast: 'This is the last member, so leaving ends the group. The notes will remain in the data folder.',
     leaveAction: 'Leave',
-    leaveForceText:
-      'Too few laptops are online to record that you’re leaving. If you leave anyway, the others will count this laptop as an offline member until they remove it.',
+    leaveUnheard: 'Too few laptops answered to record that you’re leaving.',
+    leaveForceText: 'If you leave anyway, the others will count this laptop as an offline member until they remove it.',
     leaveForce: 'Leave anyway',
     members: 'In this group',
     self: 'this one',
@@ -97,7 +98,6 @@ export const groupEn = {
     unheard: 'no vote: not responding',
     returning: 'back online, will vote after catching up',
     stillCounts: 'offline, still a voter',
-    since: (time: string): string => `since ${time}`,
   },
 
   log: {

@@ -1,5 +1,5 @@
 /** Navigating long notes, and the People page. */
-import { count } from './grammar.ts';
+import { count, verb } from './grammar.ts';
 
 export const navigationEn = {
   outline: {
@@ -41,10 +41,14 @@ export const navigationEn = {
     guest: 'guest',
     safety: {
       onlyHere: 'New changes are saved only on this laptop until another one is online.',
-      tooFew: 'Too few laptops are online. You can keep writing, and your text will be safe once more are back.',
+      tooFew: (away: readonly string[]): string =>
+        `${verb(away, 'is', 'are')} away. You can keep writing, and they get your changes when you’re together again.`,
       reconnecting: 'The laptops are reconnecting. You can keep writing.',
       dependsOn: (name: string): string => `Changes are safe once ${name} has them.`,
-      noSpare: 'Changes are being saved safely. If another laptop drops out, new ones may have to wait for it.',
+      noSpare: (away: readonly string[]): string =>
+        away.length === 0
+          ? 'Changes are being saved safely. You can keep writing when someone is away.'
+          : `${verb(away, 'is', 'are')} away, and will catch up later. Changes are being saved safely.`,
       spare: (laptops: number): string =>
         `Changes are being saved safely, even if ${laptops === 1 ? 'one more laptop goes' : `${laptops} more laptops go`} offline.`,
     },

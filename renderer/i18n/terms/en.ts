@@ -32,6 +32,12 @@ export const termsEn: Terms<Messages> = {
     entry: 'An entry',
     charts: { majority: 'Commit latency', commands: 'Commands per second', disk: 'Disk latency' },
   },
+  people: {
+    safety: {
+      tooFew: () => 'Too few laptops are online. You can keep writing, and your text will be safe once more are back.',
+      noSpare: () => 'Changes are being saved safely. If another laptop drops out, new ones may have to wait for it.',
+    },
+  },
   cluster: {
     members: 'Members',
     leave: 'Leave the cluster',

@@ -30,6 +30,12 @@ export const termsZhCN: Terms<Messages> = {
     entry: '一个条目',
     charts: { majority: '提交延迟', commands: '每秒命令数', disk: '磁盘延迟' },
   },
+  people: {
+    safety: {
+      tooFew: () => '在线的电脑太少。你可以继续编辑，更多电脑上线后内容才算安全保存。',
+      noSpare: () => '修改可以安全保存。如果再有电脑掉线，新的修改可能要等它上线。',
+    },
+  },
   cluster: {
     members: '成员',
     leave: '退出集群',

@@ -1,8 +1,12 @@
 import type { aloneEn } from '../en/alone.ts';
 import { list, number } from './grammar.ts';
 
-const either = (names: readonly string[]): string =>
-  new Intl.ListFormat('zh-CN', { type: 'disjunction' }).format(names);
+function arrival(absent: readonly string[], needed: number): string {
+  if (needed < 1) return '重新连上';
+  if (needed >= absent.length) return `${list(absent)} 上线`;
+  if (needed === 1 && absent.length <= 4) return `${absent.join(' 或 ')} 上线`;
+  return `${list(absent)} 中有 ${needed} 台上线`;
+}
 
 export const aloneZhCN: typeof aloneEn = {
   saving: '正在保存…',
@@ -43,19 +47,19 @@ export const aloneZhCN: typeof aloneEn = {
   showOnlyHere: '显示只有我有的内容',
   onlyHere: '只在本机',
   nothingOnlyHere: '每篇笔记都已同步到其他电脑。',
-  laptopLost: '有电脑丢失了…',
+  deletionsOnlyHere: (notes) => `有 ${number(notes)} 篇已删除的笔记目前只在本机的回收站里。`,
+  openBin: '打开回收站',
+  laptopLost: '电脑丢失了怎么办…',
   guide: { home: '在家工作', lost: '电脑丢失或被盗时' },
 
-  reminder: (date) => `从${date}起，有些修改一直只保存在这台电脑上。`,
+  reminder: (date) => `从 ${date}起，有些修改一直只保存在这台电脑上。`,
   reminderText: '请备份，或在家连接其他电脑。',
   backUp: '备份…',
 
-  needs: (absent, needed) => {
-    const start = '此操作需要小组的多数电脑在线，';
-    if (needed < 1) return `${start}重新连上后即可使用。`;
-    if (needed >= absent.length) return `${start}${list(absent)}上线后即可使用。`;
-    if (needed === 1 && absent.length <= 4) return `${start}${either(absent)}上线后即可使用。`;
-    return `${start}${list(absent)}中有 ${needed} 台上线后即可使用。`;
+  needs: {
+    action: (absent, needed) => `此操作需要小组的多数电脑在线，${arrival(absent, needed)}后即可使用。`,
+    history: (absent, needed) => `现在就可以导入笔记。${arrival(absent, needed)}后，才能连同历史一起导入。`,
+    leaving: (absent, needed) => `${arrival(absent, needed)}后，小组才能记录你的退出。`,
   },
   importWaits: (notes) => `${number(notes)} 篇笔记已保存在本机。下次连上时，其他人就会收到。`,
 

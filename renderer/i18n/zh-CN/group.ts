@@ -23,11 +23,12 @@ export const groupZhCN: typeof groupEn = {
     leaveTitle: (cluster) => `退出${cluster}？`,
     leaveText: '这台电脑将停止同步，并保留一份可供阅读和导出的笔记副本。其他成员不受影响。',
     leaveLeader: '这台电脑现在是领导者：会先由另一台接任。',
-    leaveWaiting: '你最近的修改尚未同步到多数派，其他成员可能收不到。',
+    leaveWaiting:
+      '你有些修改还没有安全同步。如果现在退出，其他人将收不到只有你有的内容，它们只会留在本机的笔记副本里。',
     leaveLast: '这是最后一个成员，小组会随之结束。笔记会留在数据目录的一个文件夹里。',
     leaveAction: '退出',
-    leaveForceText:
-      '在线的电脑太少，无法通知其他成员。如果仍要退出，他们会一直把这台电脑当作离线的成员，直到把它移除。',
+    leaveUnheard: '响应的电脑太少，无法记录你的退出。',
+    leaveForceText: '如果仍要退出，其他成员会一直把这台电脑当作离线的成员，直到把它移除。',
     leaveForce: '仍要退出',
     members: '小组里的电脑',
     self: '本机',
@@ -74,7 +75,6 @@ export const groupZhCN: typeof groupEn = {
     unheard: '无响应，暂无投票权',
     returning: '已上线，同步完成后恢复投票权',
     stillCounts: '离线，仍计为投票者',
-    since: (time) => `自 ${time}`,
   },
 
   log: {

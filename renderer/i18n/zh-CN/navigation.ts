@@ -1,5 +1,5 @@
 import type { navigationEn } from '../en/navigation.ts';
-import { number } from './grammar.ts';
+import { list, number } from './grammar.ts';
 
 export const navigationZhCN: typeof navigationEn = {
   outline: {
@@ -38,10 +38,13 @@ export const navigationZhCN: typeof navigationEn = {
     guest: '访客',
     safety: {
       onlyHere: '其他电脑上线之前，新的修改只保存在本机。',
-      tooFew: '在线的电脑太少。你可以继续编辑，更多电脑上线后内容才算安全保存。',
+      tooFew: (away) => `${list(away)} 暂时不在线。你可以继续编辑，下次连上时，对方就会收到你的修改。`,
       reconnecting: '电脑之间正在重新连接。你可以继续编辑。',
       dependsOn: (name) => `${name}收到后，修改才算安全保存。`,
-      noSpare: '修改可以安全保存。如果再有电脑掉线，新的修改可能要等它上线。',
+      noSpare: (away) =>
+        away.length === 0
+          ? '修改可以安全保存。有人不在线时，你也可以继续编辑。'
+          : `${list(away)} 暂时不在线，上线后会自动同步。修改可以安全保存。`,
       spare: (laptops) => `修改可以安全保存，再有 ${laptops} 台电脑离线也不受影响。`,
     },
     toRaft: '看看电脑如何达成一致',

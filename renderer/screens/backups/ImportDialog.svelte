@@ -85,7 +85,7 @@
       />
       <span>{t.history} <span class="hint">{t.historyHint}</span></span>
     </label>
-    <NeedsMajority />
+    <NeedsMajority subject="history" />
     <p>
       {#if !app.groups.isPrivate}{t.importAudience(clusterName, history)}{/if}
       {t.addsNotes}

@@ -52,7 +52,7 @@
 {#if awaitsMajority}
   <ConfirmDialog
     title={t.title}
-    confirmLabel={t.action(app.bin.answer?.notes.length ?? 0)}
+    confirmLabel={i18n.messages.bin.erasing.action}
     action={emptying}
     disabled
     onconfirm={() => undefined}

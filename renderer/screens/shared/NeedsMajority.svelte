@@ -5,6 +5,8 @@
   import { useApp } from '../../state/app-state.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
 
+  /** `subject` is what has to wait, if the rest of the dialog still works. */
+  let { subject = 'action' }: { subject?: 'action' | 'history' | 'leaving' } = $props();
   const { member } = useApp();
   const members = $derived(member.cluster?.members ?? []);
   const absent = $derived(
@@ -17,7 +19,7 @@
 
 {#if !member.hasMajority}
   <p role="status" data-testid="needs-majority">
-    <Icon name="info" size={16} />{i18n.messages.alone.needs(absent, needed)}
+    <Icon name="info" size={16} />{i18n.messages.alone.needs[subject](absent, needed)}
   </p>
 {/if}
 

@@ -16,6 +16,7 @@
   import ListBar from './ListBar.svelte';
   import NoteMenu from './NoteMenu.svelte';
   import NoteRow from './NoteRow.svelte';
+  import OnlyHereSummary from './OnlyHereSummary.svelte';
   import SelectionBar from './SelectionBar.svelte';
 
   const app = useApp();
@@ -116,10 +117,10 @@
     return i18n.isJustNow(atMs) ? t.window.now : i18n.shortTime(atMs);
   }
 
-  function emptyText(): string {
+  function emptyText(): string | null {
     if (filter === null) return t.notes.empty;
     if (filter.scope.type === 'search') return t.search.none(filter.scope.text);
-    if (filter.scope.type === 'only-here') return t.alone.nothingOnlyHere;
+    if (filter.scope.type === 'only-here') return null;
     return filter.scope.tag === null ? t.tags.allTagged : t.organizing.noneTagged(filter.scope.tag);
   }
 
@@ -219,14 +220,17 @@
           {/each}
         </ul>
       {:else}
-        <div class="message">
-          <p class="hint" data-testid="notes-empty">{emptyText()}</p>
-          {#if filter === null}
-            {const { label, run } = $derived(command(app, 'from-template'))}
-            <button type="button" class="link" data-testid="from-template" onclick={run}>{label}</button>
-          {/if}
-        </div>
+        {#if emptyText() !== null}
+          <div class="message">
+            <p class="hint" data-testid="notes-empty">{emptyText()}</p>
+            {#if filter === null}
+              {const { label, run } = $derived(command(app, 'from-template'))}
+              <button type="button" class="link" data-testid="from-template" onclick={run}>{label}</button>
+            {/if}
+          </div>
+        {/if}
       {/each}
+      {#if filter?.scope.type === 'only-here'}<OnlyHereSummary isListEmpty={groups.length === 0} />{/if}
     {/if}
   </section>
   {#if isChoosing}<SelectionBar onclose={async () => (await reveal(tabStop ?? null))?.focus()} />{/if}

@@ -62,15 +62,17 @@ export class AttachmentsState {
     return this.#uploads.size > 0;
   }
 
-  /** Returns how far the new attachments in a text have spread. Files travel more slowly than text. */
-  deliveryIn(textOf: () => string, members: number): Pick<FileLine, 'holders' | 'waiting'> {
+  /** Returns how far the new attachments in a text have spread, and which ones some laptop may lack. Files travel more slowly than text. */
+  deliveryIn(textOf: () => string, members: number): Pick<FileLine, 'holders' | 'waiting'> & { spreading: string[] } {
     const lineOf = (name: string) => this.stateOf(name) ?? { holders: 1, waiting: true };
     const isComplete = this.#waiting.size === 0 && [...this.#added].every((name) => lineOf(name).holders >= members);
     const names = isComplete ? [] : attachmentsIn(textOf());
-    const used = names.filter((name) => this.#added.has(name) || this.#waiting.has(name)).map(lineOf);
+    const used = names.filter((name) => this.#added.has(name) || this.#waiting.has(name));
+    const lines = used.map(lineOf);
     return {
-      holders: Math.min(members, ...used.map(({ holders }) => holders)),
-      waiting: used.some(({ waiting }) => waiting),
+      holders: Math.min(members, ...lines.map(({ holders }) => holders)),
+      waiting: lines.some(({ waiting }) => waiting),
+      spreading: used.filter((name) => lineOf(name).holders < members),
     };
   }
 

@@ -4,6 +4,7 @@
  * the text. While this laptop's own change is in flight, the status shows no count at all (`isInFlight`).
  */
 import type { ClusterStatus, MemberLine, NoteLine } from '../../../src/api/contract.ts';
+import { requiredIndex } from '../../../src/api/notes/holders.ts';
 
 /** How long a change may be in flight before it counts as late. */
 export const deliveryMs = 2_000;
@@ -29,18 +30,19 @@ export interface Replicas extends Pick<ClusterStatus, 'commitIndex' | 'lastIndex
 /** Returns the number of laptops that have the last change of a note, including this one. */
 export function countHolders(
   members: readonly Replica[],
-  { changedIndex, waiting }: Pick<NoteLine, 'changedIndex' | 'waiting'>,
+  change: Pick<NoteLine, 'changedIndex' | 'touchedIndex' | 'waiting'>,
   { keepingUp }: Delivery,
 ): number {
   return members.filter(
-    ({ member, self, matchIndex }) => self || keepingUp.has(member) || (!waiting && (matchIndex ?? 0) >= changedIndex),
+    ({ member, self, matchIndex }) =>
+      self || keepingUp.has(member) || (!change.waiting && (matchIndex ?? 0) >= requiredIndex(change)),
   ).length;
 }
 
 /** Whether a change from this laptop is on its way to a laptop that `countHolders` already counts. */
 export function isInFlight(
   members: readonly Replica[],
-  line: Pick<NoteLine, 'changedIndex' | 'changedByMember' | 'waiting' | 'draftHolders'>,
+  line: Pick<NoteLine, 'changedIndex' | 'touchedIndex' | 'changedByMember' | 'waiting' | 'draftHolders'>,
   delivery: Delivery,
 ): boolean {
   if (line.draftHolders !== null) return false;
@@ -52,7 +54,7 @@ export function isInFlight(
 /** Returns how many laptops have or should receive a note's last change. Offline observers aren't waited for. */
 export function countExpected(
   members: readonly (Replica & Pick<MemberLine, 'observer'>)[],
-  change: Pick<NoteLine, 'changedIndex' | 'waiting'>,
+  change: Pick<NoteLine, 'changedIndex' | 'touchedIndex' | 'waiting'>,
   delivery: Delivery,
 ): number {
   const gone = members.filter(({ observer, connected }) => observer && !connected);

@@ -35,6 +35,7 @@ export function attachmentHandlers({
       return attachments.addFile(path, params.fileName ?? path);
     },
     'files.list': async () => ({ files: (await lifecycle.requireCluster().parts.attachments.lines()).files }),
+    'files.holders': ({ names }) => ({ members: lifecycle.requireCluster().parts.attachments.holders.ofAll(names) }),
     'files.check': checkAttachment,
     'files.read': ({ name, offset = 0 }) => lifecycle.requireCluster().parts.attachments.readPiece(name, offset),
     'files.space': () => soundParts().attachments.space(),

@@ -58,6 +58,11 @@ export class AttachmentHolders {
     return this.#held.get(member)?.get(name);
   }
 
+  /** Returns the members that have announced every one of these attachments. */
+  ofAll(names: readonly string[]): MemberId[] {
+    return [...this.#held].flatMap(([member, held]) => (names.every((name) => held.has(name)) ? member : []));
+  }
+
   anyOffer(name: string): Attachment | undefined {
     return [...this.#held.values()].find((held) => held.has(name))?.get(name);
   }

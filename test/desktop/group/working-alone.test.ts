@@ -26,8 +26,39 @@ it('a day alone in a group of three brings no warning, and says what needs the o
     await ana.untilSaved();
   });
 
+  await step('with everyone here, only the Laptops page offers help with a lost laptop', async () => {
+    await ana.get('saved').getByRole('button').click();
+    await ana.get('show-only-here').waitFor();
+    expect(await ana.get('laptop-lost').count()).toBe(0);
+    await ana.page.keyboard.press('Escape');
+    await ana.get('nav-cluster').click();
+    await ana.get('laptop-lost').click();
+    const heading = ana.page.locator('h2:focus').filter({ hasText: 'If a laptop is lost or stolen' });
+    await heading.waitFor();
+    expect((await heading.boundingBox())?.y).toBeLessThan(200);
+    await ana.page.keyboard.press('Escape');
+  });
+
+  await step('Bo has a file that Chen has missed', async () => {
+    await others[1]!.end('SIGKILL');
+    await ana.untilHere(2, 3);
+    await ana.createNote('Offer');
+    await ana.page.evaluate(`{
+      const clipboardData = new DataTransfer();
+      clipboardData.items.add(new File(['Four tents'], 'Offer.bin'));
+      document.querySelector('[data-testid=editor]').dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+    }`);
+    await expect.poll(async () => (await others[0]!.call('files.list', {})).files).toMatchObject([{ here: true }]);
+    await untilStatus('Safe with the others');
+    await ana.get('saved').getByRole('button').click();
+    await expect
+      .poll(() => ana.get('holder').allInnerTexts())
+      .toEqual([expect.stringMatching(/Has it$/), expect.stringMatching(/Not yet$/)]);
+    await ana.page.keyboard.press('Escape');
+  });
+
   await step('writing alone is only pointed out while the Raft panel is on', async () => {
-    await Promise.all(others.map((other) => other.end('SIGKILL')));
+    await others[0]!.end('SIGKILL');
     await ana.untilHere(1, 3);
     await ana.createNote('Train');
     await ana.type('Written on the train.');
@@ -76,6 +107,13 @@ it('a day alone in a group of three brings no warning, and says what needs the o
 
   await step('inviting and emptying the bin name who is needed, and come alive when he arrives', async () => {
     await ana.get('nav-cluster').click();
+    await ana.get('laptops-safety').filter({ hasText: 'Bo and Chen are away' }).waitFor();
+    expect(await ana.get('member-since').allInnerTexts()).toEqual(Array(2).fill(expect.stringMatching(/^last here/)));
+    await checkScreen(ana, 'alone-laptops');
+    await ana.get('leave-button').click();
+    await ana.get('needs-majority').filter({ hasText: 'that you’re leaving when Bo or Chen is here' }).waitFor();
+    await checkScreen(ana, 'alone-leave');
+    await ana.page.keyboard.press('Escape');
     await ana.get('invite-button').click();
     await ana.get('needs-majority').filter({ hasText: 'when Bo or Chen is here' }).waitFor();
     expect(await ana.get('make-invite').isDisabled()).toBe(true);
@@ -83,10 +121,17 @@ it('a day alone in a group of three brings no warning, and says what needs the o
     await ana.get('close-button').click();
     await ana.openNote('Old');
     await ana.chooseInMenu('delete-note');
-    await ana.get('nav-bin').click();
+    await ana.openNote('Train');
+    await ana.get('saved').getByRole('button').click();
+    await ana.get('show-only-here').click();
+    await ana.get('only-here-deletions').filter({ hasText: '1 deleted note is only' }).waitFor();
+    await checkScreen(ana, 'alone-deletions');
+    await ana.get('only-here-deletions').getByRole('button').click();
+    await ana.get('list-filter').click();
     await ana.get('empty-bin').click();
     await ana.get('needs-majority').waitFor();
     expect(await ana.get('confirm-button').isDisabled()).toBe(true);
+    expect(await ana.get('confirm-button').innerText()).toBe('Erase');
     await checkScreen(ana, 'alone-bin');
     await desktop.members.restart(others[0]!);
     await ana.get('remaining-copies').waitFor();

@@ -239,7 +239,7 @@ describe('screens are accessible:', () => {
       await app.get('nav-cluster').click();
       await ana.until('both vote', ({ cluster }) => cluster?.members.filter(({ vote }) => vote).length === 2);
       await ana.end('SIGKILL');
-      await app.get('laptops-safety').filter({ hasText: 'Too few laptops' }).waitFor();
+      await app.get('laptops-safety').filter({ hasText: 'is away. You can keep writing' }).waitFor();
       await check('small-no-majority');
       await app.get('leave-button').click();
       await app.get('needs-majority').waitFor();

@@ -41,7 +41,7 @@
   {onclose}
 >
   {#if isUnheard}
-    {#if lacksMajority}<NeedsMajority />{/if}
+    {#if lacksMajority}<NeedsMajority subject="leaving" />{:else}<p>{t.cluster.leaveUnheard}</p>{/if}
     <p>{t.cluster.leaveForceText}</p>
   {:else}
     {#if cluster.members.length === 1}
@@ -55,7 +55,9 @@
       {#if cluster.role === 'leader'}<p>{t.cluster.leaveLeader}</p>{/if}
     {/if}
   {/if}
-  <p><bdi>{app.member.distinctNameOf(status.self.member)}</bdi> <Fingerprint of={status.self} /></p>
+  {#if i18n.isTechnical}
+    <p><bdi>{app.member.distinctNameOf(status.self.member)}</bdi> <Fingerprint of={status.self} /></p>
+  {/if}
   {#if status.waitingEdits > 0}<p class="waiting">{t.cluster.leaveWaiting}</p>{/if}
 </ConfirmDialog>
 

@@ -4,6 +4,7 @@
   import type { ClusterStatus, MemberLine, NewcomerLine } from '../../../../src/api/contract.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { lastHereAtMs } from '../../../client/last-here.ts';
   import { isLocalObserver } from '../../../client/quorum.ts';
   import OwnLaptopSwitch from './OwnLaptopSwitch.svelte';
   import Fingerprint from '../../shared/Fingerprint.svelte';
@@ -28,6 +29,7 @@
     if (isSelf) return t.ownLaptops.thisLaptop;
     return app.member.isOwn(laptop.member) ? t.ownLaptops.otherLaptop : null;
   });
+  const lastHereMs = $derived(isSelf || laptop.connected ? undefined : lastHereAtMs(app.member.status, laptop.member));
   const ownVersion = $derived(app.member.status?.self.appVersion ?? '');
   const whereabouts = $derived.by(() => {
     if (isSelf) return t.people.you;
@@ -69,8 +71,8 @@
 </li>
 
 {#snippet details(member: MemberLine)}
-  {#if member.awaySinceMs !== null}
-    <span data-testid="member-since">{t.attendance.since(i18n.time(member.awaySinceMs))}</span>
+  {#if lastHereMs !== undefined}
+    <span data-testid="member-since">{t.alone.lastHere(i18n.shortTime(lastHereMs))}</span>
   {/if}
   {#if member.guest}<span>{t.people.guest}</span>{/if}
   {#if member.through !== undefined}

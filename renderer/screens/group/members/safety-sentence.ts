@@ -11,11 +11,14 @@ export function safetySentence(
   const { members } = cluster;
   const blocker = writeBlockerOf(cluster);
   const spare = spareVoters(members);
+  const away = members.flatMap(({ member, self, connected, observer }) =>
+    self || connected || observer ? [] : nameOf(member),
+  );
   if (blocker === 'no-room') return words.notWritable[blocker];
-  if (spare < 0) return people.safety.tooFew;
+  if (spare < 0) return people.safety.tooFew(away);
   if (blocker !== null) return people.safety.reconnecting;
   if (members.every(({ self, connected }) => self || !connected)) return people.safety.onlyHere;
   const lone = soleVoter(members);
   if (lone !== null) return people.safety.dependsOn(nameOf(lone.member));
-  return spare === 0 ? people.safety.noSpare : people.safety.spare(spare);
+  return spare === 0 ? people.safety.noSpare(away) : people.safety.spare(spare);
 }

@@ -2,21 +2,23 @@
 <script lang="ts">
   import type { MemberStatus, NewcomerLine } from '../../../../src/api/contract.ts';
   import { isOnlyHere, otherHolders, type HeldChange } from '../../../../src/api/notes/holders.ts';
+  import { lastHereAtMs } from '../../../client/last-here.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import Icon from '../../../ui/Icon.svelte';
   import Face from '../../../ui/people/Face.svelte';
+  import { Query } from '../../../ui/query.svelte.ts';
   import { helpWithLostLaptop } from '../../shared/lost-laptop.ts';
 
   interface Props {
     status: MemberStatus;
     change: HeldChange;
     explanation: string;
-    /** Whether a laptop with the text may still lack one of its attachments. */
-    lacksFiles: boolean;
+    /** The attachments that a laptop with the text may still lack. */
+    spreadingFiles: readonly string[];
     onchoose: () => void;
   }
-  let { status, change, explanation, lacksFiles, onchoose }: Props = $props();
+  let { status, change, explanation, spreadingFiles, onchoose }: Props = $props();
   const app = useApp();
   const t = $derived(i18n.messages.alone);
   const others = $derived(app.member.laptops.filter(({ member }) => member !== status.self.member));
@@ -24,13 +26,20 @@
   /** A majority has committed it, but this laptop was not told who. */
   const isUntold = $derived(holders.length === 0 && !isOnlyHere(change, status));
 
+  const fileHolders = new Query(() => app.connection.call('files.holders', { names: [...spreadingFiles] }));
+  $effect(() => {
+    if (spreadingFiles.length > 0) void fileHolders.load();
+  });
+  const hasFiles = (member: string): boolean =>
+    spreadingFiles.length === 0 || fileHolders.answer?.members.includes(member) === true;
+
   function possession(member: string): string {
-    if (holders.includes(member)) return lacksFiles ? t.hasText : t.hasIt;
+    if (holders.includes(member)) return hasFiles(member) ? t.hasIt : t.hasText;
     return isUntold ? t.mayHaveIt : t.lacksIt;
   }
 
   function presence({ member, connected }: NewcomerLine): string {
-    const atMs = status.sightings.find((each) => each.member === member)?.atMs;
+    const atMs = lastHereAtMs(status, member);
     if (connected) return t.here;
     return atMs === undefined ? '' : t.lastHere(i18n.shortTime(atMs));
   }
@@ -67,7 +76,9 @@
   <button type="button" data-testid="show-only-here" onclick={showOnlyHere}>
     <Icon name="laptop" />{t.showOnlyHere}
   </button>
-  <button type="button" data-testid="laptop-lost" onclick={reportLoss}><Icon name="info" />{t.laptopLost}</button>
+  {#if others.some(({ connected }) => !connected)}
+    <button type="button" data-testid="laptop-lost" onclick={reportLoss}><Icon name="search" />{t.laptopLost}</button>
+  {/if}
 {/if}
 
 <style>

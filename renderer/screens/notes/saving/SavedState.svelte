@@ -43,10 +43,9 @@
   const isHeldUp = $derived(draft !== null || files.waiting || (change.waiting && app.member.delivery.isHeldUp));
   /** A laptop with the only vote commits without the others. */
   const isCommittedAlone = $derived(
-    status !== null &&
-      soleVoter(cluster?.members ?? [])?.self === true &&
-      (isOnlyHere(change, status) || files.holders === 1),
+    status !== null && soleVoter(cluster?.members ?? [])?.self === true && isOnlyHere(change, status),
   );
+  const hasFileOnlyHere = $derived(files.spreading.length > 0 && files.holders === 1);
   /** The member has yet to say what is saved, but it is expected at any moment. */
   const isEarly = $derived(app.member.isRecorded && !app.member.isDown);
   const standing = $derived.by(() => {
@@ -54,7 +53,7 @@
     if (hasUnpublished || isEarly) return 'saving';
     if (!app.member.connected) return 'unknown';
     if (saving.holds) return 'saving';
-    return isHeldUp || change.waiting || isCommittedAlone ? 'waiting' : 'safe';
+    return isHeldUp || change.waiting || isCommittedAlone || hasFileOnlyHere ? 'waiting' : 'safe';
   });
   const icons = { unsaved: 'warning', unknown: 'info', saving: 'again', waiting: 'laptop', safe: 'check' } as const;
   let isOpen = $state(false);
@@ -137,7 +136,7 @@
           {status}
           change={hasUnconfirmed || hasUnpublished ? { ...change, waiting: true, draftHolders: null } : change}
           explanation={t.explanations[explanation(cluster)]}
-          lacksFiles={files.waiting || files.holders < cluster.members.length}
+          spreadingFiles={files.spreading}
           onchoose={() => document.getElementById(id)?.hidePopover()}
         />
       {/if}

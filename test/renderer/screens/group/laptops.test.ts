@@ -55,9 +55,9 @@ describe('the Laptops page', () => {
   it.each([
     [['online'], true, safety.onlyHere],
     [['online', 'online', 'online'], true, safety.spare(1)],
-    [['online', 'online', 'offline'], true, safety.noSpare],
+    [['online', 'online', 'offline'], true, safety.noSpare(['laptop 2'])],
     [['online', 'online', 'offline'], false, safety.reconnecting],
-    [['online', 'offline', 'offline'], false, safety.tooFew],
+    [['online', 'offline', 'offline'], false, safety.tooFew(['laptop 1', 'laptop 2'])],
     [['guest', 'online', 'guest'], true, safety.dependsOn('laptop 1')],
   ] as const)('explains in everyday words whether changes are safe with %j (leader: %s)', (laptops, writable, text) => {
     const members = laptops.map(
