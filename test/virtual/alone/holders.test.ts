@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { countDeletionsOnlyHere, otherHolders } from '../../../src/api/notes/holders.ts';
+import { FullEndpoint } from '../support/full-endpoint.ts';
 import type { Laptop } from '../support/laptop.ts';
 import { loadLazyModules } from '../swarm/actions/files.ts';
 import { ScatteredGroup } from './support.ts';
@@ -65,7 +66,7 @@ it('deletions are only here until another laptop has them', async () => {
 
 it('a laptop knows who has an attachment after they have left', async () => {
   await loadLazyModules();
-  const [ana, bo] = await group.open();
+  const [ana, bo] = await group.open({ endpoint: FullEndpoint });
   const note = await group.office.createNote('Offer');
   const attach = async (content: string): Promise<string> => {
     const { name } = await group.call(ana, 'files.add', { content: Buffer.from(content), fileName: 'Offer.bin' });
