@@ -276,14 +276,14 @@ describe('The notes in a backup', () => {
     expect(await readdir(join(chen.dataDirectory))).not.toContain('left');
   });
 
-  it('fail to import immediately if there is no majority', async () => {
+  it('fail to import without a majority if the caller requires a commit', async () => {
     const [ana, bo] = await laptops.cluster('Ana', 'Bo');
     await writeNote(ana!, 'Camp', 'tents');
     const path = join(await laptops.folder(), 'camp.raftpad');
     await ana!.call('backup.save', { path });
     await bo!.end('SIGKILL');
     await ana!.until('there is no leader', ({ cluster }) => cluster?.writable === false);
-    await expect(ana!.call('backup.import', { path, timeoutMs: 1_000 })).rejects.toMatchObject({
+    await expect(ana!.call('backup.import', { path, committed: true, timeoutMs: 1_000 })).rejects.toMatchObject({
       code: expect.stringMatching(/no-majority|timeout/),
     });
   });
