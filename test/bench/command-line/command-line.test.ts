@@ -22,7 +22,7 @@ it('a benchmark’s help shows its parts, and the defaults with which it runs', 
   expect(help).toMatch(/^ {2}registers +\w/m);
   expect(help).not.toContain('--notes');
   expect(invocationOf('commit').values).toEqual({
-    parts: ['edits', 'registers'],
+    parts: ['edits', 'registers', 'library'],
     members: [3, 5],
     rounds: 5,
     seconds: 2,

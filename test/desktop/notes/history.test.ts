@@ -210,10 +210,12 @@ describe('the history', () => {
     await ana.insert(minutes);
     for (const key of ['ControlOrMeta+a', 'x']) await press(key);
     await ana.get('history-button').click();
-    await ana
-      .get('version')
-      .filter({ hasText: /Waiting.*Created the note/s })
-      .click();
+    const labelled = ana.get('version').filter({ hasText: /Waiting.*Created the note/s });
+    await ana.page.evaluate('void raftpad.setSettings({ showRaftPanel: true })');
+    await labelled.waitFor();
+    await ana.page.evaluate('void raftpad.setSettings({ showRaftPanel: false })');
+    await labelled.waitFor({ state: 'detached' });
+    await ana.get('version').filter({ hasText: 'Created the note' }).click();
     await ana.get('version-text').filter({ hasText: 'Bo books the hall.' }).waitFor();
     await checkScreen(ana, 'history-waiting');
     await ana.get('restore-version').click();
