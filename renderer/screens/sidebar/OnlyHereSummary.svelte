@@ -9,7 +9,8 @@
   const app = useApp();
   const t = $derived(i18n.messages.alone);
   const deletions = $derived.by(() => {
-    const [bin, status] = [app.bin.answer, app.member.status];
+    const bin = app.bin.answer;
+    const { status } = app.member;
     return bin === null || status === null ? null : countDeletionsOnlyHere(bin.notes, status);
   });
 

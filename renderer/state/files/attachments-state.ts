@@ -62,18 +62,21 @@ export class AttachmentsState {
     return this.#uploads.size > 0;
   }
 
-  /** Returns how far the new attachments in a text have spread, and which ones some laptop may lack. Files travel more slowly than text. */
-  deliveryIn(textOf: () => string, members: number): Pick<FileLine, 'holders' | 'waiting'> & { spreading: string[] } {
+  /** Returns how far the new attachments in a text have spread. Files travel more slowly than text. */
+  deliveryIn(textOf: () => string, members: number): Pick<FileLine, 'holders' | 'waiting'> {
     const lineOf = (name: string) => this.stateOf(name) ?? { holders: 1, waiting: true };
     const isComplete = this.#waiting.size === 0 && [...this.#added].every((name) => lineOf(name).holders >= members);
     const names = isComplete ? [] : attachmentsIn(textOf());
-    const used = names.filter((name) => this.#added.has(name) || this.#waiting.has(name));
-    const lines = used.map(lineOf);
+    const lines = names.filter((name) => this.#added.has(name) || this.#waiting.has(name)).map(lineOf);
     return {
       holders: Math.min(members, ...lines.map(({ holders }) => holders)),
       waiting: lines.some(({ waiting }) => waiting),
-      spreading: used.filter((name) => lineOf(name).holders < members),
     };
+  }
+
+  /** Returns the attachments in a text, or all known ones if there is no text to go by. */
+  namesIn(text: string | null): string[] {
+    return text === null ? [...this.#lines.keys()] : attachmentsIn(text);
   }
 
   /** Makes the member fetch the image again if its file is damaged. */

@@ -105,6 +105,11 @@ it('a day alone in a group of three brings no warning, and says what needs the o
     await ana.get('only-here-reminder').waitFor({ state: 'detached' });
   });
 
+  await step('after the restart, nothing claims that Bo has the file', async () => {
+    await ana.openNote('Offer');
+    await expect.poll(async () => (await ana.holders())[0]).toMatch(/Bo .* Has the text$/);
+  });
+
   await step('inviting and emptying the bin name who is needed, and come alive when he arrives', async () => {
     await ana.get('nav-cluster').click();
     await ana.get('laptops-safety').filter({ hasText: 'Bo and Chen are away' }).waitFor();

@@ -14,11 +14,11 @@
     status: MemberStatus;
     change: HeldChange;
     explanation: string;
-    /** The attachments that a laptop with the text may still lack. */
-    spreadingFiles: readonly string[];
+    /** The note's attachments, which a laptop with the text may still lack. */
+    files: readonly string[];
     onchoose: () => void;
   }
-  let { status, change, explanation, spreadingFiles, onchoose }: Props = $props();
+  let { status, change, explanation, files, onchoose }: Props = $props();
   const app = useApp();
   const t = $derived(i18n.messages.alone);
   const others = $derived(app.member.laptops.filter(({ member }) => member !== status.self.member));
@@ -26,12 +26,12 @@
   /** A majority has committed it, but this laptop was not told who. */
   const isUntold = $derived(holders.length === 0 && !isOnlyHere(change, status));
 
-  const fileHolders = new Query(() => app.connection.call('files.holders', { names: [...spreadingFiles] }));
+  const fileHolders = new Query(() => app.connection.call('files.holders', { names: [...files] }));
   $effect(() => {
-    if (spreadingFiles.length > 0) void fileHolders.load();
+    if (files.length > 0) void fileHolders.load();
   });
   const hasFiles = (member: string): boolean =>
-    spreadingFiles.length === 0 || fileHolders.answer?.members.includes(member) === true;
+    files.length === 0 || fileHolders.answer?.members.includes(member) === true;
 
   function possession(member: string): string {
     if (holders.includes(member)) return hasFiles(member) ? t.hasIt : t.hasText;

@@ -36,16 +36,15 @@
     line ?? { changedIndex: cluster?.commitIndex ?? 0, waiting: waitingEdits > 0, draftHolders: null },
   );
   const draft = $derived(change.draftHolders);
-  const files = $derived.by(() => {
-    const note = line?.note ?? '';
-    return app.attachments.deliveryIn(() => app.openNotes.sessionOf(note)?.text ?? '', cluster?.members.length ?? 1);
-  });
+  const noteText = (): string | null => app.openNotes.sessionOf(line?.note ?? '')?.text ?? null;
+  const memberCount = $derived(cluster?.members.length ?? 1);
+  const files = $derived(app.attachments.deliveryIn(() => noteText() ?? '', memberCount));
   const isHeldUp = $derived(draft !== null || files.waiting || (change.waiting && app.member.delivery.isHeldUp));
   /** A laptop with the only vote commits without the others. */
   const isCommittedAlone = $derived(
     status !== null && soleVoter(cluster?.members ?? [])?.self === true && isOnlyHere(change, status),
   );
-  const hasFileOnlyHere = $derived(files.spreading.length > 0 && files.holders === 1);
+  const hasFileOnlyHere = $derived(files.holders === 1 && memberCount > 1);
   /** The member has yet to say what is saved, but it is expected at any moment. */
   const isEarly = $derived(app.member.isRecorded && !app.member.isDown);
   const standing = $derived.by(() => {
@@ -136,7 +135,7 @@
           {status}
           change={hasUnconfirmed || hasUnpublished ? { ...change, waiting: true, draftHolders: null } : change}
           explanation={t.explanations[explanation(cluster)]}
-          spreadingFiles={files.spreading}
+          files={app.attachments.namesIn(noteText())}
           onchoose={() => document.getElementById(id)?.hidePopover()}
         />
       {/if}
