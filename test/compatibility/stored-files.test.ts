@@ -103,7 +103,13 @@ describe('A group of three', () => {
     async (release) => {
       const group = await startGroup(release);
       await everyoneVotes(group);
-      await Promise.all(group.map((each) => each.until('nothing waits', ({ waitingEdits }) => waitingEdits === 0)));
+      // The members are read one by one, so nothing may be committed in between.
+      for (const each of group)
+        await each.until('the level has risen, and nothing waits', ({ cluster, waitingEdits }) => {
+          return (
+            cluster !== null && cluster.featureLevel.current === cluster.featureLevel.supported && waitingEdits === 0
+          );
+        });
       await expectSameNotes(group);
       expect(Object.fromEntries(await titlesAndTexts(group[0]))).toMatchObject({
         News: 'Old news. Newer news.',
