@@ -70,6 +70,15 @@ export class BackupRestorer {
     return started;
   }
 
+  /** Acts on the user's answer, however this laptop has got in. Without one, the window asks about the old laptop. */
+  async reportOldLaptop(
+    folder: GroupFolder,
+    { oldLaptopTag: tag, isOldLaptopLost: isLost }: RestoreChoice,
+  ): Promise<void> {
+    if (tag !== undefined && isLost !== undefined)
+      await call(this.#memberOf(folder), 'reportOldLaptop', { tag, isLost });
+  }
+
   #memberOf(folder: GroupFolder): RestoringMember {
     const member = this.#groups.memberOf(folder);
     if (member === null) throw new RestoreError('disconnected');

@@ -75,6 +75,13 @@ export class GuidedRestore {
     this.resume();
   }
 
+  answerOldLaptop(isOldLaptopLost: boolean): void {
+    for (const step of this.#steps)
+      if (step.choice.action === 'join' && step.state.type === 'waiting')
+        step.choice = { ...step.choice, isOldLaptopLost };
+    this.#changed();
+  }
+
   resume(): void {
     this.#isPostponed = false;
     this.#changed();
@@ -115,6 +122,7 @@ export class GuidedRestore {
     try {
       // The group may also have been joined in the ordinary way, or be this laptop's own.
       const joined = this.#restorer.folderOf(choice.clusterId);
+      if (joined !== undefined) await this.#restorer.reportOldLaptop(joined, choice);
       if (joined !== undefined)
         return { type: 'done', folder: joined, recovered: await this.#restorer.recover(joined, file) };
       if (choice.action !== 'start')

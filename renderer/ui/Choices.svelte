@@ -3,7 +3,7 @@
   interface Props {
     label: string;
     choices: readonly { readonly value: Value; readonly name: string; readonly description: string }[];
-    current: Value;
+    current: Value | null;
     columns: number;
     /** Set this for an unbounded list in a dialog, so that the rest of the dialog remains visible. */
     scrolls?: boolean;

@@ -11,7 +11,8 @@ type ClusterWithLaptops = Omit<NearbyStatus['clusters'][number], 'laptops'> & { 
 export function nearbyStatus(peers: readonly NearbyPeer[]): NearbyStatus {
   const clusters = new Map<string, ClusterWithLaptops>();
   const alone: Laptop[] = [];
-  for (const peer of peers) {
+  // A cluster is described by its first laptop, so one that shows names goes first.
+  for (const peer of peers.toSorted((a, b) => Number(a.name === '') - Number(b.name === ''))) {
     // A member running with `--announce` does not reveal which cluster it is in.
     if (isBlank(peer)) continue;
     if (peer.cluster === null) {

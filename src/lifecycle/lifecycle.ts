@@ -4,6 +4,7 @@ import type { ClusterStatus, InvitationLine, Phase } from '../api/contract.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import { requireDiskSpace } from '../replica/disk/disk-trial.ts';
 import { ApiError, damagedError, noClusterError, observerError, readOnlyError, rejoiningError } from '../rpc/errors.ts';
+import { Emitter } from '../system/emitter.ts';
 import { readInvitation } from './joining/join-by-invite.ts';
 import type { Approval } from './joining/join-by-request.ts';
 import { JoinCoordinator, type ClusterEntry } from './joining/join-coordinator.ts';
@@ -28,6 +29,8 @@ import { discardStaged } from './staged-cluster.ts';
  * deleted.
  */
 export class Lifecycle implements ClusterEntry {
+  /** Emitted when someone starts a new, empty group on this laptop. */
+  readonly starting = new Emitter<void>();
   readonly current: CurrentCluster;
   readonly joining: JoinCoordinator;
   readonly leaving: LeaveCoordinator;
@@ -172,7 +175,10 @@ export class Lifecycle implements ClusterEntry {
   ): Promise<void> {
     return this.current.transitions.run(async () => {
       this.requireNoCluster();
-      await this.#founding.found({ clusterName, name, bootstrap, origin }, () => Promise.resolve(this.joining.end()));
+      await this.#founding.found({ clusterName, name, bootstrap, origin }, () => {
+        if (origin === undefined) this.starting.emit();
+        return Promise.resolve(this.joining.end());
+      });
     });
   }
 
@@ -199,7 +205,11 @@ export class Lifecycle implements ClusterEntry {
     await diskWait.retry(() => createEmptyLog(directory, epoch));
     await diskWait.retry(() =>
       record.save({
-        cluster: { id, name, introduction: { configurationIndex, term, epoch, members } },
+        cluster: {
+          id,
+          name,
+          introduction: { configurationIndex, term, epoch, atMs: this.#parts.clock.dateMs(), members },
+        },
         epoch,
         recovery: undefined,
         removed: null,

@@ -40,7 +40,7 @@ async function join({ lifecycle }: Member, link: string): Promise<string> {
   } catch (error) {
     if (!(error instanceof ApiError) || !finalFailures.includes(error.code)) throw error;
     const removal =
-      phase.type === 'removed' ? ` ${phase.by} has removed this member. Pass a new invite to --join.` : '';
+      phase.type === 'removed' ? ` ${phase.by || 'Someone'} has removed this member. Pass a new invite to --join.` : '';
     throw new GroupOptionError(error.message + removal);
   }
   return `joined the group “${clusterName}”`;

@@ -21,6 +21,7 @@ import type {
   InviteAnswer,
   JoinAnswer,
   KnownMember,
+  LostLaptop,
   NearbyPeer,
   NetworkOptions,
   PeerFrame,
@@ -203,8 +204,10 @@ class LibP2PNetwork implements Network {
     clusterId: string,
     onCode: (code: string) => void,
     signal: AbortSignal,
+    lostLaptop?: LostLaptop,
   ): Promise<JoinAnswer> {
-    return this.#join.ask(this.#target(peer, addresses), { clusterId, epoch: cluster?.epoch }, onCode, signal);
+    const ask = { clusterId, epoch: cluster?.epoch, lostLaptop };
+    return this.#join.ask(this.#target(peer, addresses), ask, onCode, signal);
   }
 
   joinByInvite(

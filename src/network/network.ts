@@ -6,6 +6,7 @@ import type {
   InviteAnswer,
   JoinAnswer,
   KnownMember,
+  LostLaptop,
   NearbyPeer,
   PeerFrame,
   SnapshotOffer,
@@ -74,7 +75,13 @@ export interface Network {
    */
   hello(address: string, signal: AbortSignal): Promise<NearbyPeer>;
   /** Asks to join the peer's cluster. `onCode` gets the six digits that both screens show. Throws UnreachableError. */
-  join(peer: NearbyPeer, clusterId: string, onCode: (code: string) => void, signal: AbortSignal): Promise<JoinAnswer>;
+  join(
+    peer: NearbyPeer,
+    clusterId: string,
+    onCode: (code: string) => void,
+    signal: AbortSignal,
+    lostLaptop?: LostLaptop,
+  ): Promise<JoinAnswer>;
   /** Joins with an invite. Throws UnreachableError. */
   joinByInvite(
     member: Pick<NearbyPeer, 'peer' | 'addresses'>,

@@ -31,8 +31,9 @@ describe('a headless member', () => {
       await shelf.end('SIGKILL');
       await expect.poll(() => ana.output).toContain('The group has no majority without Shelf');
       expect(await Shell.of(ana).run('status', '--check')).toMatchObject(unhealthy('raftpad recover'));
-      expect(await Shell.of(ana).run('recover')).toMatchObject(failure(77, 'without Shelf'));
-      await Shell.of(ana).output('recover', '--yes');
+      expect(await Shell.of(ana).run('recover', '--yes')).toMatchObject(failure(64, 'What happened to Shelf'));
+      expect(await Shell.of(ana).run('recover', '--away')).toMatchObject(failure(77, 'without Shelf'));
+      await Shell.of(ana).output('recover', '--away', '--yes');
       await writeNote(ana, 'Later', 'after the loss');
     });
     await step('starting the service with an unused invite exits with advice on rejoining', async () => {
@@ -63,7 +64,7 @@ describe('a headless member', () => {
     });
   });
 
-  it('mentions open invites when it removes a laptop, and can list and revoke them', async () => {
+  it('ends the open invites when it removes a laptop, and can list and revoke them', async () => {
     const [shelf, bo] = (await laptops.cluster('Shelf', 'Bo')) as [MemberProcess, MemberProcess];
     const shell = Shell.of(shelf);
     const room = await shelf.call('createInvite', { room: true, ...longTimeout });
@@ -74,22 +75,21 @@ describe('a headless member', () => {
     );
     expect((await shell.run('invites', '--end', 'unknown')).status).toBe(66);
     expect(await shell.output('invites', '--end', single.invite)).toBe('Ended 1 invite.\n');
-    expect(await shell.output('remove', idOf(bo), '--yes', '--end-invites')).toContain('Ended 1 invite.');
+    expect(await shell.output('remove', idOf(bo), '--yes')).toContain('Ended 1 invite.');
     expect((await shelf.now()).invites.map(({ state }) => state)).toEqual(['revoked', 'revoked']);
   });
 
-  it('revokes the room invite of a removed guest, unless it is asked to keep it', async () => {
-    const [shelf] = (await laptops.cluster('Shelf')) as [MemberProcess];
-    const shell = Shell.of(shelf);
-    const { invite, link } = await shelf.call('createInvite', { room: true, ...longTimeout });
-    for (const name of ['Bo', 'Chen']) await (await laptops.start({ name })).call('joinByInvite', { link });
-    await shelf.until('both are named', ({ cluster }) => cluster?.members.some(({ name }) => name === 'Chen') === true);
-    expect((await shell.run('remove', 'Bo', '--keep-invites', '--end-invites')).status).toBe(64);
-    expect(await shell.run('remove', 'Bo')).toMatchObject(failure(77, 'It also revokes 1 open invite'));
-    expect(JSON.parse((await shell.run('remove', 'Bo', '--yes', '--keep-invites', '--json')).stdout)).toMatchObject({
-      ended: [],
-    });
-    expect(JSON.parse(await shell.output('remove', 'Chen', '--yes', '--json'))).toMatchObject({ ended: [invite] });
+  it('blocks a laptop that is lost, and ends the open invites', async () => {
+    const [ana, bo] = (await laptops.cluster('Ana', 'Bo')) as [MemberProcess, MemberProcess];
+    const shell = Shell.of(ana);
+    await ana.call('createInvite', longTimeout);
+    await bo.end('SIGKILL');
+    await ana.until('the majority is lost', ({ cluster }) => cluster?.lostMajority !== null);
+    expect(await shell.run('recover', '--lost', 'Ana', '--yes')).toMatchObject(failure(66, 'No laptop is called'));
+    expect(await shell.run('recover', '--lost', 'Bo')).toMatchObject(failure(77, 'will be blocked'));
+    await shell.output('recover', '--lost', 'Bo', '--yes');
+    const { cluster, invites } = await ana.until('it is recorded', (status) => status.cluster?.recovery !== null);
+    expect([cluster?.recovery?.former, invites[0]?.state]).toEqual([[], 'revoked']);
   });
 
   it('lists the laptops with its name, and answers whether they are its own', async () => {

@@ -336,7 +336,7 @@ async function manageVotes(talk: Recorder): Promise<void> {
 /** Bo recovers alone while Ana holds text that only she has. Then she rejoins. */
 async function loseMajority(talk: Recorder, bo: string): Promise<void> {
   const lostMajority = ({ cluster }: MemberStatus): boolean => (cluster?.lostMajority ?? null) !== null;
-  await talk.fails('Bo', 'recover', { clusterName }, 'refused');
+  await talk.fails('Bo', 'recover', { clusterName, lost: [] }, 'refused');
   await talk.call('Bo', 'notes.list', { linearizable: true });
   await talk.kill('Bo');
   await talk.until('Ana', lostMajority);
@@ -345,7 +345,7 @@ async function loseMajority(talk: Recorder, bo: string): Promise<void> {
   await talk.kill('Ana');
   await talk.start('Bo');
   await talk.until('Bo', lostMajority);
-  await talk.call('Bo', 'recover', { clusterName });
+  await talk.call('Bo', 'recover', { clusterName, lost: [] });
   await talk.until('Bo', allVote(1));
   await talk.start('Ana');
   const { cluster } = await talk.until(

@@ -135,7 +135,7 @@ describe('A group of three', () => {
     const { cluster } = await ana.until('all are here', (status) => status.cluster?.reachable === 3);
     expect(cluster).toMatchObject({ leader: null, lostMajority: { missing: [] } });
 
-    await ana.call('recover', { clusterName: 'Field team' });
+    await ana.call('recover', { clusterName: 'Field team', lost: [] });
     await ana.until('her edit is committed', ({ waitingEdits }) => waitingEdits === 0);
     // The others have not changed this note, so they must not offer it again.
     const long = readExpected('0.1').ana.notes.find(({ title }) => title === 'Long')!;

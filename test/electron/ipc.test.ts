@@ -57,6 +57,7 @@ function recorder(): { calls: unknown[]; handlers: ShellHandlers } {
     restoreProgress: note('restoreProgress', { steps: [], isPostponed: false }),
     beginRestore: note('beginRestore', undefined),
     decideRestore: note('decideRestore', undefined),
+    answerOldLaptop: note('decideRestore', undefined),
     postponeRestore: note('postponeRestore', undefined),
     resumeRestore: note('resumeRestore', undefined),
     closing: note('closing', undefined),

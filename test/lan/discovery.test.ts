@@ -2,8 +2,9 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { setTimeout as delay } from 'node:timers/promises';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, onTestFinished, test } from 'vitest';
 import { waitForDiscovery, joinNearby, Lan, type Laptop } from './support/lan.ts';
+import type { Machine } from './support/virtual-network.ts';
 
 let lan: Lan;
 afterEach(() => lan.close());
@@ -32,31 +33,33 @@ test('a laptop with many addresses announces 16 in one packet, lists itself as a
       'nodad',
     );
   }
-  const printPackets = `const socket = require('node:dgram').createSocket('udp4');
-    socket.on('message', (packet) => console.log(packet.toString('hex')));
-    socket.bind(5353, () => console.log(socket.addMembership('224.0.0.251')));`;
-  const [program, ...args] = [...observer.within, process.execPath, '-e', printPackets];
-  const listener = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'] });
-  try {
-    const lines = createInterface(listener.stdout);
-    await once(lines, 'line');
-    const packets: Buffer[] = [];
-    lines.on('line', (line) => packets.push(Buffer.from(line, 'hex')));
-    const ana = await lan.add('Ana', machine);
-    const isQuery = (packet: Buffer): boolean => packet.readUInt16BE(2) === 0;
-    while (packets.every(isQuery) || !packets.some(isQuery)) await once(lines, 'line');
-    for (const packet of packets) {
-      expect(packet.length).toBeLessThanOrEqual(1_400);
-      expect(packet.includes(ana.id.slice(-8))).toBe(true);
-      expect(packet.toString('latin1').split('dnsaddr=')).toHaveLength(isQuery(packet) ? 1 : 17);
-    }
-    await ana.member.end('SIGTERM');
-    // The first record's name is followed by its type, class and TTL.
-    const ttlOf = (packet: Buffer): number => packet.readUInt32BE(packet.indexOf('local\0') + 10);
-    await expect.poll(() => packets.filter((packet) => !isQuery(packet)).map(ttlOf)).toContain(0);
-  } finally {
-    listener.kill('SIGKILL');
+  const { packets, nextPacket } = await mdnsHeardOn(observer);
+  const ana = await lan.add('Ana', machine);
+  while (packets.every(isQuery) || !packets.some(isQuery)) await nextPacket();
+  for (const packet of packets) {
+    expect(packet.length).toBeLessThanOrEqual(1_400);
+    expect(packet.includes(ana.id.slice(-8))).toBe(true);
+    expect(packet.toString('latin1').split('dnsaddr=')).toHaveLength(isQuery(packet) ? 1 : 17);
   }
+  await ana.member.end('SIGTERM');
+  // The first record's name is followed by its type, class and TTL.
+  const ttlOf = (packet: Buffer): number => packet.readUInt32BE(packet.indexOf('local\0') + 10);
+  await expect.poll(() => packets.filter((packet) => !isQuery(packet)).map(ttlOf)).toContain(0);
+});
+
+test('mDNS carries no text that a person has typed, even while a laptop is inviting', async () => {
+  lan = await Lan.open();
+  const { packets, nextPacket } = await mdnsHeardOn(await lan.network.addMachine());
+  const [ana, bo] = (await lan.cluster('MarkerAna', 'MarkerBo')) as [Laptop, Laptop];
+  await ana.member.call('setLabel', { label: 'MarkerLabel' });
+  await ana.member.call('showNames', {});
+  const heardBefore = packets.length;
+  await bo.kill();
+  await bo.restart();
+  const hasAnswered = ({ id }: Laptop): boolean =>
+    packets.slice(heardBefore).some((packet) => !isQuery(packet) && packet.includes(id));
+  while (![ana, bo].every(hasAnswered)) await nextPacket();
+  expect(Buffer.concat(packets).toString()).not.toMatch(/marker/i);
 });
 
 test('a manually disconnected laptop cannot be discovered until it reconnects automatically', async () => {
@@ -117,3 +120,20 @@ test('the network page of a laptop that has only link-local addresses reports th
   const { findings } = await ana.member.call('network', {});
   expect(findings[0]).toMatchObject({ weight: 'blocks', type: 'no-address' });
 });
+
+const isQuery = (packet: Buffer): boolean => packet.readUInt16BE(2) === 0;
+
+/** Collects the mDNS packets that reach a machine, until the test ends. */
+async function mdnsHeardOn(observer: Machine): Promise<{ packets: Buffer[]; nextPacket: () => Promise<unknown> }> {
+  const printPackets = `const socket = require('node:dgram').createSocket('udp4');
+    socket.on('message', (packet) => console.log(packet.toString('hex')));
+    socket.bind(5353, () => console.log(socket.addMembership('224.0.0.251')));`;
+  const [program, ...args] = [...observer.within, process.execPath, '-e', printPackets];
+  const listener = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'] });
+  onTestFinished(() => void listener.kill('SIGKILL'));
+  const lines = createInterface(listener.stdout);
+  await once(lines, 'line');
+  const packets: Buffer[] = [];
+  lines.on('line', (line) => packets.push(Buffer.from(line, 'hex')));
+  return { packets, nextPacket: () => once(lines, 'line') };
+}

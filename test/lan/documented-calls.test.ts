@@ -167,7 +167,7 @@ async function removeAndJoin(ana: Laptop): Promise<void> {
 async function rejoin(ana: Laptop, usedLink: string): Promise<void> {
   await shelf.killMember();
   await expect.poll(() => ana.member.output).toContain('The group has no majority');
-  await ana.member.call('recover', { clusterName: 'Field team' });
+  await ana.member.call('recover', { clusterName: 'Field team', lost: [] });
   await writeNote(ana.member, 'Later', 'after the loss');
   await shelf.startMember(`raftpad member --join ${usedLink}`, 'The group continued with Ana');
   await shelf.output('raftpad rejoin --yes');
@@ -179,7 +179,8 @@ async function recover(ana: Laptop): Promise<void> {
   const earlier = shelf.log.length;
   await ana.kill();
   await expect.poll(() => shelf.log.slice(earlier)).toContain('The group has no majority without Ana');
-  expect(await shelf.output('raftpad recover --yes')).toContain('Shelf is in the group “Field team”');
+  expect((await shelf.run('raftpad recover --away')).status, 'without a confirmation').toBe(77);
+  expect(await shelf.output('raftpad recover --lost Ana --yes')).toContain('Shelf is in the group “Field team”');
 }
 
 async function startAnew(): Promise<void> {

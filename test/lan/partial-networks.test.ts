@@ -121,6 +121,7 @@ test('in a chain topology, a laptop three hops from the leader shares its edits,
   const shownText = async (): Promise<string> => (await fifth.member.call('notes.read', { note, local: true })).text;
   await expect.poll(shownText).toBe('Far away\nMonday\nTuesday\n');
   // At first, recovery is refused for a different reason: three of the five could elect a leader.
-  const refusal = (): Promise<unknown> => fifth.member.call('recover', { clusterName: "Ana's" }).catch(String);
+  const refusal = (): Promise<unknown> =>
+    fifth.member.call('recover', { clusterName: "Ana's", lost: [] }).catch(String);
   await expect.poll(refusal).toContain('reaches the leader');
 });

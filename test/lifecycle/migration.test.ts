@@ -48,7 +48,7 @@ it('moving to a new laptop merges unsent edits into a group that had to recover 
   const { ana, chen, moved } = await moveAfterJourney();
   await chen.end('SIGKILL');
   await ana.until('the majority is lost', ({ cluster }) => cluster?.lostMajority !== null);
-  await ana.call('recover', { clusterName: 'Field team' });
+  await ana.call('recover', { clusterName: 'Field team', lost: [] });
   await joinAt(ana, moved);
   await expect.poll(() => textsOn(ana)).toEqual(merged);
 });

@@ -167,7 +167,7 @@ it('the CLI manages group membership on Windows', story, async ({ onTestFinished
   await step('rejoins after another laptop recovers the group', async () => {
     await shelf.end('SIGKILL');
     await expect.poll(() => ana.output).toContain('The group has no majority');
-    await Shell.of(ana).output('recover', '--yes');
+    await Shell.of(ana).output('recover', '--away', '--yes');
     await writeNote(ana, 'Later', 'after the loss');
     shelf = await start(47_811);
     await shelf.until('it has heard of Ana', ({ cluster }) => cluster?.elsewhere.length === 1);
@@ -178,7 +178,7 @@ it('the CLI manages group membership on Windows', story, async ({ onTestFinished
   await step('recovers the group after losing the majority', async () => {
     await ana.end('SIGKILL');
     await expect.poll(() => shelf.output).toContain('The group has no majority');
-    await raftpad('recover', '--yes');
+    await raftpad('recover', '--away', '--yes');
     expect(await notesOf(shelf)).toContainEqual(['Later', 'after the loss']);
   });
   await step('invites a laptop, and removes it', async () => {

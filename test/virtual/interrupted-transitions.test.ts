@@ -84,7 +84,7 @@ it('a join request that arrives during a recovery can be approved afterwards', a
   await group.arrange('AC');
   const { id: clusterId, parts } = ana.member.lifecycle.requireCluster();
   ana.hardware.syncMs = () => 100;
-  const recovered = ana.call('recover', { clusterName: 'Office' });
+  const recovered = ana.call('recover', { clusterName: 'Office', lost: [] });
   await group.until('the old cluster has stopped', () => parts.events.isOver, 10);
   await time.pass(300);
   await group.call(chen, 'requestJoin', { clusterId });
@@ -164,7 +164,7 @@ it('during a recovery, every write is either kept or refused as busy, and newly 
   for (let i = 0; i < 20; i += 1) notes.push(await office.createNote('Plan'));
   await group.arrange();
   bo.hardware.syncMs = () => 20;
-  const recovered = bo.call('recover', { clusterName: 'Office' });
+  const recovered = bo.call('recover', { clusterName: 'Office', lost: [] });
   const answers = new Map<string, unknown>();
   for (const note of notes) {
     await office.time.pass(40);
@@ -201,7 +201,7 @@ const transitions: Record<string, (group: SplitGroup, note: string) => Promise<T
     await group.arrange();
     return {
       laptop: bo,
-      begin: () => bo.call('recover', { clusterName: 'Office' }),
+      begin: () => bo.call('recover', { clusterName: 'Office', lost: [] }),
       isDone: () => clusterOf(bo).recovery !== null,
     };
   },

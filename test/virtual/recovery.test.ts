@@ -5,7 +5,7 @@ import { Office } from './support/office.ts';
 let office: Office;
 afterEach(() => office.close());
 
-const recover = (laptop: Laptop) => office.time.finish(laptop.call('recover', { clusterName: 'Office' }));
+const recover = (laptop: Laptop) => office.time.finish(laptop.call('recover', { clusterName: 'Office', lost: [] }));
 const lostMajorityOf = async (laptop: Laptop) =>
   (await office.time.finish(laptop.call('status', {}))).cluster?.lostMajority;
 const refusal = { code: 'refused', message: expect.stringContaining('Bo reaches the leader') };

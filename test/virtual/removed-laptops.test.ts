@@ -198,7 +198,7 @@ describe('the text that a laptop shared before its removal', () => {
     await arrange('AE');
     await replace(eva, 'Monday', 'Friday');
     await arrange();
-    await office.time.finish(ana.call('recover', { clusterName: 'Office' }));
+    await office.time.finish(ana.call('recover', { clusterName: 'Office', lost: [] }));
     await office.time.pass(5_000);
     expect((await office.time.finish(ana.call('notes.read', { note }))).text).toContain('Friday');
     expect(noticesOn(ana)).toEqual([]);

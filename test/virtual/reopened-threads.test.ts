@@ -98,7 +98,7 @@ it('a thread appears once if the leader recovers the group before either edit is
     await time.pass(100);
   }
   await time.until(() => ana.member.lifecycle.clusterStatus()!.lostMajority !== null, 10_000);
-  await time.finish(ana.call('recover', { clusterName: 'Office' }));
+  await time.finish(ana.call('recover', { clusterName: 'Office', lost: [] }));
   await time.pass(5_000);
   const { text } = await time.finish(ana.call('notes.read', { note }));
   expect(text).toBe(`- tents\n- long {==rope==}${question}\n- maps`);

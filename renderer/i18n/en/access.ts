@@ -2,14 +2,40 @@
 import { list, verb } from './grammar.ts';
 
 export const accessEn = {
-  endInvites: {
-    room: (invites: number): string =>
-      invites === 1 ? 'Also end the open invite for a room' : `Also end the ${invites} open invites for a room`,
-    single: (invites: number): string =>
-      invites === 1 ? 'Also end the open invite for one laptop' : `Also end the ${invites} open invites for one laptop`,
+  invitesEnd: (invites: number, inviters: readonly string[]): string =>
+    `This also ends ${invites === 1 ? 'the open invite' : `all ${invites} open invites`} from ${list(inviters)}. Anyone who hasn’t joined yet needs a new link.`,
+  why: {
+    question: (name: string): string => `What happened to ${name}?`,
+    lost: { name: 'Lost or stolen', description: 'Block it, and end all open invites' },
+    away: { name: 'Away or broken', description: 'It can rejoin without approval' },
   },
-  endInvitesHint:
-    'A removed laptop can’t use an open invite, but its owner could use the link from another laptop or profile.',
+  /** On a request to join. */
+  earlier: {
+    blocked: 'That laptop was blocked. Let it in only if its owner has it back.',
+    removed: 'That laptop left the group or was removed from it.',
+  },
+  /** In the guided restore. */
+  oldLaptop: {
+    question: 'What happened to your old laptop?',
+    lost: { name: 'Lost, stolen or broken', description: 'Lock it out, so that it gets nothing new' },
+    kept: { name: 'I still have it', description: 'It keeps its access' },
+    mayReturn: {
+      title: 'Your earlier laptop can still rejoin. Lost or retired?',
+      text: 'Whoever has it gets the latest notes until you remove it. What you wrote on it stays yours.',
+    },
+  },
+  /** A colleague's card. */
+  replacement: {
+    title: (name: string, laptop: string): string => `${name} has lost the laptop ${laptop}`,
+    titleOfUnknown: (name: string): string => `${name} has lost a laptop`,
+    compare: 'Does their new laptop show the same digits?',
+    which: 'Which one is lost?',
+    online: 'Online right now',
+    offline: 'Offline',
+    lostIsOnline: 'The lost laptop is online right now.',
+    effect: 'Replacing locks the lost laptop out, and lets the new one in.',
+    approve: 'Replace it',
+  },
   former: {
     since: (by: string, time: string): string => `${by} continued without some laptops (${time}).`,
     mayReturn: 'can rejoin without approval',
@@ -23,11 +49,11 @@ export const accessEn = {
     barAction: 'Block',
     returned: (names: readonly string[]): string => `Rejoined since then: ${list(names)}.`,
     cameBack: (name: string): string => `${name} is back in the group`,
-    guests: 'Guests need approval or a new invite to rejoin.',
   },
   rejoin: {
     approval: 'This laptop needs approval or a new invite to rejoin.',
-    refused: (by: string): string => `${by} declined your request. This laptop keeps its old notes.`,
+    refused: (by: string): string =>
+      `${by === '' ? 'Your request was declined' : `${by} declined your request`}. This laptop keeps its old notes.`,
     invited: (inviter: string): string =>
       `The group continued without this laptop, and ${inviter} has invited it back. Your changes will be merged.`,
   },

@@ -269,10 +269,6 @@ export const groupEn = {
         ? 'All other laptops will be left out. Changes that only they have will be missing here.'
         : `${list(missing)} will be left out. Changes that only ${missing.length === 1 ? 'that laptop has' : 'they have'} will be missing here.`,
     recoverNotNeeded: 'You don’t need this to work offline.',
-    recoverOnlyIfLost:
-      'Just keep writing: your changes merge when you reconnect. Continue only if the other laptops are lost or broken.',
-    recoverTwo: 'If the others are still working somewhere, there will be two groups until one side rejoins.',
-    recoverReturn: 'A laptop that comes back can rejoin, and its changes are merged.',
     recoverType: (group: string): string => `To confirm, type the group name: ${group}`,
     recoverAction: 'Continue alone',
     /** Alternative wording for when other laptops are online. */
@@ -322,7 +318,6 @@ export const groupEn = {
       recoverTitle: (group: string): string => `Continue ${group} on this laptop?`,
       recoverTwo:
         'Do this on one laptop only. If someone has already done it, wait until their laptop is nearby and rejoin.',
-      recoverReturn: 'The other laptops can rejoin at any time without approval.',
       recoverAction: 'Continue here',
       elsewhere: (by: string): string => `${by} continued the group after the update`,
       elsewhereText: 'Rejoin to write together.',

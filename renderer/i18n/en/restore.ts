@@ -40,12 +40,10 @@ export const restoreEn = {
   driveMissing: 'The backup can’t be read. Connect its drive.',
   failed: (group: string): string => `The backup of ${group} isn’t restored yet.`,
   stillToJoin: (groups: readonly string[]): string => `To finish restoring, join ${list(groups)} again.`,
-  nearby: (laptops: readonly string[]): string => `This group still exists, and is nearby with ${list(laptops)}.`,
+  nearby: 'This group still exists, and is nearby.',
   namesake: (laptops: readonly string[]): string => `A different group with this name is nearby with ${list(laptops)}.`,
   notNearby: (laptops: readonly string[]): string =>
     `Not nearby yet. Ask ${laptops.length === 0 ? 'a colleague' : list(laptops)} to open Raftpad, or to send you an invite.`,
-  survivor: (laptop: string): string =>
-    `The group had two laptops. If it has stopped syncing, ${laptop} must first choose “What can I do?” and then “Continue without it…”.`,
   asked: 'You’ve asked to join.',
   show: 'Show',
   cannotJoin: 'Can’t join?',

@@ -2,12 +2,37 @@ import type { Messages } from '../en/index.ts';
 import { list } from './grammar.ts';
 
 export const accessZhCN: Messages['access'] = {
-  endInvites: {
-    room: (invites) => (invites === 1 ? '同时结束仍然有效的多人邀请' : `同时结束 ${invites} 个仍然有效的多人邀请`),
-    single: (invites) =>
-      invites === 1 ? '同时结束仍然有效的单台电脑邀请' : `同时结束 ${invites} 个仍然有效的单台电脑邀请`,
+  invitesEnd: (invites, inviters) =>
+    `${list(inviters)}发出的 ${invites} 个仍然有效的邀请也会结束。尚未加入的人需要新的链接。`,
+  why: {
+    question: (name) => `${name}的电脑现在怎么样了？`,
+    lost: { name: '丢失或被盗', description: '阻止它，并结束所有邀请' },
+    away: { name: '不在附近或已损坏', description: '无需批准即可重新加入' },
   },
-  endInvitesHint: '被移除的电脑无法通过现有邀请重新加入，但持有链接的人仍可换用其他电脑或配置加入。',
+  earlier: {
+    blocked: '那台电脑曾被阻止。请确认它已回到主人手中，再同意加入。',
+    removed: '那台电脑此前已退出小组或被移除。',
+  },
+  oldLaptop: {
+    question: '你的旧电脑现在怎么样了？',
+    lost: { name: '丢失、被盗或已损坏', description: '取消它的访问权限，不再同步新内容' },
+    kept: { name: '还在我手上', description: '保留它的访问权限' },
+    mayReturn: {
+      title: '你以前的电脑仍可重新加入。它是否已丢失或停用？',
+      text: '移除之前，拿到它的人都能获得最新的笔记。你在上面写的内容仍算作你的。',
+    },
+  },
+  replacement: {
+    title: (name, laptop) => `${name}丢失了电脑“${laptop}”`,
+    titleOfUnknown: (name) => `${name}丢失了一台电脑`,
+    compare: '对方的新电脑上也是这些数字吗？',
+    which: '丢失的是哪一台？',
+    online: '目前在线',
+    offline: '已离线',
+    lostIsOnline: '丢失的电脑目前在线。',
+    effect: '替换后，丢失的电脑将无法再访问小组，新电脑随即加入。',
+    approve: '替换',
+  },
   former: {
     since: (by, time) => `${by} 已排除部分电脑并继续使用（${time}）。`,
     mayReturn: '可以自行重新加入',
@@ -21,11 +46,10 @@ export const accessZhCN: Messages['access'] = {
     barAction: '阻止',
     returned: (names) => `此后重新加入的电脑：${list(names)}。`,
     cameBack: (name) => `${name} 已回到小组`,
-    guests: '访客需要批准或新的邀请才能重新加入。',
   },
   rejoin: {
     approval: '这台电脑需要批准或新的邀请才能重新加入。',
-    refused: (by) => `${by} 拒绝了你的申请。本机会保留原有的笔记。`,
+    refused: (by) => `${by === '' ? '对方' : by}拒绝了你的申请。本机会保留原有的笔记。`,
     invited: (inviter) => `本机此前已被小组排除，${inviter} 邀请你重新加入。你的修改会自动合并。`,
   },
   withheld: {

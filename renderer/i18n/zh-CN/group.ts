@@ -222,9 +222,6 @@ export const groupZhCN: typeof groupEn = {
     recoverWarning: (missing) =>
       `${missing.length === 0 ? '其他所有电脑' : list(missing)}将被排除。本机将缺少对方尚未同步的修改。`,
     recoverNotNeeded: '离线工作不需要这一步。',
-    recoverOnlyIfLost: '照常编辑即可，重新连接后修改会自动合并。仅在其他电脑丢失或损坏时才继续。',
-    recoverTwo: '如果其他电脑仍在别处使用，就会有两个小组，直到一方重新加入。',
-    recoverReturn: '以后回来的电脑可以重新加入，其修改会自动合并。',
     recoverType: (group) => `请输入小组名称以确认：${group}`,
     recoverAction: '单独继续',
     together: {
@@ -269,7 +266,6 @@ export const groupZhCN: typeof groupEn = {
       recover: '在这里继续…',
       recoverTitle: (group) => `在这台电脑上继续使用${group}？`,
       recoverTwo: '请只在一台电脑上执行此操作。如果已有人操作过，请等对方在附近时重新加入。',
-      recoverReturn: '其他电脑随时可以加入，不需要批准。',
       recoverAction: '在这里继续',
       elsewhere: (by) => `${by}已在更新后恢复小组`,
       elsewhereText: '重新加入即可继续协作。',

@@ -40,12 +40,10 @@ export const restoreZhCN: typeof restoreEn = {
   driveMissing: '无法读取备份，请连接它所在的磁盘。',
   failed: (group) => `“${group}”的备份尚未恢复。`,
   stillToJoin: (groups) => `重新加入${list(groups)}即可完成恢复。`,
-  nearby: (laptops) => `这个小组仍然存在，${list(laptops)}就在附近。`,
+  nearby: '这个小组仍然存在，就在附近。',
   namesake: (laptops) => `附近有另一个同名的小组，成员有${list(laptops)}。`,
   notNearby: (laptops) =>
     `附近还没有这个小组。请${laptops.length === 0 ? '同事' : list(laptops)}打开 Raftpad，或给你发一个邀请。`,
-  survivor: (laptop) =>
-    `这个小组原来只有两台电脑。如果它已停止同步，${laptop}需要先选择“我该怎么办？”，再排除丢失的电脑并继续。`,
   asked: '你已申请加入。',
   show: '查看',
   cannotJoin: '无法加入？',

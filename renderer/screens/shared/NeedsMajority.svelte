@@ -5,13 +5,14 @@
   import { useApp } from '../../state/app-state.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
 
-  /** `subject` is what has to wait, if the rest of the dialog still works. */
-  let { subject = 'action' }: { subject?: 'action' | 'history' | 'leaving' } = $props();
+  /** `subject` is what has to wait, if the rest of the dialog still works. `without` is a laptop that will not come. */
+  let { subject = 'action', without }: { subject?: 'action' | 'history' | 'leaving'; without?: string | undefined } =
+    $props();
   const { member } = useApp();
   const members = $derived(member.cluster?.members ?? []);
   const absent = $derived(
     members
-      .filter(({ vote, self, connected }) => vote && !self && !connected)
+      .filter((each) => each.vote && !each.self && !each.connected && each.member !== without)
       .map((each) => member.distinctNameOf(each.member)),
   );
   const needed = $derived(Math.min(absent.length, -spareVoters(members)));

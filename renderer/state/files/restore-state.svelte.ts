@@ -55,6 +55,10 @@ export class RestoreState {
     void this.#shell.decideRestore({ clusterId, ...(action !== undefined && { action }) });
   }
 
+  answerOldLaptop(isLost: boolean): void {
+    void this.#shell.answerOldLaptop({ isLost });
+  }
+
   postpone(): Promise<void> {
     return this.#shell.postponeRestore();
   }

@@ -87,7 +87,7 @@ export class GroupsState {
   nameOf(folder: GroupFolder): string {
     const words = i18n.messages.groups;
     if (folder === privateFolder) return words.private;
-    return this.lines.find((line) => line.folder === folder)?.name ?? words.unnamed;
+    return this.lines.find((line) => line.folder === folder)?.name || words.unnamed;
   }
 
   /** Calls reject with a `MemberError`. */

@@ -5,6 +5,8 @@ import { memberId, none } from '../shared/parameters.ts';
 export const networkMethods = {
   /** Returns the clusters and laptops on this network. */
   nearby: none,
+  /** Lets strangers on this network see the names of this laptop, its cluster and five members, for 15 minutes. */
+  showNames: none,
   /**
    * Diagnoses this laptop's network. The diagnosis keeps running for 12 s after the last call, so poll every few
    * seconds while the result is on screen.
@@ -24,6 +26,7 @@ export const networkMethods = {
 
 export interface NetworkResults {
   nearby: NearbyStatus;
+  showNames: Record<string, never>;
   network: NetworkReport;
   testPeer: PeerTestLine;
   cancelTest: Record<string, never>;

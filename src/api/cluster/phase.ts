@@ -6,8 +6,9 @@ export type Phase =
   /** This laptop has asked to join, and is waiting for someone in the cluster to decide. */
   | {
       readonly type: 'asking';
+      /** Here and in the two outcomes below, it is empty if the cluster does not show its names. So is `by`. */
       readonly clusterName: string;
-      /** The name of the laptop that forwards the request. */
+      /** The name of the laptop that forwards the request, or else its fingerprint. */
       readonly via: string;
       readonly viaFingerprint: string;
       readonly sinceMs: number;
@@ -131,7 +132,7 @@ export type RepairStep =
   | { readonly type: 'no-majority'; readonly by: string }
   /** This laptop was a guest or is blocked, so it needs approval to rejoin. `code` is as in the `asking` phase. */
   | { readonly type: 'approval'; readonly by: string; readonly code: string | null }
-  /** The request was not approved. Use an invite, or call `cancelRejoin`. */
+  /** The request was not approved. `by` may be empty. Use an invite, or call `cancelRejoin`. */
   | { readonly type: 'refused'; readonly by: string }
   | { readonly type: 'unanswered'; readonly reason: RequestFailure }
   /** This laptop is now a learner and is receiving the data. `MemberStatus.cluster` shows the progress. */

@@ -27,6 +27,10 @@ export const restoreChoice = (z: Zod) =>
     laptopName: z.string().max(1_024),
     /** The group's other laptops. */
     others: z.array(z.string().max(1_024)).max(1_000).readonly(),
+    /** The backup's `savedByTag`. */
+    oldLaptopTag: z.string().max(64).optional(),
+    /** The user's answer, which comes before they ask to join. */
+    isOldLaptopLost: z.boolean().optional(),
   });
 export type RestoreChoice = z.output<ReturnType<typeof restoreChoice>>;
 

@@ -1,4 +1,4 @@
-/** `raftpad invites`, and the helpers that `raftpad remove` uses to revoke open invites. */
+/** `raftpad invites`. */
 import type { InviteLine, MemberStatus } from '../../api/contract.ts';
 import { findMember, memberOptions, requireGroup } from '../members/find-member.ts';
 import type { RunningMember } from '../members/running-member.ts';
@@ -36,7 +36,7 @@ export function openInvites({ invites: all }: MemberStatus): InviteLine[] {
 }
 
 /** Revokes the invites and returns their IDs. Throws CommandFailure. */
-export async function revokeInvites(member: RunningMember, chosen: readonly InviteLine[]): Promise<string[]> {
+async function revokeInvites(member: RunningMember, chosen: readonly InviteLine[]): Promise<string[]> {
   for (const { invite } of chosen) await member.call('revokeInvite', { invite });
   return chosen.map(({ invite }) => invite);
 }

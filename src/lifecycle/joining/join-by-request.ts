@@ -1,7 +1,7 @@
 import type { Phase } from '../../api/contract.ts';
 import { BadAddressError, IncompatibleVersionError, UnreachableError } from '../../network/errors.ts';
 import type { Network } from '../../network/network.ts';
-import { isBlank, type JoinAnswer, type NearbyPeer } from '../../network/types.ts';
+import { isBlank, type JoinAnswer, type LostLaptop, type NearbyPeer } from '../../network/types.ts';
 import { sanitizeName } from '../../notes/text/names.ts';
 import { limits } from '../../raft/limits.ts';
 import { supportedFeatureLevel } from '../../notes/supported-level.ts';
@@ -37,6 +37,7 @@ export class JoinByRequest {
   readonly #network: RequestNetwork;
   readonly #abort = new AbortController();
   readonly #onChange: () => void;
+  readonly #lostLaptop: LostLaptop | undefined;
   #via: NearbyPeer;
   #code: string | null = null;
 
@@ -49,15 +50,17 @@ export class JoinByRequest {
     via: NearbyPeer,
     cluster: { id: string; name: string },
     onChange: () => void,
+    lostLaptop?: LostLaptop,
   ) {
     this.#clock = clock;
     this.#random = random;
     this.#network = network;
     this.#via = via;
     this.clusterId = cluster.id;
-    this.clusterName = sanitizeName(cluster.name, cluster.id.slice(0, 8));
+    this.clusterName = sanitizeName(cluster.name, '');
     this.sinceMs = clock.dateMs();
     this.#onChange = onChange;
+    this.#lostLaptop = lostLaptop;
   }
 
   phase(): Extract<Phase, { type: 'asking' }> {
@@ -82,13 +85,15 @@ export class JoinByRequest {
         this.#code = code;
         this.#onChange();
       };
-      const answer = await this.#network.join(this.#via, this.clusterId, show, signal).catch(() => null);
+      const answer = await this.#network
+        .join(this.#via, this.clusterId, show, signal, this.#lostLaptop)
+        .catch(() => null);
       if (signal.aborted) return { type: 'cancelled' };
       if (answer?.type === 'approved') return { type: 'approved', approval: answer };
       // Each request gives a man in the middle another chance to match the code, so automatic retries are limited.
       const hadCode = this.#code !== null;
       show(null);
-      if (answer?.type === 'refused') return { type: 'refused', by: sanitizeName(answer.by, '?') };
+      if (answer?.type === 'refused') return { type: 'refused', by: sanitizeName(answer.by, '') };
       const reason = failureIn(answer);
       if (reason === 'busy' && (await this.#isFull())) return { type: 'failed', reason: 'cluster-full' };
       const canRetry = reason === 'busy' || reason === 'unreachable';
@@ -172,11 +177,11 @@ export async function findCluster(
     );
   }
   if (via.cluster === null) {
-    const who = sanitizeName(via.name, fingerprint(via.peer));
+    const who = sanitizeName(via.name, 'That laptop');
     throw new ApiError('no-cluster', `${who} is not in a cluster. Create one there first.`);
   }
   if ((via.cluster.featureLevel ?? 1) > supportedFeatureLevel) {
-    const name = sanitizeName(via.cluster.name, fingerprint(via.peer));
+    const name = sanitizeName(via.cluster.name, 'That cluster');
     throw new ApiError(
       'newer-version',
       `${name} uses features of a newer Raftpad. Update Raftpad on this laptop first.`,

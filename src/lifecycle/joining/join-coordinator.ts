@@ -1,6 +1,6 @@
 import type { InvitationLine, Phase } from '../../api/contract.ts';
 import type { Network } from '../../network/network.ts';
-import type { NearbyPeer } from '../../network/types.ts';
+import type { LostLaptop, NearbyPeer } from '../../network/types.ts';
 import type { MemberRecord } from '../../replica/disk/member-record.ts';
 import { ApiError } from '../../rpc/errors.ts';
 import type { MemberEvents } from '../../rpc/member-events.ts';
@@ -83,7 +83,7 @@ export class JoinCoordinator {
   }
 
   /** Resolves when the request is sent. `phase()` shows the decision. Throws ApiError. */
-  async request(target: JoinTarget, name: string | undefined): Promise<void> {
+  async request(target: JoinTarget, name: string | undefined, lostLaptop?: LostLaptop): Promise<void> {
     const { entry, network, transitions } = this.#options;
     this.#requireIdle(name);
     this.#isFindingCluster = true;
@@ -95,7 +95,7 @@ export class JoinCoordinator {
       await transitions.run(() => {
         entry.requireNoCluster();
         this.siblings.requireOther(cluster.id);
-        this.#send(via, cluster);
+        this.#send(via, cluster, lostLaptop);
         return Promise.resolve();
       });
     } finally {
@@ -103,9 +103,9 @@ export class JoinCoordinator {
     }
   }
 
-  #send(via: NearbyPeer, cluster: { readonly id: string; readonly name: string }): void {
+  #send(via: NearbyPeer, cluster: { readonly id: string; readonly name: string }, lostLaptop?: LostLaptop): void {
     const { events, transitions } = this.#options;
-    const request = new JoinByRequest(this.#options, via, cluster, () => events.updateStatus());
+    const request = new JoinByRequest(this.#options, via, cluster, () => events.updateStatus(), lostLaptop);
     this.#request = request;
     this.#lastFailure = null;
     events.updateStatus();

@@ -32,7 +32,9 @@ export async function replayRevocations(abandoned: AbandonedEpoch, cluster: Clus
       rejoins.admittedIndex(laptop) > abandoned.commonIndex);
   const proposed = revoked.filter(needsConfirmation);
   const expelled = revoked.filter((laptop) => !proposed.includes(laptop));
-  if (expelled.length > 0) await cluster.expel(expelled, stepTimeoutMs);
+  // Removing guests is tidying up, and a laptop that is unknown here has lost nothing.
+  const keepInvites = !expelled.some((laptop) => cluster.canExpel(laptop) && !cluster.parts.directory.isGuest(laptop));
+  if (expelled.length > 0) await cluster.expel(expelled, stepTimeoutMs, { keepInvites });
   for (const invite of [...invitesToRevoke(abandoned, notes), ...unknownEndedInvites(abandoned, notes)])
     await invitations.carryRevocation(invite, stepTimeoutMs);
   if (revoked.length > 0) await rejoins.carried(abandoned.epoch, revoked, proposed);

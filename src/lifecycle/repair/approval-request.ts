@@ -14,7 +14,7 @@ export interface ApprovalRequestOptions {
 export interface TargetEpoch {
   readonly cluster: { readonly id: string; readonly name: string };
   readonly epoch: number;
-  readonly laptops: readonly { readonly member: string }[];
+  readonly laptops: readonly { readonly member: string; readonly name: string }[];
 }
 
 /**
@@ -32,7 +32,12 @@ export class ApprovalRequest {
     const known: ApprovalRequestOptions['network'] = {
       join: (...request) => network.join(...request),
       hello: (...request) => network.hello(...request),
-      nearby: () => network.nearby().filter(({ peer }) => target.laptops.some((laptop) => laptop.member === peer)),
+      nearby: () =>
+        network.nearby().flatMap((nearby) => {
+          const laptop = target.laptops.find(({ member }) => member === nearby.peer);
+          // A blocked laptop receives no names, but remembers them.
+          return laptop === undefined ? [] : { ...nearby, name: laptop.name };
+        }),
     };
     const via = known.nearby().find(({ cluster }) => cluster?.epoch === target.epoch);
     this.#request =

@@ -4,7 +4,7 @@ import type { EntryRun, LogEntry } from '../../raft/types.ts';
 import type { DataDirectory } from '../../storage/data-directory.ts';
 import type { Fork, RecoveryFacts } from '../../storage/types.ts';
 import { openCluster } from '../../replica/disk/open-cluster.ts';
-import type { RecoveryPlan } from '../../membership/recovery/recovery-facts.ts';
+import { withBlocked, type RecoveryPlan } from '../../membership/recovery/recovery-facts.ts';
 import type { MemberRecord } from '../../replica/disk/member-record.ts';
 
 const maxFormer = 64;
@@ -30,7 +30,11 @@ export async function recoverOnDisk(
     const kept = truncateFrom === null ? log : { ...log, entries: log.entries.slice(0, log.entries.length - 1) };
     const recovery = recoverFromLostMajority(plan.self, { ...kept, snapshot: state.snapshot }, random);
     const { hardState, resetTo, entry } = recovery;
-    await record.save({ recovery: factsOf(plan, recovery, kept) });
+    const { lost = [] } = plan;
+    await record.save({
+      recovery: withBlocked(factsOf(plan, recovery, kept), lost),
+      recoveryEndsInvites: lost.length > 0 || undefined,
+    });
     await store.write({
       resetTo,
       truncateFrom: resetTo === null ? truncateFrom : null,
@@ -66,6 +70,7 @@ function factsOf(
     byName: sanitizeName(ownName, self.slice(0, 8)),
     atMs: nowMs,
     former: [...former].slice(0, maxFormer),
+    ...(before?.blocked && { blocked: before.blocked.filter((laptop) => !former.has(laptop)) }),
     forks: [left, ...(before?.forks ?? [])].slice(0, maxForks),
   };
 }

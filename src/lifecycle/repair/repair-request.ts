@@ -6,6 +6,7 @@ import { fingerprint } from '../../rpc/names.ts';
 import type { Clock } from '../../system/clock.ts';
 import { type Approval, pause } from '../joining/join-by-request.ts';
 
+/** In a removal that ends a repair, `by` is a name. */
 export type RepairOutcome =
   { readonly type: 'approved'; readonly approval: Approval } | RemovalRecord | { readonly type: 'cancelled' };
 
@@ -75,7 +76,8 @@ export class RepairRequest {
           return { type: 'approved', approval: answer };
         }
         if (answer?.type === 'removed' && this.#isRejoin) return answer;
-        if (answer?.type === 'removed' && removalWitnesses.add(other).size > this.#others.length / 2) return answer;
+        if (answer?.type === 'removed' && removalWitnesses.add(other).size > this.#others.length / 2)
+          return { ...answer, by: this.#others.find(({ member }) => member === answer.by)?.name ?? '' };
         step = nextStep(answer, other, step);
       }
       this.#goTo(step);

@@ -217,7 +217,11 @@ export class SelfRepair {
     await diskWait.retry(() => createEmptyLog(directory, epoch));
     await diskWait.retry(() =>
       record.save({
-        cluster: { id, name, introduction: { configurationIndex, term, epoch, members } },
+        cluster: {
+          id,
+          name,
+          introduction: { configurationIndex, term, epoch, atMs: this.#options.clock.dateMs(), members },
+        },
         members,
         epoch,
         repair: { ...repair, letIn: true },

@@ -8,9 +8,10 @@ import type { NotesConsensus } from '../../replica/raft/notes-consensus.ts';
 import type { ClusterEvents } from '../../rpc/cluster-events.ts';
 import { ApiError } from '../../rpc/errors.ts';
 import { fingerprint } from '../../rpc/names.ts';
+import type { RecoveryFacts } from '../../storage/types.ts';
 import type { MemberDirectory } from '../peers/member-directory.ts';
 import type { MajorityRecovery } from './majority-recovery.ts';
-import { encodeFacts } from './recovery-facts.ts';
+import { encodeFacts, withBlocked, withoutLaptops } from './recovery-facts.ts';
 
 export interface FormerMembersOptions {
   readonly network: Pick<Network, 'self'>;
@@ -56,15 +57,28 @@ export class FormerMembers {
     return this.has(peer) && this.#options.guests.find(peer) === undefined;
   }
 
+  /** True for a laptop that was blocked, and has not been let in since. */
+  isBlocked(peer: MemberId): boolean {
+    return this.#options.recovery.facts()?.blocked?.includes(peer) === true;
+  }
+
   /** Blocks these laptops, so that they need an invite or approval like any stranger. Throws ApiError. */
-  async bar(peers: readonly MemberId[], timeoutMs: number): Promise<void> {
+  bar(peers: readonly MemberId[], timeoutMs: number): Promise<void> {
+    return this.#change(() => peers.filter((peer) => this.#isListed(peer)), withBlocked, timeoutMs);
+  }
+
+  /** Applies `edit` until no laptop is `pending`. That takes several attempts if another member writes concurrently. */
+  async #change(
+    pending: () => readonly MemberId[],
+    edit: (facts: RecoveryFacts, peers: readonly MemberId[]) => RecoveryFacts,
+    timeoutMs: number,
+  ): Promise<void> {
     const { notes, consensus, recovery, events } = this.#options;
-    // Retry if another member writes concurrently.
-    while (peers.some((peer) => this.#isListed(peer))) {
+    while (pending().length > 0) {
       const facts = recovery.facts();
       if (facts === null) return;
       const name = ownRegisters.recovery;
-      const value = encodeFacts({ ...facts, former: facts.former.filter((each) => !peers.includes(asMemberId(each))) });
+      const value = encodeFacts(edit(facts, pending()));
       const command = { type: 'compare-and-set-register', name, expected: notes.register(name), value } as const;
       const { outcome } = await consensus.run(command, 'The list of earlier laptops', timeoutMs);
       if (outcome.type === 'no-effect' && outcome.reason !== 'not-equal') {
@@ -88,9 +102,10 @@ export class FormerMembers {
     if (isNews) events.notice({ type: 'came-back', member, memberName: directory.nameOf(member) });
   }
 
-  /** Ends `peer`'s right to rejoin, after this laptop has admitted or removed it. */
+  /** Ends `peer`'s right to rejoin after this laptop has admitted or removed it, and its block after an admission. */
   settle(peer: MemberId): void {
-    this.bar([peer], settleTimeoutMs).catch((error: unknown) => {
+    const isPending = (): boolean => this.#isListed(peer) || (this.isBlocked(peer) && this.#isMember(peer));
+    this.#change(() => (isPending() ? [peer] : []), withoutLaptops, settleTimeoutMs).catch((error: unknown) => {
       // This is retried if the member is later removed.
       if (!(error instanceof ApiError)) throw error;
     });

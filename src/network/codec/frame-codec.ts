@@ -13,6 +13,7 @@ import type {
   ClusterRecovery,
   HelloInfo,
   JoinAnswer,
+  LostLaptop,
   KnownMember,
   PeerFrame,
   RemovalRecord,
@@ -30,6 +31,7 @@ export const nonceBytes = 32;
 export const fieldLimits = {
   nameLength: 80,
   versionLength: 40,
+  tagLength: 64,
   clusterIdLength: 64,
   addresses: 16,
   addressLength: 300,
@@ -59,6 +61,7 @@ export interface JoinAsk {
   /** The hash of the requester's nonce, or null for a repair. */
   readonly commitment: Uint8Array | null;
   readonly epoch?: number | undefined;
+  readonly lostLaptop?: LostLaptop | undefined;
 }
 /** The member's replies, in order. An `answer` can end the exchange at any point. */
 export type JoinReply =
@@ -79,7 +82,18 @@ function peerFrameToWire(frame: PeerFrame): raftpad.PeerFrame {
     case 'join-asked': {
       const { peer, name, addresses, via, isRepair, code, epoch } = frame.request;
       const shown = code === null ? {} : { code };
-      return { joinAsked: { peer, name, addresses: [...addresses], via, isRepair, ...shown, ...epochToWire(epoch) } };
+      return {
+        joinAsked: {
+          peer,
+          name,
+          addresses: [...addresses],
+          via,
+          isRepair,
+          ...shown,
+          ...epochToWire(epoch),
+          ...lostLaptopIn(frame.request),
+        },
+      };
     }
     case 'join-withdrawn':
       return { joinWithdrawn: { peer: frame.peer } };
@@ -134,7 +148,11 @@ export function decodePeerFrame(bytes: Uint8Array): PeerFrame {
       const { peer, via, code } = wire.joinAsked;
       const isRepair = required(wire.joinAsked.isRepair, 'isRepair');
       const asker = { peer: memberId(peer, 'peer'), ...introduction(wire.joinAsked) };
-      const said = { code: isRepair ? null : sixDigits(code), ...epochFromWire(wire.joinAsked) };
+      const said = {
+        code: isRepair ? null : sixDigits(code),
+        ...epochFromWire(wire.joinAsked),
+        ...lostLaptopIn(wire.joinAsked),
+      };
       return { type: 'join-asked', request: { ...asker, via: memberId(via, 'via'), isRepair, ...said } };
     }
     if (wire.joinWithdrawn) return { type: 'join-withdrawn', peer: memberId(wire.joinWithdrawn.peer, 'peer') };
@@ -353,6 +371,7 @@ export function encodeJoinAsk(ask: JoinAsk): Uint8Array {
     isRepair,
     ...committed,
     ...epochToWire(epoch),
+    ...lostLaptopIn(ask),
   });
 }
 export function decodeJoinAsk(bytes: Uint8Array): JoinAsk {
@@ -361,8 +380,15 @@ export function decodeJoinAsk(bytes: Uint8Array): JoinAsk {
     const clusterId = text(wire.clusterId, fieldLimits.clusterIdLength, 'clusterId');
     const isRepair = required(wire.isRepair, 'isRepair');
     const commitment = isRepair ? null : nonceOrHash(wire.commitment, 'commitment');
-    return { clusterId, ...introduction(wire), isRepair, commitment, ...epochFromWire(wire) };
+    return { clusterId, ...introduction(wire), isRepair, commitment, ...epochFromWire(wire), ...lostLaptopIn(wire) };
   });
+}
+
+/** The field has the same shape on the wire. */
+function lostLaptopIn({ lostLaptop }: Pick<JoinAsk, 'lostLaptop'>): { readonly lostLaptop?: { tag?: string } } {
+  if (lostLaptop === undefined) return {};
+  const { tag } = lostLaptop;
+  return { lostLaptop: tag === undefined ? {} : { tag: text(tag, fieldLimits.tagLength, 'lostLaptop.tag') } };
 }
 
 export function encodeJoinReveal(nonce: Uint8Array): Uint8Array {

@@ -13,8 +13,8 @@ import { parseAddress } from '../transport/addresses.ts';
 import { exchangeLastFrames, readFrame, writeFrame } from '../transport/framing.ts';
 import type { Host } from '../transport/host.ts';
 import { networkLimits } from '../protocols.ts';
-import { blankHello } from '../types.ts';
-import type { LocalMember, MembershipStatus, NearbyPeer, PeerListener } from '../types.ts';
+import { blankHello, withoutNames } from '../types.ts';
+import type { HelloInfo, LocalMember, MembershipStatus, NearbyPeer, PeerListener } from '../types.ts';
 
 export interface HelloListener {
   ownAddresses(): readonly string[];
@@ -62,6 +62,11 @@ export class HelloProtocol {
   /** Whether `peer` gets a blank hello, because this laptop runs with `--announce` and does not know it. */
   isHiddenFrom(peer: MemberId): boolean {
     return this.#host.isAnnounced && !this.#member.knows(peer);
+  }
+
+  /** Returns the part of this laptop's hello that `peer` may see. */
+  infoFor(peer: MemberId, whole = this.#member.hello()): HelloInfo {
+    return this.#member.showsNamesTo(peer) ? whole : withoutNames(whole);
   }
 
   /**
@@ -169,7 +174,7 @@ export class HelloProtocol {
     if (this.isHiddenFrom(peer)) return { info: blankHello, addresses: [], admissions: [], membership };
     const addresses = this.#listener.ownAddresses();
     const admissions = this.#member.admissionsFor(peer).slice(0, fieldLimits.admissions);
-    return { info: this.#member.hello(), addresses, admissions, membership };
+    return { info: this.infoFor(peer), addresses, admissions, membership };
   }
 }
 

@@ -64,7 +64,7 @@ export class JoinProtocol {
   /** Asks to join, passing the verification code to `onCode` for display. Throws UnreachableError. */
   async ask(
     target: Target,
-    { clusterId, epoch }: Pick<JoinAsk, 'clusterId' | 'epoch'>,
+    { clusterId, epoch, lostLaptop }: Pick<JoinAsk, 'clusterId' | 'epoch' | 'lostLaptop'>,
     onCode: (code: string) => void,
     signal: AbortSignal,
   ): Promise<JoinAnswer> {
@@ -72,7 +72,7 @@ export class JoinProtocol {
     const nonce = randomBytes(nonceBytes);
     const commitment = commitmentTo(nonce, 'asker', parties);
     return await this.#converse(target, signal, async (conversation, untilDecided) => {
-      conversation.send(this.#request({ clusterId, epoch, isRepair: false, commitment }));
+      conversation.send(this.#request({ clusterId, epoch, lostLaptop, isRepair: false, commitment }));
       const first = await nextReply(conversation, untilDecided);
       if (first.type === 'answer') return first.answer;
       if (first.type !== 'commitment') throw new DecodeError('a nonce came before the commitment');
@@ -99,7 +99,7 @@ export class JoinProtocol {
     });
   }
 
-  #request(ask: Pick<JoinAsk, 'clusterId' | 'isRepair' | 'commitment' | 'epoch'>): Uint8Array {
+  #request(ask: Omit<JoinAsk, 'name' | 'addresses'>): Uint8Array {
     const addresses = this.#host.addresses().slice(0, fieldLimits.addresses);
     return encodeJoinAsk({ ...ask, name: this.#member.hello().name, addresses });
   }

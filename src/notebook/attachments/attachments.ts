@@ -1,5 +1,5 @@
 import { readFile, stat } from 'node:fs/promises';
-import { attachmentLimits, isAttachmentName, isImageName } from '../../api/attachments/attachments.ts';
+import { attachmentLimits, isImageName } from '../../api/attachments/attachments.ts';
 import type { FileResults } from '../../api/attachments/files.ts';
 import type { FileLine, ImageLine } from '../../api/attachments/images.ts';
 import { mayHaveLocation, withoutLocation } from '../../api/files/photo-location.ts';
@@ -113,9 +113,10 @@ export class Attachments {
   /** Like `addImage`, for a file of any type. Can also throw ApiError `file-too-large`. */
   async addFile(source: Uint8Array | string, fileName: string): Promise<FileLine | ImageLine> {
     const original = await contentOf(source, attachmentLimits.fileBytes, fileTooLargeError);
-    // An attachment copied from another group must keep its hash, because notes already refer to it.
-    const isCopy = isAttachmentName(fileName) && fileName.startsWith(await hashOf(original));
-    const content = isCopy ? original : withoutLocation(original);
+    await this.#options.attachmentStore.load();
+    // An attachment that this group already has must keep its hash, because notes refer to it.
+    const isKnown = this.#line(fileName) !== null && fileName.startsWith(await hashOf(original));
+    const content = isKnown ? original : withoutLocation(original);
     const line = await this.#add(content, await identifyFile(content, fileName));
     return isImageName(line.name) ? line : withoutPixels(line);
   }

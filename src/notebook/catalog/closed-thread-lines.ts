@@ -5,6 +5,7 @@ import type { AddressedLine, ClosedThreadLine } from '../../api/contract.ts';
 import type { AgendaReader } from '../../markdown/agenda/note-agenda.ts';
 import type { SearchableNote } from '../../search/search-notes.ts';
 import { lengthOfThreads } from '../../notes/state/closed-threads.ts';
+import { walkRevisions } from '../../notes/revisions/versions.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { readComment } from '../../notes/text/critic-marks.ts';
 import { describeSuggestion } from '../../text/describe.ts';
@@ -13,16 +14,27 @@ import { surrogateSafeLength } from '../../notes/text/unicode.ts';
 import type { ClosedThread, NoteId } from '../../notes/types.ts';
 import type { Documents } from '../editing/documents.ts';
 import { localClosedThreads } from '../editing/thread-records.ts';
+import { visiblePast, type PastReader } from './visible-past.ts';
 
 const maxInboxLength = 400;
 
 /** Implements `threads.closed`. Throws ApiError. */
 export function listClosedThreads(
-  { notes, documents }: { readonly notes: NotesState; readonly documents: Pick<Documents, 'use'> },
+  parts: PastReader & { readonly notes: NotesState; readonly documents: Pick<Documents, 'use'> },
   note: NoteId,
 ): ClosedThreadLine[] {
-  const session = documents.use(note);
-  return stillClosed(localClosedThreads(notes, note, session), session.text).reverse();
+  const session = parts.documents.use(note);
+  const { index, atMs: admittedAtMs } = visiblePast(parts);
+  const fromMs = admittedAtMs ?? lastEditBefore(index, parts.notes, note) + 1;
+  const threads = localClosedThreads(parts.notes, note, session).filter(({ atMs }) => atMs >= fromMs);
+  return stillClosed(threads, session.text).reverse();
+}
+
+/** Closing a thread is an edit, so no thread was closed between this time and the entry at `index`. */
+function lastEditBefore(index: number, notes: NotesState, note: NoteId): number {
+  const past = notes.find(note)?.past();
+  for (const { revision } of past ? walkRevisions(past) : []) if (revision.index < index) return revision.atMs;
+  return 0;
 }
 
 /** Hashing the last thread and the total length is enough: closing a thread always moves it to the end or adds comments. */

@@ -52,7 +52,7 @@ export const reunionFeatures = {
     const changed = Array.from({ length: Math.floor(count / 10) }, (_, number) => number);
     const continueAlone = async (member: MemberProcess, word: string, stride: number): Promise<void> => {
       await member.until('the majority is lost', ({ cluster }) => (cluster?.lostMajority ?? null) !== null, timeoutMs);
-      await member.call('recover', { clusterName: 'Field team' });
+      await member.call('recover', { clusterName: 'Field team', lost: [] });
       await member.until('it has recovered', ({ cluster }) => (cluster?.recovery ?? null) !== null, timeoutMs);
       const addWord = async (id: string, places: number): Promise<void> =>
         await edit(member, id, scattering(await textOf(member, id), word, places, inputs.random));

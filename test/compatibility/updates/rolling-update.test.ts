@@ -3,6 +3,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterEach, beforeAll, expect, it } from 'vitest';
 import { appVersion } from '../../../build/project.ts';
+import type { Params } from '../../../src/api/contract.ts';
 import { problemsOf, warningsOf } from '../../../src/api/cluster/condition.ts';
 import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
 import { addressOf, Laptops } from '../../support/members/harness.ts';
@@ -59,7 +60,7 @@ describeReleases(outdatedReleases, 'A rolling update from %s', (release) => {
       const status = await group.on('Ana').now();
       expect(warningsOf(status).join()).toMatch(/Update Raftpad on .*Bo/);
       expect(JSON.stringify(problemsOf(status))).not.toContain('recover');
-      const recovery = group.on('Ana').call('recover', { clusterName: 'Field team' });
+      const recovery = group.on('Ana').call('recover', { clusterName: 'Field team', lost: [] });
       await expect(recovery).rejects.toThrow('has an older Raftpad');
     });
 
@@ -106,7 +107,8 @@ describeReleases(outdatedReleases, 'A rolling update from %s', (release) => {
       await group.start('Chen', 'released');
       if (ending === 'recovers') {
         await group.on('Chen').until('its majority is lost', ({ cluster }) => cluster?.lostMajority !== null);
-        await group.on('Chen').call('recover', { clusterName: 'Field team' });
+        // The old release does not know `lost`.
+        await group.on('Chen').call('recover', { clusterName: 'Field team' } as Params<'recover'>);
         await plan.commit('Chen');
         for (const name of ['Ana', 'Bo'] as const) await group.start(name, 'present');
       }

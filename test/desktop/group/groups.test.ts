@@ -1,7 +1,10 @@
-import { cp, readdir, readFile, readlink } from 'node:fs/promises';
+import { hash } from 'node:crypto';
+import { cp, mkdir, readdir, readFile, readlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Notification } from 'electron';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { attachmentAddress, attachmentMarkdown } from '../../../src/api/attachments/attachments.ts';
+import { withoutLocation } from '../../../src/api/files/photo-location.ts';
 import type { Notice } from '../../../src/api/contract.ts';
 import type { GroupFolder } from '../../../src/api/shell/groups.ts';
 import { readExpected, fixturePath } from '../../compatibility/support/fixtures.ts';
@@ -16,6 +19,7 @@ import {
 } from '../../support/members/harness.ts';
 import { addImage, png } from '../../support/members/images.ts';
 import { appendText, notesOf, writeNote } from '../../support/members/notes.ts';
+import { withExif } from '../../support/members/photos.ts';
 import { checkScreen } from '../support/appearance.ts';
 import { Desktop, patienceMs, type DesktopApp } from '../support/desktop.ts';
 import { descendantsOf } from '../../support/processes.ts';
@@ -222,6 +226,31 @@ describe('a laptop in two groups', () => {
     await expect.poll(() => team.call('images.check', { name: image.name }), patiently).toEqual({ intact: true });
   });
 
+  it('pastes an old photo from the other group without its location', async () => {
+    const { app, team, lecture } = await studentOfTwo();
+    const photo = withExif(png(300, 120).content, 1);
+    const name = `${hash('sha256', photo)}.png`;
+    await lecture.end('SIGKILL');
+    await mkdir(join(lecture.dataDirectory, 'attachments'), { recursive: true });
+    await writeFile(join(lecture.dataDirectory, attachmentAddress(name)), photo);
+    const text = `Lake ${attachmentMarkdown(name, '')} again`;
+    await writeNote(await desktop.members.restart(lecture), 'Lake', text);
+    await app.openNote('Lake');
+    await app.untilText(text);
+    await app.get('picture').locator('img').waitFor();
+    for (const key of ['ControlOrMeta+a', 'ControlOrMeta+c']) await app.get('editor').press(key);
+    await app.get('group-menu').click();
+    await app.get('group-item').filter({ hasText: 'Team' }).click();
+    await untilShown(app, 'Team');
+    await app.untilText('Our plan');
+    for (const key of ['ControlOrMeta+a', 'ControlOrMeta+v']) await app.get('editor').press(key);
+    const stripped = `${hash('sha256', withoutLocation(photo))}.png`;
+    expect(stripped).not.toBe(name);
+    await app.untilText(text.replace(name, stripped));
+    const names = async () => (await team.call('images.list', {})).images.map((image) => image.name);
+    await expect.poll(names, patiently).toEqual([stripped]);
+  });
+
   it('moves a note with its picture, and searches the other groups only on request', async () => {
     const { app, team, lecture } = await studentOfTwo();
     const image = await addImage(lecture, png(300, 120));
@@ -290,7 +319,7 @@ describe('a background group that recovered without this laptop', () => {
     const { app, team } = await studentOfTwo();
     await app.kill();
     await team.until('the majority is lost', ({ cluster }) => (cluster?.lostMajority ?? null) !== null, patienceMs);
-    await team.call('recover', { clusterName: 'Team' });
+    await team.call('recover', { clusterName: 'Team', lost: [] });
     await writeNote(team, 'Later', 'Written without Mira');
     const { link } = await team.call('createInvite', {});
     await app.start();

@@ -46,9 +46,12 @@ describe('after losing the majority', () => {
 
     await step('this laptop can continue alone after a warning, and keeps uncommitted text', async () => {
       await app.get('recover-button').click();
-      await app.get('recover-name').fill('网络实验');
-      expect(await app.get('confirm-button').isDisabled()).toBe(true);
+      await app.get('recover-name').fill(clusterName);
+      expect(await app.get('confirm-button').isDisabled(), 'before saying what happened').toBe(true);
       await checkScreen(app, 'recovery-3-warning');
+      for (const away of await app.get('missing-because-away').all()) await away.check();
+      await app.get('recover-name').fill('网络实验');
+      expect(await app.get('confirm-button').isDisabled(), 'with the wrong name').toBe(true);
       await app.get('recover-name').fill(clusterName);
       await app.get('confirm-button').click();
       await app.get('confirm-dialog').waitFor({ state: 'detached' });
@@ -82,7 +85,7 @@ describe('after losing the majority', () => {
       await app.kill();
       ana = await desktop.members.restart(ana);
       await ana.until('its majority is lost', ({ cluster }) => (cluster?.lostMajority ?? null) !== null);
-      await ana.call('recover', { clusterName });
+      await ana.call('recover', { clusterName, lost: [] });
       await ana.until('it leads', (status) => status.cluster?.writable === true);
       const [{ note }] = (await ana.call('notes.list', {})).notes as [NoteLine];
       await ana.call('notes.edit', { note, splices: [{ from: 0, to: 6, insert: 'Written' }], committed: true });

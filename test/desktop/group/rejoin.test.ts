@@ -30,9 +30,11 @@ describe('a traveller who recovers alone', () => {
       await chen.get('recover-button').click();
       await chen.get('offline-needs-no-recovery').waitFor();
       await chen.get('recover-name').fill('Camp');
+      await chen.page.getByRole('radiogroup', { name: 'Ana' }).getByTestId('missing-because-away').check();
+      await chen.page.getByRole('radiogroup', { name: 'Bo' }).getByTestId('missing-because-lost').check();
       await chen.get('confirm-button').click();
-      await chen.get('former-member').filter({ hasText: 'Bo' }).getByTestId('bar-laptop').click();
-      await chen.get('confirm-button').click();
+      await chen.get('former-member').filter({ hasText: 'Ana' }).waitFor();
+      expect(await chen.get('former-member').count()).toBe(1);
       await chen.get('to-notes').click();
       await chen.type(' Bring boots.');
       await chen.untilCommitted('Bring boots.');

@@ -29,7 +29,7 @@ describe('revoking access', () => {
         'the majority is lost',
         (status) => (status.cluster?.lostMajority ?? null) !== null,
       );
-      await ana.call('recover', { clusterName: cluster!.name });
+      await ana.call('recover', { clusterName: cluster!.name, lost: [] });
       await app.start();
       await app.get('rejoin-button').click();
       const [request] = (await ana.until('Bo asks', ({ joinRequests }) => joinRequests.length === 1)).joinRequests;
@@ -44,6 +44,7 @@ describe('revoking access', () => {
       await app.get('former-member').filter({ hasText: 'Dana' }).waitFor();
       await checkScreen(app, 'ends-2-former');
       await app.get('former-member').filter({ hasText: 'Dana' }).getByTestId('bar-laptop').click();
+      await app.get('invites-end').waitFor();
       await app.get('confirm-button').click();
       await ana.until('only Chen may return', ({ cluster }) => cluster?.recovery?.former.length === 1);
       chen = await members.restart(chen);
@@ -55,12 +56,14 @@ describe('revoking access', () => {
       await app.get('returned-laptops').filter({ hasText: 'Chen' }).waitFor();
     });
 
-    await step('removing a guest offers to revoke the invite', async () => {
+    await step('removing a guest says that it ends the invite', async () => {
       dana = await members.start({ name: 'Guest' });
-      await dana.call('joinByInvite', { link });
+      await dana.call('joinByInvite', {
+        link: (await ana.call('createInvite', { room: true, guestsVote: true })).link,
+      });
       await app.get('member-card').filter({ hasText: 'Guest' }).last().getByTestId('remove-member').click();
       await checkScreen(app, 'ends-3-removal');
-      expect(await app.get('end-room-invites').isChecked()).toBe(true);
+      expect(await app.get('invites-end').innerText()).toContain('the open invite from Ana');
       await app.get('confirm-button').click();
       await dana.until('it is removed', ({ phase }) => phase.type === 'removed');
       expect((await ana.now()).invites[0]?.state).toBe('revoked');

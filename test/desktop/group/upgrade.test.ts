@@ -28,7 +28,7 @@ describe('after upgrading a group from 0.1', () => {
     await checkScreen(app, 'update-3-confirm');
     await app.page.keyboard.press('Escape');
 
-    await ana.call('recover', { clusterName: 'Field team' });
+    await ana.call('recover', { clusterName: 'Field team', lost: [] });
     expect(await app.get('elsewhere').innerText()).toContain('Ana continued the group after the update');
     await checkScreen(app, 'update-4-join');
     await app.get('rejoin-button').click();

@@ -54,7 +54,9 @@ it('a new laptop gets back the private notes, a group of one, and the unsent wor
     await checkScreen(app, 'restore-folder');
     await app.get('confirm-button').click();
     await app.page.locator('[data-testid=restore-step][data-state=done]').nth(1).waitFor();
-    await app.get('restore-step').filter({ hasText: 'Bo must first choose' }).waitFor();
+    expect(await app.get('ask-to-join').isDisabled(), 'before she says what happened').toBe(true);
+    await app.get('old-laptop-lost').click();
+    await app.get('join-address').waitFor();
     await checkScreen(app, 'restore-steps');
   });
 
@@ -68,12 +70,12 @@ it('a new laptop gets back the private notes, a group of one, and the unsent wor
     await app.get('continue-restore').click();
   });
 
-  await step('Bo continues alone and lets her in', async () => {
-    await bo.call('recover', { clusterName: 'Camp' });
-    await app.get('restore-step').filter({ hasNotText: 'Bo must first choose' }).getByTestId('ask-to-join').click();
+  await step('Bo replaces the lost laptop', async () => {
+    await app.get('restore-step').getByTestId('ask-to-join').click();
     const { joinRequests } = await bo.until('she asks', (status) => status.joinRequests.length > 0);
-    expect(joinRequests).toMatchObject([{ name: 'Ana' }]);
-    await bo.call('approve', { members: [joinRequests[0]!.member] });
+    expect(joinRequests).toMatchObject([{ name: 'Ana', lostLaptops: [{ name: 'Ana' }] }]);
+    const { member, code, lostLaptops } = joinRequests[0]!;
+    await bo.call('approveReplacement', { member, code, lost: lostLaptops![0]!.member });
     await app.get('restore-banner').filter({ hasText: 'Your notes are back' }).waitFor();
   });
 
@@ -99,6 +101,7 @@ it('a backup of a group that is nearby offers to join it', async () => {
   await app.get('confirm-dialog').filter({ hasText: 'still exists' }).waitFor();
   await checkScreen(app, 'restore-nearby');
   await app.get('confirm-button').click();
+  await app.get('old-laptop-kept').click();
   await app.get('restore-step').getByTestId('ask-to-join').click();
   await chen.until('she asks', ({ joinRequests }) => joinRequests.length === 1);
 });

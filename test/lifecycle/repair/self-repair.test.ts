@@ -71,7 +71,7 @@ describe('A repair request', () => {
   });
 
   it('accepts a removal only if a majority of the other members confirms it', async () => {
-    const removed = { type: 'removed', by: 'Bo', atMs: 1, index: asLogIndex(80) } as const;
+    const removed = { type: 'removed', by: bo, atMs: 1, index: asLogIndex(80) } as const;
     const liar = room((member) => (member === bo ? removed : approval));
     expect((await new RepairRequest(systemClock, liar, own, others, () => undefined).run()).type).toBe('approved');
     expect(
@@ -82,7 +82,7 @@ describe('A repair request', () => {
         others,
         () => undefined,
       ).run(),
-    ).toEqual(removed);
+    ).toEqual({ ...removed, by: 'BoBo' });
   });
 
   it('ignores answers from another cluster', async () => {

@@ -234,7 +234,7 @@ describe('hostile peers', { tags: 'linux' }, () => {
           timeout: 45_000,
           interval: 1_500,
         });
-        expect(membership).toMatchObject({ type: 'removed', by: remover.options.name });
+        expect(membership).toMatchObject({ type: 'removed', by: idOf(remover) });
         expect(await mallory.openRaft(addressOf(member))).toBeNull();
       }
     });

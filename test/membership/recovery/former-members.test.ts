@@ -19,7 +19,7 @@ async function recoverWithout(
     'the majority is lost',
     (status) => (status.cluster?.lostMajority ?? null) !== null,
   );
-  await ana.call('recover', { clusterName: cluster!.name });
+  await ana.call('recover', { clusterName: cluster!.name, lost: [] });
   await ana.until('the recovery is in the log', (status) => (status.cluster?.recovery ?? null) !== null);
   await writeNote(ana, 'Exam', 'answers');
   return await Promise.all(others.map((other) => room.restart(other)));

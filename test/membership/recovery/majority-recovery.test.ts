@@ -18,7 +18,7 @@ const untilMajorityLost = (member: MemberProcess) =>
 /** Recovers the cluster on Ana, the only member that is left. */
 async function recoverOn(ana: MemberProcess): Promise<void> {
   await untilMajorityLost(ana);
-  await ana.call('recover', { clusterName });
+  await ana.call('recover', { clusterName, lost: [] });
   await ana.until('it leads alone', ({ cluster }) => cluster?.writable === true && cluster.members.length === 1);
 }
 
@@ -34,7 +34,7 @@ it('a laptop without a majority lists the missing members, and continues alone o
   const [ana, bo, chen] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as Three;
   const note = await writeNote(ana, 'Camp', 'shared; ');
   expect(ana.status.cluster).toMatchObject({ lostMajority: null, recovery: null, elsewhere: [] });
-  await expect(ana.call('recover', { clusterName })).rejects.toMatchObject({ code: 'refused' });
+  await expect(ana.call('recover', { clusterName, lost: [] })).rejects.toMatchObject({ code: 'refused' });
   const before = laptops.dateMs;
   await bo.end('SIGKILL');
   await chen.end('SIGKILL');
@@ -43,7 +43,7 @@ it('a laptop without a majority lists the missing members, and continues alone o
   for (const { sinceMs } of cluster?.lostMajority?.missing ?? []) expect(sinceMs).toBeGreaterThanOrEqual(before);
   await ana.call('notes.edit', { note, splices: insert('kept meanwhile', 8) });
   expect(await localNotesOf(ana)).toEqual([['Camp', 'shared; ']]);
-  await expect(ana.call('recover', { clusterName: 'Field tea' })).rejects.toMatchObject({ code: 'refused' });
+  await expect(ana.call('recover', { clusterName: 'Field tea', lost: [] })).rejects.toMatchObject({ code: 'refused' });
 
   await recoverOn(ana);
 

@@ -23,6 +23,7 @@ const network = await createNetwork({
     hello: () => ({ appVersion: '1.0.0', name, cluster: null }),
     membershipOf: () => ({ type: 'member' }),
     knows: () => true,
+    showsNamesTo: () => true,
     formerMembers: () => [],
     isSibling: () => false,
     admissionsFor: () => [],

@@ -74,6 +74,7 @@ const localMember = (membership: 'stranger' | 'member'): LocalMember => ({
   hello: () => ({ appVersion: '1', name: 'Ana', cluster: null }),
   membershipOf: () => ({ type: membership }),
   knows: () => membership === 'member',
+  showsNamesTo: () => true,
   formerMembers: () => [],
   isSibling: () => false,
   admissionsFor: () => [],

@@ -138,7 +138,7 @@ async function rejoinWithImage() {
   await bo.end('SIGTERM');
   const alone = await laptops.restart(ana);
   await alone.until('its majority is lost', ({ cluster }) => (cluster?.lostMajority ?? null) !== null);
-  await alone.call('recover', { clusterName: 'Field team' });
+  await alone.call('recover', { clusterName: 'Field team', lost: [] });
   await waitForImage(alone, shared);
 
   const back = await laptops.restart(bo);

@@ -164,7 +164,7 @@ it("a recovery commits the drafts, including text that was never in the recoveri
   await untilShown(chen, plan, 'Sunday\nTuesday\n');
   await untilHeld(ana, plan, 2);
   await crash([ana], chen);
-  await chen.call('recover', { clusterName: 'Field team' });
+  await chen.call('recover', { clusterName: 'Field team', lost: [] });
   await untilCommitted(chen);
   expect(await localNotesOf(chen)).toEqual([['Plan', 'Sunday\nTuesday\n']]);
 });

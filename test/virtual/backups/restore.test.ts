@@ -220,7 +220,7 @@ describe('after joining the group of a lost laptop', () => {
       async (bo) => {
         await o.office.time.finish(bo.start());
         await o.pass(10_000);
-        await o.call('recover', { clusterName: 'Office' }, bo);
+        await o.call('recover', { clusterName: 'Office', lost: [] }, bo);
         await o.pass(5_000);
         await o.call('notes.append', { note: edited, text: 'more', committed: true }, bo);
         await o.call('bin.erase', { notes: [erased] }, bo);

@@ -24,7 +24,10 @@ it.each([
   }
 });
 
-it('a window that lists the bin while a guest catches up is told to list it again', async () => {
+it.each([
+  ['a guest', { room: true }, []],
+  ['a colleague', {}, ['Answers']],
+])('the bin hides earlier notes while %s catches up, and is listed again afterwards', async (_who, invite, after) => {
   const group = await SplitGroup.open({ laptops: 1 });
   const [ana] = group.laptops;
   const note = await group.create(ana, 'Answers', '1 b, 2 d');
@@ -37,15 +40,15 @@ it('a window that lists the bin while a guest catches up is told to list it agai
   const titles = async () => (await guest.call('bin.list', {})).notes.map(({ title }) => title);
   let shown: Promise<string[]> | undefined;
   guest.member.events.binChanged.listen(() => void (shown = titles()));
-  const joining = guest.call('joinByInvite', { link: (await group.call(ana, 'createInvite', { room: true })).link });
+  const joining = guest.call('joinByInvite', { link: (await group.call(ana, 'createInvite', invite)).link });
   while (guest.member.lifecycle.cluster?.parts.notes.isDeleted(note) !== true) await time.pass(1);
   await group.arrange('A');
-  expect(await time.finish(shown!)).toEqual(['Answers']);
+  expect(await time.finish(shown!)).toEqual([]);
 
   await group.arrange('AB');
   await time.finish(joining);
   await group.rejoined(guest);
-  expect(await time.finish(shown!)).toEqual([]);
+  expect(await time.finish(shown!)).toEqual(after);
 });
 
 it('a former guest who returns as a member is told to list the bin again', async () => {

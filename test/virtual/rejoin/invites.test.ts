@@ -70,16 +70,19 @@ it.each(['in the hotel', 'in the office', 'during the repair'])('an invite revok
   expect(state()).toBe('revoked');
 });
 
-it('the traveller’s invite does not admit a laptop that was removed while he was rejoining', async () => {
-  const { group, link, state } = await hotel();
-  const [ana, , chen, , eva] = group.laptops;
-  duringRepair(group, () => ana.call('remove', { members: [eva.member.self] }));
-  await group.arrange('ABCD');
-  await group.rejoin(chen);
-  await group.arrange('ABCDE');
-  expect(state()).toBe('open');
-  await expect(group.call(eva, 'joinByInvite', { link })).rejects.toMatchObject({ code: 'invite-revoked' });
-});
+it.each([false, true])(
+  'the traveller’s invite does not admit a laptop that was removed while he was rejoining (keepInvites: %s)',
+  async (keepInvites) => {
+    const { group, link, state } = await hotel();
+    const [ana, , chen, , eva] = group.laptops;
+    duringRepair(group, () => ana.call('remove', { members: [eva.member.self], keepInvites }));
+    await group.arrange('ABCD');
+    await group.rejoin(chen);
+    await group.arrange('ABCDE');
+    expect(state()).toBe(keepInvites ? 'open' : 'revoked');
+    await expect(group.call(eva, 'joinByInvite', { link })).rejects.toMatchObject({ code: 'invite-revoked' });
+  },
+);
 
 it('the traveller’s invites stay revoked if someone explicitly removed him', async () => {
   const { group, state } = await hotel();

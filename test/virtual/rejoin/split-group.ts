@@ -56,7 +56,7 @@ export class SplitGroup {
   }
 
   async recover(laptop: Laptop): Promise<void> {
-    await this.call(laptop, 'recover', { clusterName: 'Office' });
+    await this.call(laptop, 'recover', { clusterName: 'Office', lost: [] });
     await this.until('the recovery is logged', () => clusterOf(laptop).recovery !== null);
   }
 

@@ -25,8 +25,11 @@ import { relabel } from './relabelling.ts';
 
 export interface ReferenceHost {
   origin(): NoteOrigin;
-  /** Copies the attachments that this group lacks from `group`, and reports any failure. */
-  fetchAttachments?(names: readonly string[], group: string): void;
+  /**
+   * Copies the attachments that this group lacks from `group`, and reports any failure. It calls `rename` for
+   * an old photo, whose name changes when it loses its location.
+   */
+  fetchAttachments?(names: readonly string[], group: string, rename: (name: string, newName: string) => void): void;
 }
 
 /** The passage from the latest paste or drop, or null if the text came from another app. */
@@ -50,15 +53,27 @@ export function carriedReferences(host: ReferenceHost): Extension {
     const labelled = withDefinitions(transaction, definitions, isFromOtherNote);
     return isFromOtherNote && title !== '' ? withLinksTo(labelled, title) : labelled;
   });
-  const fetchAttachments = EditorView.updateListener.of(({ transactions }) => {
+  const fetchAttachments = EditorView.updateListener.of(({ transactions, view }) => {
     // Text pasted into a card's field only enters the note when it is sent.
     const paste = transactions.find((each) => isPaste(each) || each.isUserEvent('comment'));
     if (paste === undefined || arriving === null) return;
     const inserted = new Set(attachmentsIn(insertedText(paste)));
     const names = attachmentsIn(`${arriving.text}\n${arriving.definitions}`).filter((name) => inserted.has(name));
-    if (names.length > 0) host.fetchAttachments?.(names, arriving.group);
+    if (names.length > 0)
+      host.fetchAttachments?.(names, arriving.group, (name, newName) => renameAttachment(view, name, newName));
   });
   return [Prec.lowest(record), Prec.highest(adjustReferences), fetchAttachments];
+}
+
+function renameAttachment(view: EditorView, name: string, newName: string): void {
+  const changes = [...view.state.doc.toString().matchAll(new RegExp(name.replace('.', '\\.'), 'g'))].map(
+    ({ index }) => ({
+      from: index,
+      to: index + name.length,
+      insert: newName,
+    }),
+  );
+  if (changes.length > 0) view.dispatch({ changes, filter: false });
 }
 
 const isPaste = (transaction: Transaction): boolean =>

@@ -1,7 +1,7 @@
 <!-- Pending join requests. The card floats above every screen, and never takes focus, because the user may be typing. -->
 <script lang="ts">
   import { SvelteMap, SvelteSet } from 'svelte/reactivity';
-  import type { JoinRequestLine } from '../../../../src/api/contract.ts';
+  import type { JoinRequestLine, LostLaptopLine } from '../../../../src/api/contract.ts';
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
@@ -11,10 +11,16 @@
   import Face from '../../../ui/people/Face.svelte';
   import Icon from '../../../ui/Icon.svelte';
   import Failure from '../../../ui/feedback/Failure.svelte';
+  import LostLaptop from './LostLaptop.svelte';
 
   const app = useApp();
   const t = $derived(i18n.messages);
-  const requests = $derived(app.member.status?.joinRequests ?? []);
+  const all = $derived(app.member.status?.joinRequests ?? []);
+  const requests = $derived(all.filter(({ lostLaptops }) => lostLaptops === undefined));
+  /** Each of these removes a laptop, so it has a card of its own. */
+  const replacements = $derived(all.filter(({ lostLaptops }) => lostLaptops !== undefined));
+  /** The user's choice for each request that fits several laptops. */
+  const chosenAsLost = new SvelteMap<string, string>();
   const decisions = new SvelteMap<string, Decision>();
   const together = new Action();
   /** The requests whose digits the user has compared. A later request is never approved along with them. */
@@ -43,9 +49,12 @@
     const { member } = request;
     const action = new Action();
     decisions.set(member, { verdict, action });
-    const done = await action.run(() =>
-      verdict === 'approve' ? approve([request]) : app.connection.call('refuse', { member }),
-    );
+    const lost = lostOf(request)?.member;
+    const done = await action.run(() => {
+      if (verdict === 'refuse') return app.connection.call('refuse', { member });
+      if (lost === undefined) return approve([request]);
+      return app.connection.call('approveReplacement', { member, code: request.code, lost });
+    });
     // The same laptop can ask again later.
     if (done) decisions.delete(member);
   }
@@ -60,6 +69,22 @@
     return app.connection.call('approve', { members, codes: Object.fromEntries(shown) });
   }
 
+  function lostOf(request: JoinRequestLine): LostLaptopLine | undefined {
+    const { lostLaptops = [] } = request;
+    return lostLaptops.find(({ member }) => lostLaptops.length === 1 || member === chosenAsLost.get(keyOf(request)));
+  }
+
+  function titleOf({ name, lostLaptops }: JoinRequestLine): string {
+    if (lostLaptops === undefined) return t.join.asks(name);
+    const words = t.access.replacement;
+    const [lost, ...others] = lostLaptops;
+    if (lost === undefined || others.length > 0) return words.titleOfUnknown(name);
+    // Anyone can claim any laptop, so one with another owner is named in full.
+    if (lost.name !== name)
+      return words.title(name, lost.label === undefined ? lost.name : `${lost.name} (${lost.label})`);
+    return lost.label === undefined ? words.titleOfUnknown(name) : words.title(name, lost.label);
+  }
+
   /** The colour that the laptop gets if it joins now. */
   const colorOf = ({ name }: JoinRequestLine, index: number): number => colorOfJoiner(name, app.member.laptops, index);
 
@@ -69,13 +94,78 @@
   }
 </script>
 
-{#snippet fingerprintOf(request: JoinRequestLine)}
+{#snippet factsOf(request: JoinRequestLine)}
+  {#if request.earlier !== undefined}
+    <p class="earlier" data-testid="earlier-laptop">{t.access.earlier[request.earlier]}</p>
+  {/if}
   {#if i18n.isTechnical}
     <p class="hint">{t.join.fingerprint} <code class="fingerprint">{request.fingerprint}</code></p>
   {/if}
 {/snippet}
 
-<div class="requests" role="region" aria-label={t.join.region} aria-live="polite">
+{#snippet card(request: JoinRequestLine)}
+  {const decision = $derived(decisions.get(request.member))}
+  {const busy = $derived(decision?.action.busy === true)}
+  {const { lostLaptops } = $derived(request)}
+  {const lost = $derived(lostOf(request))}
+  {const canApprove = $derived(
+    lostLaptops === undefined
+      ? app.member.hasMajority
+      : lost !== undefined && (app.member.hasMajority || lost.isOnlyColleague),
+  )}
+  <details class="request" open data-testid="join-request">
+    <summary>
+      <Face name={request.name} color={colorOf(request, 0)} size={34} />
+      <span class="name">{titleOf(request)}</span>
+      <Icon name="turn" size={16} />
+    </summary>
+    <div class="digits"><Digits code={request.code} size={36} /></div>
+    <p>{lostLaptops === undefined ? t.join.compare : t.access.replacement.compare}</p>
+    {@render factsOf(request)}
+    {#if lostLaptops === undefined}
+      <NeedsMajority />
+    {:else}
+      <LostLaptop
+        laptops={lostLaptops}
+        {lost}
+        onchoose={(member: string) => chosenAsLost.set(keyOf(request), member)}
+      />
+    {/if}
+    <Failure of={decisions.get(request.member)?.action} />
+    <div class="actions">
+      <button
+        type="button"
+        class="button primary"
+        disabled={busy || !canApprove}
+        data-testid="approve"
+        onclick={() => decide(request, 'approve')}
+      >
+        {busy && decision?.verdict === 'approve'
+          ? t.join.approving
+          : lostLaptops === undefined
+            ? t.join.approve
+            : t.access.replacement.approve}
+      </button>
+      <button
+        type="button"
+        class="button"
+        disabled={busy || !app.member.hasMajority}
+        data-testid="refuse"
+        onclick={() => decide(request, 'refuse')}
+      >
+        {t.join.refuse}
+      </button>
+    </div>
+  </details>
+{/snippet}
+
+<div
+  class={['requests', { stacked: replacements.length + Math.min(1, requests.length) > 1 }]}
+  role="region"
+  aria-label={t.join.region}
+  aria-live="polite"
+>
+  {#each replacements as request (request.member)}{@render card(request)}{/each}
   {#if several}
     <details class="request" open data-testid="join-requests">
       <summary>{t.join.several(requests.length)}<Icon name="turn" size={16} /></summary>
@@ -112,7 +202,7 @@
             >
               {t.join.refuse}
             </button>
-            {@render fingerprintOf(request)}
+            {@render factsOf(request)}
             <Failure of={decisions.get(request.member)?.action} />
           </li>
         {/each}
@@ -133,40 +223,7 @@
     </details>
   {:else}
     {#each requests as request (request.member)}
-      {const decision = $derived(decisions.get(request.member))}
-      {const busy = $derived(decision?.action.busy === true)}
-      <details class="request" open data-testid="join-request">
-        <summary>
-          <Face name={request.name} color={colorOf(request, 0)} size={34} />
-          <span class="name">{t.join.asks(request.name)}</span>
-          <Icon name="turn" size={16} />
-        </summary>
-        <div class="digits"><Digits code={request.code} size={36} /></div>
-        <p>{t.join.compare}</p>
-        {@render fingerprintOf(request)}
-        <NeedsMajority />
-        <Failure of={decisions.get(request.member)?.action} />
-        <div class="actions">
-          <button
-            type="button"
-            class="button primary"
-            disabled={busy || !app.member.hasMajority}
-            data-testid="approve"
-            onclick={() => decide(request, 'approve')}
-          >
-            {busy && decision?.verdict === 'approve' ? t.join.approving : t.join.approve}
-          </button>
-          <button
-            type="button"
-            class="button"
-            disabled={busy || !app.member.hasMajority}
-            data-testid="refuse"
-            onclick={() => decide(request, 'refuse')}
-          >
-            {t.join.refuse}
-          </button>
-        </div>
-      </details>
+      {@render card(request)}
     {/each}
   {/if}
 </div>
@@ -178,6 +235,15 @@
     bottom: 62px;
     left: 12px;
     width: 300px;
+  }
+  .stacked {
+    display: grid;
+    grid-auto-rows: max-content;
+    gap: 8px;
+    max-height: calc(100vh - 124px);
+    overflow-y: auto;
+    border-radius: var(--radius);
+    box-shadow: var(--float);
   }
   .request {
     display: grid;
@@ -228,6 +294,11 @@
   }
   p {
     color: var(--ink-2);
+  }
+  .earlier {
+    margin-top: 8px;
+    color: var(--ink);
+    font-weight: 650;
   }
   li {
     display: grid;

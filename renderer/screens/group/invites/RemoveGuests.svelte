@@ -4,13 +4,12 @@
   import type { GroupFolder } from '../../../../src/api/shell/groups.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import { revokeInvites, guestsOf, openInvites, removeGuests, type Audience } from '../../../state/group/guests.ts';
+  import { guestsOf, removeGuests } from '../../../state/group/guests.ts';
   import { Action } from '../../../ui/action.svelte.ts';
   import { closeDialog } from '../../../ui/dialogs/close-dialog.ts';
   import NeedsMajority from '../../shared/NeedsMajority.svelte';
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
   import Failure from '../../../ui/feedback/Failure.svelte';
-  import EndInvites from './EndInvites.svelte';
   import GuestList from './GuestList.svelte';
 
   interface Props {
@@ -30,19 +29,11 @@
   let staying = $state(0);
   const shown = $derived(confirmed ?? invites);
   const isShownGroup = $derived(folder === null || folder === app.groups.shown);
-  /** The guests' own invites are revoked anyway. Others are only known for the current group. */
-  const otherInvites = $derived(
-    openInvites(isShownGroup ? app.member.status : null).filter((open) =>
-      shown.every(({ invite }) => invite !== open.invite),
-    ),
-  );
-  let endedAudiences = $state<Audience[]>(['room']);
 
   async function remove(): Promise<void> {
     confirmed = shown;
     const member = folder === null ? app.connection : app.groups.memberOf(folder);
     const isDone = await removal.run(async () => {
-      await revokeInvites(member, otherInvites, endedAudiences);
       staying = await removeGuests(member, shown);
     });
     if (isDone && staying === 0) (onproceed ?? onclose)();
@@ -63,7 +54,6 @@
       <p>{shown.some(({ guestsVote }) => guestsVote) ? t.guests.reason : t.observers.removeReason}</p>
       <GuestList invites={shown} />
       <p>{t.guests.notes}</p>
-      <EndInvites invites={otherInvites} bind:chosen={endedAudiences} />
       {#if isShownGroup}<NeedsMajority />{/if}
       <Failure of={removal} />
     </div>

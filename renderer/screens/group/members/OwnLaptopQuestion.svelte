@@ -8,13 +8,19 @@
   import RetirementOffer from './RetirementOffer.svelte';
 
   const app = useApp();
-  const words = $derived(i18n.messages.ownLaptops);
+  const t = $derived(i18n.messages);
+  const words = $derived(t.ownLaptops);
   const cluster = $derived(app.member.cluster);
   const asked = $derived(app.member.namesakes.find(({ state }) => state === 'unanswered'));
   /** The laptop of the last answer, until the user declines the offer that follows it. */
   let answered = $state<string | null>(null);
   const answerState = $derived(app.member.namesakes.find(({ member }) => member === answered)?.state);
   const laptop = $derived(cluster?.members.find(({ member }) => member === answered));
+  /** A recovery has left it out, but it can still rejoin. */
+  const former = $derived(
+    cluster?.recovery?.former.find(({ member, needsApproval }) => member === answered && !needsApproval),
+  );
+  const mayRemove = $derived(answerState === 'own' && cluster !== null && !isLocalObserver(cluster));
 
   function answer({ member }: NamesakeLine, isMine: boolean): void {
     // A laptop that only goes offline later is not lost.
@@ -43,8 +49,15 @@
         {words.sharedName.keep}
       </button>
     </Banner>
-  {:else if laptop?.connected === false && answerState === 'own' && cluster !== null && !isLocalObserver(cluster)}
+  {:else if laptop?.connected === false && mayRemove}
     <RetirementOffer {laptop} {...words.offline} testId="retired-laptop" onkeep={() => (answered = null)} />
+  {:else if former !== undefined && mayRemove}
+    <RetirementOffer
+      laptop={former}
+      {...t.access.oldLaptop.mayReturn}
+      testId="retired-laptop"
+      onkeep={() => (answered = null)}
+    />
   {:else if asked !== undefined}
     {const question = $derived(asked.isFormer ? words.formerQuestion : words.question)}
     <Banner

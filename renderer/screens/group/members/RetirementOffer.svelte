@@ -4,10 +4,11 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import Banner from '../../../ui/feedback/Banner.svelte';
+  import { distinctNames } from '../../../ui/people/distinct-names.ts';
   import Fingerprint from '../../shared/Fingerprint.svelte';
 
   interface Props {
-    laptop: NewcomerLine;
+    laptop: Pick<NewcomerLine, 'member' | 'fingerprint' | 'name' | 'label'>;
     title: string;
     text: string;
     testId: string;
@@ -31,7 +32,7 @@
   {#await import('../invites/RemoveDialog.svelte') then { default: RemoveDialog }}
     <RemoveDialog title={words.removeTitle} members={[laptop.member]} onclose={() => (isAsked = false)}>
       <p>{t.cluster.removeText}</p>
-      <p><bdi>{app.member.distinctNameOf(laptop.member)}</bdi> <Fingerprint of={laptop} /></p>
+      <p><bdi>{distinctNames([...app.member.laptops, laptop]).get(laptop.member)}</bdi> <Fingerprint of={laptop} /></p>
     </RemoveDialog>
   {/await}
 {/if}

@@ -57,13 +57,7 @@
   {#if isTesting}
     <button type="button" class="button" data-testid="cancel-test" onclick={oncancel}>{words.cancel}</button>
   {:else}
-    <button
-      type="button"
-      class="button"
-      aria-label={words.testNamed(peer.name)}
-      data-testid="test-peer"
-      onclick={ontest}
-    >
+    <button type="button" class="button" aria-label={words.testNamed(name)} data-testid="test-peer" onclick={ontest}>
       {words.test}
     </button>
   {/if}

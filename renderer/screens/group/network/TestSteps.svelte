@@ -40,7 +40,7 @@
         if (result.outcome === 'silent') return [{ mark: 'bad', text: t.steps.silent }];
         const { name, roundTripMs, appVersion, versionDiffers } = result;
         return [
-          { mark: 'good', text: t.steps.answered(name, roundTripMs) },
+          { mark: 'good', text: t.steps.answered(name || i18n.messages.ownLaptops.unknown, roundTripMs) },
           versionDiffers
             ? { mark: 'neutral', text: t.steps.otherVersion(appVersion) }
             : { mark: 'good', text: t.steps.sameVersion(appVersion) },

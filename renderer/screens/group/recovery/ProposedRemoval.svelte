@@ -5,6 +5,7 @@
   import { Action } from '../../../ui/action.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { invitesEndSentence } from '../invites/invites-end.ts';
 
   let { removal }: { removal: ProposedRemoval } = $props();
   const app = useApp();
@@ -18,7 +19,9 @@
 <Banner
   rank="removal"
   title={words.title(name)}
-  text={deciding.failure === null ? words.text(name, by) : t.failures[deciding.failure]}
+  text={deciding.failure === null
+    ? `${words.text(name, by)} ${invitesEndSentence(app.member.status)}`.trim()
+    : t.failures[deciding.failure]}
   testId="proposed-removal"
   type="removal"
 >

@@ -6,8 +6,9 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { looksLikeInvite } from '../../../state/group/invitations-state.svelte.ts';
   import UpdateOffer from '../../shared/UpdateOffer.svelte';
+  import type { LostLaptopClaim } from './old-laptop.ts';
 
-  let { laptopName }: { laptopName: string } = $props();
+  let { laptopName, lostLaptop }: { laptopName: string; lostLaptop?: LostLaptopClaim } = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
   const words = $derived(t.welcome.address);
@@ -19,7 +20,9 @@
   async function submit(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     if (!isInvite) {
-      await ask.run(() => app.connection.call('requestJoin', { address: address.trim(), name: laptopName }));
+      await ask.run(() =>
+        app.connection.call('requestJoin', { address: address.trim(), name: laptopName, lostLaptop }),
+      );
     } else if (await ask.run(() => app.invitations.open(address, laptopName))) {
       // Clear the link, which is a secret. The dialog shows its details.
       address = '';

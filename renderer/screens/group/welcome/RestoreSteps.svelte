@@ -3,6 +3,8 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import JoinByAddress from './JoinByAddress.svelte';
+  import { claimFor, isOldLaptopLost } from './old-laptop.ts';
+  import OldLaptopQuestion from './OldLaptopQuestion.svelte';
   import StepRow from './StepRow.svelte';
   import { nearbyGroupsOf } from '../../backups/restore-choices.ts';
 
@@ -16,11 +18,16 @@
 
 <section data-testid="restore-steps">
   <h1 class="title" aria-live="polite">{isDone ? words.done : toJoin.length > 0 ? words.joinTitle : words.running}</h1>
-  {#if toJoin.length > 0}<p class="lead">{words.joinText}</p>{/if}
+  {#if toJoin.length > 0}
+    <p class="lead">{words.joinText}</p>
+    <OldLaptopQuestion steps={toJoin} />
+  {/if}
   <ul class="pane">
     {#each steps as step (step.clusterId)}<StepRow {step} isMain={step === next} />{/each}
   </ul>
-  {#if toJoin[0] !== undefined}<JoinByAddress laptopName={toJoin[0].laptopName} />{/if}
+  {#if toJoin[0] !== undefined && isOldLaptopLost(toJoin) !== null}
+    <JoinByAddress laptopName={toJoin[0].laptopName} lostLaptop={claimFor(toJoin)} />
+  {/if}
   <div class="actions">
     <button
       type="button"

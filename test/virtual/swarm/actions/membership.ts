@@ -127,7 +127,7 @@ export const recovery = {
         !ledger.departures.has(laptop),
     );
     turn.say();
-    ledger.recoveries.push(turn.attempt(turn.occupiedWith(turn.call('recover', { clusterName: 'Office' }))));
+    ledger.recoveries.push(turn.attempt(turn.occupiedWith(turn.call('recover', { clusterName: 'Office', lost: [] }))));
   },
   async rejoin(turn) {
     turn.passTo((laptop) => rejoinOffersFor(laptop).length > 0);

@@ -132,7 +132,7 @@ function recoverIfNoQuorumRemains(world: World): void {
   const { group, ledger } = world;
   if (group.some((laptop) => canReachQuorum(world, laptop))) return;
   const voter = group.find((laptop) => hasReachedJoinEntry(laptop) && !ledger.departures.has(laptop));
-  if (voter !== undefined) click(world, voter, 'recover', { clusterName: 'Office' });
+  if (voter !== undefined) click(world, voter, 'recover', { clusterName: 'Office', lost: [] });
 }
 
 /**

@@ -1,0 +1,80 @@
+import { expect, it } from 'vitest';
+import { writeComment } from '../../../src/notes/text/critic-marks.ts';
+import { readMemberFile, writeMemberFile } from '../../../src/storage/identity/member-file.ts';
+import { SplitGroup } from '../rejoin/split-group.ts';
+import type { Laptop } from '../support/laptop.ts';
+
+const pauseMs = 600_000;
+
+const commented = (thread: string, text: string): string =>
+  `{==quorum==}${writeComment({ name: 'Ana', time: '2026-03-14T09:30:00Z', thread }, text)}`;
+
+/** Ana resolves a comment and deletes a note. She deletes the answers just before the newcomer joins, and keeps typing. */
+async function lesson(invite: { room?: true }) {
+  const group = await SplitGroup.open({ laptops: 1 });
+  const [ana] = group.laptops;
+  const thread = commented('aaaaaa', 'Secret remark');
+  const note = await group.create(ana, 'Exam', `What is a ${thread}?\nSecret answers`);
+  const grades = await group.create(ana, 'Grades', 'Secret grades');
+  await group.call(ana, 'notes.delete', { note: grades });
+  await group.office.time.pass(pauseMs);
+  const newcomer = await group.addLaptop();
+  await group.arrange('AB');
+  const { link } = await group.call(ana, 'createInvite', invite);
+  await group.replace(ana, note, thread, 'quorum');
+  await group.replace(ana, note, 'Secret answers', 'Good');
+  await group.call(newcomer, 'joinByInvite', { link });
+  await group.rejoined(newcomer);
+  await group.replace(ana, note, 'Good', 'Good luck');
+  return { group, ana, newcomer, note, grades };
+}
+
+/** Collects everything that a laptop's app can show of the past. */
+async function pastOn(group: SplitGroup, laptop: Laptop, notes: readonly string[]): Promise<string> {
+  const answers: unknown[] = [await group.call(laptop, 'log', { limit: 100 })];
+  const failed = (): null => null;
+  for (const note of notes) {
+    answers.push(await group.call(laptop, 'history.list', { note, local: true }).catch(failed));
+    answers.push(await group.call(laptop, 'threads.closed', { note }).catch(failed));
+    for (let index = 0; index < 40; index++)
+      answers.push(await group.call(laptop, 'history.read', { note, index }).catch(failed));
+  }
+  return JSON.stringify(answers);
+}
+
+it('a guest sees nothing from before their admission, also after a restart', async () => {
+  const { group, newcomer, note, grades } = await lesson({ room: true });
+  expect(await pastOn(group, newcomer, [note, grades])).not.toContain('Secret');
+  await group.restart(newcomer);
+  expect(await pastOn(group, newcomer, [note, grades])).not.toContain('Secret');
+  expect(await group.call(newcomer, 'links.targets', { title: 'Grades' })).toEqual({ targets: [] });
+});
+
+it('a new colleague sees the whole past', async () => {
+  const { group, newcomer, note, grades } = await lesson({});
+  const past = await pastOn(group, newcomer, [note, grades]);
+  for (const secret of ['Secret answers', 'Secret remark', 'Secret grades']) expect(past).toContain(secret);
+});
+
+it.each(['this release', 'release 0.10'])('a guest admitted by %s has the past since then', async (release) => {
+  const { group, ana, newcomer: guest, note } = await lesson({ room: true });
+  if (release === 'release 0.10')
+    await group.restart(guest, async () => {
+      const path = '/data/member.json';
+      const file = (await readMemberFile(path, guest.disk))!;
+      const introduction = { ...file.cluster!.introduction!, atMs: undefined };
+      await writeMemberFile(path, { ...file, cluster: { ...file.cluster!, introduction } }, guest.disk);
+    });
+  await group.office.time.pass(pauseMs);
+  await group.replace(guest, note, 'Good luck', 'Oops');
+  const thread = commented('bbbbbb', 'Is this on the exam?');
+  await group.replace(guest, note, 'quorum', thread);
+  await group.replace(ana, note, thread, 'quorum');
+
+  const { threads } = await group.call(guest, 'threads.closed', { note });
+  expect(threads.map((closed) => closed.thread)).toEqual(['bbbbbb']);
+  const { versions } = await group.call(guest, 'history.list', { note });
+  await group.call(guest, 'history.restore', { note, index: versions.at(-1)!.index });
+  await group.office.time.pass(1_000);
+  expect(await group.read(ana, note)).toBe('What is a quorum?\nGood luck');
+});
