@@ -23,7 +23,16 @@ export const breaks: readonly Break[] = [
     changelog: '`notes.list` is sorted by `changedAtMs` instead of by arrival',
     adapt: (step) => [withNotesByTime(step)],
   },
+  {
+    changelog: '`recover` and `raftpad recover` need to know which laptops are lost',
+    adapt: (step) => [withNoneLost(step)],
+  },
 ];
+
+function withNoneLost(step: Step): Step {
+  if (step.type !== 'call' || step.method !== 'recover') return step;
+  return { ...step, params: { ...(step.params as Record<string, Json>), lost: [] } };
+}
 
 function withNotesByTime(step: Step): Step {
   if ((step.type !== 'call' && step.type !== 'poll') || step.method !== 'notes.list') return step;

@@ -104,6 +104,7 @@ it('every example has the same fields as the real response or event', async () =
   await startFromCopy(examples);
   await settleWarning(examples);
   await recoverGroup(examples);
+  await replaceLaptop(examples);
 
   expect(
     examples.remaining.map(({ method }) => method),
@@ -284,6 +285,7 @@ async function startFromCopy(examples: ExampleRunner): Promise<void> {
 /** Bo asks to join three times: first he cancels, then he is refused, and finally he is approved. */
 async function askToJoin(examples: ExampleRunner, ana: MemberProcess, bo: MemberProcess): Promise<void> {
   const hasRequests = (count: number) => (status: MemberStatus) => status.joinRequests.length === count;
+  await examples.run(ana, 'showNames');
   await examples.run(bo, 'requestJoin', { address: addressOf(ana) });
   await ana.until('the request arrives', hasRequests(1));
   await expect.poll(async () => (await bo.call('nearby', {})).clusters).toHaveLength(1);
@@ -402,6 +404,20 @@ async function settleWarning(examples: ExampleRunner): Promise<void> {
   const { doubts: warnings } = await examples.run(fay, 'doubts.list');
   await examples.run(fay, 'doubts.versions');
   await examples.run(fay, 'doubts.settle', { note, doubt: warnings[0]!.doubt });
+}
+
+/** Ida's laptop is lost from a group of two, and Hal lets her new one in. */
+async function replaceLaptop(examples: ExampleRunner): Promise<void> {
+  const [hal, old] = (await laptops.cluster('Hal', 'Ida')) as [MemberProcess, MemberProcess];
+  await old.end('SIGKILL');
+  await hal.until('it has no majority', ({ cluster }) => cluster?.lostMajority !== null);
+  const ida = await laptops.start({ name: 'Ida' });
+  await ida.call('requestJoin', { address: addressOf(hal), lostLaptop: {} });
+  const { joinRequests } = await hal.until('she asks', (status) => status.joinRequests.length === 1);
+  const { member, code, lostLaptops } = joinRequests[0]!;
+  await examples.run(hal, 'approveReplacement', { member, code, lost: lostLaptops![0]!.member });
+  await everyoneVotes([hal, ida]);
+  await examples.run(ida, 'reportOldLaptop');
 }
 
 /** Dee recovers the group alone. Eli cancels his first attempt to rejoin, and later leaves with two unsent texts. */
