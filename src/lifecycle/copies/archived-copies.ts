@@ -2,7 +2,7 @@ import { basename, join } from 'node:path';
 import type { CopyLine, CopyState } from '../../api/notes/copies.ts';
 import { NoteSession } from '../../sync/session/note-session.ts';
 import { unsentText } from '../../sync/session/saved-session.ts';
-import { previewOf } from '../../notes/state/note.ts';
+import { previewOf } from '../../notes/text/preview.ts';
 import type { NoteId, NoteSummary } from '../../notes/types.ts';
 import { asMemberId } from '../../raft/types.ts';
 import { listArchiveFolders, listIfPresent, parseArchiveFolderName } from '../../storage/archive.ts';

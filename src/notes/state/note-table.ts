@@ -9,7 +9,8 @@ import type { BinnedNote, DeletedNoteCapture } from './bin.ts';
 import { isThreadChanges } from './closed-threads.ts';
 import { HistoryBudget } from './history-budget.ts';
 import type { LinksCommand } from './link-update.ts';
-import { Note, previewOf } from './note.ts';
+import { previewOf } from '../text/preview.ts';
+import { Note } from './note.ts';
 import type { NoteCapture } from './note-capture.ts';
 import { isValidId, sanitizeTime } from './valid-values.ts';
 import type {

@@ -10,7 +10,7 @@ import { linkAnchorsOf } from '../../../src/markdown/places.ts';
 import { SearchedText } from '../../../src/search/searched-text.ts';
 import { prefilterTerms, WordPrefilter } from '../../../src/search/word-prefilter.ts';
 import { changeBetweenTexts } from '../../../src/notes/stamps/difference.ts';
-import { previewOf } from '../../../src/notes/state/note.ts';
+import { previewOf } from '../../../src/notes/text/preview.ts';
 import { criticMarksIn, writeComment } from '../../../src/notes/text/critic-marks.ts';
 import { runToCompletion } from '../../../src/notes/text/run-to-completion.ts';
 import { diffText } from '../../../src/text/text-diff.ts';
