@@ -3,34 +3,32 @@
   import type { MemberStatus } from '../../../src/api/contract.ts';
   import Face from '../../ui/people/Face.svelte';
   import Icon from '../../ui/Icon.svelte';
-  import { Action } from '../../ui/action.svelte.ts';
   import Failure from '../../ui/feedback/Failure.svelte';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import LaptopLabel from './LaptopLabel.svelte';
+  import { NameField } from './name-field.svelte.ts';
 
   let { self }: { self: MemberStatus['self'] } = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
-  const saving = new Action();
-  let draft = $state<string | null>(null);
-  let saved = $state(false);
-  const name = $derived(draft ?? self.name);
-  const isChanged = $derived(name.trim() !== '' && name.trim() !== self.name);
+  const field = new NameField(
+    () => self.name,
+    (name) => app.connection.call('setName', { name }),
+  );
   const paused = $derived(app.member.namesakes.find(({ state, isFormer }) => state === 'paused' && !isFormer));
-
-  async function save(event: SubmitEvent): Promise<void> {
-    event.preventDefault();
-    saved = await saving.run(() => app.connection.call('setName', { name: name.trim() }));
-    if (saved) draft = null;
-  }
 </script>
 
 <section>
   <h2>{t.settings.laptop}</h2>
   <div class="pane">
-    <form onsubmit={save}>
-      <Face {name} color={app.member.colorOf(self.member)} initials={app.member.initialsOf(self.member)} size={34} />
+    <form onsubmit={(event) => field.submit(event)}>
+      <Face
+        name={field.name}
+        color={app.member.colorOf(self.member)}
+        initials={app.member.initialsOf(self.member)}
+        size={34}
+      />
       <label for="own-name">{app.groups.isPrivate ? t.groups.privateName : t.settings.laptopName}</label>
       <input
         id="own-name"
@@ -39,18 +37,16 @@
         autocomplete="off"
         spellcheck="false"
         data-testid="laptop-name"
-        value={name}
-        oninput={(event) => {
-          draft = event.currentTarget.value;
-          saved = false;
-        }}
+        bind:value={field.text}
       />
-      {#if isChanged}
-        <button class="button primary" disabled={saving.busy} data-testid="save-laptop-name">{t.settings.save}</button>
+      {#if field.isChanged}
+        <button class="button primary" disabled={field.saving.busy} data-testid="save-laptop-name">
+          {t.settings.save}
+        </button>
       {/if}
-      <span class="hint" role="status">{saved ? t.settings.saved : ''}</span>
+      <span class="hint" role="status">{field.isSaved ? t.settings.saved : ''}</span>
     </form>
-    <Failure of={saving} />
+    <Failure of={field.saving} />
     {#if paused !== undefined}
       <p class="hint" data-testid="rename-other-laptop">{t.ownLaptops.renameOther(paused.name, self.name)}</p>
     {/if}

@@ -3,28 +3,19 @@
   import type { MemberStatus } from '../../../src/api/contract.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
-  import { Action } from '../../ui/action.svelte.ts';
   import Failure from '../../ui/feedback/Failure.svelte';
+  import { NameField } from './name-field.svelte.ts';
 
   let { self }: { self: MemberStatus['self'] } = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
-  const saving = new Action();
-  let draft = $state<string | null>(null);
-  let isSaved = $state(false);
-  const shown = $derived(draft ?? self.label ?? '');
-  const label = $derived(shown.trim());
-  const isChanged = $derived(label !== '' && label !== self.label);
-
-  async function save(event: SubmitEvent): Promise<void> {
-    event.preventDefault();
-    if (!isChanged) return;
-    isSaved = await saving.run(() => app.connection.call('setLabel', { label }));
-    if (isSaved) draft = null;
-  }
+  const field = new NameField(
+    () => self.label ?? '',
+    (label) => app.connection.call('setLabel', { label }),
+  );
 </script>
 
-<form onsubmit={save}>
+<form onsubmit={(event) => field.submit(event)}>
   <div class="row">
     <label for="own-label">{t.ownLaptops.label}</label>
     <input
@@ -35,19 +26,17 @@
       spellcheck="false"
       aria-describedby="own-label-hint"
       data-testid="laptop-label"
-      value={shown}
-      oninput={(event) => {
-        draft = event.currentTarget.value;
-        isSaved = false;
-      }}
+      bind:value={field.text}
     />
-    {#if isChanged}
-      <button class="button primary" disabled={saving.busy} data-testid="save-laptop-label">{t.settings.save}</button>
+    {#if field.isChanged}
+      <button class="button primary" disabled={field.saving.busy} data-testid="save-laptop-label">
+        {t.settings.save}
+      </button>
     {/if}
-    <span class="hint" role="status">{isSaved ? t.settings.saved : ''}</span>
+    <span class="hint" role="status">{field.isSaved ? t.settings.saved : ''}</span>
   </div>
-  <p class="hint" id="own-label-hint">{t.ownLaptops.labelHint(`${self.name} (${label || (self.label ?? '')})`)}</p>
-  <Failure of={saving} />
+  <p class="hint" id="own-label-hint">{t.ownLaptops.labelHint(`${self.name} (${field.name})`)}</p>
+  <Failure of={field.saving} />
 </form>
 
 <style>
