@@ -2,7 +2,7 @@ import { SvelteMap } from 'svelte/reactivity';
 
 /**
  * Most urgent first: trouble, then what ends soon or awaits a decision, then advice and news. An awaited update cannot be
- * closed and may last for weeks, so it must not hide a risk to the notes.
+ * closed and may last for weeks, so it must not hide a risk to the notes, or anything that the user can settle.
  */
 const ranks = [
   'process',
@@ -17,10 +17,10 @@ const ranks = [
   'restore',
   'low-disk',
   'backups',
-  'awaited-update',
   'own-laptop',
-  'no-majority',
   'recovered-text',
+  'awaited-update',
+  'no-majority',
   'update',
 ] as const;
 

@@ -10,3 +10,10 @@ it('only the most urgent banner shows, and the others take their turns in order'
     waiting.get(expected)!();
   }
 });
+
+it.each(['backups', 'own-laptop', 'recovered-text'] as const)('an awaited update does not hide %s', (rank) => {
+  const slot = new BannerSlot();
+  slot.claim('update', 'awaited-update');
+  slot.claim('other', rank);
+  expect(slot.shows('other')).toBe(true);
+});
