@@ -269,12 +269,17 @@ it('scrolling up through many images is smooth', async () => {
 
 it('an image is pending until a majority has it, and missing or corrupt images are labelled', async () => {
   const bo = await letBoJoin();
-  const voters = async () => (await member.call('status', {})).cluster?.members.filter(({ vote }) => vote).length;
-  await expect.poll(voters, patience).toBe(2);
+  // Until Bo's vote is committed, Ana alone is a majority for attachments.
+  const hasCommittedVote = async (): Promise<boolean> => {
+    const { members, commitIndex, lastIndex } = (await member.call('status', {})).cluster!;
+    return members.filter(({ vote }) => vote).length === 2 && commitIndex === lastIndex;
+  };
+  await expect.poll(hasCommittedVote, patience).toBe(true);
   await ana.untilHere(2, 2);
   await bo.kill();
   const image = png(900, 200);
-  await member.call('images.add', { path: await file('late.png', image.content) });
+  const late = await member.call('images.add', { path: await file('late.png', image.content) });
+  expect(late.waiting).toBe(true);
   const cut = await member.call('images.add', { path: await file('cut.png', png(340, 85).content.subarray(0, 30)) });
   await openNote('Apart', [image.markdown, png().markdown, attachmentMarkdown(cut.name, ''), 'below'].join('\n'));
   await ana.page.getByText('This image is damaged').waitFor();
