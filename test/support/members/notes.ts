@@ -48,7 +48,7 @@ export async function expectSameNotes(members: readonly MemberProcess[]): Promis
       return JSON.stringify(texts.sort((a, b) => (a.note < b.note ? -1 : 1)));
     }),
   );
-  if (new Set(states).size > 1) throw new Error('the members have different notes');
+  if (new Set(states).size > 1) throw new Error(`the members have different notes:\n${states.join('\n')}`);
 }
 
 export async function readText(member: MemberProcess, note: string): Promise<string> {
