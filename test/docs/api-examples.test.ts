@@ -240,6 +240,7 @@ async function useAttachments(examples: ExampleRunner, ana: MemberProcess): Prom
   const file = await examples.run(ana, 'files.add', { path: join(folder, 'Offer.pdf') });
   await examples.run(ana, 'files.list');
   await examples.run(ana, 'files.holders', { names: [file.name] });
+  await examples.run(ana, 'files.onlyHere');
   await examples.run(ana, 'files.space');
   await examples.run(ana, 'files.stopWaiting');
   await examples.run(ana, 'files.check', { name: file.name });

@@ -29,7 +29,9 @@
   });
 
   // svelte-ignore state_referenced_locally
-  const query = new NoteQuery(app.connection, () => app.connection.call('notes.backlinks', { note }), note);
+  const query = new NoteQuery(app.connection, () => app.connection.call('notes.backlinks', { note }), {
+    ignored: note,
+  });
   const links = $derived(title === '' ? [] : (query.answer?.links ?? []));
   let askedTitle = untrack(() => title);
 

@@ -12,7 +12,7 @@ export class AttachmentsState {
   readonly #uploads = new SvelteSet<Promise<string>>();
   /** The attachments that this page has added. */
   readonly #added = new SvelteSet<string>();
-  /** The attachments on this laptop that have not reached a majority, such as those from before a restart or an import. */
+  /** The attachments on this laptop that a majority or all others lack, such as those from before a restart or an import. */
   readonly #waiting = new SvelteSet<string>();
 
   constructor(connection: MemberConnection) {
@@ -95,7 +95,7 @@ export class AttachmentsState {
   #change(lines: readonly FileLine[], deleted: readonly string[]): void {
     for (const line of lines) {
       this.#lines.set(line.name, line);
-      if (line.here && line.waiting) this.#waiting.add(line.name);
+      if (line.onlyHere === true || (line.here && line.waiting)) this.#waiting.add(line.name);
       else this.#waiting.delete(line.name);
     }
     for (const name of deleted) {

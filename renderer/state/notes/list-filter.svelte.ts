@@ -3,7 +3,7 @@ import { isOnlyHere } from '../../../src/api/notes/holders.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 import { NoteQuery } from './note-query.svelte.ts';
 
-/** A null `tag` selects untagged notes, and `only-here` those whose last change no other laptop has. */
+/** A null `tag` selects untagged notes, and `only-here` those with a change or a file that no other laptop has. */
 export type ListScope =
   | { readonly type: 'tag'; readonly tag: string | null }
   | { readonly type: 'search'; readonly text: string }
@@ -40,7 +40,12 @@ export class ListFilter {
   /** Null shows all notes. */
   set(scope: ListScope | null): void {
     this.#active?.query.stop();
-    this.#active = scope && { scope, query: new NoteQuery(this.#connection, () => notesIn(scope, this.#connection)) };
+    // Who has a note can change while the note does not.
+    const alsoOn = scope?.type === 'only-here' ? (['status', 'images', 'files'] as const) : [];
+    this.#active = scope && {
+      scope,
+      query: new NoteQuery(this.#connection, () => notesIn(scope, this.#connection), { alsoOn }),
+    };
   }
 
   /** Clears a tag filter that would hide `note`. Search results remain until the user closes them. */
@@ -56,8 +61,13 @@ async function notesIn(scope: ListScope, connection: MemberConnection): Promise<
     return byNote(notes.map((note) => [note, null]));
   }
   if (scope.type === 'only-here') {
-    const [{ notes }, status] = await Promise.all([connection.call('notes.list', {}), connection.call('status', {})]);
-    return byNote(notes.filter((line) => isOnlyHere(line, status)).map(({ note }) => [note, null]));
+    const [{ notes }, status, withFiles] = await Promise.all([
+      connection.call('notes.list', {}),
+      connection.call('status', {}),
+      connection.call('files.onlyHere', {}),
+    ]);
+    const withChanges = notes.filter((line) => isOnlyHere(line, status)).map(({ note }) => note);
+    return byNote([...withChanges, ...withFiles.notes].map((note) => [note, null]));
   }
   const { hits } = await connection.call('search', { text: scope.text, operators: true, all: true });
   return hits && byNote(hits.map((hit) => [hit.line.note, hit]));

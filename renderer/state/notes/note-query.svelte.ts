@@ -1,4 +1,4 @@
-import type { Events } from '../../../src/api/contract.ts';
+import type { Events, EventTopic } from '../../../src/api/contract.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 import { Query } from '../../ui/query.svelte.ts';
 import { isBulkChange } from './note-list.ts';
@@ -7,6 +7,13 @@ import { isBulkChange } from './note-list.ts';
 const pauseMs = 1_000;
 const longestWaitMs = 5_000;
 
+interface Triggers {
+  /** A note whose changes do not affect the answer. */
+  readonly ignored?: string;
+  /** Other events that can affect it. */
+  readonly alsoOn?: readonly EventTopic[];
+}
+
 /** A query over all notes that refreshes itself until `stop` is called. */
 export class NoteQuery<Answer> extends Query<Answer> {
   readonly #listeners: readonly (() => void)[];
@@ -14,8 +21,11 @@ export class NoteQuery<Answer> extends Query<Answer> {
   /** When the result became stale, or null if it is current. */
   #outdatedAtMs: number | null = null;
 
-  /** @param ignored a note whose changes do not affect the answer */
-  constructor(connection: MemberConnection, ask: () => Promise<Answer | null>, ignored?: string) {
+  constructor(
+    connection: MemberConnection,
+    ask: () => Promise<Answer | null>,
+    { ignored, alsoOn = [] }: Triggers = {},
+  ) {
     super(ask);
     const matters = (event: Events['notes']): boolean =>
       event.type === 'replaced' || event.deleted.length > 0 || event.notes.some(({ note }) => note !== ignored);
@@ -26,6 +36,7 @@ export class NoteQuery<Answer> extends Query<Answer> {
         if (isBulkChange(event)) this.#cancel();
         if (matters(event)) this.#loadSoon();
       }),
+      ...alsoOn.map((topic) => connection.on(topic, () => this.#loadSoon())),
     ];
     void this.load();
   }

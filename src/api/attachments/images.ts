@@ -52,6 +52,8 @@ export interface FileLine {
   readonly holders: number;
   /** True until a majority has the file. */
   readonly waiting: boolean;
+  /** Set in a group of several laptops, until another one is known to have had the file. */
+  readonly onlyHere?: true;
 }
 
 /** Changes to the result of `images.list`. */

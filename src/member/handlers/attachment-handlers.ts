@@ -36,6 +36,7 @@ export function attachmentHandlers({
     },
     'files.list': async () => ({ files: (await lifecycle.requireCluster().parts.attachments.lines()).files }),
     'files.holders': ({ names }) => ({ members: lifecycle.requireCluster().parts.attachments.holders.ofAll(names) }),
+    'files.onlyHere': async () => ({ notes: await lifecycle.requireCluster().parts.attachments.notesOnlyHere() }),
     'files.check': checkAttachment,
     'files.read': ({ name, offset = 0 }) => lifecycle.requireCluster().parts.attachments.readPiece(name, offset),
     'files.space': () => soundParts().attachments.space(),

@@ -9,7 +9,7 @@ import { readWholeFile, type FileLayer } from '../../storage/files/file-layer.ts
 import type { Attachment } from './identify-image.ts';
 
 export interface AttachmentMarks {
-  /** True once a majority has stored the attachment. */
+  /** True once a majority, and at least one other laptop, has stored the attachment. */
   readonly isConfirmed: boolean;
   /** When this laptop found the attachment to be unreferenced, or null if it is in use or has not been checked. */
   readonly unusedSinceMs: number | null;

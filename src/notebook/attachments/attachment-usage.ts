@@ -1,9 +1,11 @@
 import { attachmentsIn } from '../../api/attachments/attachments.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
+import type { NoteId } from '../../notes/types.ts';
 import type { EditOutbox } from '../../storage/types.ts';
 import type { Clock } from '../../system/clock.ts';
+import { runInSlices } from '../../system/time-slices.ts';
 import { collectReferences, referencesIn, referencesInHistory, type ReferenceScan } from './references.ts';
-import { localTexts, type TextSources } from '../catalog/local-texts.ts';
+import { localTexts, sliceMs, type TextSources } from '../catalog/local-texts.ts';
 
 export interface AttachmentUsageOptions {
   readonly clock: Clock;
@@ -23,6 +25,18 @@ export class AttachmentUsage {
   /** Returns the candidates that appear in current notes, starting with the most recently changed note. */
   shown(candidates: Iterable<string>): Promise<Set<string>> {
     return collectReferences(this.#options.clock, this.#scanTexts(), new Set(candidates));
+  }
+
+  /** Returns the current notes that show any of the given attachments. */
+  async showing(names: readonly string[]): Promise<NoteId[]> {
+    const wanted = new Set(names);
+    const notes: NoteId[] = [];
+    await runInSlices(this.#options.clock, localTexts(this.#options).values(), sliceMs, {
+      each: ({ note, text }) => {
+        if (referencesIn(text).some((name) => wanted.has(name))) notes.push(note);
+      },
+    });
+    return notes;
   }
 
   /** Returns the candidates that are referenced by notes, drafts, pending edits, revisions or the bin. */

@@ -4,6 +4,7 @@ import type { FileResults } from '../../api/attachments/files.ts';
 import type { FileLine, ImageLine } from '../../api/attachments/images.ts';
 import { mayHaveLocation, withoutLocation } from '../../api/files/photo-location.ts';
 import type { Network } from '../../network/network.ts';
+import type { NoteId } from '../../notes/types.ts';
 import { emptyConfiguration, membersOf, quorumOf } from '../../raft/configuration.ts';
 import type { Configuration, MemberId } from '../../raft/types.ts';
 import {
@@ -126,6 +127,12 @@ export class Attachments {
     return byKind([...this.#names()].flatMap((name) => this.#line(name) ?? []));
   }
 
+  /** See `files.onlyHere`. */
+  async notesOnlyHere(): Promise<NoteId[]> {
+    await this.#options.attachmentStore.load();
+    return await this.#usage.showing([...this.#names()].filter((name) => this.#line(name)?.onlyHere));
+  }
+
   /** See `files.read`. Throws ApiError `file-unreadable`. */
   async readPiece(name: string, offset: number): Promise<FileResults['files.read']> {
     const { attachmentStore } = this.#options;
@@ -215,10 +222,13 @@ export class Attachments {
     const here = stored !== undefined;
     const holds = (member: MemberId): boolean =>
       member === self ? here : this.holders.offerOf(member, name) !== undefined;
-    const holders = membersOf(this.#configuration).filter(holds).length;
+    const members = membersOf(this.#configuration);
+    const holders = members.filter(holds).length;
     const hasMajority = holders > 0 && quorumOf(this.#configuration).outcome(holds) === 'won';
     const waiting = !hasMajority && stored?.isConfirmed !== true;
-    return { name, bytes: image.bytes, width: image.width, height: image.height, here, holders, waiting };
+    const onlyHere = stored?.isConfirmed === false && holders === 1 && members.length > 1;
+    const { bytes, width, height } = image;
+    return { name, bytes, width, height, here, holders, waiting, ...(onlyHere && { onlyHere }) };
   }
 
   #lineChanged(name: string): void {
@@ -241,8 +251,8 @@ export class Attachments {
       else lines.push(line);
     }
     // Persist the confirmation, because a laptop that restarts offline does not know which images the others hold.
-    for (const { name, waiting } of lines) {
-      if (!waiting && attachmentStore.get(name)?.isConfirmed === false)
+    for (const { name, waiting, holders } of lines) {
+      if (!waiting && holders > 1 && attachmentStore.get(name)?.isConfirmed === false)
         attachmentStore.mark(name, { isConfirmed: true });
     }
     if (this.#unreported.size > 0) this.#reporting.ask();
@@ -261,8 +271,8 @@ function byKind(lines: readonly ImageLine[]): { images: ImageLine[]; files: File
   };
 }
 
-function withoutPixels({ name, bytes, here, holders, waiting }: ImageLine): FileLine {
-  return { name, bytes, here, holders, waiting };
+function withoutPixels({ width: _width, height: _height, ...line }: ImageLine): FileLine {
+  return line;
 }
 
 async function contentOf(source: Uint8Array | string, maxBytes: number, tooLarge: () => ApiError): Promise<Uint8Array> {

@@ -1,6 +1,8 @@
+import { hash } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { attachmentMarkdown } from '../../../src/api/attachments/attachments.ts';
 import { everyoneVotes } from '../../support/members/harness.ts';
 import { step, story } from '../../support/story.ts';
 import { checkScreen } from '../support/appearance.ts';
@@ -14,7 +16,8 @@ it('a day alone in a group of three brings no warning, and says what needs the o
   const [ana, others] = await Promise.all([desktop.start('Ana', '--no-mdns'), desktop.members.cluster('Bo', 'Chen')]);
   const untilStatus = (hasText: string): Promise<void> => ana.get('saved').filter({ hasText }).waitFor();
   const setRaftPanel = (isOn: boolean) => ana.page.evaluate(`void raftpad.setSettings({ showRaftPanel: ${isOn} })`);
-  await ana.join(others[0]!, 'Ana');
+  let bo = others[0]!;
+  await ana.join(bo, 'Ana');
   await everyoneVotes(others, 3);
 
   await step('her own first note has nothing to review, and is safe with the others', async () => {
@@ -48,7 +51,7 @@ it('a day alone in a group of three brings no warning, and says what needs the o
       clipboardData.items.add(new File(['Four tents'], 'Offer.bin'));
       document.querySelector('[data-testid=editor]').dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
     }`);
-    await expect.poll(async () => (await others[0]!.call('files.list', {})).files).toMatchObject([{ here: true }]);
+    await expect.poll(async () => (await bo.call('files.list', {})).files).toMatchObject([{ here: true }]);
     await untilStatus('Safe with the others');
     await ana.get('saved').getByRole('button').click();
     await expect
@@ -58,7 +61,7 @@ it('a day alone in a group of three brings no warning, and says what needs the o
   });
 
   await step('writing alone is only pointed out while the Raft panel is on', async () => {
-    await others[0]!.end('SIGKILL');
+    await bo.end('SIGKILL');
     await ana.untilHere(1, 3);
     await ana.createNote('Train');
     await ana.type('Written on the train.');
@@ -138,12 +141,31 @@ it('a day alone in a group of three brings no warning, and says what needs the o
     expect(await ana.get('confirm-button').isDisabled()).toBe(true);
     expect(await ana.get('confirm-button').innerText()).toBe('Erase');
     await checkScreen(ana, 'alone-bin');
-    await desktop.members.restart(others[0]!);
+    bo = await desktop.members.restart(bo);
     await ana.get('remaining-copies').waitFor();
     expect(await ana.get('needs-majority').count()).toBe(0);
     await ana.get('confirm-button').click();
     await ana.get('empty-bin').waitFor({ state: 'detached' });
     await ana.openNote('Train');
     await untilStatus('Safe with the others');
+  });
+
+  await step('a note whose file nobody else has is listed until the file has travelled', async () => {
+    const scan = 'Signed on the train';
+    const link = attachmentMarkdown(`${hash('sha256', scan)}.bin`, 'Scan');
+    const member = await ana.connectToMember();
+    const { note } = (await member.call('notes.list', {})).notes.find(({ title }) => title === 'Train')!;
+    await member.call('notes.append', { note, text: link, committed: true });
+    await bo.end('SIGKILL');
+    await ana.untilHere(1, 3);
+    await writeFile(desktop.file('Scan.bin'), scan);
+    await member.call('files.add', { path: desktop.file('Scan.bin') });
+    member.close();
+    await untilStatus('Saved here');
+    await ana.get('saved').getByRole('button').click();
+    await ana.get('show-only-here').click();
+    await expect.poll(() => ana.get('note-item').allInnerTexts()).toEqual([expect.stringMatching(/^Train/)]);
+    await desktop.members.restart(bo);
+    await ana.get('notes-empty').waitFor();
   });
 });

@@ -81,3 +81,27 @@ it('a laptop knows who has an attachment after they have left', async () => {
   expect(await group.call(ana, 'files.holders', { names: [shared] })).toEqual({ members: [bo.member.self] });
   expect(await group.call(ana, 'files.holders', { names: [shared, own] })).toEqual({ members: [] });
 });
+
+it.each([2, 3])(
+  'in a group of %i, a file is only here until it has travelled, even across a restart',
+  async (laptops) => {
+    await loadLazyModules();
+    const [ana, bo] = await group.open({ endpoint: FullEndpoint, laptops, votes: 'shrink' });
+    const attach = async (content: string): Promise<string> => {
+      const { name } = await group.call(ana, 'files.add', { content: Buffer.from(content), fileName: 'Offer.bin' });
+      const { note } = await group.call(ana, 'notes.create', { title: content });
+      await group.call(ana, 'notes.append', { note, text: `[Offer](attachments/${name})` });
+      await group.office.time.pass(10_000);
+      return note;
+    };
+    await attach('Four tents');
+    // In a group of two, this leaves Ana with the only vote.
+    if (laptops === 2) await group.office.time.finish(bo.member.lifecycle.requireCluster().parts.shutdown.begin());
+    await group.rooms();
+    const own = await attach('Five tents');
+    await group.cutPower(ana);
+    expect(await group.call(ana, 'files.onlyHere', {})).toEqual({ notes: [own] });
+    await group.rooms('AB');
+    expect(await group.call(ana, 'files.onlyHere', {})).toEqual({ notes: [] });
+  },
+);
