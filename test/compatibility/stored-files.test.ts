@@ -103,7 +103,6 @@ describe('A group of three', () => {
     async (release) => {
       const group = await startGroup(release);
       await everyoneVotes(group);
-      // The members are read one by one, so nothing may be committed in between.
       for (const each of group)
         await each.until('the level has risen, and nothing waits', ({ cluster, waitingEdits }) => {
           return (

@@ -37,8 +37,11 @@ async function notesBy(member: MemberProcess, how: { readonly linearizable?: boo
   return read.map(({ title, text }): [string, string] => [title, text]).sort();
 }
 
-/** Throws unless all members have the same notes. */
+/** Throws unless all members have the same notes at the same log entry. */
 export async function expectSameNotes(members: readonly MemberProcess[]): Promise<void> {
+  const commitIndex = async (): Promise<number> =>
+    Math.max(...(await Promise.all(members.map(async (member) => (await member.now()).cluster?.commitIndex ?? 0))));
+  const before = await commitIndex();
   const states = await Promise.all(
     members.map(async (member) => {
       const { notes } = await member.call('notes.list', { linearizable: true });
@@ -48,7 +51,10 @@ export async function expectSameNotes(members: readonly MemberProcess[]): Promis
       return JSON.stringify(texts.sort((a, b) => (a.note < b.note ? -1 : 1)));
     }),
   );
-  if (new Set(states).size > 1) throw new Error(`the members have different notes:\n${states.join('\n')}`);
+  if (new Set(states).size === 1) return;
+  // The reads are not simultaneous, and a colleague's draft can be committed although no member has an edit waiting.
+  if ((await commitIndex()) > before) return expectSameNotes(members);
+  throw new Error(`the members have different notes:\n${states.join('\n')}`);
 }
 
 export async function readText(member: MemberProcess, note: string): Promise<string> {
