@@ -25,7 +25,10 @@ const staleConnectionMs = 30_000;
 const sightings = z.record(
   z.string(),
   z.object({
+    /** The last sign of life, or when this laptop first heard of the member. */
     atMs: z.number(),
+    /** When it was last connected. Absent if it never was, and up to 0.10. */
+    hereAtMs: z.number().optional(),
     /** Identifies the member's latest command that this laptop had applied at that time. */
     sequence: z.number(),
     /** The last committed entry that the member is known to have. Absent up to 0.10. */
@@ -103,14 +106,19 @@ export class LastSeen {
   lines(members: readonly Pick<MemberLine, 'member'>[]): Sighting[] {
     return members.flatMap(({ member }) => {
       const sighting = this.#sightings[member];
-      return sighting === undefined ? [] : { member, atMs: sighting.atMs, storedIndex: sighting.stored?.index ?? 0 };
+      if (sighting === undefined) return [];
+      return { member, atMs: sighting.hereAtMs ?? null, storedIndex: sighting.stored?.index ?? 0 };
     });
   }
 
   /** Compensates for clock changes, which must neither make a member look absent nor mask an absence for a year. */
   #followDate(): void {
     const [skippedMs, nowMs] = [this.#skipped.takeMs(), this.#clock.dateMs()];
-    for (const sighting of Object.values(this.#sightings)) sighting.atMs = Math.min(sighting.atMs + skippedMs, nowMs);
+    const shifted = (atMs: number): number => Math.min(atMs + skippedMs, nowMs);
+    for (const sighting of Object.values(this.#sightings)) {
+      sighting.atMs = shifted(sighting.atMs);
+      sighting.hereAtMs &&= shifted(sighting.hereAtMs);
+    }
   }
 
   #refresh({ self, consensus, connected, progress, identity, recovery }: SightingParts): void {
@@ -126,11 +134,13 @@ export class LastSeen {
     for (const member of others) {
       const known = before[member];
       const sequence = sequences.get(member) ?? 0;
-      const isSeen = known === undefined || (connected.has(member) && !isAfterSleep) || sequence > known.sequence;
+      const isHere = connected.has(member) && !isAfterSleep;
+      const isSeen = known === undefined || isHere || sequence > known.sequence;
+      const hereAtMs = isHere ? nowMs : known?.hereAtMs;
       const isSameLog = known?.stored?.cluster === log.cluster && known.stored.epoch === log.epoch;
       const matched = Math.min(progress.matchIndexOf(member, raft) ?? 0, raft.commitIndex);
       const stored = { ...log, index: Math.max(matched, isSameLog ? (known.stored?.index ?? 0) : 0) };
-      this.#sightings[member] = isSeen ? { atMs: nowMs, sequence, stored } : { ...known, stored };
+      this.#sightings[member] = isSeen ? { atMs: nowMs, hereAtMs, sequence, stored } : { ...known, stored };
     }
     const hasNewMember = others.some((member) => before[member] === undefined);
     const hasLeaver = this.#present.length < presentBefore.length;

@@ -25,3 +25,14 @@ it('a member reports laptops not seen for two weeks, unless they wrote while it 
   await laptops.restart(bo);
   await back.until('Bo is here, and brings the entry of Chen', ({ unseen }) => unseen.length === 0);
 });
+
+it('a new member does not claim to have met a laptop that was away when it joined', async () => {
+  const [ana, bo, chen] = (await laptops.cluster('Ana', 'Bo', 'Chen')) as [MemberProcess, MemberProcess, MemberProcess];
+  await chen.end('SIGKILL');
+  const dee = await laptops.start({ name: 'Dee' });
+  await dee.call('joinByInvite', { link: (await ana.call('createInvite', {})).link });
+  const hasMet = (other: MemberProcess): boolean =>
+    dee.status.sightings.some(({ member, atMs }) => member === idOf(other) && atMs !== null);
+  await dee.until('she has met the two who are here', () => hasMet(ana) && hasMet(bo));
+  expect(dee.status.sightings.find(({ member }) => member === idOf(chen))?.atMs).toBeNull();
+});

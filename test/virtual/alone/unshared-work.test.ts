@@ -106,6 +106,6 @@ it('a laptop that wakes and restarts at home still knows who has a note, and whe
   await group.cutPower(ana);
   const status = ana.member.status();
   expect(otherHolders((await group.list(ana))[0]!, status)).toEqual([bo.member.self]);
-  const seenAtMs = status.sightings.find(({ member }) => member === bo.member.self)!.atMs;
+  const seenAtMs = status.sightings.find(({ member }) => member === bo.member.self)!.atMs!;
   expect(Math.abs(leftAtMs - seenAtMs)).toBeLessThanOrEqual(60_000);
 });
