@@ -64,7 +64,7 @@ export const aloneEn = {
 
   needs: {
     action: (absent: readonly string[], needed: number): string =>
-      `This needs most of the group, and becomes available when ${arrival(absent, needed)}.`,
+      `This needs most of the group’s laptops, and becomes available when ${arrival(absent, needed)}.`,
     history: (absent: readonly string[], needed: number): string =>
       `You can import the notes now. To include their history, wait until ${arrival(absent, needed)}.`,
     leaving: (absent: readonly string[], needed: number): string =>

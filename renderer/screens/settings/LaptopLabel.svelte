@@ -13,6 +13,9 @@
     () => self.label ?? '',
     (label) => app.connection.call('setLabel', { label }),
   );
+  const shownName = $derived(app.member.distinctNameOf(self.member));
+  // The name that the others see has a number if another laptop has the same label.
+  const example = $derived(field.isChanged || shownName === self.name ? `${self.name} (${field.name})` : shownName);
 </script>
 
 <form onsubmit={(event) => field.submit(event)}>
@@ -35,7 +38,7 @@
     {/if}
     <span class="hint" role="status">{field.isSaved ? t.settings.saved : ''}</span>
   </div>
-  <p class="hint" id="own-label-hint">{t.ownLaptops.labelHint(`${self.name} (${field.name})`)}</p>
+  <p class="hint" id="own-label-hint">{t.ownLaptops.labelHint(example)}</p>
   <Failure of={field.saving} />
 </form>
 

@@ -4,6 +4,7 @@
   import Icon from '../../../ui/Icon.svelte';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
+  import { plainPreview } from '../../../review/plain-preview.ts';
   import { splitByPending, type ReadOnlyNote } from './read-only-note.ts';
 
   let {
@@ -18,7 +19,7 @@
   <summary data-testid="kept-note">
     <b>{line.title === '' ? t.notes.untitled : line.title}</b>
     {#if line.waiting}<span class="waiting">{t.copies.hasWaiting}</span>{/if}
-    <span class="preview">{line.preview === '' ? t.notes.noText : line.preview}</span>
+    <span class="preview">{plainPreview(line.preview) || t.notes.noText}</span>
     <Icon name="turn" size={16} />
   </summary>
   {#if isOpen}
