@@ -104,7 +104,8 @@ export class UnsharedWork {
 
   #hasUnsharedWork(parts: ClusterParts, others: readonly string[]): boolean {
     const { documents } = parts;
-    if (documents.waitingNotes().some((note) => documents.local(note)?.holders.size === 0)) return true;
+    const waiting = documents.waitingNotes().flatMap((note) => documents.local(note) ?? []);
+    if (waiting.some(({ waitingCount, holders }) => waitingCount > 0 && holders.size === 0)) return true;
     const sightings = this.#lastSeen.lines(others.map((member) => ({ member })));
     return lastChangeCommittedAlone(parts) > Math.max(0, ...sightings.map(({ storedIndex }) => storedIndex));
   }

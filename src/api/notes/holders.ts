@@ -3,7 +3,7 @@ import type { MemberStatus } from '../cluster/member-status.ts';
 import type { BinLine } from './bin.ts';
 import type { NoteLine } from './notes.ts';
 
-export type HeldChange = Pick<NoteLine, 'changedIndex' | 'touchedIndex' | 'waiting' | 'draftHolders'>;
+export type HeldChange = Pick<NoteLine, 'changedIndex' | 'touchedIndex' | 'waiting' | 'draftHolders' | 'received'>;
 type Knowledge = Pick<MemberStatus, 'self' | 'cluster' | 'sightings'>;
 
 /** Returns the entry that a laptop needs in order to have every committed change of a note, of any kind. */
@@ -21,6 +21,7 @@ export function otherHolders(change: HeldChange, { self, cluster, sightings }: K
 
 /** A commit proves that another laptop has the change, unless this laptop has the only vote. */
 export function isOnlyHere(change: HeldChange, status: Knowledge): boolean {
+  if (change.received === true) return false;
   const needsOtherVote = status.cluster?.members.some(({ self, vote }) => vote && !self) === true;
   return (change.waiting || !needsOtherVote) && otherHolders(change, status).length === 0;
 }

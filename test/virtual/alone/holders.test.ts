@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { countDeletionsOnlyHere, otherHolders } from '../../../src/api/notes/holders.ts';
+import { countDeletionsOnlyHere, isOnlyHere, otherHolders } from '../../../src/api/notes/holders.ts';
 import { FullEndpoint } from '../support/full-endpoint.ts';
 import type { Laptop } from '../support/laptop.ts';
 import { loadLazyModules } from '../swarm/actions/files.ts';
@@ -45,6 +45,22 @@ it('a colleague who has the draft does not have a pin that waits for a majority'
   expect(await holdersOn(ana)).toEqual([bo.member.self]);
   await group.call(ana, 'notes.pin', { note, pinned: true });
   expect(await holdersOn(ana)).toEqual([]);
+});
+
+it('a colleague’s note is never only here, until this laptop changes it', async () => {
+  const [ana, bo, chen] = await group.open({ laptops: 5 });
+  const isOnlyWithBo = async (): Promise<boolean> => isOnlyHere((await group.list(bo))[0]!, bo.member.status());
+  await group.rooms('ACDE');
+  const { note } = await group.call(chen, 'notes.create', { title: 'Later' });
+  await group.call(chen, 'notes.append', { note, text: 'Chen wrote this.' });
+  await group.rooms('AB');
+  expect(await group.list(bo)).toMatchObject([{ note, waiting: true }]);
+  expect([await isOnlyWithBo(), (await group.list(ana))[0]!.waiting]).toEqual([false, false]);
+  await group.rooms();
+  await group.cutPower(bo);
+  expect(await isOnlyWithBo()).toBe(false);
+  await group.call(bo, 'notes.pin', { note, pinned: true });
+  expect(await isOnlyWithBo()).toBe(true);
 });
 
 it('deletions are only here until another laptop has them', async () => {

@@ -23,8 +23,8 @@
   const t = $derived(i18n.messages.alone);
   const others = $derived(app.member.laptops.filter(({ member }) => member !== status.self.member));
   const holders = $derived(otherHolders(change, status));
-  /** A majority has committed it, but this laptop was not told who. */
-  const isUntold = $derived(holders.length === 0 && !isOnlyHere(change, status));
+  /** It was committed or written elsewhere, but this laptop was not told who has it. */
+  const isUntold = $derived(change.received === true || (holders.length === 0 && !isOnlyHere(change, status)));
 
   const fileHolders = new Query(() => app.connection.call('files.holders', { names: [...files] }));
   $effect(() => {

@@ -133,7 +133,9 @@
       {#if isOpen}
         <SaveDetails
           {status}
-          change={hasUnconfirmed || hasUnpublished ? { ...change, waiting: true, draftHolders: null } : change}
+          change={hasUnconfirmed || hasUnpublished
+            ? { changedIndex: change.changedIndex, waiting: true, draftHolders: null }
+            : change}
           explanation={t.explanations[explanation(cluster)]}
           files={app.attachments.namesIn(noteText())}
           onchoose={() => document.getElementById(id)?.hidePopover()}
