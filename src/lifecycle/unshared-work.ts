@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import type { AutomaticBackupStatus } from '../api/contract.ts';
 import type { ClusterParts } from '../cluster/cluster-parts.ts';
+import { isReceived } from '../notebook/editing/received-drafts.ts';
 import { membersOf, votersOf } from '../raft/configuration.ts';
 import { messageOf } from '../rpc/errors.ts';
 import { removeTemporaries, writeFileDurably } from '../storage/files/durable-file.ts';
@@ -103,9 +104,10 @@ export class UnsharedWork {
   }
 
   #hasUnsharedWork(parts: ClusterParts, others: readonly string[]): boolean {
-    const { documents } = parts;
+    const { documents, consensus } = parts;
+    const { configuration } = consensus.status();
     const waiting = documents.waitingNotes().flatMap((note) => documents.local(note) ?? []);
-    if (waiting.some(({ waitingCount, holders }) => waitingCount > 0 && holders.size === 0)) return true;
+    if (waiting.some((local) => local.holders.size === 0 && !isReceived(local, configuration))) return true;
     const sightings = this.#lastSeen.lines(others.map((member) => ({ member })));
     return lastChangeCommittedAlone(parts) > Math.max(0, ...sightings.map(({ storedIndex }) => storedIndex));
   }

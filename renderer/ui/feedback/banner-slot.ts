@@ -18,9 +18,9 @@ const ranks = [
   'low-disk',
   'backups',
   'own-laptop',
+  'no-majority',
   'recovered-text',
   'awaited-update',
-  'no-majority',
   'update',
 ] as const;
 

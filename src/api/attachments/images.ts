@@ -52,7 +52,7 @@ export interface FileLine {
   readonly holders: number;
   /** True until a majority has the file. */
   readonly waiting: boolean;
-  /** Set in a group of several laptops, until another one is known to have had the file. */
+  /** Set if the group has other laptops, and none of them is known to have the file. */
   readonly onlyHere?: true;
 }
 

@@ -9,8 +9,10 @@ import { readWholeFile, type FileLayer } from '../../storage/files/file-layer.ts
 import type { Attachment } from './identify-image.ts';
 
 export interface AttachmentMarks {
-  /** True once a majority, and at least one other laptop, has stored the attachment. */
+  /** True once a majority has stored the attachment. That can be this laptop alone. */
   readonly isConfirmed: boolean;
+  /** Another member that is known to have it, or null. Absent up to release 0.10. */
+  readonly otherHolder?: string | null | undefined;
   /** When this laptop found the attachment to be unreferenced, or null if it is in use or has not been checked. */
   readonly unusedSinceMs: number | null;
   /** When it was last found to be unreferenced. Absent up to release 0.9. */
@@ -29,6 +31,7 @@ export async function readIndex(folder: string, files: FileLayer): Promise<Map<s
     width: size,
     height: size,
     isConfirmed: z.boolean(),
+    otherHolder: z.string().nullable().optional(),
     unusedSinceMs: z.int().nullable(),
     checkedAtMs: z.int().optional(),
     releasedIndex: size.optional(),

@@ -227,7 +227,7 @@ export class AttachmentStore {
 
   #enter(attachment: Attachment): void {
     this.#bytes += attachment.bytes - (this.get(attachment.name)?.bytes ?? 0);
-    this.#entries.set(attachment.name, { isConfirmed: false, unusedSinceMs: null, ...attachment });
+    this.#entries.set(attachment.name, { isConfirmed: false, otherHolder: null, unusedSinceMs: null, ...attachment });
     this.changed.emit(attachment.name);
   }
 

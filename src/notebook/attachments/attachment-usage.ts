@@ -29,6 +29,7 @@ export class AttachmentUsage {
 
   /** Returns the current notes that show any of the given attachments. */
   async showing(names: readonly string[]): Promise<NoteId[]> {
+    if (names.length === 0) return [];
     const wanted = new Set(names);
     const notes: NoteId[] = [];
     await runInSlices(this.#options.clock, localTexts(this.#options).values(), sliceMs, {

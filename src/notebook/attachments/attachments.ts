@@ -24,6 +24,7 @@ import { scheduleTimeout, ProgressClock } from '../../system/time-limits.ts';
 import { AttachmentCleanup, type AttachmentCleanupOptions } from './attachment-cleanup.ts';
 import { AttachmentFetcher, type AttachmentFetcherOptions } from './attachment-fetcher.ts';
 import { AttachmentHolders } from './attachment-holders.ts';
+import type { AttachmentMarks } from './attachment-index.ts';
 import { AttachmentRelease, type AttachmentReleaseOptions } from './attachment-release.ts';
 import { AttachmentUsage, type AttachmentUsageOptions } from './attachment-usage.ts';
 import { largestFiles } from './largest-files.ts';
@@ -181,10 +182,10 @@ export class Attachments {
     const { attachmentStore, connected } = this.#options;
     if (connected.all().length === 0) return;
     await attachmentStore.load();
-    const isOnlyHere = (name: string): boolean =>
+    const hasOneCopy = (name: string): boolean =>
       this.#line(name)?.holders === 1 && attachmentStore.get(name) !== undefined;
-    const unsent = [...(await this.#usage.used([...this.#names()].filter(isOnlyHere)))];
-    if (!unsent.some(isOnlyHere)) return;
+    const unsent = [...(await this.#usage.used([...this.#names()].filter(hasOneCopy)))];
+    if (!unsent.some(hasOneCopy)) return;
     await new Promise<void>((resolve) => {
       const end = (): void => {
         timer.cancel();
@@ -193,10 +194,10 @@ export class Attachments {
       };
       const timer = scheduleTimeout(this.#options.clock, this.sending.stallLimit(stallMs), end);
       const stopListening = this.#reported.listen(() => {
-        if (!unsent.some(isOnlyHere)) end();
+        if (!unsent.some(hasOneCopy)) end();
       });
     });
-    if (!unsent.some(isOnlyHere)) return;
+    if (!unsent.some(hasOneCopy)) return;
     throw new ApiError(
       'images-unsent',
       'Some images or files are only on this laptop. Nothing was changed. Try again later.',
@@ -226,7 +227,7 @@ export class Attachments {
     const holders = members.filter(holds).length;
     const hasMajority = holders > 0 && quorumOf(this.#configuration).outcome(holds) === 'won';
     const waiting = !hasMajority && stored?.isConfirmed !== true;
-    const onlyHere = stored?.isConfirmed === false && holders === 1 && members.length > 1;
+    const onlyHere = here && holders === 1 && members.length > 1 && !wasElsewhere(stored, members);
     const { bytes, width, height } = image;
     return { name, bytes, width, height, here, holders, waiting, ...(onlyHere && { onlyHere }) };
   }
@@ -240,7 +241,7 @@ export class Attachments {
   }
 
   #report(): void {
-    const { attachmentStore, memberEvents } = this.#options;
+    const { memberEvents } = this.#options;
     const lines: ImageLine[] = [];
     const deleted: string[] = [];
     for (const name of this.#unreported) {
@@ -250,11 +251,7 @@ export class Attachments {
       if (line === null) deleted.push(name);
       else lines.push(line);
     }
-    // Persist the confirmation, because a laptop that restarts offline does not know which images the others hold.
-    for (const { name, waiting, holders } of lines) {
-      if (!waiting && holders > 1 && attachmentStore.get(name)?.isConfirmed === false)
-        attachmentStore.mark(name, { isConfirmed: true });
-    }
+    for (const line of lines) this.#remember(line);
     if (this.#unreported.size > 0) this.#reporting.ask();
     const { images, files } = byKind(lines);
     const [goneImages, goneFiles] = [deleted.filter(isImageName), deleted.filter((name) => !isImageName(name))];
@@ -262,6 +259,22 @@ export class Attachments {
     if (files.length + goneFiles.length > 0) memberEvents.filesChanged.emit({ files, deleted: goneFiles });
     this.#reported.emit();
   }
+
+  /** Stores how far an attachment has spread, because a laptop that restarts offline does not know who holds it. */
+  #remember({ name, waiting }: FileLine): void {
+    const { attachmentStore } = this.#options;
+    const stored = attachmentStore.get(name);
+    if (stored === undefined) return;
+    if (!waiting && !stored.isConfirmed) attachmentStore.mark(name, { isConfirmed: true });
+    const others = this.holders.ofAll([name]);
+    if (others.length > 0 && !others.some((member) => member === stored.otherHolder))
+      attachmentStore.mark(name, { otherHolder: others[0] });
+  }
+}
+
+/** Whether a current member was known to have the file. For files from 0.10, only their confirmation is known. */
+function wasElsewhere({ otherHolder, isConfirmed }: AttachmentMarks, members: readonly MemberId[]): boolean {
+  return otherHolder === undefined ? isConfirmed : members.some((member) => member === otherHolder);
 }
 
 function byKind(lines: readonly ImageLine[]): { images: ImageLine[]; files: FileLine[] } {

@@ -38,7 +38,7 @@ async function notesBy(member: MemberProcess, how: { readonly linearizable?: boo
 }
 
 /** Throws unless all members have the same notes at the same log entry. */
-export async function expectSameNotes(members: readonly MemberProcess[]): Promise<void> {
+export async function expectSameNotes(members: readonly MemberProcess[], retries = 3): Promise<void> {
   const commitIndex = async (): Promise<number> =>
     Math.max(...(await Promise.all(members.map(async (member) => (await member.now()).cluster?.commitIndex ?? 0))));
   const before = await commitIndex();
@@ -53,7 +53,7 @@ export async function expectSameNotes(members: readonly MemberProcess[]): Promis
   );
   if (new Set(states).size === 1) return;
   // The reads are not simultaneous, and a colleague's draft can be committed although no member has an edit waiting.
-  if ((await commitIndex()) > before) return expectSameNotes(members);
+  if (retries > 0 && (await commitIndex()) > before) return expectSameNotes(members, retries - 1);
   throw new Error(`the members have different notes:\n${states.join('\n')}`);
 }
 

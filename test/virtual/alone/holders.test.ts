@@ -98,11 +98,11 @@ it('a laptop knows who has an attachment after they have left', async () => {
   expect(await group.call(ana, 'files.holders', { names: [shared, own] })).toEqual({ members: [] });
 });
 
-it.each([2, 3])(
+it.each([2, 3, 5])(
   'in a group of %i, a file is only here until it has travelled, even across a restart',
   async (laptops) => {
     await loadLazyModules();
-    const [ana, bo] = await group.open({ endpoint: FullEndpoint, laptops, votes: 'shrink' });
+    const [ana, bo] = await group.open({ endpoint: FullEndpoint, laptops, votes: laptops === 2 ? 'shrink' : 'keep' });
     const attach = async (content: string): Promise<string> => {
       const { name } = await group.call(ana, 'files.add', { content: Buffer.from(content), fileName: 'Offer.bin' });
       const { note } = await group.call(ana, 'notes.create', { title: content });
@@ -110,6 +110,7 @@ it.each([2, 3])(
       await group.office.time.pass(10_000);
       return note;
     };
+    await group.rooms('AB');
     await attach('Four tents');
     // In a group of two, this leaves Ana with the only vote.
     if (laptops === 2) await group.office.time.finish(bo.member.lifecycle.requireCluster().parts.shutdown.begin());
