@@ -115,12 +115,17 @@ export class Attachments {
   /** Like `addImage`, for a file of any type. Can also throw ApiError `file-too-large`. */
   async addFile(source: Uint8Array | string, fileName: string): Promise<FileLine | ImageLine> {
     const original = await contentOf(source, attachmentLimits.fileBytes, fileTooLargeError);
-    await this.#options.attachmentStore.load();
     // An attachment that this group already has must keep its hash, because notes refer to it.
-    const isKnown = this.#line(fileName) !== null && fileName.startsWith(await hashOf(original));
+    const isKnown = (await this.has(fileName)) && fileName.startsWith(await hashOf(original));
     const content = isKnown ? original : withoutLocation(original);
     const line = await this.#add(content, await identifyFile(content, fileName));
     return isImageName(line.name) ? line : withoutPixels(line);
+  }
+
+  /** Whether any member is known to have the attachment. */
+  async has(name: string): Promise<boolean> {
+    await this.#options.attachmentStore.load();
+    return this.#line(name) !== null;
   }
 
   async lines(): Promise<{ images: ImageLine[]; files: FileLine[] }> {

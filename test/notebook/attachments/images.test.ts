@@ -2,10 +2,12 @@ import { randomBytes } from 'node:crypto';
 import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
-import { attachmentsIn, fileMarkdown } from '../../../src/api/attachments/attachments.ts';
+import { attachmentMarkdown, attachmentsIn, fileMarkdown } from '../../../src/api/attachments/attachments.ts';
+import { identifyImage } from '../../../src/notebook/attachments/identify-image.ts';
 import { idOf, joinAt, Laptops, type MemberProcess } from '../../support/members/harness.ts';
 import { addImage, imageFiles, namesOf, png, waitForImage } from '../../support/members/images.ts';
 import { writeNote } from '../../support/members/notes.ts';
+import { latitude, withExif } from '../../support/members/photos.ts';
 
 const laptops = new Laptops();
 afterEach(() => laptops.close());
@@ -82,6 +84,31 @@ it('a backup includes images from notes but not from the bin, whether it is rest
   await ana.start();
   await ana.call('backup.startAnew', {});
   await waitForImage(ana, shown);
+});
+
+it('an old photo loses its location when a backup is imported into another group, also in the history', async () => {
+  const [ana] = (await laptops.cluster('Ana')) as Members;
+  const photo = withExif(png(4, 3).content, 1);
+  const { name } = await identifyImage(photo);
+  await addImage(ana);
+  await ana.end('SIGTERM');
+  await writeFile(join(ana.dataDirectory, 'attachments', name), photo);
+  await ana.start();
+  await writeNote(ana, 'Camp', attachmentMarkdown(name, 'Tent'));
+  const path = join(await laptops.folder(), 'camp.raftpad');
+  await ana.call('backup.save', { path });
+  await ana.call('leave', {});
+  await ana.call('create', { clusterName: 'Others' });
+
+  expect(await ana.call('backup.import', { path, history: true })).toMatchObject({ imported: 1 });
+  const [stored, ...others] = await imageFiles(ana.dataDirectory);
+  const content = await readFile(join(ana.dataDirectory, 'attachments', stored!));
+  expect([Buffer.from(photo).includes(latitude), content.includes(latitude), others]).toEqual([true, false, []]);
+  const { note } = (await ana.call('notes.list', {})).notes[0]!;
+  const { versions } = await ana.call('history.list', { note });
+  const texts = await Promise.all(versions.map(({ index }) => ana.call('history.read', { note, index })));
+  expect(new Set(texts.flatMap(({ text }) => attachmentsIn(text)))).toEqual(new Set([stored]));
+  expect(await ana.call('backup.import', { path })).toMatchObject({ imported: 0, skipped: 1 });
 });
 
 it('attachments are shared with drafts, and included in exports and backups', async () => {
