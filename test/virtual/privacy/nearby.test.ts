@@ -43,6 +43,21 @@ it('a new group is listed by name for a while, and later admits a newcomer witho
   expect(clusterOf(chen).name).toBe('Layoffs');
 });
 
+it('a laptop that is alone in a café can decline a stranger, who learns no name', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana] = group.laptops;
+  const stranger = await group.addLaptop();
+  await group.arrange('AD');
+  await group.restart(ana);
+  await group.until('Ana has no majority', () => clusterOf(ana).lostMajority !== null);
+  await group.call(stranger, 'requestJoin', { clusterId: stranger.member.nearby().clusters[0]!.id });
+  await group.until('the stranger asks', () => ana.member.status().joinRequests.length === 1);
+  await group.call(ana, 'refuse', { member: stranger.member.self });
+  await group.until('the stranger is declined', () => phaseOf(stranger) === 'refused');
+  expect(stranger.member.status().phase).toEqual({ type: 'refused', clusterName: '', by: '' });
+  expect(ana.member.status().joinRequests).toEqual([]);
+});
+
 it.each<[string, (group: SplitGroup, ana: Laptop) => unknown]>([
   ['a restart', (group, ana) => group.restart(ana)],
   ['a change of address', (_group, ana) => endpoints.get(ana.name)!.options.observer.onAddresses([])],

@@ -149,7 +149,7 @@
       <button
         type="button"
         class="button"
-        disabled={busy || !app.member.hasMajority}
+        disabled={busy}
         data-testid="refuse"
         onclick={() => decide(request, 'refuse')}
       >
@@ -195,7 +195,7 @@
             <button
               type="button"
               class="button"
-              disabled={busy || !app.member.hasMajority}
+              disabled={busy}
               aria-label={t.join.refuseNamed(request.name)}
               data-testid="refuse"
               onclick={() => decide(request, 'refuse')}
