@@ -28,9 +28,10 @@ import { outcomeLines } from './closed-thread-lines.ts';
 import { TopItems } from './top-items.ts';
 import { localTexts, sliceMs, type TextSources } from './local-texts.ts';
 import { DeadlineNoteIterator } from './deadline-note-iterator.ts';
+import { visibleThreads, type PastReader } from './visible-past.ts';
 import { runInSlices } from '../../system/time-slices.ts';
 
-export interface AgendaOptions extends TextSources {
+export interface AgendaOptions extends TextSources, PastReader {
   readonly clock: Clock;
   readonly notes: Pick<NotesState, 'texts' | 'find'>;
   readonly documents: TextSources['documents'] & Pick<Documents, 'use' | 'edit'>;
@@ -129,7 +130,8 @@ export class Agenda {
     const reader = this.reader();
     const found = new Map<SearchableNote, InboxItem[]>();
     await this.#visit(notes, reader, (source, agenda) => {
-      const lines = ownLines(source, agenda, this.#closedIn(source), reader);
+      const closed = visibleThreads(this.#options, source.note, this.#closedIn(source));
+      const lines = ownLines(source, agenda, closed, reader);
       if (lines.length > 0) found.set(source, lines);
     });
     return found;

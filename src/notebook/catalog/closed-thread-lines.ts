@@ -5,7 +5,6 @@ import type { AddressedLine, ClosedThreadLine } from '../../api/contract.ts';
 import type { AgendaReader } from '../../markdown/agenda/note-agenda.ts';
 import type { SearchableNote } from '../../search/search-notes.ts';
 import { lengthOfThreads } from '../../notes/state/closed-threads.ts';
-import { walkRevisions } from '../../notes/revisions/versions.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
 import { readComment } from '../../notes/text/critic-marks.ts';
 import { describeSuggestion } from '../../text/describe.ts';
@@ -14,7 +13,7 @@ import { surrogateSafeLength } from '../../notes/text/unicode.ts';
 import type { ClosedThread, NoteId } from '../../notes/types.ts';
 import type { Documents } from '../editing/documents.ts';
 import { localClosedThreads } from '../editing/thread-records.ts';
-import { visiblePast, type PastReader } from './visible-past.ts';
+import { visibleThreads, type PastReader } from './visible-past.ts';
 
 const maxInboxLength = 400;
 
@@ -24,17 +23,8 @@ export function listClosedThreads(
   note: NoteId,
 ): ClosedThreadLine[] {
   const session = parts.documents.use(note);
-  const { index, atMs: admittedAtMs } = visiblePast(parts);
-  const fromMs = admittedAtMs ?? lastEditBefore(index, parts.notes, note) + 1;
-  const threads = localClosedThreads(parts.notes, note, session).filter(({ atMs }) => atMs >= fromMs);
+  const threads = visibleThreads(parts, note, localClosedThreads(parts.notes, note, session));
   return stillClosed(threads, session.text).reverse();
-}
-
-/** Closing a thread is an edit, so no thread was closed between this time and the entry at `index`. */
-function lastEditBefore(index: number, notes: NotesState, note: NoteId): number {
-  const past = notes.find(note)?.past();
-  for (const { revision } of past ? walkRevisions(past) : []) if (revision.index < index) return revision.atMs;
-  return 0;
 }
 
 /** Hashing the last thread and the total length is enough: closing a thread always moves it to the end or adds comments. */

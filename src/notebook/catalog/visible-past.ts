@@ -1,5 +1,8 @@
 import type { Guests } from '../../membership/joining/guests.ts';
 import type { ClusterIdentity } from '../../membership/peers/member-directory.ts';
+import { walkRevisions } from '../../notes/revisions/versions.ts';
+import type { NotesState } from '../../notes/state/state-machine.ts';
+import type { ClosedThread, NoteId } from '../../notes/types.ts';
 import type { MemberId } from '../../raft/types.ts';
 import type { NotesConsensus } from '../../replica/raft/notes-consensus.ts';
 
@@ -29,4 +32,23 @@ export function visiblePast({ self, identity: { introduction }, consensus, admis
   // Until a newcomer has applied its admission, it cannot tell whether it is a guest.
   const mayBeGuest = admissions.guests.find(self) !== undefined || consensus.status().appliedIndex < index;
   return mayBeGuest ? { index, atMs } : wholePast;
+}
+
+/** Returns those of a note's closed `threads` that are in the visible past. */
+export function visibleThreads(
+  reader: PastReader & { readonly notes: Pick<NotesState, 'find'> },
+  note: NoteId,
+  threads: readonly ClosedThread[],
+): readonly ClosedThread[] {
+  if (threads.length === 0) return threads;
+  const { index, atMs: admittedAtMs } = visiblePast(reader);
+  const fromMs = admittedAtMs ?? lastEditBefore(index, reader.notes, note) + 1;
+  return threads.filter(({ atMs }) => atMs >= fromMs);
+}
+
+/** Closing a thread is an edit, so no thread was closed between this time and the entry at `index`. */
+function lastEditBefore(index: number, notes: Pick<NotesState, 'find'>, note: NoteId): number {
+  const past = notes.find(note)?.past();
+  for (const { revision } of past ? walkRevisions(past) : []) if (revision.index < index) return revision.atMs;
+  return 0;
 }

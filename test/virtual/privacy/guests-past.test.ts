@@ -29,6 +29,16 @@ async function lesson(invite: { room?: true }) {
   return { group, ana, newcomer, note, grades };
 }
 
+async function admitGuest(group: SplitGroup): Promise<Laptop> {
+  await group.office.time.pass(pauseMs);
+  const guest = await group.addLaptop();
+  await group.arrange(group.laptops.map(({ name }) => name.charAt(0)).join(''));
+  const { link } = await group.call(group.laptops[0], 'createInvite', { room: true });
+  await group.call(guest, 'joinByInvite', { link });
+  await group.rejoined(guest);
+  return guest;
+}
+
 /** Collects everything that a laptop's app can show of the past. */
 async function pastOn(group: SplitGroup, laptop: Laptop, notes: readonly string[]): Promise<string> {
   const answers: unknown[] = [await group.call(laptop, 'log', { limit: 100 })];
@@ -77,4 +87,37 @@ it.each(['this release', 'release 0.10'])('a guest admitted by %s has the past s
   await group.call(guest, 'history.restore', { note, index: versions.at(-1)!.index });
   await group.office.time.pass(1_000);
   expect(await group.read(ana, note)).toBe('What is a quorum?\nGood luck');
+});
+
+it("a guest who takes a member's name finds no earlier closed thread in their inbox", async () => {
+  const group = await SplitGroup.open({ laptops: 2 });
+  const [ana, bo] = group.laptops;
+  const [earlier, later] = [commented('aaaaaa', 'Secret remark'), commented('bbbbbb', 'Later remark')];
+  const note = await group.create(ana, 'Exam', `${earlier}\n\n${later}`);
+  await group.replace(bo, note, earlier, 'quorum');
+  const guest = await admitGuest(group);
+  await group.replace(bo, note, later, 'quorum');
+  await group.call(guest, 'setName', { name: 'Ana' });
+  await group.office.time.pass(1_000);
+
+  const inboxOn = async (laptop: Laptop): Promise<string[]> =>
+    (await group.call(laptop, 'inbox.list', {})).mentions.lines.map(({ text }) => text).sort();
+  expect(await inboxOn(guest)).toEqual(['Later remark']);
+  expect(await inboxOn(ana)).toEqual(['Later remark', 'Secret remark']);
+});
+
+it('a guest who restores a version brings back no comment that was deleted before their admission', async () => {
+  const group = await SplitGroup.open({ laptops: 1 });
+  const [ana] = group.laptops;
+  const question = (word: string): string => `\nHow many laptops does a ${word} of five need?`;
+  const withRemark = question(commented('aaaaaa', 'Secret remark'));
+  const note = await group.create(ana, 'Exam', `Questions${withRemark}`);
+  await group.replace(ana, note, withRemark, '');
+  await group.replace(ana, note, 'Questions', `Questions${question('quorum')}`);
+  const guest = await admitGuest(group);
+  await group.replace(guest, note, question('quorum'), '');
+
+  const { versions } = await group.call(guest, 'history.list', { note });
+  await group.call(guest, 'history.restore', { note, index: versions.at(-1)!.index });
+  expect(await group.read(guest, note)).toBe(`Questions${question('quorum')}`);
 });
