@@ -1,7 +1,8 @@
-import type { JoinRequestLine } from '../api/contract.ts';
+import type { JoinRequestLine, LostLaptopLine } from '../api/contract.ts';
 import { laptopWithTag } from '../membership/peers/laptop-tags.ts';
 import type { JoinRequest } from '../network/types.ts';
-import type { MemberId } from '../raft/types.ts';
+import { withoutAlias } from '../notes/text/author-ids.ts';
+import { asMemberId, type MemberId } from '../raft/types.ts';
 import { fingerprint } from '../rpc/names.ts';
 import type { Cluster } from './cluster.ts';
 
@@ -26,23 +27,26 @@ function earlierStandingOf(laptop: MemberId, cluster: DecidingCluster): NonNulla
   return notes.member(laptop) === undefined ? null : 'removed';
 }
 
-/** Returns the laptops that fit the requester's claim, and that still have access. */
-function lostLaptopsOf(
-  { peer, name, lostLaptop }: JoinRequest,
-  cluster: DecidingCluster,
-): NonNullable<JoinRequestLine['lostLaptops']> {
+/**
+ * Returns the laptops that fit the requester's claim, or none if they are all locked out. Otherwise those are listed
+ * too, or a claim by name would seem to mean the owner's other laptop.
+ */
+function lostLaptopsOf({ peer, name, lostLaptop }: JoinRequest, cluster: DecidingCluster): LostLaptopLine[] {
   if (lostLaptop === undefined) return [];
-  const { notes, directory, admissions } = cluster.parts;
+  const { self, notes, directory, admissions } = cluster.parts;
   const { tag } = lostLaptop;
   const tagged = tag === undefined ? undefined : laptopWithTag(notes, tag);
-  return [...cluster.members(), ...admissions.former.all()]
-    .filter((laptop) => laptop !== peer && cluster.canExpel(laptop))
-    .filter((laptop) => (tag === undefined ? directory.nameOf(laptop) === name : laptop === tagged))
-    .map((member) => ({
-      member,
-      fingerprint: fingerprint(member),
-      name: directory.nameOf(member),
-      ...directory.labelOf(member),
-      isOnlyColleague: cluster.isAloneWithout([member]),
-    }));
+  const everListed = notes.roster().map(({ member }) => asMemberId(withoutAlias(member)));
+  const fitting = [...new Set([...cluster.members(), ...admissions.former.all(), ...everListed])]
+    .filter((laptop) => laptop !== peer && laptop !== self)
+    .filter((laptop) => (tag === undefined ? directory.nameOf(laptop) === name : laptop === tagged));
+  if (!fitting.some((laptop) => cluster.canExpel(laptop))) return [];
+  return fitting.map((member) => ({
+    member,
+    fingerprint: fingerprint(member),
+    name: directory.nameOf(member),
+    ...directory.labelOf(member),
+    isOnlyColleague: cluster.isAloneWithout([member]),
+    ...(!cluster.canExpel(member) && { isLockedOut: true }),
+  }));
 }

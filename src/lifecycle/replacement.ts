@@ -30,12 +30,16 @@ export async function approveReplacement(
   const cluster = laptop.requireFullMember();
   const codes = { [peer]: code };
   cluster.parts.admissions.approvals.requireRequests([peer], codes);
-  if (lost === peer || !cluster.canExpel(lost))
+  const { self, notes } = cluster.parts;
+  const hasAccess = cluster.canExpel(lost);
+  if (lost === peer || lost === self || (!hasAccess && notes.member(lost) === undefined))
     throw new ApiError('unknown-member', 'No other member of this cluster has that id. Nothing was changed.');
-  if (cluster.hasMajority) await cluster.expel([lost], timeoutMs);
-  else if (cluster.isAloneWithout([lost])) await laptop.recovery.recover(cluster.name, [lost]);
-  // A recovery would leave the other members out without anyone having said what happened to them.
-  else throw noMajorityError();
+  if (hasAccess) {
+    if (cluster.hasMajority) await cluster.expel([lost], timeoutMs);
+    else if (cluster.isAloneWithout([lost])) await laptop.recovery.recover(cluster.name, [lost]);
+    // A recovery would leave the other members out without anyone having said what happened to them.
+    else throw noMajorityError();
+  }
   await laptop.requireFullMember().parts.admissions.approvals.approve([peer], timeoutMs, codes);
 }
 

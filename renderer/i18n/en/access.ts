@@ -32,6 +32,7 @@ export const accessEn = {
     which: 'Which one is lost?',
     online: 'Online right now',
     offline: 'Offline',
+    lockedOut: 'Already locked out',
     lostIsOnline: 'The lost laptop is online right now.',
     effect: 'Replacing locks the lost laptop out, and lets the new one in.',
     approve: 'Replace it',

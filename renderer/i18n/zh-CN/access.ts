@@ -29,6 +29,7 @@ export const accessZhCN: Messages['access'] = {
     which: '丢失的是哪一台？',
     online: '目前在线',
     offline: '已离线',
+    lockedOut: '已无法访问小组',
     lostIsOnline: '丢失的电脑目前在线。',
     effect: '替换后，丢失的电脑将无法再访问小组，新电脑随即加入。',
     approve: '替换',

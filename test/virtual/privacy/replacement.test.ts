@@ -100,3 +100,20 @@ it.each([true, false])('after a plain approval, the new laptop acts on the answe
   expect([hasAccess(o.ana, bo), hasOpenInvite(bo)]).toEqual([!isLost, !isLost]);
   expect(clusterOf(fresh).namesakes).toMatchObject([{ state: 'own' }]);
 });
+
+it("a claim by name does not fall on the owner's other laptop once the lost one is locked out", async () => {
+  const { bo, fresh, ask, replace } = await loseLaptop(3, 'C');
+  const home = o.office.laptops[2]!;
+  await o.call('setName', { name: 'Ana' }, home);
+  await o.call('setLabel', { label: 'Home' }, home);
+  await o.call('remove', { members: [o.ana.member.self] }, bo);
+  await o.call('createInvite', {}, bo);
+
+  const request = await ask({});
+  expect(request.lostLaptops?.map(({ label, isLockedOut }) => [label, isLockedOut])).toEqual([
+    ['Home', undefined],
+    ['Office', true],
+  ]);
+  await replace(request);
+  expect([hasAccess(fresh, bo), hasAccess(home, bo), hasOpenInvite(bo)]).toEqual([true, true, true]);
+});

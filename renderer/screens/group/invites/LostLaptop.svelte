@@ -23,10 +23,10 @@
   const isOnline = (laptop: string): boolean =>
     app.member.laptops.some(({ member, connected }) => member === laptop && connected);
   const choices = $derived(
-    laptops.map(({ member, name }) => ({
+    laptops.map(({ member, name, isLockedOut }) => ({
       value: member,
       name: names.get(member) ?? name,
-      description: isOnline(member) ? words.online : words.offline,
+      description: isLockedOut ? words.lockedOut : isOnline(member) ? words.online : words.offline,
     })),
   );
 </script>
@@ -39,7 +39,7 @@
     <p data-testid="lost-laptop-online"><b>{words.lostIsOnline}</b></p>
   {/if}
   <p>{words.effect}</p>
-  <InvitesEnd />
+  {#if !lost?.isLockedOut}<InvitesEnd />{/if}
   {#if !app.member.hasMajority && lost?.isOnlyColleague !== true}
     <NeedsMajority without={lost?.member} />
     <button type="button" class="link" data-testid="card-laptop-lost" onclick={() => helpWithLostLaptop(app)}>
