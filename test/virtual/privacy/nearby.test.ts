@@ -58,6 +58,20 @@ it('a laptop that is alone in a café can decline a stranger, who learns no name
   expect(ana.member.status().joinRequests).toEqual([]);
 });
 
+it('a laptop that starts a group, but then joins another, does not show that one’s names', async () => {
+  const group = await SplitGroup.open({ laptops: 1 });
+  const [ana] = group.laptops;
+  const [bo, stranger] = [await group.addLaptop(), await group.addLaptop()];
+  await group.arrange('AB');
+  await group.call(bo, 'create', { clusterName: 'Mistake' });
+  await group.call(bo, 'leave', {});
+  await group.call(bo, 'joinByInvite', await group.call(ana, 'createInvite', {}).then(({ link }) => ({ link })));
+  await group.rejoined(bo);
+  await group.arrange('BC');
+  expect(stranger.member.nearby().clusters).toHaveLength(1);
+  expect(namesSeenBy(stranger)).toEqual([]);
+});
+
 it.each<[string, (group: SplitGroup, ana: Laptop) => unknown]>([
   ['a restart', (group, ana) => group.restart(ana)],
   ['a change of address', (_group, ana) => endpoints.get(ana.name)!.options.observer.onAddresses([])],
