@@ -38,7 +38,8 @@ function lostLaptopsOf({ peer, name, lostLaptop }: JoinRequest, cluster: Decidin
   const tagged = tag === undefined ? undefined : laptopWithTag(notes, tag);
   const everListed = notes.roster().map(({ member }) => asMemberId(withoutAlias(member)));
   const fitting = [...new Set([...cluster.members(), ...admissions.former.all(), ...everListed])]
-    .filter((laptop) => laptop !== peer && laptop !== self)
+    // An approval makes a full member, so it does not replace a guest.
+    .filter((laptop) => laptop !== peer && laptop !== self && !directory.isGuest(laptop))
     .filter((laptop) => (tag === undefined ? directory.nameOf(laptop) === name : laptop === tagged));
   if (!fitting.some((laptop) => cluster.canExpel(laptop))) return [];
   return fitting.map((member) => ({

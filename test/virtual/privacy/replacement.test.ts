@@ -117,3 +117,14 @@ it("a claim by name does not fall on the owner's other laptop once the lost one 
   await replace(request);
   expect([hasAccess(fresh, bo), hasAccess(home, bo), hasOpenInvite(bo)]).toEqual([true, true, true]);
 });
+
+it('a guest’s laptop is not offered for replacement, which would make them a full member', async () => {
+  const { bo, ask } = await loseLaptop(3, 'C');
+  const guest = await o.newLaptop();
+  const [, , , fresh] = o.office.laptops;
+  o.office.arrange(`BC${fresh!.name.charAt(0)}${guest.name.charAt(0)}`);
+  await o.call('joinByInvite', { link: (await o.call('createInvite', { room: true }, bo)).link, name: 'Ana' }, guest);
+  await o.pass(15_000);
+  expect(clusterOf(bo).members.filter(({ name }) => name === 'Ana')).toHaveLength(2);
+  expect((await ask({})).lostLaptops?.map(({ member }) => member)).toEqual([o.ana.member.self]);
+});
