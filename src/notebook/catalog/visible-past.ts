@@ -2,6 +2,7 @@ import type { Guests } from '../../membership/joining/guests.ts';
 import type { ClusterIdentity } from '../../membership/peers/member-directory.ts';
 import { walkRevisions } from '../../notes/revisions/versions.ts';
 import type { NotesState } from '../../notes/state/state-machine.ts';
+import type { MergeWarning } from '../../notes/text/merge-warnings.ts';
 import type { ClosedThread, NoteId } from '../../notes/types.ts';
 import type { MemberId } from '../../raft/types.ts';
 import type { NotesConsensus } from '../../replica/raft/notes-consensus.ts';
@@ -13,10 +14,12 @@ export interface PastReader {
   readonly admissions: { readonly guests: Pick<Guests, 'find'> };
 }
 
+type NoteReader = PastReader & { readonly notes: Pick<NotesState, 'find'> };
+
 interface VisiblePast {
   /** The first log entry whose effects may be shown. */
   readonly index: number;
-  /** For closed threads, which have no log index. Null if the guest was admitted by release 0.10 or earlier. */
+  /** For closed threads and merge warnings, which have no log index. Null if the guest was admitted by release 0.10 or earlier. */
   readonly atMs: number | null;
 }
 
@@ -36,14 +39,29 @@ export function visiblePast({ self, identity: { introduction }, consensus, admis
 
 /** Returns those of a note's closed `threads` that are in the visible past. */
 export function visibleThreads(
-  reader: PastReader & { readonly notes: Pick<NotesState, 'find'> },
+  reader: NoteReader,
   note: NoteId,
   threads: readonly ClosedThread[],
 ): readonly ClosedThread[] {
   if (threads.length === 0) return threads;
-  const { index, atMs: admittedAtMs } = visiblePast(reader);
-  const fromMs = admittedAtMs ?? lastEditBefore(index, reader.notes, note) + 1;
+  const fromMs = visibleSinceMs(reader, note);
   return threads.filter(({ atMs }) => atMs >= fromMs);
+}
+
+/** Returns those of a note's merge `warnings` that have a side in the visible past. Each quotes what both sides wrote. */
+export function visibleWarnings(
+  reader: NoteReader,
+  note: NoteId,
+  warnings: readonly MergeWarning[],
+): readonly MergeWarning[] {
+  if (warnings.length === 0) return warnings;
+  const fromMs = visibleSinceMs(reader, note);
+  return warnings.filter(({ sides }) => sides.some(({ atMs }) => atMs >= fromMs));
+}
+
+function visibleSinceMs(reader: NoteReader, note: NoteId): number {
+  const { index, atMs } = visiblePast(reader);
+  return atMs ?? lastEditBefore(index, reader.notes, note) + 1;
 }
 
 /** Closing a thread is an edit, so no thread was closed between this time and the entry at `index`. */

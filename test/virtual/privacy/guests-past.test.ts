@@ -121,3 +121,16 @@ it('a guest who restores a version brings back no comment that was deleted befor
   await group.call(guest, 'history.restore', { note, index: versions.at(-1)!.index });
   expect(await group.read(guest, note)).toBe(`Questions${question('quorum')}`);
 });
+
+it('a guest is not shown the sides of a merge from before their admission', async () => {
+  const group = await SplitGroup.open({ laptops: 3 });
+  const [ana, bo] = group.laptops;
+  const note = await group.create(ana, 'Exam', 'The pass mark is 50 in the hall, on Monday.');
+  await group.arrange();
+  await group.replace(ana, note, '50', '60');
+  await group.replace(bo, note, 'Monday', 'Friday');
+  await group.arrange('ABC');
+  const guest = await admitGuest(group);
+  const warningsOn = async (laptop: Laptop): Promise<number> => (await group.call(laptop, 'doubts.list', {})).total;
+  expect([await warningsOn(ana), await warningsOn(guest)]).toEqual([1, 0]);
+});
