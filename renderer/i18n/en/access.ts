@@ -11,8 +11,8 @@ export const accessEn = {
   },
   /** On a request to join. */
   earlier: {
-    blocked: 'That laptop was blocked. Let it in only if its owner has it back.',
-    removed: 'That laptop left the group or was removed from it.',
+    blocked: 'The laptop that is asking was blocked, and may be stolen. Let it in only if its owner has it back.',
+    removed: 'The laptop that is asking left the group, or was removed from it.',
   },
   /** In the guided restore. */
   oldLaptop: {
@@ -36,6 +36,7 @@ export const accessEn = {
     lostIsOnline: 'The lost laptop is online right now.',
     effect: 'Replacing locks the lost laptop out, and lets the new one in.',
     approve: 'Replace it',
+    done: 'The lost laptop is locked out.',
   },
   former: {
     since: (by: string, time: string): string => `${by} continued without some laptops (${time}).`,

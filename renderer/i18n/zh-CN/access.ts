@@ -10,8 +10,8 @@ export const accessZhCN: Messages['access'] = {
     away: { name: '不在附近或已损坏', description: '无需批准即可重新加入' },
   },
   earlier: {
-    blocked: '那台电脑曾被阻止。请确认它已回到主人手中，再同意加入。',
-    removed: '那台电脑此前已退出小组或被移除。',
+    blocked: '发出申请的电脑曾被阻止，可能已被盗。请确认它已回到主人手中，再同意加入。',
+    removed: '发出申请的电脑此前已退出小组或被移除。',
   },
   oldLaptop: {
     question: '你的旧电脑现在怎么样了？',
@@ -33,6 +33,7 @@ export const accessZhCN: Messages['access'] = {
     lostIsOnline: '丢失的电脑目前在线。',
     effect: '替换后，丢失的电脑将无法再访问小组，新电脑随即加入。',
     approve: '替换',
+    done: '丢失的电脑已无法访问小组。',
   },
   former: {
     since: (by, time) => `${by} 已排除部分电脑并继续使用（${time}）。`,

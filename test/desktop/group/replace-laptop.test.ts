@@ -21,6 +21,11 @@ it('a stolen laptop in a group of two is replaced with one answer and one confir
     await checkScreen(old, 'nearby-unnamed');
     await old.requestJoinNearby('A group of 1 laptop', 'Ana');
     expect(await old.get('asking').innerText()).toContain('Anyone in the group can let you in');
+    await bo.get('nav-cluster').click();
+    await bo.get('invite-button').click();
+    await bo.get('answer-request').waitFor();
+    await checkScreen(bo, 'invite-with-request');
+    await bo.get('answer-request').click();
     await bo.approve('Ana');
     await old.openNote('Minutes');
     const member = await old.connectToMember();
@@ -50,8 +55,10 @@ it('a stolen laptop in a group of two is replaced with one answer and one confir
   await step('Bo confirms, although he has no majority', async () => {
     await bo.get('join-request').filter({ hasText: 'Ana has lost the laptop Office' }).waitFor();
     await bo.get('invites-end').waitFor();
+    expect(await bo.get('refuse').isEnabled()).toBe(true);
     await checkScreen(bo, 'replacement-card');
     await bo.get('approve').click();
+    await bo.page.getByText('The lost laptop is locked out.').waitFor();
     await fresh.get('restore-banner').filter({ hasText: 'Your notes are back' }).waitFor();
     await fresh.openNote('Minutes');
     const member = await fresh.connectToMember();

@@ -57,6 +57,7 @@
     });
     // The same laptop can ask again later.
     if (done) decisions.delete(member);
+    if (done && verdict === 'approve' && lost !== undefined) app.toast.show(t.access.replacement.done);
   }
 
   /**
@@ -135,7 +136,7 @@
     <div class="actions">
       <button
         type="button"
-        class="button primary"
+        class={['button', { primary: request.earlier === undefined }]}
         disabled={busy || !canApprove}
         data-testid="approve"
         onclick={() => decide(request, 'approve')}
