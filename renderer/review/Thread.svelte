@@ -179,7 +179,11 @@
       {/if}
     </div>
   {/each}
-  {#if card.status === 'resolved'}<p class="hint" role="status">{t.resolvedMeanwhile}</p>{/if}
+  {#if card.lostPassage !== undefined}
+    <p class="hint" role="status" data-testid="passage-lost">{t.passageLost}</p>
+  {:else if card.status === 'resolved'}
+    <p class="hint" role="status">{t.resolvedMeanwhile}</p>
+  {/if}
   {#if isSavedSuggestion}
     <p class="hint" data-testid="unsent-comment">{t.mode.unsent}</p>
     <SuggestedWords rewording={{ before: card.replaces, after: card.draft }} />

@@ -13,6 +13,7 @@ import {
   type CommentSignature,
   type NoteComment,
 } from '../../../src/notes/text/critic-marks.ts';
+import { surrogateSafeLength } from '../../../src/notes/text/unicode.ts';
 import { readRewording, writeRewording } from '../../../src/text/suggestions.ts';
 import { passageIn, nearestTextPosition } from '../../../src/markdown/typing/passages.ts';
 import { moveOutsideMarks } from '../../../src/markdown/typing/runs.ts';
@@ -25,6 +26,7 @@ import {
   draftsField,
   dropDraft,
   isQuestion,
+  lostPassageOf,
   marginCardsOf,
   setDraft,
   threadAt,
@@ -112,7 +114,8 @@ export function sendDraft(state: EditorState, key: string, author: Omit<CommentS
     return commentTransaction(state, savedSuggestion(state, draft, { ...author, thread: key }));
   if (draft.text.trim() === '') return {};
   const id = isForeign(draft) ? newThreadId(Math.random) : key;
-  const comment = writeComment({ ...author, thread: id }, draft.text.trim());
+  const lost = lostPassageOf(state, draft);
+  const comment = writeComment({ ...author, thread: id }, (lost === undefined ? '' : quoted(lost)) + draft.text.trim());
   const thread = threadsIn(state).find((each) => each.key === key);
   return commentTransaction(
     state,
@@ -177,7 +180,10 @@ function savedSuggestion(state: EditorState, draft: CommentDraft, signature: Com
   return newThread(state, draft, [comment], suggestedPassageIn(state, draft));
 }
 
-/** Inserts a thread. If its passage was deleted while the user was typing, the comments go nearby instead. */
+/**
+ * Inserts a thread. If its passage was deleted while the user was typing, the comments stay in its line. If that is gone
+ * too, they go below the text, where nobody takes them for comments on another passage.
+ */
 export function newThread(
   state: EditorState,
   draft: CommentDraft,
@@ -185,12 +191,22 @@ export function newThread(
   passage = passageIn(state, draft),
 ): ChangeSpec {
   const comments = sources.join('');
-  if (passage === null) {
-    const from = nearestTextPosition(state, draft.to);
+  if (passage === null || draft.cut !== undefined) {
+    // A host would refuse a reviewer's new line, so their comment relies on its quotation.
+    const staysNear = lostPassageOf(state, draft) === undefined || state.facet(isReviewer);
+    const from = staysNear ? nearestTextPosition(state, draft.to) : null;
     return from === null ? { from: state.doc.length, insert: `\n\n${comments}` } : { from, insert: comments };
   }
   const id = isForeign(draft) ? null : draft.key;
   return threadSplices(passage.from, state.sliceDoc(passage.from, passage.to), id, comments);
+}
+
+const maxQuotedLength = 200;
+
+function quoted(passage: string): string {
+  const words = passage.replace(/\s+/g, ' ').trim();
+  const length = surrogateSafeLength(words, Math.min(maxQuotedLength, words.length));
+  return `“${words.slice(0, length)}${length < words.length ? '…' : ''}”\n`;
 }
 
 /** Whether another app started the thread, in which case it has no ID. */

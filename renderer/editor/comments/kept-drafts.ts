@@ -1,10 +1,11 @@
 /** Persists comment drafts after their editor closes. The note may have changed by the time it is reopened. */
 import type { EditorState, Extension, Text } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
-import type { PassageEdge, UnsentComment } from '../../../src/api/notes/unsent.ts';
+import type { PassageEdge, PassageWords, UnsentComment } from '../../../src/api/notes/unsent.ts';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { criticMarksIn, newThreadId, readComment, withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 import { readRewording } from '../../../src/text/suggestions.ts';
+import { findByLines, isSameLine, wordsAround, type DraftPassage } from './moved-passage.ts';
 import { draftsField, threadsIn, type CommentDraft } from './threads.ts';
 
 export interface CommentDraftStore {
@@ -16,6 +17,7 @@ export interface CommentDraftStore {
 export const contextLength = 48;
 /** A shorter match could be a coincidence. */
 const leastMatch = 8;
+const maxWordsLength = 10_000;
 
 /** Initialises the editor's drafts from `keeper`, and saves every change back to it. */
 export function persistCommentDrafts(keeper: CommentDraftStore): Extension {
@@ -34,7 +36,7 @@ export function persistCommentDrafts(keeper: CommentDraftStore): Extension {
 
 /** Serialises the drafts that contain typed text. */
 export function unsentComments(state: EditorState): UnsentComment[] {
-  return state.field(draftsField).flatMap(({ key, text, replaces, edit, earlier, from, to }) => {
+  return state.field(draftsField).flatMap(({ key, text, replaces, edit, earlier, from, to, cut }) => {
     const isEdited = edit !== null && edit.text !== edit.comment.text;
     if (text === replaces && !isEdited) return [];
     return {
@@ -44,8 +46,16 @@ export function unsentComments(state: EditorState): UnsentComment[] {
       edit: isEdited ? { source: edit.comment.source, text: edit.text } : null,
       earlier: earlier.map(({ source }) => source),
       passage: { start: edgeAt(state.doc, from), end: edgeAt(state.doc, to), length: to - from },
+      ...storedWords(cut?.lines ?? wordsAround(state.doc, { from, to })),
     };
   });
+}
+
+function storedWords({ before, text, after }: PassageWords): Pick<UnsentComment, 'words'> {
+  if (text === '' || before.length + text.length + after.length > maxWordsLength) return {};
+  return {
+    words: { before: withoutCriticMarks(before), text: withoutCriticMarks(text), after: withoutCriticMarks(after) },
+  };
 }
 
 /** Records the context around a position, without comment marks, since others may add or remove those at any time. */
@@ -77,13 +87,14 @@ function withoutSuggestionEdit(unsent: UnsentComment): UnsentComment[] {
 }
 
 function restored(state: EditorState, unsent: UnsentComment): CommentDraft {
-  const { thread: key, text, replaces = '', edit, earlier, passage } = unsent;
+  const { thread: key, text, replaces = '', edit, earlier, passage, words } = unsent;
   const thread = threadsIn(state).find((each) => each.key === key);
-  const { from, to } = thread?.places[0] ?? findAmongMarks(state, passage);
+  const { from, to, cut }: DraftPassage = thread?.places[0] ?? findAmongMarks(state, passage, words);
   return {
     key,
     from,
     to,
+    cut,
     text,
     replaces,
     earlier: thread?.comments ?? earlier.map(readComment),
@@ -91,11 +102,27 @@ function restored(state: EditorState, unsent: UnsentComment): CommentDraft {
   };
 }
 
-export function findAmongMarks(state: EditorState, passage: UnsentComment['passage']): SourceRange {
+export function findAmongMarks(
+  state: EditorState,
+  passage: UnsentComment['passage'],
+  words?: PassageWords,
+): DraftPassage {
   const removal = state.changes(criticMarksIn(state.doc.toString()).map(({ from, to }) => ({ from, to })));
-  const found = findPassage(removal.apply(state.doc), passage);
+  const doc = removal.apply(state.doc);
+  const found = words === undefined ? findPassage(doc, passage) : findMoved(doc, findPassage(doc, passage), words);
   const to = removal.invertedDesc.mapPos(found.to, -1);
-  return { from: Math.min(removal.invertedDesc.mapPos(found.from, 1), to), to };
+  return { ...found, from: Math.min(removal.invertedDesc.mapPos(found.from, 1), to), to };
+}
+
+/** The text around a passage stays behind when its line is moved, so `byEdges` may be whatever has taken its place. */
+function findMoved(doc: Text, byEdges: SourceRange, words: PassageWords): DraftPassage {
+  const moved = isSameLine(doc, byEdges, words) ? null : findByLines(doc, words);
+  if (moved !== null) return moved;
+  const { before, text, after } = wordsAround(doc, byEdges);
+  const hasGrown = text.split('\n').length > words.text.split('\n').length && !text.includes(words.text);
+  const hasSameEnd = before === words.before || after === words.after;
+  if (text !== '' && !hasGrown && (hasSameEnd || text.includes(words.text))) return byEdges;
+  return { from: byEdges.from, to: byEdges.from, cut: { lines: words, deleted: words } };
 }
 
 /**

@@ -1,21 +1,115 @@
-import type { Transaction } from '@codemirror/state';
+/** Keeps an unsent comment with its passage while that is moved, cut and pasted. */
+import type { Text, Transaction } from '@codemirror/state';
+import type { PassageWords } from '../../../src/api/notes/unsent.ts';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
-import { linesBetween } from '../../../src/markdown/typing/line-marks.ts';
+import { withoutCriticMarks } from '../../../src/notes/text/critic-marks.ts';
 
-/** Maps the passage of an unsent comment through a change. If the change moves its line, the passage follows it. */
-export function passageAfter(passage: SourceRange, { changes, startState, state }: Transaction): SourceRange {
+export interface DraftPassage extends SourceRange {
+  /** Set while the passage is deleted, and its range is empty. */
+  readonly cut?: CutPassage | undefined;
+}
+
+export interface CutPassage {
+  /** The passage with the rest of its lines. */
+  readonly lines: PassageWords;
+  /** The part of that which was deleted. */
+  readonly deleted: PassageWords;
+}
+
+/** Maps a passage through a change. If the change moves it, or pastes it after a cut, the result is its new place. */
+export function passageAfter(passage: DraftPassage, transaction: Transaction): DraftPassage {
+  const { changes, startState, newDoc } = transaction;
   const ends = [changes.mapPos(passage.from, 1), changes.mapPos(passage.to, -1)];
   const mapped = { from: Math.min(...ends), to: Math.max(...ends) };
-  const line = startState.doc.lineAt(passage.from);
-  const isIntact = state.sliceDoc(mapped.from, mapped.to) === startState.sliceDoc(passage.from, passage.to);
-  if (isIntact || passage.to > line.to) return mapped;
+  if (passage.cut !== undefined) {
+    const { lines, deleted } = passage.cut;
+    return (
+      findWritten(lines, transaction) ??
+      findWritten(deleted, transaction) ?? { from: mapped.to, to: mapped.to, cut: passage.cut }
+    );
+  }
+  const lines = wordsAround(startState.doc, passage);
+  if (newDoc.sliceString(mapped.from, mapped.to) === lines.text) return mapped;
+  const moved = findWritten(lines, transaction);
+  if (moved !== null) return moved;
 
-  const written: SourceRange[] = [];
-  changes.iterChangedRanges((_fromA, _toA, from, to) => void written.push({ from, to }));
-  const moved = written
-    .flatMap(({ from, to }) => linesBetween(state, from, to).filter((each) => from < each.to && each.from < to))
-    .find(({ text }) => text === line.text);
-  if (moved === undefined) return mapped;
-  const shift = moved.from - line.from;
-  return { from: passage.from + shift, to: passage.to + shift };
+  let [removed, isReplaced] = [passage, false];
+  changes.iterChangedRanges((from, to, fromB, toB) => {
+    if (from <= passage.from && passage.to <= to) [removed, isReplaced] = [{ from, to }, fromB < toB];
+  });
+  const deleted = {
+    before: lines.before.slice(Math.max(0, lines.before.length - (passage.from - removed.from))),
+    text: lines.text,
+    after: lines.after.slice(0, removed.to - passage.to),
+  };
+  // Whatever replaces more than the passage's own lines is not a new wording of it.
+  const isSwept = isReplaced && removed.to - removed.from > joined(lines).length + 1;
+  if (mapped.from < mapped.to && !isSwept) return mapped;
+  return findWritten(deleted, transaction) ?? { from: mapped.from, to: mapped.from, cut: { lines, deleted } };
+}
+
+export function wordsAround(doc: Text, { from, to }: SourceRange): PassageWords {
+  return {
+    before: doc.sliceString(doc.lineAt(from).from, from),
+    text: doc.sliceString(from, to),
+    after: doc.sliceString(to, doc.lineAt(to).to),
+  };
+}
+
+/** Finds a passage by its whole lines, unless the text has none or several of those. */
+export function findByLines(doc: Text, words: PassageWords): SourceRange | null {
+  const [only, other] = occurrences(words, doc.toString(), 0).filter(({ passage }) => {
+    const { before, after } = wordsAround(doc, passage);
+    return withoutMarker(before) === withoutMarker(words.before) && after.trim() === words.after.trim();
+  });
+  return other === undefined ? (only?.passage ?? null) : null;
+}
+
+/** Whether the line around a range is still the one from which these words came. A list marker alone proves nothing. */
+export function isSameLine(doc: Text, range: SourceRange, { before, after }: PassageWords): boolean {
+  const around = wordsAround(doc, range);
+  const plain = (start: string, end: string): string =>
+    withoutCriticMarks(withoutMarker(start) + end).replace(/\s/g, '');
+  return /[\p{L}\p{N}]/u.test(plain(before, after)) && plain(before, after) === plain(around.before, around.after);
+}
+
+/** Finds the words where a change has written them. Text that was there before is another passage, however similar. */
+function findWritten(words: PassageWords, { changes, newDoc }: Transaction): SourceRange | null {
+  const reach = joined(words).length;
+  let found: SourceRange | null = null;
+  changes.iterChangedRanges((_fromA, _toA, from, to) => {
+    const start = Math.max(0, from - reach);
+    const isWritten = (whole: SourceRange): boolean =>
+      Math.min(to, whole.to) - Math.max(from, whole.from) >= Math.min(2, whole.to - whole.from);
+    const candidates = from === to ? [] : occurrences(words, newDoc.sliceString(start, to + reach), start);
+    found ??= candidates.find(({ whole }) => isWritten(whole))?.passage ?? null;
+  });
+  return found;
+}
+
+function occurrences(
+  words: PassageWords,
+  text: string,
+  offset: number,
+): { whole: SourceRange; passage: SourceRange }[] {
+  const before = withoutMarker(words.before);
+  const wanted = before + words.text + words.after.trimEnd();
+  const found = [];
+  for (let at = words.text === '' ? -1 : text.indexOf(wanted); at >= 0; at = text.indexOf(wanted, at + 1)) {
+    const from = offset + at + before.length;
+    found.push({
+      whole: { from: offset + at, to: offset + at + wanted.length },
+      passage: { from, to: from + words.text.length },
+    });
+  }
+  return found;
+}
+
+/** A pasted line may get another indentation, bullet or number. */
+function withoutMarker(start: string): string {
+  return start.replace(/^[\s>]*(?:(?:[-*+]|\d+[.)])\s+(?:\[[ xX]\]\s+)?)?/, '');
+}
+
+function joined({ before, text, after }: PassageWords): string {
+  return before + text + after;
 }

@@ -5,14 +5,14 @@ import type { EditorState, Text, Transaction } from '@codemirror/state';
 import { criticMarksOf } from '../../../src/markdown/note-comments.ts';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
 import { threadsOf, type CommentThread, type CommentThreads } from '../../../src/text/comment-threads.ts';
-import { mayHaveCriticMarks, type NoteComment } from '../../../src/notes/text/critic-marks.ts';
+import { mayHaveCriticMarks, withoutCriticMarks, type NoteComment } from '../../../src/notes/text/critic-marks.ts';
 import { SuggestionReadings } from '../../../src/text/suggestion-readings.ts';
 import { readRewording } from '../../../src/text/suggestions.ts';
 import { isParsed } from '../../../src/markdown/typing/nodes.ts';
 import { parsedNoteOf } from '../../../src/markdown/typing/syntax.ts';
 import { heldThreads } from '../suggesting/held-threads.ts';
 import { heldTextOf, keepAsComment } from '../suggesting/mode-state.ts';
-import { passageAfter } from './moved-passage.ts';
+import { isSameLine, passageAfter, type DraftPassage } from './moved-passage.ts';
 import { questionAt, questionsOf, type QuestionCard } from './questions.ts';
 
 /** Null until the note contains a comment mark. Until then, each keystroke only needs to scan the inserted text. */
@@ -67,7 +67,7 @@ export function threadAt(state: EditorState, position: number): CommentThread | 
 }
 
 /** An unsent comment. The range is its passage. */
-export interface CommentDraft extends SourceRange {
+export interface CommentDraft extends DraftPassage {
   /** The key of the thread, or the ID of a new one. */
   readonly key: string;
   readonly text: string;
@@ -95,13 +95,16 @@ export const draftsField = StateField.define<readonly CommentDraft[]>({
     if (docChanged && drafts.length > 0)
       drafts = drafts.map((draft) => {
         const thread = threadsIn(transaction.state).find(({ key }) => key === draft.key);
-        const range = thread?.places[0] ?? passageAfter(draft, transaction);
-        return { ...draft, from: range.from, to: range.to, earlier: thread?.comments ?? draft.earlier };
+        const { from, to, cut }: DraftPassage = thread?.places[0] ?? passageAfter(draft, transaction);
+        return { ...draft, from, to, cut, earlier: thread?.comments ?? draft.earlier };
       });
     for (const effect of effects) {
       if (effect.is(dropDraft)) drafts = drafts.filter(({ key }) => key !== effect.value);
       if (effect.is(keepAsComment)) drafts = [...drafts, { ...effect.value, replaces: '', earlier: [], edit: null }];
-      if (effect.is(setDraft)) drafts = [...drafts.filter(({ key }) => key !== effect.value.key), effect.value];
+      if (effect.is(setDraft)) {
+        const { cut } = drafts.find(({ key }) => key === effect.value.key) ?? effect.value;
+        drafts = [...drafts.filter(({ key }) => key !== effect.value.key), { ...effect.value, cut }];
+      }
     }
     return drafts;
   },
@@ -136,6 +139,14 @@ export interface CommentCard extends SourceRange {
   readonly edit: CommentEdit | null;
   /** A `resolved` thread is only still shown because it has a draft. */
   readonly status: 'new' | 'open' | 'resolved';
+  /** See `lostPassageOf`. */
+  readonly lostPassage?: string | undefined;
+}
+
+/** Returns the words of a draft's passage if its line is gone too, so that any text near its range is another passage. */
+export function lostPassageOf({ doc }: EditorState, draft: CommentDraft): string | undefined {
+  const { lines } = draft.cut ?? {};
+  return lines === undefined || isSameLine(doc, draft, lines) ? undefined : withoutCriticMarks(lines.text);
 }
 
 /** Returns the cards in the order of their passages. */
@@ -152,13 +163,15 @@ export function cardsOf(state: EditorState): CommentCard[] {
       edit: null,
       status: 'open',
     });
-  for (const { key, from, to, text, replaces, earlier, edit } of state.field(draftsField)) {
+  for (const draft of state.field(draftsField)) {
+    const { key, from, to, text, replaces, earlier, edit } = draft;
     const status = earlier.length === 0 ? 'new' : 'resolved';
     cards.set(key, {
       ...(cards.get(key) ?? { key, from, to, comments: earlier, status }),
       draft: text,
       replaces,
       edit,
+      lostPassage: lostPassageOf(state, draft),
     });
   }
   return [...cards.values()].sort((a, b) => a.from - b.from);

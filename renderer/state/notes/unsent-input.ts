@@ -1,12 +1,15 @@
 import { SvelteMap } from 'svelte/reactivity';
+import { joinUnsentText } from '../../../src/api/notes/unsent-text.ts';
 import type { UnsentComment, UnsentInNote } from '../../../src/api/notes/unsent.ts';
 import type { Member } from '../../client/rpc.ts';
 import type { CommentDraftStore } from '../../editor/comments/kept-drafts.ts';
 
-/** Storage that outlives the page. Both methods may reject. */
+/** Storage that outlives the page. All methods may reject. */
 export interface UnsentStorage {
   read(): Promise<readonly UnsentInNote[]>;
   write(notes: readonly UnsentInNote[]): Promise<void>;
+  /** Keeps the text of a note that loses its place in the list. Without this, the list has no limit. */
+  setAside?(unsent: UnsentInNote): Promise<void>;
 }
 
 /** The placeholder ID for a note that a dialog is about to create. */
@@ -86,9 +89,19 @@ export class UnsentInput {
     if (JSON.stringify(after) === JSON.stringify(before)) return;
     if (after.typedTitle === null && after.comments.length === 0) this.#notes.delete(note);
     else this.#notes.set(note, { ...after, knownTitle: this.#titleOf(note) ?? before.knownTitle });
-    for (const oldest of [...this.#notes.keys()].slice(0, -maxUnsentNotes)) this.#notes.delete(oldest);
     this.#hasChanges = true;
     void this.save();
+  }
+
+  /** A note only leaves the list once its text is safe elsewhere. */
+  async #makeRoom(): Promise<void> {
+    for (const oldest of this.all.slice(0, -maxUnsentNotes)) {
+      const isKept = await this.#storage.setAside?.(oldest).then(
+        () => true,
+        () => false,
+      );
+      if (isKept === true && this.#notes.get(oldest.note) === oldest) this.#notes.delete(oldest.note);
+    }
   }
 
   /** Changes made during one write are batched into the next. */
@@ -98,6 +111,7 @@ export class UnsentInput {
       if (!this.#isLoaded) await this.#read();
       while (this.#hasChanges) {
         this.#hasChanges = false;
+        if (this.#notes.size > maxUnsentNotes) await this.#makeRoom();
         await this.#storage.write(this.all);
       }
     } catch {
@@ -123,6 +137,11 @@ export function memberBackedStorage(member: Member, presentCluster: () => string
     async write(notes) {
       clusterId ??= presentCluster();
       await member.call('unsent.write', { clusterId: clusterId ?? '', notes: [...notes] });
+    },
+    async setAside(unsent) {
+      const { note, knownTitle: title } = unsent;
+      const text = joinUnsentText(unsent);
+      if (text.trim() !== '') await member.call('found.keep', { note, title, text });
     },
   };
 }

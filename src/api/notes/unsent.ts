@@ -10,6 +10,9 @@ const passageEdge = z.strictObject({
   column: z.int().min(0),
 });
 
+/** A passage and the rest of its first and last lines, without comment markup. */
+const passageWords = z.strictObject({ before: z.string(), text: z.string(), after: z.string() });
+
 const unsentComment = z.strictObject({
   /** The key of the thread, or the ID of a new one. */
   thread: z.string(),
@@ -22,6 +25,8 @@ const unsentComment = z.strictObject({
   /** The markup of the thread's existing comments. */
   earlier: z.array(z.string()),
   passage: z.strictObject({ start: passageEdge, end: passageEdge, length: z.int().min(0) }),
+  /** Finds a passage that has moved. Absent for a very long one, and up to release 0.10. */
+  words: passageWords.optional(),
 });
 
 const unsentInNote = z.strictObject({
@@ -53,4 +58,5 @@ export interface UnsentResults {
 
 export type UnsentInNote = z.infer<typeof unsentInNote>;
 export type UnsentComment = z.infer<typeof unsentComment>;
+export type PassageWords = z.infer<typeof passageWords>;
 export type PassageEdge = z.infer<typeof passageEdge>;

@@ -126,16 +126,16 @@ describe('A new comment', () => {
   });
 
   it.each([
-    ['a ‸b‸ c', 'a {>>…<<} c', 2, 3],
-    ['a\n- ‸b‸', 'a{>>…<<}', 1, 5],
-    ['‸b‸', '\n\n{>>…<<}', 0, 1],
-  ])('is kept if someone deletes its passage in %j meanwhile', (before, after, from, to) => {
+    ['a ‸b‸ c', 'a {>>…<<} c', 2, 3, 'Why?'],
+    ['a\n- ‸b‸', 'a\n\n{>>…<<}', 1, 5, '“b”\nWhy?'],
+    ['‸b‸', '\n\n{>>…<<}', 0, 1, '“b”\nWhy?'],
+  ])('is kept if someone deletes its passage in %j meanwhile', (before, after, from, to, comment) => {
     const keys = editorWith(before);
     const key = openCommentField(keys)!;
     write(keys, key, 'Why?');
     keys.dispatch({ changes: { from, to } });
     send(keys, key);
-    expect(cardTexts(keys)).toEqual([['', 'Why?']]);
+    expect(cardTexts(keys)).toEqual([['', comment]]);
     expect(withoutCriticMarks(keys.state.doc.toString())).toBe(after.replace('{>>…<<}', ''));
   });
 });

@@ -4,6 +4,7 @@ import type { UnsentInNote } from '../../../../src/api/notes/unsent.ts';
 
 class Disk implements UnsentStorage {
   isFull = false;
+  readonly recovered: UnsentInNote[] = [];
   readonly writes: (readonly UnsentInNote[])[] = [];
 
   read(): Promise<readonly UnsentInNote[]> {
@@ -13,6 +14,12 @@ class Disk implements UnsentStorage {
   write(notes: readonly UnsentInNote[]): Promise<void> {
     if (this.isFull) return Promise.reject(new Error('full'));
     this.writes.push(notes);
+    return Promise.resolve();
+  }
+
+  setAside(unsent: UnsentInNote): Promise<void> {
+    if (this.isFull) return Promise.reject(new Error('full'));
+    this.recovered.push(unsent);
     return Promise.resolve();
   }
 
@@ -66,8 +73,15 @@ it('a failed write is reported, and retried on reconnecting', async () => {
   expect((await disk.openPage()).typedTitle('a')).toBe('New');
 });
 
-it('the oldest note is evicted to make room', async () => {
-  const words = await new Disk().openPage();
+it('the oldest note makes room, but only once it has become recovered text', async () => {
+  const disk = new Disk();
+  const words = await disk.openPage();
+  disk.isFull = true;
   for (let note = 0; note <= maxUnsentNotes; note += 1) words.keepTitle(String(note), 'Trip');
+  await words.save();
+  expect(words.has('0')).toBe(true);
+  disk.isFull = false;
+  await words.save();
   expect([words.has('0'), words.all.length]).toEqual([false, maxUnsentNotes]);
+  expect(disk.recovered).toMatchObject([{ note: '0', typedTitle: 'Trip' }]);
 });
