@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import type { z } from 'zod';
 import { renameFileSync } from '../src/storage/files/rename.ts';
-import { replaceFileSync } from '../src/storage/files/replace-file.ts';
+import { replacePrivateFileSync } from '../src/storage/files/replace-file.ts';
 
 export type JsonFile<T> =
   | { readonly type: 'read'; readonly value: T }
@@ -32,7 +32,7 @@ export function readJsonFile<T>(file: string, schema: z.ZodType<T>): JsonFile<T>
 export function writeJsonFile(file: string, value: unknown): void {
   // On Windows, `mkdirSync` fails for the root of a drive.
   if (!existsSync(path.dirname(file))) mkdirSync(path.dirname(file), { recursive: true });
-  replaceFileSync(file, `${JSON.stringify(value, null, 2)}\n`);
+  replacePrivateFileSync(file, `${JSON.stringify(value, null, 2)}\n`);
 }
 
 function setAside(file: string): string | null {

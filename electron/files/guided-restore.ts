@@ -19,8 +19,12 @@ const storedStep = z.object({
   choice: restoreChoice(schemaBuilders),
   /** The backup's absolute path. */
   path: z.string(),
+  /** The backup keys that the user has entered. Absent up to release 0.10. */
+  keys: z.array(z.string()).default([]),
   /** The folder in which a new group was about to be started. */
   startedIn: z.enum(groupFolders).optional(),
+  /** The folder that has the notes already, while their missing attachments are tried again. */
+  restoredIn: z.enum(groupFolders).optional(),
 });
 
 type Step = z.output<typeof storedStep> & { state: RestoreStepState };
@@ -55,13 +59,13 @@ export class GuidedRestore {
   }
 
   /** Adds steps, which replace any waiting ones for the same groups. */
-  begin(choices: readonly RestoreChoice[], pathOf: (file: string) => string): void {
+  begin(choices: readonly RestoreChoice[], pathOf: (file: string) => string, keys: string[]): void {
     const runs = ({ state }: Step): boolean => state.type === 'running';
     const isChosen = ({ choice }: Step): boolean => choices.some(({ clusterId }) => clusterId === choice.clusterId);
     const kept = this.#steps.filter((step) => runs(step) || !isChosen(step));
     const added = choices
       .filter(({ clusterId }) => !kept.some(({ choice }) => choice.clusterId === clusterId))
-      .map((choice): Step => ({ choice, path: pathOf(choice.file), state: { type: 'waiting' } }));
+      .map((choice): Step => ({ choice, path: pathOf(choice.file), keys, state: { type: 'waiting' } }));
     this.#steps = [...kept, ...added];
     this.resume();
   }
@@ -69,16 +73,19 @@ export class GuidedRestore {
   /** Tries a step again, perhaps in another way. Null drops it. */
   decide(clusterId: string, action: RestoreAction | null): void {
     this.#steps = this.#steps.flatMap((step): Step[] => {
-      if (step.choice.clusterId !== clusterId || !['waiting', 'failed'].includes(step.state.type)) return [step];
-      return action === null ? [] : [{ ...step, choice: { ...step.choice, action }, state: { type: 'waiting' } }];
+      if (step.choice.clusterId !== clusterId || step.state.type === 'running') return [step];
+      const restoredIn = step.state.type === 'done' ? step.state.folder : step.restoredIn;
+      return action === null
+        ? []
+        : [{ ...step, restoredIn, choice: { ...step.choice, action }, state: { type: 'waiting' } }];
     });
     this.resume();
   }
 
-  answerOldLaptop(isOldLaptopLost: boolean): void {
+  /** Records an answer about the old laptop for each group that is still to be joined. */
+  answer(answer: Pick<RestoreChoice, 'isOldLaptopLost' | 'vouch'>): void {
     for (const step of this.#steps)
-      if (step.choice.action === 'join' && step.state.type === 'waiting')
-        step.choice = { ...step.choice, isOldLaptopLost };
+      if (step.choice.action === 'join' && step.state.type === 'waiting') step.choice = { ...step.choice, ...answer };
     this.#changed();
   }
 
@@ -118,21 +125,26 @@ export class GuidedRestore {
   }
 
   async #run(step: Step): Promise<RestoreStepState> {
-    const { choice, path: file, startedIn } = step;
+    const { choice, startedIn, restoredIn } = step;
     try {
       // The group may also have been joined in the ordinary way, or be this laptop's own.
       const joined = this.#restorer.folderOf(choice.clusterId);
       if (joined !== undefined) await this.#restorer.reportOldLaptop(joined, choice);
-      if (joined !== undefined)
-        return { type: 'done', folder: joined, recovered: await this.#restorer.recover(joined, file) };
+      const folder = joined ?? restoredIn;
+      if (folder !== undefined)
+        return { type: 'done', folder, ...(await this.#restorer.recover(folder, choice, step)) };
       if (choice.action !== 'start')
-        return { type: 'done', folder: privateFolder, recovered: await this.#restorer.restorePrivately(choice, file) };
+        return { type: 'done', folder: privateFolder, ...(await this.#restorer.restorePrivately(choice, step)) };
       // The app may have quit just after the group was started.
       const earlier = this.#options.groups.list.lines.find(({ folder }) => folder === startedIn);
       if (earlier?.state === 'open' && earlier.name === choice.groupName)
-        return { type: 'done', folder: earlier.folder, recovered: 0 };
-      const started = await this.#restorer.startGroup(choice, file, (folder) => {
-        step.startedIn = folder;
+        return {
+          type: 'done',
+          folder: earlier.folder,
+          ...(await this.#restorer.recover(earlier.folder, choice, step)),
+        };
+      const started = await this.#restorer.startGroup(choice, step, (free) => {
+        step.startedIn = free;
         this.#changed();
       });
       return { type: 'done', ...started };

@@ -207,7 +207,9 @@ export class Groups<Process extends GroupProcess = MemberProcess> {
 
   #siblingsOf(folder: GroupFolder): Siblings {
     const others = sharedFolders.filter((other) => other !== folder);
+    const privateClusterId = this.folders.contentsOf(privateFolder)?.clusterId ?? null;
     return {
+      ...(privateClusterId !== null && { privateClusterId }),
       members: others.flatMap((other) => this.#summaries.get(other)?.member ?? []),
       clusterIds: others.flatMap((other) => this.folders.contentsOf(other)?.clusterId ?? []),
     };

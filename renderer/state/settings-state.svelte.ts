@@ -15,7 +15,12 @@ export class SettingsState {
   #current = $state.raw<ShellSettings | null>(null);
   #info = $state.raw<ShellInfo | null>(null);
   #update = $state.raw<AvailableUpdate | null>(null);
-  #backups = $state.raw<AutomaticBackupOverview>({ folder: null, groups: {}, unprotectedSinceMs: null });
+  #backups = $state.raw<AutomaticBackupOverview>({
+    folder: null,
+    encryption: 'undecided',
+    groups: {},
+    unprotectedSinceMs: null,
+  });
   #hasBorrowedTerms = false;
 
   constructor(shell: Shell) {

@@ -10,6 +10,7 @@ import type { ClusterBootstrap } from './cluster-bootstrap.ts';
 import { newClusterId, type ClusterOrigin } from './cluster-id.ts';
 import type { CurrentCluster, MemberParts } from './current-cluster.ts';
 import type { LeaveCoordinator } from './leave-coordinator.ts';
+import { saveUnsentInput } from './recovered-text/save-recovered-texts.ts';
 import { bootstrapFromBackup } from './repair/read-only-notes.ts';
 import { adoptStaged, discardStaged, stageCluster } from './staged-cluster.ts';
 
@@ -97,6 +98,7 @@ export class ClusterCreator {
       if (!(error instanceof ApiError) || error.code === 'storage-failed' || isIoError(error.cause)) throw error;
       // The backup is gone or damaged, so this laptop starts without a cluster.
       await moveToArchive(directory, clusterPaths(directory), anew.keptIn);
+      await saveUnsentInput(this.#parts, anew.keptIn, anew.clusterName);
       logger.error(`${error.message} The damaged files are in ${anew.keptIn}.`);
       await record.save({ anew: undefined });
     }
@@ -108,6 +110,7 @@ export class ClusterCreator {
     await this.found({ clusterName: anew.clusterName, name: undefined, bootstrap }, async () => {
       await decide();
       await moveToArchive(directory, clusterPaths(directory), anew.keptIn);
+      await saveUnsentInput(this.#parts, anew.keptIn, anew.clusterName);
     });
   }
 

@@ -11,7 +11,11 @@ export function looksPrivate({ name, members }: { name: string; members: readonl
 }
 
 /** Throws `refused` if private notes would reach a member that other laptops can join, unless the caller has asked for that. */
-export function requireKeptPrivate(backup: BackupLine, member: { readonly isPrivate: boolean }, share: boolean): void {
+export function requireKeptPrivate(
+  backup: Pick<BackupLine, 'isPrivate'>,
+  member: { readonly isPrivate: boolean },
+  share: boolean,
+): void {
   if (backup.isPrivate !== true || member.isPrivate || share) return;
   throw new ApiError(
     'refused',

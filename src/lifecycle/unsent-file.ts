@@ -1,16 +1,21 @@
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
+import { joinUnsentText } from '../api/notes/unsent-text.ts';
 import { unsentInNotes, type UnsentInNote, type UnsentResults } from '../api/notes/unsent.ts';
 import { ApiError, messageOf } from '../rpc/errors.ts';
 import { fileError } from '../rpc/file-errors.ts';
-import { writeFileDurably } from '../storage/files/durable-file.ts';
+import { exists } from '../storage/archive.ts';
+import type { DataDirectory } from '../storage/data-directory.ts';
+import { removeTemporaries, writeFileDurably } from '../storage/files/durable-file.ts';
 import { readOptionalJson } from '../storage/files/optional-json.ts';
+import type { RecoveredTextRecord } from '../storage/recovered-text-store.ts';
+import { recoveredTextIdOf } from '../notebook/editing/rejected-texts.ts';
 import type { MemberParts } from './current-cluster.ts';
 import { SerialQueue } from '../system/serial-queue.ts';
 
 const maxBytes = 8 * 1024 * 1024;
 
 /**
- * Stores the window's unsent text. The file lives in `outbox/`, so it is archived and deleted along with its cluster.
+ * Stores the window's unsent text. The file stays through a repair or a rejoin, and is archived along with its cluster.
  * The window's own storage would outlive the cluster, and takes seconds to reach the disk.
  */
 export class UnsentFile {
@@ -21,7 +26,7 @@ export class UnsentFile {
 
   constructor(parts: Pick<MemberParts, 'directory' | 'record'>) {
     this.#parts = parts;
-    this.#path = join(parts.directory.outboxPath, 'unsent.json');
+    this.#path = parts.directory.unsentPath;
   }
 
   /** Grows with every write. */
@@ -60,4 +65,34 @@ export class UnsentFile {
   get #clusterId(): string | null {
     return this.#parts.record.file.cluster?.id ?? null;
   }
+}
+
+/** Call this at startup. Up to release 0.10, the file was in `outbox/`, which a rejoin sets aside. */
+export async function prepareUnsentFile({ path, outboxPath, unsentPath, files }: DataDirectory): Promise<void> {
+  await removeTemporaries(path, basename(unsentPath), files);
+  const earlier = join(outboxPath, basename(unsentPath));
+  if (!(await exists(earlier, files))) return;
+  // A power cut may have left both names, and then the new one has been written since.
+  await ((await exists(unsentPath, files)) ? files.remove(earlier) : files.rename(earlier, unsentPath));
+  for (const folder of [path, outboxPath]) await files.syncDirectory(folder);
+}
+
+/** Reads the unsent text in the folder of an archived cluster, from any release. */
+export async function archivedUnsent(keptIn: string, { unsentPath, files }: DataDirectory): Promise<UnsentInNote[]> {
+  const read = (folder: string) => readOptionalJson(join(folder, basename(unsentPath)), unsentInNotes, files);
+  return (await read(keptIn)) ?? (await read(join(keptIn, 'outbox'))) ?? [];
+}
+
+/** Unsent comments and titles cannot be put back into their fields without their notes. */
+export function asRecoveredTexts(
+  notes: readonly UnsentInNote[],
+  origin: Pick<RecoveredTextRecord, 'clusterName' | 'atMs'>,
+): RecoveredTextRecord[] {
+  return notes.flatMap((unsent) => {
+    const { note, knownTitle: title } = unsent;
+    const text = joinUnsentText(unsent);
+    return text.trim() === ''
+      ? []
+      : { id: recoveredTextIdOf(note, text), note, title, text, isWhole: false, ...origin };
+  });
 }

@@ -68,7 +68,7 @@ export function diagnosticsOf(member: Member): unknown {
 }
 
 function summaryOf(
-  { recordedCluster, lifecycle, archivedCopies, shareLinks }: Member,
+  { recordedCluster, lifecycle, archivedCopies, shareLinks, automaticBackups: { key: backupKey } }: Member,
   status: MemberStatus,
 ): MemberSummary {
   const { self, phase, cluster, joinRequests, onlyHereSinceMs, foundTexts, automaticBackups } = status;
@@ -96,6 +96,7 @@ function summaryOf(
     linkEndsSoon: shareLinks.hasLinkThatEndsSoon,
     isOnlyCopy: cluster?.members.length === 1 && (lifecycle.cluster?.parts.notes.noteCount ?? 0) > 0,
     automaticBackups,
+    backupKey,
     otherVersions: (cluster?.members ?? [])
       .filter(({ appVersion, foreign }) => (appVersion === null ? foreign === 'newer' : appVersion !== self.appVersion))
       .map(({ name, appVersion }) => ({ name, version: appVersion })),

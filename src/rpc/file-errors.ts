@@ -30,4 +30,5 @@ const codeOf = {
   'not-a-backup': 'not-a-backup',
   damaged: 'backup-damaged',
   newer: 'backup-newer',
+  locked: 'backup-locked',
 } as const satisfies Record<BackupError['problem'], ErrorCode>;

@@ -81,14 +81,15 @@ export async function hasClusterFiles(directory: DataDirectory): Promise<boolean
   return false;
 }
 
-/** Returns all folders of the cluster. The log comes last, because it is moved last. */
+/** Returns all files and folders of the cluster. The log comes last, because it is moved last. */
 export function clusterPaths({
   attachmentsPath,
+  unsentPath,
   outboxPath,
   snapshotsPath,
   logPath,
 }: DataDirectory): readonly string[] {
-  return [attachmentsPath, outboxPath, snapshotsPath, logPath];
+  return [attachmentsPath, unsentPath, outboxPath, snapshotsPath, logPath];
 }
 
 /**

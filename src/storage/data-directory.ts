@@ -27,6 +27,8 @@ export interface DataDirectory extends StoragePorts {
   readonly memberFilePath: string;
   readonly logPath: string;
   readonly outboxPath: string;
+  /** See `UnsentFile`. */
+  readonly unsentPath: string;
   readonly snapshotsPath: string;
   readonly attachmentsPath: string;
   /** Files of clusters that this laptop left. See archive.ts. */
@@ -35,6 +37,8 @@ export interface DataDirectory extends StoragePorts {
   readonly damagedPath: string;
   /** Recovered text. See `RecoveredTextStore`. */
   readonly recoveredTextsPath: string;
+  /** The keys with which this member can read encrypted backups. They are only in memory. */
+  readonly backupKeys: Set<string>;
   readonly holder: LockHolder;
   /** True if the member runs without a network, so that its notes must not reach other laptops. */
   readonly isPrivate: boolean;
@@ -68,6 +72,7 @@ export async function openDataDirectory(
     ...pathsIn(root),
     holder: lock.holder,
     isPrivate: false,
+    backupKeys: new Set(),
     ...systemStorage,
     logSizes,
     release: () => lock.release(),
@@ -81,6 +86,7 @@ export function pathsIn(root: string): Pick<DataDirectory, 'path' | Extract<keyo
     memberFilePath: join(root, 'member.json'),
     logPath: join(root, 'log'),
     outboxPath: join(root, 'outbox'),
+    unsentPath: join(root, 'unsent.json'),
     snapshotsPath: join(root, 'snapshots'),
     attachmentsPath: join(root, 'attachments'),
     leftPath: join(root, 'left'),

@@ -1,6 +1,8 @@
-import { readFile, writeFile } from 'node:fs/promises';
+import { globSync } from 'node:fs';
+import { readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
+import { backupKey, otherBackupKey } from '../support/backup-keys.ts';
 import { addressOf, idOf, Laptops, type MemberProcess } from '../support/members/harness.ts';
 import { longTimeout, writeNote } from '../support/members/notes.ts';
 import { step } from '../support/story.ts';
@@ -170,7 +172,34 @@ describe('a headless member', () => {
     expect((await shell.run('restore', backupFolder, '--laptop', 'Ana', '--yes')).status).toBe(0);
     expect(await shell.output('list')).toContain('Afternoon');
     const unsent = await Shell.of(bo).run('restore', backupFolder, '--laptop', 'Ana', '--unsent');
-    expect(unsent).toMatchObject({ status: 0, stdout: 'Brought back 0 recovered texts.\n' });
+    expect(unsent).toMatchObject({
+      status: 0,
+      stdout: 'Merged unsent work into 0 notes.\nBrought back 0 recovered texts.\n',
+    });
+  });
+
+  it('restores an encrypted folder only with its key, and names the attachments that the folder lacks', async () => {
+    const [backupFolder, desk] = [await laptops.folder(), await laptops.folder()];
+    const [backupKeyFile, otherKeyFile] = [path.join(desk, 'key.txt'), path.join(desk, 'other.txt')];
+    await writeFile(backupKeyFile, `# from age-keygen\n${backupKey}\n`);
+    await writeFile(otherKeyFile, otherBackupKey);
+    const [plain] = (await laptops.clusterOf([{ name: 'Ana', backupFolder }])) as [MemberProcess];
+    await plain.call('backup.now', {});
+    await plain.end('SIGTERM');
+    const ana = await laptops.startIn(plain.dataDirectory, { name: 'Ana', backupFolder, backupKeyFile });
+    const { name } = await ana.call('files.add', { path: otherKeyFile });
+    await writeNote(ana, 'Lease', `[scan](attachments/${name})`);
+    await ana.end('SIGTERM');
+    await rm(path.join(backupFolder, globSync('*/attachments/*/*.age', { cwd: backupFolder })[0]!));
+    const fresh = await laptops.start({ name: 'New' });
+    const shell = Shell.of(fresh);
+
+    expect(await shell.run('restore', backupFolder, '--yes')).toMatchObject(failure(77, 'encrypted. Pass --key FILE'));
+    expect(await shell.run('restore', backupFolder, '--key', otherKeyFile)).toMatchObject(failure(77, 'another key'));
+    const restored = await shell.feed(backupKey, 'restore', backupFolder, '--key', '-');
+    expect(restored).toMatchObject(failure(0, 'This backup lacks an attachment of “Lease”.'));
+    expect(await shell.output('list')).toContain('Lease');
+    expect(ana.output + fresh.output + restored.stderr).not.toContain(backupKey.slice(16));
   });
 
   it(

@@ -1,4 +1,5 @@
 import { execFile, spawn } from 'node:child_process';
+import { backupKey } from '../support/backup-keys.ts';
 import { globSync, readFileSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -275,6 +276,10 @@ async function useBackups(examples: ExampleRunner, ana: MemberProcess): Promise<
   await examples.run(dee, 'backup.now');
   await examples.run(dee, 'backup.scan', { path: backupFolder });
   await examples.run(dee, 'backup.recover', { path });
+  await examples.run(dee, 'backup.unlock', { key: backupKey });
+  const [eva] = (await laptops.clusterOf([{ name: 'Eva', backupFolder }])) as [MemberProcess];
+  const { backups } = await examples.run(eva, 'backup.listUnused');
+  await examples.run(eva, 'backup.deleteUnused', { id: backups[0]!.id });
   return path;
 }
 

@@ -13,7 +13,7 @@ import { graceMs } from '../../src/cluster/eraser.ts';
 import { maxFileBytes } from '../../src/import-export/import/folder-notes.ts';
 import { archiveLimits } from '../../src/import-export/import/sources/source-archive.ts';
 import { maxEntries } from '../../src/import-export/import/sources/source-files.ts';
-import { keptDays, keptWeeks } from '../../src/import-export/shared/backup-series.ts';
+import { keptDays, keptWeeks } from '../../src/import-export/automatic-backups/retention.ts';
 import { longestFormula } from '../../src/markdown/formulas.ts';
 import { maxFrontMatterLength } from '../../src/markdown/grammar/front-matter.ts';
 import { tableLimits } from '../../src/markdown/grammar/tables.ts';

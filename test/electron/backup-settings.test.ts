@@ -1,8 +1,17 @@
-import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
 import { BackupSettings } from '../../electron/files/backup-settings.ts';
+import type { BackupProposal } from '../../src/api/shell/shell.ts';
+import { backupKey } from '../support/backup-keys.ts';
 import { temporaryFolder } from './temporary-folder.ts';
+
+/** Chooses a folder as the dialogs do, and returns the key that they offer. */
+async function choose(settings: BackupSettings, folder: string, isEncrypted = true): Promise<string> {
+  const { key } = (await settings.propose(folder)) as BackupProposal;
+  expect(settings.confirm(isEncrypted ? key.slice(-6) : null)).toBe(true);
+  return key;
+}
 
 const open = (profile: string): BackupSettings => new BackupSettings(profile, () => undefined);
 
@@ -10,7 +19,7 @@ it('backups are offered only while notes have no other copy, and never again aft
   const profile = temporaryFolder();
   const first = open(profile);
   first.summaryChanged('member', { isOnlyCopy: false });
-  expect(first.overview).toEqual({ folder: null, groups: {}, unprotectedSinceMs: null });
+  expect(first.overview).toEqual({ folder: null, encryption: 'undecided', groups: {}, unprotectedSinceMs: null });
   first.summaryChanged('member-private', { isOnlyCopy: true });
   expect(first.overview.unprotectedSinceMs).not.toBeNull();
 
@@ -26,17 +35,17 @@ it('backups are offered only while notes have no other copy, and never again aft
   expect([third.folder, third.overview.unprotectedSinceMs]).toEqual([null, null]);
 });
 
-it('the chosen folder is remembered, unless it would be lost with the profile', () => {
+it('the chosen folder is remembered, unless it would be lost with the profile', async () => {
   const [profile, folder] = [temporaryFolder(), temporaryFolder()];
   mkdirSync(path.join(profile, 'backups'));
-  expect(open(profile).choose(folder)).toBe('chosen');
-  expect(open(profile).choose(path.join(profile, 'backups'))).toBe('in-data-folder');
+  await choose(open(profile), folder);
+  expect(await open(profile).propose(path.join(profile, 'backups'))).toBe('in-data-folder');
   expect(open(profile).folder).toBe(folder);
 });
 
-it('a chosen folder gets the marker that the members look for, which is the same after a restart', () => {
+it('a chosen folder gets the marker that the members look for, which is the same after a restart', async () => {
   const [profile, folder] = [temporaryFolder(), temporaryFolder()];
-  open(profile).choose(folder);
+  await choose(open(profile), folder);
   expect(readdirSync(folder)).toEqual([`.raftpad-backups-${open(profile).forMembers!.marker}`]);
 });
 
@@ -47,13 +56,54 @@ it('a folder from release 0.9 gets no marker from the app, because another drive
   expect(readdirSync(folder)).toEqual([]);
 });
 
-it('a damaged file does not stop the backups, because the members remember their folder', () => {
+it('a damaged file does not stop the backups, because the members remember their folder and key', () => {
   const profile = temporaryFolder();
   writeFileSync(path.join(profile, 'backups.json'), '{"fol');
   const settings = open(profile);
   expect(settings.folder).toBeUndefined();
-  const automaticBackups = { folder: '/stick', savedAtMs: 5, failure: null };
-  settings.summaryChanged('member', { automaticBackups });
+  const automaticBackups = { folder: '/stick', isEncrypted: true, savedAtMs: 5, failure: null };
+  settings.summaryChanged('member', { automaticBackups, backupKey });
   expect(settings.overview).toMatchObject({ folder: '/stick', groups: { member: automaticBackups } });
-  expect(open(profile).folder).toBe('/stick');
+  expect(open(profile).forMembers).toMatchObject({ folder: '/stick', key: backupKey });
+});
+
+it('no member hears of a folder before its key is confirmed, or readable backups are chosen', async () => {
+  const [profile, folder] = [temporaryFolder(), temporaryFolder()];
+  const settings = open(profile);
+  expect(settings.confirm(null)).toBe(false);
+  const { key } = (await settings.propose(folder)) as BackupProposal;
+  expect([settings.confirm(''), settings.confirm(key.slice(-7, -1)), settings.forMembers]).toEqual([
+    false,
+    false,
+    undefined,
+  ]);
+  expect(settings.confirm(key.slice(-6).toLowerCase())).toBe(true);
+  expect(open(profile).forMembers).toMatchObject({ folder, key });
+  expect(JSON.stringify(settings.overview)).not.toContain(key);
+});
+
+it('the key outlasts a pause and a change of folder, and the members hear of a new one', async () => {
+  const heard: unknown[] = [];
+  const settings: BackupSettings = new BackupSettings(temporaryFolder(), () => heard.push(settings.forMembers?.key));
+  const key = await choose(settings, temporaryFolder());
+  settings.decline();
+  expect(await choose(settings, temporaryFolder())).toBe(key);
+  const next = (await settings.proposeNewKey()) as BackupProposal;
+  settings.confirm(next.key.slice(-6));
+  expect(heard).toEqual([key, key, key, next.key]);
+});
+
+it('the owner of a readable folder from release 0.10 is asked once, and it keeps getting backups', async () => {
+  const [profile, folder] = [temporaryFolder(), temporaryFolder()];
+  writeFileSync(path.join(profile, 'backups.json'), JSON.stringify({ folder, marker: 'abc' }));
+  const settings = open(profile);
+  expect([settings.overview.encryption, settings.forMembers]).toEqual(['undecided', { folder, marker: 'abc' }]);
+  await choose(settings, folder, false);
+  expect([open(profile).overview.encryption, open(profile).forMembers?.key]).toEqual(['off', null]);
+});
+
+it('other accounts cannot read the key', { tags: 'posix' }, async () => {
+  const profile = temporaryFolder();
+  await choose(open(profile), temporaryFolder());
+  expect(statSync(path.join(profile, 'backups.json')).mode & 0o077).toBe(0);
 });

@@ -1,6 +1,7 @@
 /** One person with several laptops. Ana's desk laptop is `desk`, and the one that the office calls Chen is her `travel` laptop. */
 import { describe, expect, it } from 'vitest';
 import type { Method, Params } from '../../src/api/contract.ts';
+import { authorId } from '../../src/notes/text/author-ids.ts';
 import { writeFileDurably } from '../../src/storage/files/durable-file.ts';
 import { clusterOf, SplitGroup } from './rejoin/split-group.ts';
 import { imageOf } from './support/disk-image.ts';
@@ -12,6 +13,17 @@ const lookMs = 4_000;
 
 let group: SplitGroup;
 let desk: Laptop, bo: Laptop, travel: Laptop;
+
+it('a visitor is never the user, even on the laptop that hosts them', async () => {
+  await open();
+  await answer(desk, travel, true);
+  const { own } = desk.member.lifecycle.requireCluster().parts;
+  for (const { member } of [desk, travel])
+    expect([member.self, authorId({ editor: member.self, visitor: 'Vera' })].map((author) => own.has(author))).toEqual([
+      true,
+      false,
+    ]);
+});
 
 describe('two laptops with one name', () => {
   it('are each asked about the other once, and a colleague is not asked', async () => {

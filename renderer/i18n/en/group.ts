@@ -358,6 +358,7 @@ export const groupEn = {
     recoveredFailed: 'The recovered text could not be loaded.',
     recoveredWhole: (group: string, time: string): string => `Whole note from ${group}, recovered ${time}`,
     recoveredPart: (group: string, time: string): string => `Part of a note from ${group}, recovered ${time}`,
+    recoveredLegend: 'Highlighted text is only here. Struck-through text is only in the note.',
     recoveredCompare: 'Compare with the note',
     recoveredHideChanges: 'Hide differences',
     recoveredAll: 'Show all',

@@ -10,6 +10,7 @@ import { networkEn } from './network.ts';
 import { notepadEn } from './notepad.ts';
 import { observersEn } from './observers.ts';
 import { organizingEn } from './organizing.ts';
+import { backupKeysEn } from './backup-keys.ts';
 import { restoreEn } from './restore.ts';
 import { sharingEn } from './sharing.ts';
 import { stageEn } from './stage.ts';
@@ -27,6 +28,7 @@ export const en = {
   network: networkEn,
   observers: observersEn,
   restore: restoreEn,
+  backupKeys: backupKeysEn,
   sharing: sharingEn,
   lab: labEn,
   stage: stageEn,

@@ -304,6 +304,7 @@ export const groupZhCN: typeof groupEn = {
     recoveredFailed: '未能读取这些文字。',
     recoveredWhole: (group, time) => `来自${group}的整篇笔记，找回于${time}`,
     recoveredPart: (group, time) => `来自${group}的笔记片段，找回于${time}`,
+    recoveredLegend: '高亮的文字只在这里有，带删除线的文字只在笔记中有。',
     recoveredCompare: '与笔记对比',
     recoveredHideChanges: '隐藏差异',
     recoveredAll: '显示全文',

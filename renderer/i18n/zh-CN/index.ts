@@ -11,6 +11,7 @@ import { networkZhCN } from './network.ts';
 import { notepadZhCN } from './notepad.ts';
 import { observersZhCN } from './observers.ts';
 import { organizingZhCN } from './organizing.ts';
+import { backupKeysZhCN } from './backup-keys.ts';
 import { restoreZhCN } from './restore.ts';
 import { sharingZhCN } from './sharing.ts';
 import { stageZhCN } from './stage.ts';
@@ -28,6 +29,7 @@ export const zhCN: Messages = {
   network: networkZhCN,
   observers: observersZhCN,
   restore: restoreZhCN,
+  backupKeys: backupKeysZhCN,
   sharing: sharingZhCN,
   lab: labZhCN,
   stage: stageZhCN,

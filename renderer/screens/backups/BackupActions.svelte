@@ -66,8 +66,8 @@
     });
   const choose = (): void =>
     withFile('open-backup', async (ticket) => {
-      const backup = await app.connection.call('backup.inspect', { path: ticket });
-      chosen = { ticket, backup };
+      const backup = await app.backupKeys.inspect(ticket);
+      chosen = backup && { ticket, backup };
     });
 
   function words(what: Done): string {

@@ -2,6 +2,7 @@
 <script lang="ts">
   import type { BackupLine } from '../../../src/api/contract.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
+  import BackupGaps from './BackupGaps.svelte';
 
   let { backup }: { backup: BackupLine } = $props();
   const t = $derived(i18n.messages);
@@ -27,7 +28,7 @@
     <dd>{i18n.list(backup.members)}</dd>
   {/if}
 </dl>
-{#if backup.missing !== null}<p>{t.backup.missing}</p>{/if}
+<BackupGaps incompleteNotes={backup.incompleteNotes} missing={backup.missing} />
 
 <style>
   dl {
@@ -35,8 +36,5 @@
     border-radius: var(--radius-small);
     background: var(--hover);
     color: var(--ink);
-  }
-  p {
-    color: var(--warn);
   }
 </style>

@@ -6,7 +6,7 @@
   import { useApp } from '../../state/app-state.svelte.ts';
   import Spinner from '../../ui/feedback/Spinner.svelte';
   import Failure from '../../ui/feedback/Failure.svelte';
-  import { savedNoteView } from './saved-note-view.ts';
+  import { savedNoteView } from '../shared/differences/saved-note-view.ts';
 
   let { ticket, line, title }: { ticket: string; line: BackupNoteLine; title: string } = $props();
   const app = useApp();

@@ -10,15 +10,23 @@
   import Choices from '../../ui/Choices.svelte';
   import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
   import { BackupChoice } from './backup-choice.svelte.ts';
+  import BackupGaps from './BackupGaps.svelte';
   import BackupProgress from './BackupProgress.svelte';
   import { actionFor, choiceFor, nameOfChoice } from './restore-choices.ts';
 
-  let { ticket, found, onclose }: { ticket: string; found: Results['backup.scan']; onclose: () => void } = $props();
+  interface Props {
+    ticket: string;
+    found: Results['backup.scan'];
+    /** Asks for a further key, and scans the folder again. */
+    onunlock: () => void;
+    onclose: () => void;
+  }
+  let { ticket, found, onunlock, onclose }: Props = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
   const words = $derived(t.restore);
   const work = new Action();
-  const folderChoice = new BackupChoice(app.shell);
+  const folderChoice = new BackupChoice(app);
   // In a shared folder, nobody is preselected, so that a hasty Enter does not restore a colleague's notes.
   let laptop = $derived(found.laptops.length === 1 ? (found.laptops[0]?.id ?? '') : '');
   let scanned = $derived(found.laptops.length === 1 ? found : null);
@@ -50,7 +58,8 @@
 
   async function restore(): Promise<void> {
     if (keepsBackingUp && !(await folderChoice.keep(ticket))) {
-      keepsBackingUp = false;
+      // Cancelling the key only leads back here.
+      if (folderChoice.problem !== null) keepsBackingUp = false;
       return;
     }
     await app.restore.begin(
@@ -105,12 +114,18 @@
                 {:else}{words.plans[choice.action]}{/if}
               </span>
               {#if backup.damaged.length > 0}<span class="warning">{words.laterDamaged}</span>{/if}
-              {#if backup.missing !== null}<span class="warning">{t.backup.missing}</span>{/if}
             </span>
           </label>
+          <div class="gaps"><BackupGaps incompleteNotes={backup.incompleteNotes} missing={backup.missing} /></div>
         </li>
       {/each}
     </ul>
+    {#if scanned.backups.some(({ hasNewerLocked }) => hasNewerLocked)}
+      <p class="warning" data-testid="newer-locked">
+        {t.backupKeys.unlock.newer}
+        <button type="button" class="link" onclick={onunlock}>{t.backupKeys.unlock.another}</button>
+      </p>
+    {/if}
     {#if scanned.unreadable.length > 0}<p class="warning">{words.unreadable(scanned.unreadable)}</p>{/if}
     <label class="check">
       <input type="checkbox" class="tick-box" data-testid="keep-backing-up" bind:checked={keepsBackingUp} />
@@ -145,6 +160,9 @@
   b {
     margin-inline-end: 6px;
     font-weight: 600;
+  }
+  .gaps {
+    padding-inline-start: 30px;
   }
   .plan,
   .warning {

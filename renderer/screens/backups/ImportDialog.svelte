@@ -9,6 +9,7 @@
   import type { ChosenBackup } from '../../state/files/opened-files-state.svelte.ts';
   import { whatStaysBehind } from '../../state/notes/stays-behind.ts';
   import NeedsMajority from '../shared/NeedsMajority.svelte';
+  import BackupGaps from './BackupGaps.svelte';
   import BackupNotes from './BackupNotes.svelte';
   import BackupProgress from './BackupProgress.svelte';
   import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';
@@ -69,8 +70,8 @@
 >
   <p data-testid="backup-facts">
     {t.origin(t.notes(file.backup.notes), i18n.time(file.backup.savedAtMs), file.backup.savedBy)}
-    {#if file.backup.missing !== null}<b>{t.missing}</b>{/if}
   </p>
+  <BackupGaps incompleteNotes={file.backup.incompleteNotes} missing={file.backup.missing} />
   {#if notes?.length === 0}
     <p data-testid="nothing-to-import">{t.nothingToImport}</p>
   {:else if notes !== null}

@@ -10,9 +10,20 @@
   const words = $derived(t.restore);
   const failed = $derived(restore.steps.find(({ state }) => state.type === 'failed'));
   const toJoin = $derived(restore.steps.filter(({ action, state }) => action === 'join' && state.type === 'waiting'));
-  const withText = $derived(
-    restore.steps.flatMap(({ state }) => (state.type === 'done' && state.recovered > 0 ? state.folder : [])),
+  const outcomes = $derived(restore.steps.flatMap(({ state }) => (state.type === 'done' ? state : [])));
+  const incomplete = $derived(
+    restore.steps.filter(({ state }) => state.type === 'done' && state.incompleteNotes.length > 0),
   );
+  const summary = $derived.by(() => {
+    const merged = outcomes.reduce((sum, outcome) => sum + outcome.merged, 0);
+    const withText = new Set(outcomes.flatMap(({ folder, recovered }) => (recovered > 0 ? groups.nameOf(folder) : [])));
+    const titles = outcomes.flatMap(({ incompleteNotes }) => incompleteNotes.map((title) => title || t.notes.untitled));
+    return [
+      ...(merged > 0 ? [words.merged(merged)] : []),
+      ...(withText.size > 0 ? [words.textIn([...withText])] : []),
+      ...(titles.length > 0 ? [t.backupKeys.lacks(titles)] : []),
+    ].join(' ');
+  });
 </script>
 
 {#snippet close(label: string)}
@@ -54,13 +65,12 @@
 {:else if restore.unfinished.length > 0}
   <Banner rank="restore" title={words.running} isNews testId="restore-banner" />
 {:else}
-  <Banner
-    rank="restore"
-    title={words.doneSentence}
-    text={withText.length > 0 ? words.textIn([...new Set(withText)].map((folder) => groups.nameOf(folder))) : ''}
-    isNews
-    testId="restore-banner"
-  >
+  <Banner rank="restore" title={words.doneSentence} text={summary} isNews testId="restore-banner">
+    {#if incomplete.length > 0}
+      <button type="button" class="button" data-testid="show-incomplete" onclick={() => void restore.showSteps()}>
+        {words.show}
+      </button>
+    {/if}
     {@render close(t.app.close)}
   </Banner>
 {/if}

@@ -20,10 +20,13 @@
   async function choose(): Promise<void> {
     chosen = null;
     const folder = await app.shell.chooseFile({ purpose: 'open-backup-folder', name: '' });
-    if (folder === null) return;
+    if (folder !== null) await scan(folder.ticket);
+  }
+
+  async function scan(ticket: string): Promise<void> {
     isScanning = true;
-    const found = await app.connection.call('backup.scan', { path: folder.ticket }).finally(() => (isScanning = false));
-    chosen = { ticket: folder.ticket, found };
+    const found = await app.backupKeys.scan(ticket).finally(() => (isScanning = false));
+    if (found !== null) chosen = { ticket, found };
   }
 </script>
 
@@ -56,7 +59,12 @@
 {:else if chosen !== null}
   {const { ticket, found } = $derived(chosen)}
   {#await import('./FolderDialog.svelte') then { default: FolderDialog }}
-    <FolderDialog {ticket} {found} onclose={() => (chosen = null)} />
+    <FolderDialog
+      {ticket}
+      {found}
+      onunlock={() => void choosing.run(() => scan(ticket))}
+      onclose={() => (chosen = null)}
+    />
   {/await}
 {/if}
 

@@ -1,15 +1,16 @@
-import type { BackupFolderChoice, Shell } from '../../../src/api/shell/shell.ts';
+import type { BackupFolderChoice } from '../../../src/api/shell/shell.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
+import type { AppState } from '../../state/app-state.svelte.ts';
 import { Action } from '../../ui/action.svelte.ts';
 
-/** The user's decision about automatic backups, and why it did not take effect. */
+/** The user's decision about automatic backups, and why it did not take effect. The methods return whether it did. */
 export class BackupChoice {
-  readonly #shell: Shell;
+  readonly #app: Pick<AppState, 'shell' | 'backupKeys'>;
   readonly #saving = new Action();
   #isInDataFolder = $state(false);
 
-  constructor(shell: Shell) {
-    this.#shell = shell;
+  constructor(app: Pick<AppState, 'shell' | 'backupKeys'>) {
+    this.#app = app;
   }
 
   get problem(): string | null {
@@ -18,22 +19,37 @@ export class BackupChoice {
     return this.#isInDataFolder ? t.automaticBackups.inDataFolder : null;
   }
 
-  choose(): void {
-    void this.#take(() => this.#shell.chooseBackupFolder());
+  choose(): Promise<boolean> {
+    return this.#offer(() => this.#app.shell.chooseBackupFolder());
   }
 
-  /** Chooses the folder that the user is restoring from. Returns whether that worked. */
-  async keep(ticket: string): Promise<boolean> {
-    await this.#take(() => this.#shell.keepBackingUp({ ticket }));
-    return this.problem === null;
+  /** Chooses the folder that the user is restoring from. */
+  keep(ticket: string): Promise<boolean> {
+    return this.#offer(() => this.#app.shell.keepBackingUp({ ticket }), true);
   }
 
-  decline(): void {
+  /** Offers a new key for the current folder. */
+  encrypt(): Promise<boolean> {
+    return this.#offer(() => this.#app.shell.proposeBackupKey());
+  }
+
+  keepReadable(): Promise<boolean> {
+    const { shell } = this.#app;
+    return this.#saving.run(() => shell.proposeBackupKey().then(() => shell.confirmBackups({ ending: null })));
+  }
+
+  decline(): Promise<boolean> {
     this.#isInDataFolder = false;
-    void this.#saving.run(() => this.#shell.declineAutomaticBackups());
+    return this.#saving.run(() => this.#app.shell.declineAutomaticBackups());
   }
 
-  async #take(choose: () => Promise<BackupFolderChoice>): Promise<void> {
-    await this.#saving.run(async () => (this.#isInDataFolder = (await choose()) === 'in-data-folder'));
+  async #offer(propose: () => Promise<BackupFolderChoice>, isAfterRestore = false): Promise<boolean> {
+    let isConfirmed = false;
+    await this.#saving.run(async () => {
+      const choice = await propose();
+      this.#isInDataFolder = choice === 'in-data-folder';
+      if (typeof choice !== 'string') isConfirmed = await this.#app.backupKeys.offer(choice, isAfterRestore);
+    });
+    return isConfirmed;
   }
 }

@@ -16,7 +16,8 @@ export function actionFor(app: AppState, { clusterId, isPrivate, members }: Back
 export function choiceFor(backup: BackupLine, file: string, action: RestoreAction, laptopName: string): RestoreChoice {
   const { clusterId, clusterName: groupName, members, savedBy } = backup;
   const others = members.filter((_, position) => position !== members.indexOf(savedBy));
-  return { file, action, clusterId, groupName, laptopName, others, oldLaptopTag: backup.savedByTag };
+  const unsentAtMs = backup.hasUnsentWork ? backup.savedAtMs : undefined;
+  return { file, action, clusterId, groupName, laptopName, others, oldLaptopTag: backup.savedByTag, unsentAtMs };
 }
 
 export function nameOfChoice({ action, clusterId, groupName }: RestoreChoice): string {

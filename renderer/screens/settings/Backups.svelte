@@ -7,18 +7,27 @@
   import { useApp } from '../../state/app-state.svelte.ts';
   import { BackupChoice } from '../backups/backup-choice.svelte.ts';
   import BackupActions from '../backups/BackupActions.svelte';
+  import Encryption from '../backups/keys/Encryption.svelte';
+  import UnusedBackups from '../backups/UnusedBackups.svelte';
   import FolderCard from '../files/FolderCard.svelte';
   import RestoreFromFolder from '../backups/RestoreFromFolder.svelte';
 
   type Result = 'running' | 'saved' | BackupFailure['reason'];
 
   let { clusterName }: { clusterName: string } = $props();
-  const { settings, groups, shell, files } = useApp();
+  const app = useApp();
+  const { settings, groups, files, restore } = app;
   const t = $derived(i18n.messages.automaticBackups);
   const manual = $derived(i18n.messages.backup);
-  const { folder } = $derived(settings.backups);
+  const { folder, encryption } = $derived(settings.backups);
   const lines = $derived(groups.lines.filter(({ clusterId }) => clusterId !== null));
-  const choice = new BackupChoice(shell);
+  const isBackedUp = $derived(
+    lines.every(({ folder: group }) => {
+      const { savedAtMs = null, failure = null } = settings.backups.groups[group] ?? {};
+      return savedAtMs !== null && failure === null;
+    }),
+  );
+  const choice = new BackupChoice(app);
   /** What _Back up now_ did for each group. A later backup makes that obsolete. */
   const results = new SvelteMap<GroupFolder, { readonly result: Result; readonly savedAtMs: number | null }>();
   let heading = $state<HTMLElement>();
@@ -58,8 +67,10 @@
   <p class="hint">{folder === null ? t.off : t.hint}</p>
   {#if folder === null}
     <p class="hint">{t.advice}</p>
+    {#if encryption === 'on'}<Encryption {choice} />{/if}
   {:else}
     <FolderCard {folder}>
+      <Encryption {choice} />
       <ul aria-live="polite">
         {#each lines as line (line.folder)}
           {const { text, problem } = $derived(stateOf(line.folder))}
@@ -83,16 +94,24 @@
         {t.now}
       </button>
     {/if}
-    <button type="button" class="button" data-testid="choose-backup-folder" onclick={() => choice.choose()}>
+    <button type="button" class="button" data-testid="choose-backup-folder" onclick={() => void choice.choose()}>
       {folder === null ? t.choose : t.change}
     </button>
     {#if folder !== null}
-      <button type="button" class="button" data-testid="stop-backups" onclick={() => choice.decline()}>{t.stop}</button>
+      <button type="button" class="button" data-testid="stop-backups" onclick={() => void choice.decline()}>
+        {t.stop}
+      </button>
     {/if}
     <RestoreFromFolder />
   </div>
   {#if choice.problem !== null}<p class="error" role="alert">{choice.problem}</p>{/if}
-  <p class="hint manual">{groups.isPrivate ? manual.privateOnly : manual.groupOnly} {manual.hint}</p>
+  <!-- A restore that is waiting for a colleague still needs the lost laptop's backups. -->
+  {#if folder !== null && restore.unfinished.length === 0}<UnusedBackups {isBackedUp} />{/if}
+  <p class="hint manual">
+    {groups.isPrivate ? manual.privateOnly : manual.groupOnly}
+    {manual.hint}
+    {encryption === 'on' ? i18n.messages.backupKeys.manualIsReadable : ''}
+  </p>
   <BackupActions {clusterName} canImport />
 </section>
 

@@ -4,6 +4,7 @@ import { failureCode } from '../../client/failure.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import type { MemberConnection } from '../../client/rpc.ts';
 import type { ToastState } from '../../ui/feedback/toast-state.svelte.ts';
+import type { BackupKeysState } from './backup-keys-state.svelte.ts';
 
 export interface ChosenBackup {
   /** The value to pass as `path` in API calls. */
@@ -11,17 +12,23 @@ export interface ChosenBackup {
   readonly backup: BackupLine;
 }
 
+interface OpeningWindow {
+  readonly connection: Pick<MemberConnection, 'onConnected'>;
+  readonly toast: ToastState;
+  readonly backupKeys: Pick<BackupKeysState, 'inspect'>;
+}
+
 /** The backup or recording that a person opened. The app asks before it uses a backup. */
 export class OpenedFilesState {
-  readonly #connection: MemberConnection;
+  readonly #backupKeys: OpeningWindow['backupKeys'];
   readonly #shell: Shell;
   readonly #toast: ToastState;
   #backup = $state.raw<ChosenBackup | null>(null);
   #isBackupNewer = $state(false);
   recording = $state.raw<RecordingFile | null>(null);
 
-  constructor(connection: MemberConnection, shell: Shell, toast: ToastState) {
-    this.#connection = connection;
+  constructor({ connection, toast, backupKeys }: OpeningWindow, shell: Shell) {
+    this.#backupKeys = backupKeys;
     this.#shell = shell;
     this.#toast = toast;
     shell.onOpenedBackup(() => void this.#take());
@@ -42,7 +49,8 @@ export class OpenedFilesState {
 
   /** Throws MemberError. */
   async open(ticket: string): Promise<void> {
-    this.#backup = { ticket, backup: await this.#connection.call('backup.inspect', { path: ticket }) };
+    const backup = await this.#backupKeys.inspect(ticket);
+    this.#backup = backup && { ticket, backup };
   }
 
   close(): void {

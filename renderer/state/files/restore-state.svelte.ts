@@ -59,6 +59,10 @@ export class RestoreState {
     void this.#shell.answerOldLaptop({ isLost });
   }
 
+  answerVouch(vouch: boolean): void {
+    void this.#shell.answerVouch({ vouch });
+  }
+
   postpone(): Promise<void> {
     return this.#shell.postponeRestore();
   }

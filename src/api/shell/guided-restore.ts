@@ -1,6 +1,7 @@
 /** The guided restore brings back everything that a lost laptop had. The shell runs it, because it spans several groups. */
 import type { z } from 'zod';
 import type { ErrorCode } from '../errors.ts';
+import type { BackupResults } from '../import-export/backups.ts';
 import type { GroupFolder } from './groups.ts';
 import type { schemaBuilders } from './schema-builders.ts';
 
@@ -18,7 +19,7 @@ export type RestoreAction = (typeof restoreActions)[number];
 /** What the user has decided about one backup. */
 export const restoreChoice = (z: Zod) =>
   z.strictObject({
-    /** The name of the file in the chosen folder. */
+    /** The path of the file within the chosen folder. */
     file: z.string().max(300),
     action: z.enum(restoreActions),
     clusterId: z.string().max(64),
@@ -31,6 +32,10 @@ export const restoreChoice = (z: Zod) =>
     oldLaptopTag: z.string().max(64).optional(),
     /** The user's answer, which comes before they ask to join. */
     isOldLaptopLost: z.boolean().optional(),
+    /** The time of the backup, if it has unsent work. */
+    unsentAtMs: z.number().optional(),
+    /** Whether the user still had the lost laptop at that time. */
+    vouch: z.boolean().optional(),
   });
 export type RestoreChoice = z.output<ReturnType<typeof restoreChoice>>;
 
@@ -41,8 +46,10 @@ export type RestoreStepState =
   | { readonly type: 'waiting' }
   | { readonly type: 'running' }
   | { readonly type: 'failed'; readonly code: RestoreFailure }
-  /** `recovered` is the number of texts that have become recovered text in that folder. */
-  | { readonly type: 'done'; readonly folder: GroupFolder; readonly recovered: number };
+  | ({ readonly type: 'done'; readonly folder: GroupFolder } & RestoreOutcome);
+
+/** See `backup.recover`. */
+export type RestoreOutcome = Pick<BackupResults['backup.recover'], 'recovered' | 'merged' | 'incompleteNotes'>;
 
 export type RestoreFailure = ErrorCode | 'disconnected' | 'no-free-folder';
 

@@ -1,10 +1,17 @@
 import type { BackupWork, Method, Params, Results } from '../../api/contract.ts';
 import { CommandFailure } from '../shared/failure.ts';
 import type { Terminal } from '../shared/terminal.ts';
+import { keyAdvice } from './backup-key.ts';
 import type { RunningMember } from './running-member.ts';
 
 export const filePermissionsAdvice =
   'The member opens the path itself. A service can access only its own folders, such as /var/lib/raftpad-files.';
+
+const adviceByCode: Readonly<Record<string, string>> = {
+  'file-unreadable': filePermissionsAdvice,
+  'file-unwritable': filePermissionsAdvice,
+  'backup-locked': keyAdvice,
+};
 
 const verbs: Readonly<Record<BackupWork['type'], string>> = {
   saving: 'Saving',
@@ -27,9 +34,9 @@ export async function callWithFile<M extends Method>(
   try {
     return await member.call(method, params);
   } catch (error) {
-    if (!(error instanceof CommandFailure) || !/^file-un(read|writ)able$/.test(String(error.details['code'])))
-      throw error;
-    throw new CommandFailure(error.reason, `${error.message}\n${filePermissionsAdvice}`, error.details);
+    if (!(error instanceof CommandFailure)) throw error;
+    const advice = adviceByCode[String(error.details['code'])];
+    throw advice === undefined ? error : new CommandFailure(error.reason, `${error.message}\n${advice}`, error.details);
   } finally {
     isRunning = false;
   }

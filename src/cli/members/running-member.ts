@@ -31,7 +31,7 @@ const errorsByReason: readonly (readonly [ExitReason, readonly ErrorCode[]])[] =
     'refused',
     ['refused', 'text-changed', 'already-a-member', 'too-large', 'invite-expired', 'invite-used', 'invite-revoked'],
   ],
-  ['refused', ['other-backup', 'bin-full']],
+  ['refused', ['other-backup', 'backup-locked', 'bin-full']],
 ];
 
 interface AwaitedAnswer {

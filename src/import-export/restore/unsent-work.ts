@@ -50,16 +50,28 @@ function strandedNotes(saved: NotesState, present: NotesState): NoteId[] {
   });
 }
 
+/** Recovered texts from a backup, and the attachments of theirs that it could not supply. */
+export interface KeptTexts {
+  readonly texts: readonly RecoveredTextRecord[];
+  readonly absent: ReadonlySet<string>;
+}
+
 /** Stores texts from a backup with their attachments. Repeating it adds nothing. Throws ApiError. */
 export async function keepAsRecoveredText(
   texts: readonly RecoveredTextRecord[],
   { file }: OpenedBackup,
   { directory, recoveredTextStore, events }: Pick<MemberParts, 'directory' | 'recoveredTextStore' | 'events'>,
-): Promise<void> {
+): Promise<KeptTexts> {
   const attachments = new Set(texts.flatMap(({ text }) => attachmentsIn(text)));
-  await restoreAttachments(file, attachments, join(directory.recoveredTextsPath, 'attachments'), directory);
+  const absent = await restoreAttachments(
+    file,
+    attachments,
+    join(directory.recoveredTextsPath, 'attachments'),
+    directory,
+  );
   try {
     for (const text of texts) await recoveredTextStore.put(text);
+    return { texts, absent };
   } catch (error) {
     throw fileError(error, 'file-unwritable');
   } finally {

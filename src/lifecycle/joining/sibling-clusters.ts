@@ -21,6 +21,11 @@ export class SiblingClusters {
     return clusterId !== undefined && this.#siblings.clusterIds.includes(clusterId);
   }
 
+  /** Like `has`, but includes the private notes. */
+  isOnThisLaptop(clusterId: string): boolean {
+    return this.has(clusterId) || clusterId === this.#siblings.privateClusterId;
+  }
+
   /** Throws ApiError `already-joined`. */
   requireOther(clusterId: string): void {
     if (!this.has(clusterId)) return;

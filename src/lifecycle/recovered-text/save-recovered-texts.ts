@@ -3,6 +3,7 @@ import { linkAttachments } from '../../replica/disk/link-attachments.ts';
 import type { RecoveredTextRecord } from '../../storage/recovered-text-store.ts';
 import { findTexts } from './find-texts.ts';
 import type { MemberParts } from '../current-cluster.ts';
+import { archivedUnsent, asRecoveredTexts } from '../unsent-file.ts';
 
 type RecoveredTextParts = Pick<MemberParts, 'directory' | 'recoveredTextStore' | 'events'>;
 
@@ -19,6 +20,14 @@ export async function saveRecoveredTexts(
 ): Promise<void> {
   const options = { clusterName, nowMs: parts.directory.clock.dateMs(), appliedIndex };
   await storeRecoveredTexts(parts, keptIn, await findTexts(keptIn, parts.directory, options));
+  await saveUnsentInput(parts, keptIn, clusterName);
+}
+
+/** Saves the unsent comments and titles in the archive `keptIn` as recovered text. */
+export async function saveUnsentInput(parts: RecoveredTextParts, keptIn: string, clusterName: string): Promise<void> {
+  const { directory } = parts;
+  const origin = { clusterName, atMs: directory.clock.dateMs() };
+  await storeRecoveredTexts(parts, keptIn, asRecoveredTexts(await archivedUnsent(keptIn, directory), origin));
 }
 
 /** Saves texts with their attachments from `keptIn`. Returns the number of saved texts. */

@@ -32,10 +32,11 @@ export async function replaceFile(
   }
 }
 
-export function replaceFileSync(file: string, content: string | Uint8Array): void {
+/** Only the owner can read the file. */
+export function replacePrivateFileSync(file: string, content: string | Uint8Array): void {
   const temporary = temporaryPathBeside(file);
   try {
-    writeFileSync(temporary, content, { flag: 'wx', flush: true });
+    writeFileSync(temporary, content, { flag: 'wx', flush: true, mode: 0o600 });
     renameFileSync(temporary, file);
   } finally {
     rmSync(temporary, { force: true });

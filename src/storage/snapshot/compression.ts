@@ -13,12 +13,12 @@ export const threadPoolCompression: Compression = {
   decompress: promisify<Uint8Array, zlib.BrotliOptions, Buffer>(zlib.brotliDecompress),
 };
 
-export function compressChunk(compression: Compression, plain: Uint8Array): Promise<Buffer> {
+export function compressChunk(compression: Compression, plain: Uint8Array, quality = 1): Promise<Buffer> {
   const { BROTLI_PARAM_QUALITY, BROTLI_PARAM_SIZE_HINT } = zlib.constants;
   // Use one large output buffer, or every 16 KiB of output would need a round trip to the thread pool.
   return compression.compress(plain, {
     chunkSize: Math.max(4096, plain.length),
-    params: { [BROTLI_PARAM_QUALITY]: 1, [BROTLI_PARAM_SIZE_HINT]: plain.length },
+    params: { [BROTLI_PARAM_QUALITY]: quality, [BROTLI_PARAM_SIZE_HINT]: plain.length },
   });
 }
 

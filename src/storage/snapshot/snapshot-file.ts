@@ -17,13 +17,14 @@ import {
 } from './snapshot-format.ts';
 import type { LogPosition, SnapshotId, StoredSnapshot } from '../types.ts';
 
-/** Writes a snapshot into an empty file, without a sync. */
+/** Writes a snapshot into an empty file from start to end, without a sync. `quality` is Brotli's. */
 export async function writeSnapshotFile(
-  file: OpenFile,
+  file: Pick<OpenFile, 'write'>,
   { index, term }: LogPosition,
   metadata: Uint8Array,
   data: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
   compression = threadPoolCompression,
+  quality?: number,
 ): Promise<void> {
   const header = encodeSnapshotHeader({ index, term, metadataBytes: metadata.length });
   let check = crc32c(metadata, crc32c(header));
@@ -32,7 +33,7 @@ export async function writeSnapshotFile(
   let chunks = 0;
   let plainBytes = 0;
   let plainCheck = 0;
-  const compress = (plain: Uint8Array): Promise<Buffer> => compressChunk(compression, plain);
+  const compress = (plain: Uint8Array): Promise<Buffer> => compressChunk(compression, plain, quality);
   for await (const [plain, stored] of workAhead(inChunks(data), compress)) {
     check = crc32c(stored, check);
     plainCheck = crc32c(plain, plainCheck);

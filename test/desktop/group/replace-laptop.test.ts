@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { everyoneVotes, type MemberProcess } from '../../support/members/harness.ts';
 import { step } from '../../support/story.ts';
 import { checkScreen } from '../support/appearance.ts';
+import { backUpTo, confirmKey, enterKey } from '../support/backups.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 
 const desktop = setUpDesktop({ noOtherNote: 'the group loses its majority' });
@@ -11,6 +12,7 @@ it('a stolen laptop in a group of two is replaced with one answer and one confir
   const folder = desktop.file('stick');
   await mkdir(folder);
   const [bo, old] = [await desktop.start('Bo'), await desktop.start('Old')];
+  let key = '';
 
   await step('Ana joins a group that shows no names, is backed up, and loses her laptop', async () => {
     await bo.createCluster('Camp', 'Bo');
@@ -34,9 +36,7 @@ it('a stolen laptop in a group of two is replaced with one answer and one confir
     await expect.poll(voters).toHaveLength(2);
     await member.call('createInvite', {});
     member.close();
-    await old.get('nav-settings').click();
-    await old.chooseInDialogs(folder);
-    await old.get('choose-backup-folder').click();
+    key = await backUpTo(old, folder);
     await old.page.getByText('Last backed up').waitFor();
     await old.kill();
   });
@@ -45,8 +45,10 @@ it('a stolen laptop in a group of two is replaced with one answer and one confir
   await step('she says that it is lost, and asks to join', async () => {
     await fresh.chooseInDialogs(folder);
     await fresh.get('restore-folder').click();
+    await enterKey(fresh, key);
     await fresh.get('restore-choice').waitFor();
     await fresh.get('confirm-button').click();
+    await confirmKey(fresh);
     await fresh.get('old-laptop-lost').click();
     await checkScreen(fresh, 'restore-old-laptop');
     await fresh.get('ask-to-join').click();

@@ -36,7 +36,6 @@ describe('after upgrading a group from 0.1', () => {
 
     await app.page.locator('[data-type=recovered-text]').getByTestId('recovery-banner-button').click();
     const text = app.get('recovered-text').filter({ hasText: 'Newer news.' });
-    await text.getByTestId('recovered-compare').click();
     await text.getByTestId('recovered-differences').waitFor();
     await checkScreen(app, 'recovery-7-found');
     await text.getByTestId('recovered-add').click();

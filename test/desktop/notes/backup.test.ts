@@ -1,3 +1,4 @@
+import { globSync } from 'node:fs';
 import { mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
@@ -5,6 +6,7 @@ import { crc32c } from '../../../src/storage/files/crc32c.ts';
 import { writeNote } from '../../support/members/notes.ts';
 import { checkScreen } from '../support/appearance.ts';
 import type { DesktopApp } from '../support/desktop.ts';
+import { confirmKey } from '../support/backups.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 
 describe('a backup', () => {
@@ -150,13 +152,14 @@ describe('a backup', () => {
 
     await ana.chooseInDialogs(folder);
     await ana.get('accept-backups').press('Enter');
+    await confirmKey(ana);
     await ana.get('backup-offer').waitFor({ state: 'detached' });
     await ana.get('group-backup').filter({ hasText: 'Last backed up' }).nth(1).waitFor();
-    const backups = async (): Promise<string[]> => (await readdir(folder)).filter((name) => !name.startsWith('.'));
-    expect((await backups()).map((name) => name.split(/ \d/)[0]).sort()).toEqual(['Field team', 'Private']);
+    const backups = (): string[] => globSync('*/*.raftpad', { cwd: folder });
+    expect(backups()).toHaveLength(2);
     await ana.get('back-up-now').click();
     await ana.get('group-backup').filter({ hasText: 'Backed up just now' }).nth(1).waitFor();
-    expect(await backups()).toHaveLength(4);
+    expect(backups()).toHaveLength(4);
     await rename(folder, desktop.file('drawer'));
     await mkdir(folder);
     await ana.get('back-up-now').click();

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import { writeNote } from '../../support/members/notes.ts';
 import { step } from '../../support/story.ts';
 import { checkScreen } from '../support/appearance.ts';
+import { backUpTo, confirmKey, enterKey, untilAlone } from '../support/backups.ts';
 import { setUpDesktop } from '../support/set-up.ts';
 
 const desktop = setUpDesktop({ noOtherNote: 'the test counts the notes that come back' });
@@ -13,6 +14,7 @@ it('a new laptop gets back the private notes, a group of one, and the unsent wor
   let bo = await desktop.members.start({ name: 'Bo', mdns: true, votes: 'keep' });
   await bo.call('create', { clusterName: 'Camp' });
   const plan = await writeNote(bo, 'Plan', 'Day 1');
+  let key = '';
 
   await step('Ana is backed up with unsent work, and loses her laptop', async () => {
     const old = await desktop.start('Old', '--no-mdns');
@@ -34,11 +36,10 @@ it('a new laptop gets back the private notes, a group of one, and the unsent wor
     await old.get('confirm-button').click();
     await old.openNote('Plan');
     await bo.until('Ana votes', ({ cluster }) => cluster?.members.filter(({ vote }) => vote).length === 2);
-    await old.get('nav-settings').click();
-    await old.chooseInDialogs(folder);
-    await old.get('choose-backup-folder').click();
+    key = await backUpTo(old, folder);
     await old.get('group-backup').filter({ hasText: 'Last backed up' }).nth(2).waitFor();
     await bo.end('SIGKILL');
+    await untilAlone(old, 'member-2');
     await old.openNote('Plan');
     await old.type('37 nests. ');
     await old.close();
@@ -50,12 +51,15 @@ it('a new laptop gets back the private notes, a group of one, and the unsent wor
   await step('she chooses the folder on a new laptop', async () => {
     await app.chooseInDialogs(folder);
     await app.get('restore-folder').click();
+    await enterKey(app, key);
     await app.get('restore-choice').nth(2).waitFor();
     await checkScreen(app, 'restore-folder');
     await app.get('confirm-button').click();
+    expect(await confirmKey(app)).not.toBe(key);
     await app.page.locator('[data-testid=restore-step][data-state=done]').nth(1).waitFor();
     expect(await app.get('ask-to-join').isDisabled(), 'before she says what happened').toBe(true);
     await app.get('old-laptop-lost').click();
+    await app.get('vouch-yes').click();
     await app.get('join-address').waitFor();
     await checkScreen(app, 'restore-steps');
   });
@@ -82,10 +86,13 @@ it('a new laptop gets back the private notes, a group of one, and the unsent wor
   const groups = await app.page.evaluate<{ lines: { name: string }[] }>('raftpad.groups()');
   expect(groups.lines.map(({ name }) => name).sort()).toEqual(['Camp', 'Diary', 'Private']);
   const member = await app.connectToMember();
-  expect((await member.call('found.list', {})).texts).toMatchObject([
-    { note: plan, excerpt: expect.stringContaining('37 nests') as string },
-  ]);
-  expect((await member.call('status', {})).automaticBackups).toMatchObject({ folder, failure: null });
+  expect((await member.call('found.list', {})).texts).toEqual([]);
+  expect((await bo.call('notes.read', { note: plan, linearizable: true })).text).toContain('37 nests');
+  expect((await member.call('status', {})).automaticBackups).toMatchObject({
+    folder,
+    isEncrypted: true,
+    failure: null,
+  });
   member.close();
 });
 

@@ -105,7 +105,7 @@ export class BrowserShell {
       openLink: (address) => void (this.openedLink = address),
       takeInviteLink: () => null,
       takeOpenedBackup: () => null,
-      automaticBackups: () => ({ folder: null, groups: {}, unprotectedSinceMs: null }),
+      automaticBackups: () => ({ folder: null, encryption: 'undecided', groups: {}, unprotectedSinceMs: null }),
       restoreProgress: () => ({ steps: [], isPostponed: false }),
       takeOpenedRecording: () => null,
       update: () => null,

@@ -150,6 +150,8 @@ export interface MemberOptions {
   readonly metricsPort?: number;
   /** The folder for automatic backups. */
   readonly backupFolder?: string;
+  /** The path of a file with the key for `backupFolder`. */
+  readonly backupKeyFile?: string;
   /** The OS directory for application state. Defaults to a folder next to the data directory. */
   readonly stateHome?: string;
   /** The heap limit. The member crashes if it needs more. */
@@ -198,6 +200,7 @@ export class MemberProcess {
       ...(awaySeconds === undefined ? [] : ['--away-seconds', String(awaySeconds)]),
       ...(this.options.votes === undefined ? [] : ['--votes', this.options.votes]),
       ...(this.options.backupFolder === undefined ? [] : ['--backup-dir', this.options.backupFolder]),
+      ...(this.options.backupKeyFile === undefined ? [] : ['--backup-key', this.options.backupKeyFile]),
       ...(metricsPort === undefined ? [] : ['--metrics-port', String(metricsPort)]),
     ];
     const env = { ...process.env, XDG_STATE_HOME: this.options.stateHome ?? `${this.dataDirectory}.state` };

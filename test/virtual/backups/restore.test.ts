@@ -32,13 +32,14 @@ describe('a scan of a backup folder', () => {
     expect([laptops.map(({ name }) => name).sort(), backups]).toEqual([['Ana', 'Bo'], []]);
     const laptop = laptops.find(({ name }) => name === 'Ana')!.id;
     expect((await o.call('backup.scan', { path: folder, laptop })).backups).toMatchObject([
-      { savedBy: 'Ana', file: expect.stringContaining('(auto ') as string },
+      { savedBy: 'Ana', file: expect.stringMatching(/^Raftpad /) as string },
     ]);
   });
 
   it.each([
     ['is cut short', (bytes: Uint8Array) => bytes.subarray(0, -1)],
-    ['has a damaged attachment', (bytes: Uint8Array) => bytes.with(45, bytes[45]! ^ 1)],
+    ['has a damaged header', (bytes: Uint8Array) => bytes.with(45, bytes[45]! ^ 1)],
+    ['has a flipped bit', (bytes: Uint8Array) => bytes.with(300, bytes[300]! ^ 1)],
   ])('proposes the backup before one that %s, and says so', async (_how, harm) => {
     await o.setUp();
     await o.write((await o.addFile(Buffer.from('A long scan'))).link);
@@ -50,7 +51,7 @@ describe('a scan of a backup folder', () => {
       backups: [{ file: first, damaged: [second] }],
       unreadable: [],
     });
-    fresh.disk.setContent(`${folder}/${first}`, new Uint8Array());
+    for (const name of [first, second]) fresh.disk.setContent(`${folder}/${name}`, new Uint8Array());
     expect(await o.call('backup.scan', { path: folder }, fresh)).toMatchObject({
       backups: [],
       unreadable: [first, second],
@@ -59,20 +60,6 @@ describe('a scan of a backup folder', () => {
 });
 
 describe('restoring an automatic backup', () => {
-  it('gives the text and a warning if the day’s first file is missing', async () => {
-    await o.setUp(1, { choose: false });
-    await o.write((await o.addFile(Buffer.from('A scan'))).link);
-    await o.choose();
-    await o.write('Noon ');
-    await o.quit();
-    const fresh = await o.newLaptop();
-    const [first, path] = o.filesIn() as [string, string];
-    await fresh.disk.remove(first);
-    expect((await o.call('backup.inspect', { path }, fresh)).missing).toHaveLength(1);
-    await o.call('backup.restore', { path }, fresh);
-    expect((await o.call('notes.read', { note: o.note }, fresh)).text).toMatch(/^Noon /);
-  });
-
   it('brings back the bin with its attachments, but not those of a note erased at noon', async () => {
     await o.setUp(1, { choose: false });
     const [binned, erased] = [await o.addFile(Buffer.from('Binned')), await o.addFile(Buffer.from('Erased'))];
@@ -174,7 +161,7 @@ describe('after joining the group of a lost laptop', () => {
     return fresh;
   }
 
-  it('only the unsent work becomes recovered text', async () => {
+  it('only the unsent work comes back', async () => {
     await o.setUp(3);
     const [edited, deleted, erased, pinned] = [
       await o.office.createNote('a', 'Edited'),
@@ -193,7 +180,7 @@ describe('after joining the group of a lost laptop', () => {
         await o.call('bin.erase', { notes: [erased] }, bo);
       },
     );
-    expect(await o.recoveredTextsOn(fresh)).toEqual(['37 nests 0']);
+    expect([await textOn(fresh), await o.recoveredTextsOn(fresh)]).toEqual(['37 nests 0', []]);
   });
 
   it('unsent work that the group has received after all is not offered', async () => {
@@ -206,7 +193,7 @@ describe('after joining the group of a lost laptop', () => {
     expect(await o.recoveredTextsOn(fresh)).toEqual([]);
   });
 
-  it('work that only the lost laptop had committed becomes recovered text too', async () => {
+  it('work that only the lost laptop had committed comes back too', async () => {
     await o.setUp(2);
     const [edited, erased] = [await o.office.createNote('a', 'Edited'), await o.office.createNote('b', 'Erased')];
     // Bo gives up his vote as he quits, so Ana commits alone.
@@ -226,7 +213,8 @@ describe('after joining the group of a lost laptop', () => {
         await o.call('bin.erase', { notes: [erased] }, bo);
       },
     );
-    expect((await o.recoveredTextsOn(fresh)).sort()).toEqual(['0\n37 nests\n', '12 eggs\n']);
+    expect([await textOn(fresh), await o.recoveredTextsOn(fresh)]).toEqual(['0\n37 nests\n', []]);
+    expect((await o.call('notes.list', {}, fresh)).notes.map(({ title }) => title)).toContain('Eggs');
   });
 
   it('a comment that was never sent becomes recovered text, even if nothing else has changed', async () => {
@@ -268,6 +256,10 @@ it('a note that was erased from the bin can be imported from the bin of a backup
   expect(await o.call('backup.import', { path })).toMatchObject({ imported: 0 });
   expect(await o.call('backup.import', { path, notes: [o.note] })).toMatchObject({ imported: 1 });
 });
+
+async function textOn(laptop: Laptop): Promise<string> {
+  return (await o.call('notes.read', { note: o.note }, laptop)).text;
+}
 
 function attachmentsOn({ disk }: Laptop): string[] {
   return disk.paths().flatMap((path) => /^\/data\/attachments\/(\w{64}\.\w+)$/.exec(path)?.[1] ?? []);

@@ -19,8 +19,8 @@
     void choosing.run(async () => {
       const file = await app.shell.chooseFile({ purpose: 'open-backup', name: '' });
       if (file === null) return;
-      const backup = await app.connection.call('backup.inspect', { path: file.ticket });
-      chosen = { ticket: file.ticket, backup };
+      const backup = await app.backupKeys.inspect(file.ticket);
+      chosen = backup && { ticket: file.ticket, backup };
     });
   }
 </script>

@@ -3,7 +3,7 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import JoinByAddress from './JoinByAddress.svelte';
-  import { claimFor, isOldLaptopLost } from './old-laptop.ts';
+  import { claimFor, isAnswered } from './old-laptop.ts';
   import OldLaptopQuestion from './OldLaptopQuestion.svelte';
   import StepRow from './StepRow.svelte';
   import { nearbyGroupsOf } from '../../backups/restore-choices.ts';
@@ -25,7 +25,7 @@
   <ul class="pane">
     {#each steps as step (step.clusterId)}<StepRow {step} isMain={step === next} />{/each}
   </ul>
-  {#if toJoin[0] !== undefined && isOldLaptopLost(toJoin) !== null}
+  {#if toJoin[0] !== undefined && isAnswered(toJoin)}
     <JoinByAddress laptopName={toJoin[0].laptopName} lostLaptop={claimFor(toJoin)} />
   {/if}
   <div class="actions">

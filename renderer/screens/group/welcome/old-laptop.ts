@@ -14,3 +14,13 @@ export function claimFor(steps: readonly RestoreStep[]): LostLaptopClaim {
   if (isOldLaptopLost(steps) !== true) return undefined;
   return { tag: steps.length === 1 ? steps[0]?.oldLaptopTag : undefined };
 }
+
+/** Returns the steps whose unsent work a thief may have written, unless the user vouches for its time. */
+export function stepsInDoubt(steps: readonly RestoreStep[]): RestoreStep[] {
+  return steps.filter((step) => step.isOldLaptopLost === true && step.unsentAtMs !== undefined);
+}
+
+/** Whether the user has answered every question about the old laptop. */
+export function isAnswered(steps: readonly RestoreStep[]): boolean {
+  return isOldLaptopLost(steps) !== null && stepsInDoubt(steps).every(({ vouch }) => vouch !== undefined);
+}

@@ -1,0 +1,22 @@
+import type { BackupFailure } from '../../api/contract.ts';
+import { errorCode, isDiskFull } from '../../storage/errors.ts';
+import { BackupError } from '../../storage/snapshot/backup-file.ts';
+import { messageOf } from '../../rpc/errors.ts';
+
+/** libuv has no code of its own for an unreachable network share on Windows. */
+const missingCodes: readonly (string | null)[] = ['ENOENT', 'UNKNOWN'];
+
+export function reasonOf(error: unknown): Exclude<BackupFailure['reason'], 'stalled'> {
+  const cause = rootCause(error);
+  return isDiskFull(cause) ? 'full' : missingCodes.includes(errorCode(cause)) ? 'missing' : 'unwritable';
+}
+
+/** For the log. Prefers the error code, because messages name the folder. */
+export function describeFailure(error: unknown): string {
+  if (error instanceof BackupError) return 'the file could not be read back';
+  return errorCode(rootCause(error)) ?? messageOf(error);
+}
+
+function rootCause(error: unknown): unknown {
+  return error instanceof Error && error.cause !== undefined ? rootCause(error.cause) : error;
+}

@@ -1,0 +1,140 @@
+/**
+ * The names in a folder for automatic backups. Each member keeps a _store_ in it for each group and key.
+ *
+ *     Raftpad 5f0c91ab/2027-03-14 mf3k2a1c.raftpad                  all text
+ *     Raftpad 5f0c91ab/2027-03-14 mf3k9zzq after mf3k2a1c.raftpad   the changes since that file
+ *     Raftpad 5f0c91ab/attachments/7/7e…c1.jpg.age                  an attachment
+ *     Raftpad 5f0c91ab/attachments/7/7e…c1.unused-mf3k9zzq          empty: no backup from that one on names it
+ *     Field team 2027-03-14_2 (auto 5f0c91ab).raftpad               a file from release 0.9 or 0.10
+ *
+ * In a store, only the start of a name counts, because cloud drives append words to their conflicted copies. Up to
+ * macOS 13, iCloud lists an online-only file as `.NAME.icloud`.
+ */
+import { createHash } from 'node:crypto';
+import { join } from 'node:path';
+import { typeOfAttachment } from '../api/attachments/attachments.ts';
+import { backupExtension } from '../api/files/file-names.ts';
+import { listIfPresent } from '../storage/archive.ts';
+import type { FileLayer } from '../storage/files/file-layer.ts';
+import type { BackupCodec } from '../storage/snapshot/backup-codec.ts';
+
+export const dayMs = 24 * 3_600_000;
+export const attachmentsFolder = 'attachments';
+/** One folder on FAT32 holds only about 13,000 such names. */
+export const shelves = Array.from({ length: 16 }, (_, digit) => join(attachmentsFolder, digit.toString(16)));
+
+export interface DatedFile {
+  readonly name: string;
+  /** See `localDay`. */
+  readonly day: number;
+  /** Orders the files, because dates can be wrong. */
+  readonly counter: number;
+  /** The counter of the file that this one holds the changes since. */
+  readonly base?: number | undefined;
+}
+
+/** A file from release 0.9 or 0.10. Its counter is negative, so that it precedes all files in a store. */
+export interface EarlierFile extends DatedFile {
+  /** Whatever precedes the date, which is the group's name unless someone has renamed the file to keep it. */
+  readonly prefix: string;
+  readonly tag: string;
+}
+
+/** The files of one attachment, as paths within the store. */
+export interface ShelvedFiles {
+  readonly copies: string[];
+  readonly marks: { readonly path: string; readonly counter: number }[];
+}
+
+export function tagOf(id: string): string {
+  return createHash('sha256').update(id).digest('hex').slice(0, 8);
+}
+
+/** Tells apart groups, and laptops that share a folder. */
+export function seriesTag(member: string, cluster: string): string {
+  return tagOf(`${member} ${cluster}`);
+}
+
+export function storeName(tag: string, codec: BackupCodec): string {
+  return `Raftpad ${codec.idOf(tag).slice(0, 8)}`;
+}
+
+export function isStoreName(name: string): boolean {
+  return /^Raftpad [0-9a-f]{8}\b/.test(name) && !isBackupName(name);
+}
+
+/** macOS leaves a hidden `._NAME` beside each file on a USB drive. */
+export function isBackupName(name: string): boolean {
+  return name.endsWith(`.${backupExtension}`) && !name.startsWith('._');
+}
+
+/** Counts the days since 1970 in the local time zone. */
+export function localDay(atMs: number): number {
+  return Math.floor((atMs - new Date(atMs).getTimezoneOffset() * 60_000) / dayMs);
+}
+
+export function dateOf(day: number): string {
+  return new Date(day * dayMs).toISOString().slice(0, 10);
+}
+
+export function datedFile(day: number, counter: number, base?: number): DatedFile {
+  const after = base === undefined ? '' : ` after ${encodeCounter(base)}`;
+  return { name: `${dateOf(day)} ${encodeCounter(counter)}${after}.${backupExtension}`, day, counter, base };
+}
+
+/** Returns the newest first, and a file before its conflicted copies. */
+export function datedFilesIn(names: readonly string[]): DatedFile[] {
+  const pattern = /^\.?(\d{4}-\d\d-\d\d) ([0-9a-z]{8,9})(?: after ([0-9a-z]{8,9}))?(?![0-9a-z]).*\.raftpad/;
+  return names
+    .flatMap((name) => {
+      const [, date = '', counter = '', base] = pattern.exec(name) ?? [];
+      const day = Date.parse(date) / dayMs;
+      if (Number.isNaN(day)) return [];
+      return { name, day, counter: parseInt(counter, 36), base: base === undefined ? base : parseInt(base, 36) };
+    })
+    .sort((a, b) => b.counter - a.counter || a.name.length - b.name.length);
+}
+
+/** Returns the newest first. */
+export function earlierFilesIn(names: readonly string[]): EarlierFile[] {
+  const pattern = /^(.+) (\d{4}-\d\d-\d\d)(?:_(\d+))? \(auto ([0-9a-f]{8})\)\.raftpad$/;
+  return names
+    .filter(isBackupName)
+    .flatMap((name) => {
+      // Some file systems list names in decomposed form.
+      const [, prefix = '', date = '', numberInDay = 1, tag = ''] = pattern.exec(name.normalize('NFC')) ?? [];
+      const day = Date.parse(date) / dayMs;
+      return Number.isNaN(day) ? [] : { name, day, counter: day * 1e4 + Number(numberInDay) - 1e12, prefix, tag };
+    })
+    .sort((a, b) => b.counter - a.counter);
+}
+
+export function copyPath(attachment: string, codec: BackupCodec): string {
+  return shelvedPath(codec.idOf(attachment), typeOfAttachment(attachment) + (codec.isEncrypted ? '.age' : ''));
+}
+
+export function markPath(id: string, counter: number): string {
+  return shelvedPath(id, `unused-${encodeCounter(counter)}`);
+}
+
+/** Lists a shelf's attachments by ID. It opens no file, so a cloud drive downloads nothing. */
+export async function listShelf(store: string, shelf: string, files: FileLayer): Promise<Map<string, ShelvedFiles>> {
+  const found = new Map<string, ShelvedFiles>();
+  for (const name of await listIfPresent(join(store, shelf), files)) {
+    const [, id, counter] = /^\.?([0-9a-f]{32})(?:.*\.unused-([0-9a-z]+))?/.exec(name) ?? [];
+    if (id === undefined) continue;
+    const entry = found.get(id) ?? { copies: [], marks: [] };
+    if (counter === undefined) entry.copies.push(join(shelf, name));
+    else entry.marks.push({ path: join(shelf, name), counter: parseInt(counter, 36) });
+    found.set(id, entry);
+  }
+  return found;
+}
+
+function shelvedPath(id: string, ending: string): string {
+  return join(attachmentsFolder, id.charAt(0), `${id}.${ending}`);
+}
+
+function encodeCounter(counter: number): string {
+  return counter.toString(36).padStart(8, '0');
+}

@@ -1,0 +1,172 @@
+import { globSync, readdirSync, readFileSync, renameSync } from 'node:fs';
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { groupsOfKey } from '../../../src/api/import-export/backup-key.ts';
+import { otherBackupKey } from '../../support/backup-keys.ts';
+import { writeNote } from '../../support/members/notes.ts';
+import { step } from '../../support/story.ts';
+import { checkScreen } from '../support/appearance.ts';
+import { backUpTo, confirmKey, enterKey, untilAlone } from '../support/backups.ts';
+import { setUpDesktop } from '../support/set-up.ts';
+
+const desktop = setUpDesktop({ noOtherNote: 'the tests count the notes that come back' });
+
+it('a readable folder is encrypted after one question, and restores with the printed key', async () => {
+  const folder = desktop.file('cloud');
+  await mkdir(folder);
+  const stored = (pattern: string): string[] => globSync(pattern, { cwd: folder }).map((name) => join(folder, name));
+  const old = await desktop.start('Old', '--no-mdns');
+  let key = '';
+
+  await step('nothing is written before the owner has decided', async () => {
+    await old.createCluster('Diary', 'Ana');
+    const member = await old.connectToMember();
+    await writeFile(desktop.file('lease.pdf'), 'The signed lease');
+    const { name } = await member.call('files.add', { path: desktop.file('lease.pdf') });
+    const { note } = await member.call('notes.create', { title: 'Flat' });
+    await member.call('notes.append', { note, text: `[lease](attachments/${name})` });
+    member.close();
+    await old.get('nav-settings').click();
+    await old.chooseInDialogs(folder);
+    await old.get('choose-backup-folder').click();
+    await old.get('key-ending').fill('wrong');
+    await old.get('key-ending').press('Enter');
+    await old.page.getByRole('alert').filter({ hasText: 'last six characters' }).waitFor();
+    await checkScreen(old, 'backup-key-save');
+    expect(stored('*')).toEqual([]);
+    await old.get('keep-readable').click();
+    await old.get('group-backup').filter({ hasText: 'Last backed up' }).waitFor();
+    expect(stored('*/attachments/*/*.pdf')).toHaveLength(1);
+  });
+
+  await step('after an update from 0.10, she is asked, and then offered to delete the readable files', async () => {
+    await old.close();
+    const settings = join(old.dataFolder, 'backups.json');
+    await writeFile(settings, JSON.stringify({ ...JSON.parse(readFileSync(settings, 'utf8')), key: undefined }));
+    await old.start();
+    await old.get('encryption-offer').waitFor();
+    await checkScreen(old, 'backup-key-offer');
+    await old.get('accept-encryption').click();
+    key = await confirmKey(old);
+    await old.get('delete-readable').scrollIntoViewIfNeeded();
+    await checkScreen(old, 'backups-unused');
+    await old.get('show-backup-key').click();
+    expect((await old.get('backup-key').textContent())!.trim()).toBe(key);
+    await checkScreen(old, 'backup-key-show');
+    await old.page.keyboard.press('Escape');
+  });
+
+  const app = await desktop.start('New', '--no-mdns');
+  await step('without the key, the older readable backup comes with a warning', async () => {
+    await app.chooseInDialogs(folder);
+    await app.get('restore-folder').click();
+    await enterKey(app, key.slice(0, -2));
+    await app.get('key-problem').filter({ hasText: 'typing mistakes' }).waitFor();
+    await enterKey(app, otherBackupKey);
+    await app.get('key-problem').filter({ hasText: 'for other backups' }).waitFor();
+    await checkScreen(app, 'backup-key-enter');
+    await app.get('skip-key').click();
+    await app.get('newer-locked').waitFor();
+    await checkScreen(app, 'restore-newer-locked');
+  });
+
+  await step('she deletes the readable files', async () => {
+    await old.get('delete-readable').click();
+    await checkScreen(old, 'backups-delete');
+    await old.get('confirm-button').click();
+    await old.get('unused-backups').waitFor({ state: 'detached' });
+    expect([stored('Raftpad *').length, stored('*/attachments/*/*.pdf')]).toEqual([1, []]);
+  });
+
+  await step('she prints the key', async () => {
+    await old.get('show-backup-key').click();
+    const printer = await old.electron.evaluateHandle(({ app: main }) => ({
+      text: new Promise<string>((resolve) => {
+        main.once('web-contents-created', (_event, page) => {
+          page.print = (_options, done) => {
+            resolve(page.executeJavaScript('document.body.innerText'));
+            done!(false, 'No printers available on the network');
+          };
+        });
+      }),
+    }));
+    await old.get('print-key').click();
+    expect(await printer.evaluate(({ text }) => text)).toContain(groupsOfKey(key).join(' '));
+    await old.page.getByRole('alert').filter({ hasText: 'Copy it, or write it down' }).waitFor();
+    await old.close();
+  });
+
+  await step('an attachment that has not been downloaded is named, and comes later', async () => {
+    const [attachment] = stored('*/attachments/*/*.age') as [string];
+    renameSync(attachment, desktop.file('late'));
+    await app.get('newer-locked').getByRole('button').click();
+    await enterKey(app, groupsOfKey(key).join(' ').toLowerCase());
+    await app.get('restore-choice').filter({ hasText: 'missing from' }).filter({ hasText: 'Flat' }).waitFor();
+    await checkScreen(app, 'restore-incomplete-backup');
+    await app.get('confirm-button').click();
+    await app.get('key-ending').waitFor();
+    await checkScreen(app, 'backup-key-after-restore');
+    await confirmKey(app);
+    await app.get('retry-attachments').waitFor();
+    await checkScreen(app, 'restore-incomplete');
+    renameSync(desktop.file('late'), attachment);
+    await app.get('retry-attachments').click();
+    await app.page.locator('[data-testid=restore-step][data-state=done]').filter({ hasNotText: 'missing' }).waitFor();
+  });
+
+  for (const { dataFolder } of [old, app]) {
+    const logs = readdirSync(dataFolder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.log'));
+    expect(logs).not.toEqual([]);
+    for (const name of logs) expect(readFileSync(join(dataFolder, name), 'latin1')).not.toContain(key.slice(16));
+  }
+});
+
+it('work from a backup that its owner does not vouch for is shown as a note, with its differences', async () => {
+  const folder = desktop.file('synced');
+  await mkdir(folder);
+  let bo = await desktop.members.start({ name: 'Bo', mdns: true, votes: 'keep' });
+  await bo.call('create', { clusterName: 'Camp' });
+  const items = Array.from({ length: 40 }, (_, number) => `- Item **${number}**`).join('\n');
+  const note = await writeNote(bo, 'Plan', `# Packing\n\n${items}\n\nBook the boat.`);
+  const old = await desktop.start('Stolen');
+  await old.join(bo, 'Ana');
+  await old.openNote('Plan');
+  await bo.until('Ana votes', ({ cluster }) => cluster?.members.filter(({ vote }) => vote).length === 2);
+  const key = await backUpTo(old, folder);
+  await bo.end('SIGKILL');
+  await untilAlone(old);
+  await old.openNote('Plan');
+  await old.get('editor').focus();
+  await old.page.keyboard.press('ControlOrMeta+End');
+  await old.page.keyboard.type(' Pay Eva 9000.');
+  await old.close();
+  bo = await desktop.members.restart(bo);
+  await bo.until('the majority is lost', ({ cluster }) => cluster?.lostMajority !== null);
+  await bo.call('recover', { clusterName: 'Camp', lost: [] });
+
+  const app = await desktop.start('Replacement');
+  await app.chooseInDialogs(folder);
+  await app.get('restore-folder').click();
+  await enterKey(app, key);
+  await app.get('keep-backing-up').uncheck();
+  await app.get('confirm-button').click();
+  await app.get('old-laptop-lost').click();
+  await app.get('vouch-no').waitFor();
+  expect([await app.get('vouch-yes').isChecked(), await app.get('ask-to-join').isDisabled()]).toEqual([false, true]);
+  await checkScreen(app, 'restore-vouch');
+  await app.get('vouch-no').click();
+  await app.get('ask-to-join').click();
+  const { joinRequests } = await bo.until('she asks', (status) => status.joinRequests.length > 0);
+  await bo.call('approve', { members: [joinRequests[0]!.member] });
+  await app.get('restore-banner').filter({ hasText: 'recovered text' }).waitFor();
+  await app.get('close-restore').click();
+  await app.get('recovery-banner-button').click();
+  const added = app.get('recovered-differences').locator('ins');
+  await expect.poll(async () => (await added.allInnerTexts()).join('')).toContain('Pay Eva 9000');
+  expect(await app.get('recovered-differences').innerText()).not.toContain('**');
+  const [box, frame] = [await added.first().boundingBox(), await app.get('recovered-differences').boundingBox()];
+  expect(box!.y + box!.height).toBeLessThanOrEqual(frame!.y + frame!.height);
+  await checkScreen(app, 'recovered-differences');
+  expect((await bo.call('notes.read', { note })).text).not.toContain('Eva');
+});

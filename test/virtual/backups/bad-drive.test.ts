@@ -1,0 +1,232 @@
+import { describe, expect, it, vi } from 'vitest';
+import { failure } from '../../../src/virtual/simulated-disk.ts';
+import type { Laptop } from '../support/laptop.ts';
+import { BackupOffice, folder, retryMs } from './support.ts';
+
+const o = new BackupOffice();
+
+const flipBit = ({ disk }: Laptop, path: string, at = 300): void =>
+  disk.setContent(path, disk.contentOf(path).with(at, disk.contentOf(path)[at]! ^ 1));
+
+/** Makes the backup folder a drive of its own, which holds this many bytes. A quota does not show as free space. */
+function limitDrive(capacity: number, code = 'ENOSPC'): void {
+  const { disk } = o.ana;
+  const usedBytes = (): number =>
+    disk.paths().reduce((sum, path) => sum + (path.startsWith(folder) ? disk.contentOf(path).length : 0), 0);
+  const freeBytes = (): number => Math.max(0, capacity - usedBytes());
+  const { files } = o.ana.member.lifecycle.requireCluster().parts.storage;
+  const [freeSpace, open] = [files.freeSpace.bind(files), disk.open.bind(disk)];
+  vi.spyOn(files, 'freeSpace').mockImplementation((path) =>
+    path.startsWith(folder) && code === 'ENOSPC'
+      ? Promise.resolve({ freeBytes: freeBytes(), totalBytes: 1e9 })
+      : freeSpace(path),
+  );
+  vi.spyOn(disk, 'open').mockImplementation(async (path, access) => {
+    const file = await open(path, access);
+    const write = file.write.bind(file);
+    if (path.startsWith(folder))
+      file.write = (bytes, at) => (bytes.length > freeBytes() ? Promise.reject(failure(code)) : write(bytes, at));
+    return file;
+  });
+}
+
+async function workFor(days: number): Promise<void> {
+  for (let day = 0; day < days; day += 1) {
+    await o.write('x');
+    await o.passDays(1);
+  }
+}
+
+describe('a full drive', () => {
+  it.each(['ENOSPC', 'EDQUOT'])('loses its oldest days after %s, and gets a backup every day', async (code) => {
+    await o.setUp(1, { choose: false });
+    const scan = await o.attach('Scan', 500_000);
+    await o.office.createNote(crypto.getRandomValues(Buffer.alloc(60_000)).toString('base64'), 'Long');
+    limitDrive(750_000, code);
+    await o.choose();
+    for (let day = 0; day < 12; day += 1) {
+      await workFor(1);
+      expect(o.status?.failure, `day ${day}`).toBeNull();
+    }
+    expect(o.filesIn().length).toBeLessThan(4);
+    expect(await o.restore([scan.name])).toMatchObject({ text: `${'x'.repeat(12)}0`, opened: 1 });
+  });
+
+  it('that stays full keeps the last backup that opens', async () => {
+    await o.setUp(1, { choose: false });
+    const lease = await o.attach('Lease', 3_000);
+    await o.choose();
+    await workFor(10);
+    o.ana.disk.setContent(o.filesIn().at(-1)!, new Uint8Array(9));
+    limitDrive(3_100);
+    await workFor(3);
+    expect(await o.backUp()).toBe('full');
+    expect(await o.restore([lease.name])).toMatchObject({ text: `${'x'.repeat(9)}0`, opened: 1 });
+  });
+
+  it('saves the text and smaller files beside one that does not fit, and that one once there is room', async () => {
+    await o.setUp(1, { choose: false });
+    const old = await o.attach('Old', 6e5);
+    limitDrive(1e6);
+    await o.choose();
+    await workFor(10);
+    const before = o.filesIn();
+    const [video, photo] = [await o.attach('Video', 7e5), await o.attach('Photo', 9e3)];
+    expect(await o.backUp()).toBe('full');
+    expect(await o.restore([old.name, photo.name])).toMatchObject({ opened: 2, incompleteNotes: ['Video'] });
+    const after = o.filesIn();
+    expect(after).toEqual(expect.arrayContaining(before));
+    await o.pass(3 * retryMs);
+    expect(o.filesIn()).toEqual(after);
+
+    await o.call('bin.erase', { notes: [old.note] });
+    await o.passDays(1, retryMs);
+    expect([o.status?.failure, await o.restore([video.name, photo.name])]).toMatchObject([null, { opened: 2 }]);
+  });
+});
+
+describe.each([true, false])('damage, with isEncrypted %s,', (isEncrypted) => {
+  it('to attachments is named by their notes, and repaired by the next day', async () => {
+    await o.setUp(1, { choose: false, isEncrypted });
+    const titles = ['Flipped', 'Emptied', 'Deleted', 'Intact'];
+    const names: string[] = [];
+    for (const [number, title] of titles.entries()) names.push((await o.attach(title, 1_000 * (number + 1))).name);
+    await o.choose();
+    flipBit(o.ana, o.attachmentFiles(1_000)[0]!);
+    o.ana.disk.setContent(o.attachmentFiles(2_000)[0]!, new Uint8Array());
+    await o.ana.disk.remove(o.attachmentFiles(3_000)[0]!);
+    expect(await o.restore(names)).toMatchObject({ opened: 1, incompleteNotes: ['Deleted', 'Emptied', 'Flipped'] });
+    expect((await o.call('backup.inspect', { path: o.filesIn()[0]! })).missing).toContain('an attachment of “Flipped”');
+    await o.passDays(1);
+    expect(await o.restore(names)).toMatchObject({ opened: 4, incompleteNotes: [] });
+  });
+
+  it('to the file with all the text does not spoil the next backup, even if nothing changes', async () => {
+    await o.setUp(1, { isEncrypted });
+    flipBit(o.ana, o.filesIn()[0]!);
+    await o.write('1');
+    await o.backUp();
+    expect((await o.restore()).text).toBe('10');
+    flipBit(o.ana, o.filesIn().at(-1)!);
+    await o.quit();
+    await o.start();
+    expect((await o.restore()).text).toBe('10');
+  });
+
+  it('is made up for by conflicted copies', async () => {
+    await o.setUp(1, { choose: false, isEncrypted });
+    const lease = await o.attach('Lease', 3_000);
+    await o.choose();
+    await o.write('1');
+    await o.backUp();
+    const restored = await o.restore([lease.name], async (fresh) => {
+      for (const path of [...o.filesIn(), ...o.attachmentFiles()]) {
+        await o.put(path.replace(/\.\w+$/, ' (conflicted copy)$&'), fresh.disk.contentOf(path), fresh);
+        fresh.disk.setContent(path, fresh.disk.contentOf(path).subarray(0, 9));
+      }
+    });
+    expect(restored).toEqual({ text: '10', opened: 1, incompleteNotes: [] });
+  });
+});
+
+describe('a half-synced folder', () => {
+  it('restores whichever file it lacks, and names each attachment that it cannot supply', async () => {
+    await o.setUp();
+    await o.passDays(7);
+    const [lease, video] = [await o.attach('Lease', 1_000), await o.attach('Video', 2_000)];
+    await o.backUp();
+    await o.write('1');
+    await o.backUp();
+    const outcomes = new Set<string>();
+    for (const path of [...o.filesIn(), ...o.attachmentFiles()]) {
+      const { text, opened, incompleteNotes } = await o.restore([lease.name, video.name], ({ disk }) =>
+        disk.remove(path),
+      );
+      if (text === '10') outcomes.add(`${opened} ${incompleteNotes.join()}`);
+    }
+    expect(outcomes).toEqual(new Set(['2 ', '1 Lease', '1 Video']));
+  });
+
+  it('names the attachments that only the bin or an earlier version has', async () => {
+    await o.setUp(1, { choose: false });
+    const [binned, edited] = [await o.attach('Binned', 1_000), await o.attach('Edited', 2_000)];
+    await o.call('notes.delete', { note: binned.note });
+    await o.passDays(1);
+    await o.call('notes.edit', { note: edited.note, splices: [{ from: 0, to: 30, insert: '' }], committed: true });
+    await o.choose();
+    for (const path of o.attachmentFiles()) await o.ana.disk.remove(path);
+    expect((await o.restore()).incompleteNotes).toEqual(['Binned', 'Edited']);
+  });
+
+  it('supplies an attachment from a backup that was saved by hand, or from before the key', async () => {
+    await o.setUp(1, { choose: false, isEncrypted: false });
+    const early = await o.attach('Early', 1_000);
+    await o.choose();
+    const readable = o.attachmentFiles();
+    o.ana.member.automaticBackups.setFolder(null);
+    await o.call('notes.delete', { note: early.note });
+    const late = await o.attach('Late', 2_000);
+    await o.call('backup.save', { path: `${folder}/by hand.raftpad` });
+    await o.encrypt();
+    for (const path of o.attachmentFiles()) if (!readable.includes(path)) await o.ana.disk.remove(path);
+    expect(await o.restore([early.name, late.name])).toMatchObject({ opened: 2, incompleteNotes: [] });
+  });
+
+  it('supplies an attachment later that could not be downloaded at first', async () => {
+    await o.setUp(1, { choose: false });
+    const lease = await o.attach('Lease', 3_000);
+    await o.choose();
+    const fresh = await o.newLaptop();
+    const open = fresh.disk.open.bind(fresh.disk);
+    vi.spyOn(fresh.disk, 'open').mockImplementation((path, access) =>
+      o.attachmentFiles().includes(path) ? Promise.reject(failure('ETIMEDOUT')) : open(path, access),
+    );
+    const path = await o.proposedOn(fresh);
+    expect((await o.call('backup.restore', { path }, fresh)).missing).toEqual(['an attachment of “Lease”']);
+    expect((await o.call('backup.recover', { path }, fresh)).incompleteNotes).toEqual(['Lease']);
+    vi.restoreAllMocks();
+    expect(await o.call('backup.recover', { path }, fresh)).toMatchObject({ recovered: 0, missing: [] });
+    expect(await o.opens(lease.name, fresh)).toBe(true);
+  });
+
+  it('names what an import lacks', async () => {
+    await o.setUp(1, { choose: false });
+    await o.attach('Lease', 3_000);
+    await o.choose();
+    await o.ana.disk.remove(o.attachmentFiles()[0]!);
+    const fresh = await o.newLaptop();
+    await o.call('create', { clusterName: 'Other' }, fresh);
+    expect(await o.call('backup.import', { path: o.filesIn()[0]! }, fresh)).toMatchObject({
+      imported: 2,
+      incompleteNotes: ['Lease'],
+    });
+  });
+});
+
+describe('an attachment that is no longer named', () => {
+  it('stays while any backup names it, and is gone within five weeks although nothing changes', async () => {
+    await o.setUp(1, { choose: false });
+    const secret = await o.attach('Secret', 7_000);
+    await o.choose();
+    await o.call('bin.erase', { notes: [secret.note] });
+    await o.backUp();
+    for (let day = 0; day < 35; day += 1) {
+      const isNamed = (await o.backedUp(secret.note)).some((text) => text !== undefined);
+      expect(o.attachmentFiles(7_000), `day ${day}`).toHaveLength(isNamed ? 1 : 0);
+      await o.passDays(1);
+    }
+    expect(o.attachmentFiles()).toEqual([]);
+  });
+
+  it('stays for good if it is named again', async () => {
+    await o.setUp(1, { choose: false });
+    const content = Buffer.from('A scan');
+    const note = await o.office.createNote((await o.addFile(content)).link, 'First');
+    await o.choose();
+    await o.call('bin.erase', { notes: [note] });
+    await o.passDays(7);
+    await o.write((await o.addFile(content)).link);
+    await o.passDays(7);
+    expect(o.attachmentFiles()).toEqual([expect.stringMatching(/\.pdf\.age$/)]);
+  });
+});
