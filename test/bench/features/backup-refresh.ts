@@ -1,10 +1,11 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
-import { readdir, stat, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { everyoneVotes, joinAt, type MemberProcess } from '../../support/members/harness.ts';
 import { sleep } from '../usage.ts';
 import { edit, longNoteId, probed, shortNoteId, startWithNotebook, timeoutMs, type Feature } from './trial.ts';
+import { WrittenBytes } from './written-bytes.ts';
 
 const fileBytes = 5e6;
 /** Makes 1 GB at ten times the usual size. */
@@ -30,11 +31,12 @@ export const backupRefresh: Feature = async (laptops, inputs) => {
   await edit(member, longNoteId, [{ from: 0, to: 0, insert: 'Later. ' }]);
   const termOf = async (): Promise<number> => (await member.call('status', {})).cluster!.term;
   const term = await termOf();
+  const written = new WrittenBytes(folder);
+  await written.sinceLast();
 
   const run = async (): Promise<void> => {
     assert.equal((await member.call('backup.now', {})).failure, null);
-    const [, refreshed, ...others] = (await readdir(folder)).filter((name) => !name.startsWith('.')).sort();
-    assert.ok(others.length === 0 && (await stat(join(folder, refreshed!))).size < 2 * fileBytes, 'It was rewritten.');
+    assert.ok((await written.sinceLast()) < 2 * fileBytes, 'It was rewritten.');
     assert.equal(await termOf(), term);
   };
   return { members: [member], run };

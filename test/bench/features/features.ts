@@ -6,6 +6,7 @@ import { medians, prefixKeys, type BenchResults } from '../bench-results.ts';
 import { countOption, partsOption, type Values } from '../command-line/options.ts';
 import type { Report } from '../types.ts';
 import { childrenCpuSeconds, cpuSeconds, pidOf } from '../usage.ts';
+import { backupDay } from './backup-day.ts';
 import { editingFeatures } from './editing.ts';
 import { fileFeatures } from './files.ts';
 import { Inputs } from './inputs.ts';
@@ -19,9 +20,10 @@ const features = { ...editingFeatures, ...reunionFeatures, ...fileFeatures, ...p
 
 const largeScale = 10;
 const memberTargets = { growth: 13, longestBlockMs: 300 };
+const backupDayTargets = { 'day.ratio': 0.5, longestBlockMs: 100 };
 const windowTargets = { growth: 12, 'large.cpuMs': 1_000 };
 
-type Part = keyof typeof features | keyof typeof windowFeatures;
+type Part = keyof typeof features | keyof typeof windowFeatures | 'backup-day';
 
 interface Measurement {
   readonly name: string;
@@ -54,6 +56,7 @@ export const featuresOptions = {
       'export-word': 'exporting the long note as a Word file',
       'backup-save': 'saving a backup',
       'backup-refresh': 'refreshing an automatic backup, with 100 MB of attachments at the usual size',
+      'backup-day': 'a working day of automatic backups beside restic, with 5,000 notes and 500 MB of photos',
       'backup-restore': 'restoring a backup',
       'backup-import': 'importing a backup',
       mirror: 'writing every file of a new mirror',
@@ -102,6 +105,8 @@ export async function benchFeatures(options: Values<typeof featuresOptions>): Pr
 const isInWindow = (part: Part): part is keyof typeof windowFeatures => part in windowFeatures;
 
 function measurementsOf(part: Part, meter: WindowMeter, seed: number): Measurement[] {
+  if (part === 'backup-day')
+    return [{ name: part, targets: backupDayTargets, run: () => backupDay(new Inputs(new Random(seed), largeScale)) }];
   if (!isInWindow(part))
     return [{ name: part, targets: memberTargets, run: () => measureBothSizes(features[part], seed) }];
   return Object.entries(windowFeatures[part]).map(([name, command]) => ({
