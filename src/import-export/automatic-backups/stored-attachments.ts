@@ -47,9 +47,11 @@ export class StoredAttachments {
   /** Records that the backup with this counter was the first to do without the others. */
   async markOthers(counter: number): Promise<void> {
     const store = this.#store;
-    for (const [id, { marks }] of await store.shelvedFiles())
-      if (!this.#wanted.has(id) && marks.length === 0)
-        await withRoom(store, 0, 0, () => store.touch(markPath(id, counter)));
+    const paths = [...(await store.shelvedFiles())].flatMap(([id, { marks }]) =>
+      this.#wanted.has(id) || marks.length > 0 ? [] : markPath(id, counter),
+    );
+    for (const path of paths) await withRoom(store, 0, 0, () => store.touch(path));
+    await store.syncFolders(paths.map(dirname));
   }
 
   /**
