@@ -10,8 +10,8 @@
  * In a store, only the start of a name counts, because cloud drives append words to their conflicted copies. Up to
  * macOS 13, iCloud lists an online-only file as `.NAME.icloud`.
  */
-import { createHash } from 'node:crypto';
 import { join } from 'node:path';
+import { tagOf } from '../membership/peers/laptop-tags.ts';
 import { typeOfAttachment } from '../api/attachments/attachments.ts';
 import { backupExtension } from '../api/files/file-names.ts';
 import { listIfPresent } from '../storage/archive.ts';
@@ -44,10 +44,6 @@ export interface EarlierFile extends DatedFile {
 export interface ShelvedFiles {
   readonly copies: string[];
   readonly marks: { readonly path: string; readonly counter: number }[];
-}
-
-export function tagOf(id: string): string {
-  return createHash('sha256').update(id).digest('hex').slice(0, 8);
 }
 
 /** Tells apart groups, and laptops that share a folder. */
