@@ -61,15 +61,35 @@ export function readerOf({ group }: World): Laptop {
   return group.find((laptop) => !isGuest(laptop)) ?? group[0]!;
 }
 
-/** Like `compare`, but ignores the deletions from before either laptop joined as a guest. */
+/** Like `compare`, but ignores the past from before either laptop joined as a guest. */
 export function compareMembers(world: World, kind: string, first: [Laptop, Views], second: [Laptop, Views]): void {
-  const guests = [first[0], second[0]].filter(isGuest);
-  const joinedIndex = Math.max(0, ...guests.map((guest) => clusterOf(guest).admittedIndex ?? 0));
-  const comparable = ([laptop, views]: [Laptop, Views]): Views => ({
+  const guests = [first, second].filter(([laptop]) => isGuest(laptop));
+  const joinedIndex = Math.max(0, ...guests.map(([guest]) => clusterOf(guest).admittedIndex ?? 0));
+  const guestViews = guests.flatMap(([, { notes }]) => notes);
+  const comparable = ([laptop, views]: [Laptop, Views]) => ({
     ...views,
+    notes: guests.length === 0 ? views.notes : views.notes.map((view) => sinceJoining(view, joinedIndex, guestViews)),
     bin: views.bin.filter(({ note }) => (partsOf(laptop).notes.inBin(note)?.deletion.index ?? Infinity) > joinedIndex),
   });
   compare(world, kind, second[0], comparable(first), comparable(second));
+}
+
+/**
+ * A version's description depends on the versions before it, so it is left out. Closed threads and warnings have no log
+ * index, so a guest only has to show none that a full member does not.
+ */
+function sinceJoining(view: NoteView, joinedIndex: number, guestViews: readonly NoteView[]) {
+  const ofGuests = guestViews.filter(({ note }) => note === view.note);
+  const shownToGuests = (field: 'closedThreads' | 'warnings'): string[] =>
+    view[field].map(toJson).filter((line) => ofGuests.every((each) => each[field].map(toJson).includes(line)));
+  return {
+    ...view,
+    versions: view.versions
+      .filter(({ index, what }) => index > joinedIndex && what.type !== 'oldest')
+      .map(({ index, authors }) => ({ index, authors })),
+    closedThreads: shownToGuests('closedThreads'),
+    warnings: shownToGuests('warnings'),
+  };
 }
 
 function isGuest(laptop: Laptop): boolean {
