@@ -88,7 +88,9 @@ it('the key outlasts a pause and a change of folder, and the members hear of a n
   const key = await choose(settings, temporaryFolder());
   settings.decline();
   expect(await choose(settings, temporaryFolder())).toBe(key);
+  expect(await settings.propose(temporaryFolder())).toMatchObject({ key, isNew: false });
   const next = (await settings.proposeNewKey()) as BackupProposal;
+  expect(next.isNew).toBe(true);
   settings.confirm(next.key.slice(-6));
   expect(heard).toEqual([key, key, key, next.key]);
 });

@@ -5,7 +5,8 @@ export const backupKeysEn = {
   title: 'Your backup key',
   saveTitle: 'Save your backup key',
   saveNewTitle: 'Save your new backup key',
-  afterRestore: 'Your old laptop may be in other hands, so this one gets its own key.',
+  afterRestore:
+    'Your old laptop may be in other hands, so this one gets its own key. If the folder is on a cloud drive, sign the old laptop out of it.',
   keepElsewhere: 'If this laptop is lost, nothing else opens your backups. Keep it somewhere else.',
   copy: 'Copy',
   print: 'Print',
@@ -41,7 +42,8 @@ export const backupKeysEn = {
     skip: 'Continue without a key',
     mistyped: 'That isn’t a backup key. Check it for typing mistakes.',
     'other-key': 'That key is for other backups. Do you have another one?',
-    newer: 'Newer backups in this folder need another key. If they’re yours, this one is out of date.',
+    newer:
+      'Newer backups in this folder need another key. If you saved them, this one is out of date. If a lost laptop did, ignore them.',
     another: 'Enter another key…',
   },
   unused: {

@@ -53,6 +53,7 @@ export const restoreEn = {
     `Not nearby yet. Ask ${laptops.length === 0 ? 'a colleague' : list(laptops)} to open Raftpad, or to send you an invite.`,
   asked: 'You’ve asked to join.',
   show: 'Show',
+  review: 'Review',
   cannotJoin: 'Can’t join?',
   keepText: 'Keep only my unsent work',
   anew: {

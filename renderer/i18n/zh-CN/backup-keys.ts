@@ -5,7 +5,7 @@ export const backupKeysZhCN: typeof backupKeysEn = {
   title: '你的备份密钥',
   saveTitle: '保存备份密钥',
   saveNewTitle: '保存新的备份密钥',
-  afterRestore: '旧电脑可能已落入他人手中，所以这台电脑使用自己的密钥。',
+  afterRestore: '旧电脑可能已落入他人手中，所以这台电脑使用自己的密钥。如果文件夹在网盘上，请让旧电脑退出登录。',
   keepElsewhere: '如果这台电脑丢失，只有这个密钥能打开你的备份。请把它保存在别处。',
   copy: '复制',
   print: '打印',
@@ -38,7 +38,8 @@ export const backupKeysZhCN: typeof backupKeysEn = {
     skip: '不输入密钥，继续',
     mistyped: '这不是备份密钥。请检查是否输错。',
     'other-key': '这个密钥属于其他备份。你还有别的密钥吗？',
-    newer: '这个文件夹中更新的备份需要另一个密钥。如果那些备份是你的，这一份就不是最新的。',
+    newer:
+      '这个文件夹中更新的备份需要另一个密钥。如果是你保存的，这一份就不是最新的；如果是丢失的电脑保存的，请忽略它们。',
     another: '输入另一个密钥…',
   },
   unused: {

@@ -53,6 +53,7 @@ export const restoreZhCN: typeof restoreEn = {
     `附近还没有这个小组。请${laptops.length === 0 ? '同事' : list(laptops)}打开 Raftpad，或给你发一个邀请。`,
   asked: '你已申请加入。',
   show: '查看',
+  review: '查看找回的文字',
   cannotJoin: '无法加入？',
   keepText: '只保留我未发送的内容',
   anew: {

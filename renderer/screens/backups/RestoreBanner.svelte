@@ -3,9 +3,11 @@
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import Banner from '../../ui/feedback/Banner.svelte';
+  import { showRecoveredText } from '../shared/show-recovered-text.ts';
   import { failureOfStep, nameOfChoice } from './restore-choices.ts';
 
-  const { restore, groups } = useApp();
+  const app = useApp();
+  const { restore, groups } = app;
   const t = $derived(i18n.messages);
   const words = $derived(t.restore);
   const failed = $derived(restore.steps.find(({ state }) => state.type === 'failed'));
@@ -14,9 +16,13 @@
   const incomplete = $derived(
     restore.steps.filter(({ state }) => state.type === 'done' && state.incompleteNotes.length > 0),
   );
+  const isReviewed = (folder: string): boolean => folder === groups.shown && app.member.status?.foundTexts === 0;
+  const toReview = $derived(
+    outcomes.flatMap(({ folder, recovered }) => (recovered > 0 && !isReviewed(folder) ? folder : [])),
+  );
   const summary = $derived.by(() => {
     const merged = outcomes.reduce((sum, outcome) => sum + outcome.merged, 0);
-    const withText = new Set(outcomes.flatMap(({ folder, recovered }) => (recovered > 0 ? groups.nameOf(folder) : [])));
+    const withText = new Set(toReview.map((folder) => groups.nameOf(folder)));
     const titles = outcomes.flatMap(({ incompleteNotes }) => incompleteNotes.map((title) => title || t.notes.untitled));
     return [
       ...(merged > 0 ? [words.merged(merged)] : []),
@@ -66,6 +72,12 @@
   <Banner rank="restore" title={words.running} isNews testId="restore-banner" />
 {:else}
   <Banner rank="restore" title={words.doneSentence} text={summary} isNews testId="restore-banner">
+    {#if toReview[0] !== undefined}
+      {const folder = $derived(toReview[0])}
+      <button type="button" class="button" data-testid="review-restored" onclick={() => showRecoveredText(app, folder)}>
+        {words.review}
+      </button>
+    {/if}
     {#if incomplete.length > 0}
       <button type="button" class="button" data-testid="show-incomplete" onclick={() => void restore.showSteps()}>
         {words.show}

@@ -6,19 +6,21 @@
   import { useApp } from '../../state/app-state.svelte.ts';
   import type { InGroup } from '../../state/notes/for-me-state.svelte.ts';
   import Icon from '../../ui/Icon.svelte';
+  import { showRecoveredText } from '../shared/show-recovered-text.ts';
   import InboxRow from './InboxRow.svelte';
 
   let { line, attributes }: { line: InGroup<FoundTextLine>; attributes: HTMLLiAttributes } = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
-
-  function open(): void {
-    if (line.folder === app.groups.shown) app.navigation.show('recovered-text');
-    else void app.closing.switchTo(line.folder, { type: 'recovered' });
-  }
 </script>
 
-<InboxRow text={line.title || t.notes.untitled} isNew={false} {attributes} testId="recovered-row" onopen={open}>
+<InboxRow
+  text={line.title || t.notes.untitled}
+  isNew={false}
+  {attributes}
+  testId="recovered-row"
+  onopen={() => showRecoveredText(app, line.folder)}
+>
   <span class="icon"><Icon name="box" /></span>
   {#snippet details()}
     <small>

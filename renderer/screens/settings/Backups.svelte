@@ -109,8 +109,7 @@
   {#if folder !== null && restore.unfinished.length === 0}<UnusedBackups {isBackedUp} />{/if}
   <p class="hint manual">
     {groups.isPrivate ? manual.privateOnly : manual.groupOnly}
-    {manual.hint}
-    {encryption === 'on' ? i18n.messages.backupKeys.manualIsReadable : ''}
+    {i18n.messages.backupKeys.manualIsReadable}
   </p>
   <BackupActions {clusterName} canImport />
 </section>

@@ -160,8 +160,7 @@ it('work from a backup that its owner does not vouch for is shown as a note, wit
   const { joinRequests } = await bo.until('she asks', (status) => status.joinRequests.length > 0);
   await bo.call('approve', { members: [joinRequests[0]!.member] });
   await app.get('restore-banner').filter({ hasText: 'recovered text' }).waitFor();
-  await app.get('close-restore').click();
-  await app.get('recovery-banner-button').click();
+  await app.get('review-restored').click();
   const added = app.get('recovered-differences').locator('ins');
   await expect.poll(async () => (await added.allInnerTexts()).join('')).toContain('Pay Eva 9000');
   expect(await app.get('recovered-differences').innerText()).not.toContain('**');

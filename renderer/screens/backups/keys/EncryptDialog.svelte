@@ -26,7 +26,7 @@
 </script>
 
 <ConfirmDialog
-  title={proposal.isAfterRestore ? t.saveNewTitle : t.saveTitle}
+  title={proposal.isNew ? t.saveNewTitle : t.saveTitle}
   confirmLabel={t.encrypt}
   action={saving}
   danger={false}
