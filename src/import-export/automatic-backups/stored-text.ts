@@ -3,9 +3,9 @@ import { changesSince } from '../../storage/snapshot/snapshot-changes.ts';
 import { interruptible } from '../../consensus/snapshot-format.ts';
 import { datedFile, localDay, type DatedFile } from '../../lifecycle/backup-layout.ts';
 import { encodeMetadata, type AutomaticOrigin } from '../../lifecycle/backup-metadata.ts';
-import { dataOf, readPart } from '../../lifecycle/backup-part.ts';
+import { readPart } from '../../lifecycle/backup-part.ts';
 import { joinData } from '../../lifecycle/backup-records.ts';
-import { openBackup } from '../../lifecycle/open-backup.ts';
+import { baseData, openBackup } from '../../lifecycle/open-backup.ts';
 import type { CapturedBackup } from '../../lifecycle/save-backup.ts';
 import type { BackupStore } from './backup-store.ts';
 import { withRoom } from './retention.ts';
@@ -37,14 +37,14 @@ export class StoredText {
     const store = this.#store;
     const { clock, compression } = store.directory;
     const day = localDay(backup.metadata.savedAtMs);
-    const baseData = await this.#baseDataOn(day);
-    const base = baseData && this.#base;
+    const earlier = await this.#baseDataOn(day);
+    const base = earlier && this.#base;
     const file = datedFile(day, origin.counter, base?.file.counter);
     const data = joinData(backup.records(), backup.state());
     const content = await encodeAutomaticBackup(
       backup.index,
       encodeMetadata({ ...backup.metadata, automatic: { ...origin, base: file.base } }),
-      interruptible(clock, baseData === null ? data : changesSince(baseData, data)),
+      interruptible(clock, earlier === null ? data : changesSince(earlier, data)),
       compression,
     );
     const bytes = store.codec.storedBytes(content.length);
@@ -67,12 +67,10 @@ export class StoredText {
     );
   }
 
-  /** Returns null if all the text must be written. The base is read each time, so changes never build on a damaged one. */
+  /** Returns null if all the text must be written. The base is read as a restore would, so changes never build on a bad one. */
   async #baseDataOn(day: number): Promise<Buffer | null> {
     const [base, store] = [this.#base, this.#store];
     if (base?.file.day !== day || base.bytesSince >= base.bytes) return null;
-    return await readPart(store.at(base.file.name), store.directory)
-      .then(({ file }) => dataOf(file))
-      .catch(() => null);
+    return await baseData(store.at(base.file.name), base.file.counter, store.directory).catch(() => null);
   }
 }

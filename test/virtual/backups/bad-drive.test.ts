@@ -113,6 +113,17 @@ describe.each([true, false])('damage, with isEncrypted %s,', (isEncrypted) => {
     expect((await o.restore()).text).toBe('10');
   });
 
+  it('that replaces the file with all the text by an intact older one does not spoil the next backup', async () => {
+    await o.setUp(1, { isEncrypted });
+    await o.write('1');
+    await o.passDays(1);
+    const [yesterday, today] = o.filesIn() as [string, string];
+    o.ana.disk.setContent(today, o.ana.disk.contentOf(yesterday));
+    await o.write('2');
+    await o.backUp();
+    expect((await o.restore()).text).toBe('210');
+  });
+
   it('is made up for by conflicted copies', async () => {
     await o.setUp(1, { choose: false, isEncrypted });
     const lease = await o.attach('Lease', 3_000);
