@@ -1,5 +1,8 @@
+import { Readable } from 'node:stream';
 import { describe, expect, it, vi } from 'vitest';
+import { encodeAutomaticBackup, readBackup } from '../../../src/storage/snapshot/backup-file.ts';
 import { failure } from '../../../src/virtual/simulated-disk.ts';
+import { synchronousCompression } from '../../../src/virtual/synchronous-compression.ts';
 import type { Laptop } from '../support/laptop.ts';
 import { BackupOffice, folder, retryMs } from './support.ts';
 
@@ -138,6 +141,20 @@ describe.each([true, false])('damage, with isEncrypted %s,', (isEncrypted) => {
     });
     expect(restored).toEqual({ text: '10', opened: 1, incompleteNotes: [] });
   });
+});
+
+it('a backup whose checksums are right, but whose notes cannot be read, gives way to the one before it', async () => {
+  await o.setUp(1, { isEncrypted: false });
+  await o.write('1');
+  await o.passDays(1);
+  const latest = o.filesIn().at(-1)!;
+  const { index, metadata } = await readBackup(latest, { files: o.ana.disk, compression: synchronousCompression });
+  const data = Readable.from([Buffer.alloc(100)]);
+  o.ana.disk.setContent(latest, await encodeAutomaticBackup(index, metadata, data, synchronousCompression));
+  expect((await o.call('backup.scan', { path: folder })).backups).toMatchObject([
+    { damaged: [latest.slice(folder.length + 1)] },
+  ]);
+  expect((await o.restore()).text).toBe('0');
 });
 
 describe('a half-synced folder', () => {
