@@ -42,19 +42,29 @@ export function* changesSince(base: Buffer, chunks: Iterable<Uint8Array>): Gener
 
 /** Returns null if the changes do not fit the base, or would give more than `maxBytes`. */
 export function applyChanges(base: Buffer, changes: Buffer, maxBytes: number): Buffer | null {
-  const parts: Buffer[] = [];
+  // Two passes, because a tiny compressed file can have more steps than the heap could list.
   let totalBytes = 0;
+  for (const part of partsOf(base, changes)) {
+    if (part === null) return null;
+    totalBytes += part.length;
+    if (totalBytes > maxBytes) return null;
+  }
+  const data = Buffer.alloc(totalBytes);
+  let at = 0;
+  for (const part of partsOf(base, changes)) at += part?.copy(data, at) ?? 0;
+  return data;
+}
+
+/** Yields the bytes that each step adds, or null for a step that is cut short or reaches beyond the base. */
+function* partsOf(base: Buffer, changes: Buffer): Generator<Buffer | null> {
   for (let at = 0; at < changes.length;) {
-    if (at + stepBytes > changes.length) return null;
+    if (at + stepBytes > changes.length) return yield null;
     const [from, length] = [changes.readUInt32LE(at), changes.readUInt32LE(at + 4)];
     at += stepBytes;
     const part = from === insertMark ? changes.subarray(at, at + length) : base.subarray(from, from + length);
     if (from === insertMark) at += length;
-    totalBytes += length;
-    if (part.length < length || totalBytes > maxBytes) return null;
-    parts.push(part);
+    yield part.length < length ? null : part;
   }
-  return Buffer.concat(parts);
 }
 
 /** A hash table of the positions of a base's blocks. Of two blocks with one hash, it keeps the later. */

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { expect, it } from 'vitest';
 import { Random } from '../../../src/simulation/shared/random.ts';
@@ -33,6 +34,16 @@ it('changes are rejected if they are cut short, need a longer base, or give too 
   expect(applyChanges(base, changes.subarray(0, -1), Infinity)).toBeNull();
   expect(applyChanges(base.subarray(0, 1_000), changes, Infinity)).toBeNull();
   expect(applyChanges(base, changes, base.length)).toBeNull();
+});
+
+it('millions of tiny steps, which compress to almost nothing, do not exhaust the heap', () => {
+  const source = new URL('../../../src/storage/snapshot/snapshot-changes.ts', import.meta.url);
+  const script = `
+    const { applyChanges } = await import(${JSON.stringify(source)});
+    const copyFirstByte = Buffer.from([0, 0, 0, 0, 1, 0, 0, 0]);
+    process.stdout.write(String(applyChanges(Buffer.from('a'), Buffer.alloc(16e6, copyFirstByte), Infinity).length));`;
+  const output = execFileSync(process.execPath, ['--max-old-space-size=64', '--input-type=module', '--eval', script]);
+  expect(output.toString()).toBe('2000000');
 });
 
 it('any mix of repeated, moved and new pieces is reproduced', () => {
