@@ -26,6 +26,7 @@ it('the backup key is read from a file by age-keygen, and is never quoted in an 
   expect([file, 'none'].map(withKey)).toMatchObject([{ options: { backupKey } }, { options: { backupKey: null } }]);
   expect(() => parse('--backup-key', file)).toThrow('needs --backup-dir');
   expect(() => withKey(backupKey)).toThrow(/^--backup-key needs the path of a file, not the key itself\.$/);
+  expect(() => withKey(backupKey.slice(0, -1))).toThrow(/^The file after --backup-key cannot be read\.$/);
   writeFileSync(file, backupKey.slice(0, -1));
   expect(() => withKey(file)).toThrow('needs a file with one key');
 });
