@@ -202,6 +202,24 @@ describe('a headless member', () => {
     expect(ana.output + fresh.output + restored.stderr).not.toContain(backupKey.slice(16));
   });
 
+  it('without its key does not take a colleague’s readable backup for its own', async () => {
+    const [backupFolder, desk] = [await laptops.folder(), await laptops.folder()];
+    const backupKeyFile = path.join(desk, 'key.txt');
+    await writeFile(backupKeyFile, backupKey);
+    for (const options of [{ name: 'Ana', backupKeyFile }, { name: 'Bo' }]) {
+      const [member] = (await laptops.clusterOf([{ ...options, backupFolder }])) as [MemberProcess];
+      await member.call('backup.now', {});
+      await member.end('SIGTERM');
+    }
+    const shell = Shell.of(await laptops.start({ name: 'New' }));
+
+    expect(await shell.run('restore', backupFolder)).toMatchObject(failure(77, 'Pass --key FILE'));
+    expect(await shell.run('restore', backupFolder, '--laptop', 'Ana')).toMatchObject(failure(77, 'Pass --key FILE'));
+    const wrong = await shell.feed(otherBackupKey, 'restore', backupFolder, '--key', '-');
+    expect(wrong).toMatchObject(failure(77, 'another key'));
+    expect((await shell.run('restore', backupFolder, '--laptop', 'Bo')).status).toBe(0);
+  });
+
   it(
     'asks for confirmation in a terminal before leaving its group to restore a backup',
     { tags: 'linux' },
