@@ -95,6 +95,13 @@ it('the key outlasts a pause and a change of folder, and the members hear of a n
   expect(heard).toEqual([key, key, key, next.key]);
 });
 
+it('a restore offers a new key, because a copied profile has the lost laptop’s', async () => {
+  const [settings, folder] = [open(temporaryFolder()), temporaryFolder()];
+  const key = await choose(settings, folder);
+  const offered = (await settings.propose(folder, { isAfterRestore: true })) as BackupProposal;
+  expect([offered.key === key, settings.key]).toEqual([false, key]);
+});
+
 it('the owner of a readable folder from release 0.10 is asked once, and it keeps getting backups', async () => {
   const [profile, folder] = [temporaryFolder(), temporaryFolder()];
   writeFileSync(path.join(profile, 'backups.json'), JSON.stringify({ folder, marker: 'abc' }));
