@@ -14,6 +14,8 @@ export interface CutPassage {
   readonly lines: PassageWords;
   /** The part of that which was deleted. */
   readonly deleted: PassageWords;
+  /** The length of the whole deletion, which may have included other lines. */
+  readonly length?: number;
 }
 
 /** Maps a passage through a change. If the change moves it, or pastes it after a cut, the result is its new place. */
@@ -22,10 +24,10 @@ export function passageAfter(passage: DraftPassage, transaction: Transaction): D
   const ends = [changes.mapPos(passage.from, 1), changes.mapPos(passage.to, -1)];
   const mapped = { from: Math.min(...ends), to: Math.max(...ends) };
   if (passage.cut !== undefined) {
-    const { lines, deleted } = passage.cut;
+    const { lines, deleted, length } = passage.cut;
     return (
-      findWritten(lines, transaction) ??
-      findWritten(deleted, transaction) ?? { from: mapped.to, to: mapped.to, cut: passage.cut }
+      findWritten(lines, transaction, length) ??
+      findWritten(deleted, transaction, length) ?? { from: mapped.to, to: mapped.to, cut: passage.cut }
     );
   }
   const lines = wordsAround(startState.doc, passage);
@@ -42,10 +44,12 @@ export function passageAfter(passage: DraftPassage, transaction: Transaction): D
     text: lines.text,
     after: lines.after.slice(0, removed.to - passage.to),
   };
+  const length = removed.to - removed.from;
   // Whatever replaces more than the passage's own lines is not a new wording of it.
-  const isSwept = isReplaced && removed.to - removed.from > joined(lines).length + 1;
+  const isSwept = isReplaced && length > joined(lines).length + 1;
   if (mapped.from < mapped.to && !isSwept) return mapped;
-  return findWritten(deleted, transaction) ?? { from: mapped.from, to: mapped.from, cut: { lines, deleted } };
+  const cut = { lines, deleted, length };
+  return findWritten(deleted, transaction, length) ?? { from: mapped.from, to: mapped.from, cut };
 }
 
 export function wordsAround(doc: Text, { from, to }: SourceRange): PassageWords {
@@ -58,10 +62,7 @@ export function wordsAround(doc: Text, { from, to }: SourceRange): PassageWords 
 
 /** Finds a passage by its whole lines, unless the text has none or several of those. */
 export function findByLines(doc: Text, words: PassageWords): SourceRange | null {
-  const [only, other] = occurrences(words, doc.toString(), 0).filter(({ passage }) => {
-    const { before, after } = wordsAround(doc, passage);
-    return withoutMarker(before) === withoutMarker(words.before) && after.trim() === words.after.trim();
-  });
+  const [only, other] = occurrences(words, doc.toString(), 0).filter(({ passage }) => fillsLines(doc, passage, words));
   return other === undefined ? (only?.passage ?? null) : null;
 }
 
@@ -73,8 +74,17 @@ export function isSameLine(doc: Text, range: SourceRange, { before, after }: Pas
   return /[\p{L}\p{N}]/u.test(plain(before, after)) && plain(before, after) === plain(around.before, around.after);
 }
 
-/** Finds the words where a change has written them. Text that was there before is another passage, however similar. */
-function findWritten(words: PassageWords, { changes, newDoc }: Transaction): SourceRange | null {
+/** Whether the lines around a range have nothing but these words. */
+function fillsLines(doc: Text, range: SourceRange, words: PassageWords): boolean {
+  const { before, after } = wordsAround(doc, range);
+  return withoutMarker(before) === withoutMarker(words.before) && after.trim() === words.after.trim();
+}
+
+/**
+ * Finds the words where a change has written them. Text that was there before is another passage, however similar, and so
+ * is a part of a line in an insertion that is much longer than the cut.
+ */
+function findWritten(words: PassageWords, { changes, newDoc }: Transaction, cutLength = 0): SourceRange | null {
   const reach = joined(words).length;
   let found: SourceRange | null = null;
   changes.iterChangedRanges((_fromA, _toA, from, to) => {
@@ -82,7 +92,10 @@ function findWritten(words: PassageWords, { changes, newDoc }: Transaction): Sou
     const isWritten = (whole: SourceRange): boolean =>
       Math.min(to, whole.to) - Math.max(from, whole.from) >= Math.min(2, whole.to - whole.from);
     const candidates = from === to ? [] : occurrences(words, newDoc.sliceString(start, to + reach), start);
-    found ??= candidates.find(({ whole }) => isWritten(whole))?.passage ?? null;
+    const mayBePaste = to - from <= 2 * Math.max(reach, cutLength);
+    found ??=
+      candidates.find(({ whole, passage }) => isWritten(whole) && (mayBePaste || fillsLines(newDoc, passage, words)))
+        ?.passage ?? null;
   });
   return found;
 }

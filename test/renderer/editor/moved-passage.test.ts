@@ -106,6 +106,16 @@ describe('while a colleague cuts and pastes', () => {
     expect(sentLine(cut(startComment(), 'carpenter '))).toBe('- Pay the today{>>Not yet<<}');
   });
 
+  it('a comment whose word is deleted ignores a new sentence that has the same word', () => {
+    const state = paste(cut(startComment(), 'carpenter'), '- Ask why the carpenter was late\n');
+    expect(sentLine(state)).toMatch(/^- Pay the/);
+  });
+
+  it('a comment follows a long cut that begins in its line', () => {
+    const moved = `carpenter today\n${below}`;
+    expect(sentLine(paste(cut(startComment(), moved), `Ring a ${moved}`))).toContain('Ring a {==carpenter==}');
+  });
+
   it.each(['carpenter', 'Pay the carpenter today'])('a comment on “%s” follows while its editor is closed', (words) => {
     expect(sentLine(reopen(startComment(words), above + below + line))).toContain(`{==${words}==}`);
     expect(sentLine(reopen(startComment(words), above + below))).toMatch(/^\{>>“/);
