@@ -20,6 +20,9 @@ export interface BackupCodec {
 const ageMagic = 'age-encryption.org/';
 /** The header for one X25519 recipient, and the payload's nonce. */
 const ageHeaderBytes = 184;
+/** Each recipient in a header takes time to try, and anyone may have put a file into a shared folder. */
+const maxHeaderBytes = 16 * 1024;
+const headerEnd = '\n--- ';
 const ageChunk = { plainBytes: 65_536, tagBytes: 16 };
 /** Each piece waits for the disk, which lets heartbeats and keystrokes run. */
 const pieceBytes = 256 * 1024;
@@ -101,6 +104,9 @@ class AgeCodec implements BackupCodec {
     const { decrypter } = await this.#load();
     const file = await files.open(path, 'read');
     try {
+      const start = Buffer.alloc(maxHeaderBytes);
+      await file.read(start, 0);
+      if (!start.includes(headerEnd)) throw new Error('the header is incomplete or too long');
       const bytes = await file.size();
       const stored = streamOf(bytes, async (at) => {
         const piece = new Uint8Array(Math.min(pieceBytes, bytes - at));

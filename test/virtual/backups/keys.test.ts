@@ -58,6 +58,17 @@ describe('an encrypted folder', () => {
     expect(await o.proposedOn(fresh)).toBe(path);
   });
 
+  it('does not try its key on thousands of recipients in someone else’s file', async () => {
+    await o.setUp();
+    const [version, ...header] = Buffer.from(o.ana.disk.contentOf(o.filesIn()[0]!)).toString('latin1').split('\n');
+    const recipients = `${header[0]}\n${header[1]}\n`.repeat(2_000);
+    const path = `${folder}/many.raftpad`;
+    await o.put(path, Buffer.from(`${version}\n${recipients}${header.join('\n')}`, 'latin1'));
+    const decrypt = vi.spyOn(Decrypter.prototype, 'decrypt');
+    await expect(o.call('backup.inspect', { path })).rejects.toMatchObject({ code: 'backup-damaged' });
+    expect(decrypt).not.toHaveBeenCalled();
+  });
+
   it('rejects a key with a typing mistake, without quoting it', async () => {
     await o.setUp();
     const key = backupKey.slice(0, -1) + (backupKey.endsWith('Q') ? 'P' : 'Q');
