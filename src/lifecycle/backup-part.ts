@@ -4,6 +4,7 @@ import type { FileLayer } from '../storage/files/file-layer.ts';
 import { memoryFile } from '../storage/files/memory-file.ts';
 import { isEncryptedFile, readWithAnyKey } from '../storage/snapshot/backup-codec.ts';
 import { BackupError, readBackup, skimBackup, type BackupFile } from '../storage/snapshot/backup-file.ts';
+import { maxSnapshotBytes } from '../storage/snapshot/snapshot-format.ts';
 import { decodeMetadata, type BackupMetadata } from './backup-metadata.ts';
 
 export interface BackupReadingPorts extends StoragePorts {
@@ -34,7 +35,8 @@ export async function readMetadata(path: string, ports: BackupReadingPorts): Pro
 }
 
 /** Returns all of a file's uncompressed data. Throws like `readPart`. */
-export async function dataOf(file: BackupFile): Promise<Buffer> {
+export async function dataOf(file: Pick<BackupFile, 'plainBytes' | 'data'>): Promise<Buffer> {
+  if (file.plainBytes > maxSnapshotBytes) throw new BackupError('damaged', 'It is larger than any notebook.');
   const data = Buffer.alloc(file.plainBytes);
   let at = 0;
   for await (const chunk of file.data()) {
