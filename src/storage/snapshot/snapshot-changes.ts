@@ -56,7 +56,7 @@ export function applyChanges(base: Buffer, changes: Buffer, maxBytes: number): B
 }
 
 /** Yields the bytes that each step adds, or null for a step that is cut short or reaches beyond the base. */
-function* partsOf(base: Buffer, changes: Buffer): Generator<Buffer | null> {
+function* partsOf(base: Buffer, changes: Buffer): Generator<Buffer | null, void, void> {
   for (let at = 0; at < changes.length;) {
     if (at + stepBytes > changes.length) return yield null;
     const [from, length] = [changes.readUInt32LE(at), changes.readUInt32LE(at + 4)];
