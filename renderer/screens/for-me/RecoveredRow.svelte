@@ -12,15 +12,10 @@
   let { line, attributes }: { line: InGroup<FoundTextLine>; attributes: HTMLLiAttributes } = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
+  const open = (): void => showRecoveredText(app, line.folder);
 </script>
 
-<InboxRow
-  text={line.title || t.notes.untitled}
-  isNew={false}
-  {attributes}
-  testId="recovered-row"
-  onopen={() => showRecoveredText(app, line.folder)}
->
+<InboxRow text={line.title || t.notes.untitled} isNew={false} {attributes} testId="recovered-row" onopen={open}>
   <span class="icon"><Icon name="box" /></span>
   {#snippet details()}
     <small>
