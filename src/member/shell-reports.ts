@@ -95,6 +95,7 @@ function summaryOf(
     newLines: lifecycle.cluster?.parts.inbox.newCount ?? 0,
     linkEndsSoon: shareLinks.hasLinkThatEndsSoon,
     isOnlyCopy: cluster?.members.length === 1 && (lifecycle.cluster?.parts.notes.noteCount ?? 0) > 0,
+    copiedAs: phase.type === 'copied' ? self.member : undefined,
     automaticBackups,
     backupKey,
     otherVersions: (cluster?.members ?? [])

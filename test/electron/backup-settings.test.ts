@@ -116,3 +116,19 @@ it('other accounts cannot read the key', { tags: 'posix' }, async () => {
   await choose(open(profile), temporaryFolder());
   expect(statSync(path.join(profile, 'backups.json')).mode & 0o077).toBe(0);
 });
+
+it.each([true, false])(
+  'a copied profile makes no backups until it has a new key (encrypted: %s)',
+  async (isEncrypted) => {
+    const [profile, folder] = [temporaryFolder(), temporaryFolder()];
+    const oldKey = await choose(open(profile), folder, isEncrypted);
+    open(profile).summaryChanged('member', { copiedAs: 'new' });
+    const settings = open(profile);
+    expect([settings.forMembers?.folder, settings.overview.encryption]).toEqual([null, 'inherited']);
+
+    const key = await choose(settings, folder);
+    settings.summaryChanged('member', { copiedAs: 'new' });
+    expect(key).not.toBe(oldKey);
+    expect(settings.forMembers).toMatchObject({ folder, key });
+  },
+);

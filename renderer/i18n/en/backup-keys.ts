@@ -23,6 +23,8 @@ export const backupKeysEn = {
   offer: 'Your backups aren’t encrypted.',
   offerText: 'Anyone who can open their folder can read your notes.',
   offerAction: 'Encrypt…',
+  paused: 'Backups are paused on this laptop.',
+  pausedText: 'It’s a copy of another laptop, which could read them. They resume with a new key.',
   sheet: {
     title: 'Raftpad backup key',
     made: (time: string, folder: string | null): string =>

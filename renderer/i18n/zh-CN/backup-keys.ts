@@ -22,6 +22,8 @@ export const backupKeysZhCN: typeof backupKeysEn = {
   offer: '你的备份没有加密。',
   offerText: '能打开备份文件夹的人都能阅读你的笔记。',
   offerAction: '加密…',
+  paused: '这台电脑的备份已暂停。',
+  pausedText: '它是从另一台电脑复制来的，那台电脑能读取这些备份。换用新密钥后即可继续。',
   sheet: {
     title: 'Raftpad 备份密钥',
     made: (time, folder) => (folder === null ? `打印时间：${time}` : `打印时间：${time}。备份位置：${folder}`),

@@ -1,4 +1,4 @@
-<!-- Shows a guided restore, reports automatic backups that keep failing, asks whether to encrypt them, or offers them for work that exists only on this laptop. -->
+<!-- Shows a guided restore, reports automatic backups that are paused or keep failing, asks whether to encrypt them, or offers them for work that exists only on this laptop. -->
 <script lang="ts">
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
@@ -34,6 +34,13 @@
 <div role="status">
   {#if restore.isShown && member.cluster !== null}
     {#await import('../backups/RestoreBanner.svelte') then { default: RestoreBanner }}<RestoreBanner />{/await}
+  {:else if backupFolder !== null && encryption === 'inherited'}
+    {const words = $derived(i18n.messages.backupKeys)}
+    <Banner rank="backups" title={words.paused} text={choice.problem ?? words.pausedText} testId="backups-paused">
+      <button type="button" class="button" data-testid="resume-backups" onclick={() => void encrypt()}>
+        {words.replace}
+      </button>
+    </Banner>
   {:else if overdue[0] !== undefined}
     <Banner
       rank="backups"

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { groupsOfKey } from '../../../src/api/import-export/backup-key.ts';
 import { otherBackupKey } from '../../support/backup-keys.ts';
+import { markAsCopy } from '../../support/members/copied-directory.ts';
 import { writeNote } from '../../support/members/notes.ts';
 import { step } from '../../support/story.ts';
 import { checkScreen } from '../support/appearance.ts';
@@ -168,4 +169,29 @@ it('work from a backup that its owner does not vouch for is shown as a note, wit
   expect(box!.y + box!.height).toBeLessThanOrEqual(frame!.y + frame!.height);
   await checkScreen(app, 'recovered-differences');
   expect((await bo.call('notes.read', { note })).text).not.toContain('Eva');
+});
+
+it('a laptop that was restored from a system backup pauses its backups until it has a new key', async () => {
+  const folder = desktop.file('shared-drive');
+  await mkdir(folder);
+  const app = await desktop.start('Copied', '--no-mdns');
+  await app.createCluster('Diary', 'Ana');
+  const oldKey = await backUpTo(app, folder);
+  await app.get('group-backup').filter({ hasText: 'Last backed up' }).waitFor();
+  await app.close();
+  await markAsCopy(join(app.dataFolder, 'member'));
+  await app.start();
+  await app.get('left-copy').waitFor();
+  const member = await app.connectToMember();
+  await member.call('dismiss', {});
+  await member.call('create', { clusterName: 'Diary' });
+  await app.get('backups-paused').waitFor();
+  await checkScreen(app, 'backups-paused');
+  expect((await member.call('status', {})).automaticBackups).toBeUndefined();
+  member.close();
+
+  await app.get('resume-backups').click();
+  expect(await confirmKey(app)).not.toBe(oldKey);
+  await app.get('group-backup').filter({ hasText: 'Last backed up' }).waitFor();
+  expect(await app.get('backups-paused').count()).toBe(0);
 });

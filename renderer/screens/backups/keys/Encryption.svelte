@@ -27,6 +27,9 @@
   {#if encryption === 'on'}
     <span>{t.isEncrypted}</span>
     <button type="button" class="button" data-testid="show-backup-key" onclick={() => void showKey()}>{t.show}</button>
+  {:else if encryption === 'inherited'}
+    <span>{t.paused} {t.pausedText}</span>
+    <button type="button" class="button" onclick={replaceKey}>{t.replace}</button>
   {:else}
     <span>{t.isReadable}</span>
     <button type="button" class="button" data-testid="encrypt-backups" onclick={() => void choice.encrypt()}>
