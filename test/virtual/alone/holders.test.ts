@@ -53,6 +53,7 @@ it('a colleague’s note is never only here, until this laptop changes it', asyn
   await group.rooms('ACDE');
   const { note } = await group.call(chen, 'notes.create', { title: 'Later' });
   await group.call(chen, 'notes.append', { note, text: 'Chen wrote this.' });
+  await group.office.time.pass(5_000);
   await group.rooms('AB');
   expect(await group.list(bo)).toMatchObject([{ note, waiting: true }]);
   expect([await isOnlyWithBo(), (await group.list(ana))[0]!.waiting]).toEqual([false, false]);
