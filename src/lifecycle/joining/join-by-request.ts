@@ -7,6 +7,7 @@ import { limits } from '../../raft/limits.ts';
 import { supportedFeatureLevel } from '../../notes/supported-level.ts';
 import type { Clock } from '../../system/clock.ts';
 import type { Randomness } from '../../system/randomness.ts';
+import { tagOf } from '../../membership/peers/laptop-tags.ts';
 import { isOutdated } from '../../membership/peers/outdated-members.ts';
 import { ApiError } from '../../rpc/errors.ts';
 import { fingerprint } from '../../rpc/names.ts';
@@ -120,7 +121,7 @@ export class JoinByRequest {
   #chooseNextLaptop(): void {
     const { epoch } = this.#via.cluster ?? {};
     const isOne = ({ cluster }: NearbyPeer): boolean => cluster?.id === this.clusterId && cluster.epoch === epoch;
-    const others = admittersAmong(this.#network.nearby().filter(isOne));
+    const others = admittersAmong(this.#network.nearby().filter(isOne), this.#lostLaptop);
     const next = others[(others.findIndex((peer) => peer.peer === this.#via.peer) + 1) % Math.max(1, others.length)];
     if (next === undefined) return;
     this.#via = next;
@@ -128,8 +129,9 @@ export class JoinByRequest {
   }
 }
 
-/** Filters out observers, unless there is nobody else. */
-function admittersAmong(laptops: readonly NearbyPeer[]): readonly NearbyPeer[] {
+/** Filters out the lost laptop, which is about to be locked out, and observers unless there is nobody else. */
+function admittersAmong(nearby: readonly NearbyPeer[], lost: LostLaptop | undefined): readonly NearbyPeer[] {
+  const laptops = nearby.filter(({ peer }) => tagOf(peer) !== lost?.tag);
   const admitters = laptops.filter(({ cluster }) => cluster?.isObserver !== true);
   return admitters.length > 0 ? admitters : laptops;
 }
@@ -168,8 +170,9 @@ const helloTimeoutMs = 10_000;
 export async function findCluster(
   network: Network,
   target: JoinTarget,
+  lost?: LostLaptop,
 ): Promise<{ readonly via: NearbyPeer; readonly cluster: NonNullable<NearbyPeer['cluster']> }> {
-  const via = 'address' in target ? await helloAt(network, target.address) : nearbyOf(network, target);
+  const via = 'address' in target ? await helloAt(network, target.address) : nearbyOf(network, target, lost);
   if (isBlank(via)) {
     throw new ApiError(
       'invite-only',
@@ -208,10 +211,11 @@ async function helloAt(network: Network, address: string): Promise<NearbyPeer> {
 function nearbyOf(
   network: Network,
   { clusterId, epoch }: { readonly clusterId: string; readonly epoch?: number | undefined },
+  lost: LostLaptop | undefined,
 ): NearbyPeer {
   const isOne = ({ cluster }: NearbyPeer): boolean =>
     cluster?.id === clusterId && (epoch === undefined || epoch === (cluster.epoch ?? 0));
-  const [peer] = admittersAmong(network.nearby().filter(isOne));
+  const [peer] = admittersAmong(network.nearby().filter(isOne), lost);
   if (peer === undefined)
     throw new ApiError('unknown-cluster', 'No laptop from that cluster is on this network any more.');
   return peer;

@@ -88,7 +88,7 @@ export class JoinCoordinator {
     this.#requireIdle(name);
     this.#isFindingCluster = true;
     try {
-      const { via, cluster } = await findCluster(network, target);
+      const { via, cluster } = await findCluster(network, target, lostLaptop);
       await entry.requireRoom();
       await this.#saveName(name);
       // This laptop may be entering another cluster at this moment.

@@ -49,6 +49,14 @@ it.each([
   expect((await o.call('notes.read', { note: o.note }, fresh)).text).toBe('0');
 });
 
+it('the new laptop never asks the lost one, even if no other is there', async () => {
+  const { fresh, tag, ask } = await loseLaptop(2);
+  o.office.arrange(`A${fresh.name.charAt(0)}`);
+  await o.pass(60_000);
+  expect(fresh.member.nearby().clusters).toHaveLength(1);
+  await expect(ask({ tag })).rejects.toMatchObject({ code: 'unknown-cluster' });
+});
+
 it('a laptop that a recovery has left out is blocked', async () => {
   const { bo, fresh, tag, ask, replace } = await loseLaptop(2);
   await o.call('recover', { clusterName: 'Office', lost: [] }, bo);
