@@ -1,5 +1,5 @@
 import { hash, randomBytes } from 'node:crypto';
-import { readFile, truncate, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
 import { attachmentMarkdown, attachmentsIn } from '../../../src/api/attachments/attachments.ts';
@@ -186,10 +186,16 @@ it(
       withExif(await photo('image/jpeg', 900, 600), 6),
       withExif(await photo('image/webp', 800, 500), 6),
     ];
-    // A file that already has its attachment name keeps its location, like one from an earlier release.
-    const fileName = `${hash('sha256', jpeg)}.jpg`;
-    const earlier = await member.call('files.add', { path: await file('earlier.jpg', jpeg), fileName });
-    await openNote('Photos', `${attachmentMarkdown(earlier.name, 'earlier')}\n`);
+    // An earlier release stored photos with their location.
+    const earlier = `${hash('sha256', jpeg)}.jpg`;
+    member.close();
+    await ana.close();
+    await mkdir(join(ana.dataFolder, 'member', 'attachments'), { recursive: true });
+    await writeFile(join(ana.dataFolder, 'member', 'attachments', earlier), jpeg);
+    await ana.start();
+    await ana.get('nav-cluster').waitFor();
+    member = await ana.connectToMember();
+    await openNote('Photos', `${attachmentMarkdown(earlier, 'earlier')}\n`);
     await ana.get('editor').focus();
     await press('ControlOrMeta+End');
     await dropFiles(ana, '.cm-line:last-child', [await file('new.webp', webp), await file('list.csv', 'tent,2')]);
