@@ -3,7 +3,7 @@ import type { MemberSummary, NewMention } from '../../src/api/shell/member-summa
 import type { AvailableUpdate, MemberProcessState } from '../../src/api/shell/shell.ts';
 import type { Messages } from '../messages.ts';
 
-export type AlertTopic = 'join' | 'mention' | 'unshared' | 'link' | 'update' | 'member' | 'window';
+export type AlertTopic = 'join' | 'mention' | 'tasks' | 'unshared' | 'link' | 'update' | 'member' | 'window';
 
 export type AlertFacts = Pick<MemberSummary, 'joinRequests' | 'hasUnsharedWork' | 'linkEndsSoon'>;
 
@@ -61,6 +61,12 @@ export class Alerts {
     const { notSharing, notSharingAdvice } = this.#messages();
     if (type === 'failed' || type === 'outdated') this.#notifier.show('member', notSharing, notSharingAdvice);
     else this.#notifier.withdraw('member');
+  }
+
+  /** Names no task, so it can appear in projector mode and on a locked screen. */
+  tasksDue(tasks: number): void {
+    const { tasksDue, tasksDueAdvice } = this.#messages();
+    this.#notifier.show('tasks', tasksDue(tasks), tasksDueAdvice);
   }
 
   windowCrashed(isOutOfMemory: boolean): void {

@@ -64,6 +64,12 @@ export class MainWindow {
     this.show();
   }
 
+  showForMe(): void {
+    if (this.#open?.closing.isPageListening === true) this.send('menuCommand', 'for-me');
+    else this.#arrival = { type: 'for-me' };
+    this.show();
+  }
+
   /** Reloads the page, so that nothing from the previous group remains on screen. */
   showGroup(folder: GroupFolder, arrival: Arrival | null): void {
     const { groups } = this.#options;

@@ -16,6 +16,7 @@ export * from './cluster/phase.ts';
 export * from './cluster/cluster-status.ts';
 export type * from './notes/notes.ts';
 export type * from './notes/agenda.ts';
+export type * from './notes/days.ts';
 export type * from './notes/bin.ts';
 export type * from './notes/inbox.ts';
 export type * from './notes/doubts.ts';

@@ -4,6 +4,7 @@ import { binMethods, type BinResults } from './notes/bin.ts';
 import { inboxMethods, type InboxResults } from './notes/inbox.ts';
 import { backupMethods, type BackupResults } from './import-export/backups.ts';
 import { copyMethods, type CopyResults } from './notes/copies.ts';
+import { dayMethods, type DayResults } from './notes/days.ts';
 import { doubtMethods, type DoubtResults } from './notes/doubts.ts';
 import { fileMethods, type FileResults } from './attachments/files.ts';
 import { folderMethods, type FolderResults } from './import-export/folders.ts';
@@ -30,6 +31,7 @@ export const methods = {
   ...inboxMethods,
   ...backupMethods,
   ...copyMethods,
+  ...dayMethods,
   ...doubtMethods,
   ...fileMethods,
   ...folderMethods,
@@ -55,6 +57,7 @@ export type Results = AgendaResults &
   InboxResults &
   BackupResults &
   CopyResults &
+  DayResults &
   DoubtResults &
   FileResults &
   FolderResults &

@@ -1,4 +1,5 @@
 /** The input and result of a Word export. Both are plain data, so they can be passed to and from a worker. */
+import type { Paper } from '../api/shared/region.ts';
 import type { LinkTable } from '../text/link-owners.ts';
 
 export interface WordNote {
@@ -28,6 +29,7 @@ export interface WordSource {
   /** Keyed by source. Omits diagrams that were not rendered. */
   readonly diagrams: ReadonlyMap<string, WordDiagram>;
   readonly hasComments: boolean;
+  readonly paper: Paper;
 }
 
 /** What an export can lose, in report order. docs/api.md explains what happens to each. */

@@ -6,7 +6,7 @@
  * and anything that Word cannot represent is counted as a loss. For importing, see `word-note.ts` and
  * `review/plan-review.ts`.
  */
-import { Document, Packer, Paragraph, type ParagraphChild } from 'docx';
+import { Document, Footer, Packer, PageNumber, Paragraph, TextRun, type ParagraphChild } from 'docx';
 import { directionOf } from '../markdown/direction.ts';
 import { ParsedNote } from '../markdown/parsed-note.ts';
 import { fingerprintProperties } from './fingerprints.ts';
@@ -21,7 +21,7 @@ import { LossTally } from './writer/losses.ts';
 import { DocumentPictures } from './writer/pictures.ts';
 import { hyperlink, textRuns, xmlText, type RunFormat } from './writer/runs.ts';
 import { DocumentSize } from './writer/size.ts';
-import { page, styleIds, styles } from './writer/styles.ts';
+import { colours, pageOf, styleIds, styles } from './writer/styles.ts';
 
 /** Each note begins on a new page. Several notes get a list of their titles first. Throws TooLargeForWordError. */
 export async function buildWordFile(source: WordSource): Promise<WordFile> {
@@ -62,9 +62,14 @@ export async function buildWordFile(source: WordSource): Promise<WordFile> {
     styles,
     comments: { children: comments.all },
     footnotes: footnotes.all,
-    sections: [{ properties: { page }, children: [...contents, ...bodies] }],
+    sections: [{ properties: { page: pageOf(source.paper) }, footers: { default: pageNumber() }, children: [...contents, ...bodies] }],
   });
   return { bytes: new Uint8Array(await Packer.toArrayBuffer(document)), losses: losses.all };
+}
+
+function pageNumber(): Footer {
+  const number = new TextRun({ children: [PageNumber.CURRENT], size: '9pt', color: colours.muted });
+  return new Footer({ children: [new Paragraph({ alignment: 'center', children: [number] })] });
 }
 
 function contentsOf({ title, notes }: WordSource, links: DocumentLinks): Paragraph[] {

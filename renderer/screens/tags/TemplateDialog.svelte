@@ -1,6 +1,7 @@
 <!-- Creates a note from a template. If the group has none, offers one for meeting minutes. -->
 <script lang="ts">
   import { onDestroy, tick } from 'svelte';
+  import { firstBlankIn, templateTagsAmong } from '../../../src/markdown/templates.ts';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { plainPreview } from '../../review/plain-preview.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
@@ -10,8 +11,6 @@
   import { placeholderNoteId } from '../../state/notes/unsent-input.ts';
   import { allBranches } from '../../state/organizing/tag-rows.ts';
   import {
-    firstBlankIn,
-    templateTagsAmong,
     textFromTemplate,
     titleFromTemplate,
   } from '../../state/organizing/templates.ts';

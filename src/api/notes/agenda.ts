@@ -3,7 +3,7 @@
  * excluded.
  */
 import { z } from 'zod';
-import { noteId, wait, withinMs } from '../shared/parameters.ts';
+import { day, noteId, wait, withinMs } from '../shared/parameters.ts';
 import type { MatchRange } from './notes.ts';
 
 /** 1,000 by default. */
@@ -12,10 +12,10 @@ const limit = z.number().int().min(0).max(100_000).optional();
 export const agendaMethods = {
   /**
    * Returns the open tasks: the user's own first, then by date, then by most recently changed note. Use `mine` for only
-   * the user's tasks, `others` for only the rest, and `note` for a single note.
+   * the user's tasks, `others` for only the rest, `note` for a single note, and `due` for a single day.
    */
   'tasks.list': z
-    .object({ mine: z.boolean().optional(), others: z.boolean().optional(), note: noteId.optional(), limit, withinMs })
+    .object({ mine: z.boolean().optional(), others: z.boolean().optional(), note: noteId.optional(), due: day.optional(), limit, withinMs })
     .strict(),
   /**
    * Ticks a task, or reopens it with `done: false`. Resolves like `notes.edit`. Fails with `unknown-task` if the task's

@@ -40,3 +40,9 @@ export const offset = z.number().int().min(0).max(10_000_000);
 
 /** The name of a text encoding, such as `windows-1252`. */
 export const encoding = z.string().max(40).toLowerCase().optional();
+
+/** Longer than the longest note, so that a note that is too long fails with `too-large` instead of `invalid-request`. */
+export const insertedText = z.string().max(10_000_000);
+
+/** See `Day`. */
+export const day = z.iso.date('a date such as 2027-01-20');

@@ -3,6 +3,7 @@ import { mkdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { numbered, safeFileName } from '../../api/files/file-names.ts';
 import type { UnsettledNote } from '../../api/import-export/open-questions.ts';
+import { paperFor } from '../../api/shared/region.ts';
 import { markOrigin } from '../../storage/files/origin-mark.ts';
 import { readNotes, readPictures, unclearPlaces } from '../../word/read-source.ts';
 import { TooLargeForWordError, type WordFile, type WordLoss, type WordLossKind } from '../../word/types.ts';
@@ -79,8 +80,15 @@ async function convert(
   if (unclear.length > 0) await terminal.confirm([unclearWarning, ...places].join('\n'), isConfirmed, { unclear });
   const pictures = await readPictures(member, notes);
   const title = (chosen !== undefined && notes.length === 1 ? notes[0]?.title : undefined) ?? groupName;
-  const file = await buildWordFile({ title, notes, links, pictures, diagrams: new Map(), hasComments });
+  const paper = paperFor(paperLocale());
+  const file = await buildWordFile({ title, notes, links, pictures, diagrams: new Map(), hasComments, paper });
   return { ...file, title, notes: notes.length, unsettled };
+}
+
+/** `Intl` reports a server without a locale as American. */
+function paperLocale(): string {
+  const { LC_ALL, LC_PAPER, LANG } = process.env;
+  return process.platform === 'linux' ? LC_ALL || LC_PAPER || LANG || 'C' : new Intl.DateTimeFormat().resolvedOptions().locale;
 }
 
 /**

@@ -1,6 +1,7 @@
 /** The subcommands that write text. They succeed as soon as it is on the member's disk, even without a majority. */
 import { limits } from '../../notes/types.ts';
 import { findMember, memberOptions, warnOfProblems } from '../members/find-member.ts';
+import type { RunningMember } from '../members/running-member.ts';
 import { CommandFailure } from '../shared/failure.ts';
 import { inputOptions, isTextGiven, readInput, readInputLines, type InputOptions } from '../shared/input.ts';
 import { isSameName } from '../shared/names.ts';
@@ -9,7 +10,7 @@ import type { Terminal } from '../shared/terminal.ts';
 import { findNote } from './find-note.ts';
 import { reportNewlyShared } from './newly-shared.ts';
 
-const committedOption = {
+export const committedOption = {
   committed: { help: 'wait until a majority has stored the text (gives up after 10 s without progress)' },
 } as const;
 
@@ -52,18 +53,36 @@ export const append = subcommand({
     const { member, status } = await findMember(options);
     const note = await findNote(member, wanted);
     warnOfProblems(status, terminal);
-    let index: number | null = null;
-    let shared: readonly string[] | undefined;
-    for await (const text of linesToAppend(words, options, terminal)) {
-      const result = await member.call('notes.append', { note, text, committed: options.committed });
-      await reportNewlyShared(member, terminal, result.shared);
-      index = result.index;
-      shared ??= result.shared;
-    }
-    terminal.result({ note, index, shared }, []);
+    const appended = await appendInput(member, () => Promise.resolve(note), { words, options, terminal });
+    terminal.result({ ...appended, note }, []);
     return 'done';
   },
 });
+
+interface AppendedInput {
+  readonly words: readonly string[];
+  readonly options: InputOptions & { readonly committed?: boolean | undefined };
+  readonly terminal: Terminal;
+}
+
+/** Asks `noteOf` for each batch of lines. The result's `note` is the last one, or null if there was no input. */
+export async function appendInput(
+  member: RunningMember,
+  noteOf: () => Promise<string>,
+  { words, options, terminal }: AppendedInput,
+): Promise<{ note: string | null; index: number | null; shared: readonly string[] | undefined }> {
+  let note: string | null = null;
+  let index: number | null = null;
+  let shared: readonly string[] | undefined;
+  for await (const text of linesToAppend(words, options, terminal)) {
+    note = await noteOf();
+    const result = await member.call('notes.append', { note, text, committed: options.committed });
+    await reportNewlyShared(member, terminal, result.shared);
+    index = result.index;
+    shared ??= result.shared;
+  }
+  return { note, index, shared };
+}
 
 async function textOfNewNote(words: readonly string[], input: InputOptions): Promise<string> {
   if (isTextGiven(words, input.file)) return `${words.join(' ')}\n`;

@@ -1,11 +1,9 @@
 /** Finds a task's due date, written either plainly or in the syntax of Obsidian's Tasks plugin. */
+import { writtenDatesIn } from './written-dates.ts';
 
-/**
- * Matches a date and its optional marker: an emoji, or a field such as `[due:: 2026-03-14]`. Ignores dates in URLs and
- * tags.
- */
-const markedDate =
-  /(?:([📅📆🗓⏳⌛🛫➕✅❌])\ufe0f?\s*|(\w{1,20})::\s*|(?<![\w/=.#-]))(\d{4}-\d\d-\d\d)(?![\d/]|[-.]\w)/gu;
+/** Matches the marker before a date: an emoji, or a field as in `[due:: 2026-03-14]`. */
+const markerAtEnd = /(?:([📅📆🗓⏳⌛🛫➕✅❌])\ufe0f?|(\w{1,20})::)\s*$/u;
+const markerReach = 40;
 
 /**
  * Matches inline code and links to notes or attachments, where a date is just part of a name. The capture group is the
@@ -22,24 +20,17 @@ const marksByRank: readonly (readonly string[])[] = [
   ['🛫', 'start'],
 ];
 
-/** Returns `2026-03-14` for `Pay ➕ 2026-03-01 📅 2026-03-14`, or null if the task has no date. */
+/**
+ * Returns `2026-03-14` for `Pay ➕ 2026-03-01 📅 2026-03-14`, or null if the task has no date. An ISO date ranks above
+ * any other spelling, as in `Check the minutes of 2 March 2026 by 2026-03-14`.
+ */
 export function dueDateOf(task: string): string | null {
-  if (!/\d{4}-/.test(task)) return null;
+  if (!/\d{4}|年/.test(task)) return null;
   const words = task.replace(namedThing, (_thing, date?: string) => date ?? '…');
-  const dates = Array.from(words.matchAll(markedDate), ([, emoji, field, date = '']) => ({
-    mark: emoji ?? field ?? '',
-    date,
-  })).filter(({ date }) => isInCalendar(date));
-  for (const marks of marksByRank) {
-    const found = dates.find(({ mark }) => marks.includes(mark));
-    if (found !== undefined) return found.date;
-  }
-  return null;
-}
-
-function isInCalendar(date: string): boolean {
-  const [year = 0, month = 0, day = 0] = date.split('-').map(Number);
-  const isLeapYear = year % 4 === 0 && (year % 100 !== 0 || year % 400 === 0);
-  const days = [31, isLeapYear ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31][month - 1] ?? 0;
-  return day >= 1 && day <= days;
+  const dates = writtenDatesIn(words).flatMap(({ from, day, isIso }) => {
+    const [, emoji, field] = markerAtEnd.exec(words.slice(Math.max(0, from - markerReach), from)) ?? [];
+    const rank = marksByRank.findIndex((marks) => marks.includes(emoji ?? field ?? ''));
+    return rank === -1 ? [] : { day, rank: isIso ? rank : rank + marksByRank.length };
+  });
+  return dates.sort((a, b) => a.rank - b.rank)[0]?.day ?? null;
 }

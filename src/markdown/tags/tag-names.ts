@@ -3,6 +3,7 @@ import { tagKey } from '../../notes/text/tags-and-links.ts';
 import { tagAt } from '../grammar/tag-spelling.ts';
 
 export const templateTag = 'template';
+export const dailyTemplateTag = `${templateTag}/daily`;
 
 /** Returns true for the tag itself and for its children: `trip/spain` is within `trip`, but `trips` is not. */
 export function isWithin(name: string, parent: string): boolean {

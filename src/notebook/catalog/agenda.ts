@@ -88,7 +88,7 @@ export class Agenda {
   }
 
   async tasks(
-    only: { mine: boolean; others: boolean; note: NoteId | null },
+    only: { mine: boolean; others: boolean; note: NoteId | null; due: string | null },
     { limit, withinMs }: ListBounds,
   ): Promise<AgendaResults['tasks.list']> {
     const reader = this.reader();
@@ -98,7 +98,7 @@ export class Agenda {
     const notes = new DeadlineNoteIterator(this.#options.clock, wanted, withinMs);
     await this.#visit(notes, reader, (source, { tasks }) => {
       for (const task of tasks) {
-        if (task.isDone) continue;
+        if (task.isDone || (only.due !== null && task.due !== only.due)) continue;
         const isOwn = task.people.includes(reader.name);
         if (isOwn ? !only.others : !only.mine) (isOwn ? own : others).add({ source, task });
       }

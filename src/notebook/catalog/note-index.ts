@@ -81,6 +81,18 @@ export class NoteIndex {
     return (await this.withTags((tags) => hasTag(tags, key))).map(({ note }) => note);
   }
 
+  /** Omits the notes that only have a tag below `key`. It is quick even before the notes are indexed. */
+  async withExactTag(key: string): Promise<SearchableNote[]> {
+    const candidates: SearchableNote[] = [];
+    const spelling = new RegExp(key.replace(/\W/g, '.'), 'i');
+    await runInSlices(this.#options.clock, localTexts(this.#options).values(), sliceMs, {
+      each: (note) => {
+        if (this.#entries.get(note.text)?.tags.includes(key) ?? spelling.test(note.text.toString())) candidates.push(note);
+      },
+    });
+    return await this.withTags((tags) => tags.includes(key), candidates);
+  }
+
   async untagged(countsColour: ColourTagPredicate): Promise<NoteId[]> {
     return (await this.#countTags(localTexts(this.#options), countsColour)).untagged;
   }

@@ -2,16 +2,21 @@
  * The document's styles. They are named, so that people can restyle it in Word. The colours match the app's light
  * theme.
  */
-import type { IBorderOptions, IShadingAttributesProperties, IStylesOptions } from 'docx';
+import type { IBorderOptions, ISectionPropertiesOptions, IShadingAttributesProperties, IStylesOptions } from 'docx';
+import type { Paper } from '../../api/shared/region.ts';
 import type { CalloutTone } from '../../markdown/callouts.ts';
 
-/** A4 with margins of 20 mm. Word measures in twips, which are 1/20 of a point. */
-export const page = {
-  size: { width: 11_906, height: 16_838 },
-  margin: { top: 1_134, right: 1_134, bottom: 1_134, left: 1_134 },
-} as const;
+/** Word measures in twips, which are 1/20 of a point. This is A4 less two margins of 20 mm. */
+export const textWidthTwips = 9_638;
+const paperSizes = { A4: { width: 11_906, height: 16_838 }, Letter: { width: 12_240, height: 15_840 } } as const;
 
-export const textWidthTwips = page.size.width - page.margin.left - page.margin.right;
+/** The text has the same width on every paper. */
+export function pageOf(paper: Paper): NonNullable<ISectionPropertiesOptions['page']> {
+  const size = paperSizes[paper];
+  const side = (size.width - textWidthTwips) / 2;
+  return { size, margin: { top: 1_134, right: side, bottom: 1_134, left: side, footer: 567 } };
+}
+
 export const indentTwips = 400;
 export const tableFontPoints = { usual: 10, small: 7 } as const;
 

@@ -1,5 +1,6 @@
 /** Builds a Word file in the renderer, which can draw diagrams and convert pictures. Only load this file for an export. */
 import { attachmentAddress } from '../../../../src/api/attachments/attachments.ts';
+import { paperFor } from '../../../../src/api/shared/region.ts';
 import { diagramAddress } from '../../../../src/api/shell/diagram-address.ts';
 import { diagramSourcesIn } from '../../../../src/markdown/diagrams.ts';
 import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
@@ -42,7 +43,8 @@ export async function createWordFile(
     const pictures = await readPictures(connection, notes, (name) => pixelsOf(attachmentAddress(name), 'jpg', 1));
     const diagrams = await drawDiagrams(notes, signal);
     if (signal.aborted) return null;
-    return await inWorker({ title, notes, links, pictures, diagrams, hasComments }, signal);
+    const paper = paperFor(i18n.systemLocale);
+    return await inWorker({ title, notes, links, pictures, diagrams, hasComments, paper }, signal);
   } catch (error) {
     throw error instanceof TooLargeForWordError ? new MemberError('page-too-long', error.message) : error;
   }

@@ -9,7 +9,7 @@
   import Dialog from '../../../ui/dialogs/Dialog.svelte';
   import Spinner from '../../../ui/feedback/Spinner.svelte';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import { templateTagsAmong } from '../../../state/organizing/templates.ts';
+  import { templateTagsAmong } from '../../../../src/markdown/templates.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { Query } from '../../../ui/query.svelte.ts';
   import Failure from '../../../ui/feedback/Failure.svelte';

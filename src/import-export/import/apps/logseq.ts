@@ -1,5 +1,6 @@
 /** A Logseq graph consists of `pages/` and `journals/`. A page's first block holds its properties, as `key:: value`. */
 import { posix } from 'node:path';
+import { dayOfTitle } from '../../../markdown/agenda/written-dates.ts';
 import { decodeUrl } from '../../../markdown/places.ts';
 import { tagNameOf } from '../folder-tags.ts';
 import { propertyOf } from '../note-dates.ts';
@@ -63,7 +64,9 @@ export function logseqPage(file: string, name: string, source: string, graph: Lo
     propertyOf(text, new RegExp(`^${key}$`, 'i'));
   const day = /(?:^|\/)journals\//.test(file) && journalName.test(name) ? name.replaceAll('_', '-') : undefined;
   const days = day === undefined ? [] : [graph?.dayFormat, defaultDayFormat].map((format) => dayTitle(day, format));
-  const fileTitle = days[0] ?? decodeUrl(name.replaceAll('___', '/'));
+  // The calendar finds a journal by its title, and could not tell which day `03-04-2027` is.
+  const journalTitle = dayOfTitle(days[0] ?? '') === day ? days[0] : day;
+  const fileTitle = journalTitle ?? decodeUrl(name.replaceAll('___', '/'));
   const names = [fileTitle, ...days, day ?? '', ...listOf(property('alias') ?? '').map(withoutBrackets)];
   return {
     title: property('title') ?? fileTitle,

@@ -1,0 +1,95 @@
+import { Text } from '@codemirror/state';
+import type { DayPage } from '../../api/notes/days.ts';
+import type { Day } from '../../api/shared/calendar.ts';
+import { dayOfTitle } from '../../markdown/agenda/written-dates.ts';
+import { dailyTemplateTag } from '../../markdown/tags/tag-names.ts';
+import { filledTemplate } from '../../markdown/templates.ts';
+import { withPlainLineBreaks } from '../../notes/text/splices.ts';
+import type { NoteId } from '../../notes/types.ts';
+import { noEffectError } from '../../replica/raft/outcomes.ts';
+import { linkTargets, type LinkOwner } from '../../text/link-owners.ts';
+import { isHiddenInBin, type BinParts } from '../catalog/bin-list.ts';
+import type { NoteIndex } from '../catalog/note-index.ts';
+import { derivedNoteId } from '../editing/notes-driver.ts';
+import { splicesBetween } from '../editing/replacement.ts';
+import type { NoteLinks } from './note-links.ts';
+
+export type DayNotesOptions = BinParts & {
+  readonly clusterId: string;
+  readonly noteIndex: Pick<NoteIndex, 'withExactTag'>;
+  readonly noteLinks: Pick<NoteLinks, 'titles'>;
+};
+
+interface FirstEdit {
+  /** The text that the user saw before typing. Defaults to the group's template. */
+  readonly template?: string | undefined;
+  readonly text?: string | undefined;
+}
+
+/**
+ * A day's note is the one that a link to its date opens, or else an imported journal whose title spells the date in
+ * another way. Only its creation is special: its ID and first version depend on nothing but the group, the date and the
+ * template, so laptops that start it while apart have started the same note.
+ */
+export class DayNotes {
+  readonly #options: DayNotesOptions;
+
+  constructor(options: DayNotesOptions) {
+    this.#options = options;
+  }
+
+  dates(): Day[] {
+    return [...this.#owners()].flatMap(([date, { isDeleted }]) => (isDeleted ? [] : date)).sort();
+  }
+
+  async page(date: Day): Promise<DayPage> {
+    const owner = this.#owners().get(date);
+    if (owner !== undefined) return { state: owner.isDeleted ? 'in-bin' : 'written', note: owner.note };
+    return { state: 'unwritten', note: this.#newId(date), template: await this.#template(date) };
+  }
+
+  /** Throws ApiError. */
+  async start(date: Day, { template, text }: FirstEdit): Promise<NoteId> {
+    const { clock, documents } = this.#options;
+    const seen = withPlainLineBreaks(template ?? (await this.#template(date)));
+    const owner = this.#owners().get(date);
+    if (owner?.isDeleted === true) throw noEffectError('note-deleted');
+    const note = owner?.note ?? this.#newId(date);
+    // Nobody has been asked whether a tag in the template may show this note to visitors.
+    if (owner === undefined)
+      await documents.seed(note, { title: date, text: seen, atMs: clock.dateMs() }, { shares: false });
+    if (text === undefined) return note;
+    const wanted = documents.withChangesSince(note, Text.of(seen.split('\n')), withPlainLineBreaks(text));
+    await documents.edit(note, splicesBetween(documents.use(note).text.toString(), wanted), null);
+    return note;
+  }
+
+  #owners(): Map<Day, LinkOwner> {
+    const claims = [...linkTargets(this.#options.noteLinks.titles())].flatMap(([title, owner]) => {
+      const date = dayOfTitle(title);
+      if (date === null || (owner.isDeleted && isHiddenInBin(this.#options, owner.note))) return [];
+      return { date, owner, rank: (owner.isDeleted ? 2 : 0) + (title === date ? 0 : 1) };
+    });
+    // The last claim to a date wins, and must be the same on every laptop.
+    claims.sort((a, b) => b.rank - a.rank || (a.owner.note < b.owner.note ? 1 : -1));
+    return new Map(claims.map(({ date, owner }) => [date, owner]));
+  }
+
+  /** Includes the group, because erasures and backups compare IDs across groups. Every release must derive the same ID. */
+  #newId(date: Day): NoteId {
+    const { notes, clusterId } = this.#options;
+    let note = derivedNoteId(`day ${clusterId} ${date}`);
+    while (notes.isDeleted(note)) note = derivedNoteId(`day ${note}`);
+    return note;
+  }
+
+  /** Fills in nothing that differs between laptops, such as the time or a translated date. */
+  async #template(date: Day): Promise<string> {
+    const templates = await this.#options.noteIndex.withExactTag(dailyTemplateTag);
+    const [chosen] = templates.sort((a, b) => (a.note < b.note ? -1 : 1));
+    if (chosen === undefined) return '';
+    const { default: moment } = await import('moment');
+    const variables = { title: date, date: (format: string) => moment.utc(date).format(format), time: () => '' };
+    return filledTemplate(chosen.text.toString(), variables, null);
+  }
+}
