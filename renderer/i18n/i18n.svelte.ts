@@ -1,5 +1,7 @@
 import type { Language } from '../../src/api/shell/languages.ts';
 import type { Settings } from '../../src/api/shell/shell.ts';
+import { dayAt, type Day } from '../../src/api/shared/calendar.ts';
+import { regionalFormats, type RegionalFormats } from '../../src/api/shared/region.ts';
 import { isolate, isolatingValues } from '../../src/api/shared/isolation.ts';
 import * as grammarEn from './en/grammar.ts';
 import type { Messages } from './en/index.ts';
@@ -28,14 +30,23 @@ class I18n {
   /** Updated every 30 seconds, so that “just now” expires. */
   #nowMs = $state(Date.now());
   readonly #today = $derived(dayNumber(this.#nowMs));
-  /** The language with the user's region, which decides between 14:30 and 2:30 PM. */
-  readonly #region = $derived(navigator.languages.find((each) => each.startsWith(this.#language)) ?? this.#language);
-  readonly #time = $derived(new Intl.DateTimeFormat(this.#region, { dateStyle: 'medium', timeStyle: 'short' }));
-  readonly #timeOfDay = $derived(new Intl.DateTimeFormat(this.#region, { timeStyle: 'short' }));
-  readonly #date = $derived(new Intl.DateTimeFormat(this.#region, { dateStyle: 'long' }));
-  readonly #weekday = $derived(new Intl.DateTimeFormat(this.#region, { weekday: 'short' }));
-  readonly #dayOfYear = $derived(new Intl.DateTimeFormat(this.#region, { day: 'numeric', month: 'short' }));
-  readonly #shortDate = $derived(new Intl.DateTimeFormat(this.#region, { dateStyle: 'medium' }));
+  readonly #currentDay = $derived(dayAt(this.#nowMs));
+  /** The app replaces this, because Chromium only reports the languages that it was shipped with. */
+  systemLocale = $state(navigator.language);
+  readonly formats: RegionalFormats = $derived(regionalFormats(this.systemLocale, this.#language));
+  readonly #time = $derived(this.#format({ dateStyle: 'medium', timeStyle: 'short' }));
+  readonly #timeOfDay = $derived(this.#format({ timeStyle: 'short' }));
+  readonly #date = $derived(this.#format({ dateStyle: 'long' }));
+  readonly #weekday = $derived(this.#format({ weekday: 'short' }));
+  readonly #dayOfYear = $derived(this.#format({ day: 'numeric', month: 'short' }));
+  readonly #shortDate = $derived(this.#format({ dateStyle: 'medium' }));
+  /** A `Day` has no time zone, and is parsed as UTC. */
+  readonly #calendarDay = $derived({
+    full: this.#format({ dateStyle: 'full', timeZone: 'UTC' }),
+    short: this.#format({ weekday: 'short', day: 'numeric', month: 'short', year: 'numeric', timeZone: 'UTC' }),
+    month: this.#format({ month: 'long', year: 'numeric', timeZone: 'UTC' }),
+    weekday: this.#format({ weekday: 'short', timeZone: 'UTC' }),
+  });
   readonly #relative = $derived(new Intl.RelativeTimeFormat(this.#language, { numeric: 'auto' }));
   readonly #exactTime = $derived(
     new Intl.DateTimeFormat(this.#language, {
@@ -61,6 +72,10 @@ class I18n {
   /** Today, as the number of days since 1970. */
   get today(): number {
     return this.#today;
+  }
+
+  get currentDay(): Day {
+    return this.#currentDay;
   }
 
   constructor() {
@@ -121,6 +136,10 @@ class I18n {
     return this.#date.format(atMs);
   }
 
+  calendarDay(day: Day, style: 'full' | 'short' | 'month' | 'weekday'): string {
+    return this.#calendarDay[style].format(Date.parse(day));
+  }
+
   /** Returns “today”, “yesterday” or the date. */
   day(atMs: number): string {
     const days = dayNumber(atMs) - this.#today;
@@ -152,6 +171,11 @@ class I18n {
   /** Whether the time is before today. */
   isPastDay(atMs: number): boolean {
     return dayNumber(atMs) < this.#today;
+  }
+
+  #format(options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
+    const { locale, hourCycle } = this.formats;
+    return new Intl.DateTimeFormat(locale, { ...options, hourCycle });
   }
 
   /** A future time means that a clock is wrong, so a relative date would be misleading. */

@@ -27,6 +27,8 @@ export interface Editor {
 
 export type SessionState =
   | { readonly type: 'opening' }
+  /** The note does not exist yet, and the first edit will create it. */
+  | { readonly type: 'unwritten' }
   /** `unsaved` is why the latest changes couldn't be persisted yet. They will be retried. */
   | {
       readonly type: 'open';

@@ -3,6 +3,7 @@ import { isWithin } from '../../src/markdown/tags/tag-names.ts';
 import { i18n } from '../i18n/i18n.svelte.ts';
 import { TypeAheadBuffer } from '../ui/input/type-ahead-buffer.ts';
 import type { AppState } from './app-state.svelte.ts';
+import { focusEditorWhenReady } from './editor-focus.ts';
 import { initialTextForTag } from './organizing/tagged-note.ts';
 
 interface NewNote {
@@ -57,23 +58,4 @@ function continueInTitle(app: AppState, note: string, typed: string): void {
   }
   if (title.trim() !== '') void app.toast.catching(() => app.notes.rename(note, title.trim()));
   focusEditorWhenReady(app, note, { keys: new TypeAheadBuffer(i18n.messages.notes.text, lines.join('\n')) });
-}
-
-/** Focuses a note's editor as soon as it opens, and inserts everything typed in the meantime. */
-export function focusEditorWhenReady(
-  app: AppState,
-  note: string,
-  {
-    cursor,
-    keys = new TypeAheadBuffer(i18n.messages.notes.text),
-  }: { cursor?: number | undefined; keys?: TypeAheadBuffer } = {},
-): void {
-  app.navigation.whenEdited(note, (_edited, view) => {
-    // A group's first note opens automatically, before its text has arrived.
-    app.openNotes.sessionOf(note)?.catchUp();
-    const typed = keys.end();
-    if (cursor !== undefined) view.dispatch({ selection: { anchor: Math.min(cursor, view.state.doc.length) } });
-    if (typed !== '') view.dispatch(view.state.replaceSelection(typed), { userEvent: 'input.paste' });
-    view.focus();
-  });
 }

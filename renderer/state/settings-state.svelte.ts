@@ -56,7 +56,10 @@ export class SettingsState {
     shell.onAutomaticBackups((backups) => (this.#backups = backups));
     await Promise.all([
       shell.getSettings().then((settings) => this.#take(settings)),
-      shell.info().then((info) => (this.#info = info)),
+      shell.info().then((info) => {
+ this.#info = info;
+ i18n.systemLocale = info.systemLocale;
+ }),
       shell.update().then((update) => (this.#update = update)),
       shell.automaticBackups().then((backups) => (this.#backups = backups)),
     ]);

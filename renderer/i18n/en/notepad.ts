@@ -1,4 +1,5 @@
 import { commentsEn } from './comments.ts';
+import { daysEn } from './days.ts';
 import { warningsEn } from './merge-warnings.ts';
 import { failuresEn } from './failures.ts';
 import { filesEn } from './files.ts';
@@ -20,6 +21,7 @@ export const notepadEn = {
   ...filesEn,
   ...settingsEn,
   ...forMeEn,
+  ...daysEn,
   ...writingAidsEn,
   comments: commentsEn,
   warnings: warningsEn,

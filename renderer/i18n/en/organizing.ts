@@ -61,7 +61,7 @@ export const organizingEn = {
     exportTitle: (chosen: number): string => `Export ${notes(chosen)}`,
     copySuffix: ' (copy)',
     allHits: 'Show all results in the list',
-    operators: 'tag:name  -word  is:task',
+    operators: 'tag:name  by:name  -word  is:task',
   },
 
   templates: {

@@ -56,7 +56,7 @@ export const organizingZhCN: typeof organizingEn = {
     exportTitle: (chosen) => `导出 ${chosen} 篇笔记`,
     copySuffix: '（副本）',
     allHits: '在列表中显示全部结果',
-    operators: 'tag:标签  -词语  is:task',
+    operators: 'tag:标签  by:姓名  -词语  is:task',
   },
 
   templates: {

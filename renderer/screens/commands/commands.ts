@@ -9,6 +9,7 @@ import {
   type AppCommandId,
   type MenuCommand,
 } from '../../../src/api/shell/app-commands.ts';
+import { dayAt } from '../../../src/api/shared/calendar.ts';
 import { privateFolder } from '../../../src/api/shell/groups.ts';
 import { beginTag } from '../../editor/commands/note-completion.ts';
 import { chooseFormat } from '../../editor/commands/selection-toolbar.ts';
@@ -22,6 +23,7 @@ import { i18n } from '../../i18n/i18n.svelte.ts';
 import { startSuggesting } from '../../review/start-suggesting.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
 import { createNote, createUntitledNote } from '../../state/new-notes.ts';
+import { noteAddress } from '../../state/note-addresses.ts';
 import { isUnhandledEscape } from '../../ui/input/unhandled-escape.ts';
 import type { IconName } from '../../ui/icons.ts';
 import { isMac, isShortcut, shortcutName } from '../../ui/input/shortcuts.ts';
@@ -96,6 +98,9 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
       else void closing.switchTo(groups.free, { type: 'start' });
     },
   },
+  today: { icon: 'calendar', run: (app) => app.days.open(dayAt(Date.now())) },
+  'previous-day': { icon: 'back', run: (app) => app.days.step(-1) },
+  'next-day': { icon: 'forward', run: (app) => app.days.step(1) },
   'for-me': { icon: 'mention', run: (app) => app.navigation.show('for-me') },
   'mark-read': {
     icon: 'dot',
@@ -176,6 +181,14 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
       const typed = app.openNotes.sessionOf(note)?.text;
       await app.shell.copyText(typed ?? (await app.connection.call('notes.read', { note, local: true })).text);
       app.toast.show(i18n.messages.app.copied);
+    }),
+  },
+  'copy-link': {
+    icon: 'link',
+    run: onNote(async (note, { member, shell, groups, toast }) => {
+      if (member.cluster === null) return;
+      await shell.copyText(noteAddress(member.cluster.id, note));
+      toast.show(i18n.messages.noteAddress[groups.isPrivate ? 'copiedPrivate' : 'copied']);
     }),
   },
   transfer: { icon: 'folder', run: onNotes((notes, { groups }) => (groups.transfer = { notes })) },
@@ -269,10 +282,13 @@ export function isApplicable(app: AppState, id: AppCommandId): boolean {
   if (needs === undefined) return true;
   if (app.projector.isOn && !besideProjector.includes(id)) return false;
   const hasGroup = app.member.cluster !== null;
+  const { selected } = app.notes;
+  const exists = !app.days.lacksNote(selected);
   const holds = {
     group: true,
-    'selected-note': app.notes.selected !== null,
-    'edited-note': app.panes.edited !== null,
+    'selected-note': selected !== null && exists,
+    'edited-note': app.panes.edited !== null && exists,
+    day: app.navigation.screen === 'notes' && app.days.dateOf(selected) !== null,
     'two-panes': app.navigation.screen === 'notes' && app.panes.other !== undefined,
   };
   return hasGroup && holds[needs];

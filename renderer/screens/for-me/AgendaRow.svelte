@@ -17,12 +17,14 @@
     attributes: HTMLLiAttributes;
     /** True for an item of an expanded review. */
     isNested?: boolean;
+    /** See `InboxRow`. */
+    heading?: string | null;
     /** The leading checkbox or icon. */
     children: Snippet;
     /** A button at the end. */
     action?: Snippet;
   }
-  let { line, text, author, testId, attributes, isNested = false, children, action }: Props = $props();
+  let { line, text, author, testId, attributes, isNested = false, heading = null, children, action }: Props = $props();
   const app = useApp();
   const t = $derived(i18n.messages);
   const isNew = $derived('isNew' in line && line.isNew);
@@ -49,7 +51,7 @@
   }
 </script>
 
-<InboxRow {text} {isNew} {isNested} {testId} {attributes} onopen={open} {action}>
+<InboxRow {text} {isNew} {isNested} {heading} {testId} {attributes} onopen={open} {action}>
   {@render children()}
   {#snippet details()}
     <small>

@@ -36,8 +36,11 @@
   import { mentionRows, type MentionRow } from './mention-rows.ts';
   import RecoveredRow from './RecoveredRow.svelte';
   import { reviewSummary } from './review-summary.ts';
+  import { tasksByPeriod, type TaskInPeriod } from './task-periods.ts';
 
   type FinishableLine = InGroup<TaskLine | InboxTask | InboxMention>;
+
+  type ListedTask = TaskInPeriod<InGroup<TaskLine | InboxTask>>;
 
   const app = useApp();
   const t = $derived(i18n.messages);
@@ -91,7 +94,8 @@
     return type === 'text' ? 'mention' : onMyText === 'suggestion' ? 'suggest' : 'comment';
   }
 
-  const taskKey = ({ folder, note, task }: InGroup<TaskLine>): string => `${folder} ${note} ${task}`;
+  const byPeriod = (tasks: readonly ListedTask['task'][]): ListedTask[] => tasksByPeriod(tasks, i18n.currentDay, i18n.formats.firstWeekday);
+  const taskKey = ({ task: { folder, note, task } }: ListedTask): string => `${folder} ${note} ${task}`;
   const warningKey = (line: InGroup<DoubtLine | TwoVersionsLine>): string =>
     `${line.folder} ${line.note} ${'doubt' in line ? line.doubt : line.line}`;
   const deletionKey = (line: InGroup<InboxDeletion>): string =>
@@ -164,9 +168,9 @@
   </AgendaRow>
 {/snippet}
 
-{#snippet taskRow(task: InGroup<TaskLine | InboxTask>, attributes: HTMLLiAttributes)}
+{#snippet taskRow({ task, heading }: ListedTask, attributes: HTMLLiAttributes)}
   {const text = $derived(wordsOf(task))}
-  <AgendaRow line={task} {text} author={authorOf(task)} {attributes} testId="task">
+  <AgendaRow line={task} {text} author={authorOf(task)} heading={heading && t.days.periods[heading]} {attributes} testId="task">
     <label>
       <input
         type="checkbox"
@@ -269,7 +273,7 @@
       <AgendaList
         title={t.forMe.mine}
         list={lists.mine}
-        items={lists.mine.lines}
+        items={byPeriod(lists.mine.lines)}
         keyOf={taskKey}
         row={taskRow}
         testId="my-tasks"
@@ -278,7 +282,7 @@
       <AgendaList
         title={t.forMe.others}
         list={lists.others}
-        items={lists.others.lines}
+        items={byPeriod(lists.others.lines)}
         keyOf={taskKey}
         row={taskRow}
         isFolded

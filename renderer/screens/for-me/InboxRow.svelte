@@ -11,6 +11,8 @@
     attributes: HTMLLiAttributes;
     /** True for an item of an expanded review. */
     isNested?: boolean;
+    /** Names the group of rows that begins with this one. */
+    heading?: string | null;
     /** Null if there is nothing to open. */
     onopen: ((event: MouseEvent) => void) | null;
     /** The leading checkbox or icon. */
@@ -20,7 +22,7 @@
     /** Buttons at the end. */
     action?: Snippet | undefined;
   }
-  let { text, isNew, testId, attributes, isNested = false, onopen, children, details, action }: Props = $props();
+  let { text, isNew, testId, attributes, isNested = false, heading = null, onopen, children, details, action }: Props = $props();
 </script>
 
 {#snippet words()}
@@ -30,7 +32,8 @@
   {@render details()}
 {/snippet}
 
-<li class={{ nested: isNested }} data-testid={testId} data-new={isNew} {...attributes}>
+<li class={{ nested: isNested, headed: heading !== null }} data-testid={testId} data-new={isNew} {...attributes}>
+  {#if heading !== null}<h3>{heading}</h3>{/if}
   {@render children()}
   {#if onopen === null}
     <div class="words">{@render words()}</div>
@@ -46,6 +49,18 @@
     grid-template-columns: auto minmax(0, 1fr) auto;
     padding: 2px 0;
     border-top: 1px solid var(--hair);
+  }
+  .headed {
+    border-top: 0;
+  }
+  h3 {
+    grid-column: 1 / -1;
+    margin-bottom: 2px;
+    padding: 10px 0 4px;
+    border-bottom: 1px solid var(--hair);
+    color: var(--ink-2);
+    font-size: 12.5px;
+    font-weight: 600;
   }
   .nested {
     margin-inline-start: 32px;

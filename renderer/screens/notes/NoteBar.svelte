@@ -32,6 +32,8 @@
   const app = useApp();
   const t = $derived(i18n.messages);
   const line = $derived(app.notes.find(note));
+  /** A day that nobody has written in has nothing to save, restore or export. */
+  const isUnwritten = $derived(app.days.lacksNote(note) && !isDeleted);
   const isShared = $derived(app.shares.linksOf(note).length > 0);
   const isSplit = $derived(app.panes.other !== undefined);
   const leadsBack = $derived(pane.trail.leads('back'));
@@ -60,7 +62,7 @@
     </div>
   {/if}
   <div class="sentences">
-    <SavedState {line} {hasUnpublished} {hasUnconfirmed} />
+    {#if !isUnwritten || hasUnconfirmed}<SavedState {line} {hasUnpublished} {hasUnconfirmed} />{/if}
     <span class="edited">
       {#if line !== null && line.changedAtMs > 0}
         {const author = $derived({ name: line.changedBy, visitor: line.changedByVisitor })}
@@ -75,10 +77,10 @@
     <PeopleHere {note} most={isNarrow ? 2 : 4} />
     {@render children()}
   </div>
-  {#if fitsHistory}<CommandButton id="history" aria-expanded={pane.showsHistory} data-testid="history-button" />{/if}
+  {#if fitsHistory}<CommandButton id="history" disabled={isUnwritten} aria-expanded={pane.showsHistory} data-testid="history-button" />{/if}
   {#if !isDeleted}
     <div class="more">
-      <Menu label={t.window.more} bind:isOpen={isMenuOpen}>
+      <Menu label={t.window.more} disabled={isUnwritten} bind:isOpen={isMenuOpen}>
         {#if leadsForward && !fitsForward}<CommandItem id="forward" data-testid="go-forward" />{/if}
         {#if !fitsHistory}<CommandItem id="history" data-testid="history-button" />{/if}
         <CommandItem id="insert" data-testid="insert" />
@@ -91,6 +93,7 @@
         <CommandItem id="import-review" data-testid="import-review" />
         <CommandItem id="print" data-testid="print-note" />
         <hr />
+        <CommandItem id="copy-link" data-testid="copy-link" />
         <CommandItem id="share" data-testid="share-note" />
         <CommandItem id="transfer" data-testid="transfer-note" />
         <CommandItem id="delete" class="danger" data-testid="delete-note" />

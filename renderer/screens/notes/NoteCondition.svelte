@@ -13,7 +13,7 @@
 
   async function restore(): Promise<void> {
     if (!(await app.deletion.restore(editing.note))) return;
-    editing.session?.restored();
+    editing.session?.appeared();
     editing.view?.focus();
   }
 </script>

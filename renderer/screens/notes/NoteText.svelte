@@ -4,6 +4,7 @@
   import { onMount, untrack } from 'svelte';
   import { useApp } from '../../state/app-state.svelte.ts';
   import { isFocusFree } from '../../ui/input/keep-focus.ts';
+  import DayBar from './days/DayBar.svelte';
   import type { EditorFrame, NoteEditing } from './note-editing.svelte.ts';
   import NoteTitle from './NoteTitle.svelte';
 
@@ -16,6 +17,8 @@
   let { editing, title, isNarrow, isFocused }: Props = $props();
   const { note } = untrack(() => editing);
   const app = useApp();
+
+  const date = $derived(app.days.dateOf(note));
 
   let parent: HTMLDivElement;
   let heading: HTMLDivElement;
@@ -63,7 +66,8 @@
 
 <div class={['text', { narrow: isNarrow }]} bind:this={parent}>
   <div class="heading" bind:this={heading}>
-    <NoteTitle {note} {title} disabled={editing.isDeleted} ondone={continueInText} />
+    {#if date !== null}<DayBar {note} {date} isUnwritten={editing.phase.type === 'unwritten'} />{/if}
+    <NoteTitle {note} {title} disabled={editing.isDeleted || app.days.lacksNote(note)} ondone={continueInText} />
   </div>
 </div>
 

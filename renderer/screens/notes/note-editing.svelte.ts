@@ -57,12 +57,12 @@ export class NoteEditing {
       () => (this.#underlinesPending ? (this.#session?.pendingRanges ?? []) : []),
       (ranges) => this.#view?.dispatch(showPending(ranges)),
     );
-    // A restored note returns to the list.
+    // A note enters the list when it is restored, or when someone else starts its day.
     const line = $derived(app.notes.find(note));
     watch(
       () => line,
       () => {
-        if (line !== null) this.#session?.restored();
+        if (line !== null) this.#session?.appeared();
       },
     );
   }
@@ -147,7 +147,7 @@ export class NoteEditing {
     return {
       note,
       parent,
-      words: editorStrings(),
+      words: { ...editorStrings(), ...(app.days.lacksNote(note) && { placeholder: i18n.messages.days.placeholder }) },
       targets: linkTargets(app, note),
       review: { comment: reviewButton(app, 'comment'), suggest: reviewButton(app, 'suggest') },
       drafts: app.unsent.commentsOf(note),

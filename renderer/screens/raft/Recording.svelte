@@ -39,7 +39,7 @@
   {#snippet stage()}
     {#if playback !== null}
       <Watched {playback} onopen={open}>
-        <span class="hint">{new Date(playback.endMs).toLocaleDateString(i18n.language, { dateStyle: 'medium' })}</span>
+        <span class="hint">{i18n.date(playback.endMs)}</span>
       </Watched>
     {:else if problem !== null}
       <div role="alert" data-testid="recording-invalid">

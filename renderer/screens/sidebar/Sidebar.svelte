@@ -26,6 +26,8 @@
   const laptops = $derived(command(app, 'laptops'));
   const current = (screen: Screen): 'page' | undefined => (app.navigation.screen === screen ? 'page' : undefined);
   const forMe = $derived(command(app, 'for-me'));
+  const today = $derived(command(app, 'today'));
+  const showsToday = $derived(app.navigation.screen === 'notes' && app.days.dateOf(app.notes.selected) === i18n.currentDay);
   const hasColumns = $derived(app.sidebar.isWide && (app.tags.tree?.tags.length ?? 0) > 0);
 
   /** If the sidebar overlays the page, closes it once the user has chosen something. */
@@ -86,7 +88,17 @@
     <button
       id="sidebar-start"
       type="button"
-      class="button quiet for-me"
+      class="button quiet place"
+      title="{today.label} ({today.shortcut})"
+      aria-current={showsToday ? 'page' : undefined}
+      data-testid="nav-today"
+      onclick={today.run}
+    >
+      <Icon name="calendar" />{today.label}
+    </button>
+    <button
+      type="button"
+      class="button quiet place"
       aria-current={current('for-me')}
       data-testid="nav-for-me"
       onclick={forMe.run}
@@ -176,16 +188,17 @@
   }
   .personal {
     display: flex;
-    gap: 6px;
+    flex-wrap: wrap;
+    gap: 2px;
     margin-top: -4px;
     padding: 0 12px 2px;
   }
-  .for-me {
-    flex: 1;
+  .place {
+    flex: auto;
     justify-content: start;
     padding-inline: 8px;
   }
-  .for-me[aria-current] {
+  .place[aria-current] {
     background: var(--accent-soft);
     color: var(--accent);
   }

@@ -14,6 +14,7 @@
   <CommandButton id="sidebar" data-testid="show-sidebar" />
   {#if app.sidebar.isNarrow}<strong class="one-line">{app.groups.isPrivate ? t.groups.private : groupName}</strong>{/if}
   <CommandButton id="search" />
+  <CommandButton id="today" data-testid="rail-today" />
   <div class="for-me">
     <CommandButton id="for-me" aria-current={app.navigation.screen === 'for-me' ? 'page' : undefined} />
     <NewCount isOnIcon />

@@ -5,7 +5,7 @@
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { plainPreview } from '../../review/plain-preview.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
-  import { focusEditorWhenReady } from '../../state/new-notes.ts';
+  import { focusEditorWhenReady } from '../../state/editor-focus.ts';
   import { NoteQuery } from '../../state/notes/note-query.svelte.ts';
   import { TitleOrder } from '../../state/notes/title-order.ts';
   import { placeholderNoteId } from '../../state/notes/unsent-input.ts';

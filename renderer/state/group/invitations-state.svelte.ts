@@ -5,6 +5,7 @@ import type { Arrival, Shell } from '../../../src/api/shell/shell.ts';
 import { practiceUrl } from '../../lab/practice/practice-url.ts';
 import { failureCode } from '../../client/failure.ts';
 import type { FailureCode, MemberConnection } from '../../client/rpc.ts';
+import { isNoteAddress } from '../note-addresses.ts';
 import type { GroupsState } from './groups-state.svelte.ts';
 
 /** An opened invite that awaits the user's decision. The link is a secret, and is discarded afterwards. */
@@ -28,16 +29,16 @@ const meetingMs = 30_000;
  */
 export class InvitationsState {
   readonly #window: InvitationsWindow;
-  readonly #openMoment: (link: string) => void;
+  readonly #openOther: (link: string) => void;
   /** A link that arrived while the member was disconnected. */
   #waiting: string | null = null;
   /** An invite to the current group, kept in case the group turns out to have recovered without this laptop. */
   #unneeded: { readonly link: string; readonly laptopName: string } | null = null;
   #opened = $state.raw<OpenedInvite | null>(null);
 
-  /** `openMoment` receives practice lab links, which the operating system delivers in the same way. */
-  constructor(window: InvitationsWindow, openMoment: (link: string) => void) {
-    this.#openMoment = openMoment;
+  /** `openOther` receives links to notes and to the practice lab, which the operating system delivers in the same way. */
+  constructor(window: InvitationsWindow, openOther: (link: string) => void) {
+    this.#openOther = openOther;
     this.#window = window;
     const { connection, shell } = window;
     shell.onInviteLink(() => void this.#take());
@@ -92,7 +93,7 @@ export class InvitationsState {
     const link = (await this.#window.shell.takeInviteLink()) ?? this.#waiting;
     this.#waiting = null;
     if (link === null) return;
-    if (link.startsWith(practiceUrl)) return this.#openMoment(link);
+    if (link.startsWith(practiceUrl) || isNoteAddress(link)) return this.#openOther(link);
     await this.open(link, '').catch((error: unknown) => {
       const why = failureCode(error);
       if (why === 'disconnected') this.#waiting = link;

@@ -115,6 +115,11 @@ export class NoteListState {
     return this.find(note)?.title ?? this.#lastTitles[note] ?? '';
   }
 
+  /** Gives `titleOf` the title of a note that is about to open, but may not be in the list. */
+  expect(note: string, title: string): void {
+    this.#lastTitles[note] = title;
+  }
+
   takeRecorded(notes: readonly NoteLine[]): void {
     this.#take(sortedOf(notes));
   }

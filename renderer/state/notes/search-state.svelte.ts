@@ -18,7 +18,7 @@ const similarTitles = { limit: 3, threshold: 0.3 };
 /** A two-character query would fuzzy-match almost every title. */
 const shortestSimilar = 3;
 /** Operators disable fuzzy matching, which could return a note that the query excludes. */
-const mayHaveOperator = /(?:^|\s)(?:-|(?:tag|is)[:：])/i;
+const mayHaveOperator = /(?:^|\s)(?:-|(?:tag|is|by|after|before)[:：])/i;
 
 /** The state of the search palette, which lists notes and commands. */
 export class SearchState {

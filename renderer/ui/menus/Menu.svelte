@@ -15,6 +15,7 @@
     /** Appears beside the icon. */
     text?: string | undefined;
     testId?: string;
+    disabled?: boolean;
     /** Replaces the icon. */
     face?: Snippet;
     /** A read-only binding. */
@@ -29,6 +30,7 @@
     icon = 'more',
     text,
     testId = 'menu-button',
+    disabled = false,
     face,
     isOpen = $bindable(false),
     children,
@@ -65,6 +67,7 @@
   aria-haspopup="menu"
   aria-expanded={isOpen}
   popovertarget={id}
+  {disabled}
   data-testid={testId}
 >
   {#if face === undefined}<Icon name={icon} />{:else}{@render face()}<span class="visually-hidden">

@@ -19,7 +19,7 @@ export interface AppCommand {
   /** Replaces `keys` on macOS. */
   readonly macKeys?: readonly string[];
   /** What the command requires. A selected note may be hidden behind another screen, whereas an edited note is visible. */
-  readonly needs?: 'group' | 'selected-note' | 'edited-note' | 'two-panes';
+  readonly needs?: 'group' | 'selected-note' | 'edited-note' | 'two-panes' | 'day';
   /** Which application menu lists the command. */
   readonly menu?: 'file' | 'view' | 'help';
   readonly inPalette?: false;
@@ -49,6 +49,15 @@ const declared = {
     keys: ['Mod-Shift-t'],
     needs: 'two-panes',
   },
+  today: {
+    name: { en: 'Today', 'zh-CN': '今天' },
+    keywords: 'daily note journal log diary calendar 每日笔记 日记 日志 日历',
+    keys: ['Mod-d'],
+    needs: 'group',
+    menu: 'view',
+  },
+  'previous-day': { name: { en: 'Previous day', 'zh-CN': '前一天' }, keys: ['Alt-PageUp'], needs: 'day' },
+  'next-day': { name: { en: 'Next day', 'zh-CN': '后一天' }, keys: ['Alt-PageDown'], needs: 'day' },
   'for-me': {
     name: { en: 'For me', 'zh-CN': '与我相关' },
     keywords: 'tasks todo mentions replies inbox 任务 待办 提及 回复',
@@ -239,6 +248,11 @@ const declared = {
   },
   duplicate: { name: { en: 'Duplicate', 'zh-CN': '创建副本' }, keywords: 'copy note 复制 笔记', needs: 'edited-note' },
   copy: { name: { en: 'Copy as Markdown', 'zh-CN': '复制为 Markdown' }, needs: 'edited-note', menu: 'file' },
+  'copy-link': {
+    name: { en: 'Copy link to this note', 'zh-CN': '复制笔记链接' },
+    keywords: 'address URL e-mail calendar 地址 邮件 日历',
+    needs: 'edited-note',
+  },
   transfer: {
     name: { en: 'Copy or move to another group…', 'zh-CN': '复制或移动到其他小组…' },
     keywords: 'private 私人',

@@ -4,6 +4,7 @@ import { failureCode } from '../../../client/failure.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import { createUntitledNote } from '../../../state/new-notes.ts';
+import { openLinkedNote } from '../../../state/note-addresses.ts';
 import { watch, watchBeforeRender } from '../../../ui/watch.svelte.ts';
 
 /**
@@ -48,7 +49,7 @@ function startAfresh(app: AppState): void {
 }
 
 function isReadyFor(app: AppState, { type }: Arrival, { phase }: MemberStatus): boolean {
-  if (['write', 'note', 'backup', 'preview', 'restore'].includes(type)) return phase.type === 'member';
+  if (['write', 'note', 'linked', 'backup', 'preview', 'restore'].includes(type)) return phase.type === 'member';
   return type !== 'kept' || app.copies.lines.length > 0;
 }
 
@@ -76,6 +77,10 @@ async function arrive(app: AppState, arrival: Arrival, { phase }: MemberStatus):
       const [from, to] = arrival.place;
       return app.navigation.openNote(arrival.note, from === undefined || to === undefined ? undefined : [from, to]);
     }
+    case 'linked':
+      return await openLinkedNote(app, arrival.note);
+    case 'for-me':
+      return app.navigation.show('for-me');
     case 'backup':
       return await app.openedFiles.open(arrival.ticket);
     case 'preview':

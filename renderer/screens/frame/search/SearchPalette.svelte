@@ -10,12 +10,14 @@
   import { opensToSide, isShortcut, shortcutName } from '../../../ui/input/shortcuts.ts';
   import { watch } from '../../../ui/watch.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
+  import { isNoteAddress } from '../../../state/note-addresses.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { previewBelowTitle } from '../../../review/plain-preview.ts';
   import { isApplicable, commandForKey } from '../../commands/commands.ts';
   import { isName } from './command-words.ts';
   import { commandsFor } from './palette-commands.ts';
   import MarkedText from './MarkedText.svelte';
+  import { searchChips } from './search-chips.ts';
 
   const app = useApp();
   const t = $derived(i18n.messages);
@@ -23,6 +25,7 @@
   const allHitsKey = 'Mod-Enter';
   let input: HTMLInputElement;
   let list: HTMLElement;
+  let typed = $state('');
 
   const answer = $derived(app.search.answer);
   const prompt = $derived(app.search.isBeside ? t.panes.choose : t.search.placeholder);
@@ -46,7 +49,7 @@
   let selected = $state(0);
 
   $effect(() => {
-    if (app.search.isOpen) input.value = '';
+    if (app.search.isOpen) input.value = typed = '';
     else elsewhere.clear();
   });
 
@@ -70,6 +73,26 @@
       void select(isCommand && !hits.some(({ line }) => isName(query, line.title)) ? hits.length : 0);
     },
   );
+
+  function find(): void {
+    typed = input.value;
+    app.search.find(typed);
+  }
+
+  function applyChip(query: string): void {
+    input.value = query;
+    input.focus();
+    find();
+  }
+
+  /** Some e-mail programs do not make a `raftpad://` link clickable. */
+  function openPastedLink(event: ClipboardEvent): void {
+    const link = event.clipboardData?.getData('text/plain') ?? '';
+    if (!isNoteAddress(link)) return;
+    event.preventDefault();
+    app.search.close();
+    app.openLink(link);
+  }
 
   function onKey(event: KeyboardEvent): void {
     // Leave these keys to the IME during composition.
@@ -186,13 +209,21 @@
       spellcheck="false"
       data-testid="search-input"
       oninput={(event) => {
-        if (!(event instanceof InputEvent && event.isComposing)) app.search.find(input.value);
+        if (!(event instanceof InputEvent && event.isComposing)) find();
       }}
-      oncompositionend={() => app.search.find(input.value)}
+      oncompositionend={find}
+      onpaste={openPastedLink}
       onkeydown={onKey}
     />
     <kbd>Esc</kbd>
   </label>
+  <div class="chips" role="group" aria-label={t.days.filters}>
+    {#if app.member.cluster !== null && !app.projector.isOn}
+      {#each searchChips(typed, i18n.currentDay, i18n.formats.firstWeekday) as { id: chip, isOn, toggled } (chip)}
+        <button type="button" class="button quiet" aria-pressed={isOn} data-testid="search-chip-{chip}" onclick={() => applyChip(toggled)}>{t.days.chips[chip]}</button>
+      {/each}
+    {/if}
+  </div>
 
   <!-- The input keeps the focus, and names the selected option with `aria-activedescendant`. -->
   <!-- svelte-ignore a11y_click_events_have_key_events, a11y_interactive_supports_focus -->
@@ -293,7 +324,7 @@
   }
   :global(.palette[open]) {
     display: grid;
-    grid-template-rows: auto minmax(0, 1fr) auto;
+    grid-template-rows: auto auto minmax(0, 1fr) auto;
     animation: appear 0.14s;
   }
   :global(.palette::backdrop) {
@@ -331,6 +362,22 @@
   input::placeholder {
     color: var(--ink-3);
     opacity: 1;
+  }
+  .chips {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 4px 6px;
+    padding: 8px 14px 0;
+  }
+  .chips > button {
+    border-radius: 16px;
+    box-shadow: inset 0 0 0 1px var(--line);
+    font-size: 12.5px;
+  }
+  .chips > [aria-pressed='true'] {
+    background: var(--accent-soft);
+    box-shadow: none;
+    color: var(--accent);
   }
   .results {
     overflow-y: auto;

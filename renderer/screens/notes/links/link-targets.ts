@@ -1,3 +1,4 @@
+import { dayOfTitle } from '../../../../src/markdown/agenda/written-dates.ts';
 import { ParsedNote } from '../../../../src/markdown/parsed-note.ts';
 import { findLinkAnchor, linkAnchorsOf } from '../../../../src/markdown/places.ts';
 import { titleKey } from '../../../../src/notes/text/tags-and-links.ts';
@@ -43,7 +44,9 @@ async function openLink(
   const note = found === null ? source : found.targets[0]?.note;
   if (note === undefined) {
     const deleted = found?.inBin === undefined ? undefined : await binLineOf(app, found.inBin);
-    return deleted === undefined ? offerNewNote(app, title.trim(), isBeside) : explainDeletedNote(app, deleted);
+    if (deleted !== undefined) return explainDeletedNote(app, deleted);
+    const date = dayOfTitle(title);
+    return date === null ? offerNewNote(app, title.trim(), isBeside) : await app.days.open(date, { isBeside });
   }
   if (heading === null) return app.navigation.openNote(note, undefined, { isBeside });
   const { text } = await app.connection.call('notes.read', { note, local: true });

@@ -1,0 +1,69 @@
+/** A calendar that replaces a range of the note with the chosen date. */
+import { ViewPlugin, type EditorView, type ViewUpdate } from '@codemirror/view';
+import { mount, unmount } from 'svelte';
+import { dayAt, type Day } from '../../../src/api/shared/calendar.ts';
+import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
+import Calendar from '../../ui/calendar/Calendar.svelte';
+
+/** `current` is the date in `range`, or null if the user is typing a new one there. */
+export function pickDate(view: EditorView, range: SourceRange, current: Day | null): void {
+  view.plugin(datePicker)?.open(range, current);
+}
+
+/** Adds a space on either side where the date would otherwise run into its neighbour, and stop counting as one. */
+export function insertDate(view: EditorView, range: SourceRange, day: Day): void {
+  const { state } = view;
+  const before = /[\w/=.#-]/.test(state.sliceDoc(Math.max(0, range.from - 1), range.from)) ? ' ' : '';
+  const after = /^[\s,;)，。]/.test(state.doc.lineAt(range.to).to === range.to ? '' : state.sliceDoc(range.to, range.to + 1)) ? '' : ' ';
+  replace(view, range, before + day + after);
+}
+
+function replace(view: EditorView, { from, to }: SourceRange, insert: string): void {
+  const selection = { anchor: from + insert.length };
+  view.dispatch({ changes: { from, to, insert }, selection, userEvent: 'input.complete', scrollIntoView: true });
+}
+
+class DatePicker {
+  readonly #view: EditorView;
+  #open: { range: SourceRange; readonly text: string; readonly calendar: Record<string, unknown> } | null = null;
+
+  constructor(view: EditorView) {
+    this.#view = view;
+  }
+
+  open(range: SourceRange, current: Day | null): void {
+    this.destroy();
+    const view = this.#view;
+    const { left: x = 0, bottom = 0 } = view.coordsAtPos(range.from) ?? {};
+    const onchoose = (day: Day): void => {
+      const place = this.#open?.range;
+      this.#close();
+      if (place !== undefined) (current === null ? insertDate : replace)(view, place, day);
+    };
+    const props = { chosen: current ?? dayAt(Date.now()), x, y: bottom + 4, onchoose, onclose: () => this.#close() };
+    const calendar = mount(Calendar, { target: view.dom, props });
+    this.#open = { range, text: view.state.sliceDoc(range.from, range.to), calendar };
+  }
+
+  /** Follows the date while others type, and closes if they change it. */
+  update({ changes, state, docChanged }: ViewUpdate): void {
+    const open = this.#open;
+    if (open === null || !docChanged) return;
+    open.range = { from: changes.mapPos(open.range.from, 1), to: changes.mapPos(open.range.to, -1) };
+    if (state.sliceDoc(open.range.from, open.range.to) !== open.text) queueMicrotask(() => this.#close());
+  }
+
+  destroy(): void {
+    const open = this.#open;
+    this.#open = null;
+    if (open !== null) void unmount(open.calendar);
+  }
+
+  #close(): void {
+    const hadFocus = this.#open !== null && this.#view.dom.contains(document.activeElement);
+    this.destroy();
+    if (hadFocus) this.#view.focus();
+  }
+}
+
+export const datePicker = ViewPlugin.define((view) => new DatePicker(view));
