@@ -34,8 +34,8 @@ class I18n {
   /** The app replaces this, because Chromium only reports the languages that it was shipped with. */
   systemLocale = $state(navigator.language);
   readonly formats: RegionalFormats = $derived(regionalFormats(this.systemLocale, this.#language));
-  readonly #time = $derived(this.#format({ dateStyle: 'medium', timeStyle: 'short' }));
-  readonly #timeOfDay = $derived(this.#format({ timeStyle: 'short' }));
+  readonly #time = $derived(this.#format({ year: 'numeric', month: 'short', day: 'numeric', ...this.formats.clock }));
+  readonly #timeOfDay = $derived(this.#format(this.formats.clock));
   readonly #date = $derived(this.#format({ dateStyle: 'long' }));
   readonly #weekday = $derived(this.#format({ weekday: 'short' }));
   readonly #dayOfYear = $derived(this.#format({ day: 'numeric', month: 'short' }));
@@ -174,8 +174,7 @@ class I18n {
   }
 
   #format(options: Intl.DateTimeFormatOptions): Intl.DateTimeFormat {
-    const { locale, hourCycle } = this.formats;
-    return new Intl.DateTimeFormat(locale, { ...options, hourCycle });
+    return new Intl.DateTimeFormat(this.formats.locale, options);
   }
 
   /** A future time means that a clock is wrong, so a relative date would be misleading. */

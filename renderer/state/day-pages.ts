@@ -2,11 +2,10 @@ import { SvelteMap } from 'svelte/reactivity';
 import type { DayPage } from '../../src/api/contract.ts';
 import { addDays, type Day } from '../../src/api/shared/calendar.ts';
 import { dayOfTitle } from '../../src/markdown/agenda/written-dates.ts';
-import { failureCode } from '../client/failure.ts';
+import type { MemberConnection } from '../client/rpc.ts';
 import { i18n } from '../i18n/i18n.svelte.ts';
 import { TypeAheadBuffer } from '../ui/input/type-ahead-buffer.ts';
 import { focusEditorWhenReady, type EditingWindow } from './editor-focus.ts';
-import type { MemberConnection } from '../client/rpc.ts';
 import type { NoteListState } from './notes/note-list-state.svelte.ts';
 
 interface DayWindow extends EditingWindow {
@@ -74,17 +73,11 @@ export class DayPages {
   }
 
   #prepare(date: Day, page: DayPage): void {
-    const { notes, openNotes } = this.#window;
+    const { connection, notes, openNotes } = this.#window;
     this.#dates.set(page.note, date);
     notes.expect(page.note, date);
-    if (page.state === 'unwritten')
-      openNotes.prepareUnwritten(page.note, page.template, () => this.#start(date, page.template));
-  }
-
-  async #start(date: Day, template: string): Promise<void> {
-    await this.#window.connection.call('notes.startDay', { date, template }).catch((error: unknown) => {
-      // Opening the note will find it in the bin, keep the typing, and offer to restore it.
-      if (failureCode(error) !== 'note-deleted') throw error;
-    });
+    if (page.state !== 'unwritten') return;
+    const { note, template } = page;
+    openNotes.prepareUnwritten(note, template, () => connection.call('notes.startDay', { date, template }));
   }
 }

@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { join, resolve } from 'node:path';
 import { Worker } from 'node:worker_threads';
+import { addDays, dayAt } from '../../src/api/shared/calendar.ts';
 import type { Command } from '../../src/notes/types.ts';
 import { Desktop, type DesktopApp } from '../desktop/support/desktop.ts';
 import type { ControlClient } from '../support/members/harness.ts';
@@ -22,6 +23,7 @@ export const organizeOptions = {
   parts: partsOption({
     'other-window': 'latency until another app has painted the character',
     start: 'startup, until the first keystroke appears and until it is saved',
+    today: 'opening Today and its calendar',
     tags: 'the tag tree, the “For me” page, a search and a tag rename',
   }),
   notes: countOption('the number of notes', noteCount),
@@ -49,6 +51,10 @@ export async function benchOrganize({
     const steps = parts.includes('tags')
       ? await measureInterleaved(anas, rounds, async (ana) => [await measureSteps(ana)])
       : [];
+    // An earlier release has no Today.
+    const days = parts.includes('today')
+      ? await measureInterleaved(anas.slice(0, 1), rounds, async (ana) => [await measureToday(ana)])
+      : [];
     const [ours = {}, theirs = {}] = pairs.map((_, side) => ({
       ...(shownAfterMs[side] && {
         'organize.keystroke.p50Ms': median(shownAfterMs[side]),
@@ -56,6 +62,7 @@ export async function benchOrganize({
       }),
       ...starts[side],
       ...medians(steps[side] ?? []),
+      ...medians(days[side] ?? []),
     }));
     return { figures: withComparison(ours, theirs) };
   } finally {
@@ -104,6 +111,37 @@ async function measureSteps(app: DesktopApp): Promise<BenchResults> {
     await probe.terminate();
     member.close();
   }
+}
+
+/** Each round restarts the app, and waits until it has read the tags. A year of the notes are daily ones. */
+async function measureToday(app: DesktopApp): Promise<BenchResults> {
+  const member = await memberOf(app);
+  const today = dayAt(Date.now());
+  if ((await member.call('notes.days', {})).dates.length === 0) {
+    await member.call('notes.append', { note: idOf(0), text: '#template/daily {{date:dddd}}' });
+    for (let number = 1; number <= 365; number += 1)
+      await member.call('notes.rename', { note: idOf(number), title: addDays(today, -number) });
+  }
+  member.close();
+  await app.get('note-item').first().click();
+  await app.close();
+  await app.start();
+  await app.page.evaluate(waitForFrameWith(`document.querySelector('[data-testid=tag-tree][aria-busy=false]')`));
+  await sleep(1);
+  const timeOfClick = (testId: string, shown: string): Promise<number> =>
+    timeBetween(app, 'null', `(${elementOf(testId)}.click(), ${waitForFrameWith(shown)})`);
+  const shows = (day: string): string => `${elementOf('note-title')}?.value === '${day}' && ${elementOf('editor')}`;
+  const firstMs = await timeOfClick('nav-today', shows(today));
+  await sleep(0.5);
+  const calendarMs = await timeOfClick('open-calendar', `document.querySelector('[data-has-note]')`);
+  const writtenMs = await timeOfClick('previous-day', shows(addDays(today, -1)));
+  await sleep(0.5);
+  return {
+    'organize.today.firstMs': firstMs,
+    'organize.today.laterMs': await timeOfClick('nav-today', shows(today)),
+    'organize.today.writtenMs': writtenMs,
+    'organize.calendarMs': calendarMs,
+  };
 }
 
 const elementOf = (testId: string): string => `document.querySelector('[data-testid=${testId}]')`;

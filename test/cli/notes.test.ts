@@ -32,6 +32,19 @@ describe("the CLI's note commands", () => {
     expect(await shell.output('search', 'milk', 'tag:food')).toContain(`${id}\tShopping\t`);
   });
 
+  it('today reads and appends to a daily note, and only its first line creates it', async () => {
+    const day = ['today', '--date', '2027-01-08'];
+    expect(await shell.run(...day)).toMatchObject({ stderr: expect.stringContaining('has no note yet') });
+    await shell.feed('', ...day, '-');
+    expect((await shelf.call('notes.days', {})).dates).toEqual([]);
+    await shell.output(...day, '- Fixed the pump');
+    await shell.feed('- Order seals\n', ...day, '-');
+    expect(await shell.output(...day)).toBe('- Fixed the pump\n- Order seals\n');
+    expect(await shell.output('search', 'pump', 'by:Shelf', 'after:yesterday')).toContain('\t2027-01-08\t');
+    expect(await shell.output('search', 'pump', 'before:yesterday')).toBe('');
+    expect(await shell.run('today', '--date', '3/4/2027')).toMatchObject(failure(64, 'is not a day'));
+  });
+
   it('new, append and call read files, including those written by Windows PowerShell', async () => {
     const files = { utf8: '买牛\n', utf16: Buffer.from('\ufeffGröße\r\n', 'utf16le'), json: '{"named":"Sizes"}' };
     const folder = await writeFolder(await laptops.folder(), files);

@@ -17,6 +17,7 @@ function recorder(): { calls: unknown[]; handlers: ShellHandlers } {
     info: note('info', {
       profile: null,
       defaultName: 'Laptop',
+      systemLocale: 'en-US',
       versions,
       runtimeOutOfSupport: false,
       releasePage: null,

@@ -20,6 +20,15 @@ const pictureOf = (bytes: Buffer, width: number, height: number): WordPicture =>
 });
 
 describe('a Word file', () => {
+  it.each([
+    ['A4', '11906'],
+    ['Letter', '12240'],
+  ] as const)('has numbered %s pages', async (paper, width) => {
+    const { body, parts } = await exported('Tents', { paper });
+    expect(body).toContain(`<w:pgSz w:w="${width}"`);
+    expect(parts['word/footer1.xml']).toMatch(/<w:instrText[^>]*>PAGE</);
+  });
+
   it('contains the same words as the HTML export', async () => {
     const letters = (text: string): string => text.replace(/[\s✓]|\[🖼\]/gu, '');
     await fc.assert(

@@ -23,7 +23,15 @@ const inChinese = (prefix: string): string[] => Array.from(chineseWeekdays, (num
 
 /** The first three are offered before anything is typed. */
 const dayNames: Readonly<Record<Language, readonly string[]>> = {
-  en: ['Today', 'Tomorrow', 'Next Monday', ...weekdays, 'Yesterday', 'Next week', ...weekdays.map((day) => `Next ${day}`)],
+  en: [
+    'Today',
+    'Tomorrow',
+    'Next Monday',
+    ...weekdays,
+    'Yesterday',
+    'Next week',
+    ...weekdays.map((day) => `Next ${day}`),
+  ],
   'zh-CN': ['今天', '明天', '下周一', '后天', '昨天', ...inChinese('周'), ...inChinese('下周'), ...inChinese('星期')],
 };
 const maxNames = 8;
@@ -57,9 +65,11 @@ export function daysAtEnd(text: string, reader: DayReader): NamedDay[] {
 function readingsOf(phrase: string, { now, isDayFirst }: DayReader): Day[] {
   const certain = dayOfTitle(phrase) ?? dayOfChineseWeek(phrase, dayAt(now.getTime()));
   if (certain !== null) return [certain];
+  // Just after midnight, `chrono-node` would take 明天 for today.
+  const noon = new Date(new Date(now).setHours(12, 0, 0, 0));
   const parsers = isDayFirst ? [GB, casual, chinese] : [casual, GB, chinese];
   const days = parsers
-    .flatMap((parser) => parser.parse(phrase, now, { forwardDate: true }))
+    .flatMap((parser) => parser.parse(phrase, noon, { forwardDate: true }))
     .filter(({ text, start, end }) => text === phrase && !end && !start.isCertain('hour'))
     .filter(({ start }) => start.isCertain('day') || start.isCertain('weekday'))
     .map(({ start }) => dayAt(start.date().getTime()));

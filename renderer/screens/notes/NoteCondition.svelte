@@ -1,5 +1,6 @@
 <!-- Says why a note is not open or not saved. It has its own row below the text, so that it neither shifts nor covers it. -->
 <script lang="ts">
+  import { untrack } from 'svelte';
   import { i18n } from '../../i18n/i18n.svelte.ts';
   import { useApp } from '../../state/app-state.svelte.ts';
   import Spinner from '../../ui/feedback/Spinner.svelte';
@@ -10,6 +11,8 @@
   const app = useApp();
   const t = $derived(i18n.messages);
   const { phase } = $derived(editing);
+  /** The first keystroke of a day opens its note, but the text is already there. */
+  const wasUnwritten = app.days.lacksNote(untrack(() => editing.note));
 
   async function restore(): Promise<void> {
     if (!(await app.deletion.restore(editing.note))) return;
@@ -20,7 +23,7 @@
 
 <div class="says" aria-live="polite">
   {#if phase.type === 'opening'}
-    <div class="opening"><Spinner label={t.notes.opening} /></div>
+    {#if !wasUnwritten}<div class="opening"><Spinner label={t.notes.opening} /></div>{/if}
   {:else if phase.type === 'reopening'}
     {#if !app.earlyStart.isWaiting}<p class="warn">{t.notes.reopening}</p>{/if}
   {:else if phase.type === 'open' && phase.unsaved !== null}

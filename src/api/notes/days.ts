@@ -9,11 +9,9 @@ export const dayMethods = {
   'notes.days': z.object({}).strict(),
   /**
    * Creates a day's note from `template`, unless it exists. Laptops that do so while apart get one note. `text` is the
-   * template after a first edit. Needs no majority. Fails with `note-deleted` if the note is in the bin.
+   * template after a first edit. Needs no majority. Fails with `unknown-note` if the note is in the bin.
    */
-  'notes.startDay': z
-    .object({ date: day, template: insertedText.optional(), text: insertedText.optional() })
-    .strict(),
+  'notes.startDay': z.object({ date: day, template: insertedText.optional(), text: insertedText.optional() }).strict(),
 } as const;
 
 export interface DayResults {

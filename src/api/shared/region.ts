@@ -5,7 +5,8 @@ export type Paper = 'A4' | 'Letter';
 export interface RegionalFormats {
   /** Writes names in the app's language, and orders a date as the region does. */
   readonly locale: string;
-  readonly hourCycle: Intl.DateTimeFormatOptions['hourCycle'];
+  /** Formats a time as 14:30 or as 2:30 PM. */
+  readonly clock: Intl.DateTimeFormatOptions;
   /** Whether `3/4` is the third of April. */
   readonly isDayFirst: boolean;
   /** 1 for Monday, to 7 for Sunday. */
@@ -32,9 +33,10 @@ export function regionalFormats(systemLocale: string, appLanguage: string): Regi
   const order = new Intl.DateTimeFormat(regional).formatToParts(0).map(({ type }) => type);
   const isDayFirst = order.indexOf('day') < order.indexOf('month');
   const english = hasOwnFormats(`en-${region}`) ? `en-${region}` : isDayFirst ? 'en-GB' : 'en-US';
+  const { hour12 = false } = new Intl.DateTimeFormat(regional, { hour: 'numeric' }).resolvedOptions();
   return {
     locale: app.language === 'en' ? english : appLanguage,
-    hourCycle: new Intl.DateTimeFormat(regional, { hour: 'numeric' }).resolvedOptions().hourCycle,
+    clock: { hour: hour12 ? 'numeric' : '2-digit', minute: '2-digit', hourCycle: hour12 ? 'h12' : 'h23' },
     isDayFirst,
     firstWeekday: regional.getWeekInfo?.().firstDay ?? 1,
   };

@@ -58,7 +58,7 @@ const scanners = [
 ];
 
 const year = /\d{4}|年/;
-const weekday = '(?:mon|tue|wed|thu|fri|sat|sun)[a-z]{0,6}|(?:星期|周)[一二三四五六日天]';
+const weekday = '(?:mon|tues|wednes|thurs|fri|satur|sun)day|mon|tue|wed|thu|fri|sat|sun|(?:星期|周)[一二三四五六日天]';
 const weekdayAtEnd = new RegExp(String.raw`^(?:${weekday})[, ]*|[-, (]*(?:${weekday})\)?$`, 'gi');
 
 /** Returns the dates in plain text, in order. */

@@ -31,6 +31,7 @@ it('the packaged app imports a Word file, although its worker is inside the arch
     pictures: new Map(),
     diagrams: new Map(),
     hasComments: false,
+    paper: 'A4' as const,
   };
   const path = join(dirname(app.dataFolder), 'Plan.docx');
   await writeFile(path, (await buildWordFile(source)).bytes);

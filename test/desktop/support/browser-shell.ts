@@ -87,7 +87,14 @@ export class BrowserShell {
     const settings = new SettingsStore(join(dataFolder, 'settings.json'), () => ['en']);
     const versions = { app: appVersion, electron: 'none', node: process.versions.node, chrome: 'any' };
     return {
-      info: () => ({ profile, defaultName: profile, versions, runtimeOutOfSupport: false, releasePage: null }),
+      info: () => ({
+        profile,
+        defaultName: profile,
+        systemLocale: 'en-US',
+        versions,
+        runtimeOutOfSupport: false,
+        releasePage: null,
+      }),
       getSettings: () => settings.current,
       setSettings: async (changes) => {
         const changed = settings.change(changes);

@@ -120,6 +120,16 @@ export const unfinishedStates: Readonly<Record<string, UnfinishedState>> = {
   // Menus
   'the / menu': suggestions(' /todo', /^Task/, `- [ ] ${lastLine.slice(0, 3)}`),
   'the @ menu': suggestions(' @B', /^@Bo$/, 'socks @Bo '),
+  'the days in the @ menu': suggestions(' @20 Jan 2027', /^20 Jan 2027/, 'socks 2027-01-20 '),
+  'the date picker': {
+    async begin(scene) {
+      await scene.type(' 2027-01-20');
+      await scene.press('Alt+Enter');
+      await untilFocused(scene, '[data-day]');
+      await scene.press('ArrowRight');
+    },
+    finish: (scene) => scene.press('Enter').then(() => untilNoteHas(scene, 'socks 2027-01-21')),
+  },
   'the [[ menu': suggestions(' [[Bud', /^Budget$/, 'socks [[Budget]]'),
   'the heading menu after [[': suggestions(' [[Budget#', /^Food$/, 'socks [[Budget#Food]]'),
   'the # menu': suggestions(' #mon', /^#money$/, 'socks #money'),

@@ -20,6 +20,8 @@ it("a new search cancels the same client's previous search, but not other client
     documents: { local: () => null, arrivingNotes: () => [] },
     noteList: { line: (note) => ({ note, title: '' }) as NoteLine },
     noteIndex: { withTags: () => Promise.resolve([]) },
+    own: { has: () => false },
+    versions: { *edits() {} },
     agenda: { withOpenTasks: () => Promise.resolve(new Set()) },
   });
   const [ana, bo] = [{}, {}];

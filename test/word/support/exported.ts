@@ -16,6 +16,7 @@ export async function exported(texts: string | Record<string, string>, more: Par
     pictures: new Map(),
     diagrams: new Map(),
     hasComments: false,
+    paper: 'A4' as const,
   };
   const { bytes, losses } = await buildWordFile({ ...source, ...more });
   const parts = await partsOf(bytes);
