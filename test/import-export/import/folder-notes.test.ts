@@ -196,12 +196,14 @@ describe('An imported folder', () => {
       'pages/Who%3F.md': `tags:: crew, road trip\n\n- [[roof]] [us]([[Who?]]) [[Mar 22nd, 2021]] ((${id})) \`((${id}))\``,
       'pages/first_aid.org': '#+TITLE: First aid\n\n** [[Who?][Crew]]\n*** Rope',
       'journals/2021_03_22.md': '- [[Gear/Tent]]',
+      'journals/2021_03_04.md': '- Which month?',
     });
     expect(notes).toEqual({
       'Gear/Tent': tent,
       'Who?': `tags:: #crew, #road-trip\n\n- [[Gear/Tent|Roof]] [[Who?|us]] [[Mon, 22.03.2021|Mar 22nd, 2021]] [[Gear/Tent|Two poles]] \`((${id}))\``,
       'First aid': 'title:: First aid\n\n- [[Who?|Crew]]\n  - Rope',
       'Mon, 22.03.2021': '- [[Gear/Tent]]',
+      '2021-03-04': '- Which month?',
     });
   });
 
