@@ -52,7 +52,7 @@ export class TaskReminders {
     const open = groups.list.lines.filter(({ state }) => state === 'open');
     const due = (await Promise.all(open.map(({ folder }) => this.#dueIn(folder, today)))).flat();
     // The laptop may have slept while it waited.
-    if (due.length === 0 || today !== dayAt(Date.now())) return;
+    if (today !== dayAt(Date.now())) return;
     const before = this.#load()[today] ?? {};
     const { after, hasNews } = withTasks(before, due);
     if (JSON.stringify(after) !== JSON.stringify(before)) this.#save(today, after);
@@ -61,7 +61,9 @@ export class TaskReminders {
 
   /** In private notes, every task is the user's own. */
   async #dueIn(folder: GroupFolder, due: Day): Promise<readonly DueTask[]> {
-    const asking = this.#options.groups.running.get(folder)?.call('tasks.list', { mine: folder !== privateFolder, due });
+    const asking = this.#options.groups.running
+      .get(folder)
+      ?.call('tasks.list', { mine: folder !== privateFolder, due });
     const tooLate = new Promise<null>((resolve) => setTimeout(() => resolve(null), answerLimitMs).unref());
     const response = (await Promise.race([asking, tooLate])) ?? null;
     // The member is built from the same contract.
@@ -88,7 +90,8 @@ export class TaskReminders {
 
 /** Rewording a task changes its ID, so an unknown task is no news if it takes the place of another in its note. */
 function withTasks(before: DayReminders, due: readonly DueTask[]): { after: DayReminders; hasNews: boolean } {
-  const after = { ...before };
+  const after: DayReminders = {};
+  for (const [note, { seen }] of Object.entries(before)) after[note] = { seen, open: [] };
   let hasNews = false;
   for (const [note, tasks] of Map.groupBy(due, (task) => task.note)) {
     const { seen, open } = before[note] ?? { seen: [], open: [] };

@@ -79,7 +79,12 @@ class I18n {
   }
 
   constructor() {
-    setInterval(() => (this.#nowMs = Date.now()), minuteMs / 2);
+    setInterval(() => this.readClock(), minuteMs / 2);
+  }
+
+  /** Call this before acting on the date, which may be stale just after midnight or sleep. */
+  readClock(): void {
+    this.#nowMs = Date.now();
   }
 
   get messages(): Messages {

@@ -54,6 +54,11 @@ export class DayPages {
     else focusEditorWhenReady(this.#window, page.note, { cursor: 'blank', keys });
   }
 
+  async openToday(): Promise<void> {
+    i18n.readClock();
+    await this.open(i18n.currentDay);
+  }
+
   /** Opens the day before or after the selected one. */
   async step(days: 1 | -1): Promise<void> {
     const date = this.#wanted ?? this.dateOf(this.#window.notes.selected);

@@ -96,6 +96,10 @@ it('restarting, rewording and reopening repeat nothing, but a task that arrives 
   expect(await wakeAt(`${day}T12:00`)).toEqual([]);
   tasks.push(task('rope', day));
   expect(await wakeAt(`${day}T13:00`)).toEqual([3]);
+  tasks = [];
+  expect(await wakeAt(`${day}T14:00`)).toEqual([]);
+  tasks = [task('map', day)];
+  expect(await wakeAt(`${day}T15:00`)).toEqual([1]);
 });
 
 it('flying west over the date line does not repeat a day', async () => {

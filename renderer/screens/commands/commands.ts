@@ -9,7 +9,6 @@ import {
   type AppCommandId,
   type MenuCommand,
 } from '../../../src/api/shell/app-commands.ts';
-import { dayAt } from '../../../src/api/shared/calendar.ts';
 import { privateFolder } from '../../../src/api/shell/groups.ts';
 import { beginTag } from '../../editor/commands/note-completion.ts';
 import { chooseFormat } from '../../editor/commands/selection-toolbar.ts';
@@ -98,7 +97,7 @@ const actions: Readonly<Record<AppCommandId, CommandAction>> = {
       else void closing.switchTo(groups.free, { type: 'start' });
     },
   },
-  today: { icon: 'calendar', run: (app) => app.days.open(dayAt(Date.now())) },
+  today: { icon: 'calendar', run: (app) => app.days.openToday() },
   'previous-day': { icon: 'back', run: (app) => app.days.step(-1) },
   'next-day': { icon: 'forward', run: (app) => app.days.step(1) },
   'for-me': { icon: 'mention', run: (app) => app.navigation.show('for-me') },

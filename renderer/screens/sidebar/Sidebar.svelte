@@ -27,7 +27,9 @@
   const current = (screen: Screen): 'page' | undefined => (app.navigation.screen === screen ? 'page' : undefined);
   const forMe = $derived(command(app, 'for-me'));
   const today = $derived(command(app, 'today'));
-  const showsToday = $derived(app.navigation.screen === 'notes' && app.days.dateOf(app.notes.selected) === i18n.currentDay);
+  const showsToday = $derived(
+    app.navigation.screen === 'notes' && app.days.dateOf(app.notes.selected) === i18n.currentDay,
+  );
   const hasColumns = $derived(app.sidebar.isWide && (app.tags.tree?.tags.length ?? 0) > 0);
 
   /** If the sidebar overlays the page, closes it once the user has chosen something. */
@@ -88,13 +90,13 @@
     <button
       id="sidebar-start"
       type="button"
-      class="button quiet place"
+      class="button quiet place today"
       title="{today.label} ({today.shortcut})"
       aria-current={showsToday ? 'page' : undefined}
       data-testid="nav-today"
       onclick={today.run}
     >
-      <Icon name="calendar" />{today.label}
+      <Icon name="calendar" /><span>{today.label}</span>
     </button>
     <button
       type="button"
@@ -188,7 +190,6 @@
   }
   .personal {
     display: flex;
-    flex-wrap: wrap;
     gap: 2px;
     margin-top: -4px;
     padding: 0 12px 2px;
@@ -197,6 +198,17 @@
     flex: auto;
     justify-content: start;
     padding-inline: 8px;
+  }
+  /* If the count of new items needs the room, the label wraps onto a row that is clipped. */
+  .today {
+    flex-wrap: wrap;
+    align-content: start;
+    min-width: 34px;
+    height: 34px;
+    padding-block: 8px;
+    overflow: clip;
+    row-gap: 12px;
+    line-height: 18px;
   }
   .place[aria-current] {
     background: var(--accent-soft);

@@ -29,7 +29,7 @@ it('the list, history, tasks and bin update when midnight passes with the window
     }
   }
   await ana.openNote('Plan');
-  await expectChange('sidebar', changedAtMs, /today/i, /earlier/i);
+  await expectChange('sidebar', changedAtMs, /for me.*today/is, /earlier/i);
   await ana.get('history-button').click();
   await expectChange('history', changedAtMs, /today/i, /yesterday/i);
   await ana.get('nav-for-me').click();

@@ -53,16 +53,14 @@ it('a day is created by its first keystroke, and no keystroke is lost', async ()
     await ana.untilText(template.replace('- ', '- 你'));
   });
 
-  await step('keys typed before the page and before the note exist are kept', async () => {
-    const [showPage, createNote] = [await ana.holdCalls('notes.day'), await ana.holdCalls('notes.startDay')];
+  await step('keys typed before the page appears are kept', async () => {
+    const showPage = await ana.holdCalls('notes.day');
     await keyboard.press('Alt+PageDown');
-    await keyboard.type('Fixed');
+    await keyboard.type('Fixed the pump');
     await showPage();
     await titleIn(ana).toBe(today);
-    await untilInEditor(ana);
-    await keyboard.type(' the pump');
-    await createNote();
-    await ana.untilPersisted('- Fixed the pump\n\n## Next\n');
+    await ana.untilText(template.replace('- ', '- Fixed the pump'));
+    await expect.poll(() => datesOf(member)).toContain(today);
   });
 
   await step('the calendar marks both days, and opens another by keyboard', async () => {
@@ -85,6 +83,18 @@ it('a day is created by its first keystroke, and no keystroke is lost', async ()
     await ana.page.clock.setFixedTime(new Date('2027-03-29T00:00:01'));
     await ana.get('nav-today').click();
     await titleIn(ana).toBe('2027-03-29');
+  });
+
+  await step('keys typed before the note exists are saved, even if the user leaves the page', async () => {
+    await untilInEditor(ana);
+    const createNote = await ana.holdCalls('notes.startDay');
+    await keyboard.type('Rope');
+    await ana.get('nav-for-me').click();
+    await createNote();
+    const { note } = await member.call('notes.day', { date: '2027-03-29' });
+    const saved = () => member.call('notes.read', { note, local: true }).catch(() => null);
+    await expect.poll(saved).toMatchObject({ text: template.replace('- ', '- Rope') });
+    await ana.get('nav-today').click();
   });
 
   await step('a day in the bin can be restored from its page', async () => {

@@ -1,10 +1,12 @@
 import fuzzysort from 'fuzzysort';
 import { appCommandIds, appCommands, type AppCommandId } from '../../../../src/api/shell/app-commands.ts';
+import { dayOfTitle } from '../../../../src/markdown/agenda/written-dates.ts';
 import { i18n } from '../../../i18n/i18n.svelte.ts';
 import type { AppState } from '../../../state/app-state.svelte.ts';
 import { createNote, createUntitledNote } from '../../../state/new-notes.ts';
 import { isApplicable, command, type CommandView } from '../../commands/commands.ts';
 import { matchesWordPrefixes, isName } from './command-words.ts';
+import { withoutChipTerms } from './search-chips.ts';
 
 const aboutOtherLaptops: readonly AppCommandId[] = ['laptops', 'raft', 'network'];
 
@@ -29,11 +31,16 @@ export function commandsFor(app: AppState, query: string): readonly CommandView[
   return ranked.filter(({ id }, index) => ranked.findIndex((each) => each.id === id) === index);
 }
 
-function newNoteCommand(app: AppState, title: string): CommandView {
+function newNoteCommand(app: AppState, query: string): CommandView {
+  const title = withoutChipTerms(query);
   const { isBeside } = app.search;
   const usual = command(app, 'new-note');
   if (title === '')
     return { ...usual, run: () => void app.toast.catching(() => createUntitledNote(app, { isBeside })) };
   const label = i18n.messages.search.newNoteTitled(title);
-  return { ...usual, label, run: () => void app.toast.catching(() => createNote(app, { title, isBeside })) };
+  // A note with a random ID would be a second note for that day.
+  const isDay = dayOfTitle(title) === title;
+  const create = (): Promise<unknown> =>
+    isDay ? app.days.open(title, { isBeside }) : createNote(app, { title, isBeside });
+  return { ...usual, label, run: () => void app.toast.catching(create) };
 }

@@ -11,6 +11,8 @@ export interface SearchChip {
 const authorTerm = /(?<!\S)by[:：](?:"[^"]*"|\S*)\s*/gi;
 const periodTerm = /(?<!\S)(?:after|before)[:：](?:"[^"]*"|\S*)\s*/gi;
 
+export const withoutChipTerms = (query: string): string => query.replace(authorTerm, '').replace(periodTerm, '').trim();
+
 export function searchChips(query: string, today: Day, firstWeekday: number): SearchChip[] {
   const week = startOfWeek(today, firstWeekday);
   const chip = (id: SearchChip['id'], replaced: RegExp, ...terms: string[]): SearchChip => {

@@ -19,7 +19,9 @@
 
   $effect(() => {
     if (!isUnwritten) return undefined;
-    const query = new NoteQuery(app.connection, () => app.days.refresh(note, date).then(() => null), { alsoOn: ['bin'] });
+    const query = new NoteQuery(app.connection, () => app.days.refresh(note, date).then(() => null), {
+      alsoOn: ['bin'],
+    });
     return () => query.stop();
   });
 
@@ -35,8 +37,8 @@
 </script>
 
 <div class="days" role="group" aria-label={t.bar} data-testid="day-bar">
-  <CommandButton id="previous-day" data-testid="previous-day" />
-  <CommandButton id="next-day" data-testid="next-day" />
+  <CommandButton id="previous-day" class="button square" data-testid="previous-day" />
+  <CommandButton id="next-day" class="button square" data-testid="next-day" />
   <button
     bind:this={opener}
     type="button"
@@ -50,7 +52,15 @@
     <Icon name="calendar" /><span class="one-line">{i18n.calendarDay(date, 'full')}</span>
   </button>
   {#if place !== null && opener !== undefined}
-    <Calendar chosen={date} {marked} x={place.left} y={place.bottom + 4} {opener} onchoose={choose} onclose={() => (place = null)} />
+    <Calendar
+      chosen={date}
+      {marked}
+      x={place.left}
+      y={place.bottom + 4}
+      {opener}
+      onchoose={choose}
+      onclose={() => (place = null)}
+    />
   {/if}
   {#if date === i18n.currentDay}
     <span class="today">{today.label}</span>
@@ -63,8 +73,8 @@
   .days {
     display: flex;
     align-items: center;
-    gap: 2px;
-    margin: -12px 0 8px -8px;
+    gap: 4px;
+    margin: -12px 0 12px;
     font: 13.5px var(--sans);
   }
   .date {
