@@ -5,12 +5,12 @@ import { dayOfTitle } from '../../src/markdown/agenda/written-dates.ts';
 import type { MemberConnection } from '../client/rpc.ts';
 import { i18n } from '../i18n/i18n.svelte.ts';
 import { TypeAheadBuffer } from '../ui/input/type-ahead-buffer.ts';
-import { focusEditorWhenReady, type EditingWindow } from './editor-focus.ts';
+import { firstBlankOrEnd, focusEditorWhenReady, type EditingWindow } from './editor-focus.ts';
 import type { NoteListState } from './notes/note-list-state.svelte.ts';
 
 interface DayWindow extends EditingWindow {
   readonly connection: Pick<MemberConnection, 'call'>;
-  readonly notes: Pick<NoteListState, 'find' | 'titleOf' | 'expect' | 'selected'>;
+  readonly notes: Pick<NoteListState, 'find' | 'titleOf' | 'expect' | 'selected' | 'panes'>;
 }
 
 /**
@@ -50,8 +50,9 @@ export class DayPages {
     this.#wanted = null;
     this.#prepare(date, page);
     this.#window.navigation.showNote(page.note, { isBeside });
+    const cursor = page.state === 'unwritten' ? firstBlankOrEnd(page.template) : 'blank';
     if (page.state === 'in-bin') keys.end();
-    else focusEditorWhenReady(this.#window, page.note, { cursor: 'blank', keys });
+    else focusEditorWhenReady(this.#window, page.note, { cursor, keys });
   }
 
   async openToday(): Promise<void> {
@@ -73,8 +74,12 @@ export class DayPages {
     if (session?.state.type !== 'unwritten') return;
     if (page.note !== note) {
       if (notes.selected === note) await this.open(date);
-    } else if (page.state === 'unwritten') this.#prepare(date, page);
-    else session.appeared();
+    } else if (page.state !== 'unwritten') session.appeared();
+    else if (page.template !== session.text) {
+      this.#prepare(date, page);
+      const view = notes.panes.all.find((pane) => pane.note === note)?.edited?.view;
+      view?.dispatch({ selection: { anchor: firstBlankOrEnd(page.template) } });
+    }
   }
 
   #prepare(date: Day, page: DayPage): void {

@@ -29,12 +29,17 @@ export function focusEditorWhenReady(
     const typed = keys.end();
     const anchor = cursor === 'blank' ? blankUnlessPlaced(view.state) : cursor;
     if (anchor !== undefined)
-      view.dispatch({ selection: { anchor: Math.min(anchor, view.state.doc.length) }, scrollIntoView: cursor === 'blank' });
+      view.dispatch({
+        selection: { anchor: Math.min(anchor, view.state.doc.length) },
+        scrollIntoView: cursor === 'blank',
+      });
     if (typed !== '') view.dispatch(view.state.replaceSelection(typed), { userEvent: 'input.paste' });
     view.focus();
   });
 }
 
+export const firstBlankOrEnd = (text: string): number => firstBlankIn(text) ?? text.length;
+
 function blankUnlessPlaced({ doc, selection }: EditorState): number | undefined {
-  return selection.main.head > startOfBody(doc) ? undefined : (firstBlankIn(doc.toString()) ?? doc.length);
+  return selection.main.head > startOfBody(doc) ? undefined : firstBlankOrEnd(doc.toString());
 }

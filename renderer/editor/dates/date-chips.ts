@@ -36,18 +36,24 @@ export function isInTask(state: EditorState, position: number): boolean {
   return nodesAt(state, position).some(({ name }) => name === 'Task');
 }
 
+/** What follows the date in the heading of a conflict, `**Bo · 2027-01-20 09:30**`. */
+const restOfSignature = /^ \d\d:\d\d\*\*/;
+
 /** A date in a link's label is left out, because a click there opens the link. */
 function datesWithin(state: EditorState, range: SourceRange): WrittenDate[] {
   return writtenDatesIn(state.sliceDoc(range.from, range.to))
     .map((date) => ({ ...date, from: range.from + date.from, to: range.from + date.to }))
     .filter(({ from, isIso }) => isIso || isInTask(state, from))
+    .filter(({ to }) => !restOfSignature.test(state.sliceDoc(to, to + ' 09:30**'.length)))
     .filter(({ from }) => allows(syntaxTree(state).resolveInner(from, 1), 'mentions'))
     .filter(({ from }) => !nodesAt(state, from + 1).some(({ name }) => name === 'Link'));
 }
 
 function changeDateAt(view: EditorView, position: number): boolean {
   const { state } = view;
-  const date = datesWithin(state, state.doc.lineAt(position)).find(({ from, to }) => from <= position && position <= to);
+  const date = datesWithin(state, state.doc.lineAt(position)).find(
+    ({ from, to }) => from <= position && position <= to,
+  );
   if (date === undefined || state.readOnly) return false;
   pickDate(view, date, date.day);
   return true;

@@ -70,6 +70,8 @@
   }
 </script>
 
+<svelte:window onresize={() => placeMenu(popup, x, y)} />
+
 {#snippet monthButton(label: string, months: 1 | -1)}
   <button
     type="button"

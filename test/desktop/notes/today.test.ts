@@ -18,6 +18,9 @@ async function startGroup(name: string, on = desktop): Promise<[DesktopApp, Cont
   return [app, member];
 }
 
+/** Playwright's clock would stop its timers during `holdCalls`. */
+const setClock = (app: DesktopApp, time: string): Promise<void> =>
+  app.page.evaluate(`void (Date.now = () => Date.parse('${time}'))`);
 const titleIn = (app: DesktopApp) => expect.poll(() => app.get('note-title').inputValue());
 const untilInEditor = (app: DesktopApp): Promise<void> => app.page.locator('[data-testid=editor]:focus').waitFor();
 const datesOf = async (member: ControlClient): Promise<readonly string[]> =>
@@ -26,14 +29,17 @@ const datesOf = async (member: ControlClient): Promise<readonly string[]> =>
 it('a day is created by its first keystroke, and no keystroke is lost', async () => {
   const [ana, member] = await startGroup('Ana');
   const { keyboard } = ana.page;
-  await writeNote(member, 'Daily', `#template/daily\n${template}`);
   const today = '2027-03-28';
-  await ana.page.clock.setFixedTime(new Date(`${today}T23:59`));
+  await setClock(ana, `${today}T23:59`);
 
-  await step('opening Today creates nothing', async () => {
+  await step('opening Today creates nothing, and the page follows the template', async () => {
     await keyboard.press('ControlOrMeta+d');
     await titleIn(ana).toBe(today);
+    await writeNote(member, 'Daily', `#template/daily\n${template}`);
     await ana.untilText(template);
+    expect(
+      await ana.page.evaluate('getSelection().anchorNode.parentElement.closest(".cm-line").textContent'),
+    ).not.toContain('Done');
     await checkScreen(ana, 'today');
     await ana.get('previous-day').click();
     await titleIn(ana).toBe(addDays(today, -1));
@@ -80,7 +86,7 @@ it('a day is created by its first keystroke, and no keystroke is lost', async ()
   });
 
   await step('after midnight, Today is the next day', async () => {
-    await ana.page.clock.setFixedTime(new Date('2027-03-29T00:00:01'));
+    await setClock(ana, '2027-03-29T00:00:01');
     await ana.get('nav-today').click();
     await titleIn(ana).toBe('2027-03-29');
   });
