@@ -275,7 +275,9 @@ describe("a note's text is never interpreted by Word", () => {
     expect(paragraphsIn(body)).toEqual([text, text]);
     expect(paragraphsIn(parts['word/footnotes.xml']).at(-1)).toBe(` ${text}`);
     expect(paragraphsIn(parts['word/comments.xml'])).toEqual([text]);
-    expect(Object.values(parts).join('')).not.toMatch(commands);
+    const { 'word/footer1.xml': footer, ...others } = parts;
+    expect(Object.values(others).join('')).not.toMatch(commands);
+    expect(elementsIn(footer!, 'w:instrText')).toEqual([expect.stringContaining('>PAGE<')]);
   });
 
   it('because characters that start a field or break the XML are removed', async () => {

@@ -13,6 +13,7 @@ let parser: typeof TypedDays | undefined;
 
 /** Not in an address such as `me@tomorrow.org`. Chinese has no space before the sign. */
 const afterSign = /(?<![\p{sc=Latin}\p{sc=Cyrillic}\p{sc=Greek}\d_+/\\@-])[@＠](?! )[^@＠]{0,30}$/u;
+const pickerNames = ['', 'date', '日期'];
 const unfinishedLink = /\[\[[^[\]]*/;
 
 /** List it after the source of people, who then rank above the days. */
@@ -32,9 +33,11 @@ function daysAfterSign(context: CompletionContext, names: GroupNames, days: type
   // `@Tom` and `@May 5` mention someone, if the group has such a person.
   if (match === null || names.mentionsIn(match.text).length > 0) return null;
   const typed = match.text.slice(1);
-  const { pick, pickWords } = i18n.messages.days;
-  const picker: Completion = { label: pick, apply: (view, _option, from, to) => pickDate(view, { from, to }, null) };
-  const asksForPicker = typed === '' || pickWords.includes(typed.toLowerCase());
+  const picker: Completion = {
+    label: i18n.messages.days.pick,
+    apply: (view, _option, from, to) => pickDate(view, { from, to }, null),
+  };
+  const asksForPicker = pickerNames.includes(typed.toLowerCase());
   const options = [...days.daysBeginningWith(typed, reader()).map(optionOf), ...(asksForPicker ? [picker] : [])];
   return options.length === 0 ? null : { from: match.from, options, filter: false };
 }

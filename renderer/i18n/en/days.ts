@@ -8,8 +8,6 @@ export const daysEn = {
     nextMonth: 'Next month',
     withNote: (day: string) => `${day}, has a note`,
     pick: 'Pick a date…',
-    /** After `@`, these also offer the calendar. */
-    pickWords: ['date', 'pick'],
     due: (day: string) => `Due ${day}`,
     periods: { overdue: 'Overdue', today: 'Today', thisWeek: 'This week', later: 'Later', undated: 'No date' },
     filters: 'Filter by who edited a note, and when',

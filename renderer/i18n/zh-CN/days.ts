@@ -10,7 +10,6 @@ export const daysZhCN: typeof daysEn = {
     nextMonth: '下个月',
     withNote: (day) => `${day}，有笔记`,
     pick: '选择日期…',
-    pickWords: ['日期', 'date', 'rq'],
     due: (day) => `设为 ${day} 到期`,
     periods: { overdue: '已逾期', today: '今天', thisWeek: '本周', later: '以后', undated: '没有日期' },
     filters: '按编辑者和编辑时间筛选',

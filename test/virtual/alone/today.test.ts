@@ -53,7 +53,7 @@ describe('people who start the same day get one note with one template', () => {
     ] as const) {
       const { note } = await group.call(laptop, 'notes.startDay', { date, template });
       const window = await group.office.time.finish(laptop.open(note));
-      for (const [index, insert] of [...words].entries()) {
+      for (const [index, insert] of words.split('').entries()) {
         const at = template.indexOf('- ') + 2 + index;
         window.replace({ from: at, to: at, insert });
         await group.office.time.pass(100);
