@@ -93,6 +93,7 @@ it('every example has the same fields as the real response or event', async () =
   await useTagsAndBin(examples, ana, note);
   await useVisits(examples, ana);
   await useTasks(examples, ana);
+  await useDays(examples, ana);
   await useSuggestions(examples, ana);
   await useAttachments(examples, ana);
   await useFolders(examples, ana);
@@ -198,6 +199,12 @@ async function useVisits(examples: ExampleRunner, ana: MemberProcess): Promise<v
   await ana.call('visits.create', { scope: { type: 'tag', tag: 'guests' }, access: 'read', duration: 'day' });
   await examples.run(ana, 'visits.extend', { visit });
   await examples.run(ana, 'visits.end', { visit });
+}
+
+async function useDays(examples: ExampleRunner, ana: MemberProcess): Promise<void> {
+  await examples.run(ana, 'notes.day');
+  await examples.run(ana, 'notes.startDay');
+  await examples.run(ana, 'notes.days');
 }
 
 async function useTasks(examples: ExampleRunner, ana: MemberProcess): Promise<void> {

@@ -169,7 +169,7 @@ describe('a user in a team', () => {
       await ana.type('Beside a call');
       await ana.page.keyboard.press('F9');
       await ana.get('sidebar').waitFor({ state: 'hidden' });
-      for (const part of ['nav-for-me', 'note-item', 'editor']) {
+      for (const part of ['nav-today', 'note-item', 'editor']) {
         await ana.page.keyboard.press('F6');
         await focused().toBe(part);
       }

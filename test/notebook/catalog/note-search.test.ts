@@ -21,7 +21,7 @@ it("a new search cancels the same client's previous search, but not other client
     noteList: { line: (note) => ({ note, title: '' }) as NoteLine },
     noteIndex: { withTags: () => Promise.resolve([]) },
     own: { has: () => false },
-    versions: { *edits() {} },
+    versions: { edits: () => expect.fail('A visitor may not search the history.') },
     agenda: { withOpenTasks: () => Promise.resolve(new Set()) },
   });
   const [ana, bo] = [{}, {}];
@@ -36,6 +36,8 @@ it("a new search cancels the same client's previous search, but not other client
   expect(first).toBeNull();
   expect(others).toEqual([]);
   expect(second).toHaveLength(20);
+  const among = new Map([['0', text]]);
+  expect(await search.find(bo, { text: 'tents by:Ana', limit: 20, operators: true, among })).toEqual([]);
   search.stop();
 });
 
