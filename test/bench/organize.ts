@@ -136,9 +136,13 @@ async function measureToday(app: DesktopApp): Promise<BenchResults> {
   const calendarMs = await timeOfClick('open-calendar', `document.querySelector('[data-has-note]')`);
   const writtenMs = await timeOfClick('previous-day', shows(addDays(today, -1)));
   await sleep(0.5);
+  const laterMs = await timeOfClick('nav-today', shows(today));
+  await sleep(0.5);
+  const showsAnother = `${elementOf('note-title')}?.value !== '${today}' && ${elementOf('editor')}`;
   return {
+    'organize.today.otherNoteMs': await timeOfClick('note-item', showsAnother),
     'organize.today.firstMs': firstMs,
-    'organize.today.laterMs': await timeOfClick('nav-today', shows(today)),
+    'organize.today.laterMs': laterMs,
     'organize.today.writtenMs': writtenMs,
     'organize.calendarMs': calendarMs,
   };

@@ -58,6 +58,8 @@ const scanners = [
 ];
 
 const year = /\d{4}|年/;
+/** Rules out titles such as `Invoice 1042` before the slower patterns. */
+const twoNumbers = /\d\D+\d|\d{8}|年/;
 const weekday = '(?:mon|tues|wednes|thurs|fri|satur|sun)day|mon|tue|wed|thu|fri|sat|sun|(?:星期|周)[一二三四五六日天]';
 const weekdayAtEnd = new RegExp(String.raw`^(?:${weekday})[, ]*|[-, (]*(?:${weekday})\)?$`, 'gi');
 
@@ -79,7 +81,7 @@ export function writtenDatesIn(text: string): WrittenDate[] {
  * `Jan 20th, 2027`, `2027_01_20` and `2027-01-20 Wednesday`.
  */
 export function dayOfTitle(title: string): string | null {
-  if (!year.test(title)) return null;
+  if (!twoNumbers.test(title) || !year.test(title)) return null;
   const bare = title
     .trim()
     .replace(weekdayAtEnd, '')

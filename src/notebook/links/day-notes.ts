@@ -5,7 +5,8 @@ import { dayOfTitle } from '../../markdown/agenda/written-dates.ts';
 import { dailyTemplateTag } from '../../markdown/tags/tag-names.ts';
 import { filledTemplate } from '../../markdown/templates.ts';
 import { withPlainLineBreaks } from '../../notes/text/splices.ts';
-import type { NoteId } from '../../notes/types.ts';
+import { titleKey } from '../../notes/text/tags-and-links.ts';
+import type { NoteId, NoteTitles } from '../../notes/types.ts';
 import { noEffectError } from '../../replica/raft/outcomes.ts';
 import { linkTargets, type LinkOwner } from '../../text/link-owners.ts';
 import { isHiddenInBin, type BinParts } from '../catalog/bin-list.ts';
@@ -65,7 +66,7 @@ export class DayNotes {
   }
 
   #owners(): Map<Day, LinkOwner> {
-    const claims = [...linkTargets(this.#options.noteLinks.titles())].flatMap(([title, owner]) => {
+    const claims = [...linkTargets(withDateTitles(this.#options.noteLinks.titles()))].flatMap(([title, owner]) => {
       const date = dayOfTitle(title);
       if (date === null || (owner.isDeleted && isHiddenInBin(this.#options, owner.note))) return [];
       return { date, owner, rank: (owner.isDeleted ? 2 : 0) + (title === date ? 0 : 1) };
@@ -92,4 +93,15 @@ export class DayNotes {
     const variables = { title: date, date: (format: string) => moment.utc(date).format(format), time: () => '' };
     return filledTemplate(chosen.text.toString(), variables, null);
   }
+}
+
+/**
+ * Returns the notes that decide where a date leads: those that ever had one as their title, and their present namesakes.
+ * Resolving all titles would take most of the time that Today has to open.
+ */
+function withDateTitles(notes: readonly NoteTitles[]): NoteTitles[] {
+  const isDate = ({ title }: { readonly title: string }): boolean => dayOfTitle(title) !== null;
+  const keyOf = ({ titles }: NoteTitles): string => titleKey(titles.at(-1)?.title ?? '');
+  const keys = new Set(notes.filter(({ titles }) => titles.some(isDate)).map(keyOf));
+  return notes.filter((note) => keys.has(keyOf(note)));
 }
