@@ -38,7 +38,9 @@ it('a day is created by its first keystroke, and no keystroke is lost', async ()
     await writeNote(member, 'Daily', `#template/daily\n${template}`);
     await ana.untilText(template);
     expect(
-      await ana.page.evaluate('getSelection().anchorNode.parentElement.closest(".cm-line").textContent'),
+      await ana.page.evaluate(
+        '[...document.querySelectorAll(".cm-line")].find((line) => line.contains(getSelection().anchorNode)).textContent',
+      ),
     ).not.toContain('Done');
     await checkScreen(ana, 'today');
     await ana.get('previous-day').click();
