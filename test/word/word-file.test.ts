@@ -277,7 +277,7 @@ describe("a note's text is never interpreted by Word", () => {
     expect(paragraphsIn(parts['word/comments.xml'])).toEqual([text]);
     const { 'word/footer1.xml': footer, ...others } = parts;
     expect(Object.values(others).join('')).not.toMatch(commands);
-    expect(elementsIn(footer!, 'w:instrText')).toEqual([expect.stringContaining('>PAGE<')]);
+    expect(elementsIn(footer, 'w:instrText')).toEqual([expect.stringContaining('>PAGE<')]);
   });
 
   it('because characters that start a field or break the XML are removed', async () => {
