@@ -20,7 +20,8 @@ const monthName =
   'jan(?:uary)?|feb(?:ruary)?|mar(?:ch)?|apr(?:il)?|may|june?|july?|aug(?:ust)?|sep(?:t(?:ember)?)?|oct(?:ober)?|(?:nov|dec)(?:ember)?';
 const ordinal = String.raw`(\d\d?)(?:st|nd|rd|th)?`;
 const chineseDigits = '〇一二三四五六七八九';
-const chineseNumber = String.raw`(\d\d?|[一二三四五六七八九十]{1,3})`;
+/** The bundler cannot escape Chinese in a raw string, and the member's bundle must be ASCII. */
+const chineseNumber = '([0-9]{1,2}|[一二三四五六七八九十]{1,3})';
 
 type DateParts = readonly [year: string, month: string, day: string];
 
@@ -50,7 +51,7 @@ const scanners = [
   })),
   {
     pattern: new RegExp(
-      String.raw`(?<![\d/=#])([\d零${chineseDigits}]{4}) ?年 ?${chineseNumber} ?月 ?${chineseNumber} ?[日号]`,
+      `(?<![0-9/=#])([0-9零${chineseDigits}]{4}) ?年 ?${chineseNumber} ?月 ?${chineseNumber} ?[日号]`,
       'g',
     ),
     parts: (year: string, month: string, day: string): DateParts => [year, month, day],
