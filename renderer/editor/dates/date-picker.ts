@@ -3,18 +3,21 @@ import { ViewPlugin, type EditorView, type ViewUpdate } from '@codemirror/view';
 import { mount, unmount } from 'svelte';
 import { dayAt, type Day } from '../../../src/api/shared/calendar.ts';
 import type { SourceRange } from '../../../src/markdown/parsed-note.ts';
-import Calendar from '../../ui/calendar/Calendar.svelte';
 
 /** `current` is the date in `range`, or null if the user is typing a new one there. */
 export function pickDate(view: EditorView, range: SourceRange, current: Day | null): void {
-  view.plugin(datePicker)?.open(range, current);
+  view.plugin(datePicker)?.open(range, current).catch(reportError);
 }
 
 /** Adds a space on either side where the date would otherwise run into its neighbour, and stop counting as one. */
 export function insertDate(view: EditorView, range: SourceRange, day: Day): void {
   const { state } = view;
   const before = /[\w/=.#-]/.test(state.sliceDoc(Math.max(0, range.from - 1), range.from)) ? ' ' : '';
-  const after = /^[\s,;)，。]/.test(state.doc.lineAt(range.to).to === range.to ? '' : state.sliceDoc(range.to, range.to + 1)) ? '' : ' ';
+  const after = /^[\s,;)，。]/.test(
+    state.doc.lineAt(range.to).to === range.to ? '' : state.sliceDoc(range.to, range.to + 1),
+  )
+    ? ''
+    : ' ';
   replace(view, range, before + day + after);
 }
 
@@ -25,24 +28,27 @@ function replace(view: EditorView, { from, to }: SourceRange, insert: string): v
 
 class DatePicker {
   readonly #view: EditorView;
-  #open: { range: SourceRange; readonly text: string; readonly calendar: Record<string, unknown> } | null = null;
+  #open: { range: SourceRange; readonly text: string; calendar?: Record<string, unknown> } | null = null;
 
   constructor(view: EditorView) {
     this.#view = view;
   }
 
-  open(range: SourceRange, current: Day | null): void {
+  async open(range: SourceRange, current: Day | null): Promise<void> {
     this.destroy();
     const view = this.#view;
-    const { left: x = 0, bottom = 0 } = view.coordsAtPos(range.from) ?? {};
+    this.#open = { range, text: view.state.sliceDoc(range.from, range.to) };
+    const open = this.#open;
+    const { default: Calendar } = await import('../../ui/calendar/Calendar.svelte');
+    if (this.#open !== open) return;
+    const { left: x = 0, bottom = 0 } = view.coordsAtPos(open.range.from) ?? {};
     const onchoose = (day: Day): void => {
       const place = this.#open?.range;
       this.#close();
       if (place !== undefined) (current === null ? insertDate : replace)(view, place, day);
     };
     const props = { chosen: current ?? dayAt(Date.now()), x, y: bottom + 4, onchoose, onclose: () => this.#close() };
-    const calendar = mount(Calendar, { target: view.dom, props });
-    this.#open = { range, text: view.state.sliceDoc(range.from, range.to), calendar };
+    open.calendar = mount(Calendar, { target: view.dom, props });
   }
 
   /** Follows the date while others type, and closes if they change it. */
@@ -56,7 +62,7 @@ class DatePicker {
   destroy(): void {
     const open = this.#open;
     this.#open = null;
-    if (open !== null) void unmount(open.calendar);
+    if (open?.calendar !== undefined) void unmount(open.calendar);
   }
 
   #close(): void {

@@ -2,6 +2,7 @@
 import { accessEn } from './access.ts';
 import { aloneEn } from './alone.ts';
 import { binEn } from './bin.ts';
+import { daysEn } from './days.ts';
 import { groupEn } from './group.ts';
 import { groupsEn } from './groups.ts';
 import { labEn } from './lab.ts';
@@ -18,6 +19,7 @@ import { welcomeEn } from './welcome.ts';
 
 export const en = {
   ...notepadEn,
+  ...daysEn,
   ...groupEn,
   ...organizingEn,
   ...welcomeEn,

@@ -1,5 +1,5 @@
 import { commentsEn } from './comments.ts';
-import { daysEn } from './days.ts';
+import { datesEn } from './days.ts';
 import { warningsEn } from './merge-warnings.ts';
 import { failuresEn } from './failures.ts';
 import { filesEn } from './files.ts';
@@ -21,9 +21,9 @@ export const notepadEn = {
   ...filesEn,
   ...settingsEn,
   ...forMeEn,
-  ...daysEn,
   ...writingAidsEn,
   comments: commentsEn,
+  dates: datesEn,
   warnings: warningsEn,
   formatting: formattingEn,
   ownLaptops: ownLaptopsEn,

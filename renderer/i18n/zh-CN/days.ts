@@ -1,16 +1,10 @@
-import type { daysEn } from '../en/days.ts';
+import type { datesEn, daysEn } from '../en/days.ts';
 
 export const daysZhCN: typeof daysEn = {
   days: {
     bar: '每日笔记',
     goToToday: '回到今天',
     placeholder: '写下这一天的第一行。给一篇笔记加上 #template/daily 标签，就能把它用作每天的模板。',
-    calendar: '日历',
-    previousMonth: '上个月',
-    nextMonth: '下个月',
-    withNote: (day) => `${day}，有笔记`,
-    pick: '选择日期…',
-    due: (day) => `设为 ${day} 到期`,
     periods: { overdue: '已逾期', today: '今天', thisWeek: '本周', later: '以后', undated: '没有日期' },
     filters: '按编辑者和编辑时间筛选',
     chips: { mine: '我编辑过的', today: '今天', thisWeek: '本周', lastWeek: '上周' },
@@ -22,4 +16,13 @@ export const daysZhCN: typeof daysEn = {
     otherGroup: '这台电脑不在这个链接所属的小组中。请向发送者索取邀请。',
     missing: '这台电脑上没有这篇笔记。它可能还没有同步过来，或者已被永久删除。',
   },
+};
+
+export const datesZhCN: typeof datesEn = {
+  calendar: '日历',
+  previousMonth: '上个月',
+  nextMonth: '下个月',
+  withNote: (day) => `${day}，有笔记`,
+  pick: '选择日期…',
+  due: (day) => `设为 ${day} 到期`,
 };

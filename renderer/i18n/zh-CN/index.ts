@@ -3,6 +3,7 @@ import type { Messages } from '../en/index.ts';
 import { accessZhCN } from './access.ts';
 import { aloneZhCN } from './alone.ts';
 import { binZhCN } from './bin.ts';
+import { daysZhCN } from './days.ts';
 import { groupZhCN } from './group.ts';
 import { groupsZhCN } from './groups.ts';
 import { labZhCN } from './lab.ts';
@@ -19,6 +20,7 @@ import { welcomeZhCN } from './welcome.ts';
 
 export const zhCN: Messages = {
   ...notepadZhCN,
+  ...daysZhCN,
   ...groupZhCN,
   ...organizingZhCN,
   ...welcomeZhCN,

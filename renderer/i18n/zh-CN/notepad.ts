@@ -1,6 +1,6 @@
 import type { notepadEn } from '../en/notepad.ts';
 import { commentsZhCN } from './comments.ts';
-import { daysZhCN } from './days.ts';
+import { datesZhCN } from './days.ts';
 import { warningsZhCN } from './merge-warnings.ts';
 import { failuresZhCN } from './failures.ts';
 import { filesZhCN } from './files.ts';
@@ -21,9 +21,9 @@ export const notepadZhCN: typeof notepadEn = {
   ...filesZhCN,
   ...settingsZhCN,
   ...forMeZhCN,
-  ...daysZhCN,
   ...writingAidsZhCN,
   comments: commentsZhCN,
+  dates: datesZhCN,
   warnings: warningsZhCN,
   formatting: formattingZhCN,
   ownLaptops: ownLaptopsZhCN,

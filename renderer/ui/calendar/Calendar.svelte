@@ -20,7 +20,7 @@
   }
   let { chosen, marked = [], x, y, opener, onchoose, onclose }: Props = $props();
   const id = $props.id();
-  const t = $derived(i18n.messages.days);
+  const t = $derived(i18n.messages.dates);
   let popup: HTMLDivElement;
   let focused = $state(untrack(() => chosen));
   const month = $derived(focused.slice(0, 7));

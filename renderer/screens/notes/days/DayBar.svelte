@@ -43,7 +43,7 @@
     bind:this={opener}
     type="button"
     class="button quiet date"
-    title={t.calendar}
+    title={i18n.messages.dates.calendar}
     aria-haspopup="dialog"
     aria-expanded={place !== null}
     data-testid="open-calendar"
