@@ -13,6 +13,7 @@ import { observersEn } from './observers.ts';
 import { organizingEn } from './organizing.ts';
 import { backupKeysEn } from './backup-keys.ts';
 import { restoreEn } from './restore.ts';
+import { settingsEn } from './settings.ts';
 import { sharingEn } from './sharing.ts';
 import { stageEn } from './stage.ts';
 import { welcomeEn } from './welcome.ts';
@@ -22,6 +23,7 @@ export const en = {
   ...daysEn,
   ...groupEn,
   ...organizingEn,
+  ...settingsEn,
   ...welcomeEn,
   access: accessEn,
   alone: aloneEn,

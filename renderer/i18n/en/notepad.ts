@@ -9,7 +9,6 @@ import { frameEn } from './frame.ts';
 import { navigationEn } from './navigation.ts';
 import { notesEn } from './notes.ts';
 import { ownLaptopsEn } from './own-laptops.ts';
-import { settingsEn } from './settings.ts';
 import { visitorPageEn } from './visitor-page.ts';
 import { writingAidsEn } from './writing-aids.ts';
 
@@ -19,7 +18,6 @@ export const notepadEn = {
   ...notesEn,
   ...navigationEn,
   ...filesEn,
-  ...settingsEn,
   ...forMeEn,
   ...writingAidsEn,
   comments: commentsEn,

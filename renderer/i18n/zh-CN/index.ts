@@ -14,6 +14,7 @@ import { observersZhCN } from './observers.ts';
 import { organizingZhCN } from './organizing.ts';
 import { backupKeysZhCN } from './backup-keys.ts';
 import { restoreZhCN } from './restore.ts';
+import { settingsZhCN } from './settings.ts';
 import { sharingZhCN } from './sharing.ts';
 import { stageZhCN } from './stage.ts';
 import { welcomeZhCN } from './welcome.ts';
@@ -23,6 +24,7 @@ export const zhCN: Messages = {
   ...daysZhCN,
   ...groupZhCN,
   ...organizingZhCN,
+  ...settingsZhCN,
   ...welcomeZhCN,
   access: accessZhCN,
   alone: aloneZhCN,

@@ -10,7 +10,6 @@ import { frameZhCN } from './frame.ts';
 import { navigationZhCN } from './navigation.ts';
 import { notesZhCN } from './notes.ts';
 import { ownLaptopsZhCN } from './own-laptops.ts';
-import { settingsZhCN } from './settings.ts';
 import { visitorPageZhCN } from './visitor-page.ts';
 import { writingAidsZhCN } from './writing-aids.ts';
 
@@ -19,7 +18,6 @@ export const notepadZhCN: typeof notepadEn = {
   ...notesZhCN,
   ...navigationZhCN,
   ...filesZhCN,
-  ...settingsZhCN,
   ...forMeZhCN,
   ...writingAidsZhCN,
   comments: commentsZhCN,

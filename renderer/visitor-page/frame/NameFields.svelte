@@ -36,7 +36,7 @@
   </div>
   <button class="button primary large" disabled={name.trim() === ''} data-testid="give-name">{action}</button>
   <Segments
-    label={i18n.messages.settings.language}
+    label={i18n.messages.visitorPage.language}
     choices={languages.map((value) => ({ value, name: endonyms[value] }))}
     current={i18n.language}
     testId="language"
