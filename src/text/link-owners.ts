@@ -139,7 +139,7 @@ export function formerKeys(notes: readonly NoteTitles[]): Set<string> {
   return new Set(notes.flatMap(({ titles }) => titles.slice(0, -1).map(({ title }) => titleKey(title))));
 }
 
-function presentKey({ titles }: NoteTitles): string {
+export function presentKey({ titles }: NoteTitles): string {
   return titleKey(titles.at(-1)?.title ?? '');
 }
 

@@ -5,20 +5,21 @@ import { dayOfTitle } from '../../markdown/agenda/written-dates.ts';
 import { dailyTemplateTag } from '../../markdown/tags/tag-names.ts';
 import { filledTemplate } from '../../markdown/templates.ts';
 import { withPlainLineBreaks } from '../../notes/text/splices.ts';
-import { titleKey } from '../../notes/text/tags-and-links.ts';
 import type { NoteId, NoteTitles } from '../../notes/types.ts';
 import { noEffectError } from '../../replica/raft/outcomes.ts';
-import { linkTargets, type LinkOwner } from '../../text/link-owners.ts';
+import { linkTargets, presentKey, type LinkOwner } from '../../text/link-owners.ts';
 import { isHiddenInBin, type BinParts } from '../catalog/bin-list.ts';
 import type { NoteIndex } from '../catalog/note-index.ts';
 import { derivedNoteId } from '../editing/notes-driver.ts';
 import { splicesBetween } from '../editing/replacement.ts';
+import type { LinkUpdates } from './link-updates.ts';
 import type { NoteLinks } from './note-links.ts';
 
 export type DayNotesOptions = BinParts & {
   readonly clusterId: string;
   readonly noteIndex: Pick<NoteIndex, 'withExactTag'>;
   readonly noteLinks: Pick<NoteLinks, 'titles'>;
+  readonly linkUpdates: Pick<LinkUpdates, 'release'>;
 };
 
 interface FirstEdit {
@@ -51,14 +52,16 @@ export class DayNotes {
 
   /** Throws ApiError. */
   async start(date: Day, { template, text }: FirstEdit): Promise<NoteId> {
-    const { clock, documents } = this.#options;
+    const { clock, documents, linkUpdates } = this.#options;
     const seen = withPlainLineBreaks(template ?? (await this.#template(date)));
     const owner = this.#owners().get(date);
     if (owner?.isDeleted === true) throw noEffectError('note-deleted');
     const note = owner?.note ?? this.#newId(date);
-    // Nobody has been asked whether a tag in the template may show this note to visitors.
-    if (owner === undefined)
+    if (owner === undefined) {
+      void linkUpdates.release([date], note);
+      // Nobody has been asked whether a tag in the template may show this note to visitors.
       await documents.seed(note, { title: date, text: seen, atMs: clock.dateMs() }, { shares: false });
+    }
     if (text === undefined) return note;
     const wanted = documents.withChangesSince(note, Text.of(seen.split('\n')), withPlainLineBreaks(text));
     await documents.edit(note, splicesBetween(documents.use(note).text.toString(), wanted), null);
@@ -66,9 +69,13 @@ export class DayNotes {
   }
 
   #owners(): Map<Day, LinkOwner> {
-    const claims = [...linkTargets(withDateTitles(this.#options.noteLinks.titles()))].flatMap(([title, owner]) => {
+    const notes = withDateTitles(this.#options.noteLinks.titles());
+    const presentDays = new Map(notes.map((each) => [each.note, dayOfTitle(presentKey(each))]));
+    const claims = [...linkTargets(notes)].flatMap(([title, owner]) => {
       const date = dayOfTitle(title);
-      if (date === null || (owner.isDeleted && isHiddenInBin(this.#options, owner.note))) return [];
+      // A note that was renamed to another date has moved to that day.
+      if (date === null || date !== (presentDays.get(owner.note) ?? date)) return [];
+      if (owner.isDeleted && isHiddenInBin(this.#options, owner.note)) return [];
       return { date, owner, rank: (owner.isDeleted ? 2 : 0) + (title === date ? 0 : 1) };
     });
     // The last claim to a date wins, and must be the same on every laptop.
@@ -78,9 +85,14 @@ export class DayNotes {
 
   /** Includes the group, because erasures and backups compare IDs across groups. Every release must derive the same ID. */
   #newId(date: Day): NoteId {
-    const { notes, clusterId } = this.#options;
+    const { notes, documents, clusterId } = this.#options;
+    const isUsed = (id: NoteId): boolean =>
+      notes.isPurged(id) ||
+      notes.find(id) !== null ||
+      documents.isArriving(id) ||
+      documents.local(id)?.isDeleted === true;
     let note = derivedNoteId(`day ${clusterId} ${date}`);
-    while (notes.isDeleted(note)) note = derivedNoteId(`day ${note}`);
+    while (isUsed(note)) note = derivedNoteId(`day ${note}`);
     return note;
   }
 
@@ -101,7 +113,6 @@ export class DayNotes {
  */
 function withDateTitles(notes: readonly NoteTitles[]): NoteTitles[] {
   const isDate = ({ title }: { readonly title: string }): boolean => dayOfTitle(title) !== null;
-  const keyOf = ({ titles }: NoteTitles): string => titleKey(titles.at(-1)?.title ?? '');
-  const keys = new Set(notes.filter(({ titles }) => titles.some(isDate)).map(keyOf));
-  return notes.filter((note) => keys.has(keyOf(note)));
+  const keys = new Set(notes.filter(({ titles }) => titles.some(isDate)).map(presentKey));
+  return notes.filter((note) => keys.has(presentKey(note)));
 }

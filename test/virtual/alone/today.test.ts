@@ -121,6 +121,19 @@ it('a day keeps its note through a rename and the bin, and gets a new one after 
   expect(await texts()).toEqual([both]);
 });
 
+it('a note that is renamed to another date leaves its day, which gets one new note', async () => {
+  const [ana, bo] = await group.open();
+  const note = await start(ana, ofAna);
+  await group.call(ana, 'notes.rename', { note, title: '2027-01-07' });
+  await group.office.gather();
+  expect(await group.call(bo, 'notes.days', {})).toEqual({ dates: ['2027-01-07'] });
+
+  await group.rooms();
+  expect(await start(ana, ofAna)).not.toBe(note);
+  await start(bo, ofBo);
+  expect((await texts()).sort()).toEqual([ofAna, both].sort());
+});
+
 it('imported journals are found, and an ISO title ranks above another spelling', async () => {
   const [ana] = await group.open();
   const titles = [
