@@ -35,7 +35,7 @@ const forms: readonly { readonly pattern: string; readonly parts: (...groups: st
   },
   { pattern: String.raw`(${monthName})\.? ${ordinal},? (\d{4})`, parts: (month, day, year) => [year, month, day] },
   {
-    pattern: String.raw`(\d\d?)([-/.])(\d\d?)\2((?:19|20)\d\d)`,
+    pattern: String.raw`(\d\d?)([-/.])(\d\d?)\2(\d{4})`,
     parts(first, _sign, second, year) {
       if (Number(second) > 12) return [year, first, second];
       return Number(first) > 12 || Number(first) === Number(second) ? [year, second, first] : null;
@@ -58,6 +58,8 @@ const scanners = [
   },
 ];
 
+/** Other numbers are times or parts of a code, as in `Jan 20 1400` and `4711-1-2`. */
+const likelyYear = /^(?:19|20)/;
 const year = /\d{4}|年/;
 /** Rules out titles such as `Invoice 1042` before the slower patterns. */
 const twoNumbers = /\d\D+\d|\d{8}|年/;
@@ -71,7 +73,9 @@ export function writtenDatesIn(text: string): WrittenDate[] {
     [...text.matchAll(pattern)].flatMap((match) => {
       const [written, ...groups] = match;
       const day = isoDay(parts(...(groups as [string, string, string])));
-      return day === null ? [] : { from: match.index, to: match.index + written.length, day, isIso: written === day };
+      const isIso = written === day;
+      if (day === null || !(isIso || likelyYear.test(day))) return [];
+      return { from: match.index, to: match.index + written.length, day, isIso };
     }),
   );
   return dates.sort((a, b) => a.from - b.from);
