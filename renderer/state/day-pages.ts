@@ -88,6 +88,6 @@ export class DayPages {
     notes.expect(page.note, date);
     if (page.state !== 'unwritten') return;
     const { note, template } = page;
-    openNotes.prepareUnwritten(note, template, () => connection.call('notes.startDay', { date, template }));
+    openNotes.prepareUnwritten(note, template, () => connection.call('notes.startDay', { date, note, template }));
   }
 }

@@ -1,6 +1,6 @@
 /** Daily notes. A day's note is an ordinary note with the date as its title. */
 import { z } from 'zod';
-import { day, insertedText } from '../shared/parameters.ts';
+import { day, insertedText, noteId } from '../shared/parameters.ts';
 
 export const dayMethods = {
   /** Returns a day's note, or what it would begin with. Creates nothing. */
@@ -10,8 +10,12 @@ export const dayMethods = {
   /**
    * Creates a day's note from `template`, unless it exists. Laptops that do so while apart get one note. `text` is the
    * template after a first edit. Needs no majority. Fails with `unknown-note` if the note is in the bin.
+   *
+   * An editor passes the `note` that `notes.day` gave it, and gets that one even if a journal has been imported since.
    */
-  'notes.startDay': z.object({ date: day, template: insertedText.optional(), text: insertedText.optional() }).strict(),
+  'notes.startDay': z
+    .object({ date: day, note: noteId.optional(), template: insertedText.optional(), text: insertedText.optional() })
+    .strict(),
 } as const;
 
 export interface DayResults {

@@ -23,6 +23,8 @@ export type DayNotesOptions = BinParts & {
 };
 
 interface FirstEdit {
+  /** The ID that the user's editor has. It is used even if another note has taken the day since. */
+  readonly note?: NoteId | undefined;
   /** The text that the user saw before typing. Defaults to the group's template. */
   readonly template?: string | undefined;
   readonly text?: string | undefined;
@@ -51,20 +53,22 @@ export class DayNotes {
   }
 
   /** Throws ApiError. */
-  async start(date: Day, { template, text }: FirstEdit): Promise<NoteId> {
+  async start(date: Day, { note: shown, template, text }: FirstEdit): Promise<NoteId> {
     const { clock, documents, linkUpdates } = this.#options;
     const seen = withPlainLineBreaks(template ?? (await this.#template(date)));
-    const owner = this.#owners().get(date);
+    const unused = this.#newId(date);
+    const owner = shown === undefined ? this.#owners().get(date) : undefined;
     if (owner?.isDeleted === true) throw noEffectError('note-deleted');
-    const note = owner?.note ?? this.#newId(date);
-    if (owner === undefined) {
+    const note = shown ?? owner?.note ?? unused;
+    if (note === unused) {
       void linkUpdates.release([date], note);
       // Nobody has been asked whether a tag in the template may show this note to visitors.
       await documents.seed(note, { title: date, text: seen, atMs: clock.dateMs() }, { shares: false });
     }
+    const current = documents.use(note).text.toString();
     if (text === undefined) return note;
     const wanted = documents.withChangesSince(note, Text.of(seen.split('\n')), withPlainLineBreaks(text));
-    await documents.edit(note, splicesBetween(documents.use(note).text.toString(), wanted), null);
+    await documents.edit(note, splicesBetween(current, wanted), null);
     return note;
   }
 

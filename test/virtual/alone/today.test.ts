@@ -36,6 +36,16 @@ describe('people who start the same day get one note with one template', () => {
     expect(await texts()).toEqual([both]);
   });
 
+  it('in the window and a script on one laptop', async () => {
+    const [ana] = await group.open();
+    await group.rooms();
+    const calls = [ofAna, ofBo].map((text) => ana.call('notes.startDay', { date, template, text }));
+    await group.office.time.finish(Promise.all(calls));
+    await group.cutPower(ana);
+    await start(ana, template);
+    expect(await texts()).toEqual([both]);
+  });
+
   it('if one of them opened the page before the note arrived', async () => {
     const [ana, bo] = await group.open();
     await start(ana, ofAna);
@@ -132,6 +142,16 @@ it('a note that is renamed to another date leaves its day, which gets one new no
   expect(await start(ana, ofAna)).not.toBe(note);
   await start(bo, ofBo);
   expect((await texts()).sort()).toEqual([ofAna, both].sort());
+});
+
+it('a page gets the note that it was shown for, even if a journal arrives just before the first keystroke', async () => {
+  const [ana] = await group.open();
+  const { note } = await dayOn(ana);
+  await group.import(ana, [{ title: date, text: 'From Obsidian\n' }]);
+  expect(await group.call(ana, 'notes.startDay', { date, template, note })).toEqual({ note });
+  expect(await group.call(ana, 'notes.open', { note })).toMatchObject({ text: template });
+  const madeUp = group.call(ana, 'notes.startDay', { date, note: 'f'.repeat(32) });
+  await expect(madeUp).rejects.toMatchObject({ code: 'unknown-note' });
 });
 
 it('imported journals are found, and an ISO title ranks above another spelling', async () => {
