@@ -21,8 +21,8 @@ export class DayPages {
   readonly #window: DayWindow;
   /** The date of each note that was opened as a day, which its title may no longer tell. */
   readonly #dates = new SvelteMap<string, Day>();
-  /** The day that is about to open. */
-  #wanted: Day | null = null;
+  /** The day that is about to open, and what has been typed for it. */
+  #wanted: { readonly date: Day; readonly keys: TypeAheadBuffer } | null = null;
 
   constructor(window: DayWindow) {
     this.#window = window;
@@ -39,14 +39,15 @@ export class DayPages {
   }
 
   async open(date: Day, { isBeside = false } = {}): Promise<void> {
-    const keys = new TypeAheadBuffer(i18n.messages.notes.text);
-    this.#wanted = date;
+    const keys = new TypeAheadBuffer(i18n.messages.notes.text, this.#wanted?.keys.end());
+    const wanted = { date, keys };
+    this.#wanted = wanted;
     const page = await this.#window.connection.call('notes.day', { date }).catch((error: unknown) => {
-      this.#wanted = null;
+      if (this.#wanted === wanted) this.#wanted = null;
       keys.end();
       throw error;
     });
-    if (this.#wanted !== date) return;
+    if (this.#wanted !== wanted) return;
     this.#wanted = null;
     this.#prepare(date, page);
     this.#window.navigation.showNote(page.note, { isBeside });
@@ -62,7 +63,7 @@ export class DayPages {
 
   /** Opens the day before or after the selected one. */
   async step(days: 1 | -1): Promise<void> {
-    const date = this.#wanted ?? this.dateOf(this.#window.notes.selected);
+    const date = this.#wanted?.date ?? this.dateOf(this.#window.notes.selected);
     if (date !== null) await this.open(addDays(date, days));
   }
 
