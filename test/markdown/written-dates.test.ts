@@ -50,8 +50,13 @@ it('a title names a day only if it says nothing else', () => {
   ];
   expect(new Set(journals.map(dayOfTitle))).toEqual(new Set(['2027-01-20']));
   expect(
-    ['Minutes 2027-01-20', '2027-01-20 (imported)', '2027-01', '2027-01-20 Monitor', '2027-01-20 Wedding'].map(
-      dayOfTitle,
-    ),
-  ).toEqual(Array(5).fill(null));
+    [
+      'Minutes 2027-01-20',
+      '2027-01-20 (imported)',
+      '2027-02-30',
+      '2027-01',
+      '2027-01-20 Monitor',
+      '2027-01-20 Wedding',
+    ].map(dayOfTitle),
+  ).toEqual(Array(6).fill(null));
 });
