@@ -30,6 +30,7 @@ it.each([
   'Pay 13/13/2027',
   'Install 2027.1.2',
   'Call Jan 20 1400',
+  '@May 5 2027',
   'Order part 4711-1-2',
   'Pay invoice 1042/3/7',
   'Read [[20 Jan 2027]] and `20 Jan 2027`',

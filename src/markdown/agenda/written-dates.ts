@@ -33,7 +33,11 @@ const forms: readonly { readonly pattern: string; readonly parts: (...groups: st
     pattern: String.raw`${ordinal}(?:\.? | of |-)(${monthName})(?:\.?,? |-)(\d{4})`,
     parts: (day, month, year) => [year, month, day],
   },
-  { pattern: String.raw`(${monthName})\.? ${ordinal},? (\d{4})`, parts: (month, day, year) => [year, month, day] },
+  // `@May` is a mention.
+  {
+    pattern: String.raw`(?<!@)(${monthName})\.? ${ordinal},? (\d{4})`,
+    parts: (month, day, year) => [year, month, day],
+  },
   {
     pattern: String.raw`(\d\d?)([-/.])(\d\d?)\2(\d{4})`,
     parts(first, _sign, second, year) {
