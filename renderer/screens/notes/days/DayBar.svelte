@@ -4,7 +4,6 @@
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
   import { NoteQuery } from '../../../state/notes/note-query.svelte.ts';
-  import Calendar from '../../../ui/calendar/Calendar.svelte';
   import Icon from '../../../ui/Icon.svelte';
   import CommandButton from '../../commands/CommandButton.svelte';
   import { command } from '../../commands/commands.ts';
@@ -52,15 +51,17 @@
     <Icon name="calendar" /><span class="one-line">{i18n.calendarDay(date, 'full')}</span>
   </button>
   {#if place !== null && opener !== undefined}
-    <Calendar
-      chosen={date}
-      {marked}
-      x={place.left}
-      y={place.bottom + 4}
-      {opener}
-      onchoose={choose}
-      onclose={() => (place = null)}
-    />
+    {#await import('../../../ui/calendar/Calendar.svelte') then { default: Calendar }}
+      <Calendar
+        chosen={date}
+        {marked}
+        x={place.left}
+        y={place.bottom + 4}
+        {opener}
+        onchoose={choose}
+        onclose={() => (place = null)}
+      />
+    {/await}
   {/if}
   {#if date === i18n.currentDay}
     <span class="today">{today.label}</span>
