@@ -65,6 +65,13 @@ export function readerOf({ group }: World): Laptop {
 export function compareMembers(world: World, kind: string, first: [Laptop, Views], second: [Laptop, Views]): void {
   const guests = [first, second].filter(([laptop]) => isGuest(laptop));
   const joinedIndex = Math.max(0, ...guests.map(([guest]) => clusterOf(guest).admittedIndex ?? 0));
+  for (const [guest, { notes }] of guests) {
+    const indexes = notes.flatMap(({ versions }) =>
+      versions.flatMap(({ index, what }) => (what.type === 'oldest' ? [] : index)),
+    );
+    if (Math.min(...indexes) < (clusterOf(guest).admittedIndex ?? 0))
+      world.fail('a guest sees an earlier version', guest.name);
+  }
   const guestViews = guests.flatMap(([, { notes }]) => notes);
   const comparable = ([laptop, views]: [Laptop, Views]) => ({
     ...views,
