@@ -3,7 +3,7 @@ import type { DayPage } from '../../api/notes/days.ts';
 import type { Day } from '../../api/shared/calendar.ts';
 import { dayOfTitle } from '../../markdown/agenda/written-dates.ts';
 import { dailyTemplateTag } from '../../markdown/tags/tag-names.ts';
-import { filledTemplate } from '../../markdown/templates.ts';
+import { filledTemplate, firstBlankIn } from '../../markdown/templates.ts';
 import { withPlainLineBreaks } from '../../notes/text/splices.ts';
 import type { NoteId, NoteTitles } from '../../notes/types.ts';
 import { noEffectError } from '../../replica/raft/outcomes.ts';
@@ -107,7 +107,9 @@ export class DayNotes {
     if (chosen === undefined) return '';
     const { default: moment } = await import('moment');
     const variables = { title: date, date: (format: string) => moment.utc(date).format(format), time: () => '' };
-    return filledTemplate(chosen.text.toString(), variables, null);
+    const text = filledTemplate(chosen.text.toString(), variables, null);
+    // Without a blank to fill in, typing begins at the end, and must not continue the template's last line.
+    return firstBlankIn(text) !== undefined || /(?:^|\n)$/.test(text) ? text : `${text}\n`;
   }
 }
 

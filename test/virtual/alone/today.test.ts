@@ -172,3 +172,10 @@ it('imported journals are found, and an ISO title ranks above another spelling',
   expect((await dayOn(ana, '2027-01-06')).note).toBe(await group.noteTitled(ana, '2027-01-06'));
   expect(await start(ana, ofAna)).toBe(await group.noteTitled(ana, 'Jan 8th, 2027'));
 });
+
+it('a template without a blank ends with an empty line, where typing begins', async () => {
+  const [ana] = await group.open();
+  await group.office.createNote('#template/daily\n\n- [ ] Check the generator', 'Daily');
+  const page = await group.call(ana, 'notes.day', { date });
+  expect(page).toMatchObject({ template: expect.stringMatching(/generator\n$/) as unknown });
+});
