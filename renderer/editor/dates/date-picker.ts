@@ -13,7 +13,7 @@ export function pickDate(view: EditorView, range: SourceRange, current: Day | nu
 export function insertDate(view: EditorView, range: SourceRange, day: Day): void {
   const { state } = view;
   const before = /[\w/=.#-]/.test(state.sliceDoc(Math.max(0, range.from - 1), range.from)) ? ' ' : '';
-  const after = /^[\s,;)，。]/.test(
+  const after = /^(?:[\s,;)，。]|\.$)/.test(
     state.doc.lineAt(range.to).to === range.to ? '' : state.sliceDoc(range.to, range.to + 1),
   )
     ? ''
@@ -21,8 +21,11 @@ export function insertDate(view: EditorView, range: SourceRange, day: Day): void
   replace(view, range, before + day + after);
 }
 
+/** A cursor further along the line stays where it is, because the user is still typing there. */
 function replace(view: EditorView, { from, to }: SourceRange, insert: string): void {
-  const selection = { anchor: from + insert.length };
+  const beyond = Math.max(0, view.state.selection.main.head - to);
+  const isNear = view.state.doc.lineAt(to).to >= to + beyond;
+  const selection = { anchor: from + insert.length + (isNear ? beyond : 0) };
   view.dispatch({ changes: { from, to, insert }, selection, userEvent: 'input.complete', scrollIntoView: true });
 }
 

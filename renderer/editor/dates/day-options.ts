@@ -1,12 +1,12 @@
 /** The days in the completion menu. Each inserts an ISO date. */
 import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
 import type { GroupNames } from '../../../src/markdown/agenda/mentions.ts';
-import { dayOfTitle } from '../../../src/markdown/agenda/written-dates.ts';
+import { writtenDatesIn } from '../../../src/markdown/agenda/written-dates.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import { asTypedOption } from '../commands/note-completion.ts';
 import { isInTask } from './date-chips.ts';
 import { insertDate, pickDate } from './date-picker.ts';
-import { daysAtEnd, daysBeginningWith, type DayReader, type NamedDay } from './typed-days.ts';
+import { daysBeginningWith, daysNearEnd, type DayReader, type NamedDay } from './typed-days.ts';
 
 /** The text from an `@` to the cursor. */
 interface SignedText {
@@ -33,7 +33,10 @@ function daysAfterSign(match: SignedText | null, names: GroupNames): CompletionR
     apply: (view, _option, from, to) => pickDate(view, { from, to }, null),
   };
   const asksForPicker = pickerNames.includes(typed.toLowerCase());
-  const options = [...daysBeginningWith(typed, reader()).map(optionOf), ...(asksForPicker ? [picker] : [])];
+  const options = [
+    ...daysBeginningWith(typed, reader()).map((each) => optionOf(each)),
+    ...(asksForPicker ? [picker] : []),
+  ];
   return options.length === 0 ? null : { from: match.from, options, filter: false };
 }
 
@@ -41,26 +44,30 @@ function daysInTask(context: CompletionContext, names: GroupNames): CompletionRe
   const { state, pos } = context;
   const text = context.matchBefore(/.{1,80}/)?.text ?? '';
   if (!isInTask(state, pos) || /\w/.test(state.sliceDoc(pos, pos + 1))) return null;
-  const found = daysAtEnd(text.slice(names.mentionsIn(text).at(-1)?.to ?? 0), reader());
+  // Only a task's first date counts.
+  if (writtenDatesIn(state.sliceDoc(state.doc.lineAt(pos).from, pos)).length > 0) return null;
+  const afterMentions = text.slice(names.mentionsIn(text).at(-1)?.to ?? 0);
+  const { days: found, to } = daysNearEnd(afterMentions, reader());
   const phrase = found[0]?.name;
-  // A date that already counts needs no conversion.
-  if (phrase === undefined || dayOfTitle(phrase) !== null) return null;
-  const keep = { ...asTypedOption(phrase), displayLabel: i18n.messages.formatting.keepText };
+  if (phrase === undefined) return null;
+  const tail = afterMentions.slice(to);
+  const keep = { ...asTypedOption(phrase + tail), displayLabel: i18n.messages.formatting.keepText };
   const options = found.map((each, index) => ({
-    ...optionOf(each),
+    ...optionOf(each, tail.length),
     displayLabel: i18n.messages.dates.due(i18n.calendarDay(each.day, 'short')),
     detail: index === 0 ? 'Tab' : '',
   }));
-  return { from: pos - phrase.length, options: [keep, ...options], filter: false };
+  return { from: pos - phrase.length - tail.length, options: [keep, ...options], filter: false };
 }
 
-function optionOf({ name, day }: NamedDay): Completion {
+/** `keptLength` characters before the cursor follow the day's name, and stay. */
+function optionOf({ name, day }: NamedDay, keptLength = 0): Completion {
   return {
     // The menu drops an option whose label repeats another's.
     label: `${name} ${day}`,
     displayLabel: name,
     detail: i18n.calendarDay(day, 'short'),
-    apply: (view, _option, from, to) => insertDate(view, { from, to }, day),
+    apply: (view, _option, from, to) => insertDate(view, { from, to: to - keptLength }, day),
   };
 }
 

@@ -61,6 +61,27 @@ export function daysAtEnd(text: string, reader: DayReader): NamedDay[] {
   return [];
 }
 
+/** What can follow a day without ending the offer to convert it. */
+const englishTail = /(?:[.,;]? ?| at(?: [\d:.]* ?[ap]?m?)?)$/i;
+/** An input method commits a whole clause at once, with the day near its start. */
+const chineseClause = /[\p{sc=Han}\d]{1,24}[，。]?$/u;
+
+/** Like `daysAtEnd`, but also looks past a few more characters. Returns where the phrase ends, too. */
+export function daysNearEnd(text: string, reader: DayReader): { days: NamedDay[]; to: number } {
+  const clause = chineseClause.exec(text);
+  const inClause = clause === null ? undefined : chinese.parse(clause[0], reader.now).at(-1);
+  const clauseEnd =
+    clause === null || inClause === undefined ? [] : [clause.index + inClause.index + inClause.text.length];
+  for (const to of new Set([text.length, text.search(englishTail), ...clauseEnd])) {
+    const days = daysAtEnd(text.slice(0, to), reader);
+    if (days.length > 0) return { days, to };
+  }
+  return { days: [], to: text.length };
+}
+
+/** A date without a year that is at most this many days ago may be meant as it is, rather than for next year. */
+const recentDays = 31;
+
 /** Returns the days that a whole phrase can mean. A month is no day, and a time would be lost. */
 function readingsOf(phrase: string, { now, isDayFirst }: DayReader): Day[] {
   const certain = dayOfTitle(phrase) ?? dayOfChineseWeek(phrase, dayAt(now.getTime()));
@@ -72,7 +93,15 @@ function readingsOf(phrase: string, { now, isDayFirst }: DayReader): Day[] {
     .flatMap((parser) => parser.parse(phrase, noon, { forwardDate: true }))
     .filter(({ text, start, end }) => text === phrase && !end && !start.isCertain('hour'))
     .filter(({ start }) => start.isCertain('day') || start.isCertain('weekday'))
-    .map(({ start }) => dayAt(start.date().getTime()));
+    .flatMap(({ start }) => {
+      const date = start.date();
+      const yearBefore = dayAt(new Date(date).setFullYear(date.getFullYear() - 1));
+      const isRecent =
+        start.isCertain('month') &&
+        !start.isCertain('year') &&
+        yearBefore >= addDays(dayAt(now.getTime()), -recentDays);
+      return [...(isRecent ? [yearBefore] : []), dayAt(date.getTime())];
+    });
   return [...new Set(days)];
 }
 

@@ -2,6 +2,7 @@ export const daysEn = {
   days: {
     bar: 'Daily notes',
     goToToday: 'Go to today',
+    open: (day: string): string => `Open ${day}`,
     placeholder: 'Write the first line of this day. To begin every day alike, tag a note #template/daily.',
     periods: { overdue: 'Overdue', today: 'Today', thisWeek: 'This week', later: 'Later', undated: 'No date' },
     filters: 'Filter by who edited a note, and when',

@@ -4,6 +4,7 @@ export const daysZhCN: typeof daysEn = {
   days: {
     bar: '每日笔记',
     goToToday: '回到今天',
+    open: (day) => `打开${day}`,
     placeholder: '写下这一天的第一行。给一篇笔记加上 #template/daily 标签，就能把它用作每天的模板。',
     periods: { overdue: '已逾期', today: '今天', thisWeek: '本周', later: '以后', undated: '没有日期' },
     filters: '按编辑者和编辑时间筛选',

@@ -154,6 +154,19 @@ it('days are typed after @ or in a task, shown as chips, and grouped on For me',
     .poll(() => tom.get('my-tasks').locator('h3').allInnerTexts())
     .toEqual(['Overdue', 'Today', 'Later', 'No date']);
   await checkScreen(tom, 'task-periods');
+
+  await tom.createNote('Shopping');
+  await tom.type('- [ ] ');
+  await keyboard.insertText('明天买菜');
+  await offered().toHaveLength(2);
+  await keyboard.press('Tab');
+  await keyboard.type('!');
+  await tom.untilText('- [ ] 2027-01-07 买菜!');
+
+  await keyboard.press('ControlOrMeta+k');
+  await keyboard.type('Tuesday, January 5, 2027');
+  await tom.page.getByRole('option', { name: /^Open Tuesday/ }).click();
+  await expect.poll(() => tom.get('note-title').inputValue()).toBe('2027-01-05');
 });
 
 it(

@@ -1,5 +1,10 @@
 import { afterEach, expect, it, vi } from 'vitest';
-import { daysAtEnd, daysBeginningWith, type DayReader } from '../../../renderer/editor/dates/typed-days.ts';
+import {
+  daysAtEnd,
+  daysBeginningWith,
+  daysNearEnd,
+  type DayReader,
+} from '../../../renderer/editor/dates/typed-days.ts';
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -13,7 +18,8 @@ it.each([
   ['mon', ['2027-01-11']],
   ['in 2 weeks', ['2027-01-20']],
   ['Jan 20', ['2027-01-20']],
-  ['2 Jan', ['2028-01-02']],
+  ['2 Jan', ['2027-01-02', '2028-01-02']],
+  ['2 Nov', ['2027-11-02']],
   ['3/4', ['2027-04-03', '2027-03-04']],
   ['明', ['2027-01-07']],
   ['下周五', ['2027-01-15']],
@@ -61,4 +67,15 @@ it.each([
   ['Call tomorrow morning at 5', undefined],
 ])('the day at the end of “%s” is %s', (text, phrase) => {
   expect(daysAtEnd(text, at(wednesday))[0]?.name).toBe(phrase);
+});
+
+it.each([
+  ['Gas tomorrow.', 'tomorrow', '.'],
+  ['Solar tomorrow at 3pm', 'tomorrow', ' at 3pm'],
+  ['明天买菜', '明天', '买菜'],
+  ['请在下周五之前交报告', '下周五', '之前交报告'],
+  ['Ask tomorrow whether', undefined, ''],
+])('in “%s”, the offer for %s outlasts “%s”', (text, phrase, tail) => {
+  const { days: found, to } = daysNearEnd(text, at(wednesday));
+  expect([found[0]?.name, text.slice(to)]).toEqual([phrase, tail]);
 });

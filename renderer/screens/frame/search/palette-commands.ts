@@ -37,10 +37,11 @@ function newNoteCommand(app: AppState, query: string): CommandView {
   const usual = command(app, 'new-note');
   if (title === '')
     return { ...usual, run: () => void app.toast.catching(() => createUntitledNote(app, { isBeside })) };
-  const label = i18n.messages.search.newNoteTitled(title);
   // A note with a random ID would be a second note for that day.
-  const isDay = dayOfTitle(title) === title;
+  const day = dayOfTitle(title);
+  const t = i18n.messages;
+  const label = day === null ? t.search.newNoteTitled(title) : t.days.open(i18n.calendarDay(day, 'full'));
   const create = (): Promise<unknown> =>
-    isDay ? app.days.open(title, { isBeside }) : createNote(app, { title, isBeside });
+    day === null ? createNote(app, { title, isBeside }) : app.days.open(day, { isBeside });
   return { ...usual, label, run: () => void app.toast.catching(create) };
 }
