@@ -1,5 +1,6 @@
 import type { Arrival } from '../../src/api/shell/shell.ts';
 import type { GroupFolder } from '../../src/api/shell/groups.ts';
+import { readNoteAddress } from '../client/note-address.ts';
 import type { MemberConnection } from '../client/rpc.ts';
 import { i18n } from '../i18n/i18n.svelte.ts';
 import type { ToastState } from '../ui/feedback/toast-state.svelte.ts';
@@ -19,23 +20,11 @@ interface LinkedWindow {
   readonly toast: Pick<ToastState, 'show'>;
 }
 
-const start = 'raftpad://note/';
-/** With the group's whole ID, a reader could test which date a daily note's ID stands for. */
-const groupDigits = 12;
-const address = new RegExp(`^${start}([0-9a-f]{${groupDigits}})/([0-9a-f]{32})/?$`);
-
-/** Returns a link for other apps. It consists of IDs, so it survives a rename, and grants nothing. */
-export function noteAddress(clusterId: string, note: string): string {
-  return `${start}${clusterId.slice(0, groupDigits)}/${note}`;
-}
-
-/** Also true for a damaged link. */
-export const isNoteAddress = (text: string): boolean => text.trim().toLowerCase().startsWith(start);
-
 export async function openNoteAddress(window: LinkedWindow, link: string): Promise<void> {
   const { groups, closing, notes, toast } = window;
-  const [, group, note] = address.exec(link.trim().toLowerCase()) ?? [];
-  if (group === undefined || note === undefined) return toast.show(i18n.messages.noteAddress.damaged);
+  const address = readNoteAddress(link);
+  if (address === null) return toast.show(i18n.messages.noteAddress.damaged);
+  const { group, note } = address;
   await notes.whenLoaded;
   const line = groups.lines.find(({ clusterId, state }) => state !== 'former' && clusterId?.startsWith(group) === true);
   if (line === undefined) toast.show(i18n.messages.noteAddress.otherGroup);

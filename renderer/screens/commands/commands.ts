@@ -22,7 +22,7 @@ import { i18n } from '../../i18n/i18n.svelte.ts';
 import { startSuggesting } from '../../review/start-suggesting.ts';
 import type { AppState } from '../../state/app-state.svelte.ts';
 import { createNote, createUntitledNote } from '../../state/new-notes.ts';
-import { noteAddress } from '../../state/note-addresses.ts';
+import { noteAddress } from '../../client/note-address.ts';
 import { isUnhandledEscape } from '../../ui/input/unhandled-escape.ts';
 import type { IconName } from '../../ui/icons.ts';
 import { isMac, isShortcut, shortcutName } from '../../ui/input/shortcuts.ts';

@@ -5,7 +5,7 @@ import type { Arrival, Shell } from '../../../src/api/shell/shell.ts';
 import { practiceUrl } from '../../lab/practice/practice-url.ts';
 import { failureCode } from '../../client/failure.ts';
 import type { FailureCode, MemberConnection } from '../../client/rpc.ts';
-import { isNoteAddress } from '../note-addresses.ts';
+import { isNoteAddress } from '../../client/note-address.ts';
 import type { GroupsState } from './groups-state.svelte.ts';
 
 /** An opened invite that awaits the user's decision. The link is a secret, and is discarded afterwards. */

@@ -10,7 +10,7 @@
   import { opensToSide, isShortcut, shortcutName } from '../../../ui/input/shortcuts.ts';
   import { watch } from '../../../ui/watch.svelte.ts';
   import { useApp } from '../../../state/app-state.svelte.ts';
-  import { isNoteAddress } from '../../../state/note-addresses.ts';
+  import { isNoteAddress } from '../../../client/note-address.ts';
   import { i18n } from '../../../i18n/i18n.svelte.ts';
   import { previewBelowTitle } from '../../../review/plain-preview.ts';
   import { isApplicable, commandForKey } from '../../commands/commands.ts';
@@ -220,7 +220,15 @@
   <div class="chips" role="group" aria-label={t.days.filters}>
     {#if app.member.cluster !== null && !app.projector.isOn}
       {#each searchChips(typed, i18n.currentDay, i18n.formats.firstWeekday) as { id: chip, isOn, toggled } (chip)}
-        <button type="button" class="button quiet" aria-pressed={isOn} data-testid="search-chip-{chip}" onclick={() => applyChip(toggled)}>{t.days.chips[chip]}</button>
+        <button
+          type="button"
+          class="button quiet"
+          aria-pressed={isOn}
+          data-testid="search-chip-{chip}"
+          onclick={() => applyChip(toggled)}
+        >
+          {t.days.chips[chip]}
+        </button>
       {/each}
     {/if}
   </div>
