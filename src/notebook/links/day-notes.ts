@@ -73,12 +73,10 @@ export class DayNotes {
   }
 
   #owners(): Map<Day, LinkOwner> {
-    const notes = withDateTitles(this.#options.noteLinks.titles());
-    const presentDays = new Map(notes.map((each) => [each.note, dayOfTitle(presentKey(each))]));
+    const notes = withDateTitles(this.#options.noteLinks.titles()).map(withoutOtherDays);
     const claims = [...linkTargets(notes)].flatMap(([title, owner]) => {
       const date = dayOfTitle(title);
-      // A note that was renamed to another date has moved to that day.
-      if (date === null || date !== (presentDays.get(owner.note) ?? date)) return [];
+      if (date === null) return [];
       if (owner.isDeleted && isHiddenInBin(this.#options, owner.note)) return [];
       return { date, owner, rank: (owner.isDeleted ? 2 : 0) + (title === date ? 0 : 1) };
     });
@@ -121,4 +119,11 @@ function withDateTitles(notes: readonly NoteTitles[]): NoteTitles[] {
   const isDate = ({ title }: { readonly title: string }): boolean => dayOfTitle(title) !== null;
   const keys = new Set(notes.filter(({ titles }) => titles.some(isDate)).map(presentKey));
   return notes.filter((note) => keys.has(presentKey(note)));
+}
+
+/** A note that was renamed to another date has moved to that day, and has no claim to its earlier ones. */
+function withoutOtherDays(note: NoteTitles): NoteTitles {
+  const day = dayOfTitle(presentKey(note));
+  if (day === null) return note;
+  return { ...note, titles: note.titles.filter(({ title }) => (dayOfTitle(title) ?? day) === day) };
 }

@@ -144,6 +144,19 @@ it('a note that is renamed to another date leaves its day, which gets one new no
   expect((await texts()).sort()).toEqual([ofAna, both].sort());
 });
 
+it('a day can be started again after its note was renamed to a date that has a note', async () => {
+  const [ana] = await group.open();
+  await group.call(ana, 'notes.startDay', { date: '2027-01-07', template });
+  await group.office.gather();
+  const moved = await start(ana, ofAna);
+  await group.office.gather();
+  await group.call(ana, 'notes.rename', { note: moved, title: '2027-01-07' });
+  await group.office.gather();
+  const note = await start(ana, ofBo);
+  await group.office.gather();
+  expect(await dayOn(ana)).toEqual({ state: 'written', note });
+});
+
 it('a page gets the note that it was shown for, even if a journal arrives just before the first keystroke', async () => {
   const [ana] = await group.open();
   const { note } = await dayOn(ana);
