@@ -7,6 +7,7 @@ it.each([
   'Pay on the 20th of January, 2027',
   'Pay (January 20th 2027)',
   'Pay Jan. 20, 2027',
+  'Pay @January 20, 2027',
   'Pay 20-JAN-2027',
   'Pay 20.1.2027',
   'Pay 1/20/2027',

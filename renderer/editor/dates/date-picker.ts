@@ -13,11 +13,8 @@ export function pickDate(view: EditorView, range: SourceRange, current: Day | nu
 export function insertDate(view: EditorView, range: SourceRange, day: Day): void {
   const { state } = view;
   const before = /[\w/=.#-]/.test(state.sliceDoc(Math.max(0, range.from - 1), range.from)) ? ' ' : '';
-  const after = /^(?:[\s,;)，。]|\.$)/.test(
-    state.doc.lineAt(range.to).to === range.to ? '' : state.sliceDoc(range.to, range.to + 1),
-  )
-    ? ''
-    : ' ';
+  const following = state.sliceDoc(range.to, state.doc.lineAt(range.to).to);
+  const after = /^(?:[\s,;)，。]|\.(?!\w))/.test(following) ? '' : ' ';
   replace(view, range, before + day + after);
 }
 

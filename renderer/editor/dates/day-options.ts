@@ -1,7 +1,8 @@
 /** The days in the completion menu. Each inserts an ISO date. */
 import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
+import { dueDateOf } from '../../../src/markdown/agenda/due-date.ts';
 import type { GroupNames } from '../../../src/markdown/agenda/mentions.ts';
-import { writtenDatesIn } from '../../../src/markdown/agenda/written-dates.ts';
+import { dayOfTitle } from '../../../src/markdown/agenda/written-dates.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import { asTypedOption } from '../commands/note-completion.ts';
 import { isInTask } from './date-chips.ts';
@@ -44,20 +45,22 @@ function daysInTask(context: CompletionContext, names: GroupNames): CompletionRe
   const { state, pos } = context;
   const text = context.matchBefore(/.{1,80}/)?.text ?? '';
   if (!isInTask(state, pos) || /\w/.test(state.sliceDoc(pos, pos + 1))) return null;
-  // Only a task's first date counts.
-  if (writtenDatesIn(state.sliceDoc(state.doc.lineAt(pos).from, pos)).length > 0) return null;
   const afterMentions = text.slice(names.mentionsIn(text).at(-1)?.to ?? 0);
   const { days: found, to } = daysNearEnd(afterMentions, reader());
-  const phrase = found[0]?.name;
-  if (phrase === undefined) return null;
+  // A date that already counts needs no conversion.
+  if (found[0] === undefined || dayOfTitle(found[0].name) !== null) return null;
+  const { name: phrase, day } = found[0];
   const tail = afterMentions.slice(to);
+  const from = pos - phrase.length - tail.length;
+  // Another date in the task may outrank this one.
+  if (dueDateOf(`${state.sliceDoc(state.doc.lineAt(pos).from, from)} ${day}`) !== day) return null;
   const keep = { ...asTypedOption(phrase + tail), displayLabel: i18n.messages.formatting.keepText };
   const options = found.map((each, index) => ({
     ...optionOf(each, tail.length),
     displayLabel: i18n.messages.dates.due(i18n.calendarDay(each.day, 'short')),
     detail: index === 0 ? 'Tab' : '',
   }));
-  return { from: pos - phrase.length - tail.length, options: [keep, ...options], filter: false };
+  return { from, options: [keep, ...options], filter: false };
 }
 
 /** `keptLength` characters before the cursor follow the day's name, and stay. */

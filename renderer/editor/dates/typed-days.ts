@@ -66,10 +66,14 @@ const englishTail = /(?:[.,;]? ?| at(?: [\d:.]* ?[ap]?m?)?)$/i;
 /** An input method commits a whole clause at once, with the day near its start. */
 const chineseClause = /[\p{sc=Han}\d]{1,24}[，。]?$/u;
 
+/** `chrono-node` takes these for today, or as part of the day before them. */
+const timeOfDay = /[上下中]午|[早晚]上|[早凌]晨|傍晚|午夜|夜里/;
+
 /** Like `daysAtEnd`, but also looks past a few more characters. Returns where the phrase ends, too. */
 export function daysNearEnd(text: string, reader: DayReader): { days: NamedDay[]; to: number } {
   const clause = chineseClause.exec(text);
-  const inClause = clause === null ? undefined : chinese.parse(clause[0], reader.now).at(-1);
+  const [beforeTime = ''] = clause?.[0].split(timeOfDay) ?? [];
+  const inClause = chinese.parse(beforeTime, reader.now).at(-1);
   const clauseEnd =
     clause === null || inClause === undefined ? [] : [clause.index + inClause.index + inClause.text.length];
   for (const to of new Set([text.length, text.search(englishTail), ...clauseEnd])) {
@@ -86,6 +90,7 @@ const recentDays = 31;
 function readingsOf(phrase: string, { now, isDayFirst }: DayReader): Day[] {
   const certain = dayOfTitle(phrase) ?? dayOfChineseWeek(phrase, dayAt(now.getTime()));
   if (certain !== null) return [certain];
+  if (timeOfDay.test(phrase)) return [];
   // Just after midnight, `chrono-node` would take 明天 for today.
   const noon = new Date(new Date(now).setHours(12, 0, 0, 0));
   const parsers = isDayFirst ? [GB, casual, chinese] : [casual, GB, chinese];
@@ -94,13 +99,13 @@ function readingsOf(phrase: string, { now, isDayFirst }: DayReader): Day[] {
     .filter(({ text, start, end }) => text === phrase && !end && !start.isCertain('hour'))
     .filter(({ start }) => start.isCertain('day') || start.isCertain('weekday'))
     .flatMap(({ start }) => {
-      const date = start.date();
-      const yearBefore = dayAt(new Date(date).setFullYear(date.getFullYear() - 1));
+      const day = dayAt(start.date().getTime());
+      const yearBefore = dayOfTitle(`${start.date().getFullYear() - 1}${day.slice(4)}`) ?? '';
       const isRecent =
         start.isCertain('month') &&
         !start.isCertain('year') &&
         yearBefore >= addDays(dayAt(now.getTime()), -recentDays);
-      return [...(isRecent ? [yearBefore] : []), dayAt(date.getTime())];
+      return [...(isRecent ? [yearBefore] : []), day];
     });
   return [...new Set(days)];
 }

@@ -33,9 +33,9 @@ const forms: readonly { readonly pattern: string; readonly parts: (...groups: st
     pattern: String.raw`${ordinal}(?:\.? | of |-)(${monthName})(?:\.?,? |-)(\d{4})`,
     parts: (day, month, year) => [year, month, day],
   },
-  // `@May` is a mention.
+  // `@May` and `@Jan` may be mentions.
   {
-    pattern: String.raw`(?<!@)(${monthName})\.? ${ordinal},? (\d{4})`,
+    pattern: String.raw`(?!(?<=[@＠])(?:jan|april|may|june)\b)(${monthName})\.? ${ordinal},? (\d{4})`,
     parts: (month, day, year) => [year, month, day],
   },
   {

@@ -74,6 +74,9 @@ it.each([
   ['Solar tomorrow at 3pm', 'tomorrow', ' at 3pm'],
   ['明天买菜', '明天', '买菜'],
   ['请在下周五之前交报告', '下周五', '之前交报告'],
+  ['周五下午开会', '周五', '下午开会'],
+  ['明天下午', '明天', '下午'],
+  ['下午开会', undefined, ''],
   ['Ask tomorrow whether', undefined, ''],
 ])('in “%s”, the offer for %s outlasts “%s”', (text, phrase, tail) => {
   const { days: found, to } = daysNearEnd(text, at(wednesday));
