@@ -173,6 +173,8 @@ export async function findCluster(
   lost?: LostLaptop,
 ): Promise<{ readonly via: NearbyPeer; readonly cluster: NonNullable<NearbyPeer['cluster']> }> {
   const via = 'address' in target ? await helloAt(network, target.address) : nearbyOf(network, target, lost);
+  if (tagOf(via.peer) === lost?.tag)
+    throw new ApiError('unknown-cluster', 'That address belongs to the lost laptop. Ask a colleague for theirs.');
   if (isBlank(via)) {
     throw new ApiError(
       'invite-only',

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { supportedFeatureLevel } from '../../../src/notes/supported-level.ts';
 import { findCluster } from '../../../src/lifecycle/joining/join-by-request.ts';
+import { tagOf } from '../../../src/membership/peers/laptop-tags.ts';
 import { JoinCoordinator, type ClusterEntry } from '../../../src/lifecycle/joining/join-coordinator.ts';
 import type { JoinAnswer, NearbyPeer } from '../../../src/network/types.ts';
 import { asLogIndex, asMemberId, asTerm } from '../../../src/raft/types.ts';
@@ -76,4 +77,10 @@ it('A laptop must be updated before it joins a cluster with newer features', asy
   await expect(findCluster(network as never, { address: '192.0.2.7:47101' })).rejects.toMatchObject({
     code: 'newer-version',
   });
+});
+
+it('A replacement does not ask the lost laptop, even by its address', async () => {
+  const network = { hello: () => Promise.resolve(ana) };
+  const finding = findCluster(network as never, { address: '192.0.2.7:47101' }, { tag: tagOf(ana.peer) });
+  await expect(finding).rejects.toMatchObject({ code: 'unknown-cluster' });
 });
