@@ -8,6 +8,7 @@ export const backupKeysEn = {
   afterRestore:
     'Your old laptop may be in other hands, so this one gets its own key. If the folder is on a cloud drive, sign the old laptop out of it.',
   keepElsewhere: 'If this laptop is lost, nothing else opens your backups. Keep it somewhere else.',
+  keepEarlierKey: 'Keep any earlier key too. Only that opens the backups made so far.',
   copy: 'Copy',
   print: 'Print',
   notPrinted: 'The key couldn’t be printed. Copy it, or write it down.',

@@ -7,6 +7,7 @@ export const backupKeysZhCN: typeof backupKeysEn = {
   saveNewTitle: '保存新的备份密钥',
   afterRestore: '旧电脑可能已落入他人手中，所以这台电脑使用自己的密钥。如果文件夹在网盘上，请让旧电脑退出登录。',
   keepElsewhere: '如果这台电脑丢失，只有这个密钥能打开你的备份。请把它保存在别处。',
+  keepEarlierKey: '以前的密钥也请保留，此前的备份只能用它打开。',
   copy: '复制',
   print: '打印',
   notPrinted: '无法打印密钥。请复制或抄写下来。',

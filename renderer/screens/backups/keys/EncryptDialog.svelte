@@ -9,8 +9,9 @@
   import BackupKey from './BackupKey.svelte';
 
   let { proposal }: { proposal: ProposalQuestion } = $props();
-  const { shell } = useApp();
+  const { shell, settings } = useApp();
   const t = $derived(i18n.messages.backupKeys);
+  const replacesKey = $derived(proposal.isNew && ['on', 'inherited'].includes(settings.backups.encryption));
   const saving = new Action();
   let ending = $state('');
   let isWrong = $state(false);
@@ -34,6 +35,7 @@
   onclose={() => proposal.close(false)}
 >
   <p>{proposal.isAfterRestore ? `${t.afterRestore} ${t.keepElsewhere}` : t.keepElsewhere}</p>
+  {#if replacesKey}<p>{t.keepEarlierKey}</p>{/if}
   <BackupKey backupKey={proposal.key} folder={proposal.folder} />
   <div class="field">
     <label for="key-ending">{t.ending}</label>
