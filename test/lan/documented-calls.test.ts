@@ -115,6 +115,8 @@ async function writeAndRead(ana: Laptop): Promise<void> {
   expect(await shelf.output('raftpad tasks Minutes --mine')).toBe('-\tMinutes\t@Shelf buys tents');
   expect(await shelf.output('raftpad call tags.notes --file tag.json')).toContain(note);
   expect(await shelf.output(`raftpad call tags.list '{}'`)).toContain('travel');
+  await shelf.output('raftpad today "Defrosted the fridge" --date 2027-01-08');
+  expect(await shelf.output('raftpad today --date 2027-01-08')).toBe('Defrosted the fridge');
 }
 
 async function importAndExport(): Promise<void> {
