@@ -1,6 +1,7 @@
 /** The English messages. Every other language must match their type. */
 import { accessEn } from './access.ts';
 import { aloneEn } from './alone.ts';
+import { backupsEn } from './backups.ts';
 import { binEn } from './bin.ts';
 import { daysEn } from './days.ts';
 import { groupEn } from './group.ts';
@@ -20,6 +21,7 @@ import { welcomeEn } from './welcome.ts';
 
 export const en = {
   ...notepadEn,
+  ...backupsEn,
   ...daysEn,
   ...groupEn,
   ...organizingEn,

@@ -2,6 +2,7 @@
 import type { Messages } from '../en/index.ts';
 import { accessZhCN } from './access.ts';
 import { aloneZhCN } from './alone.ts';
+import { backupsZhCN } from './backups.ts';
 import { binZhCN } from './bin.ts';
 import { daysZhCN } from './days.ts';
 import { groupZhCN } from './group.ts';
@@ -21,6 +22,7 @@ import { welcomeZhCN } from './welcome.ts';
 
 export const zhCN: Messages = {
   ...notepadZhCN,
+  ...backupsZhCN,
   ...daysZhCN,
   ...groupZhCN,
   ...organizingZhCN,
