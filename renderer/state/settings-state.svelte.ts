@@ -57,9 +57,9 @@ export class SettingsState {
     await Promise.all([
       shell.getSettings().then((settings) => this.#take(settings)),
       shell.info().then((info) => {
- this.#info = info;
- i18n.systemLocale = info.systemLocale;
- }),
+        this.#info = info;
+        i18n.systemLocale = info.systemLocale;
+      }),
       shell.update().then((update) => (this.#update = update)),
       shell.automaticBackups().then((backups) => (this.#backups = backups)),
     ]);

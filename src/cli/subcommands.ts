@@ -24,7 +24,11 @@ export const subcommands: readonly ListedSubcommand[] = [
     summary: 'adds lines to the end of a note',
     load: async () => (await import('./notes/writing.ts')).append,
   },
-  { name: 'today', summary: "prints today's note, or adds lines to it", load: async () => (await import('./notes/today.ts')).today },
+  {
+    name: 'today',
+    summary: "prints today's note, or adds lines to it",
+    load: async () => (await import('./notes/today.ts')).today,
+  },
   { name: 'search', summary: 'searches the notes', load: async () => (await import('./notes/reading.ts')).search },
   { name: 'tasks', summary: 'lists the open tasks', load: async () => (await import('./notes/reading.ts')).tasks },
   {

@@ -62,7 +62,13 @@ export async function buildWordFile(source: WordSource): Promise<WordFile> {
     styles,
     comments: { children: comments.all },
     footnotes: footnotes.all,
-    sections: [{ properties: { page: pageOf(source.paper) }, footers: { default: pageNumber() }, children: [...contents, ...bodies] }],
+    sections: [
+      {
+        properties: { page: pageOf(source.paper) },
+        footers: { default: pageNumber() },
+        children: [...contents, ...bodies],
+      },
+    ],
   });
   return { bytes: new Uint8Array(await Packer.toArrayBuffer(document)), losses: losses.all };
 }

@@ -14,7 +14,11 @@ export const namesChanged = StateEffect.define();
 export const hasNewNames = ({ effects }: Transaction): boolean => effects.some((effect) => effect.is(namesChanged));
 
 export function mentionMarks(targets: Pick<LinkTargets, 'names'>): Extension {
-  return delayedMarks((state, range) => mentionsWithin(state, range, targets.names()).map(({ from, to, name }) => markOf(name).range(from, to)), hasNewNames);
+  return delayedMarks(
+    (state, range) =>
+      mentionsWithin(state, range, targets.names()).map(({ from, to, name }) => markOf(name).range(from, to)),
+    hasNewNames,
+  );
 }
 
 /** Returns the mentions within a range of the note. */

@@ -94,7 +94,8 @@
     return type === 'text' ? 'mention' : onMyText === 'suggestion' ? 'suggest' : 'comment';
   }
 
-  const byPeriod = (tasks: readonly ListedTask['task'][]): ListedTask[] => tasksByPeriod(tasks, i18n.currentDay, i18n.formats.firstWeekday);
+  const byPeriod = (tasks: readonly ListedTask['task'][]): ListedTask[] =>
+    tasksByPeriod(tasks, i18n.currentDay, i18n.formats.firstWeekday);
   const taskKey = ({ task: { folder, note, task } }: ListedTask): string => `${folder} ${note} ${task}`;
   const warningKey = (line: InGroup<DoubtLine | TwoVersionsLine>): string =>
     `${line.folder} ${line.note} ${'doubt' in line ? line.doubt : line.line}`;
@@ -170,7 +171,14 @@
 
 {#snippet taskRow({ task, heading }: ListedTask, attributes: HTMLLiAttributes)}
   {const text = $derived(wordsOf(task))}
-  <AgendaRow line={task} {text} author={authorOf(task)} heading={heading && t.days.periods[heading]} {attributes} testId="task">
+  <AgendaRow
+    line={task}
+    {text}
+    author={authorOf(task)}
+    heading={heading && t.days.periods[heading]}
+    {attributes}
+    testId="task"
+  >
     <label>
       <input
         type="checkbox"

@@ -22,7 +22,18 @@
     /** Buttons at the end. */
     action?: Snippet | undefined;
   }
-  let { text, isNew, testId, attributes, isNested = false, heading = null, onopen, children, details, action }: Props = $props();
+  let {
+    text,
+    isNew,
+    testId,
+    attributes,
+    isNested = false,
+    heading = null,
+    onopen,
+    children,
+    details,
+    action,
+  }: Props = $props();
 </script>
 
 {#snippet words()}

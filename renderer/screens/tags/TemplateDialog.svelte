@@ -10,10 +10,7 @@
   import { TitleOrder } from '../../state/notes/title-order.ts';
   import { placeholderNoteId } from '../../state/notes/unsent-input.ts';
   import { allBranches } from '../../state/organizing/tag-rows.ts';
-  import {
-    textFromTemplate,
-    titleFromTemplate,
-  } from '../../state/organizing/templates.ts';
+  import { textFromTemplate, titleFromTemplate } from '../../state/organizing/templates.ts';
   import { Action } from '../../ui/action.svelte.ts';
   import Choices from '../../ui/Choices.svelte';
   import ConfirmDialog from '../../ui/dialogs/ConfirmDialog.svelte';

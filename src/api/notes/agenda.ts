@@ -15,7 +15,14 @@ export const agendaMethods = {
    * the user's tasks, `others` for only the rest, `note` for a single note, and `due` for a single day.
    */
   'tasks.list': z
-    .object({ mine: z.boolean().optional(), others: z.boolean().optional(), note: noteId.optional(), due: day.optional(), limit, withinMs })
+    .object({
+      mine: z.boolean().optional(),
+      others: z.boolean().optional(),
+      note: noteId.optional(),
+      due: day.optional(),
+      limit,
+      withinMs,
+    })
     .strict(),
   /**
    * Ticks a task, or reopens it with `done: false`. Resolves like `notes.edit`. Fails with `unknown-task` if the task's

@@ -51,7 +51,11 @@ export const search = subcommand({
     'Searches with the same syntax as the app: "phrases", tag:NAME, is:task, and -WORD to exclude notes.\n' +
     'by:NAME, after:DATE and before:DATE find the notes that someone edited in a period.\n' +
     "Prints each note's ID, title and first match, separated by tabs. The best match comes first.",
-  examples: ['raftpad search boats tag:travel', 'raftpad search tents -draft | head -n 3', 'raftpad search decided by:Ana after:2027-01-04'],
+  examples: [
+    'raftpad search boats tag:travel',
+    'raftpad search tents -draft | head -n 3',
+    'raftpad search decided by:Ana after:2027-01-04',
+  ],
   options: memberOptions,
   async run({ operands, options, terminal }) {
     const { member } = await findMember(options);

@@ -11,7 +11,11 @@ export const today = subcommand({
   description:
     "Prints today's note. With TEXT or --file, adds lines to it instead, and - reads them from standard input.\n" +
     'The first line of a day creates its note from the daily template.',
-  examples: ['raftpad today "- Fixed the pump"', 'raftpad today --date yesterday', 'tail -f pump.log | raftpad today -'],
+  examples: [
+    'raftpad today "- Fixed the pump"',
+    'raftpad today --date yesterday',
+    'tail -f pump.log | raftpad today -',
+  ],
   options: {
     date: { value: 'DAY', help: 'use another day: yesterday, tomorrow, or a date such as 2027-01-20' },
     ...inputOptions,

@@ -88,7 +88,9 @@ async function convert(
 /** `Intl` reports a server without a locale as American. */
 function paperLocale(): string {
   const { LC_ALL, LC_PAPER, LANG } = process.env;
-  return process.platform === 'linux' ? LC_ALL || LC_PAPER || LANG || 'C' : new Intl.DateTimeFormat().resolvedOptions().locale;
+  return process.platform === 'linux'
+    ? LC_ALL || LC_PAPER || LANG || 'C'
+    : new Intl.DateTimeFormat().resolvedOptions().locale;
 }
 
 /**

@@ -87,7 +87,8 @@ export class NoteIndex {
     const spelling = new RegExp(key.replace(/\W/g, '.'), 'i');
     await runInSlices(this.#options.clock, localTexts(this.#options).values(), sliceMs, {
       each: (note) => {
-        if (this.#entries.get(note.text)?.tags.includes(key) ?? spelling.test(note.text.toString())) candidates.push(note);
+        if (this.#entries.get(note.text)?.tags.includes(key) ?? spelling.test(note.text.toString()))
+          candidates.push(note);
       },
     });
     return await this.withTags((tags) => tags.includes(key), candidates);
