@@ -9,6 +9,8 @@ export const daysEn = {
     chips: { mine: 'Edited by me', today: 'Today', thisWeek: 'This week', lastWeek: 'Last week' },
   },
   noteAddress: {
+    forMembers: 'Is it for someone in the group?',
+    forYourself: 'Is it for your own calendar?',
     copied: 'Link copied. It opens this note for people who are in the group.',
     copiedPrivate: 'Link copied. It opens this note on this laptop only.',
     damaged: 'This link to a note is incomplete. Copy it again.',

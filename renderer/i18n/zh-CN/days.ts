@@ -11,6 +11,8 @@ export const daysZhCN: typeof daysEn = {
     chips: { mine: '我编辑过的', today: '今天', thisWeek: '本周', lastWeek: '上周' },
   },
   noteAddress: {
+    forMembers: '要发给小组里的人？',
+    forYourself: '要放进自己的日历？',
     copied: '已复制链接。小组成员可以用它打开这篇笔记。',
     copiedPrivate: '已复制链接。它只能在这台电脑上打开这篇笔记。',
     damaged: '这个笔记链接不完整，请重新复制。',

@@ -98,7 +98,6 @@
         <CommandItem id="import-review" data-testid="import-review" />
         <CommandItem id="print" data-testid="print-note" />
         <hr />
-        <CommandItem id="copy-link" data-testid="copy-link" />
         <CommandItem id="share" data-testid="share-note" />
         <CommandItem id="transfer" data-testid="transfer-note" />
         <CommandItem id="delete" class="danger" data-testid="delete-note" />

@@ -5,6 +5,7 @@
   import type { SharePage } from '../../state/notes/shares-state.svelte.ts';
   import Dialog from '../../ui/dialogs/Dialog.svelte';
   import { closeDialog } from '../../ui/dialogs/close-dialog.ts';
+  import { command } from '../commands/commands.ts';
   import NewShare from './NewShare.svelte';
   import RunningShare from './RunningShare.svelte';
   import ShareList from './ShareList.svelte';
@@ -54,6 +55,23 @@
           </button>
           <button type="button" class="button primary" onclick={closeDialog}>{t.app.close}</button>
         </div>
+      {/if}
+      {#if page.type === 'new' && page.scope.type === 'note'}
+        {const copy = $derived(command(app, 'copy-link', { notes: [page.scope.note] }))}
+        <p class="hint">
+          {app.groups.isPrivate ? t.noteAddress.forYourself : t.noteAddress.forMembers}
+          <button
+            type="button"
+            class="link"
+            data-testid="copy-link"
+            onclick={(event) => {
+              copy.run();
+              closeDialog(event);
+            }}
+          >
+            {copy.label}
+          </button>
+        </p>
       {/if}
     </div>
   {/key}

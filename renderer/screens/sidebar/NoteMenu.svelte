@@ -48,7 +48,6 @@
     <CommandItem id="open-beside" {notes} data-testid="open-beside" />
   {/if}
   {#if isOne}<CommandItem id="duplicate" {notes} data-testid="duplicate-note" />{/if}
-  {#if isOne}<CommandItem id="copy-link" {notes} />{/if}
   <CommandItem id="export" {notes} />
   {#if isOne}<CommandItem id="share" {notes} />{:else}<CommandItem id="print" {notes} />{/if}
   <CommandItem id="transfer" {notes} />

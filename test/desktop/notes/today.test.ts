@@ -177,6 +177,8 @@ it(
     const note = await writeNote(member, 'Budget', 'We decided on boats');
     await chen.openNote('Budget');
     await chen.get('menu-button').click();
+    await chen.get('share-note').click();
+    await checkScreen(chen, 'share-or-copy-link');
     await chen.get('copy-link').click();
     await chen.page.getByText('Link copied').waitFor();
     const link = await chen.electron.evaluate(({ clipboard }) => clipboard.readText());
