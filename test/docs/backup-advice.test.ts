@@ -7,7 +7,9 @@ const files = [
   'docs/guide.md',
   'docs/guide.zh-CN.md',
   'docs/files.md',
+  'renderer/i18n/en/backups.ts',
   'renderer/i18n/en/files.ts',
+  'renderer/i18n/zh-CN/backups.ts',
   'renderer/i18n/zh-CN/files.ts',
 ];
 

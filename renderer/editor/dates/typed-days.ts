@@ -72,8 +72,8 @@ const timeOfDay = /[上下中]午|[早晚]上|[早凌]晨|傍晚|午夜|夜里/;
 /** Like `daysAtEnd`, but also looks past a few more characters. Returns where the phrase ends, too. */
 export function daysNearEnd(text: string, reader: DayReader): { days: NamedDay[]; to: number } {
   const clause = chineseClause.exec(text);
-  const [beforeTime = ''] = clause?.[0].split(timeOfDay) ?? [];
-  const inClause = chinese.parse(beforeTime, reader.now).at(-1);
+  const withoutTimes = clause?.[0].split(timeOfDay).join('××') ?? '';
+  const inClause = chinese.parse(withoutTimes, reader.now).at(-1);
   const clauseEnd =
     clause === null || inClause === undefined ? [] : [clause.index + inClause.index + inClause.text.length];
   for (const to of new Set([text.length, text.search(englishTail), ...clauseEnd])) {

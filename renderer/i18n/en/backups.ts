@@ -101,6 +101,4 @@ export const backupsEn = {
     offerText: 'Raftpad can back them up as you write.',
     decline: 'No thanks',
   },
-
-  /** Attached files in a note. */
 };

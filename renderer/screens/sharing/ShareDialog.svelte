@@ -56,7 +56,7 @@
           <button type="button" class="button primary" onclick={closeDialog}>{t.app.close}</button>
         </div>
       {/if}
-      {#if page.type === 'new' && page.scope.type === 'note'}
+      {#if page.type !== 'overview' && page.scope.type === 'note'}
         {const copy = $derived(command(app, 'copy-link', { notes: [page.scope.note] }))}
         <p class="hint">
           {app.groups.isPrivate ? t.noteAddress.forYourself : t.noteAddress.forMembers}

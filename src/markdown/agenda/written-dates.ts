@@ -35,7 +35,7 @@ const forms: readonly { readonly pattern: string; readonly parts: (...groups: st
   },
   // `@May` and `@Jan` may be mentions.
   {
-    pattern: String.raw`(?!(?<=[@＠])(?:jan|april|may|june)\b)(${monthName})\.? ${ordinal},? (\d{4})`,
+    pattern: String.raw`(?!(?<=[@\uff20])(?:jan|april|may|june?|august)\b)(${monthName})\.? ${ordinal},? (\d{4})`,
     parts: (month, day, year) => [year, month, day],
   },
   {

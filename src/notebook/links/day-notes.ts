@@ -125,5 +125,7 @@ function withDateTitles(notes: readonly NoteTitles[]): NoteTitles[] {
 function withoutOtherDays(note: NoteTitles): NoteTitles {
   const day = dayOfTitle(presentKey(note));
   if (day === null) return note;
-  return { ...note, titles: note.titles.filter(({ title }) => (dayOfTitle(title) ?? day) === day) };
+  // Blanked rather than dropped, so that a note that returns to a day is a newcomer there.
+  const titles = note.titles.map((each) => ((dayOfTitle(each.title) ?? day) === day ? each : { ...each, title: '' }));
+  return { ...note, titles };
 }

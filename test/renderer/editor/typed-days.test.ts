@@ -76,6 +76,7 @@ it.each([
   ['请在下周五之前交报告', '下周五', '之前交报告'],
   ['周五下午开会', '周五', '下午开会'],
   ['明天下午', '明天', '下午'],
+  ['今天下午的会改到周五再开', '周五', '再开'],
   ['下午开会', undefined, ''],
   ['Ask tomorrow whether', undefined, ''],
 ])('in “%s”, the offer for %s outlasts “%s”', (text, phrase, tail) => {

@@ -155,6 +155,9 @@ it('a day can be started again after its note was renamed to a date that has a n
   const note = await start(ana, ofBo);
   await group.office.gather();
   expect(await dayOn(ana)).toEqual({ state: 'written', note });
+  await group.call(ana, 'notes.rename', { note: moved, title: date });
+  await group.office.gather();
+  expect(await dayOn(ana)).toEqual({ state: 'written', note });
 });
 
 it('a page gets the note that it was shown for, even if a journal arrives just before the first keystroke', async () => {
