@@ -165,7 +165,7 @@ const helloTimeoutMs = 10_000;
  * Finds a laptop in the chosen cluster.
  *
  * @throws ApiError `bad-address`, `unreachable`, `other-version`, `newer-version`, `invite-only`, `no-cluster`,
- * `unknown-cluster`
+ * `lost-laptop`, `unknown-cluster`
  */
 export async function findCluster(
   network: Network,
@@ -174,7 +174,7 @@ export async function findCluster(
 ): Promise<{ readonly via: NearbyPeer; readonly cluster: NonNullable<NearbyPeer['cluster']> }> {
   const via = 'address' in target ? await helloAt(network, target.address) : nearbyOf(network, target, lost);
   if (tagOf(via.peer) === lost?.tag)
-    throw new ApiError('unknown-cluster', 'That address belongs to the lost laptop. Ask a colleague for theirs.');
+    throw new ApiError('lost-laptop', 'That address belongs to the lost laptop. Ask a colleague for theirs.');
   if (isBlank(via)) {
     throw new ApiError(
       'invite-only',

@@ -82,5 +82,5 @@ it('A laptop must be updated before it joins a cluster with newer features', asy
 it('A replacement does not ask the lost laptop, even by its address', async () => {
   const network = { hello: () => Promise.resolve(ana) };
   const finding = findCluster(network as never, { address: '192.0.2.7:47101' }, { tag: tagOf(ana.peer) });
-  await expect(finding).rejects.toMatchObject({ code: 'unknown-cluster' });
+  await expect(finding).rejects.toMatchObject({ code: 'lost-laptop' });
 });
