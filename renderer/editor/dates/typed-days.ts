@@ -1,7 +1,7 @@
 /** Understands days as people type them, in English and Chinese. `chrono-node` is large, so load this file on demand. */
 import { casual, GB } from 'chrono-node/en';
 import { casual as chinese } from 'chrono-node/zh/hans';
-import { addDays, dayAt, startOfWeek, type Day } from '../../../src/api/shared/calendar.ts';
+import { addDays, addMonths, dayAt, startOfWeek, type Day } from '../../../src/api/shared/calendar.ts';
 import type { Language } from '../../../src/api/shell/languages.ts';
 import { dayOfTitle } from '../../../src/markdown/agenda/written-dates.ts';
 
@@ -71,16 +71,21 @@ const timeOfDay = /[上下中]午|[早晚]上|[早凌]晨|傍晚|午夜|夜里/;
 
 /** Like `daysAtEnd`, but also looks past a few more characters. Returns where the phrase ends, too. */
 export function daysNearEnd(text: string, reader: DayReader): { days: NamedDay[]; to: number } {
-  const clause = chineseClause.exec(text);
-  const withoutTimes = clause?.[0].split(timeOfDay).join('××') ?? '';
-  const inClause = chinese.parse(withoutTimes, reader.now).at(-1);
-  const clauseEnd =
-    clause === null || inClause === undefined ? [] : [clause.index + inClause.index + inClause.text.length];
-  for (const to of new Set([text.length, text.search(englishTail), ...clauseEnd])) {
+  const ends = [text.length, text.search(englishTail), endOfChineseDay(text, reader.now) ?? text.length];
+  for (const to of new Set(ends)) {
     const days = daysAtEnd(text.slice(0, to), reader);
     if (days.length > 0) return { days, to };
   }
   return { days: [], to: text.length };
+}
+
+/** Returns where the last day in a closing Chinese clause ends, such as after 周五 in `改到周五下午`. */
+function endOfChineseDay(text: string, now: Date): number | null {
+  const clause = chineseClause.exec(text);
+  if (clause === null) return null;
+  // Every time of day has two characters, so masking them keeps the positions.
+  const last = chinese.parse(clause[0].split(timeOfDay).join('××'), now).at(-1);
+  return last === undefined ? null : clause.index + last.index + last.text.length;
 }
 
 /** A date without a year that is at most this many days ago may be meant as it is, rather than for next year. */
@@ -100,14 +105,17 @@ function readingsOf(phrase: string, { now, isDayFirst }: DayReader): Day[] {
     .filter(({ start }) => start.isCertain('day') || start.isCertain('weekday'))
     .flatMap(({ start }) => {
       const day = dayAt(start.date().getTime());
-      const yearBefore = dayOfTitle(`${start.date().getFullYear() - 1}${day.slice(4)}`) ?? '';
-      const isRecent =
-        start.isCertain('month') &&
-        !start.isCertain('year') &&
-        yearBefore >= addDays(dayAt(now.getTime()), -recentDays);
-      return [...(isRecent ? [yearBefore] : []), day];
+      const lacksYear = start.isCertain('month') && !start.isCertain('year');
+      return lacksYear && hasJustPassed(day, dayAt(now.getTime())) ? [addMonths(day, -12), day] : day;
     });
   return [...new Set(days)];
+}
+
+/** Whether an upcoming date also fell a few days ago, as `2 Jan` did on 6 January. */
+function hasJustPassed(day: Day, today: Day): boolean {
+  const yearBefore = addMonths(day, -12);
+  // 29 February did not.
+  return addMonths(yearBefore, 12) === day && yearBefore >= addDays(today, -recentDays);
 }
 
 /** A Chinese week begins on Monday. `chrono-node` begins it on Sunday, so its 下周五 is a week late on that day. */

@@ -36,6 +36,10 @@ it("the region's reading of an ambiguous date comes first", () => {
   expect(days('3/4/2027', at(wednesday, false))).toEqual(['2027-03-04', '2027-04-03']);
 });
 
+it('29 February is not offered for a year that lacks it', () => {
+  expect(days('29 Feb', at('2027-03-05T12:00'))).toEqual(['2028-02-29']);
+});
+
 it('a Chinese week ends on Sunday', () => {
   expect(['下周一', '下周五', '本周五'].flatMap((typed) => days(typed, at('2027-01-10T12:00')))).toEqual([
     '2027-01-11',
