@@ -1,13 +1,11 @@
 /** The days in the completion menu. Each inserts an ISO date. */
 import type { Completion, CompletionContext, CompletionResult } from '@codemirror/autocomplete';
-import { dueDateOf } from '../../../src/markdown/agenda/due-date.ts';
 import type { GroupNames } from '../../../src/markdown/agenda/mentions.ts';
-import { dayOfTitle } from '../../../src/markdown/agenda/written-dates.ts';
 import { i18n } from '../../i18n/i18n.svelte.ts';
 import { asTypedOption } from '../commands/note-completion.ts';
 import { isInTask } from './date-chips.ts';
 import { insertDate, pickDate } from './date-picker.ts';
-import { daysBeginningWith, daysNearEnd, type DayReader, type NamedDay } from './typed-days.ts';
+import { daysBeginningWith, daysNearEnd, isWorthConverting, type DayReader, type NamedDay } from './typed-days.ts';
 
 /** The text from an `@` to the cursor. */
 interface SignedText {
@@ -47,13 +45,11 @@ function daysInTask(context: CompletionContext, names: GroupNames): CompletionRe
   if (!isInTask(state, pos) || /\w/.test(state.sliceDoc(pos, pos + 1))) return null;
   const afterMentions = text.slice(names.mentionsIn(text).at(-1)?.to ?? 0);
   const { days: found, to } = daysNearEnd(afterMentions, reader());
-  // A date that already counts needs no conversion.
-  if (found[0] === undefined || dayOfTitle(found[0].name) !== null) return null;
-  const { name: phrase, day } = found[0];
+  if (found[0] === undefined) return null;
+  const phrase = found[0].name;
   const tail = afterMentions.slice(to);
   const from = pos - phrase.length - tail.length;
-  // Another date in the task may outrank this one.
-  if (dueDateOf(`${state.sliceDoc(state.doc.lineAt(pos).from, from)} ${day}`) !== day) return null;
+  if (!isWorthConverting(found[0], state.sliceDoc(state.doc.lineAt(pos).from, from))) return null;
   const keep = { ...asTypedOption(phrase + tail), displayLabel: i18n.messages.formatting.keepText };
   const options = found.map((each, index) => ({
     ...optionOf(each, tail.length),

@@ -3,6 +3,7 @@ import { casual, GB } from 'chrono-node/en';
 import { casual as chinese } from 'chrono-node/zh/hans';
 import { addDays, addMonths, dayAt, startOfWeek, type Day } from '../../../src/api/shared/calendar.ts';
 import type { Language } from '../../../src/api/shell/languages.ts';
+import { dueDateOf } from '../../../src/markdown/agenda/due-date.ts';
 import { dayOfTitle } from '../../../src/markdown/agenda/written-dates.ts';
 
 export interface DayReader {
@@ -77,6 +78,11 @@ export function daysNearEnd(text: string, reader: DayReader): { days: NamedDay[]
     if (days.length > 0) return { days, to };
   }
   return { days: [], to: text.length };
+}
+
+/** False if the phrase already counts as a date, or if a date in the words `before` it would outrank it in a task. */
+export function isWorthConverting({ name, day }: NamedDay, before: string): boolean {
+  return dayOfTitle(name) === null && dueDateOf(`${before} ${day}`) === day;
 }
 
 /** Returns where the last day in a closing Chinese clause ends, such as after 周五 in `改到周五下午`. */

@@ -162,13 +162,6 @@ it('days are typed after @ or in a task, shown as chips, and grouped on For me',
   await keyboard.press('Tab');
   await keyboard.type('!');
   await tom.untilText('- [ ] 2027-01-07 买菜!');
-  // A date in a link does not count, but a second one in the task would be ignored.
-  await keyboard.type('\nRead [[2027-01-05]] tomorrow');
-  await offered().toHaveLength(2);
-  await keyboard.press('Tab');
-  await keyboard.type('or Friday');
-  await keyboard.press('Tab');
-  await expect.poll(() => tom.text()).toMatch(/ 2027-01-07 or Friday$/);
 
   await keyboard.press('ControlOrMeta+k');
   await keyboard.type('Tuesday, January 5, 2027');

@@ -3,6 +3,7 @@ import {
   daysAtEnd,
   daysBeginningWith,
   daysNearEnd,
+  isWorthConverting,
   type DayReader,
 } from '../../../renderer/editor/dates/typed-days.ts';
 
@@ -86,4 +87,14 @@ it.each([
 ])('in “%s”, the offer for %s outlasts “%s”', (text, phrase, tail) => {
   const { days: found, to } = daysNearEnd(text, at(wednesday));
   expect([found[0]?.name, text.slice(to)]).toEqual([phrase, tail]);
+});
+
+it.each([
+  ['Pay', 'tomorrow', true],
+  ['Read [[2027-01-05]]', 'tomorrow', true],
+  ['Check the minutes of 2 March 2026 by', 'tomorrow', true],
+  ['Maps 2027-01-15, moved to', 'tomorrow', false],
+  ['Pay', '7 Jan 2027', false],
+])('after “%s”, converting “%s” changes the due date: %s', (before, name, changes) => {
+  expect(isWorthConverting({ name, day: '2027-01-07' }, before)).toBe(changes);
 });
