@@ -8,6 +8,7 @@ import { InviteProtocol } from './invite/invite-protocol.ts';
 import { JoinProtocol } from './join/join-protocol.ts';
 import type { Network } from './network.ts';
 import { PeerLinks } from './peers/peer-links.ts';
+import { networkLimits } from './protocols.ts';
 import { RequestProtocol, type RequestService } from './request/request-protocol.ts';
 import { MisbehaviourReporter } from './shared/misbehaviour-reporter.ts';
 import type { VersionMismatch } from './shared/protocol-versions.ts';
@@ -73,10 +74,11 @@ class LibP2PNetwork implements Network {
       new RequestProtocol(host, this.#discovery, service, notices);
     const { requests } = options;
     // Trace streams have a low rate limit, because each new one replays the last ten minutes of events.
-    this.#trace = serve({ name: 'trace', streamsPerSecond: 1, respondTo: (peer) => requests.onWatched(peer) });
+    this.#trace = serve({ name: 'trace', streamsPerSecond: 1, openRequests: 1, respondTo: (peer) => requests.onWatched(peer) });
     this.#images = serve({
       name: 'image',
       streamsPerSecond: 10,
+      openRequests: networkLimits.openImageRequests,
       respondTo: (peer) => requests.onAttachmentsWanted(peer),
     });
     this.diagnosis = new NetworkDiagnosis({

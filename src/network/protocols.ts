@@ -14,7 +14,7 @@ export const protocols = {
   reach: '/raftpad/reach/1',
   echo: '/raftpad/echo/1',
   trace: '/raftpad/trace/1',
-  image: '/raftpad/image/1',
+  image: '/raftpad/image/2',
   neighbours: '/raftpad/neighbours/1',
   relay: '/raftpad/carry/1',
 } as const;
@@ -38,6 +38,8 @@ export const networkLimits = {
   snapshotBytes: 16 * 1024 * 1024 * 1024,
   /** Largest frame on `trace` and `image`. */
   requestFrameBytes: 128 * 1024,
+  /** The maximum number of unanswered requests on one `image` stream. */
+  openImageRequests: 16,
   /** The maximum number of attachments announced per frame. Additions and removals are counted separately. */
   attachmentsPerFrame: 128,
   /** Largest chunk of a draft message. */

@@ -20,13 +20,19 @@ export function roundResult(value: number): number {
 
 /** Adds `NAME.other` and `NAME.ratio` for each figure that the other version has too. */
 export function withComparison(ours: BenchResults, theirs: BenchResults): BenchResults {
+  return withRivals(ours, { other: theirs });
+}
+
+/** Adds `NAME.RIVAL`, and our figure divided by it as `NAME.RIVALRatio`, for each figure that a rival has too. */
+export function withRivals(ours: BenchResults, rivals: Readonly<Record<string, BenchResults>>): BenchResults {
   const figures: Record<string, number> = {};
   for (const [name, value] of Object.entries(ours)) {
     figures[name] = roundResult(value);
-    const other = theirs[name];
-    if (other === undefined) continue;
-    figures[`${name}.other`] = roundResult(other);
-    if (other !== 0) figures[`${name}.ratio`] = roundResult(value / other);
+    for (const [rival, { [name]: theirs }] of Object.entries(rivals)) {
+      if (theirs === undefined) continue;
+      figures[`${name}.${rival}`] = roundResult(theirs);
+      if (theirs !== 0) figures[`${name}.${rival === 'other' ? 'ratio' : `${rival}Ratio`}`] = roundResult(value / theirs);
+    }
   }
   return figures;
 }

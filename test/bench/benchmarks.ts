@@ -17,6 +17,7 @@ import { benchRecording, recordingOptions } from './recording.ts';
 import { benchSoak } from './soak/soak.ts';
 import { soakOptions } from './soak/options.ts';
 import { trace, traceOptions } from './trace.ts';
+import { benchTransfer, prepareTransfer, transferOptions } from './transfer/transfer.ts';
 import type { Benchmark } from './types.ts';
 import { benchVisitors, visitorsOptions } from './visitors.ts';
 
@@ -38,6 +39,13 @@ export const benchmarks: ReadonlyMap<string, Benchmark> = new Map([
     options: commitOptions,
     check: checkEtcdSize,
     run: benchCommit,
+  }),
+  entry('transfer', {
+    summary: 'joining a large notebook and sending a photo over Wi-Fi',
+    options: transferOptions,
+    prepare: prepareTransfer,
+    run: benchTransfer,
+    hasApps: true,
   }),
   entry('failover', {
     summary: 'the time to replace a killed or unplugged leader',

@@ -38,6 +38,7 @@ async function prepareAndRun(invocation: Invocation): Promise<number> {
   // Only the result goes to stdout.
   const built = await run(process.execPath, build, { stdio: ['ignore', 2, 2] });
   if (built !== 0) return built;
+  await benchmark.prepare?.(invocation.values);
   if (against !== null && separateRuns !== null)
     return print(invocation, await sideBySide(name, against, separateRuns));
   // A missing browser cannot be installed from inside the namespace.

@@ -9,7 +9,7 @@ import { buildRelease } from '../compatibility/support/build-release.ts';
 export async function withCheckouts(against: string): Promise<string> {
   const versions: string[] = [];
   for (const version of against.split(',')) {
-    if (version === 'etcd') versions.push(version);
+    if (version === 'etcd' || version === 'syncthing') versions.push(version);
     else versions.push(existsSync(join(version, 'package.json')) ? resolve(version) : await buildRelease(version));
   }
   return versions.join(',');

@@ -12,6 +12,8 @@ export interface Benchmark<Declared extends Options = Options> {
   readonly hasApps?: boolean;
   /** Throws a ScriptError if the options contradict each other. */
   check?(values: Values<Declared>): void;
+  /** Installs what it needs. Runs outside the network namespace. */
+  prepare?(values: Values<Declared>): Promise<void>;
   run(values: Values<Declared>): Promise<Report>;
 }
 

@@ -1,6 +1,7 @@
 import type { Connection, Stream } from '@libp2p/interface';
 import { asMemberId } from '../../raft/types.ts';
 import type { MemberId } from '../../raft/types.ts';
+import { SerialQueue } from '../../system/serial-queue.ts';
 import { DecodeError } from '../../wire/checks.ts';
 import { ProtocolError, reasonOf, UnreachableError } from '../errors.ts';
 import type { MisbehaviourReporter } from '../shared/misbehaviour-reporter.ts';
@@ -25,16 +26,18 @@ export interface RequestService {
   readonly name: 'trace' | 'image';
   /** The rate limit for new streams, per member. */
   readonly streamsPerSecond: number;
+  /** The maximum number of unanswered requests on one stream. */
+  readonly openRequests: number;
   /** Returns null if this laptop has nothing to serve. */
   respondTo(peer: MemberId): RequestResponder | null;
 }
 
 /**
  * A request–response protocol between members. `/raftpad/trace/1` serves events for the lab's live view, and
- * `/raftpad/image/1` serves chunks of attachments.
+ * `/raftpad/image/2` serves chunks of attachments.
  *
- * These streams share a connection with the raft stream. Every response needs a request, so at most one small frame per
- * stream can be queued ahead of a heartbeat, however slow the network or the requester.
+ * These streams share a connection with the raft stream. Every response needs a request, so the requester decides how
+ * much can be queued ahead of a heartbeat.
  */
 export class RequestProtocol {
   readonly #host: Host;
@@ -71,10 +74,16 @@ export class RequestProtocol {
     const timed = timeout(null, openTimeoutMs);
     try {
       const stream = await connection.newStream(this.#host.protocols[this.#service.name], { signal: timed.signal });
-      const conversation = new FrameConversation(stream, networkLimits.requestFrameBytes);
+      const conversation = this.#converse(stream);
+      const answers = new SerialQueue();
+      const close = (): void => stream.abort(new Error('no more requests'));
       return {
-        ask: (request, decode) => this.#ask(peer, conversation, request, decode),
-        close: () => stream.abort(new Error('no more requests')),
+        ask: (request, decode) =>
+          this.#ask(peer, conversation, answers, request, decode).catch((error: unknown) => {
+            close(); // a late answer would be taken for that of the next request
+            throw error;
+          }),
+        close,
       };
     } catch (error) {
       throw new UnreachableError(`The member accepts no requests: ${reasonOf(error)}.`);
@@ -83,19 +92,21 @@ export class RequestProtocol {
     }
   }
 
+  #converse(stream: Stream): FrameConversation {
+    return new FrameConversation(stream, networkLimits.requestFrameBytes, this.#service.openRequests);
+  }
+
   async #ask<Answer>(
     peer: MemberId,
     conversation: FrameConversation,
+    answers: SerialQueue,
     request: Uint8Array,
     decode: (answer: Uint8Array) => Answer,
   ): Promise<Answer> {
     const timed = timeout(null, answerTimeoutMs);
     try {
-      const answer = conversation.next(timed.signal);
-      // If `send` throws, nobody awaits the answer, and its rejection would be unhandled.
-      answer.catch(() => undefined);
       conversation.send(request);
-      return decode(await answer);
+      return decode(await answers.run(() => conversation.next(timed.signal)));
     } catch (error) {
       this.#reportInvalid(peer, error);
       throw new UnreachableError(`The member sent no answer: ${reasonOf(error)}.`);
@@ -135,7 +146,7 @@ export class RequestProtocol {
 
   /** Answers requests until the stream closes or the peer is no longer a member. */
   async #serve(stream: Stream, peer: MemberId): Promise<void> {
-    const conversation = new FrameConversation(stream, networkLimits.requestFrameBytes);
+    const conversation = this.#converse(stream);
     const responder = this.#service.respondTo(peer);
     if (responder === null) return;
     try {

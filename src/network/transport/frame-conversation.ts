@@ -10,20 +10,22 @@ interface WaitingReader {
 }
 
 /**
- * Exchanges a few frames over a public protocol's stream. The two sides take turns, so a second unread frame is a
- * protocol violation.
+ * Exchanges frames over a stream on which the two sides take turns. A peer that sends more than `maxUnread` frames ahead
+ * violates the protocol.
  */
 export class FrameConversation {
   readonly #stream: Stream;
   readonly #decoder: FrameDecoder;
-  #unread: Uint8Array | null = null;
+  readonly #maxUnread: number;
+  readonly #unread: Uint8Array[] = [];
   #waiting: WaitingReader | null = null;
   #ended: ProtocolError | StreamLostError | null = null;
   #onEnd: (() => void) | null = null;
 
   /** Construct this before the stream emits another event, or that event will be missed. */
-  constructor(stream: Stream, maxFrameBytes: number) {
+  constructor(stream: Stream, maxFrameBytes: number, maxUnread = 1) {
     this.#stream = stream;
+    this.#maxUnread = maxUnread;
     this.#decoder = new FrameDecoder(maxFrameBytes);
     stream.addEventListener('message', ({ data }) => this.#onMessage(data));
     stream.addEventListener('close', () => this.#lost());
@@ -47,10 +49,9 @@ export class FrameConversation {
         reject(new StreamLostError('no answer in time'));
       };
       const settled = (): void => signal.removeEventListener('abort', abort);
-      if (this.#unread !== null) {
-        resolve(this.#unread);
-        this.#unread = null;
-      } else if (this.#ended !== null) reject(this.#ended);
+      const unread = this.#unread.shift();
+      if (unread !== undefined) resolve(unread);
+      else if (this.#ended !== null) reject(this.#ended);
       else if (signal.aborted) abort();
       else {
         signal.addEventListener('abort', abort);
@@ -70,7 +71,7 @@ export class FrameConversation {
 
   /** Declares that no more frames are expected. Calls `onEnd` when the peer closes the stream or sends one anyway. */
   expectEnd(onEnd: () => void): void {
-    if (this.#ended !== null || this.#unread !== null) onEnd();
+    if (this.#ended !== null || this.#unread.length > 0) onEnd();
     else this.#onEnd = onEnd;
   }
 
@@ -86,10 +87,10 @@ export class FrameConversation {
   }
 
   #take(frame: Uint8Array): void {
-    if (this.#onEnd !== null || this.#unread !== null) throw new ProtocolError('a frame came out of turn');
+    if (this.#onEnd !== null || this.#unread.length >= this.#maxUnread) throw new ProtocolError('a frame came out of turn');
     const waiting = this.#waiting;
     this.#waiting = null;
-    if (waiting === null) this.#unread = frame;
+    if (waiting === null) this.#unread.push(frame);
     else waiting.resolve(frame);
   }
 

@@ -1,4 +1,4 @@
-/** The `/raftpad/image/1` request that asks whether a member still needs certain files. */
+/** The `/raftpad/image/2` request that asks whether a member still needs certain files. */
 import { isAttachmentName } from '../../api/attachments/attachments.ts';
 import type { RequestStream } from '../../network/types.ts';
 import { DecodeError, wholeNumber } from '../../wire/checks.ts';

@@ -111,6 +111,12 @@ export function pathOption(placeholder: string, help: string): Option<string | n
   return { placeholder, help, default: null, parse: (_, text) => resolve(text) };
 }
 
+export const seedOption = countOption(
+  'repeat the inputs of the run that printed this seed, instead of generating new ones',
+  null,
+  { min: 0 },
+);
+
 /** `--against`. By the time a benchmark runs, the value is the folder of a built checkout. */
 export const versionOption: Option<string | null> = {
   placeholder: 'VERSION',
