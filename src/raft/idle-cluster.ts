@@ -8,7 +8,8 @@ import type { Input, MessageBody } from './types.ts';
 
 /**
  * Saves battery in an idle cluster. The leader sends infrequent heartbeats, each announcing when the next is due, and
- * followers extend their election timeouts to match. Safety never depends on timeouts.
+ * followers extend their election timeouts to match. A member whose pre-votes nobody answers repeats them as
+ * infrequently. Safety never depends on timeouts.
  *
  * Any activity restores normal timing. A follower with work to do also sends pre-vote requests to all voters. These wake the
  * leader or, if it is gone, ensure that the voters have noticed by the time the follower campaigns.
@@ -50,6 +51,10 @@ export function wakeUp(core: Core): void {
     role.heardFromLeaderAtMs = role.heardFromLeaderAtMs === null ? null : nowMs;
     role.electionDeadlineMs = Math.min(role.electionDeadlineMs, newElectionDeadlineMs(core));
     sendPreVoteProbes(core);
+  } else if (role.type === 'pre-candidate') {
+    if (nowMs - role.unansweredSinceMs >= timing.aloneAfterMs)
+      role.electionDeadlineMs = Math.min(role.electionDeadlineMs, newElectionDeadlineMs(core));
+    role.unansweredSinceMs = nowMs;
   }
 }
 

@@ -40,10 +40,15 @@ export function newFollower(leader: MemberId | null, electionDeadlineMs: number)
 
 export function becomePreCandidate(core: Core): void {
   invariant(mayCampaign(core), 'only a voter campaigns');
+  const { role, timing, nowMs } = core;
+  const unansweredSinceMs = role.type === 'pre-candidate' && role.votes.size === 1 ? role.unansweredSinceMs : nowMs;
+  // A member that is alone saves battery: see `idle-cluster.ts`.
+  const extraPauseMs = nowMs - unansweredSinceMs >= timing.aloneAfterMs ? timing.idleHeartbeatMs : 0;
   core.role = {
     type: 'pre-candidate',
     votes: new Map([[core.self, true]]),
-    electionDeadlineMs: newElectionDeadlineMs(core),
+    unansweredSinceMs,
+    electionDeadlineMs: newElectionDeadlineMs(core) + extraPauseMs,
   };
   traceRole(core);
 }

@@ -5,6 +5,8 @@ import type { Options } from './command-line/options.ts';
 import { benchCli, cliOptions } from './command.ts';
 import { benchCommit, checkEtcdSize, commitOptions } from './commit.ts';
 import { compare, compareOptions } from './compare/compare.ts';
+import { benchEdits, editsOptions } from './edits/edits.ts';
+import { installEditRivals } from './edits/install.ts';
 import { benchFailover, failoverOptions } from './failover.ts';
 import { benchFeatures, featuresOptions } from './features/features.ts';
 import { benchIdle, idleOptions } from './idle.ts';
@@ -14,12 +16,14 @@ import { notes, notesOptions } from './notes.ts';
 import { benchOrganize, organizeOptions } from './organize.ts';
 import { benchPractice } from './practice.ts';
 import { benchRecording, recordingOptions } from './recording.ts';
+import { installSyncthing } from './rivals/syncthing.ts';
 import { benchSoak } from './soak/soak.ts';
 import { soakOptions } from './soak/options.ts';
 import { trace, traceOptions } from './trace.ts';
 import { benchTransfer, prepareTransfer, transferOptions } from './transfer/transfer.ts';
 import type { Benchmark } from './types.ts';
 import { benchVisitors, visitorsOptions } from './visitors.ts';
+import { benchWakeUps } from './wake-ups.ts';
 
 /** Lets the compiler check that `run` reads only declared options. */
 const entry = <Declared extends Options>(name: string, benchmark: Benchmark<Declared>): [string, Benchmark] => [
@@ -39,6 +43,12 @@ export const benchmarks: ReadonlyMap<string, Benchmark> = new Map([
     options: commitOptions,
     check: checkEtcdSize,
     run: benchCommit,
+  }),
+  entry('edits', {
+    summary: 'the throughput of stored edits, beside Hocuspocus and automerge-repo',
+    options: editsOptions,
+    prepare: installEditRivals,
+    run: benchEdits,
   }),
   entry('transfer', {
     summary: 'joining a large notebook and sending a photo over Wi-Fi',
@@ -107,6 +117,14 @@ export const benchmarks: ReadonlyMap<string, Benchmark> = new Map([
     summary: 'the CPU time and memory of idle members and apps',
     options: idleOptions,
     run: benchIdle,
+    separateRuns: 1,
+    hasApps: true,
+  }),
+  entry('wake-ups', {
+    summary: 'how often an idle app wakes the CPU, beside Syncthing',
+    options: idleOptions,
+    prepare: installSyncthing,
+    run: benchWakeUps,
     separateRuns: 1,
     hasApps: true,
   }),

@@ -9,10 +9,10 @@ import { ProcessWatch } from '../support/process-watch.ts';
 export class ClientProcess {
   readonly #child: ChildProcess;
   readonly #watch: ProcessWatch;
-  /** The data directory of a member, the port of a library server, or the endpoint of an etcd server. */
+  /** The data directory of a member, the port of a library server, or whatever else the client connects to. */
   readonly target: string;
 
-  constructor(program: `${'raftpad' | 'library' | 'etcd'}-client.ts`, target: string, ...options: string[]) {
+  constructor(program: `${string}-client.ts`, target: string, ...options: string[]) {
     this.target = target;
     this.#child = fork(join(import.meta.dirname, program), [target, ...options]);
     this.#watch = new ProcessWatch(program, this.#child);

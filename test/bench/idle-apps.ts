@@ -31,9 +31,9 @@ export async function startIdleApps(desktop: Desktop): Promise<IdleApp[]> {
   return [idleApp('open', open), idleApp('closed', closed)];
 }
 
-async function startFollower(desktop: Desktop, leader: MemberProcess, profile: string): Promise<DesktopApp> {
-  // With mDNS, the apps would greet the other measured members.
-  const app = await desktop.start(profile, '--no-mdns');
+/** @param flags by default without mDNS, with which the app would greet the other measured members */
+export async function startFollower(desktop: Desktop, leader: MemberProcess, profile: string, flags: readonly string[] = ['--no-mdns']): Promise<DesktopApp> {
+  const app = await desktop.start(profile, ...flags);
   // The API differs less between versions than the screens do.
   const client = await memberOf(app);
   const { self } = await client.call('status', {});

@@ -9,7 +9,7 @@ import { cpuSeconds, pidOf, memoryMb, rssMb, sleep } from './usage.ts';
  * After this time, the cluster sends heartbeats at its slowest rate, and the JavaScript engine has compiled the hot
  * code.
  */
-const settlingSeconds = 100;
+export const settlingSeconds = 100;
 
 export const idleOptions = { seconds: secondsOption('the duration of the measurement', 60) };
 

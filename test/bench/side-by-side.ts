@@ -21,14 +21,15 @@ export async function sideBySide(
   runs: { readonly count: number; readonly args: readonly string[] },
 ): Promise<Report> {
   const checkouts = [thisCheckout, resolve(otherCheckout)];
+  const isIdle = bench === 'idle' || bench === 'wake-ups';
   const results = checkouts.map((): BenchResults[] => []);
   const run = async (side: number): Promise<void> => {
     const checkout = checkouts[side] ?? thisCheckout;
-    const program = bench === 'idle' ? thisCheckout : checkout;
+    const program = isIdle ? thisCheckout : checkout;
     results[side]?.push(await runOnce(program, checkout, [bench, ...runs.args]));
   };
   for (let round = 0; round < runs.count; round += 1) {
-    if (bench === 'idle') await Promise.all([run(0), run(1)]);
+    if (isIdle) await Promise.all([run(0), run(1)]);
     // Alternate the order, since whichever version runs second gets a warmer machine.
     else for (const side of round % 2 === 0 ? [0, 1] : [1, 0]) await run(side);
   }

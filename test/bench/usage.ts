@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import type { CDPSession } from 'playwright-core';
 
 /** Returns the CPU time of all threads of a process, in seconds. Linux counts it in hundredths. */
@@ -17,6 +17,12 @@ function statFields(pid: number): string[] {
   const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
   // The program name in parentheses may contain spaces.
   return stat.slice(stat.lastIndexOf(')') + 2).split(' ');
+}
+
+/** Returns how often the threads of a process have gone to sleep, and so how often they have been woken. */
+export function wakeUps(pid: number): number {
+  const statuses = readdirSync(`/proc/${pid}/task`).map((task) => readFileSync(`/proc/${pid}/task/${task}/status`, 'utf8'));
+  return statuses.reduce((sum, status) => sum + Number(/^voluntary_ctxt_switches:\s+(\d+)$/m.exec(status)?.[1]), 0);
 }
 
 /** Returns the resident memory of a process in megabytes (10^6 bytes). */

@@ -137,3 +137,30 @@ describe('An idle leader', () => {
     expect(member.sentOf('pre-vote-request', B).length).toBe(1);
   });
 });
+
+describe('A member whose pre-votes nobody answers', () => {
+  function aloneMember(): TestMember {
+    const member = new TestMember();
+    member.pass(timing.aloneAfterMs + 4 * electionTimeoutMs);
+    member.clear();
+    return member;
+  }
+
+  it('repeats them rarely', () => {
+    const member = aloneMember();
+    member.pass(10 * idleHeartbeatMs);
+    expect(member.sentOf('pre-vote-request', B).length).toBeLessThanOrEqual(10);
+    expect(member.sentOf('pre-vote-request', B).length).toBeGreaterThan(5);
+  });
+
+  it.each<[string, (member: TestMember) => void]>([
+    ['a voter connects', (member) => member.step({ type: 'peer-connected', peer: C })],
+    ['another member asks for a pre-vote', (member) => member.receive(C, preVoteRequest())],
+  ])('returns to the normal timeout when %s', (_, disturb) => {
+    const member = aloneMember();
+    disturb(member);
+    member.clear();
+    member.pass(4 * electionTimeoutMs);
+    expect(member.sentOf('pre-vote-request', B).length).toBeGreaterThanOrEqual(2);
+  });
+});

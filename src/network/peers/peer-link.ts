@@ -1,4 +1,5 @@
 import type { Connection, Stream } from '@libp2p/interface';
+import { systemClock, untilNextBeatMs } from '../../system/clock.ts';
 import { ProtocolError } from '../errors.ts';
 import { detectNewerVersion, isUnsupported, type VersionMismatch } from '../shared/protocol-versions.ts';
 import { decodePeerFrame, encodePeerFrame } from '../codec/frame-codec.ts';
@@ -42,6 +43,12 @@ const attemptTimeoutMs = 10_000;
 const firstFrameTimeoutMs = 5_000;
 const firstRetryMs = 100;
 const longestRetryMs = 5_000;
+/**
+ * After about a minute of failures, the peer is probably elsewhere. It dials us and announces itself when it returns, so
+ * retrying often would only drain the battery.
+ */
+const failuresUntilAway = 20;
+const awayRetryMs = 30_000;
 /** The acceptor dials after this delay. Otherwise both sides would dial at the same time. */
 const acceptorDelayMs = 700;
 /** Shortest time between two attempts. */
@@ -210,6 +217,7 @@ export class PeerLink {
   }
 
   #scheduleRetry(): void {
+    if (this.#failures >= failuresUntilAway) return this.#scheduleInTurn(untilNextBeatMs(systemClock, awayRetryMs));
     const backoffMs = Math.min(longestRetryMs, firstRetryMs * 2 ** this.#failures);
     this.#failures += 1;
     const delayMs = Math.max(backoffMs, this.#opensStream ? 0 : acceptorDelayMs);

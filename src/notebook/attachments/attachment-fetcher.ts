@@ -32,7 +32,7 @@ const reservedBytes = 100 * 1024 * 1024;
 /** After this many failures, an attachment in an open note waits for its turn like any other. */
 const urgentAttempts = 3;
 /** Downloads are held in memory. Those from one member overlap only within these limits. */
-export const overlapLimits = { count: 8, bytes: 32 * 1024 * 1024 } as const;
+const overlapLimits = { count: 8, bytes: 32 * 1024 * 1024 } as const;
 
 /**
  * Downloads missing attachments, starting with those in open notes. The next file is requested while the previous ones

@@ -9,7 +9,7 @@ export interface OpenRequest {
 }
 
 const minBytes = 16 * 1024;
-export const maxWindowBytes = 1024 * 1024;
+const maxBytes = 1024 * 1024;
 /** With only a few large chunks, the link would sit idle whenever one of them is late. */
 const chunksInWindow = 6;
 /** How much a download may add to the round-trip time. A commit on a follower takes two round trips. */
@@ -58,7 +58,7 @@ export class RequestWindow {
     const wanted = Math.max(fittingBytes(queueMs), Math.min(smallWindow.bytes, fittingBytes(smallWindow.queueMs)));
     // Each chunk has its share of the window as a vote, so the window at most doubles in a round trip.
     const step = Math.min(bytes, ((wanted - this.#bytes) * bytes) / this.#bytes);
-    this.#bytes = Math.max(minBytes, Math.min(maxWindowBytes, this.#bytes + step));
+    this.#bytes = Math.max(minBytes, Math.min(maxBytes, this.#bytes + step));
     const delayMs = tripMs - this.#shortestTripMs;
     return delayMs > longQueueMs && inFlightBytes <= minBytes ? delayMs : 0;
   }

@@ -3,7 +3,7 @@ import { ApiError, obstacles, type Obstacle } from '../../rpc/errors.ts';
 import { errorCode } from '../../storage/errors.ts';
 import type { FileLayer } from '../../storage/files/file-layer.ts';
 import type { SpaceState } from '../../storage/types.ts';
-import type { Clock, Timer } from '../../system/clock.ts';
+import { untilNextBeatMs, type Clock, type Timer } from '../../system/clock.ts';
 import { Emitter } from '../../system/emitter.ts';
 
 /** Below this, the user is warned while there is still time to free up space. */
@@ -128,7 +128,7 @@ export class Disk {
     const files = await this.#files.displacedFiles?.(this.path);
     if (files === undefined || !this.#isRunning) return;
     if (files[0] !== undefined) return this.displaced.emit(displacedError(files[0], this.path));
-    this.#placeTimer = this.#clock.after(placeCheckMs, () => void this.#checkPlace()).unref();
+    this.#placeTimer = this.#clock.after(untilNextBeatMs(this.#clock, placeCheckMs), () => void this.#checkPlace()).unref();
   }
 
   #pauseMs(): number {

@@ -208,6 +208,7 @@ function drawLimits(random: Random, members: number) {
 export function idleTiming({
   awayMs,
   electionTimeoutMs,
-}: WorldSettings): Pick<Timing, 'idleAfterMs' | 'idleHeartbeatMs'> {
-  return { idleAfterMs: awayMs, idleHeartbeatMs: 8 * electionTimeoutMs };
+}: WorldSettings): Pick<Timing, 'idleAfterMs' | 'idleHeartbeatMs' | 'aloneAfterMs'> {
+  // Simulated partitions can heal without a connection event, which is what wakes a member that is alone.
+  return { idleAfterMs: awayMs, idleHeartbeatMs: 8 * electionTimeoutMs, aloneAfterMs: Infinity };
 }

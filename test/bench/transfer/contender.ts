@@ -12,7 +12,7 @@ export interface Contender {
   stop(): Promise<void>;
 }
 
-export const timeoutMs = 1_800_000;
+export const timeoutMs = 600_000;
 
 /** Polls until `holds` is true. Throws after `timeoutMs`. */
 export async function until(holds: () => boolean | Promise<boolean>, everyMs: number): Promise<void> {

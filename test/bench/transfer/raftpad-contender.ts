@@ -28,7 +28,7 @@ export class RaftpadContender implements Contender {
     const ana = await this.#start('Ana');
     await ana.call('create', { clusterName: 'Camp' });
     const { imported } = await ana.call('notes.import', { path: vault.folder, committed: true, timeoutMs });
-    assert.equal(imported, vault.noteCount);
+    assert.equal(imported.length, vault.noteCount);
     return async () => {
       const bo = await this.#start('Bo');
       await waitUntilIdle(ana);

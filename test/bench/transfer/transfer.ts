@@ -48,22 +48,33 @@ export async function benchTransfer(options: TransferValues): Promise<Report> {
   const { mbit, 'delay-ms': delayMs, 'loss-percent': lossPercent } = options;
   const stopWifi = await startWifi({ mbit, delayMs, lossPercent });
   const figures: Record<string, number> = {};
-  for (const part of options.parts) {
-    const contenders = [null, ...rivals].map((rival) =>
-      rival === 'syncthing' ? new SyncthingContender() : new RaftpadContender(rival),
-    );
-    try {
-      const measure = part === 'join' ? measureJoins : measurePhotos;
-      const [ours = {}, ...theirs] = (await measure(contenders, seed, options)).map(medians);
-      const named = theirs.map((results, at) => [rivals[at] === 'syncthing' ? 'syncthing' : 'other', results] as const);
-      Object.assign(figures, prefixKeys(`transfer.${part}`, withRivals(ours, Object.fromEntries(named))));
-    } finally {
-      for (const contender of contenders) await contender.stop();
-    }
+  try {
+    for (const part of options.parts)
+      Object.assign(figures, prefixKeys(`transfer.${part}`, await measurePart(part, rivals, seed, options)));
+  } finally {
+    await stopWifi();
   }
-  await stopWifi();
   const legend = rivals.map((rival) => (rival === 'syncthing' ? `.syncthing: ${syncthingVersion()}` : `.other: ${rival}`));
   return { figures, remarks: [`Seed ${seed}`, ...legend] };
+}
+
+async function measurePart(
+  part: TransferValues['parts'][number],
+  rivals: readonly string[],
+  seed: number,
+  options: TransferValues,
+): Promise<BenchResults> {
+  const contenders = [null, ...rivals].map((rival) =>
+    rival === 'syncthing' ? new SyncthingContender() : new RaftpadContender(rival),
+  );
+  try {
+    const measure = part === 'join' ? measureJoins : measurePhotos;
+    const [ours = {}, ...theirs] = (await measure(contenders, seed, options)).map(medians);
+    const named = theirs.map((results, at) => [rivals[at] === 'syncthing' ? 'syncthing' : 'other', results] as const);
+    return withRivals(ours, Object.fromEntries(named));
+  } finally {
+    for (const contender of contenders) await contender.stop();
+  }
 }
 
 async function measureJoins(

@@ -218,3 +218,23 @@ test('a cut stream in a large cluster does not become overdue, even with frames 
   }
   expect([overdue[0], links[0]!.connected]).toEqual([false, true]);
 });
+
+test.each(['opens-stream', 'accepts-stream'] as const)(
+  'a link that %s dials an absent peer twice a minute, but at once after a network change',
+  async (role) => {
+    const connect = vi.fn((): Promise<never> => Promise.reject(new Error('no route')));
+    const link = new PeerLink(role, { protocol: protocols.raft, connect, connectDirectly: connect, sayHello: connect }, deafListener);
+    links.push(link);
+    await vi.advanceTimersByTimeAsync(100_000);
+    connect.mockClear();
+    await vi.advanceTimersByTimeAsync(300_000);
+    expect(connect).toHaveBeenCalledTimes(10);
+
+    connect.mockClear();
+    link.onAddressChange();
+    await vi.advanceTimersByTimeAsync(250);
+    expect(connect).toHaveBeenCalled();
+    await vi.advanceTimersByTimeAsync(2_500);
+    expect(connect.mock.calls.length).toBeGreaterThan(2);
+  },
+);
