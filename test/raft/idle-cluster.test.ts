@@ -141,6 +141,7 @@ describe('An idle leader', () => {
 describe('A member whose pre-votes nobody answers', () => {
   function aloneMember(): TestMember {
     const member = new TestMember();
+    member.step({ type: 'tick' });
     member.pass(timing.aloneAfterMs + 4 * electionTimeoutMs);
     member.clear();
     return member;
@@ -155,7 +156,7 @@ describe('A member whose pre-votes nobody answers', () => {
 
   it.each<[string, (member: TestMember) => void]>([
     ['a voter connects', (member) => member.step({ type: 'peer-connected', peer: C })],
-    ['another member asks for a pre-vote', (member) => member.receive(C, preVoteRequest())],
+    ['another member asks for a pre-vote', (member) => member.receive(C, preVoteRequest(2, 0, 0))],
   ])('returns to the normal timeout when %s', (_, disturb) => {
     const member = aloneMember();
     disturb(member);

@@ -82,6 +82,7 @@ it.each([
   wifi.delayMs = delayMs;
   const photos = await addPhotos(count, bytes);
   await show(photos);
+  await until(() => wifi.attachmentBytes > 0);
   const tookMs = await until(() => hasAll(bo, photos));
   expect(linkMs(count * bytes) / tookMs).toBeGreaterThan(mbit === 2 ? 0.95 : 0.85);
 });
@@ -131,9 +132,9 @@ it('opening a note interrupts a large download for its photo, and nothing is sen
   await until(() => wifi.attachmentBytes > 2e6);
   await finish(bo.open(note));
   expect(await until(() => has(bo, photo))).toBeLessThan(2 * linkMs(1e6));
-  await until(() => has(bo, file));
+  await until(() => wifi.attachmentBytes > 13e6);
   expect(others.filter((name) => has(bo, name))).toEqual([]);
-  await until(() => hasAll(bo, others));
+  await until(() => hasAll(bo, [file, ...others]));
   expect(wifi.attachmentBytes).toBeLessThan(16e6 + 1_000);
 });
 

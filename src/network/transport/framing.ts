@@ -99,9 +99,9 @@ export function readFrame(stream: Stream, maxFrameBytes: number, signal: AbortSi
   });
 }
 
-/** Sends one frame of a public protocol. These frames are small, so flow control is not needed. */
+/** Sends one frame without copying it. The protocols that use this limit what is in flight, so flow control is not needed. */
 export function writeFrame(stream: Stream, frame: Uint8Array): void {
-  stream.send(joinFrames([frame]));
+  stream.send(new Uint8ArrayList(frameHeader(frame.byteLength), frame));
 }
 
 /** Sends one frame and returns the reply. Throws like `readFrame`, and if the stream cannot send any more. */

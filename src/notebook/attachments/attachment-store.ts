@@ -110,7 +110,7 @@ export class AttachmentStore {
     });
   }
 
-  /** Returns unverified bytes of a file that has passed `check`, or none if the file is gone. */
+  /** Returns unverified bytes of a file that `get` knows, or none if the file is gone. */
   async readRange(name: string, offset: number, size: number): Promise<Uint8Array> {
     const file = this.#isClosed ? null : await this.#files.open(join(this.#folder, name), 'read').catch(nullIfMissing);
     if (file === null) return new Uint8Array();

@@ -10,9 +10,13 @@ export interface OpenRequest {
 
 const minBytes = 16 * 1024;
 const maxBytes = 1024 * 1024;
-/** With only a few large chunks, the link would sit idle whenever one of them is late. */
-const chunksInWindow = 6;
-/** How much a download may add to the round-trip time. A commit on a follower takes two round trips. */
+/** Each chunk costs CPU time, but with only a few large ones, the link would sit idle whenever one of them is late. */
+const maxChunkBytes = maxBytes / networkLimits.openImageRequests;
+const minChunksInWindow = 3;
+/**
+ * How much a download may add to the round-trip time, of which a commit on a follower takes two. Over a longer distance,
+ * it may add half, or the window would grow too slowly.
+ */
 const queueMs = 10;
 /** A slow or lossy link may queue for longer, because TCP repairs a loss quickly only if more packets follow. */
 const smallWindow = { bytes: 128 * 1024, queueMs: 50 };
@@ -35,7 +39,7 @@ export class RequestWindow {
   }
 
   get chunkBytes(): number {
-    return Math.max(minBytes, Math.min(networkLimits.requestFrameBytes, Math.floor(this.#bytes / chunksInWindow)));
+    return Math.max(minBytes, Math.min(maxChunkBytes, Math.floor(this.#bytes / minChunksInWindow)));
   }
 
   /** Records a request. Pass the result to `close` when it is answered or has failed. */
@@ -55,7 +59,7 @@ export class RequestWindow {
     const tripMs = Math.max(1, nowMs - sentAtMs);
     this.#shortestTripMs = Math.min(this.#shortestTripMs, tripMs);
     const fittingBytes = (extraMs: number): number => (inFlightBytes / tripMs) * (this.#shortestTripMs + extraMs);
-    const wanted = Math.max(fittingBytes(queueMs), Math.min(smallWindow.bytes, fittingBytes(smallWindow.queueMs)));
+    const wanted = Math.max(fittingBytes(Math.max(queueMs, this.#shortestTripMs / 2)), Math.min(smallWindow.bytes, fittingBytes(smallWindow.queueMs)));
     // Each chunk has its share of the window as a vote, so the window at most doubles in a round trip.
     const step = Math.min(bytes, ((wanted - this.#bytes) * bytes) / this.#bytes);
     this.#bytes = Math.max(minBytes, Math.min(maxBytes, this.#bytes + step));
