@@ -14,13 +14,21 @@ import { wifiHost } from './wifi.ts';
 const keystrokePauseSeconds = 0.2;
 const idleKeystrokes = 15;
 
-/** Headless members on Electron's runtime, whose cipher costs more than Node's. */
+/** Electron lacks Node's native ChaCha20, so an app encrypts more slowly than an always-on computer. */
+export const runtimes = ['electron', 'node'] as const;
+export type Runtime = (typeof runtimes)[number];
+
+const onElectron = ['sh', '-c', 'shift; ELECTRON_RUN_AS_NODE=1 exec "$RAFTPAD_EXECUTABLE" "$@"', 'sh'];
+
+/** Two headless members. */
 export class RaftpadContender implements Contender {
   readonly #laptops = new Laptops();
   readonly #checkout: string | null;
+  readonly #runtime: Runtime;
 
   /** @param checkout another version's built checkout, or null for this one */
-  constructor(checkout: string | null) {
+  constructor(checkout: string | null, runtime: Runtime) {
+    this.#runtime = runtime;
     this.#checkout = checkout;
   }
 
@@ -63,7 +71,7 @@ export class RaftpadContender implements Contender {
   }
 
   #start(name: string): Promise<MemberProcess> {
-    const within = ['sh', '-c', 'shift; ELECTRON_RUN_AS_NODE=1 exec "$RAFTPAD_EXECUTABLE" "$@"', 'sh'];
+    const within = this.#runtime === 'electron' ? onElectron : [];
     const version = this.#checkout === null ? {} : { bundle: join(this.#checkout, 'out/member.cjs') };
     return this.#laptops.start({ name, listen: `${wifiHost}:0`, within, ...version });
   }

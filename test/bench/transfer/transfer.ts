@@ -1,5 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { Random } from '../../../src/simulation/shared/random.ts';
+import { parseChoice } from '../../fuzz/command-line.ts';
 import { Laptops } from '../../support/members/harness.ts';
 import { medians, prefixKeys, withRivals, type BenchResults } from '../bench-results.ts';
 import { countOption, partsOption, seedOption, versionOption, type Values } from '../command-line/options.ts';
@@ -7,7 +8,7 @@ import { measureInterleaved } from '../measure-interleaved.ts';
 import { installSyncthing, syncthingVersion } from '../rivals/syncthing.ts';
 import type { Report } from '../types.ts';
 import type { Contender } from './contender.ts';
-import { RaftpadContender } from './raftpad-contender.ts';
+import { RaftpadContender, runtimes, type Runtime } from './raftpad-contender.ts';
 import { SyncthingContender } from './syncthing-contender.ts';
 import { photo, writeVault } from './vault.ts';
 import { startWifi } from './wifi.ts';
@@ -24,6 +25,12 @@ export const transferOptions = {
   mbit: countOption('the bandwidth of the Wi-Fi', 200),
   'delay-ms': countOption('its delay in each direction', 5, { min: 0 }),
   'loss-percent': countOption('its packet loss', 0, { min: 0, max: 20 }),
+  runtime: {
+    placeholder: runtimes.join('|'),
+    help: 'what the members run on (default: electron)',
+    default: 'electron' as Runtime,
+    parse: (name: string, text: string): Runtime => parseChoice(name, text, runtimes),
+  },
   rounds: countOption('the number of rounds', 3),
   seed: seedOption,
   against: {
@@ -65,7 +72,7 @@ async function measurePart(
   options: TransferValues,
 ): Promise<BenchResults> {
   const contenders = [null, ...rivals].map((rival) =>
-    rival === 'syncthing' ? new SyncthingContender() : new RaftpadContender(rival),
+    rival === 'syncthing' ? new SyncthingContender() : new RaftpadContender(rival, options.runtime),
   );
   try {
     const measure = part === 'join' ? measureJoins : measurePhotos;
