@@ -74,7 +74,12 @@ class LibP2PNetwork implements Network {
       new RequestProtocol(host, this.#discovery, service, notices);
     const { requests } = options;
     // Trace streams have a low rate limit, because each new one replays the last ten minutes of events.
-    this.#trace = serve({ name: 'trace', streamsPerSecond: 1, openRequests: 1, respondTo: (peer) => requests.onWatched(peer) });
+    this.#trace = serve({
+      name: 'trace',
+      streamsPerSecond: 1,
+      openRequests: 1,
+      respondTo: (peer) => requests.onWatched(peer),
+    });
     this.#images = serve({
       name: 'image',
       streamsPerSecond: 10,

@@ -31,7 +31,8 @@ export function withRivals(ours: BenchResults, rivals: Readonly<Record<string, B
     for (const [rival, { [name]: theirs }] of Object.entries(rivals)) {
       if (theirs === undefined) continue;
       figures[`${name}.${rival}`] = roundResult(theirs);
-      if (theirs !== 0) figures[`${name}.${rival === 'other' ? 'ratio' : `${rival}Ratio`}`] = roundResult(value / theirs);
+      if (theirs !== 0)
+        figures[`${name}.${rival === 'other' ? 'ratio' : `${rival}Ratio`}`] = roundResult(value / theirs);
     }
   }
   return figures;

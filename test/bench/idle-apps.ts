@@ -32,7 +32,12 @@ export async function startIdleApps(desktop: Desktop): Promise<IdleApp[]> {
 }
 
 /** @param flags by default without mDNS, with which the app would greet the other measured members */
-export async function startFollower(desktop: Desktop, leader: MemberProcess, profile: string, flags: readonly string[] = ['--no-mdns']): Promise<DesktopApp> {
+export async function startFollower(
+  desktop: Desktop,
+  leader: MemberProcess,
+  profile: string,
+  flags: readonly string[] = ['--no-mdns'],
+): Promise<DesktopApp> {
   const app = await desktop.start(profile, ...flags);
   // The API differs less between versions than the screens do.
   const client = await memberOf(app);

@@ -21,7 +21,9 @@ function statFields(pid: number): string[] {
 
 /** Returns how often the threads of a process have gone to sleep, and so how often they have been woken. */
 export function wakeUps(pid: number): number {
-  const statuses = readdirSync(`/proc/${pid}/task`).map((task) => readFileSync(`/proc/${pid}/task/${task}/status`, 'utf8'));
+  const statuses = readdirSync(`/proc/${pid}/task`).map((task) =>
+    readFileSync(`/proc/${pid}/task/${task}/status`, 'utf8'),
+  );
   return statuses.reduce((sum, status) => sum + Number(/^voluntary_ctxt_switches:\s+(\d+)$/m.exec(status)?.[1]), 0);
 }
 

@@ -51,12 +51,19 @@ async function startApp(desktop: Desktop, situation: Situation): Promise<Desktop
 }
 
 /** Adds three devices to `devices`, and returns the one to measure. */
-async function startSyncthing(folders: Laptops, situation: Situation, devices: SyncthingDevice[]): Promise<SyncthingDevice> {
+async function startSyncthing(
+  folders: Laptops,
+  situation: Situation,
+  devices: SyncthingDevice[],
+): Promise<SyncthingDevice> {
   const group: SyncthingDevice[] = [];
   while (group.length < 3) group.push(await SyncthingDevice.create(await folders.folder(), '127.0.0.1'));
   devices.push(...group);
   for (const device of situation === 'alone' ? group.slice(0, 1) : group)
-    await device.start(await folders.folder(), group.filter((other) => other !== device));
+    await device.start(
+      await folders.folder(),
+      group.filter((other) => other !== device),
+    );
   return group[0]!;
 }
 

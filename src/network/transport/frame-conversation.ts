@@ -87,7 +87,8 @@ export class FrameConversation {
   }
 
   #take(frame: Uint8Array): void {
-    if (this.#onEnd !== null || this.#unread.length >= this.#maxUnread) throw new ProtocolError('a frame came out of turn');
+    if (this.#onEnd !== null || this.#unread.length >= this.#maxUnread)
+      throw new ProtocolError('a frame came out of turn');
     const waiting = this.#waiting;
     this.#waiting = null;
     if (waiting === null) this.#unread.push(frame);

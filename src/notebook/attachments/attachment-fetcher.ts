@@ -100,7 +100,9 @@ export class AttachmentFetcher {
   #inOpenNotes(): { readonly images: readonly string[]; readonly files: readonly string[] } {
     const { documents } = this.#options;
     const texts = documents.openNotes().flatMap((note) => documents.local(note)?.text ?? []);
-    const names = texts.flatMap(referencesIn).filter((name) => this.wanted.has(name) && (this.#failedAttempts.get(name) ?? 0) < urgentAttempts);
+    const names = texts
+      .flatMap(referencesIn)
+      .filter((name) => this.wanted.has(name) && (this.#failedAttempts.get(name) ?? 0) < urgentAttempts);
     return { images: names.filter(isImageName), files: names.filter((name) => !isImageName(name)) };
   }
 

@@ -44,7 +44,8 @@ export class AttachmentReceiver {
       if (!download.isComplete) return 'postponed';
       if (await download.finish()) return 'stored';
       // The earlier bytes may be at fault, in which case this sender gets a second attempt from the beginning.
-      if (!wasResumed || attempt > 1) throw new ProtocolError('it sent an attachment whose content does not match its name');
+      if (!wasResumed || attempt > 1)
+        throw new ProtocolError('it sent an attachment whose content does not match its name');
     }
   }
 
@@ -61,8 +62,8 @@ export class AttachmentReceiver {
       await download.resume();
       const start = download.receivedBytes;
       const startedMs = this.#activeMs();
-      for (let offset = start; offset < download.attachment.bytes; ) {
-        while (this.#window.isFull) await this.#roomMade.promise;
+      for (let offset = start; offset < download.attachment.bytes;) {
+        await this.#untilRoom();
         if (this.#activeMs() > startedMs + patienceMs + (offset - start) / minBytesPerMs)
           failure.abort(new UnreachableError('The member sends too slowly.'));
         if (failure.signal.aborted || mustGiveWay()) break;
@@ -78,6 +79,14 @@ export class AttachmentReceiver {
     return wasResumed;
   }
 
+  async #untilRoom(): Promise<void> {
+    while (this.#window.isFull) await this.#roomMade.promise;
+    const pauseMs = Math.floor(this.#window.nextRequestAtMs - this.#clock.awakeMs());
+    if (pauseMs <= 0) return;
+    this.#pausedMs += pauseMs;
+    await delay(this.#clock, pauseMs);
+  }
+
   async #receive(download: Download, offset: number, size: number): Promise<void> {
     const { name } = download.attachment;
     const request = this.#window.open(size, this.#clock.awakeMs());
@@ -87,9 +96,7 @@ export class AttachmentReceiver {
       if (chunk.length !== size) throw new ProtocolError('it sent a part of an attachment with the wrong length');
       // After a failed chunk, the following ones are of no use.
       if (offset === download.receivedBytes) download.append(chunk);
-      const pauseMs = this.#window.measure(request, this.#clock.awakeMs());
-      this.#pausedMs += pauseMs;
-      if (pauseMs > 0) await delay(this.#clock, pauseMs);
+      this.#window.measure(request, this.#clock.awakeMs());
     } finally {
       this.#window.close(request);
       this.#roomMade.resolve();

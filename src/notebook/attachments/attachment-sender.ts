@@ -26,11 +26,7 @@ export class AttachmentSender implements RequestResponder {
   readonly #progress: ProgressClock | undefined;
   #file: OutgoingFile | null = null;
 
-  constructor(
-    store: SenderStore,
-    needs: NeedsOfLaptop = () => Promise.resolve(null),
-    progress?: ProgressClock,
-  ) {
+  constructor(store: SenderStore, needs: NeedsOfLaptop = () => Promise.resolve(null), progress?: ProgressClock) {
     this.#progress = progress;
     this.#needs = needs;
     this.#store = store;

@@ -128,7 +128,9 @@ export class Disk {
     const files = await this.#files.displacedFiles?.(this.path);
     if (files === undefined || !this.#isRunning) return;
     if (files[0] !== undefined) return this.displaced.emit(displacedError(files[0], this.path));
-    this.#placeTimer = this.#clock.after(untilNextBeatMs(this.#clock, placeCheckMs), () => void this.#checkPlace()).unref();
+    this.#placeTimer = this.#clock
+      .after(untilNextBeatMs(this.#clock, placeCheckMs), () => void this.#checkPlace())
+      .unref();
   }
 
   #pauseMs(): number {

@@ -70,9 +70,16 @@ export async function benchEdits(options: Values<typeof editsOptions>): Promise<
 }
 
 /** Starts a group, and returns a client of its leader. */
-async function startRaftpad(laptops: Laptops, size: number, checkout: string | null, seed: string): Promise<ClientProcess> {
+async function startRaftpad(
+  laptops: Laptops,
+  size: number,
+  checkout: string | null,
+  seed: string,
+): Promise<ClientProcess> {
   const version = checkout === null ? {} : { bundle: join(checkout, 'out/member.cjs') };
-  const members = await laptops.clusterOf(Array.from({ length: size }, (_, at) => ({ name: `Laptop ${at}`, ...version })));
+  const members = await laptops.clusterOf(
+    Array.from({ length: size }, (_, at) => ({ name: `Laptop ${at}`, ...version })),
+  );
   const { dataDirectory } = await leaderOf(members);
   for (const member of members) member.client.close();
   return new ClientProcess('raftpad-client.ts', dataDirectory, 'edits', seed);

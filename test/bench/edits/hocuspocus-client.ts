@@ -23,7 +23,10 @@ const typed = typedText(seed);
 serveLoads(async () => {
   const { HocuspocusProvider, HocuspocusProviderWebsocket } = await importRival<ProviderModule>('@hocuspocus/provider');
   const websocketProvider = new HocuspocusProviderWebsocket({ url: `ws://127.0.0.1:${port}` });
-  const providers = Array.from({ length: documentCount }, (_, slot) => new HocuspocusProvider({ websocketProvider, name: `note-${slot}`, awareness: null }));
+  const providers = Array.from(
+    { length: documentCount },
+    (_, slot) => new HocuspocusProvider({ websocketProvider, name: `note-${slot}`, awareness: null }),
+  );
   const typists = await Promise.all(providers.map(openDocument));
   return (slot, done) => typists[slot]!(done);
 });

@@ -6,7 +6,9 @@ interface ServerDocument {
   broadcastStateless(payload: string): void;
 }
 
-const { Server } = await importRival<{ Server: new (options: object) => { listen(): Promise<unknown> } }>('@hocuspocus/server');
+const { Server } = await importRival<{ Server: new (options: object) => { listen(): Promise<unknown> } }>(
+  '@hocuspocus/server',
+);
 const { SQLite } = await importRival<{ SQLite: new (options: object) => object }>('@hocuspocus/extension-sqlite');
 const [, , port, database, mode] = process.argv;
 

@@ -16,7 +16,11 @@ export const rivalPackages = {
   yjs: '13.6.33',
 } as const;
 
-const manifest = JSON.stringify({ private: true, dependencies: rivalPackages, allowScripts: { 'better-sqlite3': true } });
+const manifest = JSON.stringify({
+  private: true,
+  dependencies: rivalPackages,
+  allowScripts: { 'better-sqlite3': true },
+});
 const folder = join(cacheDirectory(), `edit-rivals-${createHash('sha256').update(manifest).digest('hex').slice(0, 8)}`);
 
 /** Call this outside the network namespace. */
@@ -34,6 +38,8 @@ export async function installEditRivals(): Promise<void> {
 
 /** Imports an installed package. The caller declares the part that it uses, since the types are not installed here. */
 export async function importRival<Module>(name: keyof typeof rivalPackages): Promise<Module> {
-  const { load } = (await import(pathToFileURL(join(folder, 'load.mjs')).href)) as { load: (name: string) => Promise<Module> };
+  const { load } = (await import(pathToFileURL(join(folder, 'load.mjs')).href)) as {
+    load: (name: string) => Promise<Module>;
+  };
   return await load(name);
 }

@@ -135,8 +135,11 @@ const attachmentsOf = ({ dataDirectory }: MemberProcess): string => join(dataDir
 
 function storedPaths(member: MemberProcess): string[] {
   const folder = attachmentsOf(member);
-  return existsSync(folder) ? readdirSync(folder).flatMap((name) => (isAttachmentName(name) ? join(folder, name) : [])) : [];
+  return existsSync(folder)
+    ? readdirSync(folder).flatMap((name) => (isAttachmentName(name) ? join(folder, name) : []))
+    : [];
 }
 
 const storedCount = (member: MemberProcess): number => storedPaths(member).length;
-const storedBytes = (member: MemberProcess): number => storedPaths(member).reduce((sum, path) => sum + statSync(path).size, 0);
+const storedBytes = (member: MemberProcess): number =>
+  storedPaths(member).reduce((sum, path) => sum + statSync(path).size, 0);

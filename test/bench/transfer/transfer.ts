@@ -61,7 +61,9 @@ export async function benchTransfer(options: TransferValues): Promise<Report> {
   } finally {
     await stopWifi();
   }
-  const legend = rivals.map((rival) => (rival === 'syncthing' ? `.syncthing: ${syncthingVersion()}` : `.other: ${rival}`));
+  const legend = rivals.map((rival) =>
+    rival === 'syncthing' ? `.syncthing: ${syncthingVersion()}` : `.other: ${rival}`,
+  );
   return { figures, remarks: [`Seed ${seed}`, ...legend] };
 }
 
@@ -96,7 +98,12 @@ async function measureJoins(
     const joins: (() => Promise<BenchResults>)[] = [];
     for (const contender of contenders) joins.push(await contender.hostVault(vault));
     // A new laptop has had no time to warm up.
-    return await measureInterleaved(joins, rounds, async (join) => [logged(await join())], () => Promise.resolve());
+    return await measureInterleaved(
+      joins,
+      rounds,
+      async (join) => [logged(await join())],
+      () => Promise.resolve(),
+    );
   } finally {
     await folders.close();
   }

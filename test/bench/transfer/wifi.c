@@ -15,6 +15,7 @@
 #include <stdlib.h>
 #include <sys/ioctl.h>
 #include <sys/prctl.h>
+#include <sys/resource.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -67,6 +68,8 @@ int main(int count, char **arguments) {
   bytes_per_second = atof(arguments[2]) * 1e6 / 8;
   loss = atof(arguments[3]) / 100;
   prctl(PR_SET_PDEATHSIG, SIGKILL);
+  /* A radio does not wait for a free core. */
+  if (setpriority(PRIO_PROCESS, 0, -20) < 0) warn("the Wi-Fi may lag while the members are busy");
 
   int device = open("/dev/net/tun", O_RDWR | O_NONBLOCK);
   struct ifreq request = {.ifr_name = "wifi", .ifr_flags = IFF_TUN | IFF_NO_PI};

@@ -223,7 +223,11 @@ test.each(['opens-stream', 'accepts-stream'] as const)(
   'a link that %s dials an absent peer twice a minute, but at once after a network change',
   async (role) => {
     const connect = vi.fn((): Promise<never> => Promise.reject(new Error('no route')));
-    const link = new PeerLink(role, { protocol: protocols.raft, connect, connectDirectly: connect, sayHello: connect }, deafListener);
+    const link = new PeerLink(
+      role,
+      { protocol: protocols.raft, connect, connectDirectly: connect, sayHello: connect },
+      deafListener,
+    );
     links.push(link);
     await vi.advanceTimersByTimeAsync(100_000);
     connect.mockClear();

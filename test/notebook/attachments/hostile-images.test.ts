@@ -23,7 +23,11 @@ beforeAll(async () => {
   [ana, bo] = [members[0]!, members[1]!];
   mallory = await HostileMember.takeOver(members[2]!, [ana, bo]);
   await mallory.peer.libp2p.handle(protocols.image, async (stream) => {
-    const conversation = new FrameConversation(stream, networkLimits.requestFrameBytes, networkLimits.openImageRequests);
+    const conversation = new FrameConversation(
+      stream,
+      networkLimits.requestFrameBytes,
+      networkLimits.openImageRequests,
+    );
     for (;;) {
       const { offset, size } = raftpad.ImageRequest.decode(await conversation.next(AbortSignal.timeout(30_000)));
       const bytes = answer(offset!, size!);
