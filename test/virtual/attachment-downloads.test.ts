@@ -77,15 +77,18 @@ it.each([
   { mbit: 200, delayMs: 5, count: 100, bytes: 2e5, share: 0.85 },
   { mbit: 50, delayMs: 20, count: 5, bytes: 3e6, share: 0.75 },
   { mbit: 2, delayMs: 5, count: 3, bytes: 5e5, share: 0.95 },
-])('$count photos fill a link of $mbit Mbit/s with a delay of $delayMs ms', async ({ mbit, delayMs, count, bytes, share }) => {
-  await openOffice(mbit);
-  wifi.delayMs = delayMs;
-  const photos = await addPhotos(count, bytes);
-  await show(photos);
-  await until(() => wifi.attachmentBytes > 0);
-  const tookMs = await until(() => hasAll(bo, photos));
-  expect(linkMs(count * bytes) / tookMs).toBeGreaterThan(share);
-});
+])(
+  '$count photos fill a link of $mbit Mbit/s with a delay of $delayMs ms',
+  async ({ mbit, delayMs, count, bytes, share }) => {
+    await openOffice(mbit);
+    wifi.delayMs = delayMs;
+    const photos = await addPhotos(count, bytes);
+    await show(photos);
+    await until(() => wifi.attachmentBytes > 0);
+    const tookMs = await until(() => hasAll(bo, photos));
+    expect(linkMs(count * bytes) / tookMs).toBeGreaterThan(share);
+  },
+);
 
 it('a bulk download delays commits by at most 30 ms', async () => {
   await openOffice(200);

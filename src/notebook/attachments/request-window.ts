@@ -14,7 +14,7 @@ const maxChunkBytes = 48 * 1024;
 const minChunksInWindow = 3;
 const maxBytes = maxChunkBytes * networkLimits.openImageRequests;
 /** How much a download may add to the round-trip time, of which a commit on a follower takes two. */
-const shortQueueMs = 10;
+const shortQueueMs = 8;
 /** A slow or lossy link may queue for longer, because TCP repairs a loss quickly only if more packets follow. */
 const smallWindow = { bytes: 128 * 1024, queueMs: 50 };
 /** If even the smallest window queues for this long, the network is congested, and each chunk is followed by a pause. */
@@ -72,7 +72,10 @@ export class RequestWindow {
     const tripMs = Math.max(1, nowMs - sentAtMs);
     this.#shortestTripMs = Math.min(this.#shortestTripMs, tripMs);
     const fittingBytes = (queueMs: number): number => (inFlightBytes / tripMs) * (this.#shortestTripMs + queueMs);
-    const wanted = Math.max(fittingBytes(this.#queueMs), Math.min(smallWindow.bytes, fittingBytes(smallWindow.queueMs)));
+    const wanted = Math.max(
+      fittingBytes(this.#queueMs),
+      Math.min(smallWindow.bytes, fittingBytes(smallWindow.queueMs)),
+    );
     // Each chunk has its share of the window as a vote, and the window at most doubles in a round trip.
     const step = Math.min(bytes, ((wanted - this.#bytes) * bytes) / this.#bytes);
     this.#bytes = Math.max(minBytes, Math.min(maxBytes, this.#bytes + step));
